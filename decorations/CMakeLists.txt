@@ -46,6 +46,9 @@ endfunction()
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
 
+# The groups lie above the decoration membership, and below serve.
+add_subdirectory(${PROJECT_SOURCE_DIR}/core/src/groups ${PROJECT_BINARY_DIR}/core/src/groups)
+
 # Not a decoration either: it builds a server from a node and the recommended set.
 add_subdirectory(serve)
 

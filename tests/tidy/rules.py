@@ -16,7 +16,7 @@ BELOW = {
     "state": ["base", "protocol", "node"],
     "disk": ["base", "protocol", "node", "state"],
     "host": ["base", "protocol", "node", "wire", "journal", "state"],
-    "groups": ["base", "protocol", "node", "wire", "journal", "state", "host"],
+    "groups": ["base", "protocol", "node", "wire", "journal", "state", "host", "decorations"],
     "follow": ["base", "protocol", "node", "wire", "journal", "state"],
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "groups_client": ["base", "protocol", "node", "wire", "requests", "state", "host", "groups", "client"],

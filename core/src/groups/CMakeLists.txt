@@ -1,6 +1,10 @@
 if(NOT SYNOD_GROUPS)
   return()
 endif()
+if(NOT TARGET synod::membership)
+  message(STATUS "SYNOD_GROUPS is off, because the decoration membership is not built")
+  return()
+endif()
 
 # A folder with a CMakeLists.txt is a library of its own. All other sources belong to synod::groups.
 file(GLOB libraries CONFIGURE_DEPENDS */CMakeLists.txt)
@@ -18,7 +22,7 @@ endforeach()
 
 synod_add_library(groups
   SOURCES ${own_sources}
-  DEPENDS synod::host
+  DEPENDS synod::host synod::membership
   PRIVATE_DEPENDS synod::checksum absl::cord absl::strings)
 set_target_properties(synod_groups PROPERTIES UNITY_BUILD_MODE GROUP)
 foreach(library IN LISTS libraries)

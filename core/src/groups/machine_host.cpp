@@ -1,21 +1,20 @@
 #include "groups/machine_host.hpp"
 
-#include <algorithm>
+#include <exception>
 #include <utility>
 
 #include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/groups/host.hpp>
 
+#include "groups/hosted_group.hpp"
+#include "groups/journal/silencer.hpp"
 #include "groups/network/carrier.hpp"
-#include "groups/retry_later.hpp"
 
 namespace synod::groups {
 namespace {
 
-constexpr std::size_t kKindBytesMax = 64;
-
-std::string refusal_of_links(const HostOptions& options) {
+std::string refusal_of_host(const HostOptions& options) {
   const LinkOptions& links = options.links;
   if (links.window_bytes == 0) return "LinkOptions::window_bytes must be greater than zero";
   if (links.queue_bytes_max / 2 < options.machines.limits.frame_bytes_max) {
@@ -24,16 +23,26 @@ std::string refusal_of_links(const HostOptions& options) {
   if (links.silence / 2 < options.machines.tuning.idle_interval) {
     return "LinkOptions::silence must be at least twice Tuning::idle_interval";
   }
+  if (options.memory_bytes < (1u << 20)) return "HostOptions::memory_bytes must be at least 1 MiB";
+  const PlacementOptions& placement = options.placement;
+  if (placement.moves_max == 0 || placement.starts_max == 0) {
+    return "PlacementOptions::moves_max and starts_max must be greater than zero";
+  }
+  if (placement.patience < options.machines.tuning.idle_interval) {
+    return "PlacementOptions::patience must be at least Tuning::idle_interval";
+  }
   return {};
 }
 
-CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchboard> board) {
-  return [inner = std::move(inner), board = std::move(board)](
+CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchboard> board,
+                             std::shared_ptr<const bool> hangs) {
+  return [inner = std::move(inner), board = std::move(board), hangs = std::move(hangs)](
              const HostContext& node) mutable -> absl::StatusOr<std::unique_ptr<Communicator>> {
     auto made = inner(node);
     if (!made.ok()) return made.status();
-    return std::make_unique<Carrier>(compat::adapted(*std::move(made), node.limits), node.runtime,
-                                     board);
+    auto silencer =
+        std::make_unique<Silencer>(compat::adapted(*std::move(made), node.limits), hangs);
+    return std::make_unique<Carrier>(std::move(silencer), node.runtime, board);
   };
 }
 
@@ -43,14 +52,23 @@ NodeOptions never_resting(NodeOptions options) {
   return options;
 }
 
-// So that two plans for the same group are equal.
-GroupPlan normalized(GroupPlan plan) {
-  std::ranges::sort(plan.members, {}, &Member::id);
-  for (Member& member : plan.members) member.address.clear();
-  return plan;
-}
+// A Node gives its state only to reads, but the machine needs it at any time.
+class CatalogFinder final : public Decoration {
+ public:
+  explicit CatalogFinder(std::shared_ptr<const StateAdapter<Catalog>*> state)
+      : state_(std::move(state)) {}
+  [[nodiscard]] std::string_view name() const override { return "catalog_finder"; }
+  void on_start(DecorationContext& context) override {
+    *state_ = dynamic_cast<const StateAdapter<Catalog>*>(&context.state());
+  }
 
-absl::Status host_is_shut_down() { return absl::UnavailableError("the host is shut down"); }
+ private:
+  std::shared_ptr<const StateAdapter<Catalog>*> state_;
+};
+
+const AnyNode& node_in(const GroupNodePtr& node) {
+  return static_cast<const HostedGroup&>(*node).node();
+}
 
 }  // namespace
 
@@ -68,28 +86,33 @@ Host::~Host() {
 MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions options,
                          CommunicatorFactory communicator, std::unique_ptr<GroupStorages> storages)
     : ContextMember(executor),
-      refusal_(refusal_of_links(options)),
-      groups_max_(options.groups_max),
+      refusal_(refusal_of_host(options)),
       board_(std::make_shared<Switchboard>(options.links, options.machines.limits.frame_bytes_max)),
-      workshop_(executor, options.machines, board_),
+      workshop_(executor, options, board_),
       storages_(std::move(storages)),
       node_(executor, never_resting(std::move(options.machines)),
-            carrying(std::move(communicator), board_), storages_->of_machines()),
-      roster_(std::make_shared<Roster>(*this, *storages_)) {
-  node_.local().on_change = [weak = std::weak_ptr(roster_)](const Catalog& catalog,
-                                                            std::optional<GroupId> changed) {
-    if (const auto roster = weak.lock()) roster->follow(catalog, changed);
-  };
+            carrying(std::move(communicator), board_, hangs_), storages_->of_machines()),
+      state_(std::make_shared<const StateAdapter<Catalog>*>()) {
+  const asio::any_io_executor strand = node_.get_executor();
+  runtime_ = std::make_unique<AsioRuntime>(*strand.target<Strand>());
+  const NodeOptions& own = workshop_.inherited();
+  machine_ = std::make_unique<Machine>(MachineOptions{own.id, own.cluster, own.limits, own.tuning,
+                                                      options.groups_max, options.placement},
+                                       *runtime_, *this);
+  node_.decorate(std::make_unique<CatalogFinder>(state_));
+  // The node applies entries only while a start or a shutdown keeps this object, or its Host does.
+  node_.local().on_change = std::bind_front(&Machine::follow, machine_.get());
 }
 
-void MachineHost::run(absl::AnyInvocable<void()> work) {
-  post_to(strand(), [self = shared_from_this(), work = std::move(work)]() mutable { work(); });
+void MachineHost::run(Task work) {
+  post_to(node_.get_executor(),
+          [self = shared_from_this(), work = std::move(work)]() mutable { work(); });
 }
 
 // --- Life ----------------------------------------------------------------------------------------
 
 void MachineHost::require_new() const {
-  SYNOD_CHECK(phase_ == Phase::kNew, "Kinds of groups are defined before the host starts.");
+  SYNOD_CHECK(phase_ == Phase::kNew, "Call define() and on_erase() before the host starts.");
 }
 
 void MachineHost::define(std::string kind, NodeMaker maker) {
@@ -99,11 +122,24 @@ void MachineHost::define(std::string kind, NodeMaker maker) {
   });
 }
 
+void MachineHost::decorate(std::unique_ptr<Decoration> decoration) {
+  if (decoration->name() == MemberControl::kName) has_member_control_ = true;
+  machines()->add(std::move(decoration));
+}
+
+void MachineHost::on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
+  run([this, eraser = std::move(eraser)]() mutable {
+    require_new();
+    eraser_ = std::move(eraser);
+  });
+}
+
 void MachineHost::start(Done<absl::Status> done) {
   run([this, done = std::move(done)]() mutable {
     if (phase_ != Phase::kNew) return done(absl::FailedPreconditionError("a host is started once"));
     phase_ = Phase::kStarting;
     if (!refusal_.empty()) return end_start(absl::InvalidArgumentError(refusal_), std::move(done));
+    if (!has_member_control_) decorate(std::make_unique<MemberControl>());
     node_.async_start(
         [self = shared_from_this(), done = std::move(done)](const absl::Status& status) mutable {
           status.ok() ? self->start_storages(std::move(done))
@@ -113,34 +149,45 @@ void MachineHost::start(Done<absl::Status> done) {
 }
 
 void MachineHost::start_storages(Done<absl::Status> done) {
-  storages_->start([self = shared_from_this(),
-                    done = std::move(done)](absl::StatusOr<std::vector<GroupId>> stored) mutable {
-    const absl::Status status = stored.status();
-    if (status.ok()) self->stored_ = *std::move(stored);
-    self->end_start(status, std::move(done));
+  StorageHooks hooks = hooks_of(workshop_.budget());
+  hooks.tuning = workshop_.inherited().tuning;
+  hooks.log = workshop_.inherited().log;
+  hooks.on_failure = [this, post = way_back()](const absl::Status& why) {
+    post([this, why] { fail(why); });
+  };
+  hooks.on_hang = [hangs = hangs_](bool now) { *hangs = now; };
+  storages_->attach(std::move(hooks));
+  storages_->start([self = shared_from_this(), done = std::move(done)](
+                       const absl::StatusOr<std::vector<GroupId>>& stored) mutable {
+    self->end_start(stored, std::move(done));
   });
 }
 
 // A machine that cannot run groups must not count as one that is heard.
-void MachineHost::end_start(const absl::Status& status, Done<absl::Status> done) {
+void MachineHost::end_start(const absl::StatusOr<std::vector<GroupId>>& stored,
+                            Done<absl::Status> done) {
   phase_ = Phase::kRunning;
-  if (!status.ok() || !shut_down_waiters_.empty()) {
+  failure_.Update(stored.status());
+  if (!failure_.ok() || !shut_down_waiters_.empty()) {
     stop_parts();
-  } else {
-    catch_up();
+    return done(failure_);
   }
-  done(status);
+  machine_->start(*stored);
+  machines()->post(&NodeCore::wait_stopped, [this, post = way_back()](const absl::Status& status) {
+    post([this, status] { fail(status); });
+  });
+  done(absl::OkStatus());
 }
 
-void MachineHost::catch_up() {
-  if (phase_ != Phase::kRunning) return;
-  const auto begin = [this](const Catalog& catalog) {
-    roster_->begin(catalog, std::exchange(stored_, {}));
-    return absl::OkStatus();
-  };
-  read(begin, [this](const absl::Status& status) {
-    if (!status.ok()) retry_later(strand(), weak_from_this(), &MachineHost::catch_up);
-  });
+// Ok means that the node of group 0 was shut down, perhaps through its admin port.
+void MachineHost::fail(const absl::Status& failure) {
+  if (phase_ == Phase::kStopping || phase_ == Phase::kStopped) return;
+  failure_.Update(failure);
+  if (!failure.ok()) {
+    workshop_.log(GroupId(0), LogLevel::kError,
+                  "the host stops all groups: " + std::string(failure.message()));
+  }
+  if (phase_ == Phase::kRunning) stop_parts();
 }
 
 void MachineHost::shut_down(Done<absl::Status> done) {
@@ -151,111 +198,36 @@ void MachineHost::shut_down(Done<absl::Status> done) {
   });
 }
 
+void MachineHost::wait_stopped(Done<absl::Status> done) {
+  run([this, done = std::move(done)]() mutable {
+    if (phase_ == Phase::kStopped) return done(failure_);
+    stop_waiters_.push_back(std::move(done));
+  });
+}
+
 // Group 0 stops last, because it carries the last messages of the others.
 void MachineHost::stop_parts() {
   phase_ = Phase::kStopping;
-  roster_->close(host_is_shut_down(), [self = shared_from_this()] {
+  machine_->close([self = shared_from_this()] {
     self->node_.async_shut_down([self](const absl::Status& status) {
       self->storages_.reset();
       self->phase_ = Phase::kStopped;
       for (auto& waiter : std::exchange(self->shut_down_waiters_, {})) waiter(status);
+      for (auto& waiter : std::exchange(self->stop_waiters_, {})) waiter(self->failure_);
     });
   });
+  runtime_.reset();
 }
 
 void MachineHost::drop() {
   const std::shared_ptr<MachineHost> self = shared_from_this();
   shut_down_waiters_.clear();
-  roster_->drop();
+  stop_waiters_.clear();
+  machine_.reset();
   storages_.reset();
 }
 
 // --- Requests ------------------------------------------------------------------------------------
-
-void MachineHost::create(GroupId group, GroupPlan plan, Done<absl::Status> done) {
-  run([this, creation = Creation{group, normalized(std::move(plan)), groups_max_},
-       done = std::move(done)]() mutable {
-    if (absl::Status wrong = check_plan(creation.group, creation.plan); !wrong.ok()) {
-      return done(std::move(wrong));
-    }
-    // After the read, this node knows the machines.
-    read([this, creation](const Catalog&) { return check_machines(creation.plan); },
-         [this, creation, done = std::move(done)](const absl::Status& status) mutable {
-           status.ok() ? change(creation, std::move(done)) : done(status);
-         });
-  });
-}
-
-void MachineHost::open(GroupId group, Done<absl::StatusOr<AnyNode>> done) {
-  run([this, group, done = std::move(done)]() mutable {
-    const Duration timeout = workshop_.tuning().append_timeout;
-    if (LocalGroup* const known = roster_->find(group))
-      return known->open(timeout, std::move(done));
-    read([this, group](const Catalog& catalog) { return catalog.check_member(group, machine()); },
-         [this, group, timeout, done = std::move(done)](absl::Status status) mutable {
-           status.Update(check_running());
-           if (!status.ok()) return done(std::move(status));
-           LocalGroup* const local = roster_->find(group);
-           local != nullptr ? local->open(timeout, std::move(done)) : done(removed_error(group));
-         });
-  });
-}
-
-void MachineHost::locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) {
-  using Result = absl::StatusOr<GroupLocation>;
-  struct Found {
-    Result result;
-  };
-  const auto find = [group](const Catalog& catalog) {
-    const GroupRecord* const record = catalog.find(group);
-    if (record == nullptr) return Found{catalog.check_member(group, NodeId())};
-    GroupLocation location{record->plan.kind, {}, record->plan.members.front().id};
-    for (const Member& member : record->plan.members) location.members.push_back(member.id);
-    return Found{location};
-  };
-  node_.async_read(ReadOptions(Consistency::kStale), find,
-                   [self = shared_from_this(), find,
-                    done = std::move(done)](const absl::StatusOr<Found>& own) mutable {
-                     if (own.ok() && own->result.ok()) return done(own->result);
-                     self->node_.async_read(
-                         find, [done = std::move(done)](const absl::StatusOr<Found>& read) mutable {
-                           done(read.ok() ? read->result : Result(read.status()));
-                         });
-                   });
-}
-
-void MachineHost::remove(GroupId group, Done<absl::Status> done) {
-  run([this, group, done = std::move(done)]() mutable { change(Removal{group}, std::move(done)); });
-}
-
-void MachineHost::status(Done<HostStatus> done) {
-  run([this, done = std::move(done)]() mutable {
-    done({machines()->status_without_digest(), roster_->status(), board_->status()});
-  });
-}
-
-void MachineHost::read(absl::AnyInvocable<absl::Status(const Catalog&)> reader,
-                       Done<absl::Status> done) {
-  if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
-  struct Verdict {
-    absl::Status status;
-  };
-  node_.async_read([reader = std::move(reader)](
-                       const Catalog& catalog) mutable { return Verdict{reader(catalog)}; },
-                   [self = shared_from_this(),
-                    done = std::move(done)](const absl::StatusOr<Verdict>& verdict) mutable {
-                     done(verdict.ok() ? verdict->status : verdict.status());
-                   });
-}
-
-void MachineHost::change(const CatalogChange& change, Done<absl::Status> done) {
-  if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
-  node_.async_append(
-      entry_of(change),
-      [done = std::move(done)](const absl::StatusOr<Catalog::Outcome>& outcome) mutable {
-        done(outcome.ok() ? outcome->status() : outcome.status());
-      });
-}
 
 absl::Status MachineHost::check_running() const {
   if (phase_ == Phase::kRunning) return absl::OkStatus();
@@ -263,35 +235,125 @@ absl::Status MachineHost::check_running() const {
   return absl::UnavailableError("the host does not run yet: wait for async_start()");
 }
 
-absl::Status MachineHost::check_plan(GroupId group, const GroupPlan& plan) const {
-  if (group == GroupId(0)) {
-    return absl::InvalidArgumentError("group 0 is that of the machines: choose another id");
-  }
-  if (plan.kind.size() > kKindBytesMax) {
-    return absl::InvalidArgumentError("the name of a kind has at most " +
-                                      std::to_string(kKindBytesMax) + " bytes");
-  }
-  const std::string wrong = refusal({plan.members, plan.policy}, workshop_.limits().members_max);
-  if (wrong.empty()) return workshop_.check_kind(plan.kind);
-  return absl::InvalidArgumentError("cannot create " + describe(group) + ": " + wrong);
+template <class Method, class Result, class... Arguments>
+void MachineHost::ask(Method method, Done<Result> done, Arguments... arguments) {
+  run([this, method, done = std::move(done), ... kept = std::move(arguments)]() mutable {
+    if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
+    ((*machine_).*method)(std::move(kept)..., std::move(done));
+  });
 }
 
-absl::Status MachineHost::check_machines(const GroupPlan& plan) const {
-  const std::shared_ptr<const Cluster> cluster = node_.view().cluster;
-  for (const Member& member : plan.members) {
-    if (cluster != nullptr && cluster->find(member.id) != nullptr) continue;
-    return absl::InvalidArgumentError("the plan names node " + to_string(member.id) +
-                                      ", which is none of the machines");
-  }
-  return absl::OkStatus();
+void MachineHost::create_all(std::vector<GroupId> groups, GroupPlan plan, Done<absl::Status> done) {
+  ask(&Machine::create, std::move(done), std::move(groups), std::move(plan));
 }
 
-// --- For the groups ------------------------------------------------------------------------------
+void MachineHost::adopt(GroupId group, AdoptedGroup adopted, Done<absl::Status> done) {
+  ask(&Machine::adopt, std::move(done), group, std::move(adopted));
+}
 
-absl::StatusOr<AnyNode> MachineHost::make_node(GroupId group, const GroupRecord& record,
-                                               std::function<void(ClusterId)> on_identity) {
-  return workshop_.make(group, record, storages_->of(group, record.identity != ClusterId()),
-                        std::move(on_identity));
+void MachineHost::open(GroupId group, Done<absl::StatusOr<AnyNode>> done) {
+  Reply<absl::StatusOr<GroupNodePtr>> reply =
+      [done = std::move(done)](const absl::StatusOr<GroupNodePtr>& node) mutable {
+        node.ok() ? done(node_in(*node)) : done(node.status());
+      };
+  ask(&Machine::open, std::move(reply), group);
+}
+
+void MachineHost::inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done) {
+  Reply<absl::StatusOr<GroupNodePtr>> reply =
+      [done = std::move(done)](const absl::StatusOr<GroupNodePtr>& node) mutable {
+        if (!node.ok()) return done(node.status());
+        done(NodeCorePtr(node_in(*node).node, node_in(*node).core));
+      };
+  ask(&Machine::inspect, std::move(reply), group);
+}
+
+void MachineHost::locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) {
+  ask(&Machine::locate, std::move(done), group);
+}
+
+void MachineHost::list(Done<absl::StatusOr<std::vector<GroupLocation>>> done) {
+  ask(&Machine::list, std::move(done));
+}
+
+void MachineHost::remove(GroupId group, Done<absl::Status> done) {
+  ask(&Machine::remove, std::move(done), group);
+}
+
+void MachineHost::move(GroupId group, NodeId from, NodeId to, Duration wait,
+                       Done<absl::Status> done) {
+  ask(&Machine::move, std::move(done), group, from, to, wait);
+}
+
+void MachineHost::drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) {
+  ask(&Machine::drain, std::move(done), machine, wait);
+}
+
+void MachineHost::undrain(NodeId machine, Done<absl::Status> done) {
+  ask(&Machine::undrain, std::move(done), machine);
+}
+
+void MachineHost::status(Done<HostStatus> done) {
+  run([this, done = std::move(done)]() mutable {
+    machine_->status([this, done = std::move(done)](HostStatus status) mutable {
+      status.links = board_->status();
+      status.memory = workshop_.budget()->status();
+      if (storages_ != nullptr) status.storage = storages_->status();
+      done(std::move(status));
+    });
+  });
+}
+
+// --- For the machine -----------------------------------------------------------------------------
+
+Environment::Post MachineHost::way_back() {
+  return [weak = weak_from_this(), strand = node_.get_executor()](Task task) {
+    post_to(strand, [weak, task = std::move(task)]() mutable {
+      if (const auto self = weak.lock()) task();
+    });
+  };
+}
+
+const Catalog* MachineHost::catalog() const {
+  return *state_ != nullptr ? (*state_)->state() : nullptr;
+}
+
+NodeStatus MachineHost::status_of_machines() const { return machines()->status_without_digest(); }
+
+void MachineHost::append(Payload entry, Reply<absl::Status> reply) {
+  node_.async_append(entry, [self = shared_from_this(), reply = std::move(reply)](
+                                const absl::StatusOr<Catalog::Outcome>& outcome) mutable {
+    reply(outcome.ok() ? outcome->status() : outcome.status());
+  });
+}
+
+void MachineHost::read(Reply<absl::Status> reply) {
+  node_.async_read([](const Catalog& /*catalog*/) { return true; },
+                   [self = shared_from_this(), reply = std::move(reply)](
+                       const absl::StatusOr<bool>& result) mutable { reply(result.status()); });
+}
+
+absl::Status MachineHost::check_kind(const std::string& kind) const {
+  return workshop_.check_kind(kind);
+}
+
+absl::StatusOr<GroupNodePtr> MachineHost::make_node(const NodeRecipe& recipe,
+                                                    std::unique_ptr<Decoration> agent) {
+  absl::StatusOr<AnyNode> made = workshop_.make(recipe, *storages_);
+  if (!made.ok()) return made.status();
+  made->core->add(std::move(agent));
+  return std::make_shared<HostedGroup>(*std::move(made));
+}
+
+// The storage goes last: while it is listed, each start tries again.
+void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
+  absl::Status status;
+  try {
+    if (eraser_ != nullptr) status = eraser_(group);
+  } catch (const std::exception& thrown) {
+    status = absl::UnknownError(std::string("the function of on_erase() threw: ") + thrown.what());
+  }
+  status.ok() ? storages_->erase(group, std::move(reply)) : reply(status);
 }
 
 void MachineHost::report(GroupId group, const absl::Status& failure) {

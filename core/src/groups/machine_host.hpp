@@ -1,39 +1,49 @@
 // The only implementation of HostCore.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include <synod/asio_runtime.hpp>
 #include <synod/groups/detail/host_core.hpp>
 #include <synod/groups/group_storages.hpp>
 
-#include "groups/catalog.hpp"
+#include "groups/machine/machine.hpp"
 #include "groups/network/switchboard.hpp"
 #include "groups/node_workshop.hpp"
-#include "groups/roster.hpp"
 #include "host/shared/context_member.hpp"
 
 namespace synod::groups {
 
-// Owns the node of group 0, and moves each call to its strand. It starts and stops the parts in
-// order, and turns requests into reads and changes of the catalog.
+// Runs a Machine on Asio. It owns the node of group 0, moves each call to its strand, and starts
+// and stops the parts in order.
 class MachineHost final : public HostCore,
                           public std::enable_shared_from_this<MachineHost>,
                           public ContextMember,
-                          public LocalGroup::Driver {
+                          public Environment {
  public:
   MachineHost(const asio::any_io_executor& executor, HostOptions options,
               CommunicatorFactory communicator, std::unique_ptr<GroupStorages> storages);
 
   [[nodiscard]] const NodeCorePtr& machines() const override { return node_.core(); }
   void define(std::string kind, NodeMaker maker) override;
+  void decorate(std::unique_ptr<Decoration> decoration) override;
+  void on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) override;
   void start(Done<absl::Status> done) override;
-  void create(GroupId group, GroupPlan plan, Done<absl::Status> done) override;
+  void create_all(std::vector<GroupId> groups, GroupPlan plan, Done<absl::Status> done) override;
+  void adopt(GroupId group, AdoptedGroup adopted, Done<absl::Status> done) override;
+  void inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done) override;
   void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) override;
   void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) override;
   void remove(GroupId group, Done<absl::Status> done) override;
+  void list(Done<absl::StatusOr<std::vector<GroupLocation>>> done) override;
+  void move(GroupId group, NodeId from, NodeId to, Duration wait, Done<absl::Status> done) override;
+  void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) override;
+  void undrain(NodeId machine, Done<absl::Status> done) override;
+  void wait_stopped(Done<absl::Status> done) override;
   void status(Done<HostStatus> done) override;
   void shut_down(Done<absl::Status> done) override;
   void drop() override;
@@ -41,38 +51,46 @@ class MachineHost final : public HostCore,
  private:
   enum class Phase : std::uint8_t { kNew, kStarting, kRunning, kStopping, kStopped };
 
-  [[nodiscard]] NodeId machine() const override { return workshop_.machine(); }
-  [[nodiscard]] asio::any_io_executor strand() const override { return node_.get_executor(); }
-  [[nodiscard]] absl::StatusOr<AnyNode> make_node(
-      GroupId group, const GroupRecord& record,
-      std::function<void(ClusterId)> on_identity) override;
-  void change(const CatalogChange& change, Done<absl::Status> done) override;
+  [[nodiscard]] Post way_back() override;
+  [[nodiscard]] const Catalog* catalog() const override;
+  [[nodiscard]] NodeStatus status_of_machines() const override;
+  void append(Payload entry, Reply<absl::Status> reply) override;
+  void read(Reply<absl::Status> reply) override;
+  [[nodiscard]] absl::Status check_kind(const std::string& kind) const override;
+  [[nodiscard]] absl::StatusOr<GroupNodePtr> make_node(const NodeRecipe& recipe,
+                                                       std::unique_ptr<Decoration> agent) override;
+  void erase(GroupId group, Reply<absl::Status> reply) override;
   void report(GroupId group, const absl::Status& failure) override;
 
   // Runs `work` on the strand, and keeps this object alive until then.
-  void run(absl::AnyInvocable<void()> work);
-  // Calls `done` with the result of `reader`, after a linearizable read.
-  void read(absl::AnyInvocable<absl::Status(const Catalog&)> reader, Done<absl::Status> done);
-  void require_new() const;
+  void run(Task work);
+  // Calls `(machine.*method)(arguments..., done)` there, or `done` if the host does not run.
+  template <class Method, class Result, class... Arguments>
+  void ask(Method method, Done<Result> done, Arguments... arguments);
   [[nodiscard]] absl::Status check_running() const;
-  [[nodiscard]] absl::Status check_plan(GroupId group, const GroupPlan& plan) const;
-  [[nodiscard]] absl::Status check_machines(const GroupPlan& plan) const;
+  void require_new() const;
 
   void start_storages(Done<absl::Status> done);
-  void end_start(const absl::Status& status, Done<absl::Status> done);
-  void catch_up();
+  void end_start(const absl::StatusOr<std::vector<GroupId>>& stored, Done<absl::Status> done);
+  void fail(const absl::Status& failure);
   void stop_parts();
 
   const std::string refusal_;  // Of the options.
-  const std::uint64_t groups_max_;
+  std::atomic<bool> has_member_control_ = false;
   std::shared_ptr<Switchboard> board_;
+  std::shared_ptr<bool> hangs_ = std::make_shared<bool>(false);  // The shared journal.
   NodeWorkshop workshop_;
   std::unique_ptr<GroupStorages> storages_;  // Null in Phase::kStopped.
+  absl::AnyInvocable<absl::Status(GroupId)> eraser_;
   Node<Catalog> node_;
-  std::shared_ptr<Roster> roster_;
+  // Where the state of that node is, from its start on.
+  std::shared_ptr<const StateAdapter<Catalog>*> state_;
+  std::unique_ptr<AsioRuntime> runtime_;  // Until the machine closes.
+  std::unique_ptr<Machine> machine_;      // Until drop().
   Phase phase_ = Phase::kNew;
-  std::vector<GroupId> stored_;  // From the start until the roster begins.
+  absl::Status failure_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
+  std::vector<Done<absl::Status>> stop_waiters_;
 };
 
 }  // namespace synod::groups

@@ -5,6 +5,7 @@
 
 #include <synod/detail/check.hpp>
 
+#include "groups/memory/budget_share.hpp"
 #include "groups/network/group_communicator.hpp"
 
 namespace synod::groups {
@@ -24,11 +25,14 @@ NodeOptions inherited_from(const NodeOptions& machines) {
 
 }  // namespace
 
-NodeWorkshop::NodeWorkshop(asio::any_io_executor executor, const NodeOptions& machines,
+NodeWorkshop::NodeWorkshop(asio::any_io_executor executor, const HostOptions& options,
                            std::shared_ptr<Switchboard> board)
     : executor_(std::move(executor)),
-      inherited_(inherited_from(machines)),
-      board_(std::move(board)) {}
+      inherited_(inherited_from(options.machines)),
+      board_(std::move(board)),
+      budget_(std::make_shared<MemoryBudget>(options.memory_bytes)) {
+  inherited_.tuning.rests = options.rests;
+}
 
 void NodeWorkshop::define(std::string kind, NodeMaker maker) {
   const bool is_new = makers_.emplace(std::move(kind), std::move(maker)).second;
@@ -41,14 +45,16 @@ absl::Status NodeWorkshop::check_kind(const std::string& kind) const {
                                     "\"");
 }
 
-absl::StatusOr<AnyNode> NodeWorkshop::make(GroupId group, const GroupRecord& record,
-                                           StorageFactory storage,
-                                           std::function<void(ClusterId)> on_identity) {
-  if (absl::Status known = check_kind(record.plan.kind); !known.ok()) return known;
+absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorages& storages) {
+  if (absl::Status known = check_kind(recipe.kind); !known.ok()) return known;
+  NodeParts parts{recipe.group, executor_, options_of(recipe), communicator_of(recipe.group),
+                  storages.of(recipe.group, recipe.cluster_id != ClusterId())};
+  if (inherited_.tuning.rests || storages.scrubs()) parts.options.tuning.scrub_bytes_per_second = 0;
   try {
-    return makers_.at(record.plan.kind)({group, executor_, options_of(group, record),
-                                         communicator_of(group, std::move(on_identity)),
-                                         std::move(storage)});
+    AnyNode node = makers_.at(recipe.kind)(std::move(parts));
+    node.core->add(std::make_unique<BudgetShare>(budget_, recipe.group,
+                                                 std::bind_front(post_to, node.core->executor())));
+    return node;
   } catch (const std::exception& thrown) {
     return absl::UnknownError(std::string("the definition of its kind threw: ") + thrown.what());
   }
@@ -56,20 +62,20 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(GroupId group, const GroupRecord& rec
 
 void NodeWorkshop::log(GroupId group, LogLevel level, std::string text) const {
   log_of(group)(
-      {.level = level, .source = "node " + to_string(machine()), .text = std::move(text)});
+      {.level = level, .source = "node " + to_string(inherited_.id), .text = std::move(text)});
 }
 
-NodeOptions NodeWorkshop::options_of(GroupId group, const GroupRecord& record) const {
+NodeOptions NodeWorkshop::options_of(const NodeRecipe& recipe) const {
   NodeOptions options = inherited_from(inherited_);
-  options.cluster += "/" + std::to_string(group.value());
-  options.cluster_id = record.identity;
-  options.members = record.plan.members;
-  options.policy = record.plan.policy;
+  options.cluster = recipe.cluster;
+  options.cluster_id = recipe.cluster_id;
+  options.members = recipe.founders.members;
+  options.policy = recipe.founders.policy;
+  options.peers = recipe.peers;
   options.found = Found::kOnCommand;
-  options.found_alone = record.plan.members.size() == 1;
+  options.found_alone = options.members.size() == 1;
   options.founding_delay = Duration::zero();  // The catalog knows whether the group exists.
-  if (options.tuning.rests) options.tuning.scrub_bytes_per_second = 0;
-  options.log = log_of(group);
+  options.log = log_of(recipe.group);
   return options;
 }
 
@@ -81,17 +87,15 @@ std::function<void(const LogRecord&)> NodeWorkshop::log_of(GroupId group) const 
   };
 }
 
-CommunicatorFactory NodeWorkshop::communicator_of(
-    GroupId group, std::function<void(ClusterId)> on_identity) const {
-  return [board = board_, group, on_identity = std::move(on_identity)](
-             const HostContext& node) -> absl::StatusOr<std::unique_ptr<Communicator>> {
+CommunicatorFactory NodeWorkshop::communicator_of(GroupId group) const {
+  return [board = board_,
+          group](const HostContext& node) -> absl::StatusOr<std::unique_ptr<Communicator>> {
     if (node.limits.frame_bytes_max > board->frame_bytes_max()) {
       return absl::InvalidArgumentError(
           "a group's Limits::frame_bytes_max must not exceed that of HostOptions::machines, " +
           std::to_string(board->frame_bytes_max()));
     }
-    return std::make_unique<GroupCommunicator>(board, group, node.runtime, node.limits,
-                                               on_identity);
+    return std::make_unique<GroupCommunicator>(board, group, node.runtime, node.limits);
   };
 }
 

@@ -1,23 +1,25 @@
 // File: host.hpp
 //
 // Runs many groups in one process, with one port and on one executor. Each group is a Node, with
-// its own state, members and decorations. Link synod::groups. ADR 66 has the design.
+// its own state, members and decorations. Link synod::groups. ADR 66 and 67 have the design.
 //
-//   groups::Host host(io.get_executor(), std::move(options), tcp(address),
-//   groups::shared_journal("data")); host.define("counter", [](groups::NodeParts parts) { return
-//   parts.make<Counter>(); }); co_await host.async_start(asio::use_awaitable); co_await
-//   host.async_create(groups::GroupId(7), plan, asio::use_awaitable); auto counter = co_await
-//   host.async_open<Counter>(groups::GroupId(7), asio::use_awaitable);
+//   groups::Host host(executor, std::move(options), tcp(address), groups::shared_journal("data"));
+//   host.define("counter", [](groups::NodeParts parts) { return parts.make<Counter>(); });
+//   co_await host.async_start(asio::use_awaitable);
+//   co_await host.async_create(groups::GroupId(7), plan, asio::use_awaitable);
+//   auto counter = co_await host.async_open<Counter>(groups::GroupId(7), asio::use_awaitable);
 //
 // Calls take completion tokens, and may come from any thread, as those of a Node. They ignore
 // cancellations. Those about one group end by the time-outs of HostOptions::machines.
 #pragma once
 
+#include <chrono>
 #include <concepts>
 #include <memory>
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include <synod/groups/detail/host_core.hpp>
 #include <synod/groups/group_storages.hpp>
@@ -30,6 +32,9 @@ namespace synod::groups {
 // context must outlive the host and all nodes that it gave out.
 class Host {
  public:
+  // How long async_move() and async_drain() wait, unless they are told.
+  static constexpr Duration kDefaultWait = std::chrono::minutes(10);
+
   // Group 0 and each other group get a strand of their own on `executor`.
   Host(const asio::any_io_executor& executor, HostOptions options, CommunicatorFactory communicator,
        std::unique_ptr<GroupStorages> storages);
@@ -51,12 +56,19 @@ class Host {
     });
   }
   // Adds a decoration to group 0. Use decorate_recommended(host): without delegation, each machine
-  // that changes the catalog of groups takes the lead of group 0.
+  // that changes the catalog of groups takes the lead of group 0. The host adds MemberControl if
+  // you do not.
   template <std::derived_from<Decoration> T>
   T& decorate(std::unique_ptr<T> decoration) {
     T& reference = *decoration;
-    core_->machines()->add(std::move(decoration));
+    core_->decorate(std::move(decoration));
     return reference;
+  }
+  // Erases what the application keeps of a group on this machine, such as its database. The host
+  // calls it on the strand of group 0 when the group is removed or has moved away, after the node
+  // has stopped. It calls it again after an error or a crash, until it has erased the storage.
+  void on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
+    core_->on_erase(std::move(eraser));
   }
 
   // --- Life --------------------------------------------------------------------------------------
@@ -72,12 +84,18 @@ class Host {
   auto async_shut_down(Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::shut_down);
   }
+  // Completes when the host has stopped: void(absl::Status), Ok after a shutdown. It stops by
+  // itself, with the reason, if the node of group 0 or the shared journal fails.
+  template <class Token>
+  auto async_wait_stopped(Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::wait_stopped);
+  }
   // void(HostStatus).
   template <class Token>
   auto async_status(Token&& token) {
     return call<HostStatus, Token>(token, &HostCore::status);
   }
-  // The node of group 0, for the ports of the library. If it stops, all groups here are cut off.
+  // The node of group 0, for the ports of the library. Its members are the machines.
   [[nodiscard]] const NodeCorePtr& core() const { return core_->machines(); }
   // Likewise.
   [[nodiscard]] const HostCorePtr& host_core() const { return core_; }
@@ -86,16 +104,30 @@ class Host {
 
   // Records a new group, at any machine: void(absl::Status). Its members then found it, as soon as
   // all of them run. Ok also if the group exists with this plan, so a repeat is harmless.
-  // AlreadyExists: it has another plan. FailedPrecondition: it was removed. ResourceExhausted:
-  // HostOptions::groups_max. InvalidArgument: the plan is invalid. Other errors are an append's.
+  // AlreadyExists: it has another plan. FailedPrecondition: it was removed, or there are too few
+  // machines. ResourceExhausted: HostOptions::groups_max. InvalidArgument: the plan is invalid.
+  // Other errors are an append's.
   template <class Token>
   auto async_create(GroupId group, const GroupPlan& plan, Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::create, group, plan);
   }
+  // The same for up to 65,536 groups. It records all of them or none.
+  template <class Token>
+  auto async_create_all(const std::vector<GroupId>& groups, const GroupPlan& plan, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::create_all, groups, plan);
+  }
+  // Records a group whose storage was put on this machine before the start: void(absl::Status).
+  // FailedPrecondition: there is no such storage. Otherwise as async_create(). If another group
+  // has this id, the host takes the storage for an old copy of that one, and may erase it.
+  template <class Token>
+  auto async_adopt(GroupId group, const AdoptedGroup& adopted, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::adopt, group, adopted);
+  }
   // Waits until the group serves on this machine: void(absl::StatusOr<std::shared_ptr<Node<S>>>).
-  // The host shuts the node down when the group is removed. NotFound: the group was never created,
-  // or is removed. FailedPrecondition: this machine is no member. DeadlineExceeded: the group is
-  // not founded yet. Other errors are those of a read, or the reason why the node has failed.
+  // The host shuts the node down if the group is removed, moves away or fails; then open it again.
+  // NotFound: the group was never created, or is removed. FailedPrecondition: this machine is no
+  // member. DeadlineExceeded: it does not serve yet. Other errors are those of a read, or the
+  // reason why the node has failed.
   template <class S, class Token>
   auto async_open(GroupId group, Token&& token) {
     using Result = absl::StatusOr<std::shared_ptr<Node<S>>>;
@@ -112,12 +144,47 @@ class Host {
   auto async_locate(GroupId group, Token&& token) {
     return call<absl::StatusOr<GroupLocation>, Token>(token, &HostCore::locate, group);
   }
+  // The same for all groups, by ascending id, after a linearizable read:
+  // void(absl::StatusOr<std::vector<GroupLocation>>).
+  template <class Token>
+  auto async_list(Token&& token) {
+    return call<absl::StatusOr<std::vector<GroupLocation>>, Token>(token, &HostCore::list);
+  }
   // Records that the group is removed, for good: void(absl::Status). Each member stops its node and
   // erases its storage when it learns of that; until then the node may still answer. Ok also if the
   // group was removed before. NotFound: it was never created. Other errors are an append's.
   template <class Token>
   auto async_remove(GroupId group, Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::remove, group);
+  }
+
+  // --- Placement ---------------------------------------------------------------------------------
+  // Call these at any machine. After DeadlineExceeded the work goes on, and a repeat waits again.
+
+  // Moves the group's copy from one machine to another: void(absl::Status). Ok also if it is there
+  // already. FailedPrecondition: the text says why it cannot move. Aborted: the target has failed.
+  template <class Token>
+  auto async_move(GroupId group, NodeId from, NodeId to, Duration wait, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::move, group, from, to, wait);
+  }
+  template <class Token>
+  auto async_move(GroupId group, NodeId from, NodeId to, Token&& token) {
+    return async_move(group, from, to, kDefaultWait, std::forward<Token>(token));
+  }
+  // Moves the machine's leads and copies to others, and gives it no new ones, also after its
+  // restart: void(absl::StatusOr<Remainder>), when nothing more can move. Aborted: it was undone.
+  template <class Token>
+  auto async_drain(NodeId machine, Duration wait, Token&& token) {
+    return call<absl::StatusOr<Remainder>, Token>(token, &HostCore::drain, machine, wait);
+  }
+  template <class Token>
+  auto async_drain(NodeId machine, Token&& token) {
+    return async_drain(machine, kDefaultWait, std::forward<Token>(token));
+  }
+  // Undoes that: void(absl::Status). The machine takes its share again.
+  template <class Token>
+  auto async_undrain(NodeId machine, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::undrain, machine);
   }
 
  private:

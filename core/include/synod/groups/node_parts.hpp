@@ -16,7 +16,7 @@ struct NodeParts {
   GroupId group;
   asio::any_io_executor executor;
   // You may change it, but not who the node is and how it founds: `id`, `cluster`, `cluster_id`,
-  // `members`, `policy` and the options that begin with `found`.
+  // `members`, `peers`, `policy` and the options that begin with `found`.
   NodeOptions options;
   // You may wrap both.
   CommunicatorFactory communicator;

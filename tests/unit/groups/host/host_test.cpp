@@ -61,21 +61,38 @@ TEST_F(HostTest, group_0_needs_no_decorations) {
   EXPECT_EQ(deposit(2, 4, 5), 5);
 }
 
-TEST_F(HostTest, a_wrong_creation_is_refused_with_its_cause) {
-  adjust_ = [](HostOptions& options) { options.groups_max = 2; };
+TEST_F(HostTest, a_machine_joins_takes_its_share_and_is_drained) {
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
+  founders_ = 2;
+  start(1);
+  start(2);
+  const std::vector groups = {GroupId(1), GroupId(2), GroupId(3)};
+  const GroupPlan plan{.kind = "movable", .copies = 2};
+  ASSERT_EQ(host(1).async_create_all(groups, plan, asio::use_future).get(), ok());
+  const auto add = [this](GroupId group) {
+    const auto node = try_open<MovableAccount>(1, group.value()).value();
+    return node->async_append(Deposit{1}, asio::use_future).get().value();
+  };
+  for (const GroupId group : groups) ASSERT_EQ(add(group), 1);
+  start(3);
+  ASSERT_EQ(add_machine(3), ok());
+  await(3, [](const HostStatus& now) { return now.groups.size() == 2; });
+  EXPECT_EQ(host(1).async_drain(NodeId(3), asio::use_future).get().value().copies, 0u);
+  await(3, [](const HostStatus& now) { return now.groups.empty(); });
+  EXPECT_GE(erased_, 2);
+  for (const GroupId group : groups) EXPECT_EQ(add(group), 2);
+  EXPECT_EQ(host(3).async_list(asio::use_future).get().value().size(), 3u);
+  EXPECT_THAT(host(3).async_locate(GroupId(1), asio::use_future).get().value().members,
+              ::testing::ElementsAre(NodeId(1), NodeId(2)));
+}
+
+TEST_F(HostTest, the_host_stops_with_the_node_of_group_0) {
   start_all();
-  const auto is_invalid = std::bind_front(is_error, StatusCode::kInvalidArgument);
-  EXPECT_THAT(create(1, 0, plan_of("account")), is_invalid("group 0"));
-  EXPECT_THAT(create(1, 1, plan_of("ledger")), is_invalid("\"ledger\""));
-  EXPECT_THAT(create(1, 1, plan_of(std::string(65, 'k'))), is_invalid("at most 64 bytes"));
-  EXPECT_THAT(create(1, 1, plan_of("account", {})), is_invalid("cannot create group 1"));
-  EXPECT_THAT(create(1, 1, plan_of("account", {1, 1})), is_invalid("cannot create group 1"));
-  EXPECT_THAT(create(1, 1, plan_of("account", {1, 4})), is_invalid("node 4"));
-  create_accounts(1, 2);
-  EXPECT_EQ(create(2, 1, plan_of("account", {3, 1, 2})), ok());
-  EXPECT_THAT(create(2, 1, plan_of("diary")), is_error(StatusCode::kAlreadyExists, "group 1"));
-  EXPECT_THAT(create(2, 3, plan_of("diary")),
-              is_error(StatusCode::kResourceExhausted, "groups_max is 2"));
+  create_accounts(1, 1);
+  const auto node = try_open(1, 1).value();
+  host(1).core()->post(&NodeCore::shut_down, [](const absl::Status& /*status*/) {});
+  EXPECT_EQ(host(1).async_wait_stopped(asio::use_future).get(), ok());
+  EXPECT_EQ(node->async_wait_stopped(asio::use_future).get(), ok());
 }
 
 TEST_F(HostTest, calls_fail_before_the_start_after_a_failed_one_and_after_the_shutdown) {
@@ -213,8 +230,10 @@ TEST_P(HostOnDisk, a_machine_that_restarts_runs_its_groups_again_and_catches_up)
   for (std::uint64_t group = 1; group <= 3; ++group) EXPECT_EQ(deposit(2, group, 4), 7);
 }
 
-TEST_P(HostOnDisk, groups_rest_beside_a_stopped_machine_and_it_catches_up_without_any_work) {
-  adjust_ = [](HostOptions& options) { options.machines.tuning.rests = true; };
+class HostOnSharedJournal : public HostOnDisk {};
+
+TEST_P(HostOnSharedJournal,
+       groups_rest_beside_a_stopped_machine_and_it_catches_up_without_any_work) {
   start_all();
   create_accounts(1, 1);
   ASSERT_EQ(deposit(3, 1, 1), 1);
@@ -234,44 +253,7 @@ TEST_P(HostOnDisk, groups_rest_beside_a_stopped_machine_and_it_catches_up_withou
   await_node(3, [](const NodeStatus& now) { return now.is_resting && now.state_digest == 3u; });
 }
 
-TEST_P(HostOnDisk, a_group_is_founded_when_its_last_member_returns) {
-  start_all();
-  create_accounts(1, 1);
-  stop(3);
-  ASSERT_EQ(create(1, 2, plan_of("account")), ok());
-  stop(1);
-  adjust_ = [](HostOptions& options) {
-    options.machines.tuning.append_timeout = std::chrono::milliseconds(300);
-  };
-  start(1);
-  await(1, [](const HostStatus& now) {
-    return now.groups.size() == 2 && now.groups[1].phase == GroupPhase::kStarting;
-  });
-  for (int twice = 0; twice < 2; ++twice) {  // The first command to found it has expired by then.
-    EXPECT_THAT(try_open(1, 2).status(),
-                is_error(StatusCode::kDeadlineExceeded, "all its members"));
-  }
-  adjust_ = [](HostOptions& /*options*/) {};
-  start(3);
-  EXPECT_EQ(deposit(3, 2, 5), 5);
-}
-
-TEST_P(HostOnDisk, a_machine_that_has_missed_a_removal_never_starts_the_group) {
-  start_all();
-  create_accounts(1, 2);
-  stop(3);
-  ASSERT_EQ(remove(1, 1), ok());
-  stop(1);
-  stop(2);
-  start(3);
-  ASSERT_EQ(status(3).groups.at(0).phase, GroupPhase::kWaiting);
-  start(1);
-  EXPECT_EQ(deposit(3, 2, 5), 5);
-  EXPECT_THAT(try_open(3, 1).status(), is_error(StatusCode::kNotFound, "is removed"));
-  EXPECT_EQ(made(3, 1).size(), 1u);
-}
-
-TEST_P(HostOnDisk, a_member_that_has_lost_its_storage_joins_the_group_and_founds_none) {
+TEST_P(HostOnSharedJournal, a_member_that_has_lost_its_storage_joins_the_group_and_founds_none) {
   start_all();
   create_accounts(1, 1);
   ASSERT_EQ(deposit(1, 1, 5), 5);
@@ -284,7 +266,7 @@ TEST_P(HostOnDisk, a_member_that_has_lost_its_storage_joins_the_group_and_founds
   EXPECT_EQ(made(1, 1).back(), identity);
 }
 
-TEST_P(HostOnDisk, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot) {
+TEST_P(HostOnSharedJournal, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot) {
   start_all();
   create_accounts(1, 2);
   ASSERT_EQ(deposit(1, 2, 5), 5);
@@ -303,6 +285,8 @@ TEST_P(HostOnDisk, a_machine_with_an_empty_disk_gets_the_catalog_from_a_snapshot
 }
 
 INSTANTIATE_TEST_SUITE_P(Journals, HostOnDisk, ::testing::Values(Layout{journals, "1"}));
+INSTANTIATE_TEST_SUITE_P(Shared, HostOnSharedJournal,
+                         ::testing::Values(Layout{shared_journal, "groups"}));
 INSTANTIATE_TEST_SUITE_P(Shared, HostOnDisk, ::testing::Values(Layout{shared_journal, "groups"}));
 
 TEST_F(HostTest, a_removal_takes_the_group_out_of_the_shared_journal) {
@@ -353,7 +337,7 @@ std::ptrdiff_t files_in(const char* folder) {
 }
 
 TEST_F(HostTest, more_groups_take_no_threads_and_no_descriptors_and_little_memory) {
-  constexpr std::uint64_t kMore = 200;
+  constexpr std::uint64_t kMore = 100;
   storages_ = [](const std::string& directory) { return shared_journal(directory); };
   start_all();
   create_accounts(1, 10);

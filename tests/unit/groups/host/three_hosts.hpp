@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -9,6 +10,7 @@
 #include <gmock/gmock.h>
 #include <cereal/types/string.hpp>
 
+#include <synod/decorations/membership.hpp>
 #include <synod/groups/host.hpp>
 #include <synod/log.hpp>
 
@@ -18,6 +20,11 @@ namespace synod::groups::test {
 
 using synod::test::Account;
 using synod::test::Deposit;
+
+struct MovableAccount : Account {
+  auto components() { return std::tie(members); }
+  Membership members;
+};
 
 // The second type of state. Its constructor takes an argument.
 struct Diary {
@@ -59,7 +66,8 @@ class ThreeHosts : public ::testing::Test {
     HostOptions options;
     options.machines.id = NodeId(id);
     options.machines.cluster = "hosts";
-    options.machines.members = machines_;
+    (id <= founders_ ? options.machines.members : options.machines.peers) =
+        std::vector(machines_.begin(), machines_.begin() + static_cast<std::ptrdiff_t>(founders_));
     options.machines.founding_delay = Duration::zero();
     options.machines.tuning.append_timeout = std::chrono::seconds(60);
     options.machines.log = [](const LogRecord& /*record*/) {};
@@ -74,6 +82,15 @@ class ThreeHosts : public ::testing::Test {
       decorate_recommended(node);
       return node;
     });
+    host(id).define("movable", [](NodeParts parts) {
+      Node<MovableAccount> node = parts.make<MovableAccount>();
+      decorate_recommended(node);
+      return node;
+    });
+    host(id).on_erase([this](GroupId /*group*/) {
+      ++erased_;
+      return ok();
+    });
     host(id).define("diary", [](NodeParts parts) { return parts.make<Diary>(arguments("empty")); });
     return host(id);
   }
@@ -82,6 +99,17 @@ class ThreeHosts : public ::testing::Test {
     for (std::uint64_t id = 1; id <= 3; ++id) start(id);
   }
   void stop(std::uint64_t id) { ASSERT_EQ(host(id).async_shut_down(asio::use_future).get(), ok()); }
+
+  absl::Status add_machine(std::uint64_t id) {
+    std::promise<absl::Status> added;
+    auto result = added.get_future();
+    link_to(host(1).core())
+        ->call(
+            &MemberControl::change,
+            [own = std::move(added)](const absl::Status& done) mutable { own.set_value(done); },
+            MemberChange().add(NodeId(id), machines_.at(id - 1).address));
+    return result.get();
+  }
 
   absl::Status create(std::uint64_t id, std::uint64_t group, const GroupPlan& plan) {
     return host(id).async_create(GroupId(group), plan, asio::use_future).get();
@@ -151,6 +179,8 @@ class ThreeHosts : public ::testing::Test {
   std::function<void(HostOptions&)> adjust_ = [](HostOptions& /*options*/) {};
   Storages storages_ = [](const std::string& /*directory*/) { return memories(); };
   bool decorates_machines_ = true;
+  std::uint64_t founders_ = 3;
+  std::atomic<int> erased_ = 0;
 
  private:
   void note_made(const NodeParts& parts) {

@@ -7,6 +7,8 @@
 #include <memory>
 #include <string>
 #include <typeinfo>
+#include <utility>
+#include <vector>
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/statusor.h>
@@ -24,7 +26,8 @@ struct AnyNode {
 };
 using NodeMaker = absl::AnyInvocable<AnyNode(NodeParts)>;
 
-// All calls may come from any thread. Host describes them. Each `done` is called once.
+// All calls may come from any thread. Host describes them. Each `done` is called once, on the
+// strand of group 0.
 class HostCore {
  public:
   template <class Result>
@@ -34,11 +37,25 @@ class HostCore {
 
   [[nodiscard]] virtual const NodeCorePtr& machines() const = 0;
   virtual void define(std::string kind, NodeMaker maker) = 0;
+  virtual void decorate(std::unique_ptr<Decoration> decoration) = 0;
+  virtual void on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) = 0;
   virtual void start(Done<absl::Status> done) = 0;
-  virtual void create(GroupId group, GroupPlan plan, Done<absl::Status> done) = 0;
+  void create(GroupId group, GroupPlan plan, Done<absl::Status> done) {
+    create_all({group}, std::move(plan), std::move(done));
+  }
+  virtual void create_all(std::vector<GroupId> groups, GroupPlan plan, Done<absl::Status> done) = 0;
+  virtual void adopt(GroupId group, AdoptedGroup adopted, Done<absl::Status> done) = 0;
+  // As open(), but it gives the node as soon as there is one, also one that has failed.
+  virtual void inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done) = 0;
   virtual void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) = 0;
   virtual void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) = 0;
   virtual void remove(GroupId group, Done<absl::Status> done) = 0;
+  virtual void list(Done<absl::StatusOr<std::vector<GroupLocation>>> done) = 0;
+  virtual void move(GroupId group, NodeId from, NodeId to, Duration wait,
+                    Done<absl::Status> done) = 0;
+  virtual void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) = 0;
+  virtual void undrain(NodeId machine, Done<absl::Status> done) = 0;
+  virtual void wait_stopped(Done<absl::Status> done) = 0;
   virtual void status(Done<HostStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
 };

@@ -1,4 +1,4 @@
-#include "groups/catalog.hpp"
+#include "groups/catalog/catalog.hpp"
 
 #include <sstream>
 
@@ -16,11 +16,11 @@ class CatalogTest : public ::testing::Test {
  protected:
   absl::Status apply(const CatalogChange& change) {
     round_ = round_.next();
-    return std::get<Catalog::Outcome>(catalog_.apply({round_, {}}, entry_of(change), local_))
+    return std::get<Catalog::Outcome>(catalog_.apply({round_, {}}, entry_of({change}), local_))
         .status();
   }
   absl::Status create(std::uint64_t group, std::uint64_t machine = 1, std::uint64_t max = 1000) {
-    return apply(Creation{GroupId(group), {"kind", {{NodeId(machine)}}}, max});
+    return apply(Creation{{GroupId(group)}, {"kind", {{NodeId(machine)}}}, max});
   }
   void reload() {
     std::stringstream bytes;
@@ -99,8 +99,50 @@ TEST_F(CatalogTest, the_limit_counts_the_groups_of_each_machine) {
   EXPECT_TRUE(create(3, 1, 2).ok());
 }
 
+TEST_F(CatalogTest, a_move_ends_when_quorums_of_its_members_report_it_and_not_an_earlier_one) {
+  const GroupId group(7);
+  const GroupPlan plan{"kind", {{NodeId(1)}, {NodeId(2)}, {NodeId(3)}}};
+  ASSERT_TRUE(apply(Creation{{group}, plan, 9}).ok());
+  ASSERT_TRUE(apply(Foundation{group, ClusterId(1), NodeId(1), true}).ok());
+  ASSERT_TRUE(apply(Departure{group, NodeId(1), NodeId(4), 9}).ok());
+  for (const auto& [move, machine] : {std::pair(1u, 1u), {1u, 2u}, {1u, 2u}, {0u, 3u}}) {
+    ASSERT_TRUE(apply(Arrival{group, move, NodeId(machine), true}).ok());
+  }
+  reload();
+  ASSERT_TRUE(catalog_.moving().contains(group));
+  ASSERT_TRUE(apply(Arrival{group, 1, NodeId(4), true}).ok());
+  EXPECT_FALSE(catalog_.find(group)->has_copy_on(NodeId(1)));
+  EXPECT_EQ(catalog_.loads().at(NodeId(4)).leads, 1);
+}
+
+TEST_F(CatalogTest, a_group_that_gains_the_component_moves_only_when_all_members_have_it) {
+  const GroupId group(7);
+  ASSERT_TRUE(apply(Creation{{group}, {"kind", {{NodeId(1)}, {NodeId(2)}}}, 9}).ok());
+  ASSERT_TRUE(apply(Foundation{group, ClusterId(1), NodeId(1), false}).ok());
+  ASSERT_TRUE(apply(Foundation{group, ClusterId(1), NodeId(1), true}).ok());
+  EXPECT_FALSE(catalog_.find(group)->can_move);
+  ASSERT_TRUE(apply(Foundation{group, ClusterId(1), NodeId(2), true}).ok());
+  EXPECT_TRUE(catalog_.find(group)->can_move);
+}
+
+TEST_F(CatalogTest, a_restored_group_has_only_the_survivor_unless_it_cannot_move) {
+  const GroupPlan plan{"kind", {{NodeId(1)}, {NodeId(2)}}};
+  ASSERT_TRUE(apply(Creation{{GroupId(7), GroupId(8)}, plan, 9}).ok());
+  for (const std::uint64_t group : {7u, 8u}) {
+    ASSERT_TRUE(apply(Foundation{GroupId(group), ClusterId(1), NodeId(1), group == 7}).ok());
+    ASSERT_TRUE(catalog_.change(Restoration{GroupId(group), NodeId(2), ClusterId(5)}).ok());
+  }
+  reload();
+  const GroupRecord& restored = *catalog_.find(GroupId(7));
+  EXPECT_EQ(restored.identity, ClusterId(5));
+  EXPECT_EQ(restored.members, std::vector<Member>{{NodeId(2)}});
+  EXPECT_EQ(restored.copies_wanted(), 2u);
+  EXPECT_EQ(catalog_.find(GroupId(8))->members, plan.members);
+}
+
 TEST_F(CatalogTest, an_unknown_entry_is_not_skipped) {
-  EXPECT_TRUE(std::holds_alternative<Eject>(catalog_.apply({}, Payload::copy_of("\x09"), local_)));
+  EXPECT_TRUE(
+      std::holds_alternative<Eject>(catalog_.apply({}, Payload::copy_of("\x01\x63\x01"), local_)));
 }
 
 }  // namespace

@@ -1,0 +1,68 @@
+// File: group_plan.hpp
+//
+// What a group is created with, where it runs, and how a host places groups.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include <synod/cluster.hpp>
+#include <synod/groups/group_id.hpp>
+
+namespace synod::groups {
+
+// Give either `members` or `copies`. A group can move only if its state holds a synod::Membership.
+struct GroupPlan {
+  std::string kind = {};  // As in Host::define().
+  // Their ids are those of machines, and their addresses are ignored. A copy leaves its machine
+  // only on command, or if the machine is drained or removed.
+  std::vector<Member> members = {};
+  QuorumPolicy policy = {};
+  // The hosts choose so many machines, and move copies to keep the machines even.
+  std::uint32_t copies = 0;
+
+  friend bool operator==(const GroupPlan&, const GroupPlan&) = default;
+  static auto fields(auto& m) { return std::tie(m.kind, m.members, m.policy, m.copies); }
+};
+
+// A cluster that was founded elsewhere, and whose only member is now one machine.
+struct AdoptedGroup {
+  std::string kind = {};
+  std::string cluster = {};  // Its NodeOptions::cluster, on which its identity depends.
+  ClusterId identity = {};
+  std::uint32_t copies = 1;  // It grows to so many.
+};
+
+// Where a group runs, as far as one machine knows.
+struct GroupLocation {
+  std::string kind;
+  std::vector<NodeId> members;  // Machines, by ascending id.
+  NodeId leader;                // The member that should lead. Another one may lead for now.
+  GroupId group = {};
+};
+
+// Give all machines the same values.
+struct PlacementOptions {
+  // Whether groups that were created with `copies` move until the machines are even.
+  bool spreads_copies = true;
+  // Whether the member that should lead asks for the lead.
+  bool spreads_leaders = true;
+  // The hosts begin no move by themselves for a machine that takes part in so many.
+  std::uint32_t moves_max = 16;
+  // The groups that a machine loads or founds at once. Each counts for a second at most.
+  std::uint32_t starts_max = 256;
+  // A move is given up if its target is unheard for this long. That machine, like one that cannot
+  // run a group, then gets no copy for as long again.
+  Duration patience = std::chrono::seconds(30);
+};
+
+// What stays on a machine that is drained.
+struct Remainder {
+  std::uint64_t copies = 0;
+  std::string reason = {};  // Why the first of them cannot move, for a person.
+};
+
+}  // namespace synod::groups

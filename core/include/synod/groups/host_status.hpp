@@ -1,0 +1,95 @@
+// File: host_status.hpp
+//
+// What a host of groups reports. Asking for it wakes no group.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <absl/status/status.h>
+
+#include <synod/groups/group_id.hpp>
+#include <synod/groups/link_options.hpp>
+#include <synod/groups/memory_status.hpp>
+#include <synod/groups/storage_hooks.hpp>
+#include <synod/node_status.hpp>
+
+namespace synod::groups {
+
+// The life of a group on one machine.
+enum class GroupPhase : std::uint8_t {
+  kWaiting,   // For its turn to start, or until a quorum of the machines confirms that it exists.
+  kStarting,  // Its node loads, founds the group, or catches up as the target of a move.
+  kServing,   // Host::async_open() gives its node.
+  kFailed,    // If the cause may pass, the host starts it again after a pause.
+  kClosing,   // It is removed or has moved away, or the host shuts down.
+};
+[[nodiscard]] std::string_view to_string(GroupPhase phase);
+
+struct MoveStatus {
+  GroupId group;
+  NodeId from;  // 0: the group grows.
+  NodeId to;
+  bool is_abandoned = false;  // It ends with the members that the group has then.
+};
+
+// From the NodeStatus of a group's node. The counts begin anew with each node.
+struct NodeSummary {
+  NodeId leader;  // 0: none is known. At rest it may have died since.
+  bool leads = false;
+  bool is_resting = false;
+  bool votes = false;
+  RoundNum applied;
+  std::uint64_t lag = 0;         // Rounds that the node has heard of, and not applied.
+  std::uint64_t held_bytes = 0;  // Entries in memory.
+  std::uint64_t storage_bytes = 0;
+  // Appends that callers began at this node, by their fate.
+  std::uint64_t appends_ok = 0;
+  std::uint64_t appends_failed = 0;
+  std::uint64_t appends_unknown = 0;
+  std::uint64_t reads = 0;
+  std::uint64_t leader_changes = 0;
+};
+
+struct GroupStatus {
+  GroupId id;
+  std::string kind = {};
+  GroupPhase phase = GroupPhase::kWaiting;
+  absl::Status failure = {};  // For kFailed and kClosing.
+  std::vector<NodeId> members = {};
+  NodeId intended_leader = {};
+  bool can_move = false;  // Its state holds a synod::Membership.
+  std::optional<MoveStatus> move = {};
+  // If the node does not answer within a second, these are its last values.
+  NodeSummary node = {};
+};
+
+struct MachineStatus {
+  NodeId id;
+  bool is_member = false;  // Of group 0. A removed machine is listed while it has copies.
+  bool is_heard = false;   // By the machine that reports.
+  bool is_draining = false;
+  std::uint64_t copies = 0;  // With those that move to it.
+  std::uint64_t intended_leads = 0;
+};
+
+// The whole cluster, from this machine's copy of the catalog.
+struct PlacementStatus {
+  std::uint64_t groups = 0;
+  std::vector<MachineStatus> machines;  // By ascending id.
+  std::vector<MoveStatus> moves;        // By ascending group.
+};
+
+struct HostStatus {
+  NodeStatus machines;              // Of group 0.
+  std::vector<GroupStatus> groups;  // Those of this machine, by ascending id.
+  LinkStatus links;
+  PlacementStatus placement;
+  MemoryStatus memory;
+  StorageStatus storage;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,132 @@
+#include "groups/catalog/catalog.hpp"
+
+#include <iterator>
+#include <utility>
+
+#include <synod/fields.hpp>
+
+namespace synod::groups {
+namespace {
+
+struct SavedGroup {
+  GroupId group;
+  GroupRecord record;
+  static auto fields(auto& m) { return std::tie(m.group, m.record); }
+};
+struct SavedRange {
+  GroupId first;
+  GroupId last;
+  static auto fields(auto& m) { return std::tie(m.first, m.last); }
+};
+struct SavedCatalog {
+  RoundNum changed_in;
+  std::vector<SavedGroup> groups = {};
+  std::vector<SavedRange> removed = {};
+  std::vector<Drain> drains = {};
+  static auto fields(auto& m) { return std::tie(m.changed_in, m.groups, m.removed, m.drains); }
+};
+
+}  // namespace
+
+Payload entry_of(const CatalogChanges& changes) { return to_payload(changes); }
+
+std::variant<Catalog::Outcome, Eject> Catalog::apply(const ApplyContext& context,
+                                                     const Entry& entry, Local& local) {
+  CatalogChanges changes;
+  if (!from_bytes(entry.bytes(), changes)) {
+    return Eject{"this program cannot read a change to the catalog of groups"};
+  }
+  touched_.clear();
+  absl::Status status;
+  for (const CatalogChange& each : changes) status.Update(change(each));
+  if (!touched_.empty()) changed_in_ = context.round;
+  for (const std::optional<GroupId>& group : std::exchange(touched_, {})) {
+    if (local.on_change != nullptr) local.on_change(*this, group);
+  }
+  return Outcome{status.code(), std::string(status.message())};
+}
+
+absl::Status Catalog::change(const CatalogChange& change) {
+  return std::visit([this](const auto& each) { return on(each); }, change);
+}
+
+void Catalog::on_loaded(Local& local) const {
+  if (local.on_change != nullptr) local.on_change(*this, std::nullopt);
+}
+
+void Catalog::add(GroupId group, GroupRecord record) {
+  count(record, 1);
+  if (record.move.has_value()) moving_.insert(group);
+  groups_.emplace(group, std::move(record));
+  touched_.insert(group);
+}
+
+GroupRecord Catalog::take(GroupId group) {
+  GroupRecord record = std::move(groups_.extract(group).mapped());
+  count(record, -1);
+  moving_.erase(group);
+  touched_.insert(group);
+  return record;
+}
+
+void Catalog::edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change) {
+  GroupRecord record = take(group);
+  change(record);
+  add(group, std::move(record));
+}
+
+void Catalog::count(const GroupRecord& record, std::int64_t step) {
+  loads_[record.leader].leads += step;
+  const auto count_copy = [this, step](NodeId machine) {
+    if ((loads_[machine].copies += step) == 0) loads_.erase(machine);
+  };
+  for (const Member& member : record.members) count_copy(member.id);
+  if (record.move.has_value()) count_copy(record.move->to);
+}
+
+const GroupRecord* Catalog::find(GroupId group) const {
+  const auto found = groups_.find(group);
+  return found != groups_.end() ? &found->second : nullptr;
+}
+
+bool Catalog::is_removed(GroupId group) const {
+  const auto above = removed_.upper_bound(group);
+  return above != removed_.begin() && std::prev(above)->second >= group;
+}
+
+absl::Status Catalog::absence_of(GroupId group) const {
+  return absl::NotFoundError(describe(group) +
+                             (is_removed(group) ? " is removed" : " was never created"));
+}
+
+absl::Status Catalog::check_copy(GroupId group, NodeId machine) const {
+  const GroupRecord* const record = find(group);
+  if (record == nullptr) return absence_of(group);
+  if (record->has_copy_on(machine)) return absl::OkStatus();
+  std::string members;
+  for (const Member& member : record->members) members += " " + to_string(member.id);
+  return absl::FailedPreconditionError(describe(group) + " does not run on " +
+                                       machine_name(machine) + ", but on:" + members);
+}
+
+std::string Catalog::to_text() const {
+  SavedCatalog saved{changed_in_};
+  for (const auto& [group, record] : groups_) saved.groups.push_back({group, record});
+  for (const auto& [first, last] : removed_) saved.removed.push_back({first, last});
+  for (const auto& [machine, stage] : drains_) saved.drains.push_back({machine, stage});
+  return std::string(to_payload(saved).text());
+}
+
+// The node loads each snapshot into a new object.
+bool Catalog::from_text(const std::string& text) {
+  SavedCatalog saved;
+  if (!from_bytes(std::as_bytes(std::span(text)), saved)) return false;
+  changed_in_ = saved.changed_in;
+  for (SavedGroup& each : saved.groups) add(each.group, std::move(each.record));
+  for (const SavedRange& range : saved.removed) removed_.emplace(range.first, range.last);
+  for (const Drain& drain : saved.drains) drains_.emplace(drain.machine, drain.stage);
+  touched_.clear();
+  return true;
+}
+
+}  // namespace synod::groups

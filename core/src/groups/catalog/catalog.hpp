@@ -1,0 +1,132 @@
+// The replicated state of group 0: which groups exist, where they run, and which are removed.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <variant>
+#include <vector>
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/status.h>
+#include <cereal/types/string.hpp>
+
+#include <synod/decorations/membership.hpp>
+#include <synod/state.hpp>
+
+#include "groups/catalog/changes.hpp"
+#include "groups/catalog/group_record.hpp"
+
+namespace synod::groups {
+
+// What the catalog has given to one machine.
+struct Load {
+  std::int64_t copies = 0;  // With those that move to it, or away.
+  std::int64_t leads = 0;
+};
+using Loads = std::map<NodeId, Load>;
+
+// A group goes from unknown to created, perhaps to founded, to removed, and never back. It has at
+// most one move at a time. catalog_groups.cpp has the changes of its life, and catalog_moves.cpp
+// those of its place.
+class Catalog {
+ public:
+  // Removed groups with consecutive ids share a range. Past so many ranges, creations are refused.
+  static constexpr std::size_t kRemovedRangesMax = 1u << 20;
+
+  using Entry = Payload;  // From entry_of().
+  struct Outcome {
+    absl::StatusCode code = absl::StatusCode::kOk;
+    std::string text = {};
+
+    [[nodiscard]] absl::Status status() const { return {code, text}; }
+    template <class Archive>
+    void serialize(Archive& archive) {
+      archive(code, text);
+    }
+  };
+  struct Local {
+    // Called for each group that has changed. Without a group, anything may have changed.
+    std::function<void(const Catalog&, std::optional<GroupId>)> on_change;
+  };
+
+  std::variant<Outcome, Eject> apply(const ApplyContext& context, const Entry& entry, Local& local);
+  void on_loaded(Local& local) const;
+  auto components() { return std::tie(machines_); }
+  template <class Archive>
+  void save(Archive& archive, std::uint32_t /*version*/) const {
+    archive(to_text());
+  }
+  template <class Archive>
+  void load(Archive& archive, std::uint32_t /*version*/) {
+    std::string text;
+    archive(text);
+    if (!from_text(text)) throw cereal::Exception("the catalog of groups is malformed");
+  }
+
+  // As an entry with this change, for a catalog that no node runs.
+  absl::Status change(const CatalogChange& change);
+
+  // Null if the group was never created, or is removed.
+  [[nodiscard]] const GroupRecord* find(GroupId group) const;
+  [[nodiscard]] bool is_removed(GroupId group) const;
+  // NotFound, with the reason why find() gives null.
+  [[nodiscard]] absl::Status absence_of(GroupId group) const;
+  // Ok if `machine` has a copy. Otherwise an error of Host::async_open().
+  [[nodiscard]] absl::Status check_copy(GroupId group, NodeId machine) const;
+  [[nodiscard]] const std::map<GroupId, GroupRecord>& groups() const { return groups_; }
+  [[nodiscard]] const std::set<GroupId>& moving() const { return moving_; }
+  // Of the machines that have copies.
+  [[nodiscard]] const Loads& loads() const { return loads_; }
+  [[nodiscard]] const std::map<NodeId, DrainStage>& drains() const { return drains_; }
+  // The round of the last change.
+  [[nodiscard]] RoundNum changed_in() const { return changed_in_; }
+
+ private:
+  absl::Status on(const Creation& creation);
+  absl::Status on(const Foundation& foundation);
+  absl::Status on(const Removal& removal);
+  absl::Status on(const Adoption& adoption);
+  absl::Status on(const Restoration& restoration);
+  absl::Status on(const Departure& departure);
+  absl::Status on(const Abandonment& abandonment);
+  absl::Status on(const Arrival& arrival);
+  absl::Status on(const Appointment& appointment);
+  absl::Status on(const Drain& drain);
+
+  [[nodiscard]] absl::Status check_id(GroupId group) const;
+  [[nodiscard]] absl::Status choose_members(GroupId group, const Creation& creation, Loads& loads,
+                                            std::vector<Member>& members) const;
+  [[nodiscard]] absl::Status check_departure(const Departure& departure) const;
+  void note_removed(GroupId group);
+
+  // Only these change `groups_`, and what is derived from it.
+  void add(GroupId group, GroupRecord record);
+  GroupRecord take(GroupId group);
+  void edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change);
+  void count(const GroupRecord& record, std::int64_t step);
+
+  [[nodiscard]] std::string to_text() const;
+  [[nodiscard]] bool from_text(const std::string& text);
+
+  Membership machines_;
+  RoundNum changed_in_;
+  std::map<GroupId, GroupRecord> groups_;
+  std::map<GroupId, GroupId> removed_;  // The first and the last of each range.
+  std::map<NodeId, DrainStage> drains_;
+  Loads loads_;
+  std::set<GroupId> moving_;
+  std::set<std::optional<GroupId>> touched_;  // By the present entry.
+};
+
+// ResourceExhausted if the machine may get no further copy.
+[[nodiscard]] absl::Status check_room(const Loads& loads, NodeId machine, std::uint64_t groups_max);
+// Of the members that may propose, the first with the fewest leads.
+[[nodiscard]] NodeId choose_leader(const std::vector<Member>& members, const Loads& loads);
+
+}  // namespace synod::groups

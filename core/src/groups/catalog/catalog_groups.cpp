@@ -1,0 +1,181 @@
+// How groups enter the catalog, and leave it.
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include <synod/hash.hpp>
+
+#include "base/add_once.hpp"
+#include "groups/catalog/catalog.hpp"
+
+namespace synod::groups {
+namespace {
+
+absl::Status exists_otherwise(GroupId group) {
+  return absl::AlreadyExistsError(describe(group) + " exists with another plan");
+}
+
+absl::Status cannot_create(GroupId group, const absl::Status& cause) {
+  return {cause.code(), "cannot create " + describe(group) + ": " + std::string(cause.message())};
+}
+
+Load load_of(const Loads& loads, NodeId machine) {
+  const auto found = loads.find(machine);
+  return found != loads.end() ? found->second : Load();
+}
+
+}  // namespace
+
+absl::Status check_room(const Loads& loads, NodeId machine, std::uint64_t groups_max) {
+  const std::int64_t copies = load_of(loads, machine).copies;
+  if (std::cmp_less(copies, groups_max)) return absl::OkStatus();
+  return absl::ResourceExhaustedError(machine_name(machine) + " has " + std::to_string(copies) +
+                                      " groups, and HostOptions::groups_max is " +
+                                      std::to_string(groups_max));
+}
+
+NodeId choose_leader(const std::vector<Member>& members, const Loads& loads) {
+  const auto rank = [&loads](const Member& member) {
+    return std::pair(!member.roles.propose, load_of(loads, member.id).leads);
+  };
+  return std::ranges::min_element(members, {}, rank)->id;
+}
+
+absl::Status Catalog::check_id(GroupId group) const {
+  if (is_removed(group)) {
+    return absl::FailedPreconditionError(
+        "it was removed, and an id serves only once: choose another one");
+  }
+  if (removed_.size() < kRemovedRangesMax) return absl::OkStatus();
+  return absl::ResourceExhaustedError("the ids of the removed groups form " +
+                                      std::to_string(removed_.size()) +
+                                      " ranges, which is the limit");
+}
+
+absl::Status Catalog::on(const Creation& creation) {
+  Loads loads = loads_;
+  std::map<GroupId, GroupRecord> made;
+  for (const GroupId group : creation.groups) {
+    const GroupRecord* const known = find(group);
+    if (known != nullptr && known->plan != creation.plan) return exists_otherwise(group);
+    if (known != nullptr || made.contains(group)) continue;
+    GroupRecord record{creation.plan};
+    absl::Status status = check_id(group);
+    if (status.ok()) status = choose_members(group, creation, loads, record.members);
+    if (!status.ok()) return cannot_create(group, status);
+    record.founders = record.members;
+    record.leader = choose_leader(record.members, loads);
+    ++loads[record.leader].leads;
+    made.emplace(group, std::move(record));
+  }
+  for (auto& [group, record] : made) add(group, std::move(record));
+  return absl::OkStatus();
+}
+
+// Chance decides among even machines, so that the work of a dead one goes to all others.
+absl::Status Catalog::choose_members(GroupId group, const Creation& creation, Loads& loads,
+                                     std::vector<Member>& members) const {
+  std::map<std::tuple<bool, bool, std::int64_t, std::uint64_t>, NodeId> ranked;
+  const auto rank = [&](NodeId machine, bool is_unheard) {
+    if (drains_.contains(machine)) return;
+    const std::int64_t copies = load_of(loads, machine).copies;
+    const bool is_full = std::cmp_greater_equal(copies, creation.groups_max);
+    ranked[{is_full, is_unheard, copies, mix(mix(group.value()) + machine.value())}] = machine;
+  };
+  for (const NodeId machine : creation.heard) rank(machine, false);
+  for (const NodeId machine : creation.unheard) rank(machine, true);
+  members = creation.plan.members;
+  for (const auto& [key, machine] : ranked) {
+    if (members.size() < creation.plan.copies) members.push_back({machine});
+  }
+  if (members.empty() || members.size() < creation.plan.copies) {
+    return absl::FailedPreconditionError("it needs " + std::to_string(creation.plan.copies) +
+                                         " machines that are not drained, and there are " +
+                                         std::to_string(ranked.size()));
+  }
+  std::ranges::sort(members, {}, &Member::id);
+  for (const Member& member : members) {
+    if (absl::Status room = check_room(loads, member.id, creation.groups_max); !room.ok()) {
+      return room;
+    }
+    ++loads[member.id].copies;
+  }
+  return absl::OkStatus();
+}
+
+// If a new program adds the component, the group must not move while a member has the old one.
+absl::Status Catalog::on(const Foundation& foundation) {
+  const GroupRecord* const known = find(foundation.group);
+  if (known == nullptr) return absl::OkStatus();
+  if (known->identity == ClusterId()) {
+    edit(foundation.group, [&](GroupRecord& record) {
+      record.identity = foundation.identity;
+      record.can_move = foundation.can_move;
+    });
+  } else if (known->identity == foundation.identity && foundation.can_move && !known->can_move) {
+    edit(foundation.group, [&](GroupRecord& record) {
+      add_once(record.able, foundation.machine);
+      record.can_move = std::ranges::all_of(record.members, [&record](const Member& member) {
+        return std::ranges::count(record.able, member.id) > 0;
+      });
+    });
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Catalog::on(const Removal& removal) {
+  if (find(removal.group) == nullptr) {
+    return is_removed(removal.group) ? absl::OkStatus() : absence_of(removal.group);
+  }
+  take(removal.group);
+  note_removed(removal.group);
+  return absl::OkStatus();
+}
+
+void Catalog::note_removed(GroupId group) {
+  GroupId last = group;
+  if (const auto above = removed_.extract(group.next())) last = above.mapped();
+  const auto range = removed_.emplace(group, last).first;
+  if (range == removed_.begin() || std::prev(range)->second.next() != group) return;
+  std::prev(range)->second = last;
+  removed_.erase(range);
+}
+
+absl::Status Catalog::on(const Adoption& adoption) {
+  if (const GroupRecord* const known = find(adoption.group)) {
+    const bool is_repeat = known->identity == adoption.identity && known->plan == adoption.plan;
+    return is_repeat ? absl::OkStatus() : exists_otherwise(adoption.group);
+  }
+  absl::Status status = check_id(adoption.group);
+  status.Update(check_room(loads_, adoption.machine, adoption.groups_max));
+  if (!status.ok()) return cannot_create(adoption.group, status);
+  add(adoption.group, {.plan = adoption.plan,
+                       .cluster = adoption.cluster,
+                       .identity = adoption.identity,
+                       .members = {Member{adoption.machine}},
+                       .leader = adoption.machine});
+  return absl::OkStatus();
+}
+
+// A state without the component goes on wanting its founders, so these must run the group again.
+absl::Status Catalog::on(const Restoration& restoration) {
+  const GroupRecord* const known = find(restoration.group);
+  if (known == nullptr) return absence_of(restoration.group);
+  const bool is_founded = restoration.identity != ClusterId();
+  if (is_founded && known->identity == restoration.identity) return absl::OkStatus();
+  edit(restoration.group, [&](GroupRecord& record) {
+    if (record.can_move) record.members.clear();
+    if (!record.has_member(restoration.survivor) && (is_founded || record.members.empty())) {
+      record.members.push_back({restoration.survivor});
+    }
+    std::ranges::sort(record.members, {}, &Member::id);
+    record.identity = restoration.identity;
+    record.founders = is_founded ? std::vector<Member>() : record.members;
+    record.leader = choose_leader(record.members, loads_);
+    record.move.reset();
+  });
+  drains_.clear();
+  return absl::OkStatus();
+}
+
+}  // namespace synod::groups

@@ -1,0 +1,125 @@
+// The entries of group 0. A repeat of a change does no harm.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <tuple>
+#include <variant>
+#include <vector>
+
+#include <synod/bytes.hpp>
+#include <synod/groups/group_plan.hpp>
+
+namespace synod::groups {
+
+// Limits and machines are the proposer's: machines may differ in them, but must agree on outcomes.
+struct Creation {
+  std::vector<GroupId> groups;
+  GroupPlan plan;
+  std::uint64_t groups_max = 0;
+  // For a plan with `copies`. The catalog takes an unheard machine only if it must.
+  std::vector<NodeId> heard = {};
+  std::vector<NodeId> unheard = {};
+
+  static auto fields(auto& m) {
+    return std::tie(m.groups, m.plan, m.groups_max, m.heard, m.unheard);
+  }
+};
+
+// A member's node knows its identity. The first one counts.
+struct Foundation {
+  GroupId group;
+  ClusterId identity;
+  NodeId machine = {};
+  bool can_move = false;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.identity, m.machine, m.can_move); }
+};
+
+struct Removal {
+  GroupId group;
+
+  static auto fields(auto& m) { return std::tie(m.group); }
+};
+
+// As AdoptedGroup.
+struct Adoption {
+  GroupId group;
+  NodeId machine;
+  GroupPlan plan;
+  std::string cluster;
+  ClusterId identity;
+  std::uint64_t groups_max = 0;
+
+  static auto fields(auto& m) {
+    return std::tie(m.group, m.machine, m.plan, m.cluster, m.identity, m.groups_max);
+  }
+};
+
+// The group was recovered offline (ADR 32): `survivor` has its only copy, with a new identity. With
+// the identity 0 it has none, and is founded anew.
+struct Restoration {
+  GroupId group;
+  NodeId survivor;
+  ClusterId identity;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.survivor, m.identity); }
+};
+
+struct Departure {
+  GroupId group;
+  NodeId from;  // 0: the group grows.
+  NodeId to;
+  std::uint64_t groups_max = 0;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.from, m.to, m.groups_max); }
+};
+
+struct Abandonment {
+  GroupId group;
+  std::uint32_t move = 0;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.move); }
+};
+
+// A member durably holds the group's log up to the seal of this move.
+struct Arrival {
+  GroupId group;
+  std::uint32_t move = 0;
+  NodeId machine = {};
+  bool has_moved = false;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.move, m.machine, m.has_moved); }
+};
+
+// This member should lead.
+struct Appointment {
+  GroupId group;
+  NodeId machine;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.machine); }
+};
+
+enum class DrainStage : std::uint8_t {
+  kNone,
+  kBegun,
+  kLeadsNothing,  // The machine says that it has given up all leads that another could take.
+};
+constexpr DrainStage last_of(DrainStage /*stage*/) { return DrainStage::kLeadsNothing; }
+
+struct Drain {
+  NodeId machine;
+  DrainStage stage = DrainStage::kNone;
+
+  static auto fields(auto& m) { return std::tie(m.machine, m.stage); }
+};
+
+// New kinds go at the end. The first must be the shortest: FieldReader bounds a list by it.
+using CatalogChange = std::variant<Removal, Creation, Foundation, Adoption, Restoration, Departure,
+                                   Abandonment, Arrival, Appointment, Drain>;
+using CatalogChanges = std::vector<CatalogChange>;
+
+// Each change takes effect by itself. The entry's outcome is the first refusal.
+[[nodiscard]] Payload entry_of(const CatalogChanges& changes);
+
+}  // namespace synod::groups

@@ -1,0 +1,57 @@
+// What the catalog knows of one group.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include <synod/groups/group_plan.hpp>
+
+namespace synod::groups {
+
+struct Move {
+  NodeId from;  // 0: the group grows.
+  NodeId to;
+  bool is_abandoned = false;
+  std::vector<NodeId> witnesses = {};  // They have reported its end.
+
+  static auto fields(auto& m) { return std::tie(m.from, m.to, m.is_abandoned, m.witnesses); }
+};
+
+// All lists of members are by ascending id.
+struct GroupRecord {
+  GroupPlan plan;
+  std::string cluster = {};           // The name of an adopted group; otherwise empty.
+  ClusterId identity = {};            // 0 until the founding is recorded.
+  std::vector<Member> founders = {};  // Empty if it was founded elsewhere.
+  std::vector<Member> members = {};   // As of the last move that has ended.
+  NodeId leader = {};                 // The member that should lead.
+  bool can_move = false;
+  std::vector<NodeId> able = {};  // Until then: the members whose states could.
+  std::uint32_t moves = 0;        // The number of the last move.
+  std::optional<Move> move = {};
+
+  [[nodiscard]] std::size_t copies_wanted() const;
+  [[nodiscard]] bool has_member(NodeId machine) const;
+  // Also as the target of a move.
+  [[nodiscard]] bool has_copy_on(NodeId machine) const;
+  [[nodiscard]] Cluster present() const { return cluster_of(members); }
+  [[nodiscard]] Cluster after(const Move& change) const;
+  [[nodiscard]] GroupLocation location(GroupId group) const;
+
+  static auto fields(auto& m) {
+    return std::tie(m.plan, m.cluster, m.identity, m.founders, m.members, m.leader, m.can_move,
+                    m.able, m.moves, m.move);
+  }
+
+ private:
+  [[nodiscard]] Cluster cluster_of(std::vector<Member> list) const;
+};
+
+[[nodiscard]] std::vector<NodeId> ids_of(const std::vector<Member>& members);
+// "machine 3".
+[[nodiscard]] std::string machine_name(NodeId machine);
+
+}  // namespace synod::groups

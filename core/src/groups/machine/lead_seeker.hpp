@@ -1,0 +1,33 @@
+// Asks for the lead of a group where it should be, and gives it away where it should not.
+#pragma once
+
+#include <cstdint>
+
+#include <synod/decoration.hpp>
+
+#include "groups/machine/order.hpp"
+
+namespace synod::groups {
+
+// The member that should lead asks for it, so one that is down or lags disturbs no leader. Its
+// pause grows with each failure, and each time it soon loses the lead again.
+class LeadSeeker {
+ public:
+  // The order has changed. The groups of a machine ask at random times within `spread`.
+  void begin_anew(Duration spread);
+  void on(const TransferEnded& ended);
+  // Returns when it must look again, even without an event.
+  [[nodiscard]] Timestamp look(DecorationContext& context, const ReplicaView& view,
+                               const Order& order);
+
+ private:
+  void note_lead(bool leads, Timestamp now);
+
+  Duration spread_ = Duration::zero();
+  std::uint32_t failures_ = 0;
+  NodeId successor_;  // While it waits for TransferEnded.
+  Timestamp due_ = Timestamp::max();
+  Timestamp leads_since_ = Timestamp::max();
+};
+
+}  // namespace synod::groups

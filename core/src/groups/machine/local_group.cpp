@@ -1,0 +1,278 @@
+#include "groups/machine/local_group.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace synod::groups {
+namespace {
+
+// A machine asks for about a thousand leads a second.
+constexpr Duration kSpreadPerLead = std::chrono::milliseconds(1);
+constexpr std::uint32_t kRestartDoublingsMax = 6;
+
+// Other failures need another program, or an operator.
+bool may_pass(const absl::Status& failure) {
+  return absl::IsResourceExhausted(failure) || absl::IsUnavailable(failure) ||
+         absl::IsUnknown(failure) || absl::IsDeadlineExceeded(failure);
+}
+
+NodeSummary summary_of(const NodeStatus& status, std::uint64_t held_bytes) {
+  return {.leader = status.leader.id(),
+          .leads = status.leader.is_self(),
+          .is_resting = status.is_resting,
+          .votes = status.participation != Participation::kPassive,
+          .applied = status.applied,
+          .lag = std::max(status.highest_seen, status.applied).above(status.applied),
+          .held_bytes = held_bytes,
+          .storage_bytes = status.storage_bytes,
+          .appends_ok = status.activity.appends_ok,
+          .appends_failed = status.activity.appends_failed,
+          .appends_unknown = status.activity.appends_unknown,
+          .reads = status.stats.reads,
+          .leader_changes = status.activity.leader_changes};
+}
+
+}  // namespace
+
+template <class Result>
+auto LocalGroup::back_to(void (LocalGroup::*method)(const Result&)) {
+  return [weak = weak_from_this(), post = shared_.environment.way_back(), life = lives_,
+          method](const Result& result) {
+    post([weak, life, method, result] {
+      const auto self = weak.lock();
+      if (self != nullptr && self->lives_ == life && self->runs()) ((*self).*method)(result);
+    });
+  };
+}
+
+bool LocalGroup::runs() const {
+  return phase_ == GroupPhase::kStarting || phase_ == GroupPhase::kServing;
+}
+
+// --- Starting and serving ------------------------------------------------------------------------
+
+// A founder that has voted on the founding must start with the same list, also later.
+NodeRecipe LocalGroup::recipe_of(const GroupRecord& record) const {
+  const NodeId self = shared_.options.id;
+  NodeRecipe recipe{group_, record.plan.kind, record.cluster, record.identity, {}, {}};
+  if (recipe.cluster.empty()) {
+    recipe.cluster = shared_.options.cluster + "/" + std::to_string(group_.value());
+  }
+  if (std::ranges::count(record.founders, self, &Member::id) > 0) {
+    const bool is_whole = record.founders.size() == record.copies_wanted();
+    recipe.founders = {record.founders, is_whole ? record.plan.policy : QuorumPolicy()};
+  }
+  std::vector<NodeId> others = ids_of(record.members);
+  if (record.move.has_value()) others.push_back(record.move->to);
+  for (const NodeId other : others) {
+    if (other != self && recipe.founders.find(other) == nullptr) recipe.peers.push_back({other});
+  }
+  return recipe;
+}
+
+void LocalGroup::start(const Catalog& catalog) {
+  const GroupRecord& record = *catalog.find(group_);
+  phase_ = GroupPhase::kStarting;
+  ++lives_;
+  life_.link = std::make_shared<AgentLink>();
+  auto agent = std::make_unique<Agent>(life_.link, back_to(&LocalGroup::on_news));
+  auto made = shared_.environment.make_node(recipe_of(record), std::move(agent));
+  if (!made.ok()) return fail(made.status());
+  life_.node = *std::move(made);
+  give_order(catalog, record);
+  life_.node->start(back_to(&LocalGroup::on_started));
+}
+
+void LocalGroup::on_started(const absl::Status& status) {
+  if (!status.ok()) return fail(status);
+  life_.has_started = true;
+  life_.node->wait_stopped(back_to(&LocalGroup::fail));
+  touch_();
+}
+
+void LocalGroup::on_news(const News& news) {
+  life_.news = news;
+  touch_();
+}
+
+void LocalGroup::on_founding_ended(const absl::StatusOr<ClusterId>& result) {
+  if (!absl::IsDeadlineExceeded(result.status())) return;
+  life_.is_founding = false;
+  touch_();
+}
+
+void LocalGroup::advance(const Catalog& catalog) {
+  const GroupRecord& record = *catalog.find(group_);
+  const NodeId self = shared_.options.id;
+  const bool is_target = record.move.has_value() && record.move->to == self;
+  if (phase_ == GroupPhase::kFailed && is_target && !record.move->is_abandoned) {
+    shared_.tell(Abandonment{group_, record.moves});
+  }
+  if (!runs()) return;
+  const ClusterId identity = life_.news.identity;
+  if (identity != ClusterId() && record.identity != ClusterId() && identity != record.identity) {
+    return fail(absl::DataLossError(
+        "it was founded twice, because all its members lost their storage during the founding. No "
+        "entry is lost: remove the group, and create another one"));
+  }
+  give_order(catalog, record);
+  if (!life_.has_started) return;
+  if (identity == ClusterId()) {
+    // All founders take part anyway, so one command is enough.
+    const bool founds = record.identity == ClusterId() && record.leader == self;
+    if (founds && !std::exchange(life_.is_founding, true)) {
+      life_.node->found(back_to(&LocalGroup::on_founding_ended));
+    }
+    return;
+  }
+  tell_catalog(record);
+  if (record.identity != identity || !record.has_member(self)) return;
+  phase_ = GroupPhase::kServing;
+  answer_openers();
+}
+
+void LocalGroup::give_order(const Catalog& catalog, const GroupRecord& record) {
+  const NodeId self = shared_.options.id;
+  Order order{record.present(), record.moves};
+  if (record.move.has_value()) {
+    order.next = record.after(*record.move);
+    order.is_abandoned = record.move->is_abandoned;
+  }
+  if (is_open(catalog, shared_.machines(), self)) {
+    order.should_lead = record.leader == self && shared_.options.placement.spreads_leaders;
+  } else {
+    order.heirs = heirs_of(self, record, catalog, shared_.machines());
+  }
+  if (std::exchange(life_.order, order) == order) return;
+  const Duration spread = kSpreadPerLead * catalog.loads().at(self).leads;
+  life_.node->run([link = life_.link, order = std::move(order), spread]() mutable {
+    if (link->agent != nullptr) link->agent->take(std::move(order), spread);
+  });
+}
+
+// Each member does this, because any one may stop first.
+void LocalGroup::tell_catalog(const GroupRecord& record) {
+  const News& news = life_.news;
+  const NodeId self = shared_.options.id;
+  const bool tells_identity = record.identity == ClusterId() && !life_.has_told_identity;
+  const bool tells_ability = news.can_move && !record.can_move && !life_.has_told_ability;
+  if (tells_identity || tells_ability) {
+    life_.has_told_identity = true;
+    life_.has_told_ability = news.can_move;
+    shared_.tell(Foundation{group_, news.identity, self, news.can_move});
+  }
+  if (std::exchange(life_.told_move, news.sealed_move) != news.sealed_move) {
+    shared_.tell(Arrival{group_, news.sealed_move, self, news.has_moved});
+  }
+}
+
+bool LocalGroup::owes_lead() const {
+  return runs() && life_.news.leads && !life_.order.heirs.empty();
+}
+
+// --- Failing and closing -------------------------------------------------------------------------
+
+// Ok means that the application has shut the node down.
+void LocalGroup::fail(const absl::Status& failure) {
+  const absl::Status cause =
+      failure.ok() ? absl::UnavailableError("its node was shut down") : failure;
+  phase_ = GroupPhase::kFailed;
+  failure_ = {cause.code(), describe(group_) + " has failed on " +
+                                machine_name(shared_.options.id) + ": " +
+                                std::string(cause.message())};
+  shared_.environment.report(group_, failure_);
+  answer_openers();
+  touch_();
+  if (!may_pass(failure)) return stop_node([] {});
+  const Duration first_pause = shared_.options.tuning.storage_retry;
+  const Timestamp before = std::exchange(failed_at_, shared_.now());
+  if (failed_at_.since(before) > first_pause * (4 << kRestartDoublingsMax)) failures_ = 0;
+  const Duration pause = first_pause * (1 << std::min(failures_++, kRestartDoublingsMax));
+  stop_node([&shared = shared_, weak = weak_from_this(), pause] {
+    shared.after(pause, [weak] {
+      if (const auto self = weak.lock()) self->start_again();
+    });
+  });
+}
+
+void LocalGroup::start_again() {
+  if (phase_ != GroupPhase::kFailed) return;
+  phase_ = GroupPhase::kWaiting;
+  failure_ = absl::OkStatus();
+  life_ = {};
+  touch_();
+}
+
+void LocalGroup::close(absl::Status reason, Task done) {
+  phase_ = GroupPhase::kClosing;
+  failure_ = std::move(reason);
+  answer_openers();
+  stop_node(std::move(done));
+}
+
+void LocalGroup::stop_node(Task done) {
+  life_.summary = {};
+  if (life_.node == nullptr) return shared_.post(std::move(done));
+  life_.node->shut_down([post = shared_.environment.way_back(), done = std::move(done)](
+                            const absl::Status& /*status*/) mutable { post(std::move(done)); });
+}
+
+// --- For callers ---------------------------------------------------------------------------------
+
+void LocalGroup::open(Reply<absl::StatusOr<GroupNodePtr>> reply) {
+  if (phase_ == GroupPhase::kServing) return reply(life_.node);
+  if (!failure_.ok()) return reply(failure_);
+  const Duration timeout = shared_.options.tuning.append_timeout;
+  openers_.push_back({shared_.now().after(timeout), std::move(reply)});
+  shared_.after(timeout, [weak = weak_from_this()] {
+    if (const auto self = weak.lock()) self->expire_openers();
+  });
+}
+
+void LocalGroup::answer_openers() {
+  for (Opener& opener : std::exchange(openers_, {})) open(std::move(opener.reply));
+}
+
+void LocalGroup::expire_openers() {
+  while (!openers_.empty() && openers_.front().deadline <= shared_.now()) {
+    Opener opener = std::move(openers_.front());
+    openers_.pop_front();
+    opener.reply(absl::DeadlineExceededError(
+        describe(group_) +
+        " does not serve here yet. A new group needs all its members to run, and to define its "
+        "kind. A copy that moves here must catch up"));
+  }
+}
+
+bool LocalGroup::refresh(const std::function<void()>& done) {
+  if (!runs() || (life_.summary.is_resting && !life_.link->has_stirred)) return false;
+  life_.summary.is_resting = false;  // So that a second caller waits for an answer, too.
+  life_.node->status([link = life_.link, keep = back_to(&LocalGroup::on_summary),
+                      post = shared_.environment.way_back(), done](const NodeStatus& status) {
+    link->has_stirred = false;
+    keep(summary_of(status, link->agent != nullptr ? link->agent->held_bytes() : 0));
+    post(done);
+  });
+  return true;
+}
+
+GroupStatus LocalGroup::status(const Catalog* catalog) const {
+  GroupStatus status{.id = group_, .phase = phase_, .failure = failure_, .node = life_.summary};
+  const GroupRecord* const record = catalog != nullptr ? catalog->find(group_) : nullptr;
+  if (record == nullptr) return status;
+  status.kind = record->plan.kind;
+  status.members = ids_of(record->members);
+  status.intended_leader = record->leader;
+  status.can_move = record->can_move;
+  if (const std::optional<Move>& move = record->move) {
+    status.move = MoveStatus{group_, move->from, move->to, move->is_abandoned};
+  }
+  return status;
+}
+
+std::string_view to_string(GroupPhase phase) {
+  constexpr std::string_view kNames[] = {"waiting", "starting", "serving", "failed", "closing"};
+  return kNames[static_cast<std::size_t>(phase)];
+}
+
+}  // namespace synod::groups

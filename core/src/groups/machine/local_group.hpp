@@ -1,0 +1,93 @@
+// The life of one group on this machine.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <memory>
+
+#include <synod/groups/host_status.hpp>
+
+#include "groups/machine/agent.hpp"
+#include "groups/machine/machine_shared.hpp"
+
+namespace synod::groups {
+
+// Starts the group's node, has it founded once, gives its agent orders, and hands it out. Replies
+// of the node only change its fields; advance() then compares them with the catalog.
+//
+// Invariant: it hands out the node only once the catalog has the group's identity, and the node has
+// the same. So whatever a caller appends belongs to the one founding that counts.
+class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
+ public:
+  // It calls `touch` when it needs advance(), or is kWaiting again.
+  LocalGroup(MachineShared& shared, GroupId group, std::function<void()> touch)
+      : shared_(shared), group_(group), touch_(std::move(touch)) {}
+
+  // Requires: kWaiting, and the catalog was up to date at some time since the machine's start.
+  void start(const Catalog& catalog);
+  // Both require that the catalog has a copy on this machine.
+  void advance(const Catalog& catalog);
+  void open(Reply<absl::StatusOr<GroupNodePtr>> reply);
+  // Ends the calls of open() with `reason`, and calls `done` when the node has stopped.
+  void close(absl::Status reason, Task done);
+
+  [[nodiscard]] GroupPhase phase() const { return phase_; }
+  // Null unless it has one.
+  [[nodiscard]] const GroupNodePtr& node() const { return life_.node; }
+  // Whether it leads, or may be about to, although it should give the lead away.
+  [[nodiscard]] bool owes_lead() const;
+  // Brings the summary up to date, and then calls `done`. False: it is, and there is no call.
+  [[nodiscard]] bool refresh(const std::function<void()>& done);
+  [[nodiscard]] GroupStatus status(const Catalog* catalog) const;
+
+ private:
+  struct Opener {
+    Timestamp deadline;
+    Reply<absl::StatusOr<GroupNodePtr>> reply;
+  };
+  // What belongs to one node.
+  struct Life {
+    GroupNodePtr node;
+    std::shared_ptr<AgentLink> link;
+    Order order;
+    News news;
+    NodeSummary summary;
+    bool has_started = false;
+    bool is_founding = false;
+    bool has_told_identity = false;
+    bool has_told_ability = false;
+    std::uint32_t told_move = 0;
+  };
+
+  // A function for another thread. It calls `method` on this one, while that node should run.
+  template <class Result>
+  [[nodiscard]] auto back_to(void (LocalGroup::*method)(const Result&));
+  [[nodiscard]] bool runs() const;
+  [[nodiscard]] NodeRecipe recipe_of(const GroupRecord& record) const;
+  void give_order(const Catalog& catalog, const GroupRecord& record);
+  void tell_catalog(const GroupRecord& record);
+
+  void on_started(const absl::Status& status);
+  void on_news(const News& news);
+  void on_summary(const NodeSummary& summary) { life_.summary = summary; }
+  void on_founding_ended(const absl::StatusOr<ClusterId>& result);
+  void fail(const absl::Status& failure);
+  void start_again();
+  void stop_node(Task done);
+  void answer_openers();
+  void expire_openers();
+
+  MachineShared& shared_;
+  GroupId group_;
+  std::function<void()> touch_;
+  GroupPhase phase_ = GroupPhase::kWaiting;
+  std::uint32_t lives_ = 0;
+  std::uint32_t failures_ = 0;
+  Timestamp failed_at_;
+  absl::Status failure_;
+  Life life_;
+  std::list<Opener> openers_;  // By deadline.
+};
+
+}  // namespace synod::groups

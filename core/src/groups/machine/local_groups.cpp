@@ -1,0 +1,226 @@
+#include "groups/machine/local_groups.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace synod::groups {
+namespace {
+
+// Group 0 must get its thread back often, because all messages pass it.
+constexpr int kComparisonsPerTask = 128;
+constexpr int kStartsPerTask = 16;
+// A founding waits for all founders, and must not hold up other groups.
+constexpr Duration kStartCountsFor = std::chrono::seconds(1);
+// A state may block its node.
+constexpr Duration kStatusWaitsFor = std::chrono::seconds(1);
+
+}  // namespace
+
+void LocalGroups::note_stored(const std::vector<GroupId>& stored) {
+  stored_.insert(stored.begin(), stored.end());
+}
+
+void LocalGroups::begin() {
+  has_begun_ = true;
+  touch(std::nullopt);
+}
+
+void LocalGroups::touch(std::optional<GroupId> group) {
+  if (!has_begun_) return;
+  if (group.has_value()) touched_.insert(*group);
+  are_all_touched_ = are_all_touched_ || !group.has_value();
+  work_later();
+}
+
+LocalGroup* LocalGroups::find(GroupId group) {
+  if (const auto found = groups_.find(group); found != groups_.end()) return found->second.get();
+  const Catalog* const catalog = shared_.catalog();
+  const GroupRecord* const record = catalog != nullptr ? catalog->find(group) : nullptr;
+  if (record == nullptr || !record->has_copy_on(shared_.options.id)) return nullptr;
+  if (shared_.is_closed()) return nullptr;
+  auto made = std::make_shared<LocalGroup>(shared_, group, [this, group] { touch(group); });
+  return groups_.emplace(group, std::move(made)).first->second.get();
+}
+
+// --- Following the catalog -----------------------------------------------------------------------
+
+void LocalGroups::work_later() {
+  if (!std::exchange(is_work_posted_, true)) shared_.post([this] { work(); });
+}
+
+// Without a catalog the work waits. Each change that brings the catalog back calls touch().
+void LocalGroups::work() {
+  is_work_posted_ = false;
+  const Catalog* const catalog = shared_.is_closed() ? nullptr : shared_.catalog();
+  if (catalog == nullptr) return;
+  if (std::exchange(are_all_touched_, false)) {
+    touched_.insert(stored_.begin(), stored_.end());
+    for (const auto& [group, local] : groups_) touched_.insert(group);
+    for (const auto& [group, record] : catalog->groups()) {
+      if (record.has_copy_on(shared_.options.id)) touched_.insert(group);
+    }
+  }
+  for (int count = 0; count < kComparisonsPerTask && !touched_.empty(); ++count) {
+    compare(*catalog, touched_.extract(touched_.begin()).value());
+  }
+  for (int count = 0; count < kStartsPerTask && may_start(); ++count) start_next(*catalog);
+  if (!touched_.empty() || may_start()) work_later();
+}
+
+void LocalGroups::compare(const Catalog& catalog, GroupId group) {
+  if (leaving_.contains(group)) return;
+  const GroupRecord* const record = catalog.find(group);
+  if (record != nullptr && record->has_copy_on(shared_.options.id)) {
+    LocalGroup& local = *find(group);
+    local.advance(catalog);
+    if (local.phase() == GroupPhase::kWaiting) waiting_.insert(group);
+    if (local.phase() != GroupPhase::kStarting) starting_.erase(group);
+  } else if (groups_.contains(group) || stored_.contains(group)) {
+    if (record == nullptr && !catalog.is_removed(group)) return;
+    retire(group, catalog.check_copy(group, shared_.options.id));
+  }
+}
+
+// --- Starting ------------------------------------------------------------------------------------
+
+void LocalGroups::hurry(GroupId group) {
+  if (groups_.at(group)->phase() != GroupPhase::kWaiting || leaving_.contains(group)) return;
+  waiting_.insert(group);
+  hurried_.insert(group);
+  touch(group);
+}
+
+bool LocalGroups::may_start() const {
+  return !waiting_.empty() && starting_.size() < shared_.options.placement.starts_max;
+}
+
+// All machines take the lowest id first, so the founders of a group start it at about one time.
+void LocalGroups::start_next(const Catalog& catalog) {
+  const GroupId group = hurried_.empty() ? *waiting_.begin() : *hurried_.begin();
+  waiting_.erase(group);
+  hurried_.erase(group);
+  if (!catalog.check_copy(group, shared_.options.id).ok()) return;
+  starting_[group] = shared_.now();
+  groups_.at(group)->start(catalog);
+  if (std::exchange(is_timer_set_, true)) return;
+  shared_.after(kStartCountsFor, [this] { end_long_starts(); });
+}
+
+void LocalGroups::end_long_starts() {
+  const Timestamp long_ago = shared_.now().after(-kStartCountsFor);
+  std::erase_if(starting_, [long_ago](const auto& each) { return each.second <= long_ago; });
+  is_timer_set_ = !starting_.empty() && !shared_.is_closed();
+  if (is_timer_set_) shared_.after(kStartCountsFor / 4, [this] { end_long_starts(); });
+  work_later();
+}
+
+// --- Leaving -------------------------------------------------------------------------------------
+
+void LocalGroups::retire(GroupId group, const absl::Status& reason) {
+  leaving_.insert(group);
+  waiting_.erase(group);
+  hurried_.erase(group);
+  starting_.erase(group);
+  const auto found = groups_.find(group);
+  if (found == groups_.end()) return confirm(group);
+  ++tasks_;
+  found->second->close(reason, [this, group] {
+    confirm(group);
+    end_task();
+  });
+}
+
+void LocalGroups::confirm(GroupId group) {
+  if (shared_.is_closed()) return;
+  shared_.read([this, group](const absl::StatusOr<const Catalog*>& catalog) {
+    if (!catalog.ok()) {
+      shared_.after(shared_.options.tuning.storage_retry, [this, group] { confirm(group); });
+    } else if ((*catalog)->check_copy(group, shared_.options.id).ok()) {
+      stored_.insert(group);
+      forget(group);
+    } else {
+      erase(group);
+    }
+  });
+}
+
+void LocalGroups::erase(GroupId group) {
+  ++tasks_;
+  shared_.environment.erase(group, [this, group](const absl::Status& status) {
+    if (status.ok()) {
+      stored_.erase(group);
+      forget(group);
+    } else {
+      shared_.environment.report(group, status);
+      shared_.after(10 * shared_.options.tuning.storage_retry, [this, group] { confirm(group); });
+    }
+    end_task();
+  });
+}
+
+// A caller may have opened a group that has returned since. It must not lose its LocalGroup.
+void LocalGroups::forget(GroupId group) {
+  const auto found = groups_.find(group);
+  if (found != groups_.end() && found->second->phase() == GroupPhase::kClosing) {
+    groups_.erase(found);
+  }
+  leaving_.erase(group);
+  touch(group);
+}
+
+void LocalGroups::close(Task done) {
+  on_closed_ = std::move(done);
+  ++tasks_;
+  for (const auto& [group, local] : groups_) {
+    if (local->phase() == GroupPhase::kClosing) continue;
+    ++tasks_;
+    local->close(host_is_shut_down(), [this] { end_task(); });
+  }
+  shared_.post([this] { end_task(); });
+}
+
+void LocalGroups::end_task() {
+  if (--tasks_ > 0 || on_closed_ == nullptr) return;
+  groups_.clear();
+  std::exchange(on_closed_, nullptr)();
+}
+
+// --- Looking inside ------------------------------------------------------------------------------
+
+bool LocalGroups::has_given_up_leads() const {
+  if (!has_begun_ || are_all_touched_ || !touched_.empty()) return false;
+  return std::ranges::none_of(groups_, [](const auto& each) { return each.second->owes_lead(); });
+}
+
+void LocalGroups::status(Reply<std::vector<GroupStatus>> reply) {
+  struct Call {
+    Reply<std::vector<GroupStatus>> reply;
+    std::size_t missing = 1;
+  };
+  if (const Catalog* const catalog = has_begun_ ? nullptr : shared_.catalog()) {
+    for (const auto& [group, record] : catalog->groups()) std::ignore = find(group);
+  }
+  const auto call = std::make_shared<Call>(Call{std::move(reply)});
+  const auto finish = [this, call] {
+    if (call->reply != nullptr) std::exchange(call->reply, nullptr)(known_status());
+  };
+  // Only the timer owns the reply, so that no other thread destroys it.
+  const std::function<void()> count = [this, weak = std::weak_ptr(call)] {
+    const auto alive = weak.lock();
+    if (alive == nullptr || --alive->missing > 0 || alive->reply == nullptr) return;
+    std::exchange(alive->reply, nullptr)(known_status());
+  };
+  for (const auto& [group, local] : groups_) call->missing += local->refresh(count) ? 1 : 0;
+  count();
+  if (call->reply != nullptr) shared_.after(kStatusWaitsFor, finish);
+}
+
+std::vector<GroupStatus> LocalGroups::known_status() const {
+  const Catalog* const catalog = shared_.catalog();
+  std::vector<GroupStatus> status;
+  status.reserve(groups_.size());
+  for (const auto& [group, local] : groups_) status.push_back(local->status(catalog));
+  return status;
+}
+
+}  // namespace synod::groups

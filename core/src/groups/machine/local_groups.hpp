@@ -1,0 +1,76 @@
+// The groups of this machine, in step with the catalog.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "groups/machine/local_group.hpp"
+#include "groups/machine/machine_shared.hpp"
+
+namespace synod::groups {
+
+// Starts the groups that have a copy on this machine, some at a time. It stops the others, and
+// erases their storages. A storage that the catalog does not know is left alone.
+//
+// Invariants:
+// - Before begin() it starts nothing. After a crash, the catalog on the disk may lack a removal
+//   that this machine has carried out, or has missed.
+// - It erases a storage only after a read of the catalog that began when the node had stopped.
+//   Otherwise the group may have returned to this machine meanwhile, and count on that node.
+class LocalGroups {
+ public:
+  explicit LocalGroups(MachineShared& shared) : shared_(shared) {}
+
+  // These had a storage at the start.
+  void note_stored(const std::vector<GroupId>& stored);
+  // Requires: a linearizable read of the catalog has succeeded.
+  void begin();
+  // The group, or any group, may need work. It acts only later.
+  void touch(std::optional<GroupId> group);
+  // Stops all groups, for good. Called once, before MachineShared::close().
+  void close(Task done);
+
+  // Null if the catalog has no copy on this machine, and none is left.
+  [[nodiscard]] LocalGroup* find(GroupId group);
+  // A caller waits for the group, so it starts before the others.
+  void hurry(GroupId group);
+  [[nodiscard]] bool was_stored(GroupId group) const { return stored_.contains(group); }
+  [[nodiscard]] bool has_given_up_leads() const;
+  void status(Reply<std::vector<GroupStatus>> reply);
+
+ private:
+  void work_later();
+  void work();
+  void compare(const Catalog& catalog, GroupId group);
+  [[nodiscard]] bool may_start() const;
+  void start_next(const Catalog& catalog);
+  void end_long_starts();
+
+  void retire(GroupId group, const absl::Status& reason);
+  void confirm(GroupId group);
+  void erase(GroupId group);
+  void forget(GroupId group);
+  void end_task();
+  [[nodiscard]] std::vector<GroupStatus> known_status() const;
+
+  MachineShared& shared_;
+  std::map<GroupId, std::shared_ptr<LocalGroup>> groups_;
+  std::set<GroupId> stored_;
+  std::set<GroupId> touched_;
+  bool are_all_touched_ = false;
+  std::set<GroupId> waiting_;
+  std::set<GroupId> hurried_;              // Some of `waiting_`.
+  std::map<GroupId, Timestamp> starting_;  // Since when.
+  std::set<GroupId> leaving_;
+  bool has_begun_ = false;
+  bool is_work_posted_ = false;
+  bool is_timer_set_ = false;
+  std::size_t tasks_ = 0;  // Nodes that stop, and storages that are being erased.
+  Task on_closed_;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,185 @@
+#include "groups/machine/machine.hpp"
+
+#include <utility>
+
+namespace synod::groups {
+namespace {
+
+// The balancer reads the whole catalog, so it waits for more changes.
+constexpr Duration kLookAfterChange = std::chrono::milliseconds(50);
+
+}  // namespace
+
+// --- Life ----------------------------------------------------------------------------------------
+
+void Machine::follow(const Catalog& catalog, std::optional<GroupId> changed) {
+  shared_.follow(catalog, changed);
+  groups_.touch(changed);
+  look_soon();
+}
+
+void Machine::start(const std::vector<GroupId>& stored) {
+  groups_.note_stored(stored);
+  catch_up();
+}
+
+void Machine::catch_up() {
+  if (shared_.is_closed()) return;
+  shared_.read([this](const absl::StatusOr<const Catalog*>& catalog) {
+    if (!catalog.ok()) return shared_.after(kLookAfterChange, [this] { catch_up(); });
+    has_begun_ = true;
+    tick();
+    groups_.begin();
+  });
+}
+
+void Machine::close(Task done) {
+  groups_.close(std::move(done));
+  shared_.close();
+}
+
+// --- Watching the cluster ------------------------------------------------------------------------
+
+// Nothing tells this object who leads group 0, or is heard.
+void Machine::tick() {
+  if (shared_.is_closed()) return;
+  look();
+  shared_.after(shared_.options.tuning.idle_interval / 2, [this] { tick(); });
+}
+
+void Machine::look_soon() {
+  if (!has_begun_ || std::exchange(is_look_due_, true)) return;
+  shared_.after(kLookAfterChange, [this] {
+    is_look_due_ = false;
+    if (!shared_.is_closed()) look();
+  });
+}
+
+void Machine::look() {
+  shared_.look_at_machines();
+  if (members_ != shared_.machines().members) {
+    members_ = shared_.machines().members;
+    groups_.touch(std::nullopt);
+  }
+  const Catalog* const catalog = shared_.catalog();
+  if (catalog == nullptr) return;
+  if (shared_.leads_machines() && shared_.knows_who_runs()) balance(*catalog);
+  confirm_drain(*catalog);
+}
+
+// The catalog checks each change again, so a leader with an old view does no harm.
+void Machine::balance(const Catalog& catalog) {
+  std::pair now(catalog.changed_in(), shared_.machines());
+  if (is_balancing_ || balanced_ == now) return;
+  const MachineOptions& options = shared_.options;
+  const CatalogChanges changes =
+      Balancer(catalog, now.second, options.placement, options.groups_max).next_changes();
+  if (changes.empty()) {
+    balanced_ = std::move(now);
+    return;
+  }
+  is_balancing_ = true;
+  shared_.environment.append(entry_of(changes),
+                             [this](const absl::Status& /*status*/) { is_balancing_ = false; });
+}
+
+void Machine::confirm_drain(const Catalog& catalog) {
+  const auto drain = catalog.drains().find(shared_.options.id);
+  if (drain == catalog.drains().end() || drain->second != DrainStage::kBegun) return;
+  if (is_confirming_ || !groups_.has_given_up_leads()) return;
+  is_confirming_ = true;
+  record(Drain{drain->first, DrainStage::kLeadsNothing},
+         [this](const absl::Status& /*status*/) { is_confirming_ = false; });
+}
+
+// --- Finding groups ------------------------------------------------------------------------------
+
+void Machine::find(GroupId group, Reply<absl::StatusOr<LocalGroup*>> reply) {
+  const Catalog* const own = shared_.catalog();
+  if (own == nullptr || own->check_copy(group, shared_.options.id).ok()) {
+    if (LocalGroup* const local = groups_.find(group)) return reply(local);
+  }
+  shared_.read([this, group,
+                reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
+    if (!catalog.ok()) return reply(catalog.status());
+    const absl::Status here = (*catalog)->check_copy(group, shared_.options.id);
+    here.ok() ? reply(groups_.find(group)) : reply(here);
+  });
+}
+
+void Machine::open(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply) {
+  find(group,
+       [this, group, reply = std::move(reply)](const absl::StatusOr<LocalGroup*>& local) mutable {
+         if (!local.ok()) return reply(local.status());
+         groups_.hurry(group);
+         (*local)->open(std::move(reply));
+       });
+}
+
+void Machine::inspect(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply) {
+  find(group, [reply = std::move(reply)](const absl::StatusOr<LocalGroup*>& local) mutable {
+    if (!local.ok()) return reply(local.status());
+    (*local)->node() != nullptr ? reply((*local)->node()) : (*local)->open(std::move(reply));
+  });
+}
+
+void Machine::locate(GroupId group, Reply<absl::StatusOr<GroupLocation>> reply) {
+  const auto answer = [group](const Catalog& catalog) -> absl::StatusOr<GroupLocation> {
+    if (const GroupRecord* const record = catalog.find(group)) return record->location(group);
+    return catalog.absence_of(group);
+  };
+  const Catalog* const own = shared_.catalog();
+  if (own != nullptr && (own->find(group) != nullptr || own->is_removed(group))) {
+    return reply(answer(*own));
+  }
+  shared_.read(
+      [answer, reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
+        catalog.ok() ? reply(answer(**catalog)) : reply(catalog.status());
+      });
+}
+
+void Machine::list(Reply<absl::StatusOr<std::vector<GroupLocation>>> reply) {
+  shared_.read([reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
+    if (!catalog.ok()) return reply(catalog.status());
+    std::vector<GroupLocation> all;
+    all.reserve((*catalog)->groups().size());
+    for (const auto& [group, record] : (*catalog)->groups()) all.push_back(record.location(group));
+    reply(std::move(all));
+  });
+}
+
+// --- Status --------------------------------------------------------------------------------------
+
+void Machine::status(Reply<HostStatus> reply) {
+  groups_.status([this, reply = std::move(reply)](std::vector<GroupStatus> groups) mutable {
+    HostStatus status;
+    status.machines = shared_.environment.status_of_machines();
+    status.groups = std::move(groups);
+    status.placement = placement_status();
+    reply(std::move(status));
+  });
+}
+
+PlacementStatus Machine::placement_status() {
+  PlacementStatus status;
+  const Catalog* const catalog = shared_.catalog();
+  if (catalog == nullptr) return status;
+  shared_.look_at_machines();
+  const Machines& machines = shared_.machines();
+  Loads loads = catalog->loads();
+  for (const NodeId machine : machines.members) loads.try_emplace(machine);
+  for (const auto& [machine, load] : loads) {
+    status.machines.push_back(
+        {machine, machines.members.contains(machine), machines.heard.contains(machine),
+         catalog->drains().contains(machine), static_cast<std::uint64_t>(load.copies),
+         static_cast<std::uint64_t>(load.leads)});
+  }
+  for (const GroupId group : catalog->moving()) {
+    const Move& move = *catalog->find(group)->move;
+    status.moves.push_back({group, move.from, move.to, move.is_abandoned});
+  }
+  status.groups = catalog->groups().size();
+  return status;
+}
+
+}  // namespace synod::groups

@@ -1,0 +1,78 @@
+// All that one machine decides about groups. It has no thread, clock or socket of its own.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include <synod/groups/host_status.hpp>
+
+#include "groups/machine/local_groups.hpp"
+#include "groups/machine/machine_shared.hpp"
+
+namespace synod::groups {
+
+// It runs the local groups, and the Balancer while this machine leads group 0. All calls and
+// replies are on the thread of group 0, and Host describes them. machine_requests.cpp has those
+// that change the catalog.
+class Machine {
+ public:
+  // `runtime` is on that thread too, and its timer is this object's until close().
+  Machine(MachineOptions options, Runtime& runtime, Environment& environment)
+      : shared_(std::move(options), runtime, environment) {}
+
+  // As Catalog::Local::on_change. It acts only later.
+  void follow(const Catalog& catalog, std::optional<GroupId> changed);
+  // Call it once, when the node of group 0 has started. `stored` have a storage here.
+  void start(const std::vector<GroupId>& stored);
+  // Stops all groups, but not group 0. Called once.
+  void close(Task done);
+
+  // --- These require start(), and no close() ---
+  void create(std::vector<GroupId> groups, GroupPlan plan, Reply<absl::Status> reply);
+  void adopt(GroupId group, const AdoptedGroup& adopted, Reply<absl::Status> reply);
+  void remove(GroupId group, Reply<absl::Status> reply);
+  void move(GroupId group, NodeId from, NodeId to, Duration wait, Reply<absl::Status> reply);
+  void drain(NodeId machine, Duration wait, Reply<absl::StatusOr<Remainder>> reply);
+  void undrain(NodeId machine, Reply<absl::Status> reply);
+  void open(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply);
+  void inspect(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply);
+  void locate(GroupId group, Reply<absl::StatusOr<GroupLocation>> reply);
+  void list(Reply<absl::StatusOr<std::vector<GroupLocation>>> reply);
+
+  // It sets `groups`, `placement` and `machines`.
+  void status(Reply<HostStatus> reply);
+
+ private:
+  // --- machine.cpp ---
+  void catch_up();
+  void tick();
+  void look_soon();
+  void look();
+  void balance(const Catalog& catalog);
+  void confirm_drain(const Catalog& catalog);
+  // As open(), with a read if the group is not known here.
+  void find(GroupId group, Reply<absl::StatusOr<LocalGroup*>> reply);
+  [[nodiscard]] PlacementStatus placement_status();
+
+  // --- machine_requests.cpp ---
+  void record(CatalogChange change, Reply<absl::Status> reply);
+  [[nodiscard]] absl::Status check_plan(const std::vector<GroupId>& groups,
+                                        const GroupPlan& plan) const;
+  // Ok if they are all members of group 0. It reads only if they do not seem to be.
+  void check_machines(std::vector<NodeId> machines, std::size_t count, Reply<absl::Status> reply);
+  void place(Creation creation, Reply<absl::Status> reply);
+  void await_move(const Departure& departure, Timestamp deadline, Reply<absl::Status> reply);
+  void await_drain(NodeId machine, Timestamp deadline, Reply<absl::StatusOr<Remainder>> reply);
+
+  MachineShared shared_;
+  LocalGroups groups_{shared_};
+  bool has_begun_ = false;
+  bool is_look_due_ = false;
+  bool is_balancing_ = false;
+  bool is_confirming_ = false;
+  std::set<NodeId> members_;  // Of group 0, as the orders have them.
+  // With these, the balancer had nothing to do.
+  std::optional<std::pair<RoundNum, Machines>> balanced_;
+};
+
+}  // namespace synod::groups

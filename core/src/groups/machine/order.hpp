@@ -1,0 +1,34 @@
+// What a machine and the agent in a group's node tell each other.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include <synod/cluster.hpp>
+
+namespace synod::groups {
+
+// What the catalog wants of the node. It may be old.
+struct Order {
+  Cluster present;
+  std::uint32_t move = 0;            // The number of the last move.
+  std::optional<Cluster> next = {};  // While that move lasts.
+  bool is_abandoned = false;
+  bool should_lead = false;
+  std::vector<NodeId> heirs = {};  // Not empty: the node should give the lead to one of them.
+
+  friend bool operator==(const Order&, const Order&) = default;
+};
+
+struct News {
+  ClusterId identity;
+  bool can_move = false;
+  bool leads = false;
+  std::uint32_t sealed_move = 0;  // The node durably holds the log up to the seal of this move.
+  bool has_moved = false;         // What that seal says.
+
+  friend bool operator==(const News&, const News&) = default;
+};
+
+}  // namespace synod::groups

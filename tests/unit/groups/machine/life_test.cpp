@@ -1,0 +1,155 @@
+// Founding, starting, failing and removing groups (ADR 66).
+#include "unit/groups/machine/fleet.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+using LifeTest = FleetTest;
+
+TEST_F(LifeTest, a_wrong_creation_is_refused_with_its_cause) {
+  site.groups_max = 2;
+  found(3);
+  const auto is_invalid = std::bind_front(is_error, StatusCode::kInvalidArgument);
+  EXPECT_THAT(create(0, 0, copies(1)), is_invalid("group 0"));
+  EXPECT_THAT(create(2, 1, copies(1)), is_invalid("from 1 to 65536"));
+  EXPECT_THAT(create(1, 1, on({1}, "ledger")), is_invalid("ledger"));
+  EXPECT_THAT(create(1, 1, on({1}, std::string(65, 'k'))), is_invalid("at most 64 bytes"));
+  EXPECT_THAT(create(1, 1, on({})), is_invalid("either members or copies"));
+  EXPECT_THAT(create(1, 1, on({1, 1})), is_invalid("cannot create group 1"));
+  EXPECT_THAT(create(1, 1, on({1, 4})), is_invalid("node 4"));
+  EXPECT_THAT(create(1, 1, copies(65)), is_invalid("members_max"));
+  EXPECT_THAT(create(1, 1, copies(4)), is_error(StatusCode::kFailedPrecondition, "there are 3"));
+  EXPECT_THAT(create(1, 3, copies(3)), is_error(StatusCode::kResourceExhausted, "groups_max is 2"));
+  EXPECT_TRUE(catalog().groups().empty());
+  ASSERT_EQ(create(1, 1, on({1, 2, 3})), ok());
+  EXPECT_EQ(create(1, 1, on({3, 1, 2})), ok());
+  EXPECT_THAT(create(1, 1, copies(3)), is_error(StatusCode::kAlreadyExists, "group 1"));
+}
+
+TEST_F(LifeTest, a_group_is_founded_when_its_last_member_returns_and_holds_up_no_other) {
+  site.placement.starts_max = 1;
+  found(3);
+  at(3).crash();
+  ASSERT_EQ(create(1, 2, on({1, 2, 3})), ok());
+  populate(3, 3, on({1, 2}));
+  // The first command to found it expires meanwhile.
+  EXPECT_THAT(open(1, 1), is_error(StatusCode::kDeadlineExceeded, "all its members"));
+  start(3);
+  EXPECT_EQ(add(1), 1u);
+}
+
+TEST_F(LifeTest, a_machine_starts_only_some_groups_at_once_and_first_those_that_are_opened) {
+  site.placement.starts_max = 2;
+  found(3);
+  at(3).crash();
+  ASSERT_EQ(create(1, 20, on({1, 2, 3})), ok());
+  at(1).machine().open(GroupId(17), [](const auto& /*node*/) {});
+  run(milliseconds(500));
+  EXPECT_EQ(at(1).made().size(), 2u);
+  run(seconds(1));
+  ASSERT_EQ(at(1).made().size(), 4u);
+  EXPECT_EQ(at(1).made().at(2).group, GroupId(17));
+}
+
+TEST_F(LifeTest, a_machine_that_has_missed_a_removal_never_starts_the_group) {
+  found(3);
+  populate(1, 2, copies(3));
+  ASSERT_TRUE(calms_down());
+  at(3).crash();
+  ASSERT_EQ(remove(1), ok());
+  cut_off(3);
+  start(3);
+  run(seconds(15));
+  ASSERT_EQ(status(3).groups.at(0).phase, GroupPhase::kWaiting);
+  cut_off(3, false);
+  ASSERT_TRUE(calms_down());
+  EXPECT_THAT(open(3, 1), is_error(StatusCode::kNotFound, "is removed"));
+  EXPECT_EQ(std::ranges::count(at(3).made(), GroupId(1), &NodeRecipe::group), 1);
+  EXPECT_THAT(create(1, 1, copies(3)), is_error(StatusCode::kFailedPrecondition, "was removed"));
+}
+
+TEST_F(LifeTest, members_that_have_lost_their_storage_join_the_group_or_wait_and_found_none) {
+  found(3);
+  populate(1, 1, copies(3));
+  const auto empty = [this](std::uint64_t id) {
+    at(id).crash();
+    at(id).lose_groups();
+    start(id);
+  };
+  empty(2);
+  ASSERT_TRUE(calms_down());
+  EXPECT_EQ(sum_in(at(2).node(GroupId(1))->state()), 1u);
+  for (const std::uint64_t id : {1u, 2u, 3u}) at(id).crash();
+  for (const std::uint64_t id : {1u, 2u, 3u}) empty(id);
+  EXPECT_THAT(open(1, 1), is_error(StatusCode::kDeadlineExceeded, "does not serve"));
+  EXPECT_EQ(at(1).node(GroupId(1))->runner().view().cluster_id, ClusterId());
+}
+
+TEST_F(LifeTest, a_group_starts_again_only_after_a_failure_that_may_pass) {
+  found(3);
+  troubles[1] = absl::ResourceExhaustedError("the disk is full");
+  troubles[2] = absl::InvalidArgumentError("wrong options");
+  ASSERT_EQ(create(1, 1, on({1})), ok());
+  ASSERT_EQ(create(2, 2, on({2})), ok());
+  run(seconds(20));
+  EXPECT_THAT(open(1, 1), is_error(StatusCode::kResourceExhausted, "the disk is full"));
+  EXPECT_LT(at(1).made().size(), 8u);
+  troubles.clear();
+  run(seconds(33));
+  EXPECT_EQ(add(1), 1u);
+  EXPECT_EQ(status(2).groups.at(0).phase, GroupPhase::kFailed);
+  EXPECT_EQ(at(2).made().size(), 1u);
+}
+
+TEST_F(LifeTest, groups_rest_without_a_turn_and_the_status_does_not_wake_them) {
+  found(3);
+  populate(1, 3, copies(3));
+  ASSERT_TRUE(calms_down());
+  run(std::chrono::minutes(11));  // The last timers, also that of the decoration heartbeats.
+  const Runner& runner = at(1).node(GroupId(2))->runner();
+  const std::uint64_t sent = runner.stats().messages_sent;
+  const HostStatus first = status(1);
+  const std::uint64_t turns = runner.stats().turns;
+  run(seconds(30));
+  EXPECT_EQ(status(1).groups.size(), 3u);
+  EXPECT_EQ(runner.stats().turns, turns);
+  EXPECT_EQ(runner.stats().messages_sent, sent);
+
+  const GroupStatus& group = first.groups.at(1);
+  EXPECT_TRUE(group.node.is_resting && group.node.votes && group.can_move);
+  EXPECT_EQ(group.node.leader, group.intended_leader);
+  EXPECT_EQ(group.members.size(), 3u);
+  ASSERT_EQ(first.placement.machines.size(), 3u);
+  const MachineStatus& other = first.placement.machines.at(2);
+  EXPECT_TRUE(other.is_member && other.is_heard && other.copies == 3 && other.intended_leads == 1);
+  ASSERT_EQ(add(2), 2u);
+  EXPECT_GT(status(1).groups.at(1).node.applied, group.node.applied);
+}
+
+TEST_F(LifeTest, an_adopted_group_keeps_its_entries_and_grows) {
+  found(3);
+  RunnerNode& stray = at(2).make_stray({GroupId(7), "sum", "old", {}, {{{NodeId(2)}}, {}}, {}});
+  ASSERT_EQ(await([&](auto reply) { stray.start(reply); }), ok());
+  const auto identity = await<absl::StatusOr<ClusterId>>([&](auto reply) { stray.found(reply); });
+  ASSERT_TRUE(
+      await<absl::StatusOr<AppendReceipt>>([&](auto reply) { begin_add(stray, reply); }).ok());
+  at(2).crash();
+  start(2);
+  run(seconds(3));  // The catalog does not know the storage yet, so it stays.
+  const auto adopt = [&](std::uint64_t id) {
+    return await([&](auto reply) {
+      at(id).machine().adopt(GroupId(7), {"sum", "old", identity.value(), 3}, reply);
+    });
+  };
+  EXPECT_THAT(adopt(1), is_error(StatusCode::kFailedPrecondition, "no storage"));
+  ASSERT_EQ(adopt(2), ok());
+  EXPECT_EQ(adopt(2), ok());
+  run(seconds(1));
+  ASSERT_TRUE(becomes([this] { return members(7).size() == 3; }));
+  ASSERT_TRUE(calms_down());
+  at(2).crash();
+  EXPECT_EQ(add(7), 2u);
+}
+
+}  // namespace
+}  // namespace synod::groups::test
