@@ -52,8 +52,8 @@ struct PlacementOptions {
   bool spreads_leaders = true;
   // The hosts begin no move by themselves for a machine that takes part in so many.
   std::uint32_t moves_max = 16;
-  // The groups that a machine loads or founds at once. Each counts for a second at most.
-  std::uint32_t starts_max = 256;
+  // The groups that a machine loads or founds at once. Each counts for 3 s at most.
+  std::uint32_t starts_max = 64;
   // A move is given up if its target is unheard for this long. That machine, like one that cannot
   // run a group, then gets no copy for as long again.
   Duration patience = std::chrono::seconds(30);

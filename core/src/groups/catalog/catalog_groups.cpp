@@ -59,7 +59,7 @@ absl::Status Catalog::on(const Creation& creation) {
     const GroupRecord* const known = find(group);
     if (known != nullptr && known->plan != creation.plan) return exists_otherwise(group);
     if (known != nullptr || made.contains(group)) continue;
-    GroupRecord record{creation.plan};
+    GroupRecord record{.plan = creation.plan, .created_after = changed_in_};
     absl::Status status = check_id(group);
     if (status.ok()) status = choose_members(group, creation, loads, record.members);
     if (!status.ok()) return cannot_create(group, status);

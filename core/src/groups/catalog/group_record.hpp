@@ -32,6 +32,7 @@ struct GroupRecord {
   std::vector<NodeId> able = {};  // Until then: the members whose states could.
   std::uint32_t moves = 0;        // The number of the last move.
   std::optional<Move> move = {};
+  RoundNum created_after = {};  // It orders the foundings.
 
   [[nodiscard]] std::size_t copies_wanted() const;
   [[nodiscard]] bool has_member(NodeId machine) const;
@@ -43,7 +44,7 @@ struct GroupRecord {
 
   static auto fields(auto& m) {
     return std::tie(m.plan, m.cluster, m.identity, m.founders, m.members, m.leader, m.can_move,
-                    m.able, m.moves, m.move);
+                    m.able, m.moves, m.move, m.created_after);
   }
 
  private:

@@ -47,6 +47,7 @@ void Agent::on_deadline(DecorationContext& context) {
   news.identity = view.cluster_id;
   news.can_move = news.can_move || context.component<Membership>() != nullptr;
   news.leads = view.leader.is_self();
+  news.has_had_leader = news.has_had_leader || view.leader.is_known();
   look_at_ = mover_.look(context, view, order_, news);
   look_at_ = std::min(look_at_, seeker_.look(context, view, order_));
   if (std::exchange(news_, news) != news) tell_(news);

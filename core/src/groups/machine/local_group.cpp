@@ -49,6 +49,10 @@ bool LocalGroup::runs() const {
   return phase_ == GroupPhase::kStarting || phase_ == GroupPhase::kServing;
 }
 
+bool LocalGroup::is_starting() const {
+  return phase_ == GroupPhase::kStarting || (runs() && life_.is_new && !life_.news.has_had_leader);
+}
+
 // --- Starting and serving ------------------------------------------------------------------------
 
 // A founder that has voted on the founding must start with the same list, also later.
@@ -74,6 +78,7 @@ void LocalGroup::start(const Catalog& catalog) {
   const GroupRecord& record = *catalog.find(group_);
   phase_ = GroupPhase::kStarting;
   ++lives_;
+  life_.is_new = record.identity == ClusterId();
   life_.link = std::make_shared<AgentLink>();
   auto agent = std::make_unique<Agent>(life_.link, back_to(&LocalGroup::on_news));
   auto made = shared_.environment.make_node(recipe_of(record), std::move(agent));

@@ -33,6 +33,8 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void close(absl::Status reason, Task done);
 
   [[nodiscard]] GroupPhase phase() const { return phase_; }
+  // The founding of a new group includes its first election.
+  [[nodiscard]] bool is_starting() const;
   // Null unless it has one.
   [[nodiscard]] const GroupNodePtr& node() const { return life_.node; }
   // Whether it leads, or may be about to, although it should give the lead away.
@@ -53,6 +55,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
     Order order;
     News news;
     NodeSummary summary;
+    bool is_new = false;
     bool has_started = false;
     bool is_founding = false;
     bool has_told_identity = false;

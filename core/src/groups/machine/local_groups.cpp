@@ -10,9 +10,13 @@ namespace {
 constexpr int kComparisonsPerTask = 128;
 constexpr int kStartsPerTask = 16;
 // A founding waits for all founders, and must not hold up other groups.
-constexpr Duration kStartCountsFor = std::chrono::seconds(1);
+constexpr Duration kStartCountsFor = std::chrono::seconds(3);
 // A state may block its node.
 constexpr Duration kStatusWaitsFor = std::chrono::seconds(1);
+
+constexpr std::uint64_t kRankOfHurried = 0;
+constexpr std::uint64_t kRankOfFounded = 1;
+constexpr std::uint64_t kRankOfNew = 2;
 
 }  // namespace
 
@@ -73,8 +77,8 @@ void LocalGroups::compare(const Catalog& catalog, GroupId group) {
   if (record != nullptr && record->has_copy_on(shared_.options.id)) {
     LocalGroup& local = *find(group);
     local.advance(catalog);
-    if (local.phase() == GroupPhase::kWaiting) waiting_.insert(group);
-    if (local.phase() != GroupPhase::kStarting) starting_.erase(group);
+    if (local.phase() == GroupPhase::kWaiting) enqueue(group, *record);
+    if (!local.is_starting()) starting_.erase(group);
   } else if (groups_.contains(group) || stored_.contains(group)) {
     if (record == nullptr && !catalog.is_removed(group)) return;
     retire(group, catalog.check_copy(group, shared_.options.id));
@@ -84,22 +88,36 @@ void LocalGroups::compare(const Catalog& catalog, GroupId group) {
 // --- Starting ------------------------------------------------------------------------------------
 
 void LocalGroups::hurry(GroupId group) {
-  if (groups_.at(group)->phase() != GroupPhase::kWaiting || leaving_.contains(group)) return;
-  waiting_.insert(group);
-  hurried_.insert(group);
+  const Catalog* const catalog = shared_.catalog();
+  const GroupRecord* const record = catalog != nullptr ? catalog->find(group) : nullptr;
+  if (record == nullptr || record->identity == ClusterId()) return;
+  if (groups_.at(group)->phase() != GroupPhase::kWaiting) return;
+  waiting_.emplace(kRankOfHurried, group);
   touch(group);
 }
 
-bool LocalGroups::may_start() const {
-  return !waiting_.empty() && starting_.size() < shared_.options.placement.starts_max;
+// All machines found groups in the order of their creation. Otherwise each could fill its places
+// with groups that wait for a place at another.
+void LocalGroups::enqueue(GroupId group, const GroupRecord& record) {
+  const auto is_heard = [this](const Member& member) {
+    return shared_.machines().heard.contains(member.id);
+  };
+  if (record.identity != ClusterId()) {
+    waiting_.emplace(kRankOfFounded, group);
+  } else if (std::ranges::all_of(record.members, is_heard)) {
+    waiting_.emplace(kRankOfNew + record.created_after.value(), group);
+  }
 }
 
-// All machines take the lowest id first, so the founders of a group start it at about one time.
+bool LocalGroups::may_start() const {
+  return touched_.empty() && !waiting_.empty() &&
+         starting_.size() < shared_.options.placement.starts_max;
+}
+
 void LocalGroups::start_next(const Catalog& catalog) {
-  const GroupId group = hurried_.empty() ? *waiting_.begin() : *hurried_.begin();
-  waiting_.erase(group);
-  hurried_.erase(group);
-  if (!catalog.check_copy(group, shared_.options.id).ok()) return;
+  const GroupId group = waiting_.extract(waiting_.begin()).value().second;
+  if (leaving_.contains(group) || !catalog.check_copy(group, shared_.options.id).ok()) return;
+  if (find(group)->phase() != GroupPhase::kWaiting) return;
   starting_[group] = shared_.now();
   groups_.at(group)->start(catalog);
   if (std::exchange(is_timer_set_, true)) return;
@@ -118,8 +136,6 @@ void LocalGroups::end_long_starts() {
 
 void LocalGroups::retire(GroupId group, const absl::Status& reason) {
   leaving_.insert(group);
-  waiting_.erase(group);
-  hurried_.erase(group);
   starting_.erase(group);
   const auto found = groups_.find(group);
   if (found == groups_.end()) return confirm(group);

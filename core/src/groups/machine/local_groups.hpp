@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "groups/machine/local_group.hpp"
@@ -36,7 +38,7 @@ class LocalGroups {
 
   // Null if the catalog has no copy on this machine, and none is left.
   [[nodiscard]] LocalGroup* find(GroupId group);
-  // A caller waits for the group, so it starts before the others.
+  // A caller waits for the group, so it starts before the others, unless it is new.
   void hurry(GroupId group);
   [[nodiscard]] bool was_stored(GroupId group) const { return stored_.contains(group); }
   [[nodiscard]] bool has_given_up_leads() const;
@@ -46,6 +48,7 @@ class LocalGroups {
   void work_later();
   void work();
   void compare(const Catalog& catalog, GroupId group);
+  void enqueue(GroupId group, const GroupRecord& record);
   [[nodiscard]] bool may_start() const;
   void start_next(const Catalog& catalog);
   void end_long_starts();
@@ -62,9 +65,8 @@ class LocalGroups {
   std::set<GroupId> stored_;
   std::set<GroupId> touched_;
   bool are_all_touched_ = false;
-  std::set<GroupId> waiting_;
-  std::set<GroupId> hurried_;              // Some of `waiting_`.
-  std::map<GroupId, Timestamp> starting_;  // Since when.
+  std::set<std::pair<std::uint64_t, GroupId>> waiting_;  // By rank. Some may have started since.
+  std::map<GroupId, Timestamp> starting_;                // Since when.
   std::set<GroupId> leaving_;
   bool has_begun_ = false;
   bool is_work_posted_ = false;

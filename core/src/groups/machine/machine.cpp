@@ -57,8 +57,8 @@ void Machine::look_soon() {
 
 void Machine::look() {
   shared_.look_at_machines();
-  if (members_ != shared_.machines().members) {
-    members_ = shared_.machines().members;
+  if (seen_.members != shared_.machines().members || seen_.heard != shared_.machines().heard) {
+    seen_ = shared_.machines();
     groups_.touch(std::nullopt);
   }
   const Catalog* const catalog = shared_.catalog();

@@ -70,7 +70,7 @@ class Machine {
   bool is_look_due_ = false;
   bool is_balancing_ = false;
   bool is_confirming_ = false;
-  std::set<NodeId> members_;  // Of group 0, as the orders have them.
+  Machines seen_;  // By the local groups.
   // With these, the balancer had nothing to do.
   std::optional<std::pair<RoundNum, Machines>> balanced_;
 };

@@ -25,6 +25,7 @@ struct News {
   ClusterId identity;
   bool can_move = false;
   bool leads = false;
+  bool has_had_leader = false;
   std::uint32_t sealed_move = 0;  // The node durably holds the log up to the seal of this move.
   bool has_moved = false;         // What that seal says.
 

@@ -38,17 +38,27 @@ TEST_F(LifeTest, a_group_is_founded_when_its_last_member_returns_and_holds_up_no
   EXPECT_EQ(add(1), 1u);
 }
 
-TEST_F(LifeTest, a_machine_starts_only_some_groups_at_once_and_first_those_that_are_opened) {
+TEST_F(LifeTest, a_machine_founds_only_some_groups_at_once_in_the_order_of_their_creation) {
   site.placement.starts_max = 2;
   found(3);
-  at(3).crash();
-  ASSERT_EQ(create(1, 20, on({1, 2, 3})), ok());
-  at(1).machine().open(GroupId(17), [](const auto& /*node*/) {});
-  run(milliseconds(500));
+  troubles[3] = absl::InvalidArgumentError("no such kind");
+  ASSERT_EQ(create(11, 20, on({1, 2, 3})), ok());
+  ASSERT_EQ(create(1, 10, on({1, 2, 3})), ok());
+  run(seconds(2));
   EXPECT_EQ(at(1).made().size(), 2u);
-  run(seconds(1));
+  run(seconds(2));
   ASSERT_EQ(at(1).made().size(), 4u);
-  EXPECT_EQ(at(1).made().at(2).group, GroupId(17));
+  EXPECT_EQ(at(1).made().at(2).group, GroupId(13));
+}
+
+TEST_F(LifeTest, after_a_restart_a_group_that_a_caller_waits_for_starts_first) {
+  found(3);
+  populate(1, 4, copies(3));
+  ASSERT_TRUE(calms_down());
+  at(3).crash();
+  start(3);
+  ASSERT_EQ(open(3, 3), ok());
+  EXPECT_EQ(at(3).made().at(4).group, GroupId(3));
 }
 
 TEST_F(LifeTest, a_machine_that_has_missed_a_removal_never_starts_the_group) {
