@@ -56,8 +56,11 @@ TEST_F(LifeTest, after_a_restart_a_group_that_a_caller_waits_for_starts_first) {
   populate(1, 4, copies(3));
   ASSERT_TRUE(calms_down());
   at(3).crash();
+  cut_off(3);
   start(3);
-  ASSERT_EQ(open(3, 3), ok());
+  at(3).machine().open(GroupId(3), [](const auto& /*node*/) {});
+  cut_off(3, false);
+  ASSERT_TRUE(calms_down());
   EXPECT_EQ(at(3).made().at(4).group, GroupId(3));
 }
 
