@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <cereal/types/string.hpp>
 
+#include <synod/decorations/membership.hpp>
 #include <synod/groups/group_client.hpp>
 #include <synod/groups/group_port.hpp>
 #include <synod/log.hpp>
@@ -20,6 +21,13 @@ using synod::test::AtLeast;
 using synod::test::Deposit;
 using synod::test::kind_of_error;
 using ::testing::HasSubstr;
+
+// To a client, it is an Account.
+struct MovingAccount : Account {
+  auto components() { return std::tie(members); }
+
+  Membership members;
+};
 
 struct Rope {
   using Entry = std::string;
@@ -78,10 +86,12 @@ class ServedHosts : public ::testing::Test {
 
   void start(std::uint64_t id) {
     HostOptions options;
-    options.machines = synod::test::options_of(NodeId(id), members_);
+    std::vector<Member> founders = members_;
+    founders.resize(founders_);
+    options.machines = synod::test::options_of(NodeId(id), founders);
+    if (id > founders_) std::swap(options.machines.members, options.machines.peers);
     options.machines.cluster = "shop";
     options.machines.tuning.append_timeout = kLong;
-    options.machines.tuning.rests = true;
     options.machines.log = [](const LogRecord& /*record*/) {};
     machines_.erase(id);
     Machine& machine = machines_[id];
@@ -93,6 +103,7 @@ class ServedHosts : public ::testing::Test {
     adjust_(id, port);
     machine.port = std::make_unique<GroupPort>(*machine.host, port);
     machine.port->offer<Account>("account");
+    machine.port->offer<MovingAccount>("movable");
     machine.port->offer<Rope>("rope");
     machine.port->offer<Rope>("mistaken");
     ASSERT_EQ(machine.port->listen(address(id)), absl::OkStatus());
@@ -103,6 +114,16 @@ class ServedHosts : public ::testing::Test {
   }
   void stop(std::uint64_t id) {
     ASSERT_TRUE(host(id).async_shut_down(asio::use_future).get().ok());
+  }
+
+  absl::Status add_machine(std::uint64_t id) {
+    const auto added = std::make_shared<std::promise<absl::Status>>();
+    link_to(host(1).core())
+        ->call(
+            &MemberControl::change,
+            [added](const absl::Status& status) { added->set_value(status); },
+            MemberChange().add(NodeId(id), members_.at(id - 1).address));
+    return added->get_future().get();
   }
 
   Host& host(std::uint64_t id) { return *machines_.at(id).host; }
@@ -150,6 +171,7 @@ class ServedHosts : public ::testing::Test {
   std::function<void(std::uint64_t, GroupPortOptions&)> adjust_ = [](auto /*id*/,
                                                                      auto& /*options*/) {};
   bool is_durable_ = false;
+  std::size_t founders_ = 3;
   const std::shared_ptr<Lines> lines_ = std::make_shared<Lines>();
 
  private:
@@ -167,6 +189,11 @@ class ServedHosts : public ::testing::Test {
         return made;
       });
     }
+    host.define("movable", [](NodeParts parts) {
+      Node<MovingAccount> made = parts.make<MovingAccount>();
+      decorate_recommended(made);
+      return made;
+    });
     host.define("rope", [](NodeParts parts) { return parts.make<Rope>(); });
     host.define("private", [](NodeParts parts) { return parts.make<Private>(); });
   }
