@@ -21,6 +21,8 @@ BELOW = {
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "groups_client": ["base", "protocol", "node", "wire", "requests", "state", "host", "groups", "client"],
     "monitor": ["base", "protocol", "node", "host", "client"],
+    "groups_admin": ["base", "protocol", "node", "journal", "host", "groups", "client"],
+    "groups_monitor": ["base", "protocol", "node", "host", "groups", "client", "monitor", "groups_admin"],
     "database": ["base", "node"],  # Only headers, which the next two share.
     "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
@@ -60,6 +62,7 @@ PUBLIC = {
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
+    "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve", "config": "config settings",
@@ -68,9 +71,9 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
-               " database sqlite rocksdb tls monitor config compat examples"),
+               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor"),
     (r"cereal/", "state groups examples"),
-    (r"asio", "host groups groups_client client monitor serve config examples"),
+    (r"asio", "host groups groups_admin groups_client client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
     (r"openssl/", "tls examples"),

@@ -23,8 +23,8 @@ def floor_of(path):
         return None
     if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
         return path.split("/")[4]
-    if path.startswith("core/src/groups/client/"):
-        return "groups_client"
+    if re.match(r"core/src/groups/(admin|client|monitor)/", path):
+        return "groups_" + path.split("/")[3]
     if path.startswith("core/src/"):
         return path.split("/")[2]
     if path.startswith("core/tools/"):

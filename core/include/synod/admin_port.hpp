@@ -60,13 +60,18 @@ class AdminPort {
   // Not for applications.
   static void ask(const NodeCorePtr& core, std::string line,
                   absl::AnyInvocable<void(std::string)> done);
+  // Likewise: listen() and serve() run `commands`, which must answer on the strand of `core`.
+  using Commands =
+      std::function<void(const std::string& line, absl::AnyInvocable<void(std::string)> done)>;
+  AdminPort(NodeCorePtr core, Commands commands);
 
  private:
   class Listener;
   struct RemoteCallers;
-  explicit AdminPort(NodeCorePtr core) : core_(std::move(core)) {}
+  explicit AdminPort(const NodeCorePtr& core);
 
   NodeCorePtr core_;
+  Commands commands_;
   std::shared_ptr<Listener> listener_;
   std::shared_ptr<RemoteCallers> remote_;
 };

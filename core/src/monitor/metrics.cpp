@@ -13,6 +13,8 @@
 
 #include <synod/log.hpp>
 
+#include "monitor/supplement.hpp"
+
 namespace synod {
 namespace {
 
@@ -70,7 +72,6 @@ class Families {
     return prometheus::TextSerializer().Serialize(families_);
   }
 
- private:
   void add_number(std::string_view name, const char* help, std::optional<double> number,
                   const Labels& labels) {
     if (!number.has_value()) return;
@@ -79,6 +80,7 @@ class Families {
     made.counter.value = made.gauge.value = *number;
   }
 
+ private:
   ClientMetric& sample(std::string_view name, const char* help, MetricType type,
                        const Labels& labels) {
     auto family = std::ranges::find(families_, name, &prometheus::MetricFamily::name);
@@ -249,6 +251,16 @@ std::string metrics_text(const NodeStatus& status, std::span<const Metric> own) 
   for (const auto add : {add_standing, add_log, add_storage, add_backups, add_peers, add_network})
     add(out, status);
   for (const Metric& metric : own) out.add(metric);
+  return out.text();
+}
+
+std::string monitor_detail::series_text(const NodeStatus& status, std::span<const Series> all) {
+  Families out(status);
+  for (const Series& series : all) {
+    Labels labels;
+    for (const auto& [name, text] : series.labels) labels.push_back({name, printable_text(text)});
+    out.add_number(series.name, series.help, series.value, labels);
+  }
   return out.text();
 }
 

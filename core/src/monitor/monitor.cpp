@@ -11,6 +11,7 @@
 #include "host/tcp/tcp_address.hpp"
 #include "monitor/http_server.hpp"
 #include "monitor/page.hpp"
+#include "monitor/supplement.hpp"
 
 namespace synod::monitor_detail {
 namespace {
@@ -45,9 +46,10 @@ std::string events_text(const NodeStatus& status) {
 // node nothing, and get answers even while it hangs. The pending timer keeps this object alive.
 class Monitor : public std::enable_shared_from_this<Monitor> {
  public:
-  Monitor(const NodeCorePtr& node, int socket, MetricSource own)
+  Monitor(const NodeCorePtr& node, int socket, MetricSource own, std::shared_ptr<Supplement> more)
       : node_(node),
         own_(std::move(own)),
+        supplement_(std::move(more)),
         timer_(node->executor()),
         server_(std::in_place, socket, std::bind_front(&Monitor::answer, this)) {}
 
@@ -58,6 +60,7 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
     if (node == nullptr || !server_.has_value()) return;
     auto sample = std::make_shared<const Sample>(
         Sample{node->status_without_digest(), own_ ? own_() : std::vector<Metric>()});
+    if (supplement_ != nullptr) supplement_->on_sample();
     timer_.expires_after(kSampleEvery);
     timer_.async_wait(
         [self = shared_from_this()](const asio::error_code&) { self->take_samples(); });
@@ -66,6 +69,7 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
   }
 
   void close() {
+    if (supplement_ != nullptr) supplement_->close();
     server_.reset();
     timer_.cancel();
   }
@@ -77,6 +81,11 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
   }
 
   HttpResponse answer(std::string_view path) {
+    if (supplement_ == nullptr) return answer_for_node(path);
+    return supplement_->answer(path, std::bind_front(&Monitor::answer_for_node, this));
+  }
+
+  HttpResponse answer_for_node(std::string_view path) {
     if (path == "/") return {200, kPageHtml, "text/html; charset=utf-8"};
     if (path == "/page.js") return {200, kPageScript, "text/javascript; charset=utf-8"};
     const std::shared_ptr<const Sample> sample = last_sample();
@@ -91,6 +100,7 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
 
   std::weak_ptr<NodeCore> node_;
   MetricSource own_;
+  std::shared_ptr<Supplement> supplement_;  // May be null.
   asio::steady_timer timer_;
   std::mutex mutex_;
   std::shared_ptr<const Sample> sample_;  // Guarded by mutex_.
@@ -101,6 +111,11 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
 
 absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address,
                                  MetricSource own) {
+  return open_with(node, address, std::move(own), nullptr);
+}
+
+absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string& address,
+                                      MetricSource own, std::shared_ptr<Supplement> supplement) {
   const auto failed = [&](const std::string& why) {
     return absl::UnavailableError("cannot open the monitor at " + address + ": " + why);
   };
@@ -110,7 +125,8 @@ absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& add
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
     return failed(tcp_detail::with_advice(error.message()));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
-  const auto monitor = std::make_shared<Monitor>(node, acceptor.release(), std::move(own));
+  const auto monitor =
+      std::make_shared<Monitor>(node, acceptor.release(), std::move(own), std::move(supplement));
   if (!monitor->is_running()) return failed("the process may lack threads or file descriptors");
   node->run([monitor] { monitor->take_samples(); });
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(monitor)](const absl::Status&) {

@@ -1,6 +1,7 @@
 #include "client/admin/admin_commands.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -67,25 +68,20 @@ std::string path_value(const std::string& path) {
 }
 
 // After the read, the backup contains every entry that was acknowledged before the command.
-void save_backup(const NodeCorePtr& core, Command command) {
-  const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
-  if (command.words.size() != 2 && !is_stale) return command.done(wrong_arguments());
-  if (!command.words[1].starts_with('/')) {
-    return command.done(absl::InvalidArgumentError("the directory must be an absolute path"));
-  }
-  auto then = [weak = std::weak_ptr(core),
-               command = std::move(command)](absl::Status read) mutable {
+void write_backup(const NodeCorePtr& core, const std::string& directory, BackupOptions options,
+                  bool is_stale, NodeCore::Done<absl::StatusOr<Backup>> done) {
+  auto then = [weak = std::weak_ptr(core), directory, options,
+               done = std::move(done)](absl::Status read) mutable {
     const NodeCorePtr node = weak.lock();
-    if (node == nullptr) return command.done(absl::CancelledError("the node has stopped"));
-    if (!read.ok()) return command.done(std::move(read));
-    node->post(&NodeCore::back_up, command.words[1], {.keep = BackupOptions::kKeepAll},
-               [done = std::move(command.done)](const auto& backup) mutable {
-                 if (!backup.ok()) return done(backup.status());
-                 done("backup=" + path_value(backup->path) + " round=" + to_string(backup->round) +
-                      " bytes=" + std::to_string(backup->bytes));
-               });
+    if (node == nullptr) return done(absl::CancelledError("the node has stopped"));
+    if (!read.ok()) return done(std::move(read));
+    node->post(&NodeCore::back_up, directory, options, std::move(done));
   };
   core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
+}
+
+void save_backup(const NodeCorePtr& core, Command command) {
+  run_backup_command(std::move(command), std::bind_front(write_backup, core));
 }
 
 void save_recording(const NodeCorePtr& core, Command command) {
@@ -118,7 +114,7 @@ constexpr OwnCommand kOwnCommands[] = {
     {"status", tell_status},
     {kLeaderForm, tell_leader},
     {"snapshot", save_snapshot},
-    {"backup DIRECTORY [stale]", save_backup},
+    {kBackupForm, save_backup},
     {"recording", save_recording},
     {"versions", tell_versions<&NodeCore::ask_versions>},
     {"upgrade", tell_versions<&NodeCore::upgrade>},
@@ -151,12 +147,6 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
                                                   : "failed " + reason;
 }
 
-Command command_of(std::vector<std::string> words, const Forms& forms,
-                   absl::AnyInvocable<void(std::string)> done) {
-  return {std::move(words), [usage = joined_forms(forms), done = std::move(done)](
-                                const auto& result) mutable { done(admin_answer(result, usage)); }};
-}
-
 void offer_command(NodeLink::Decorations decorations, std::vector<std::string> words,
                    absl::AnyInvocable<void(std::string)> done) {
   Forms all;
@@ -167,6 +157,9 @@ void offer_command(NodeLink::Decorations decorations, std::vector<std::string> w
       return decoration->on_command(command_of(std::move(words), fitting, std::move(done)));
     }
     all.insert(all.end(), forms.begin(), forms.end());
+  }
+  if (words.front() == "group" || words.front() == "groups") {
+    return done("error this is one node, and no host of groups: `groups` and --group need a host");
   }
   done((words.front() == "help"
             ? "ok commands: "
@@ -183,28 +176,62 @@ std::vector<std::string> admin_words(const std::string& line) {
   return words;
 }
 
-// Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
-std::vector<std::string> words_of_command(const std::string& typed) {
-  // A file that `nc` sends may begin with a byte order mark.
-  const std::string line = typed.substr(typed.starts_with("\xef\xbb\xbf") ? 3 : 0);
-  if (!line.starts_with("backup \"") || std::ranges::count(line, '"') != 2)
-    return admin_words(line);
-  const std::vector<std::string> parts = absl::StrSplit(line, '"');
-  std::vector<std::string> words = admin_words("backup DIRECTORY " + parts[2]);
-  words[1] = parts[1];
-  return words;
+// The place of the word after "backup" in a line that goes on with a quote. 0: there is none.
+std::size_t place_of_directory(const std::string& head) {
+  if (head == "backup ") return 1;
+  const auto split = absl::StrSplit(head, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
+  const bool is_for_group = head.starts_with("group ") && head.ends_with(" backup ");
+  return is_for_group && std::distance(split.begin(), split.end()) == 3 ? 3 : 0;
 }
 
 }  // namespace
 
+// Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
+std::vector<std::string> words_of_command(const std::string& typed) {
+  // A file that `nc` sends may begin with a byte order mark.
+  const std::string line = typed.substr(typed.starts_with("\xef\xbb\xbf") ? 3 : 0);
+  const bool has_quotes = std::ranges::count(line, '"') == 2;
+  const std::size_t place = has_quotes ? place_of_directory(line.substr(0, line.find('"'))) : 0;
+  if (place == 0) return admin_words(line);
+  const std::vector<std::string> parts = absl::StrSplit(line, '"');
+  std::vector<std::string> words = admin_words(parts[0] + "DIRECTORY " + parts[2]);
+  words[place] = parts[1];
+  return words;
+}
+
+Command command_of(std::vector<std::string> words, const Forms& forms,
+                   absl::AnyInvocable<void(std::string)> done) {
+  return {std::move(words), [usage = joined_forms(forms), done = std::move(done)](
+                                const auto& result) mutable { done(admin_answer(result, usage)); }};
+}
+
+void run_backup_command(Command command, BackupWriter write) {
+  const bool is_stale = command.words.size() == 3 && command.words[2] == "stale";
+  if (command.words.size() != 2 && !is_stale) return command.done(wrong_arguments());
+  if (!command.words[1].starts_with('/')) {
+    return command.done(absl::InvalidArgumentError("the directory must be an absolute path"));
+  }
+  write(command.words[1], {.keep = BackupOptions::kKeepAll}, is_stale,
+        [done = std::move(command.done)](const absl::StatusOr<Backup>& backup) mutable {
+          if (!backup.ok()) return done(backup.status());
+          done("backup=" + path_value(backup->path) + " round=" + to_string(backup->round) +
+               " bytes=" + std::to_string(backup->bytes));
+        });
+}
+
 bool writes_where_it_is_told(const std::string& line) {
   const std::vector<std::string> words = words_of_command(line);
-  return !words.empty() && words.front() == "backup";
+  const std::size_t verb = !words.empty() && words.front() == "group" ? 2 : 0;
+  return verb < words.size() && words[verb] == "backup";
 }
 
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done) {
-  std::vector<std::string> words = words_of_command(line);
+  run_admin_words(core, words_of_command(line), std::move(done));
+}
+
+void run_admin_words(const NodeCorePtr& core, std::vector<std::string> words,
+                     absl::AnyInvocable<void(std::string)> done) {
   if (words.empty()) return done("error the line is empty: try help");
   for (const OwnCommand& own : kOwnCommands) {
     if (first_word_of(own.form) != words.front()) continue;

@@ -2,9 +2,12 @@
 #pragma once
 
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include <absl/functional/any_invocable.h>
 
+#include <synod/decoration.hpp>
 #include <synod/detail/node_core.hpp>
 
 namespace synod {
@@ -13,7 +16,25 @@ namespace synod {
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done);
 
-// Whether the command writes to a path that the line names.
+// Whether the command writes to a path that the line names, also after `group ID`.
 [[nodiscard]] bool writes_where_it_is_told(const std::string& line);
+
+// --- For a port with further commands ---
+
+inline constexpr std::string_view kBackupForm = "backup DIRECTORY [stale]";
+
+[[nodiscard]] std::vector<std::string> words_of_command(const std::string& typed);
+// As run_admin_command().
+void run_admin_words(const NodeCorePtr& core, std::vector<std::string> words,
+                     absl::AnyInvocable<void(std::string)> done);
+// Its result reaches `done` as a line. After InvalidArgument, that line shows the `forms`.
+[[nodiscard]] Command command_of(std::vector<std::string> words,
+                                 const std::vector<std::string_view>& forms,
+                                 absl::AnyInvocable<void(std::string)> done);
+// Reads a command of kBackupForm, and calls `write` inside this call if it makes sense.
+using BackupWriter =
+    absl::AnyInvocable<void(const std::string& directory, BackupOptions options, bool is_stale,
+                            NodeCore::Done<absl::StatusOr<Backup>> done)>;
+void run_backup_command(Command command, BackupWriter write);
 
 }  // namespace synod

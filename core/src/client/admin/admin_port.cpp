@@ -22,8 +22,8 @@ AdminTalks::Run admin_commands_of(const NodeCorePtr& core) {
 
 class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
  public:
-  explicit Listener(const NodeCorePtr& core)
-      : run_(admin_commands_of(core)), socket_(core->executor()) {}
+  Listener(const NodeCorePtr& core, Commands commands)
+      : run_(std::move(commands)), socket_(core->executor()) {}
 
   // Call this first.
   absl::Status listen(const std::string& path) { return socket_.listen(path); }
@@ -54,6 +54,11 @@ struct AdminPort::RemoteCallers {
   bool is_closed = false;
 };
 
+AdminPort::AdminPort(const NodeCorePtr& core) : AdminPort(core, admin_commands_of(core)) {}
+
+AdminPort::AdminPort(NodeCorePtr core, Commands commands)
+    : core_(std::move(core)), commands_(std::move(commands)) {}
+
 // This may be the last reference to the core, which must be destroyed on its strand.
 AdminPort::~AdminPort() {
   const asio::any_io_executor strand = core_->executor();
@@ -66,7 +71,7 @@ AdminPort::~AdminPort() {
 
 absl::Status AdminPort::listen(const std::string& path) {
   if (listener_ != nullptr) return absl::FailedPreconditionError("the admin port listens already");
-  const auto listener = std::make_shared<Listener>(core_);
+  const auto listener = std::make_shared<Listener>(core_, commands_);
   if (const absl::Status status = listener->listen(path); !status.ok()) {
     return {status.code(),
             "cannot open the admin port " + path + ": " + std::string(status.message())};
@@ -93,8 +98,8 @@ void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> 
   if (!error) own.assign(local.protocol(), socket.release(), error);
   if (error) return;
   const auto stream = std::make_shared<tcp_detail::Stream>(std::move(own));
-  const auto run = [may = std::move(may_administer), command = admin_commands_of(core_)](
-                       const std::string& line, AdminTalks::Done done) {
+  const auto run = [may = std::move(may_administer), command = commands_](const std::string& line,
+                                                                          AdminTalks::Done done) {
     if (!may()) return done("failed this user may no longer administer");
     command(line, std::move(done));
   };

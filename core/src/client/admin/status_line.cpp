@@ -109,6 +109,7 @@ std::string status_line(const NodeStatus& status) {
   if (status.is_unsure) add_pair(line, "votes", "unsure");
   if (status.is_state_stuck) add_pair(line, "database", "stuck");
   if (status.has_lease) add_pair(line, "lease", "held");
+  if (status.is_resting) add_pair(line, "resting", "yes");
   add_pair(line, "members", members_of(status));
   if (!status.members_detail.empty())
     add_pair(line, "members_detail", quoted_value(status.members_detail));

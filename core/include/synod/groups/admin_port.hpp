@@ -1,0 +1,51 @@
+// File: admin_port.hpp
+//
+// One admin port for a host and all its groups. Link synod::groups_admin.
+//
+//   groups::AdminPort admin(host);
+//   const absl::Status listening = admin.listen("data/admin.sock");
+//
+//   $ synod --admin data/admin.sock groups
+//   $ synod --admin data/admin.sock --group 7 status
+//
+// See docs/how-to/groups-operate.md.
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include <absl/status/status.h>
+
+#include <synod/admin_port.hpp>
+#include <synod/groups/host.hpp>
+
+namespace synod::groups {
+
+// Runs on the strand of group 0, and closes when the host stops. Its calls may come from any
+// thread, before or after the host's start.
+class AdminPort {
+ public:
+  explicit AdminPort(const Host& host);
+
+  // As those of synod::AdminPort.
+  [[nodiscard]] absl::Status listen(const std::string& path) { return port_.listen(path); }
+  template <class Token>
+  auto async_ask(const std::string& line, Token&& token) {
+    const auto start = [](auto handler, const synod::AdminPort::Commands& run,
+                          const asio::any_io_executor& strand, const std::string& command) {
+      run(command, bind_handler<std::string>(std::move(handler), strand));
+    };
+    return initiate<std::string>(token, start, commands_, strand_, line);
+  }
+
+  // For GroupPortOptions::administer, which serves `synod --connect`. The function may outlive this
+  // object and the host.
+  [[nodiscard]] synod::AdminPort::Commands administer() const { return commands_; }
+
+ private:
+  asio::any_io_executor strand_;
+  synod::AdminPort::Commands commands_;
+  synod::AdminPort port_;
+};
+
+}  // namespace synod::groups

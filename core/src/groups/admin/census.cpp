@@ -1,0 +1,102 @@
+#include "groups/admin/census.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <tuple>
+#include <utility>
+
+namespace synod::groups {
+namespace {
+
+constexpr std::size_t kFailureBytesMax = 400;
+
+GroupCondition condition_of(const GroupStatus& group, NodeId self,
+                            const std::vector<NodeId>& unheard) {
+  using enum GroupCondition;
+  if (group.phase == GroupPhase::kFailed) return kFailed;
+  if (group.phase == GroupPhase::kClosing) return kMoving;
+  const auto is_unheard = [&](NodeId id) { return std::ranges::count(unheard, id) > 0; };
+  const auto lost = std::ranges::count_if(group.members, is_unheard);
+  if (lost > 0 && 2 * lost >= std::ssize(group.members)) return kNoQuorum;
+  if (group.move.has_value() && (group.move->to == self || group.move->from == self))
+    return kMoving;
+  if (group.phase != GroupPhase::kServing) return kStarting;
+  if (!group.node.votes) return kPassive;
+  if (group.node.leader == NodeId()) return kNoLeader;
+  if (group.node.lag >= 1000) return kLagging;
+  if (std::ranges::find_first_of(group.members, unheard) != group.members.end()) return kDegraded;
+  if (group.move.has_value()) return kMoving;
+  return group.node.is_resting ? kResting : kAwake;
+}
+
+}  // namespace
+
+Census::Census(HostStatus of_host) : status(std::move(of_host)), here(status.groups.size()) {
+  std::vector<NodeId> unheard;
+  for (const MachineStatus& machine : status.placement.machines) {
+    if (!machine.is_heard) unheard.push_back(machine.id);
+    if (machine.id == status.machines.id) here = std::max(here, machine.copies);
+  }
+  troubled = here - status.groups.size();
+  counts[static_cast<std::size_t>(GroupCondition::kStarting)] = troubled;
+  conditions.reserve(status.groups.size());
+  for (const GroupStatus& group : status.groups) {
+    conditions.push_back(condition_of(group, status.machines.id, unheard));
+    ++counts[static_cast<std::size_t>(conditions.back())];
+    if (is_trouble(conditions.back())) ++troubled;
+    if (group.node.leads) ++leading;
+  }
+}
+
+std::vector<std::size_t> Census::worst(std::size_t count_max) const {
+  std::vector<std::size_t> places(conditions.size());
+  std::iota(places.begin(), places.end(), 0);
+  const auto is_worse = [this](std::size_t one, std::size_t other) {
+    const NodeSummary& first = status.groups[one].node;
+    const NodeSummary& second = status.groups[other].node;
+    return std::tie(conditions[one], second.lag, second.storage_bytes, one) <
+           std::tie(conditions[other], first.lag, first.storage_bytes, other);
+  };
+  const auto end = places.begin() + static_cast<std::ptrdiff_t>(std::min(count_max, places.size()));
+  std::partial_sort(places.begin(), end, places.end(), is_worse);
+  return {places.begin(), end};
+}
+
+std::string Census::trouble_of_journal() const {
+  if (status.storage.hangs) return "the shared journal hangs";
+  return status.storage.is_nearly_full ? "the disk of the shared journal is nearly full" : "";
+}
+
+std::string Census::trouble() const {
+  std::string text = trouble_of_journal();
+  if (troubled == 0) return text;
+  if (!text.empty()) text += "; ";
+  text += std::to_string(troubled) + " of the " + std::to_string(here) + " groups here cannot work";
+  const char* separator = ": ";
+  for (std::size_t i = 0; is_trouble(static_cast<GroupCondition>(i)); ++i) {
+    if (counts[i] == 0) continue;
+    text.append(std::exchange(separator, ", ")).append(std::to_string(counts[i])).append(" ");
+    text.append(kConditionNames[i]);
+  }
+  return text;
+}
+
+std::string state_of(const MachineStatus& machine, std::string_view separator) {
+  std::string text = machine.is_heard ? "heard" : "unheard";
+  if (machine.is_draining) text.append(separator).append("draining");
+  if (!machine.is_member) text.append(separator).append("removed");
+  return text;
+}
+
+std::string failure_of(const GroupStatus& group) {
+  if (group.phase != GroupPhase::kFailed) return {};
+  return std::string(group.failure.message().substr(0, kFailureBytesMax));
+}
+
+std::string joined_ids(const std::vector<NodeId>& ids, std::string_view separator) {
+  std::string text;
+  for (const NodeId id : ids) text.append(text.empty() ? "" : separator).append(to_string(id));
+  return text;
+}
+
+}  // namespace synod::groups
