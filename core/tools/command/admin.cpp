@@ -31,7 +31,8 @@ Answer read_answer(int port, const std::string& verb) {
 }
 
 Answer ask(const Call& call, const Words& words) {
-  const std::string request = absl::StrJoin(words, " ") + '\n';
+  const std::string request =
+      (call.group.empty() ? "" : "group " + call.group + ' ') + absl::StrJoin(words, " ") + '\n';
   if (!call.connect.empty()) return ask_over_tls(call, words.front(), request);
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
   if (call.admin.empty()) {
@@ -89,7 +90,7 @@ std::string trouble_in_status(Json fields) {
     if (peer.contains("unsure")) return "node " + peer["id"].dump() + " is unsure of its votes";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
   }
-  return {};
+  return fields["groups_trouble"].is_string() ? fields["groups_trouble"].get<std::string>() : "";
 }
 
 std::string trouble_in_versions(const Json& fields) {

@@ -16,18 +16,6 @@
 namespace synod::command {
 namespace {
 
-// Splits at the spaces outside quotes.
-Words words_of(const std::string& text) {
-  Words words(1);
-  bool is_quoted = false;
-  for (const char c : text) {
-    is_quoted = is_quoted != (c == '"');
-    c == ' ' && !is_quoted ? void(words.emplace_back()) : words.back().push_back(c);
-  }
-  std::erase(words, "");
-  return words;
-}
-
 std::pair<std::string, std::string> cut_at(const std::string& text, const char* mark) {
   return absl::StrSplit(text, absl::MaxSplits(mark, 1));
 }
@@ -36,36 +24,6 @@ std::pair<std::string, std::string> cut_at(const std::string& text, const char* 
 std::string text_of(const std::string& escaped) {
   const std::string text = unescape_text(escaped);
   return is_utf8(text) ? text : escaped;
-}
-
-Json value_of(const std::string& key, const std::string& text) {
-  // These may look like numbers, but many readers of JSON would round them.
-  static const std::set<std::string> kTexts = {"cluster_id",   "incarnation", "log_digest",
-                                               "state_digest", "coord",       "mandate"};
-  if (text.starts_with('"')) return text_of(text.substr(1, text.size() - 2));
-  if (key == "members" || key == "silent") {
-    Json ids = Json::array();
-    if (text == "none") return ids;
-    for (const std::string& id : Words(absl::StrSplit(text, ','))) ids.push_back(value_of("", id));
-    return ids;
-  }
-  if (text == "none") return nullptr;
-  std::uint64_t number = 0;
-  return !kTexts.contains(key) && absl::SimpleAtoi(text, &number) ? Json(number) : Json(text);
-}
-
-// `list` begins with the values of `keys`. Flags and pairs of the form KEY:VALUE follow.
-Json node_of(const std::string& id, const std::string& list, const Words& keys) {
-  Json node = {{"id", value_of("", id)}};
-  const Words parts = absl::StrSplit(list, ',');
-  for (std::size_t i = 0; i < parts.size(); ++i) {
-    const auto [key, value] =
-        i < keys.size() ? std::pair(keys[i], parts[i]) : cut_at(parts[i], ":");
-    node[key] = key == "address"                    ? Json(text_of(value))
-                : value.empty() && i >= keys.size() ? Json(true)
-                                                    : value_of(key, value);
-  }
-  return node;
 }
 
 Answer members_answer(const std::string& text) {
@@ -128,6 +86,50 @@ Answer pairs_answer(const std::string& text, bool is_status) {
 }
 
 }  // namespace
+
+Words words_of(const std::string& text) {
+  Words words(1);
+  bool is_quoted = false;
+  for (const char c : text) {
+    is_quoted = is_quoted != (c == '"');
+    c == ' ' && !is_quoted ? void(words.emplace_back()) : words.back().push_back(c);
+  }
+  std::erase(words, "");
+  return words;
+}
+
+Json value_of(const std::string& key, const std::string& text) {
+  // These may look like numbers, but many readers of JSON would round them.
+  static const std::set<std::string> kTexts = {"cluster_id",   "incarnation", "log_digest",
+                                               "state_digest", "coord",       "mandate"};
+  if (text.starts_with('"')) return text_of(text.substr(1, text.size() - 2));
+  if (key == "members" || key == "silent") {
+    Json ids = Json::array();
+    if (text == "none") return ids;
+    for (const std::string& id : Words(absl::StrSplit(text, ','))) ids.push_back(value_of("", id));
+    return ids;
+  }
+  if (text == "none") return nullptr;
+  std::uint64_t number = 0;
+  return !kTexts.contains(key) && absl::SimpleAtoi(text, &number) ? Json(number) : Json(text);
+}
+
+Json node_of(const std::string& id, const std::string& list, const Words& keys) {
+  Json node = {{"id", value_of("", id)}};
+  const Words parts = absl::StrSplit(list, ',');
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const auto [key, value] =
+        i < keys.size() ? std::pair(keys[i], parts[i]) : cut_at(parts[i], ":");
+    if (key == "address" || key == "kind" || key == "failure") {
+      node[key] = text_of(value);
+    } else if (key == "members") {
+      node[key] = value_of(key, absl::StrReplaceAll(value, {{"+", ","}}));
+    } else {
+      node[key] = value.empty() && i >= keys.size() ? Json(true) : value_of(key, value);
+    }
+  }
+  return node;
+}
 
 Answer parse_answer(const std::string& verb, const std::string& line) {
   const auto [first, text] = cut_at(line, " ");

@@ -21,6 +21,7 @@ struct Call {
   std::optional<std::chrono::days> days;
   std::string connect = {};  // If not empty, it replaces `admin`.
   std::string tls = {};
+  std::string group = {};  // A number. Empty: the node itself, or the host.
 };
 
 // The exit status, and the admin port's word for it.
@@ -36,6 +37,11 @@ struct Answer {
 // --- answer.cpp ---
 // `line` is the admin port's answer to a command that begins with `verb`.
 [[nodiscard]] Answer parse_answer(const std::string& verb, const std::string& line);
+// For the pairs of such a line: splits at the spaces outside quotes, and reads a value.
+[[nodiscard]] Words words_of(const std::string& text);
+[[nodiscard]] Json value_of(const std::string& key, const std::string& text);
+// `list` begins with the values of `keys`. Flags and pairs of the form KEY:VALUE follow.
+[[nodiscard]] Json node_of(const std::string& id, const std::string& list, const Words& keys);
 // Returns the exit status.
 int print(const Call& call, const Answer& answer);
 
@@ -45,6 +51,10 @@ inline constexpr std::size_t kAnswerBytesMax = 1u << 20;
 [[nodiscard]] Answer without_answer(const std::string& cause);
 [[nodiscard]] Answer ask_node(const Call& call);
 [[nodiscard]] Answer wait_until_healthy(const Call& call);
+
+// --- groups.cpp ---
+// `synod groups …`
+[[nodiscard]] Answer run_groups(const Call& call);
 
 // --- remote.cpp ---
 // `request` is a line that begins with `verb`, with its newline.

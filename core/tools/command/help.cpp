@@ -26,7 +26,8 @@ struct Section {
 const std::vector<Section> kSections = {
     {"Commands for a running node",
      {{"status", "Show what this node knows.",
-       "It needs no quorum. Look at participation, leader and further_losses first."},
+       "It needs no quorum. Look at participation, leader and further_losses first; on a host of "
+       "groups, also at groups_trouble."},
       {"found", "Found a new cluster.",
        "Start all founders with `--found on-command`, and run this once, at one of them. It waits "
        "for the others for about ten seconds, and prints the cluster's identity. If the node "
@@ -35,7 +36,8 @@ const std::vector<Section> kSections = {
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
        "a working state; and no "
-       "change of members is pending. Run it at a node that you have restarted, before you stop "
+       "change of members is pending. On a host, all its groups must work too. Run it at a node "
+       "that you have restarted, before you stop "
        "the next one."},
       {"leader", "Show the leader."},
       {"leader transfer N", "Make node N the leader."},
@@ -65,6 +67,27 @@ const std::vector<Section> kSections = {
        "make a backup first. If the result is unknown, repeat the command."},
       {"ask WORD...", "Run another command of the admin port.",
        "Decorations add their own commands. `synod ask help` lists them."}}},
+    {"Commands for a host of groups",
+     {{"groups", "Show the machines, moves and worst groups.",
+       "It needs no quorum, and wakes no group. The commands for a running node go to group 0, "
+       "whose members are the machines, unless --group names another. `backup` covers all groups "
+       "of the machine."},
+      {"groups list [here|CONDITION]", "List the groups.",
+       "Without an argument it lists those of all machines, and needs a quorum. Otherwise it lists "
+       "those of this machine: all, or those that are failed, no-quorum, starting, passive, "
+       "no-leader, lagging, degraded, moving, awake or resting."},
+      {"groups create ID[..ID] KIND", "Create a group, or a range of them.",
+       "Each gets three copies. Add `copies N` for another number, or `on 1,2,4` to choose the "
+       "machines. A repeat is harmless."},
+      {"groups remove ID force", "Erase a group on all machines.",
+       "Its data are gone, and its id can never be used again."},
+      {"groups move ID FROM TO", "Move a group's copy to another machine.",
+       "It waits for the end. After --timeout the move goes on."},
+      {"groups drain MACHINE", "Move all leads and copies off a machine.",
+       "It waits, and shows what is left. It fails if copies must stay, or if nothing has moved "
+       "for --timeout; the drain then goes on. The machine gets no new work, also after a restart, "
+       "until `groups undrain`."},
+      {"groups undrain MACHINE", "Let the machine take its share again."}}},
     {"Commands for files",
      {{"journal verify DIR|BACKUP", "Check a stopped node's journal, or a backup."},
       {"journal inspect DIR|BACKUP", "Print its content."},
@@ -109,6 +132,8 @@ const std::vector<Section> kSections = {
        "right `admin`. All commands for a running node work, except `backup`."},
       {"--tls DIR", "Your certificate (default: $SYNOD_TLS_DIR).",
        "For --connect. `synod cert user` makes the directory."},
+      {"--group ID", "Ask the node of this group on a host.",
+       "It works with the commands for a running node, except `found` and changes of the members."},
       {"--json", "Print one JSON object.",
        "It has the fields `result` and `text`, and those of the answer."},
       {"--timeout SECONDS", "How long to wait for the node (default: 60)."},
@@ -192,7 +217,7 @@ std::string completion() {
   local i typed= words=
   for ((i = 1; i < COMP_CWORD; i++)); do
     case ${COMP_WORDS[i]} in
-      --admin | --connect | --tls | --timeout | --days) ((++i < COMP_CWORD)) || return 0 ;;
+      --admin | --connect | --tls | --timeout | --days | --group) ((++i < COMP_CWORD)) || return 0 ;;
       -*) ;;
       *) typed+=${COMP_WORDS[i]} ;;
     esac

@@ -28,6 +28,15 @@ tools::Flag named_flag(const char* name, const char* wants, std::string& value) 
   return {name, wants, [&value](std::string_view text) { return !(value = text).empty(); }};
 }
 
+tools::Flag group_flag(std::string& group) {
+  return {"--group", "the id of a group", [&group](std::string_view text) {
+            std::uint64_t id = 0;
+            const bool is_number = absl::SimpleAtoi(std::string(text), &id);
+            group = std::to_string(id);
+            return is_number;
+          }};
+}
+
 // Takes from the environment what no flag has named. Returns the mistake, or an empty text.
 std::string choose_node(Call& call) {
   std::string mistake;
@@ -54,7 +63,7 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
       {.flags = {named_flag("--admin", "the path of an admin port", call.admin),
                  named_flag("--connect", "a node's HOST:PORT for clients", call.connect),
                  named_flag("--tls", "the directory of a user's certificate", call.tls),
-                 time_flag<std::chrono::days>("--days", "days", call.days),
+                 time_flag<std::chrono::days>("--days", "days", call.days), group_flag(call.group),
                  tools::switch_flag("--help", wants_help), tools::switch_flag("-h", wants_help),
                  tools::switch_flag("--json", call.json),
                  time_flag<std::chrono::seconds>("--timeout", "seconds", call.timeout),
@@ -69,6 +78,8 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
     call.json = true;
   if (!line.mistake.empty())
     return Answer{kError, line.mistake + ": `synod help` lists the options"};
+  if (!call.group.empty() && !call.words.empty() && has_own_program(call.words[0]))
+    return Answer{kError, "--group before the command names a group of a running host"};
   if (wants_version) return Answer{kOk, "synod " SYNOD_VERSION};
   return std::nullopt;
 }
@@ -88,6 +99,7 @@ Answer answer_to(Call call) {
   if (verb == "cert") return run_cert(call);
   if (verb == "password") return run_password(call);
   if (const std::string mistake = choose_node(call); !mistake.empty()) return {kError, mistake};
+  if (verb == "groups") return run_groups(call);
   return verb == "wait" ? wait_until_healthy(call) : ask_node(call);
 }
 
