@@ -31,7 +31,7 @@ std::string refusal_of_host(const HostOptions& options) {
   if (placement.patience < options.machines.tuning.idle_interval) {
     return "PlacementOptions::patience must be at least Tuning::idle_interval";
   }
-  return {};
+  return RegularBackups::refusal_of(options.machines);
 }
 
 CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchboard> board,
@@ -90,6 +90,7 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
       board_(std::make_shared<Switchboard>(options.links, options.machines.limits.frame_bytes_max)),
       workshop_(executor, options, board_),
       storages_(std::move(storages)),
+      regular_backups_(RegularBackups::take_from(options.machines)),
       node_(executor, never_resting(std::move(options.machines)),
             carrying(std::move(communicator), board_, hangs_), storages_->of_machines()),
       state_(std::make_shared<const StateAdapter<Catalog>*>()) {
@@ -173,6 +174,10 @@ void MachineHost::end_start(const absl::StatusOr<std::vector<GroupId>>& stored,
     return done(failure_);
   }
   machine_->start(*stored);
+  const HostParts parts{*this, *this, workshop_, runtime_->strand()};
+  backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
+  imports_ = std::make_shared<HostImports>(parts, *storages_);
+  imports_->start();
   machines()->post(&NodeCore::wait_stopped, [this, post = way_back()](const absl::Status& status) {
     post([this, status] { fail(status); });
   });
@@ -208,6 +213,8 @@ void MachineHost::wait_stopped(Done<absl::Status> done) {
 // Group 0 stops last, because it carries the last messages of the others.
 void MachineHost::stop_parts() {
   phase_ = Phase::kStopping;
+  imports_.reset();
+  if (const auto backups = std::exchange(backups_, nullptr)) backups->stop();
   machine_->close([self = shared_from_this()] {
     self->node_.async_shut_down([self](const absl::Status& status) {
       self->storages_.reset();
@@ -223,6 +230,8 @@ void MachineHost::drop() {
   const std::shared_ptr<MachineHost> self = shared_from_this();
   shut_down_waiters_.clear();
   stop_waiters_.clear();
+  backups_.reset();
+  imports_.reset();
   machine_.reset();
   storages_.reset();
 }
@@ -293,10 +302,25 @@ void MachineHost::undrain(NodeId machine, Done<absl::Status> done) {
   ask(&Machine::undrain, std::move(done), machine);
 }
 
+void MachineHost::back_up(std::string directory, BackupOptions options, Consistency consistency,
+                          Done<absl::StatusOr<Backup>> done) {
+  run([this, wish = BackupWish{std::move(directory), options, consistency},
+       done = std::move(done)]() mutable {
+    if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
+    if (wish.consistency != Consistency::kStale || has_read_) {
+      return backups_->back_up(std::move(wish), std::move(done));
+    }
+    done(absl::FailedPreconditionError(
+        "this machine runs no group, because it has not reached a quorum of the machines since its "
+        "start: see docs/how-to/groups-backups.md"));
+  });
+}
+
 void MachineHost::status(Done<HostStatus> done) {
   run([this, done = std::move(done)]() mutable {
     machine_->status([this, done = std::move(done)](HostStatus status) mutable {
       status.links = board_->status();
+      if (backups_ != nullptr) status.machines.backups = backups_->status();
       status.memory = workshop_.budget()->status();
       if (storages_ != nullptr) status.storage = storages_->status();
       done(std::move(status));
@@ -329,8 +353,11 @@ void MachineHost::append(Payload entry, Reply<absl::Status> reply) {
 
 void MachineHost::read(Reply<absl::Status> reply) {
   node_.async_read([](const Catalog& /*catalog*/) { return true; },
-                   [self = shared_from_this(), reply = std::move(reply)](
-                       const absl::StatusOr<bool>& result) mutable { reply(result.status()); });
+                   [self = shared_from_this(),
+                    reply = std::move(reply)](const absl::StatusOr<bool>& result) mutable {
+                     self->has_read_ = self->has_read_ || result.ok();
+                     reply(result.status());
+                   });
 }
 
 absl::Status MachineHost::check_kind(const std::string& kind) const {

@@ -11,6 +11,8 @@
 #include <synod/groups/detail/host_core.hpp>
 #include <synod/groups/group_storages.hpp>
 
+#include "groups/backup/host_backups.hpp"
+#include "groups/backup/host_imports.hpp"
 #include "groups/machine/machine.hpp"
 #include "groups/network/switchboard.hpp"
 #include "groups/node_workshop.hpp"
@@ -43,6 +45,8 @@ class MachineHost final : public HostCore,
   void move(GroupId group, NodeId from, NodeId to, Duration wait, Done<absl::Status> done) override;
   void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) override;
   void undrain(NodeId machine, Done<absl::Status> done) override;
+  void back_up(std::string directory, BackupOptions options, Consistency consistency,
+               Done<absl::StatusOr<Backup>> done) override;
   void wait_stopped(Done<absl::Status> done) override;
   void status(Done<HostStatus> done) override;
   void shut_down(Done<absl::Status> done) override;
@@ -82,11 +86,15 @@ class MachineHost final : public HostCore,
   NodeWorkshop workshop_;
   std::unique_ptr<GroupStorages> storages_;  // Null in Phase::kStopped.
   absl::AnyInvocable<absl::Status(GroupId)> eraser_;
+  RegularBackups regular_backups_;
   Node<Catalog> node_;
   // Where the state of that node is, from its start on.
   std::shared_ptr<const StateAdapter<Catalog>*> state_;
   std::unique_ptr<AsioRuntime> runtime_;  // Until the machine closes.
   std::unique_ptr<Machine> machine_;      // Until drop().
+  std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning.
+  std::shared_ptr<HostImports> imports_;  // Likewise.
+  bool has_read_ = false;                 // No group starts before the catalog was read.
   Phase phase_ = Phase::kNew;
   absl::Status failure_;
   std::vector<Done<absl::Status>> shut_down_waiters_;

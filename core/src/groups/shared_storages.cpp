@@ -6,6 +6,7 @@
 #include <synod/groups/group_storages.hpp>
 #include <synod/posix_file_system.hpp>
 
+#include "groups/backup/import_file.hpp"
 #include "groups/journal/remote_storage.hpp"
 #include "groups/journal/station.hpp"
 #include "host/shared/descriptor_watch.hpp"
@@ -70,7 +71,10 @@ class LostJournal final : private OwnFiles, public Journal {
 class SharedStorages final : public GroupStorages {
  public:
   SharedStorages(const std::string& directory, Copies copies)
-      : of_machines_(directory + "/machines"), of_groups_(directory + "/groups"), copies_(copies) {}
+      : of_machines_(directory + "/machines"),
+        of_groups_(directory + "/groups"),
+        of_imports_(directory + "/" + std::string(kImportsFolder)),
+        copies_(copies) {}
 
   StorageFactory of_machines() override {
     return [this](const HostContext& context) -> absl::StatusOr<std::unique_ptr<Storage>> {
@@ -103,6 +107,7 @@ class SharedStorages final : public GroupStorages {
   }
 
   void erase(GroupId group, EraseDone done) override { station_->erase(group, std::move(done)); }
+  [[nodiscard]] std::string imports_folder() const override { return of_imports_; }
   [[nodiscard]] bool scrubs() const override { return true; }
   [[nodiscard]] StorageStatus status() const override {
     return station_ != nullptr ? station_->status() : StorageStatus();
@@ -111,6 +116,7 @@ class SharedStorages final : public GroupStorages {
  private:
   std::string of_machines_;
   std::string of_groups_;
+  std::string of_imports_;
   Copies copies_;
   StorageHooks hooks_;
   JournalStation::Post post_;

@@ -43,6 +43,8 @@ class GroupStorages {
   // Whether it checks the data of all groups by itself, so that their nodes need not.
   [[nodiscard]] virtual bool scrubs() const { return false; }
   [[nodiscard]] virtual StorageStatus status() const { return {}; }
+  // Where `synod journal import` leaves its files. Empty: nowhere.
+  [[nodiscard]] virtual std::string imports_folder() const { return {}; }
 };
 
 // Keeps everything in memory, as synod::memory() does.

@@ -142,9 +142,16 @@ void Catalog::note_removed(GroupId group) {
 }
 
 absl::Status Catalog::on(const Adoption& adoption) {
+  const std::uint64_t attempt = adoption.is_stored ? 0 : adoption.attempt;
   if (const GroupRecord* const known = find(adoption.group)) {
     const bool is_repeat = known->identity == adoption.identity && known->plan == adoption.plan;
-    return is_repeat ? absl::OkStatus() : exists_otherwise(adoption.group);
+    if (!is_repeat) return exists_otherwise(adoption.group);
+    // The late entry of an earlier attempt must not let the group start with half a storage.
+    const bool counts = !adoption.is_stored || known->import_attempt == adoption.attempt;
+    if (known->import_attempt != 0 && counts) {
+      edit(adoption.group, [&](GroupRecord& record) { record.import_attempt = attempt; });
+    }
+    return absl::OkStatus();
   }
   absl::Status status = check_id(adoption.group);
   status.Update(check_room(loads_, adoption.machine, adoption.groups_max));
@@ -152,8 +159,10 @@ absl::Status Catalog::on(const Adoption& adoption) {
   add(adoption.group, {.plan = adoption.plan,
                        .cluster = adoption.cluster,
                        .identity = adoption.identity,
-                       .members = {Member{adoption.machine}},
-                       .leader = adoption.machine});
+                       .members = adoption.members.empty() ? std::vector{Member{adoption.machine}}
+                                                           : adoption.members,
+                       .leader = adoption.machine,
+                       .import_attempt = attempt});
   return absl::OkStatus();
 }
 
@@ -164,7 +173,7 @@ absl::Status Catalog::on(const Restoration& restoration) {
   const bool is_founded = restoration.identity != ClusterId();
   if (is_founded && known->identity == restoration.identity) return absl::OkStatus();
   edit(restoration.group, [&](GroupRecord& record) {
-    if (record.can_move) record.members.clear();
+    if (record.can_move || !restoration.members.empty()) record.members = restoration.members;
     if (!record.has_member(restoration.survivor) && (is_founded || record.members.empty())) {
       record.members.push_back({restoration.survivor});
     }
@@ -173,6 +182,7 @@ absl::Status Catalog::on(const Restoration& restoration) {
     record.founders = is_founded ? std::vector<Member>() : record.members;
     record.leader = choose_leader(record.members, loads_);
     record.move.reset();
+    record.import_attempt = 0;
   });
   drains_.clear();
   return absl::OkStatus();

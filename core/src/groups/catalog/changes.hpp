@@ -50,9 +50,15 @@ struct Adoption {
   std::string cluster;
   ClusterId identity;
   std::uint64_t groups_max = 0;
+  // These are for an import (ADR 71). Each attempt has a random number, and two entries: before and
+  // after it has filled the machine's storage.
+  std::vector<Member> members = {};  // Empty: only the machine.
+  std::uint64_t attempt = 0;
+  bool is_stored = true;
 
   static auto fields(auto& m) {
-    return std::tie(m.group, m.machine, m.plan, m.cluster, m.identity, m.groups_max);
+    return std::tie(m.group, m.machine, m.plan, m.cluster, m.identity, m.groups_max, m.members,
+                    m.attempt, m.is_stored);
   }
 };
 
@@ -62,8 +68,10 @@ struct Restoration {
   GroupId group;
   NodeId survivor;
   ClusterId identity;
+  // For a group that cannot move: the members of its new genesis map. Empty: it has the old ones.
+  std::vector<Member> members = {};
 
-  static auto fields(auto& m) { return std::tie(m.group, m.survivor, m.identity); }
+  static auto fields(auto& m) { return std::tie(m.group, m.survivor, m.identity, m.members); }
 };
 
 struct Departure {

@@ -33,6 +33,8 @@ struct GroupRecord {
   std::uint32_t moves = 0;        // The number of the last move.
   std::optional<Move> move = {};
   RoundNum created_after = {};  // It orders the foundings.
+  // Not 0: this attempt of an import fills the storage, and no node may start (ADR 71).
+  std::uint64_t import_attempt = 0;
 
   [[nodiscard]] std::size_t copies_wanted() const;
   [[nodiscard]] bool has_member(NodeId machine) const;
@@ -44,7 +46,7 @@ struct GroupRecord {
 
   static auto fields(auto& m) {
     return std::tie(m.plan, m.cluster, m.identity, m.founders, m.members, m.leader, m.can_move,
-                    m.able, m.moves, m.move, m.created_after);
+                    m.able, m.moves, m.move, m.created_after, m.import_attempt);
   }
 
  private:

@@ -117,6 +117,7 @@ bool LocalGroups::may_start() const {
 void LocalGroups::start_next(const Catalog& catalog) {
   const GroupId group = waiting_.extract(waiting_.begin()).value().second;
   if (leaving_.contains(group) || !catalog.check_copy(group, shared_.options.id).ok()) return;
+  if (catalog.find(group)->import_attempt != 0) return;  // Its data is still to come.
   if (find(group)->phase() != GroupPhase::kWaiting) return;
   starting_[group] = shared_.now();
   groups_.at(group)->start(catalog);

@@ -55,6 +55,9 @@ class HostCore {
                     Done<absl::Status> done) = 0;
   virtual void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) = 0;
   virtual void undrain(NodeId machine, Done<absl::Status> done) = 0;
+  // As groups::back_up().
+  virtual void back_up(std::string directory, BackupOptions options, Consistency consistency,
+                       Done<absl::StatusOr<Backup>> done) = 0;
   virtual void wait_stopped(Done<absl::Status> done) = 0;
   virtual void status(Done<HostStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;

@@ -1,0 +1,62 @@
+// Writes one backup of groups into a directory of backups.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include <synod/backup.hpp>
+#include <synod/posix_file_system.hpp>
+
+#include "groups/backup/archive.hpp"
+
+namespace synod::groups {
+
+// The file gets a backup's name only when it is whole and synced, and older backups go only after
+// that. One operation at a time. The destructor waits for the current write, and drops its `done`.
+class ArchiveFile {
+ public:
+  using Done = FileSystem::Done;
+
+  ArchiveFile(std::string directory, Runtime& runtime);
+  ~ArchiveFile();
+  ArchiveFile(const ArchiveFile&) = delete;
+  ArchiveFile& operator=(const ArchiveFile&) = delete;
+
+  void open(Done done);
+  [[nodiscard]] ArchiveEncoder& encoder() { return encoder_; }
+  // Writes what the encoder has.
+  void flush(Done done);
+  // Where a node may put a backup of its own, for take_over().
+  [[nodiscard]] std::string scratch_folder() const { return directory_ + "/scratch"; }
+  // Adds the snapshot in that backup, part by part, and removes the backup.
+  void take_over(GroupId group, const Backup& backup, Done done);
+  // A partial backup replaces the last partial one, and nothing else.
+  void finish(ClusterId cluster, bool is_partial, std::uint32_t keep, Done done);
+
+  // Valid after finish().
+  [[nodiscard]] std::string path() const { return directory_ + "/" + name_; }
+  [[nodiscard]] std::uint64_t size() const { return written_; }
+
+ private:
+  void write(bool syncs, Done done);
+  void copy_part(const std::string& name, std::uint64_t offset, std::uint64_t size, Done done);
+  void clear_scratch(Done done);
+  void rename(std::vector<std::string> names, const std::string& prefix, std::uint32_t keep,
+              Done done);
+
+  std::string directory_;
+  Runtime& runtime_;
+  ArchiveEncoder encoder_;
+  std::uint64_t written_ = 0;
+  std::uint64_t synced_ = 0;
+  std::uint32_t copied_checksum_ = 0;
+  std::uint32_t expected_checksum_ = 0;
+  bool is_unfinished_ = false;
+  std::string name_;
+  std::unique_ptr<PosixFileSystem> scratch_;
+  PosixFileSystem files_;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,162 @@
+#include "groups/backup/backup_run.hpp"
+
+#include <utility>
+
+#include <synod/fields.hpp>
+
+#include "groups/backup/offline_catalog.hpp"
+
+namespace synod::groups {
+namespace {
+
+constexpr std::size_t kBackupJobsMax = 32;
+constexpr std::uint64_t kSmallSnapshotBytesMax = 512u << 10;
+
+}  // namespace
+
+BackupRun::BackupRun(HostParts host, Runtime& runtime, BackupWish wish)
+    : host_(std::move(host)),
+      wish_(std::move(wish)),
+      at_work_(kept_at_work(host_.strand)),
+      file_(wish_.directory, runtime) {}
+
+template <class Result, class... Given>
+Reply<Result> BackupRun::then(void (BackupRun::*method)(const Result&, const Given&...),
+                              Given... given) {
+  return back_at_host<Result>(host_, weak_from_this(), [this, method, given...](const Result& got) {
+    (this->*method)(got, given...);
+  });
+}
+
+Reply<absl::Status> BackupRun::if_ok(void (BackupRun::*method)()) {
+  return back_at_host<absl::Status>(host_, weak_from_this(),
+                                    [this, method](const absl::Status& status) {
+                                      status.ok() ? (this->*method)() : done_(status);
+                                    });
+}
+
+void BackupRun::start(Done done) {
+  done_ = std::move(done);
+  file_.open(if_ok(&BackupRun::read_catalog));
+}
+
+// --- The catalog ---------------------------------------------------------------------------------
+
+void BackupRun::read_catalog() {
+  host_.core.machines()->post(&NodeCore::read, wish_.consistency, if_ok(&BackupRun::copy_catalog));
+}
+
+void BackupRun::copy_catalog() {
+  host_.core.machines()->post(&NodeCore::copy_snapshot, then(&BackupRun::on_catalog));
+}
+
+// Nothing of a group was acknowledged before the catalog had its identity.
+void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
+  if (!snapshot.ok()) return done_(snapshot.status());
+  OfflineCatalog saved;
+  if (const absl::Status status = saved.load({{}, *snapshot}); !status.ok()) return done_(status);
+  const NodeOptions& own = host_.workshop.inherited();
+  for (const auto& [group, record] : saved.catalog().groups()) {
+    const bool has_data = record.identity != ClusterId() && record.import_attempt == 0;
+    if (has_data && record.has_member(own.id)) left_.push_back(group);
+  }
+  identity_ = host_.core.machines()->view().cluster_id;
+  round_ = (*snapshot)->round;
+  const BackupLabel label{own.id, Payload::copy_of(std::string_view(own.cluster)), identity_};
+  file_.encoder().add({BlockKind::kBackupLabel}, to_payload(label).bytes());
+  file_.encoder().add({BlockKind::kSnapshot, GroupId(0), round_}, (*snapshot)->bytes);
+  begin_jobs();
+}
+
+// --- The groups ----------------------------------------------------------------------------------
+
+void BackupRun::begin_jobs() {
+  if (left_.empty()) {
+    return file_.finish(identity_, flaws_ > 0, wish_.options.keep, if_ok(&BackupRun::finish));
+  }
+  for (; open_jobs_ < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
+    ++open_jobs_;
+    host_.core.open(left_.back(), then(&BackupRun::on_opened, left_.back()));
+  }
+}
+
+void BackupRun::on_opened(const absl::StatusOr<AnyNode>& node, const GroupId& group) {
+  if (!node.ok()) return on_copied(node.status(), group);
+  const Job job{group, NodeCorePtr(node->node, node->core)};
+  job.node->post(&NodeCore::read, reads_ ? wish_.consistency : Consistency::kStale,
+                 then(&BackupRun::on_read, job));
+}
+
+// After a failure the backup is partial anyway, and each further one would take a time-out.
+void BackupRun::on_read(const absl::Status& status, const Job& job) {
+  if (!status.ok()) {
+    const std::uint64_t flaws_before = flaws_;
+    const bool is_stale = wish_.consistency == Consistency::kStale;
+    note_failure(job.group, status);
+    if (flaws_ == flaws_before || is_stale) return end_job();
+    reads_ = false;
+    return job.node->post(
+        &NodeCore::read, Consistency::kStale,
+        back_at_host<absl::Status>(host_, weak_from_this(), [this, job](const absl::Status& stale) {
+          stale.ok() ? on_read(stale, job) : end_job();
+        }));
+  }
+  job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_saved, job));
+}
+
+void BackupRun::on_saved(const absl::StatusOr<SavedSnapshot>& saved, const Job& job) {
+  if (!saved.ok()) return on_copied(saved.status(), job.group);
+  if (!saved->is_stub && saved->size <= kSmallSnapshotBytesMax) {
+    return job.node->post(&NodeCore::copy_snapshot, then(&BackupRun::on_copied, job.group));
+  }
+  large_.push_back(job);
+  end_job();
+}
+
+void BackupRun::on_copied(const absl::StatusOr<SnapshotPtr>& snapshot, const GroupId& group) {
+  if (snapshot.ok()) {
+    file_.encoder().add({BlockKind::kSnapshot, group, (*snapshot)->round}, (*snapshot)->bytes);
+  } else {
+    note_failure(group, snapshot.status());
+  }
+  end_job();
+}
+
+void BackupRun::end_job() {
+  if (--open_jobs_ == 0) copy_large();
+}
+
+void BackupRun::copy_large() {
+  if (large_.empty()) return file_.flush(if_ok(&BackupRun::begin_jobs));
+  const Job job = std::move(large_.front());
+  large_.pop_front();
+  job.node->post(&NodeCore::back_up, file_.scratch_folder(), BackupOptions{.keep = 1},
+                 then(&BackupRun::on_backed_up, job));
+}
+
+void BackupRun::on_backed_up(const absl::StatusOr<Backup>& backup, const Job& job) {
+  if (backup.ok()) return file_.take_over(job.group, *backup, if_ok(&BackupRun::copy_large));
+  note_failure(job.group, backup.status());
+  copy_large();
+}
+
+// A group that has left this machine meanwhile is no flaw.
+void BackupRun::note_failure(GroupId group, const absl::Status& why) {
+  if (const Catalog* const catalog = host_.environment.catalog()) {
+    if (catalog->is_removed(group)) return file_.encoder().add({BlockKind::kRemoval, group});
+    const GroupRecord* const record = catalog->find(group);
+    if (record != nullptr && !record->has_member(host_.workshop.inherited().id)) return;
+  }
+  const std::string text(why.message());
+  file_.encoder().add({BlockKind::kFlaw, group}, std::as_bytes(std::span(text)));
+  if (flaws_++ == 0) first_flaw_ = describe(group) + " (" + text + ")";
+}
+
+void BackupRun::finish() {
+  if (flaws_ == 0) return done_(Backup{file_.path(), round_, file_.size()});
+  done_(absl::UnavailableError("it could not read or save " + first_flaw_ + ", and " +
+                               std::to_string(flaws_ - 1) + " more. What it could save is in " +
+                               file_.path()));
+}
+
+}  // namespace synod::groups

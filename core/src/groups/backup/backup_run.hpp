@@ -1,0 +1,76 @@
+// One backup of a machine: the catalog, and then the groups that it gives to this machine.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "groups/backup/archive_file.hpp"
+#include "groups/backup/host_parts.hpp"
+
+namespace synod::groups {
+
+struct BackupWish {
+  std::string directory;
+  BackupOptions options;
+  Consistency consistency = Consistency::kLinearizable;
+};
+
+// It saves a few groups at once. A small snapshot passes through memory. A large one is streamed:
+// the node backs it up, and the file takes that over. Destroy the object to end the backup.
+class BackupRun final : public std::enable_shared_from_this<BackupRun> {
+ public:
+  using Done = Reply<absl::StatusOr<Backup>>;
+
+  BackupRun(HostParts host, Runtime& runtime, BackupWish wish);
+
+  // `done` may release the object.
+  void start(Done done);
+
+ private:
+  struct Job {
+    GroupId group;
+    NodeCorePtr node = nullptr;
+  };
+
+  template <class Result, class... Given>
+  [[nodiscard]] Reply<Result> then(void (BackupRun::*method)(const Result&, const Given&...),
+                                   Given... given);
+  // Ends the backup after an error, and otherwise calls `method`.
+  [[nodiscard]] Reply<absl::Status> if_ok(void (BackupRun::*method)());
+
+  void read_catalog();
+  void copy_catalog();
+  void on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot);
+
+  void begin_jobs();
+  void on_opened(const absl::StatusOr<AnyNode>& node, const GroupId& group);
+  void on_read(const absl::Status& status, const Job& job);
+  void on_saved(const absl::StatusOr<SavedSnapshot>& saved, const Job& job);
+  void on_copied(const absl::StatusOr<SnapshotPtr>& snapshot, const GroupId& group);
+  void end_job();
+  void copy_large();
+  void on_backed_up(const absl::StatusOr<Backup>& backup, const Job& job);
+  void note_failure(GroupId group, const absl::Status& why);
+  void finish();
+
+  HostParts host_;
+  BackupWish wish_;
+  asio::any_io_executor
+      at_work_;  // The context has nothing else to wait for while a thread writes.
+  ArchiveFile file_;
+  Done done_;
+  ClusterId identity_;
+  RoundNum round_;
+  std::vector<GroupId> left_;
+  std::size_t open_jobs_ = 0;
+  std::deque<Job> large_;
+  bool reads_ = true;
+  std::uint64_t flaws_ = 0;
+  std::string first_flaw_;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,104 @@
+#include "groups/backup/host_backups.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace synod::groups {
+
+RegularBackups RegularBackups::take_from(NodeOptions& machines) {
+  return {std::exchange(machines.backup_directory, {}), machines.backup,
+          std::exchange(machines.backup_interval, Duration::zero())};
+}
+
+std::string RegularBackups::refusal_of(const NodeOptions& machines) {
+  const bool is_valid = machines.backup_directory.empty()
+                            ? machines.backup_interval == Duration::zero()
+                            : machines.backup_interval >= std::chrono::seconds(1);
+  return is_valid ? ""
+                  : "regular backups of groups need both NodeOptions::backup_directory "
+                    "(backup.directory) and a backup_interval (backup.interval) of at least a "
+                    "second";
+}
+
+HostBackups::HostBackups(HostParts host, RegularBackups regular)
+    : host_(std::move(host)),
+      regular_(std::move(regular)),
+      runtime_(host_.strand),
+      schedule_(regular_.interval),
+      status_{.interval = regular_.interval} {
+  runtime_.on_wake([this] { follow_schedule(); });
+  if (regular_.interval != Duration::zero()) runtime_.wake_at(runtime_.now());
+}
+
+void HostBackups::follow_schedule() {
+  runtime_.wake_at(runtime_.now().after(std::chrono::milliseconds(250)));
+  const ReplicaView view = host_.core.machines()->view();
+  if (view.cluster_id == ClusterId()) return;
+  if (!schedule_.has_begun()) {
+    if (!newest_.valid()) newest_ = find_newest_backup(regular_.directory, view.cluster_id);
+    if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
+    const std::optional<BackupSchedule::Time> found = newest_.get();
+    const BackupSchedule::Time now = std::chrono::system_clock::now();
+    if (found <= now) status_.newest = std::max(status_.newest, found);
+    schedule_.begin(found, now, runtime_.now());
+  }
+  if (!schedule_.take_turn(view, runtime_.now())) return;
+  requests_.push_back({{regular_.directory, regular_.options}, nullptr});
+  start_next();
+}
+
+void HostBackups::back_up(BackupWish wish, BackupRun::Done done) {
+  constexpr std::size_t kRequestsMax = 16;
+  if (wish.directory.empty() || wish.options.keep == 0) {
+    return done(absl::InvalidArgumentError("a backup needs a directory, and `keep` of at least 1"));
+  }
+  if (requests_.size() > kRequestsMax) {
+    return done(absl::UnavailableError("too many backups wait for the one into " +
+                                       requests_.front().wish.directory + ": check that disk"));
+  }
+  requests_.push_back({std::move(wish), std::move(done)});
+  start_next();
+}
+
+void HostBackups::start_next() {
+  if (run_ != nullptr || requests_.empty()) return;
+  run_ = std::make_shared<BackupRun>(host_, runtime_, requests_.front().wish);
+  // The run must be gone, and its directory unlocked, before the caller hears of the backup.
+  run_->start([this](absl::StatusOr<Backup> result) {
+    runtime_.post([this, result = std::move(result)]() mutable { on_ended(std::move(result)); });
+  });
+}
+
+void HostBackups::on_ended(absl::StatusOr<Backup> result) {
+  run_.reset();
+  Request request = std::move(requests_.front());
+  requests_.pop_front();
+  const std::string& directory = request.wish.directory;
+  if (result.ok()) {
+    ++status_.made;
+    // A copy elsewhere must not hide that the regular backups are old.
+    const bool counts = regular_.directory.empty() || directory == regular_.directory;
+    if (counts) status_.newest = std::chrono::system_clock::now();
+    host_.workshop.log(GroupId(0), LogLevel::kInfo, "backed up the groups as " + result->path);
+  } else {
+    ++status_.failed;
+    const std::string text =
+        "the backup into " + directory + " failed: " + std::string(result.status().message());
+    result = absl::Status(result.status().code(), text);
+    host_.workshop.log(GroupId(0), LogLevel::kWarning, text);
+  }
+  start_next();
+  request.done != nullptr ? request.done(std::move(result))
+                          : schedule_.on_ended(result.ok(), runtime_.now());
+}
+
+void HostBackups::stop() {
+  run_.reset();
+  for (Request& request : std::exchange(requests_, {})) {
+    if (request.done == nullptr) continue;
+    request.done(absl::CancelledError("the host was shut down before the backup was whole"));
+  }
+}
+
+}  // namespace synod::groups

@@ -1,0 +1,152 @@
+#include "groups/backup/host_imports.hpp"
+
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "groups/catalog/catalog.hpp"
+#include "host/shared/system_seed.hpp"
+
+namespace synod::groups {
+
+HostImports::HostImports(HostParts host, GroupStorages& storages)
+    : host_(std::move(host)), storages_(storages), runtime_(host_.strand) {}
+
+void HostImports::start() {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  for (fs::directory_iterator each(storages_.imports_folder(), error), end; !error && each != end;
+       each.increment(error)) {
+    if (const auto group = group_of_import(each->path().filename())) waiting_.push_back(*group);
+  }
+  runtime_.on_wake([this] { begin_attempt(); });
+  begin_attempt();
+}
+
+template <class Result>
+Reply<Result> HostImports::then(void (HostImports::*method)()) {
+  return back_at_host<Result>(host_, weak_from_this(), [this, method](const Result& result) {
+    if (result.ok()) return (this->*method)();
+    if constexpr (std::same_as<Result, absl::Status>) {
+      retry(result);
+    } else {
+      retry(result.status());
+    }
+  });
+}
+
+std::string HostImports::path() const {
+  return storages_.imports_folder() + "/" + import_name(waiting_.front());
+}
+
+absl::Status HostImports::read_file() {
+  absl::StatusOr<ImportFile> file = read_import(path());
+  if (!file.ok()) return file.status();
+  const NodeOptions& own = host_.workshop.inherited();
+  const ImportLabel& label = file->label;
+  if (label.cluster != ClusterId::of(own.cluster) || label.genesis.survivor->member.id != own.id) {
+    return absl::FailedPreconditionError("it was made for another machine");
+  }
+  if (absl::Status known = host_.workshop.check_kind(label.kind); !known.ok()) return known;
+  const GroupId group = waiting_.front();
+  const ClusterId name = ClusterId::of(own.cluster + "/" + std::to_string(group.value()));
+  adoption_ = {.group = group,
+               .machine = own.id,
+               .plan = {.kind = label.kind, .copies = label.copies},
+               .cluster = "",
+               .identity = identity_of(name, label.genesis),
+               .groups_max = UINT64_MAX,
+               .members = label.genesis.cluster().members};
+  snapshot_ = file->memory.snapshot;
+  batch_ = WriteBatch{std::move(file->memory.records), snapshot_ != nullptr,
+                      snapshot_ != nullptr ? snapshot_->round : RoundNum()};
+  return absl::OkStatus();
+}
+
+void HostImports::begin_attempt() {
+  if (waiting_.empty()) return;
+  if (const absl::Status read = batch_.has_value() ? absl::OkStatus() : read_file(); !read.ok()) {
+    return end_file(read);
+  }
+  adoption_.attempt = system_seed() | 1;
+  adoption_.is_stored = false;
+  record();
+}
+
+void HostImports::record() {
+  host_.environment.append(
+      entry_of({adoption_}),
+      back_at_host<absl::Status>(host_, weak_from_this(),
+                                 [this](const absl::Status& status) { on_recorded(status); }));
+}
+
+// The catalog tells a refusal from an append that has failed.
+void HostImports::on_recorded(const absl::Status& status) {
+  const Catalog* const catalog = host_.environment.catalog();
+  const GroupRecord* const known = catalog != nullptr ? catalog->find(adoption_.group) : nullptr;
+  const bool is_own = known != nullptr && known->identity == adoption_.identity;
+  if (catalog != nullptr && !is_own && (known != nullptr || catalog->is_removed(adoption_.group))) {
+    return end_file(absl::AlreadyExistsError(
+        "this id is in use, or was removed. To choose another one, rename the file"));
+  }
+  if (!status.ok()) return retry(status);
+  if (is_own && known->import_attempt == 0) return end_file(absl::OkStatus());
+  if (!is_own || adoption_.is_stored || known->import_attempt != adoption_.attempt) {
+    return retry(absl::AbortedError("the catalog has changed meanwhile"));
+  }
+  storages_.erase(adoption_.group, then(&HostImports::load_storage));
+}
+
+void HostImports::load_storage() {
+  const NodeOptions& own = host_.workshop.inherited();
+  const HostContext context{host_.strand, runtime_,      own.id, ClusterId::of(own.cluster),
+                            own.limits,   own.write_path};
+  auto made = storages_.of(adoption_.group, /*is_founded=*/false)(context);
+  if (!made.ok()) return retry(made.status());
+  storage_ = *std::move(made);
+  storage_->load_in_parts(then<absl::StatusOr<Loaded>>(&HostImports::write_records));
+}
+
+void HostImports::write_records() {
+  if (storage_->write(*batch_, then(&HostImports::save_snapshot)) == WriteStart::kWritten) {
+    save_snapshot();
+  }
+}
+
+void HostImports::save_snapshot() {
+  if (snapshot_ == nullptr) return record_as_stored();
+  storage_->save(as_part(snapshot_), then(&HostImports::record_as_stored));
+}
+
+void HostImports::record_as_stored() {
+  storage_.reset();
+  adoption_.is_stored = true;
+  record();
+}
+
+void HostImports::retry(const absl::Status& why) {
+  storage_.reset();
+  if (!std::exchange(has_warned_, true)) {
+    host_.workshop.log(waiting_.front(), LogLevel::kWarning,
+                       "the import of " + path() + " waits: " + std::string(why.message()));
+  }
+  runtime_.wake_at(runtime_.now().after(host_.workshop.inherited().tuning.storage_retry));
+}
+
+void HostImports::end_file(const absl::Status& refusal) {
+  if (refusal.ok()) {
+    std::error_code ignored;  // The next start tries again.
+    std::filesystem::remove(path(), ignored);
+    host_.workshop.log(waiting_.front(), LogLevel::kInfo, "imported " + path());
+  } else {
+    host_.workshop.log(waiting_.front(), LogLevel::kError,
+                       path() + " is not imported, and stays: " + std::string(refusal.message()));
+  }
+  waiting_.pop_front();
+  batch_.reset();
+  snapshot_ = nullptr;
+  has_warned_ = false;
+  runtime_.wake_at(runtime_.now());
+}
+
+}  // namespace synod::groups

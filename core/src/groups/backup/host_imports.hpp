@@ -1,0 +1,51 @@
+// Turns the files that `synod journal import` has left into groups (ADR 71).
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "groups/backup/host_parts.hpp"
+#include "groups/backup/import_file.hpp"
+#include "groups/catalog/changes.hpp"
+
+namespace synod::groups {
+
+// One file at a time: it reserves the id in the catalog, fills the storage, records that, and
+// removes the file. Invariants: it touches a storage only while the catalog lets no node of that
+// group run, and removes a file only when the catalog says that its data is stored.
+class HostImports final : public std::enable_shared_from_this<HostImports> {
+ public:
+  // `storages` have started, and outlive this object.
+  HostImports(HostParts host, GroupStorages& storages);
+
+  void start();
+
+ private:
+  template <class Result = absl::Status>
+  [[nodiscard]] Reply<Result> then(void (HostImports::*method)());
+  [[nodiscard]] std::string path() const;
+  [[nodiscard]] absl::Status read_file();
+  void begin_attempt();
+  void on_recorded(const absl::Status& status);
+  void load_storage();
+  void write_records();
+  void save_snapshot();
+  void record_as_stored();
+  void record();
+  void retry(const absl::Status& why);
+  void end_file(const absl::Status& refusal);
+
+  HostParts host_;
+  GroupStorages& storages_;
+  AsioRuntime runtime_;
+  std::deque<GroupId> waiting_;  // The first one is under way.
+  Adoption adoption_;
+  std::optional<WriteBatch> batch_;
+  SnapshotPtr snapshot_;
+  std::unique_ptr<Storage> storage_;
+  bool has_warned_ = false;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,42 @@
+// A cluster that waits in a machine's directory to become a group (ADR 71).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+#include <absl/status/statusor.h>
+
+#include <synod/groups/group_id.hpp>
+
+#include "protocol/members/salvage.hpp"
+
+namespace synod::groups {
+
+inline constexpr std::string_view kImportsFolder = "imports";
+
+struct ImportLabel {
+  ClusterId cluster;  // The id of the hosts' name.
+  std::string kind = {};
+  std::uint32_t copies = 0;
+  // Its survivor is the machine, and its members are the group's first ones.
+  GenesisMap genesis = {};
+
+  static auto fields(auto& m) { return std::tie(m.cluster, m.kind, m.copies, m.genesis); }
+};
+
+struct ImportFile {
+  ImportLabel label;
+  protocol::Salvage::Memory memory;
+};
+
+// Only the file's name says which group it becomes.
+[[nodiscard]] std::string import_name(GroupId group);
+[[nodiscard]] std::optional<GroupId> group_of_import(const std::string& name);
+
+[[nodiscard]] Payload encode_import(const ImportFile& file);
+// It fails as read_archive() does.
+[[nodiscard]] absl::StatusOr<ImportFile> read_import(const std::string& path);
+
+}  // namespace synod::groups
