@@ -34,7 +34,7 @@ class Disk {
     return *std::move(result);
   }
 
- private:
+  // The work runs during a wait().
   void post(absl::AnyInvocable<void()> work) {
     {
       const std::lock_guard guard(mutex_);
@@ -43,6 +43,7 @@ class Disk {
     wake_.notify_one();
   }
 
+ private:
   std::mutex mutex_;
   std::condition_variable wake_;
   std::deque<absl::AnyInvocable<void()>> work_;

@@ -2,6 +2,14 @@
 
 #include <utility>
 
+absl::Status check_is_new(Disk& disk) {
+  using Names = absl::StatusOr<std::vector<std::string>>;
+  const Names names = disk.wait<Names>([&](auto done) { disk.files().list(done); });
+  if (!names.ok()) return absl::IsNotFound(names.status()) ? absl::OkStatus() : names.status();
+  return names->empty() ? absl::OkStatus()
+                        : absl::FailedPreconditionError("is not empty: name a new directory");
+}
+
 // The records come first: without their snapshot no node votes with them, but a snapshot without
 // the records would look like a whole journal.
 absl::Status write_new_journal(Disk& disk, const synod::JournalOptions& options,

@@ -9,6 +9,7 @@
 #include <absl/strings/str_cat.h>
 
 #include "journal/scrub/file_checks.hpp"
+#include "journal/set_aside.hpp"
 #include "tools/journal/disk.hpp"
 
 namespace synod::tools {
@@ -37,15 +38,15 @@ std::string check_large_snapshot(Disk& disk, const std::string& name,
 
 }  // namespace
 
-bool explain_host_directory(const std::string& directory, Output& output) {
+bool is_host_directory(const std::string& directory) {
+  namespace fs = std::filesystem;
   std::error_code error;
-  if (!std::filesystem::is_directory(directory + "/machines", error) ||
-      !std::filesystem::is_directory(directory + "/groups", error)) {
-    return false;
+  for (fs::directory_iterator each(directory, error), end; !error && each != end;
+       each.increment(error)) {
+    if (journal_format::is_of_a_journal(each->path().filename().string())) return false;
   }
-  output.remark("%s: belongs to a host of groups: name its folder `machines`, and then `groups`\n",
-                directory.c_str());
-  return true;
+  return fs::is_directory(directory + "/machines", error) ||
+         fs::is_directory(directory + "/groups", error);
 }
 
 bool check_group_files(const std::string& directory, const journal_format::Owner& owner,

@@ -8,8 +8,8 @@
 
 namespace synod::tools {
 
-// If `directory` has the folders of groups::shared_journal(), says so and returns true.
-bool explain_host_directory(const std::string& directory, Output& output);
+// Whether it has a folder of groups::shared_journal(), and no journal of its own.
+[[nodiscard]] bool is_host_directory(const std::string& directory);
 // Checks the large snapshots of a shared journal, and looks for notes of violations. Returns
 // whether all is well. It cannot tell whether a file is missing.
 bool check_group_files(const std::string& directory, const journal_format::Owner& owner,

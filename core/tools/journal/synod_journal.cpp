@@ -2,6 +2,7 @@
 // synod-journal inspect|verify BACKUP: says what a backup holds, and whether it is whole.
 // synod-journal adopt DIR: detects a copy, and adopts it if the operator vouches for it.
 // synod-journal recover DIR|BACKUP…: see recover.hpp.
+// groups/commands.hpp has the same for the hosts of groups, and `import`.
 #include "tools/journal/synod_journal.hpp"
 
 #include <algorithm>
@@ -12,6 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include <absl/strings/numbers.h>
+
 #include <synod/replica.hpp>
 
 #include "journal/adoption.hpp"
@@ -20,6 +23,7 @@
 #include "journal/set_aside.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
+#include "tools/journal/groups/commands.hpp"
 #include "tools/journal/recover.hpp"
 #include "tools/journal/shared_journal.hpp"
 #include "tools/journal/violation.hpp"
@@ -132,7 +136,6 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
   Scan scan = image.scan(image.in_place);
   const bool has_segments = std::ranges::any_of(
       image.in_place, [](const auto& place) { return segment_sequence(place.first).has_value(); });
-  if (!has_segments && synod::tools::explain_host_directory(directory, output)) return kCannotOpen;
   if (!has_segments) {
     output.remark(
         image.in_place.empty()
@@ -200,7 +203,16 @@ bool is_file(const std::string& path) {
   return std::filesystem::is_regular_file(path, error);
 }
 
-int examine_backup(const std::string& path, Output& output) {
+int exit_status_of(const absl::Status& status, Output& output) {
+  if (status.ok()) return kFine;
+  output.remark("%s\n", std::string(status.message()).c_str());
+  return absl::IsDataLoss(status) ? kNotWhole : kCannotOpen;
+}
+
+int examine_backup(const std::string& path, bool inspect, Output& output) {
+  if (synod::tools::is_archive_of_groups(path)) {
+    return exit_status_of(synod::tools::examine_archive(path, inspect, output), output);
+  }
   const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kCheck);
   if (backup.ok()) {
     output.print("%s: whole\n", describe(*backup).c_str());
@@ -222,6 +234,17 @@ int examine(const std::string& directory, bool inspect, Output& output) {
   if (image.ok()) return examine(directory, *image, inspect, output);
   output.remark("%s: %s\n", directory.c_str(), std::string(image.status().message()).c_str());
   return kCannotOpen;
+}
+
+int examine_host(const std::string& directory, bool inspect, Output& output) {
+  int worst = kFine;
+  for (const char* const folder : {"/machines", "/groups"}) {
+    output.print_line(directory + folder + ":");
+    worst = std::max(worst, examine(directory + folder, inspect, output));
+  }
+  synod::tools::print_imports(directory, output);
+  if (worst != kFine) output.set({{"condition", "damaged"}});
+  return worst;
 }
 
 constexpr std::string_view kVouched = "--this-is-the-latest";
@@ -292,27 +315,91 @@ int usage(const std::string& mistake, Output& output) {
       "synod-journal: %s\n"
       "usage: synod-journal inspect|verify DIR|BACKUP\n"
       "       synod-journal adopt DIR [%s]\n"
-      "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n",
+      "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n"
+      "         for hosts of groups also [--cluster NAME] [--give-up LIST] [--only GROUP=SOURCE]\n"
+      "       synod-journal import DIR|BACKUP... --into HOST_DIR --group N --kind KIND\n"
+      "         [--copies N] [--force]\n",
       mistake.c_str(), std::string(kVouched).c_str());
   return kUsage;
 }
 
+template <class Integer>
+bool read_above_zero(std::string_view text, Integer& number) {
+  return absl::SimpleAtoi(std::string(text), &number) && number > 0;
+}
+
+bool read_given_up(std::string_view list, synod::tools::GroupRecovery& call) {
+  for (const std::string& item : synod::split_list(list)) {
+    std::uint64_t group = 0;
+    if (item != "missing" && !read_above_zero(item, group)) return false;
+    item == "missing" ? (void)(call.gives_up_missing = true) : (void)call.given_up.insert(group);
+  }
+  return !list.empty();
+}
+
+bool read_only_source(std::string_view text, synod::tools::GroupRecovery& call) {
+  const std::size_t sign = text.find('=');
+  std::uint64_t group = 0;
+  return sign != std::string_view::npos && read_above_zero(text.substr(0, sign), group) &&
+         call.only.emplace(group, text.substr(sign + 1)).second;
+}
+
+bool are_there(const Words& sources, Output& output) {
+  return std::ranges::all_of(sources, [&output](const std::string& source) {
+    return is_file(source) || is_directory(source, output);
+  });
+}
+
+int import_group(const Words& words, Output& output) {
+  using namespace synod::tools;
+  GroupImport call;
+  auto [sources, mistake] = parse_flags(
+      words, {.flags = {text_flag("--into", "the directory of a host", call.into),
+                        text_flag("--kind", "the name of a kind", call.kind),
+                        {"--group", "a number above 0",
+                         [&](std::string_view text) { return read_above_zero(text, call.group); }},
+                        {"--copies", "a number from 1 to 64",
+                         [&](std::string_view text) {
+                           return read_above_zero(text, call.copies) && call.copies <= 64;
+                         }},
+                        switch_flag("--force", call.is_forced)}});
+  if (!mistake.empty()) return usage(mistake, output);
+  if (sources.empty() || call.into.empty() || call.kind.empty() || call.group == 0) {
+    return usage("import needs a directory, --into, --group and --kind", output);
+  }
+  if (call.kind.size() > 64) return usage("the name of a kind has at most 64 bytes", output);
+  if (!are_there(sources, output) || !is_directory(call.into, output)) return kCannotOpen;
+  call.sources = std::move(sources);
+  return exit_status_of(import_cluster(call, output), output);
+}
+
 int recover(const Words& words, Output& output) {
-  std::optional<std::string> into;
+  using namespace synod::tools;
+  GroupRecovery call;
+  std::optional<std::string>& into = call.into;
   const auto read_into = [&into](std::string_view text) {
     return !std::exchange(into, std::string(text)).has_value();
   };
-  const auto [sources, mistake] =
-      synod::tools::parse_flags(words, {.flags = {{"--into", "one new directory", read_into}}});
+  const auto [sources, mistake] = parse_flags(
+      words, {.flags = {{"--into", "one new directory", read_into},
+                        text_flag("--cluster", "the cluster's name", call.cluster),
+                        {"--give-up", "the ids of groups, such as 7,8, or `missing`",
+                         [&](std::string_view text) { return read_given_up(text, call); }},
+                        {"--only", "a group and a source, such as 7=data",
+                         [&](std::string_view text) { return read_only_source(text, call); }}}});
   if (!mistake.empty()) return usage(mistake, output);
   if (sources.empty()) return usage("recover needs a directory or a backup", output);
-  for (const std::string& source : sources) {
-    if (!is_file(source) && !is_directory(source, output)) return kCannotOpen;
+  if (!are_there(sources, output)) return kCannotOpen;
+  if (std::ranges::any_of(sources, is_host_directory) ||
+      std::ranges::any_of(sources, is_archive_of_groups)) {
+    call.sources = sources;
+    return exit_status_of(recover_groups(call, output), output);
   }
-  const absl::Status status = recover_cluster(sources, into, output);
-  if (status.ok()) return kFine;
-  output.remark("%s\n", std::string(status.message()).c_str());
-  return absl::IsDataLoss(status) ? kNotWhole : kCannotOpen;
+  if (!call.cluster.empty() || !call.given_up.empty() || call.gives_up_missing ||
+      !call.only.empty()) {
+    return usage("--cluster, --give-up and --only are for the hosts of groups", output);
+  }
+  return exit_status_of(recover_cluster(sources, into, output), output);
 }
 
 // `verb` is inspect, verify or adopt.
@@ -330,9 +417,17 @@ int run_on_one_path(const std::string& verb, std::span<const std::string> words,
   if (paths.size() != 1)
     return usage(verb + " needs one path, not " + std::to_string(paths.size()), output);
   const std::string& path = paths[0];
+  if (synod::tools::is_host_directory(path)) {
+    if (verb != "adopt") return examine_host(path, verb == "inspect", output);
+    output.remark(
+        "%s: belongs to a host of groups: name its folder `machines`, and then `groups`\n",
+        path.c_str());
+    return kCannotOpen;
+  }
   if (verb == "adopt")
     return adopt(path, is_vouched ? AdoptionMode::kAdopt : AdoptionMode::kLook, output);
-  return is_file(path) ? examine_backup(path, output) : examine(path, verb == "inspect", output);
+  return is_file(path) ? examine_backup(path, verb == "inspect", output)
+                       : examine(path, verb == "inspect", output);
 }
 
 }  // namespace
@@ -342,6 +437,7 @@ int synod::tools::run_journal(const Words& words, Output& output) {
   const std::string& verb = words[0];
   const Words rest(words.begin() + 1, words.end());
   if (verb == "recover") return recover(rest, output);
+  if (verb == "import") return import_group(rest, output);
   if (verb == "inspect" || verb == "verify" || verb == "adopt")
     return run_on_one_path(verb, rest, output);
   return usage("there is no command `" + verb + "`", output);

@@ -1,4 +1,4 @@
-// The commands for journals and backups: inspect, verify, adopt and recover.
+// The commands for journals and backups: inspect, verify, adopt, recover and import.
 #pragma once
 
 #include "tools/shared/flags.hpp"

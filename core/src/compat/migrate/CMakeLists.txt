@@ -1,4 +1,4 @@
-# Reads what Synod 0.1 stored. Only the command `synod` links it, so it is not installed.
+# Reads what Synod 0.1 stored. Only the commands link it, so it is not installed.
 add_library(synod_migrate STATIC EXCLUDE_FROM_ALL
   attendance.cpp migration.cpp old_chain.cpp old_format.cpp old_journal.cpp)
 target_include_directories(synod_migrate PUBLIC ${PROJECT_SOURCE_DIR}/core/src)

@@ -139,7 +139,7 @@ TEST_F(HostDirectories, AMachineHealsAfterDamageToItsSharedJournal) {
   const std::string journal = folder(3, "data/groups");
   EXPECT_TRUE(tool_says({"verify", journal}, 0, "shared journal of the groups of machine 3"));
   EXPECT_TRUE(tool_says({"verify", folder(3, "data/machines")}, 0, "journal of node 3"));
-  EXPECT_TRUE(tool_says({"verify", folder(3, "data")}, 3, "belongs to a host of groups"));
+  EXPECT_TRUE(tool_says({"verify", folder(3, "data")}, 0, "shared journal of the groups"));
   std::fstream(journal + "/segment-0000000000000001").seekp(200) << "some damage";
   EXPECT_TRUE(tool_says({"inspect", journal}, 1, "all its groups learn"));
   EXPECT_TRUE(tool_says({"recover", journal}, 3, "the groups of a machine share"));

@@ -1,0 +1,52 @@
+// Reads what is left of one cluster.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <absl/status/statusor.h>
+
+#include "journal/image.hpp"
+#include "protocol/members/salvage.hpp"
+#include "tools/shared/output.hpp"
+
+namespace synod::tools {
+
+// The same status, whose text begins with the path.
+[[nodiscard]] absl::Status about(const std::string& directory, const absl::Status& status);
+// FailedPrecondition if a process uses the directory.
+[[nodiscard]] absl::StatusOr<journal_format::Image> read_stopped(const std::string& directory);
+// Those of all batches with a valid checksum. Any between them may be missing.
+[[nodiscard]] std::vector<Record> sound_records(const journal_format::Image& image,
+                                                const journal_format::Image::Places& places);
+
+// Reads the journals and backups one at a time, and says what each holds.
+class Survivors {
+ public:
+  explicit Survivors(Output& output) : output_(output) {}
+
+  // A directory, or the file of a backup. An error names it.
+  [[nodiscard]] absl::Status add(const std::string& source);
+  [[nodiscard]] absl::Status add_snapshot(const journal_format::Owner& owner,
+                                          const SnapshotPtr& snapshot);
+  // Owner() until something is added.
+  [[nodiscard]] const journal_format::Owner& first() const { return first_; }
+  [[nodiscard]] RoundNum marked() const { return marked_; }
+  // Requires: something was added. Each call draws another identity.
+  [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor) const;
+
+ private:
+  absl::Status add_directory(const std::string& directory);
+  absl::Status add_backup(const std::string& path);
+  absl::Status add_owner(const journal_format::Owner& owner);
+  absl::Status add(const journal_format::Image& image, const journal_format::Image::Places& places,
+                   const std::string& label);
+
+  Output& output_;
+  journal_format::Owner first_;
+  RoundNum marked_;  // The highest commit mark of a damaged journal.
+  std::optional<protocol::Salvage> salvage_;
+};
+
+}  // namespace synod::tools

@@ -1,0 +1,179 @@
+// Backups of hosts, and recoveries from backups and from directories.
+#include "unit/groups/backup/stored_hosts.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+using HostBackup = StoredHosts;
+using HostRecover = StoredHosts;
+
+constexpr std::uint64_t kLarge = 700'000;
+
+TEST_F(HostRecover, AllGroupsReturnFromTheBackupsOfTwoMachinesAndGrow) {
+  start_all();
+  create(1, "fixed", {1, 2, 3});
+  create(2, "fixed", {2, 3});
+  create(3, "stored", {2, 3});
+  create(4, "fixed", {2});
+  add(1, 1, std::string(kLarge, 'x'));
+  add(1, 1, std::string(kLarge, 'y'));
+  add(3, 2, "two");
+  add<StoredText>(3, 3, "three");
+  add(2, 4, "removed");
+  const std::string second = back_up(2).value().path;
+  ASSERT_TRUE(host(1).async_remove(GroupId(4), asio::use_future).get().ok());
+  add(3, 1, "newer");
+  const std::string first = back_up(1).value().path;
+  add(3, 2, "lost");
+  stop_all();
+  const std::string old_directory = data(3);
+
+  EXPECT_TRUE(tool_says({"recover", first, "--into", path(1, "no")}, 1, "Cannot recover group 2"));
+  EXPECT_FALSE(fs::exists(path(1, "no")));
+  EXPECT_TRUE(tool_says({"recover", first, "--give-up", "2"}, 1, "Cannot recover group 3"));
+  EXPECT_TRUE(tool_says({"recover", first, "--give-up", "missing"}, 0, "Gave up group 3"));
+  recover({first, second});
+  EXPECT_TRUE(tool_says({"verify", data(1)}, 0, "shared journal"));
+  EXPECT_TRUE(tool_says({"recover", data(1), old_directory}, 1, "different clusters"));
+  start(1);
+  EXPECT_EQ(add(1, 1, "!"), 2 * kLarge + 6);
+  EXPECT_EQ(add(1, 2, "!"), 4u);
+  EXPECT_EQ(add<StoredText>(1, 3, "!"), 6u);
+  EXPECT_THAT(locate(1, 4).ToString(), HasSubstr("is removed"));
+
+  start(2);
+  start(3);
+  await_member(3, 1, 3);
+  EXPECT_EQ(add(3, 1, "!"), 2 * kLarge + 7);
+  await_member(3, 2, 2);
+  EXPECT_EQ(add(3, 2, "!"), 5u);
+  const auto members = [&] {
+    return host(1).async_locate(GroupId(3), asio::use_future).get().value().members;
+  };
+  await([&] { return members().size() == 2; });
+  EXPECT_EQ(add<StoredText>(members().back().value(), 3, "!"), 7u);
+}
+
+TEST_F(HostRecover, DirectoriesGiveTheLastEntriesAlsoAfterDamageAndAViolation) {
+  start_all();
+  create(1, "fixed", {1, 2});
+  create(2, "fixed", {2});
+  add(2, 2, std::string(kLarge, 'x'));
+  ASSERT_TRUE(node(2, 2)->async_take_snapshot(asio::use_future).get().ok());
+  add(2, 2, "two");
+  add(1, 1, "one");
+  ASSERT_TRUE(host(1).async_list(asio::use_future).get().ok());  // Its catalog has all groups.
+  const std::string one = data(1);
+  const std::string two = data(2);
+  EXPECT_TRUE(tool_says({"recover", one}, 3, "stop all nodes first"));
+  stop_all();
+  EXPECT_TRUE(tool_says({"recover", one, two}, 3, "add --cluster NAME"));
+  EXPECT_TRUE(tool_says({"recover", one, two, "--cluster", "other"}, 3, "another name"));
+  EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 1, "Its machines were 2"));
+  std::ofstream(two + "/groups/violation-1") << "rounds differ";
+  EXPECT_TRUE(tool_says({"recover", one, two, "--cluster", "texts"}, 1, "has had a violation"));
+  std::fstream(two + "/groups/segment-0000000000000001").seekp(200) << "some damage";
+  recover({one, two, "--cluster", "texts", "--only", "1=" + one});
+  EXPECT_THAT(printed_, HasSubstr("bad batches skipped"));
+  start(1);
+  EXPECT_EQ(add(1, 1, "!"), 4u);
+  EXPECT_EQ(add(1, 2, "!"), kLarge + 4);
+}
+
+// The steps of docs/how-to/groups-backups.md.
+TEST_F(HostRecover, ADatabaseIsSavedOnAMachineThatHasRestartedWithoutAQuorum) {
+  start_all();
+  create(1, "stored", {1, 2});
+  add<StoredText>(1, 1, "one");
+  ASSERT_TRUE(node<StoredText>(1, 1)->async_take_snapshot(asio::use_future).get().ok());
+  stop_all();
+  const std::string one = data(1);
+  EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 1, "is in a database"));
+  start(1);
+  EXPECT_THAT(back_up(1, 1, kStale).status().ToString(), HasSubstr("runs no group"));
+  stop(1);
+  fs::rename(one + "/machines", one + "-machines");
+  ASSERT_TRUE(tool_says({"recover", one + "-machines", "--into", one + "/machines"}, 0, "_id="));
+  take_identity();
+  start(1);
+  ASSERT_NE(node<StoredText>(1, 1), nullptr);
+  const std::string backup = back_up(1, 1, kStale).value().path;
+  stop(1);
+  recover({one, backup, data(2) + "/groups"});
+  start(1);
+  EXPECT_EQ(add<StoredText>(1, 1, "!"), 4u);
+}
+
+TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
+  machines_.resize(1);
+  start(1);
+  for (std::uint64_t group = 1; group <= 40; ++group) create(group, "fixed", {1});
+  for (std::uint64_t group = 1; group <= 40; ++group) ASSERT_NE(node(1, group), nullptr);
+  const std::string oldest = back_up(1, 2).value().path;
+  const std::string older = back_up(1, 2).value().path;
+  const Backup newest = back_up(1, 2).value();
+  EXPECT_FALSE(fs::exists(oldest));
+  EXPECT_EQ(fs::file_size(newest.path), newest.bytes);
+  EXPECT_TRUE(tool_says({"inspect", older}, 0, "with 40 groups"));
+  EXPECT_TRUE(tool_says({"recover", older}, 0, "hold 40 groups"));
+
+  stop(1);
+  std::ofstream(data(1) + "/groups/violation-7") << "rounds differ";
+  start(1);
+  const absl::Status partial = back_up(1, 1).status();
+  EXPECT_THAT(partial.ToString(), HasSubstr("could not read or save group 7"));
+  EXPECT_TRUE(fs::exists(older) && fs::exists(newest.path));
+  const std::string text(partial.message());
+  EXPECT_TRUE(tool_says({"verify", text.substr(text.rfind(' ') + 1)}, 1, "group 7 is missing"));
+  EXPECT_EQ(host(1).async_status(asio::use_future).get().machines.backups.failed, 1u);
+}
+
+TEST_F(HostBackup, EachChangedByteAndEachCutIsFound) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  const Backup backup = back_up(1).value();
+  const std::string copy = path(1, "copy");
+  for (std::uint64_t at = 0; at < backup.bytes; ++at) {
+    fs::copy_file(backup.path, copy, fs::copy_options::overwrite_existing);
+    std::fstream file(copy);
+    const int byte = file.seekg(static_cast<std::streamoff>(at)).get();
+    file.seekp(static_cast<std::streamoff>(at)).put(static_cast<char>(byte ^ 1)).flush();
+    const bool is_version = at >= 8 && at < 12;
+    ASSERT_TRUE(tool_says({"verify", copy}, is_version ? 3 : 1, copy + ": ")) << at;
+    fs::resize_file(copy, at);
+    ASSERT_TRUE(tool_says({"recover", backup.path, copy}, 1, copy + ": ")) << at;
+  }
+}
+
+TEST_F(HostBackup, TheScheduleCoversTheGroups) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  stop(1);
+  Duration interval = Duration::zero();
+  adjust_ = [&](NodeOptions& options) {
+    options.backup_directory = path(1, "regular");
+    options.backup_interval = interval;
+  };
+  EXPECT_THAT(try_start(1).ToString(), HasSubstr("backup_interval"));
+  interval = std::chrono::hours(1);
+  start(1);
+  await([&] { return host(1).async_status(asio::use_future).get().machines.backups.made == 1; });
+  const ClusterId cluster = host(1).async_status(asio::use_future).get().machines.cluster_id;
+  const std::string file = path(1, "regular/backup-" + to_string(cluster) + "-groups-0000000001");
+  EXPECT_TRUE(tool_says({"verify", file}, 0, "with 1 groups"));
+}
+
+TEST_F(HostBackup, AShutdownEndsABackupThatWaits) {
+  start(1);
+  auto waiting = async_back_up(host(1), path(1, "backups"), {}, asio::use_future);
+  stop(1);
+  EXPECT_TRUE(absl::IsCancelled(waiting.get().status()));
+  EXPECT_FALSE(fs::exists(path(1, "backups/backup.new")));
+}
+
+}  // namespace
+}  // namespace synod::groups::test
