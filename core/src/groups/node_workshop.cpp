@@ -80,7 +80,8 @@ NodeOptions NodeWorkshop::options_of(const NodeRecipe& recipe) const {
 }
 
 std::function<void(const LogRecord&)> NodeWorkshop::log_of(GroupId group) const {
-  return [group, log = inherited_.log](LogRecord record) {
+  return [group, log = inherited_.log, thinner = thinner_](LogRecord record) {
+    if (log_level() != LogLevel::kDebug && !thinner->keeps(record)) return;
     record.source += " of " + describe(group);
     record.fields.push_back({"group", group.value()});
     log != nullptr ? log(record) : write_log(std::move(record));

@@ -12,6 +12,7 @@
 #include <synod/groups/group_storages.hpp>
 #include <synod/log.hpp>
 
+#include "groups/log_thinner.hpp"
 #include "groups/machine/environment.hpp"
 #include "groups/memory/memory_budget.hpp"
 #include "groups/network/switchboard.hpp"
@@ -43,6 +44,7 @@ class NodeWorkshop {
   NodeOptions inherited_;
   std::shared_ptr<Switchboard> board_;
   std::shared_ptr<MemoryBudget> budget_;
+  std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
 };
 

@@ -71,13 +71,20 @@ class LostJournal final : private OwnFiles, public Journal {
 class SharedStorages final : public GroupStorages {
  public:
   SharedStorages(const std::string& directory, Copies copies)
-      : of_machines_(directory + "/machines"),
+      : directory_(directory),
+        of_machines_(directory + "/machines"),
         of_groups_(directory + "/groups"),
         of_imports_(directory + "/" + std::string(kImportsFolder)),
         copies_(copies) {}
 
   StorageFactory of_machines() override {
     return [this](const HostContext& context) -> absl::StatusOr<std::unique_ptr<Storage>> {
+      if (has_journal_files(directory_)) {
+        return absl::FailedPreconditionError(
+            directory_ +
+            " holds the journal of a single node, not a host of groups: name another "
+            "directory, and import this one as docs/how-to/groups-backups.md says");
+      }
       post_ = poster_to(context.strand);
       station_ = std::make_shared<JournalStation>(
           std::make_unique<AsioRuntime>(context.strand), files_in(of_groups_, context), post_,
@@ -114,6 +121,7 @@ class SharedStorages final : public GroupStorages {
   }
 
  private:
+  std::string directory_;
   std::string of_machines_;
   std::string of_groups_;
   std::string of_imports_;
