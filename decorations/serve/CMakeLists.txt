@@ -4,3 +4,4 @@ synod_add_library(serve
   SOURCES src/serve.cpp src/service_manager.cpp
   DEPENDS synod::client synod::recommended)
 add_subdirectory(config)
+add_subdirectory(groups)

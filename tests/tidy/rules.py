@@ -31,10 +31,13 @@ BELOW = {
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
+    "groups_serve": ["base", "protocol", "node", "host", "client", "decorations", "serve", "groups", "groups_client",
+                     "groups_admin"],
+    "groups_config": ["base", "groups", "groups_serve", "groups_monitor", "config"],
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
-                 "compat"],
+                 "groups_serve", "groups_config", "compat"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
@@ -65,13 +68,13 @@ PUBLIC = {
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
-    "serve": "serve", "config": "config settings",
+    "serve": "serve", "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
 }
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
-               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor"),
+               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"),
     (r"cereal/", "state groups examples"),
     (r"asio", "host groups groups_admin groups_client client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),

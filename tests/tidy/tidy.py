@@ -29,6 +29,8 @@ def floor_of(path):
         return path.split("/")[2]
     if path.startswith("core/tools/"):
         return "examples"
+    if re.match(r"decorations/serve/.*groups/", path):
+        return "groups_config" if "config" in path else "groups_serve"
     if re.match(r"decorations/serve/(config/|include/synod/(config|settings)\.hpp)", path):
         return "config"
     if path.startswith("decorations/serve/"):

@@ -26,14 +26,11 @@ absl::StatusOr<std::shared_ptr<Tls>> load_tls_if_built([[maybe_unused]] const Tl
 #endif
 }
 
-absl::StatusOr<std::string> open_monitor_if_built([[maybe_unused]] const NodeCorePtr& node,
-                                                  [[maybe_unused]] const std::string& address,
-                                                  [[maybe_unused]] const MetricSource& metrics) {
+ServerConfig::MonitorOpener monitor_if_built([[maybe_unused]] const NodeCorePtr& node) {
 #ifdef SYNOD_HAS_MONITOR
-  return monitor_detail::open(node, address, metrics);
+  return std::bind_front(monitor_detail::open, node);
 #else
-  return absl::UnimplementedError(
-      "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON");
+  return nullptr;
 #endif
 }
 
@@ -99,9 +96,13 @@ class ServerConfig::Implementation {
 
   [[nodiscard]] bool has_tls() const { return names_files() || had_tls_; }
 
-  absl::Status open_monitor(const NodeCorePtr& node) {
+  absl::Status open_monitor(const MonitorOpener& opener) {
     if (monitor_.empty()) return absl::OkStatus();
-    const absl::StatusOr<std::string> address = open_monitor_if_built(node, monitor_, metrics);
+    if (!opener) {
+      return absl::UnimplementedError(
+          "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON");
+    }
+    const absl::StatusOr<std::string> address = opener(monitor_, metrics);
     if (address.ok())
       log(LogLevel::kInfo, "monitor", "the live page is at http://" + *address + "/");
     return address.status();
@@ -252,7 +253,17 @@ void ServerConfig::set_metrics(MetricSource metrics) {
 }
 
 absl::Status ServerConfig::open_monitor(const NodeCorePtr& node) {
-  return implementation_->open_monitor(node);
+  return open_monitor_with(monitor_if_built(node));
+}
+
+absl::Status ServerConfig::open_monitor_with(const MonitorOpener& opener) {
+  return implementation_->open_monitor(opener);
+}
+
+void config_detail::refuse_users(Settings& settings) {
+  settings.add_check([&settings]() -> std::string {
+    return settings.is_given("users") ? "this program's port for clients has no list of users" : "";
+  });
 }
 
 }  // namespace synod

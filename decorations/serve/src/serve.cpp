@@ -4,8 +4,10 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <thread>
 #include <variant>
 
+#include <asio/bind_executor.hpp>
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 
@@ -128,30 +130,40 @@ class ServerLife::Implementation {
     before_stop_ = std::move(hook);
   }
 
-  int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin, absl::Status prepared,
-          std::function<void()> after_stop) {
-    node_ = node;
+  int run(Subject subject, absl::Status prepared, std::function<void()> after_stop) {
+    subject_ = std::move(subject);
     after_stop_ = std::move(after_stop);
-    signals_.async_wait([this](const asio::error_code& cancelled, int) {
-      if (!cancelled) stop();
-    });
+    wait_for(signals_, [this] { stop(); });
     wait_for_hangup();
     prepared.Update(complete_);
     if (prepared.ok()) {
-      node_->start([&](const absl::Status& status) { open(status, open_port, admin); });
+      subject_.start([this](const absl::Status& status) { open(status); });
     } else {
       refuse(prepared);
     }
+    std::vector<std::thread> pool;
+    while (pool.size() + 1 < subject_.threads) pool.emplace_back([this] { io_.run(); });
     io_.run();
-    node_.reset();
+    for (std::thread& thread : pool) thread.join();
+    subject_ = {};
     if (!log_) flush_log(kLastLinesWait);
     return exit_status_;
   }
 
  private:
+  // Once the context runs, this object is used only on the node's strand.
+  template <class Source>
+  void wait_for(Source& source, std::function<void()> then) {
+    source.async_wait(asio::bind_executor(
+        subject_.node->executor(),
+        [then = std::move(then)](const asio::error_code& cancelled, auto... /*signal*/) {
+          if (!cancelled) then();
+        }));
+  }
+
   void wait_for_hangup() {
-    hangups_.async_wait([this](const asio::error_code& cancelled, int) {
-      if (cancelled || is_stopping_) return;
+    wait_for(hangups_, [this] {
+      if (is_stopping_) return;
       wait_for_hangup();
       reload();
     });
@@ -173,23 +185,22 @@ class ServerLife::Implementation {
   void log_later(const std::string& reason) {
     if (is_stopping_) return;
     quiet_.expires_at(std::max(std::chrono::steady_clock::now(), founding_at_) + kQuietWait);
-    quiet_.async_wait([this, reason](const asio::error_code& cancelled) {
-      if (!cancelled) log(LogLevel::kInfo, "no_cluster", "no cluster yet: " + reason);
-    });
+    wait_for(quiet_,
+             [this, reason] { log(LogLevel::kInfo, "no_cluster", "no cluster yet: " + reason); });
   }
 
-  void open(absl::Status status, OpenPort open_port, AdminPort& admin) {
+  void open(absl::Status status) {
     if (is_stopping_) return;
-    if (status.ok() && !admin_path_.empty()) status = admin.listen(admin_path_);
+    if (status.ok() && !admin_path_.empty()) status = subject_.open_admin(admin_path_);
     if (!status.ok()) return refuse(status);
-    const absl::StatusOr<std::string> address = open_port(clients_address_);
+    const absl::StatusOr<std::string> address = subject_.open_port(clients_address_);
     if (!address.ok()) return refuse(address.status());
-    if (const std::string bound = node_->status_without_digest().network.listens_at; !bound.empty())
-      log(LogLevel::kInfo, "listening", "listening for nodes at " + bound);
+    const std::string bound = subject_.node->status_without_digest().network.listens_at;
+    if (!bound.empty()) log(LogLevel::kInfo, "listening", "listening for nodes at " + bound);
     log(LogLevel::kInfo, "serving", "serving clients at " + *address);
     is_ready_ = true;
     if (notifies_) service_manager::report_ready();
-    node_->post(&NodeCore::wait_stopped, [this](const absl::Status& stopped) {
+    subject_.wait_stopped([this](const absl::Status& stopped) {
       stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
     });
   }
@@ -213,10 +224,8 @@ class ServerLife::Implementation {
     signals_.cancel();
     signals_.clear();  // The next signal ends the process.
     patience_.expires_after(shutdown_max_);
-    patience_.async_wait([this](const asio::error_code& cancelled) {
-      if (!cancelled) give_up();
-    });
-    node_->post(&NodeCore::shut_down, [this](const absl::Status&) { finish(); });
+    wait_for(patience_, [this] { give_up(); });
+    subject_.shut_down([this](const absl::Status&) { finish(); });
   }
 
   void finish() {
@@ -253,7 +262,7 @@ class ServerLife::Implementation {
   asio::signal_set hangups_;
   asio::steady_timer patience_;
   asio::steady_timer quiet_;
-  NodeCorePtr node_;
+  Subject subject_;
   bool is_ready_ = false;
   bool is_stopping_ = false;
   int exit_status_ = kServerStopped;
@@ -300,7 +309,20 @@ void ServerLife::set_before_stop(std::function<void(const absl::Status&)> hook) 
 
 int ServerLife::run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                     const absl::Status& prepared, std::function<void()> after_stop) {
-  return implementation_->run(node, open_port, admin, prepared, std::move(after_stop));
+  using Done = NodeCore::Done<absl::Status>;
+  return run(
+      {.node = node,
+       .start = [&node](Done done) { node->start(std::move(done)); },
+       .wait_stopped = [&node](Done done) { node->post(&NodeCore::wait_stopped, std::move(done)); },
+       .shut_down = [&node](Done done) { node->post(&NodeCore::shut_down, std::move(done)); },
+       .open_admin = [&admin](const std::string& path) { return admin.listen(path); },
+       .open_port = std::move(open_port)},
+      prepared, std::move(after_stop));
+}
+
+int ServerLife::run(Subject subject, const absl::Status& prepared,
+                    std::function<void()> after_stop) {
+  return implementation_->run(std::move(subject), prepared, std::move(after_stop));
 }
 
 }  // namespace synod

@@ -57,11 +57,21 @@ class ServerConfig {
   void set_metrics(MetricSource metrics);
   // For serve(): opens the monitor, if the settings give its address.
   [[nodiscard]] absl::Status open_monitor(const NodeCorePtr& node);
+  // Opens a monitor at the address, and returns where it listens.
+  using MonitorOpener = std::function<absl::StatusOr<std::string>(const std::string& address,
+                                                                  const MetricSource& own)>;
+  // For groups::serve(): as open_monitor(), with another kind of monitor. Null: it is not built.
+  [[nodiscard]] absl::Status open_monitor_with(const MonitorOpener& opener);
 
  private:
   class Implementation;
   std::unique_ptr<Implementation> implementation_;
 };
+
+namespace config_detail {
+// For a program with a port of its own, which would not check the users.
+void refuse_users(Settings& settings);
+}  // namespace config_detail
 
 // Runs the server that `config` has read, and takes its options. `for_state` is as in
 // synod/serve.hpp.
@@ -81,10 +91,7 @@ template <class S>
   const std::string path = count > 0 ? words[0] : "server";
   Settings settings(path.substr(path.rfind('/') + 1), "Runs one node of a cluster.");
   ServerConfig config(settings, std::move(defaults), {.client_port = !hooks.open_port});
-  settings.add_check([&]() -> std::string {
-    const bool is_unchecked = hooks.open_port && settings.is_given("users");
-    return is_unchecked ? "this program's port for clients has no list of users" : "";
-  });
+  if (hooks.open_port) config_detail::refuse_users(settings);
   const std::optional<int> status = config.read({words + (count > 0 ? 1 : 0), words + count});
   return status.has_value() ? *status : serve<S>(config, std::move(hooks));
 }

@@ -113,6 +113,19 @@ struct ServeHooks {
 // The part of serve() that does not depend on the state. Not for applications.
 class ServerLife {
  public:
+  // What the server runs: a node, or a host of groups. Each `done` runs on the strand of `node`.
+  struct Subject {
+    using Step = std::function<void(NodeCore::Done<absl::Status> done)>;
+
+    NodeCorePtr node;
+    Step start;
+    Step wait_stopped;
+    Step shut_down;
+    std::function<absl::Status(const std::string& path)> open_admin;
+    OpenPort open_port;
+    std::size_t threads = 1;  // That run the context, with the caller's.
+  };
+
   // Sets the communicator and the storage in `options`, if they are null.
   ServerLife(asio::io_context& io, ServeOptions& options);
   ~ServerLife();
@@ -121,6 +134,8 @@ class ServerLife {
   void set_before_stop(std::function<void(const absl::Status&)> hook);
   [[nodiscard]] int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
                         const absl::Status& prepared, std::function<void()> after_stop);
+  [[nodiscard]] int run(Subject subject, const absl::Status& prepared,
+                        std::function<void()> after_stop);
 
  private:
   class Implementation;

@@ -1,5 +1,9 @@
 if(TARGET synod::delegation)
-  file(GLOB sources CONFIGURE_DEPENDS *_test.cpp)
-  synod_add_test(groups_host_test LABEL unit SOURCES ${sources}
-    DEPENDS synod::groups synod::simulated_disk synod::checksum synod::recommended synod::delegation)
+  synod_add_test(groups_host_test LABEL unit
+    SOURCES host_test.cpp host_parts_test.cpp log_thinner_test.cpp server_test.cpp
+    DEPENDS synod::groups_serve synod::simulated_disk synod::checksum synod::delegation)
+  if(TARGET synod::sqlite)
+    target_sources(groups_host_test PRIVATE on_disk_test.cpp)
+    target_link_libraries(groups_host_test PRIVATE synod::sqlite)
+  endif()
 endif()

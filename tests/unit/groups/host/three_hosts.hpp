@@ -72,9 +72,9 @@ class ThreeHosts : public ::testing::Test {
     options.machines.tuning.append_timeout = std::chrono::seconds(60);
     options.machines.log = [](const LogRecord& /*record*/) {};
     adjust_(options);
-    hosts_.at(id - 1) =
-        std::make_unique<Host>(threads_.io.get_executor(), std::move(options),
-                               tcp(machines_.at(id - 1).address), storages_(directory_of(id)));
+    hosts_.at(id - 1) = std::make_unique<Host>(threads_.io.get_executor(), std::move(options),
+                                               communicator_(machines_.at(id - 1).address),
+                                               storages_(directory_of(id)));
     if (decorates_machines_) decorate_recommended(host(id));
     host(id).define("account", [this](NodeParts parts) {
       note_made(parts);
@@ -92,6 +92,7 @@ class ThreeHosts : public ::testing::Test {
       return ok();
     });
     host(id).define("diary", [](NodeParts parts) { return parts.make<Diary>(arguments("empty")); });
+    prepare_(id, host(id));
     return host(id);
   }
   void start(std::uint64_t id) { ASSERT_EQ(make(id).async_start(asio::use_future).get(), ok()); }
@@ -178,6 +179,9 @@ class ThreeHosts : public ::testing::Test {
 
   std::function<void(HostOptions&)> adjust_ = [](HostOptions& /*options*/) {};
   Storages storages_ = [](const std::string& /*directory*/) { return memories(); };
+  std::function<CommunicatorFactory(const std::string& address)> communicator_ =
+      [](const std::string& address) { return tcp(address); };
+  std::function<void(std::uint64_t, Host&)> prepare_ = [](std::uint64_t /*id*/, Host& /*host*/) {};
   bool decorates_machines_ = true;
   std::uint64_t founders_ = 3;
   std::atomic<int> erased_ = 0;

@@ -1,0 +1,16 @@
+if(NOT TARGET synod::groups)
+  return()
+endif()
+set(headers ${CMAKE_CURRENT_SOURCE_DIR}/../include)
+
+synod_add_library(groups_serve
+  INCLUDE ${headers}
+  SOURCES host_server.cpp
+  DEPENDS synod::serve synod::groups_client synod::groups_admin)
+
+if(TARGET synod::config)
+  synod_add_library(groups_config
+    INCLUDE ${headers}
+    SOURCES host_config.cpp
+    DEPENDS synod::groups_serve synod::config $<TARGET_NAME_IF_EXISTS:synod::groups_monitor>)
+endif()

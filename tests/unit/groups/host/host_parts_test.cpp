@@ -1,0 +1,149 @@
+// What a host does with the parts that it is given: its journal, its communicator and its log.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <synod/communicator.hpp>
+#include <synod/in_process_communicator.hpp>
+
+#include "unit/groups/host/three_hosts.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+using HostPartsTest = ThreeHosts;
+
+// Replaces each descriptor of this process for such a file by one that cannot be written.
+int break_files_that_begin_with(const std::string& path) {
+  int broken = 0;
+  const int useless = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+  for (const auto& each : std::filesystem::directory_iterator("/proc/self/fd")) {
+    std::error_code closed;
+    if (!std::filesystem::read_symlink(each, closed).string().starts_with(path)) continue;
+    broken += ::dup2(useless, std::stoi(each.path().filename())) >= 0 ? 1 : 0;
+  }
+  ::close(useless);
+  return broken;
+}
+
+TEST_F(HostPartsTest, a_failed_shared_journal_stops_its_host_and_loses_nothing) {
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
+  adjust_ = [](HostOptions& options) { options.machines.write_path = WritePath::kBuffered; };
+  start_all();
+  create_accounts(1, 2);
+  ASSERT_EQ(deposit(1, 1, 5), 5);
+  const auto idle = try_open(3, 2).value();
+  const std::string journal = std::filesystem::canonical(directory_of(3)) / "groups";
+  ASSERT_GT(break_files_that_begin_with(journal + "/segment-"), 0);
+
+  EXPECT_EQ(deposit(1, 1, 1), 6);
+  EXPECT_THAT(std::string(host(3).async_wait_stopped(asio::use_future).get().message()),
+              ::testing::HasSubstr("has failed, so no group can go on here"));
+  EXPECT_FALSE(idle->async_append(Deposit{1}, asio::use_future).get().ok());
+  start(3);
+  EXPECT_EQ(total(3, 1), 6);
+}
+
+TEST_F(HostPartsTest, a_host_refuses_the_directory_of_a_single_node) {
+  synod::test::Threads threads;
+  auto node = synod::test::make_node(threads.io, NodeId(1), synod::test::members_on_free_ports(1),
+                                     journal(directory_of(1)));
+  ASSERT_EQ(node->async_start(asio::use_future).get(), ok());
+  ASSERT_TRUE(node->async_append(Deposit{1}, asio::use_future).get().ok());
+  ASSERT_EQ(node->async_shut_down(asio::use_future).get(), ok());
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
+  EXPECT_THAT(make(1).async_start(asio::use_future).get(),
+              is_error(absl::StatusCode::kFailedPrecondition, "journal of a single node"));
+  EXPECT_FALSE(std::filesystem::exists(directory_of(1) + "/machines"));
+}
+
+// It has only the calls that every communicator must have, and loses each seventh message.
+class ForgetfulCourier final : public Communicator {
+ public:
+  explicit ForgetfulCourier(std::unique_ptr<Communicator> inner) : inner_(std::move(inner)) {}
+
+  void start(const LocalIdentity& self, Receiver& receiver) override {
+    inner_->start(self, receiver);
+  }
+  void belong(ClusterId cluster) override { inner_->belong(cluster); }
+  void send(std::span<const Outgoing> turn) override {
+    for (const Outgoing& each : turn) {
+      if (++sent_ % 7 != 0) inner_->send({&each, 1});
+    }
+  }
+  void reach(const std::vector<Member>& members) override { inner_->reach(members); }
+  void stop() override { inner_->stop(); }
+
+ private:
+  std::unique_ptr<Communicator> inner_;
+  std::uint64_t sent_ = 0;
+};
+
+TEST_F(HostPartsTest, groups_run_and_move_over_a_communicator_of_the_user) {
+  communicator_ = [network = std::make_shared<InProcessNetwork>()](const std::string& /*address*/) {
+    return [network](const HostContext& node) -> absl::StatusOr<std::unique_ptr<Communicator>> {
+      return std::make_unique<ForgetfulCourier>(network->connect(node.strand));
+    };
+  };
+  start_all();
+  create_accounts(1, 6);
+  for (std::uint64_t group = 1; group <= 6; ++group) EXPECT_EQ(deposit(1 + group % 3, group, 4), 4);
+  ASSERT_EQ(create(1, 7, plan_of("movable", {1, 2})), ok());
+  ASSERT_EQ(try_open<MovableAccount>(1, 7).status(), ok());
+  EXPECT_EQ(host(1).async_move(GroupId(7), NodeId(1), NodeId(3), asio::use_future).get(), ok());
+  EXPECT_EQ(try_open<MovableAccount>(3, 7).status(), ok());
+}
+
+TEST_F(HostPartsTest, a_group_moves_by_a_snapshot_if_its_entries_are_gone) {
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
+  adjust_ = [](HostOptions& options) { options.machines.limits.retained_entries_max = 4; };
+  const auto installed = std::make_shared<std::atomic<int>>(0);
+  prepare_ = [installed](std::uint64_t /*id*/, Host& host) {
+    host.define("watched", [installed](NodeParts parts) {
+      Node<MovableAccount> node = parts.make<MovableAccount>();
+      decorate_recommended(node);
+      node.on_event([installed](const Event& event) {
+        if (std::holds_alternative<Installed>(event)) ++*installed;
+      });
+      return node;
+    });
+  };
+  start_all();
+  const auto add = [this](std::uint64_t id) {
+    const auto node = try_open<MovableAccount>(id, 1).value();
+    return node->async_append(Deposit{1}, asio::use_future).get().value();
+  };
+  ASSERT_EQ(create(1, 1, plan_of("watched", {1})), ok());
+  for (int sum = 1; sum <= 20; ++sum) ASSERT_EQ(add(1), sum);
+  ASSERT_EQ(host(1).async_move(GroupId(1), NodeId(1), NodeId(3), asio::use_future).get(), ok());
+  EXPECT_GT(*installed, 0);
+  stop(3);
+  start(3);
+  EXPECT_EQ(add(3), 21);
+}
+
+TEST_F(HostPartsTest, a_failure_of_many_groups_takes_few_lines_of_the_log) {
+  const auto lines = std::make_shared<std::atomic<int>>(0);
+  adjust_ = [lines](HostOptions& options) {
+    options.machines.log = [lines](const LogRecord& record) {
+      if (record.text.find("no luck") != std::string::npos) ++*lines;
+    };
+  };
+  prepare_ = [](std::uint64_t /*id*/, Host& host) {
+    host.define("unlucky", [](const NodeParts& /*parts*/) -> Node<Account> {
+      throw std::runtime_error("no luck");
+    });
+  };
+  start_all();
+  std::vector<GroupId> groups;
+  for (std::uint64_t group = 1; group <= 200; ++group) groups.emplace_back(group);
+  ASSERT_EQ(host(1).async_create_all(groups, plan_of("unlucky", {1}), asio::use_future).get(),
+            ok());
+  await(1, [](const HostStatus& now) {
+    return now.groups.size() == 200 && now.groups.back().phase == GroupPhase::kFailed;
+  });
+  EXPECT_GE(*lines, 5);
+  EXPECT_LT(*lines, 20);
+}
+
+}  // namespace
+}  // namespace synod::groups::test

@@ -1,0 +1,97 @@
+// Groups whose states keep their data in SQLite.
+#include <synod/sqlite.hpp>
+
+#include "unit/groups/host/three_hosts.hpp"
+
+namespace synod::groups::test {
+namespace {
+
+struct Tally {
+  using Database = Sqlite;
+  using Entry = std::int64_t;
+  using Outcome = std::int64_t;
+
+  void create(Sqlite& db) const { db.execute("CREATE TABLE marks (amount INTEGER)"); }
+  Outcome apply(const ApplyContext& /*context*/, const Entry& amount, Sqlite& db) {
+    db.execute("INSERT INTO marks VALUES (?)", amount);
+    return db.first<std::int64_t>("SELECT sum(amount) FROM marks").value_or(0);
+  }
+  auto components() { return std::tie(members); }
+
+  Membership members;
+};
+
+class GroupsOnDiskTest : public ThreeHosts {
+ protected:
+  GroupsOnDiskTest() {
+    storages_ = [](const std::string& directory) { return shared_journal(directory); };
+    adjust_ = [](HostOptions& options) {
+      options.machines.limits.retained_entries_max = 4;
+      options.machines.tuning.storage_retry = std::chrono::milliseconds(10);
+    };
+    prepare_ = [this](std::uint64_t id, Host& host) {
+      host.define("tally", [folder = folder_of(id)](NodeParts parts) {
+        std::filesystem::create_directories(folder);
+        Node<Tally> node = parts.make<Tally>(sqlite(folder + "/tally.db"));
+        decorate_recommended(node);
+        return node;
+      });
+      host.on_erase([folder = folder_of(id), refusals = refusals_](GroupId /*group*/) {
+        if (refusals->fetch_sub(1) > 0) return absl::UnavailableError("not now");
+        std::filesystem::remove_all(folder);
+        return ok();
+      });
+    };
+  }
+
+  // Of the only group.
+  [[nodiscard]] std::string folder_of(std::uint64_t id) const {
+    return directory_of(id) + "/tally";
+  }
+  std::int64_t add(std::uint64_t id) {
+    return try_open<Tally>(id, 1).value()->async_append(1, asio::use_future).get().value();
+  }
+  void move_and_expect_erasure(std::uint64_t from, std::uint64_t to) {
+    ASSERT_EQ(host(1).async_move(GroupId(1), NodeId(from), NodeId(to), asio::use_future).get(),
+              ok());
+    expect_erasure(from);
+  }
+  void expect_erasure(std::uint64_t id) {
+    await(id, [](const HostStatus& now) { return now.groups.empty(); });
+    EXPECT_FALSE(std::filesystem::exists(folder_of(id)));
+  }
+
+  const std::shared_ptr<std::atomic<int>> refusals_ = std::make_shared<std::atomic<int>>(0);
+};
+
+TEST_F(GroupsOnDiskTest, a_database_moves_away_and_back_and_leaves_nothing_behind) {
+  start_all();
+  ASSERT_EQ(create(1, 1, plan_of("tally", {1})), ok());
+  for (int sum = 1; sum <= 20; ++sum) ASSERT_EQ(add(1), sum);
+  move_and_expect_erasure(1, 3);
+  EXPECT_EQ(add(3), 21);
+  stop(3);
+  start(3);
+  EXPECT_EQ(add(3), 22);
+  move_and_expect_erasure(3, 1);
+  EXPECT_EQ(add(1), 23);
+}
+
+TEST_F(GroupsOnDiskTest,
+       a_removal_erases_the_database_after_errors_and_at_a_machine_that_was_down) {
+  start_all();
+  ASSERT_EQ(create(1, 1, plan_of("tally", {2, 3})), ok());
+  ASSERT_EQ(add(2), 1);
+  ASSERT_EQ(add(3), 2);
+  stop(3);
+  *refusals_ = 2;
+  ASSERT_EQ(remove(1, 1), ok());
+  expect_erasure(2);
+  EXPECT_LT(*refusals_, 0);
+  EXPECT_TRUE(std::filesystem::exists(folder_of(3)));
+  start(3);
+  await(3, [this](const HostStatus& /*now*/) { return !std::filesystem::exists(folder_of(3)); });
+}
+
+}  // namespace
+}  // namespace synod::groups::test
