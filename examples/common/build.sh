@@ -7,7 +7,7 @@ synod_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd) || exit 1
 # the output of the build only if that fails. Several scripts may call it at once.
 synod_build() {
   local folder=$synod_root/build/release output
-  [ -x "$folder/examples/$1/$2" ] || echo "building $2; the first time takes a few minutes" >&2
+  compgen -G "$folder/examples/$1/$2*" >/dev/null || echo "building $2; the first time takes a few minutes" >&2
   mkdir -p "$folder" || return 1
   if ! output=$(synod_build_in "$folder" "$2" 9>"$folder/build.lock" </dev/null 2>&1); then
     printf '%s\nthe build of %s failed\n' "$output" "$2" >&2

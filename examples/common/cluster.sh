@@ -1,9 +1,10 @@
 # Sourced, never run: reads the options of a script that starts a cluster on this machine, and stops the nodes
-# at its end. The script first sets its default `port`. Before start_cluster, it defines three functions of a
-# node's id: peer_port, client_port, and status_of, which prints the node's status line.
+# at its end. The script first sets its default `port`, and perhaps `default_nodes` and `more_usage`.
+# Before start_cluster, it defines three functions of a node's id:
+# peer_port, client_port, and status_of, which prints the node's status line.
 # shellcheck shell=bash
 
-nodes=3 default_port=$port folder='' temporary='' client=''
+nodes=${default_nodes:-3} default_port=$port folder='' temporary='' client=''
 declare -a pids=() logs=()
 
 # fail WHY: ends everything with status 1.
@@ -12,7 +13,8 @@ fail() {
   exit 1
 }
 usage() {
-  printf 'run: %s\nusage: run [--nodes 3] [--data DIR] [--port %s]\n' "$1" "$default_port" >&2
+  printf 'run: %s\nusage: run [--nodes %s] [--data DIR] [--port %s]%s\n' \
+    "$1" "${default_nodes:-3}" "$default_port" "${more_usage:-}" >&2
   exit 2
 }
 

@@ -58,12 +58,12 @@ class ForgetfulDisk:
         Requires: the process has ended.
         """
         unsynced = collections.Counter()
-        for path in self.directory.iterdir():
+        for path in sorted(path for path in self.directory.rglob("*") if path.is_file()):
             log = self.undo / str(path.stat().st_ino)
             if path.stat().st_size > 0 and log.exists() and (records := list(records_in(log.read_bytes()))):
                 share = draw.choice((1, 1, 0.5, 0.02))
                 take_back(path, records, functools.cache(lambda _: draw.random() < share))
-                unsynced[path.name] = len(records)
+                unsynced[str(path.relative_to(self.directory))] = len(records)
         for log in self.undo.iterdir():
             log.unlink()
         return unsynced

@@ -1,0 +1,19 @@
+if(NOT TARGET synod-shards-server OR NOT TARGET synod-command)
+  return()
+endif()
+
+add_custom_target(shards_programs ALL DEPENDS synod-shards $<TARGET_NAME_IF_EXISTS:forgetful_disk>)
+set(programs SYNOD_SHARDS=$<TARGET_FILE_DIR:synod-shards-server> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+synod_add_integration_tests(shards_test CASES Server ENVIRONMENT ${programs})
+if(TARGET synod::monitor)
+  synod_add_integration_tests(shards_test CASES LongScript SLOW LongScript ENVIRONMENT ${programs})
+endif()
+if(TARGET forgetful_disk)
+  set(cases LongStrikes)
+  if(TARGET synod::tls)
+    list(APPEND cases LongSecureStrikes)
+  endif()
+  synod_add_integration_tests(shards_crash_test
+    CASES ${cases} HEAVY LongStrikes
+    ENVIRONMENT ${programs} SYNOD_FORGETFUL_DISK=$<TARGET_FILE:forgetful_disk>)
+endif()
