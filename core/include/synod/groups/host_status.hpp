@@ -52,6 +52,7 @@ struct NodeSummary {
   std::uint64_t appends_unknown = 0;
   std::uint64_t reads = 0;
   std::uint64_t leader_changes = 0;
+  bool is_behind = false;  // It lags, or has no state.
 };
 
 struct GroupStatus {
@@ -65,6 +66,7 @@ struct GroupStatus {
   std::optional<MoveStatus> move = {};
   // If the node does not answer within a second, these are its last values.
   NodeSummary node = {};
+  bool hears_quorums = true;  // Its members on the machines that this one hears are enough.
 };
 
 struct MachineStatus {

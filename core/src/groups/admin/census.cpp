@@ -15,15 +15,13 @@ GroupCondition condition_of(const GroupStatus& group, NodeId self,
   using enum GroupCondition;
   if (group.phase == GroupPhase::kFailed) return kFailed;
   if (group.phase == GroupPhase::kClosing) return kMoving;
-  const auto is_unheard = [&](NodeId id) { return std::ranges::count(unheard, id) > 0; };
-  const auto lost = std::ranges::count_if(group.members, is_unheard);
-  if (lost > 0 && 2 * lost >= std::ssize(group.members)) return kNoQuorum;
+  if (!group.hears_quorums) return kNoQuorum;
   if (group.move.has_value() && (group.move->to == self || group.move->from == self))
     return kMoving;
   if (group.phase != GroupPhase::kServing) return kStarting;
   if (!group.node.votes) return kPassive;
   if (group.node.leader == NodeId()) return kNoLeader;
-  if (group.node.lag >= 1000) return kLagging;
+  if (group.node.is_behind) return kLagging;
   if (std::ranges::find_first_of(group.members, unheard) != group.members.end()) return kDegraded;
   if (group.move.has_value()) return kMoving;
   return group.node.is_resting ? kResting : kAwake;

@@ -17,19 +17,21 @@ bool may_pass(const absl::Status& failure) {
 }
 
 NodeSummary summary_of(const NodeStatus& status, std::uint64_t held_bytes) {
-  return {.leader = status.leader.id(),
-          .leads = status.leader.is_self(),
-          .is_resting = status.is_resting,
-          .votes = status.participation != Participation::kPassive,
-          .applied = status.applied,
-          .lag = std::max(status.highest_seen, status.applied).above(status.applied),
-          .held_bytes = held_bytes,
-          .storage_bytes = status.storage_bytes,
-          .appends_ok = status.activity.appends_ok,
-          .appends_failed = status.activity.appends_failed,
-          .appends_unknown = status.activity.appends_unknown,
-          .reads = status.stats.reads,
-          .leader_changes = status.activity.leader_changes};
+  return {
+      .leader = status.leader.id(),
+      .leads = status.leader.is_self(),
+      .is_resting = status.is_resting,
+      .votes = status.participation != Participation::kPassive,
+      .applied = status.applied,
+      .lag = std::max(status.highest_seen, status.applied).above(status.applied),
+      .held_bytes = held_bytes,
+      .storage_bytes = status.storage_bytes,
+      .appends_ok = status.activity.appends_ok,
+      .appends_failed = status.activity.appends_failed,
+      .appends_unknown = status.activity.appends_unknown,
+      .reads = status.stats.reads,
+      .leader_changes = status.activity.leader_changes,
+      .is_behind = status.standing == Standing::kLagging || status.standing == Standing::kNoState};
 }
 
 }  // namespace
@@ -269,6 +271,12 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
   status.members = ids_of(record->members);
   status.intended_leader = record->leader;
   status.can_move = record->can_move;
+  const auto is_heard = [this](NodeId id) { return shared_.machines().heard.contains(id); };
+  if (!std::ranges::all_of(status.members, is_heard)) {
+    std::vector<NodeId> heard = status.members;
+    std::erase_if(heard, std::not_fn(is_heard));
+    status.hears_quorums = record->present().has_quorums(heard);
+  }
   if (const std::optional<Move>& move = record->move) {
     status.move = MoveStatus{group_, move->from, move->to, move->is_abandoned};
   }

@@ -151,6 +151,7 @@ void Machine::list(Reply<absl::StatusOr<std::vector<GroupLocation>>> reply) {
 // --- Status --------------------------------------------------------------------------------------
 
 void Machine::status(Reply<HostStatus> reply) {
+  shared_.look_at_machines();
   groups_.status([this, reply = std::move(reply)](std::vector<GroupStatus> groups) mutable {
     HostStatus status;
     status.machines = shared_.environment.status_of_machines();
