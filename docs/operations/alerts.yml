@@ -162,3 +162,41 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Connections keep failing ({{ $labels.reason }}). The node's log names the peer.
+
+  # For hosts of many groups. The rules above watch their group 0.
+  - name: synod-groups
+    rules:
+      - alert: SynodGroupsFail
+        expr: synod_groups_here{condition=~"failed|no-quorum"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Groups of this machine cannot work. `synod groups list {{ $labels.condition }}` names them.
+
+      - alert: SynodGroupsStuck
+        expr: sum without (condition) (synod_groups_here{condition=~"starting|passive|no-leader|lagging"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Groups of this machine do not start, vote, find a leader or catch up. `synod groups` shows the worst.
+
+      - alert: SynodGroupAppendsFail
+        expr: sum without (outcome) (rate(synod_groups_appends_total{outcome!="ok"}[5m])) > 0.01 * sum without (outcome) (rate(synod_groups_appends_total[5m]))
+        for: 6m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 1% of the groups' appends do not succeed. Read the callers' errors.
+
+      - alert: SynodSharedJournalStalls
+        expr: synod_groups_journal_is_nearly_full == 1 or synod_groups_journal_pending_write_seconds > 2
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The disk of the shared journal is nearly full, or hangs. That stops all groups of this machine.
+
+      - alert: SynodSharedJournalDamaged
+        expr: synod_groups_journal_damage_found_total > synod_groups_journal_damage_repaired_total
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: The host cannot repair the shared journal, and a restart may lose it. Read its log, and check the free space.

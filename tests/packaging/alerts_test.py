@@ -54,6 +54,15 @@ CASES = {
     "SynodCertificateExpires": {'synod_certificate_expiry_timestamp_seconds': (10000000, 100000)},
     "SynodRenewalFails": {'synod_certificate_renewal_failing': (0, 1)},
     "SynodConnectionsRefused": {'synod_refused_connections_total': (3, '0+1')},
+    "SynodGroupsFail": {'synod_groups_here{condition="no-quorum"}': (0, 1),
+                        'synod_groups_here{condition="resting"}': (9, 8)},
+    "SynodGroupsStuck": {'synod_groups_here{condition="lagging"}': (0, 1),
+                         'synod_groups_here{condition="resting"}': (9, 8)},
+    "SynodGroupAppendsFail": {'synod_groups_appends_total{outcome="ok"}': ('0+100', '0+100'),
+                              'synod_groups_appends_total{outcome="unknown"}': (0, '0+5')},
+    "SynodSharedJournalStalls": {'synod_groups_journal_is_nearly_full': (0, 1)},
+    "SynodSharedJournalDamaged": {'synod_groups_journal_damage_found_total': (1, 1),
+                                  'synod_groups_journal_damage_repaired_total': (1, 0)},
 }
 
 
@@ -81,7 +90,8 @@ class Alerts(unittest.TestCase):
         promtool("check", {"groups": [{"name": "dashboard", "rules": rules}]})
 
     def test_a_node_has_all_their_metrics_and_follows_the_conventions(self):
-        used = set(re.findall(r"synod_\w+", RULES.read_text() + " ".join(QUERIES)))
+        # tests/unit/groups/operate checks that a host has the others.
+        used = set(re.findall(r"synod_(?!groups_)\w+", RULES.read_text() + " ".join(QUERIES)))
         with SecureCluster() as cluster:
             cluster.wait_for_metric(1, "synod_peer_round_trip_seconds")
             text = cluster.fetch(1, "/metrics")

@@ -1,0 +1,15 @@
+if(NOT TARGET synod::delegation)
+  return()
+endif()
+synod_add_test(groups_operate_test LABEL unit
+  SOURCES admin_test.cpp census_test.cpp
+  DEPENDS synod::groups_admin synod::recommended synod::delegation)
+if(TARGET synod::groups_monitor)
+  target_sources(groups_operate_test PRIVATE monitor_test.cpp)
+  target_link_libraries(groups_operate_test PRIVATE synod::groups_monitor)
+endif()
+if(TARGET synod-command AND TARGET synod::tls)
+  target_sources(groups_operate_test PRIVATE command_test.cpp)
+  target_link_libraries(groups_operate_test PRIVATE synod::groups_client synod::tls nlohmann_json::nlohmann_json)
+  add_dependencies(groups_operate_test synod-command)
+endif()
