@@ -92,6 +92,8 @@ const std::vector<Section> kSections = {
      {{"journal verify DIR|BACKUP", "Check a stopped node's journal, or a backup."},
       {"journal inspect DIR|BACKUP", "Print its content."},
       {"journal adopt DIR", "Explain how a node can use a copied journal."},
+      {"journal import DIR...", "Make a stopped cluster a group of a host.",
+       "Add --into HOST_DIR --group N --kind KIND, and perhaps --copies N or --force."},
       {"restore BACKUP [--into DIR]", "Make a new cluster from a backup.",
        "All later entries are lost. Stop all nodes first. Without --into, the command only "
        "reports. If a quorum still has its disks, do not restore: start the other nodes with empty "
@@ -100,7 +102,8 @@ const std::vector<Section> kSections = {
        "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "
-       "Without --into, the command only reports."},
+       "Without --into, the command only reports. It also takes the directories and backups of "
+       "hosts of groups, with --cluster NAME, --give-up LIST and --only GROUP=SOURCE."},
       {"migrate DIR... [--into DIR]", "Make a new cluster from one of Synod 0.1.",
        "Stop all nodes, and name their directories, which stay unchanged. The node whose directory "
        "you list first starts the new cluster. Without --into, the command only reports. It needs "

@@ -6,6 +6,7 @@
 
 #include <absl/strings/numbers.h>
 
+#include <synod/groups/backup.hpp>
 #include <synod/status_line.hpp>
 
 #include "client/admin/admin_commands.hpp"
@@ -33,8 +34,12 @@ void tell_host_commands(const HostCorePtr& host, LineDone done) {
   });
 }
 
-void back_up_host(const HostCorePtr& /*host*/, Command command) {
-  command.done(absl::UnimplementedError("this host cannot back up its groups"));
+void back_up_host(const HostCorePtr& host, Command command) {
+  run_backup_command(std::move(command), [&host](const std::string& directory,
+                                                 BackupOptions options, bool is_stale, auto done) {
+    back_up(host, directory, options, std::move(done),
+            is_stale ? Consistency::kStale : Consistency::kLinearizable);
+  });
 }
 
 void run_at_host(const HostCorePtr& host, std::vector<std::string> words, LineDone done) {

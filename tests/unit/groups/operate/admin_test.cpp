@@ -82,6 +82,17 @@ TEST_F(HostAdminTest, AFailedGroupOrALostQuorumIsTrouble) {
   EXPECT_THAT(ask(3, "groups list"), StartsWith("failed "));
 }
 
+TEST_F(HostAdminTest, ABackupIsNeverOfTheCatalogAlone) {
+  start_operated();
+  const std::string backup = "backup " + directory_of(9);
+  create_accounts(7, 7);
+  deposit(1, 7, 1);
+  for (const std::string& line : {backup, backup + " stale", "group 0 " + backup}) {
+    EXPECT_THAT(ask(1, line), ContainsRegex("^ok backup=.*/9/backup-[0-9a-f]+-groups-")) << line;
+  }
+  EXPECT_THAT(ask(1, "backup relative"), StartsWith("error "));
+}
+
 TEST_F(HostAdminTest, LookingWakesNoGroup) {
   adjust_ = [](HostOptions& options) { options.placement.spreads_leaders = false; };
   start_operated();

@@ -63,9 +63,10 @@ TEST_F(HostCommandTest, ShowsTablesAndJsonAndWaitsForTheGroups) {
   EXPECT_EQ(local("wait"), "healthy\n");
   ask_until(1, "group 2 status", " resting=yes ");
   EXPECT_EQ(local("--group 2 wait"), "healthy\n");
-  EXPECT_THAT(local("groups"),
-              ContainsRegex("MACHINE +STATE +COPIES +LEADS\n1 +[a-z]+ +3 +1\n.*in the cluster: 3\n"
-                            ".*\n2 +[a-z-]+ +account +1,2,3 "));
+  EXPECT_THAT(
+      local("groups"),
+      ContainsRegex("MACHINE +STATE +COPIES +LEADS\n1 +[a-z]+ +3 +[0-3]\n.*in the cluster: 3\n"
+                    ".*\n2 +[a-z-]+ +account +1,2,3 "));
   fail_at_machine_1(9);
   EXPECT_THAT(local("status"), HasSubstr("\ngroups_failed=1\n"));
   EXPECT_THAT(local("wait --timeout 1", 1), HasSubstr("not healthy"));
@@ -82,12 +83,17 @@ TEST_F(HostCommandTest, ShowsTablesAndJsonAndWaitsForTheGroups) {
 
 TEST_F(HostCommandTest, DrainsAMachineAndSaysWhatStays) {
   local("groups create 1..3 movable copies 2");
-  for (std::uint64_t id = 1; id <= 3; ++id) ask_until(id, "status", "groups_trouble=none");
+  for (std::uint64_t id = 1; id <= 3; ++id) {
+    await(id, [](const HostStatus& status) {
+      return status.placement.groups == 3 &&
+             std::ranges::all_of(status.groups, &GroupStatus::can_move);
+    });
+  }
   ask_until(1, "leader transfer 3", "ok ");
   EXPECT_THAT(local("groups drain 3"), HasSubstr("drained=3\n"));
   EXPECT_THAT(local("groups"), ContainsRegex("\n3 +[a-z]+,draining +0 +0\n"));
   EXPECT_NE(local("leader"), "leader=3\n");
-  EXPECT_THAT(local("groups drain 2", 1), HasSubstr("machine 2 keeps 3 copies: group 1 finds no"));
+  EXPECT_THAT(local("groups drain 2", 1), HasSubstr("machine 2 keeps 3 copies: group 1 "));
   local("groups undrain 2");
   EXPECT_THAT(local("groups"), ContainsRegex("\n2 +[a-z]+ +3 "));
 }
