@@ -20,7 +20,7 @@ element('main').insertAdjacentHTML('afterbegin', `
     #machines-section { grid-column: 1 / -2; }
     #worst-section th { width: auto; }
     #worst td:nth-child(3), #worst td:last-child { overflow-wrap: anywhere; }
-    #worst td:not(:nth-child(3), :last-child), #sums td { white-space: nowrap; }
+    #worst td:not(:nth-child(3), :last-child) { white-space: nowrap; }
     #catalog { margin: .5rem 0 0; }
   </style>
   <section class="wide">
