@@ -36,12 +36,12 @@ class NewGroups {
     if (all.empty() || !status_.ok()) return status_;
     std::size_t open = all.size();
     return disk_.wait<absl::Status>([&](auto done) {
+      const auto count = [this, &open, done](const absl::Status& status) {
+        status_.Update(status);
+        if (--open == 0) done(status_);
+      };
       for (auto& [group, memory] : all) {
-        journal_.import(group.value(), std::move(memory.records), memory.snapshot,
-                        [this, &open, done](const absl::Status& status) {
-                          status_.Update(status);
-                          if (--open == 0) done(status_);
-                        });
+        journal_.import(group.value(), std::move(memory.records), memory.snapshot, count);
       }
     });
   }
