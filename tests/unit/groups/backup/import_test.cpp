@@ -86,10 +86,10 @@ TEST_F(HostImport, AnIdThatIsTakenMeanwhileCostsNeitherGroupItsData) {
   run_old_cluster();
   stop(1);
   ASSERT_TRUE(tool_says(import_of({path(7, "old"), path(9, "old")}, "5"), 0, "group 5"));
-  create(5, "fixed", {2, 1});
+  create(5, "fixed", {2, 3});
   start(1);
   await([&] { return log().find("this id is in use") != std::string::npos; });
-  EXPECT_EQ(add(1, 5, "other"), 5u);
+  EXPECT_EQ(add(2, 5, "other"), 5u);
   stop(1);
   fs::rename(data(1) + "/imports/group-5", data(1) + "/imports/group-6");
   start(1);
