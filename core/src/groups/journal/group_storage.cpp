@@ -98,8 +98,14 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
   const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || is_checkpoint);
   const bool is_in_order = encoded.has_identity || !needs_identity;
   SYNOD_CHECK(is_in_order, "a memory and a checkpoint begin with the identity");
+  // 1. The node installs another node's snapshot. 2. Its file is lost. 3. A start takes the earlier
+  // writes for the group's history. After a gap in the indexes it drops them, and reports the loss.
+  const bool is_replacing = is_checkpoint && !group_.writes.empty() &&
+                            group_.large_snapshot.has_value() &&
+                            *encoded.checkpoint <= group_.large_snapshot->round;
   const ItemLabel label{is_checkpoint ? ItemKind::kCheckpoint : ItemKind::kWrite,
-                        group_.creation.group, log_->take_number(), group_.last_index + 1,
+                        group_.creation.group, log_->take_number(),
+                        group_.last_index + (is_replacing ? 2 : 1),
                         encoded.checkpoint.value_or(RoundNum(0))};
   // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
   const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round;

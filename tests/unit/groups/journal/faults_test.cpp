@@ -197,6 +197,15 @@ TEST_F(SharedJournalFaults, ALostLargeSnapshotIsAKnownLossOfItsGroupAlone) {
   EXPECT_FALSE(load(1).loss.has_value());
 }
 
+// No compaction has removed the earlier writes, but they lack the entries up to the snapshot.
+TEST_F(SharedJournalFaults, ALostSnapshotOfAnotherNodeIsAKnownLossAtOnce) {
+  ASSERT_TRUE(save(1, snapshot(5, kLarge)).ok());
+  ASSERT_TRUE(write(1, checkpoint_of(5, {kIdentity, GenesisRecord{}})).ok());
+  ASSERT_TRUE(disk.rot(names("group-").at(0), 200));
+  ASSERT_EQ(restart().memory, MemoryKind::kIntact);
+  EXPECT_EQ(load(1).loss.value_or(KnownLoss{}).snapshot, RoundNum(5));
+}
+
 TEST_F(SharedJournalFaults, AScrubRepairsDamageWithoutTheGroups) {
   storages.clear();
   rot_entry('b', 40);
