@@ -51,6 +51,9 @@ FIXED = (
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
     (80, ["--nodes", "3", "--entries", "300", "--on-disk", "--exactly", "--faults",
           "swapped-database,foreign-database,wrong-database,busy-database,broken-database,stalled-database"]),
+    # Many groups on shared machines.
+    (400, ["--groups", "4"]),
+    (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
 )

@@ -47,6 +47,7 @@ class Usage(unittest.TestCase):
                 (["--until", "5"], "--until needs a time like 2s, 1500ms or 90us, not `5`"),
                 (["--until", "99999999999999999999s"], "--until needs a time"),
                 (["--html", ""], "--html needs the name of a file"),
+                (["--groups", "0"], "--groups needs a number from 1 to 10000"),
                 (["--from", "1s"], "--from is for --html"),
                 (["--seeds", "2", "--html", "x"], "--html is for one seed"),
                 (["--seeds", "2", "--trace"], "--trace is for one seed"),

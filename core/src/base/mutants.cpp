@@ -347,6 +347,11 @@ constexpr Mutant kMutantList[] = {
      "a node that only campaigns is reported as the leader"},
     {"copy-is-a-witness", "verification", "a copied state counts as an independent one"},
     {"old-marker-ejects", "verification", "a node ejects its state for an earlier marker"},
+    // Many groups.
+    {"group-starts-without-a-read", "I27", "a machine starts a removed group", "--groups 4"},
+    {"erase-writes-no-removal", "I27", "an erased storage returns", "--groups 4"},
+    {"move-is-sealed-too-early", "I29", "a member erases its copy", "--groups 4"},
+    {"compaction-drops-a-last-write", "I5", "a group loses a durable vote", "--groups 4"},
 };
 
 }  // namespace

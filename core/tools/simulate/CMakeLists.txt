@@ -5,14 +5,20 @@ add_library(synod_simulate_tool STATIC
   child.cpp
   decorate.cpp
   fleet.cpp
+  play.cpp
   report_text.cpp
   tool.cpp
   totals.cpp)
 target_link_libraries(synod_simulate_tool PUBLIC synod::simulation synod_tools_shared PRIVATE absl::strings)
 synod_link_decorations(synod_simulate_tool)
 synod_compile_options(synod_simulate_tool)
-# Only this source differs between subsets of the decorations.
-set_source_files_properties(decorate.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# Only these sources differ between subsets of the decorations.
+set_source_files_properties(decorate.cpp play.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+if(TARGET synod::groups)
+  add_subdirectory(groups)
+  target_link_libraries(synod_simulate_tool PRIVATE synod_simulated_groups)
+  set_source_files_properties(play.cpp PROPERTIES COMPILE_DEFINITIONS SYNOD_HAS_GROUPS)
+endif()
 
 synod_add_executable(synod-simulate
   SOURCES main.cpp

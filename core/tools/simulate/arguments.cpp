@@ -34,6 +34,7 @@ const char* const kUsage =
     "  --decorations       give every node all decorations that are built\n"
     "  --on-disk           keep the state in a simulated database\n"
     "  --rest              idle nodes rest, and must do so once the faults have ended\n"
+    "  --groups N          machines with N groups at first, shared disks and links (--entries 60)\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
@@ -54,6 +55,8 @@ const char* const kUsage =
     "Exit status: 0 no failure, 1 a seed failed, 2 wrong usage, 130 interrupted.\n";
 
 namespace {
+
+constexpr std::uint64_t kEntriesOfGroups = 60;
 
 bool parse_number(std::string_view text, std::uint64_t& number) {
   const char* const end = text.data() + text.size();
@@ -109,7 +112,7 @@ tools::Flag number_flag(const char* name, std::uint64_t& number, std::uint64_t l
 }
 
 std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
-  SimulationOptions& options = arguments.options;
+  RunOptions& options = arguments.options;
   const auto cluster = [&](std::string_view text) { return parse_cluster(text, options); };
   const auto nodes = [&](std::string_view text) {
     return text.find(':') == std::string_view::npos && parse_cluster(text, options);
@@ -117,7 +120,16 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
   return {
       number_flag("--seed", options.seed, 0),
       number_flag("--seeds", arguments.seeds, 1),
-      number_flag("--entries", options.entries, 0),
+      {"--entries", "a number",
+       [&](std::string_view text) {
+         arguments.has_entries = true;
+         return parse_number(text, options.entries);
+       }},
+      {"--groups", "a number from 1 to 10000",
+       [&](std::string_view text) {
+         return parse_number(text, options.groups) && options.groups >= 1 &&
+                options.groups <= 10'000;
+       }},
       number_flag("--concurrency", options.concurrency, 1),
       number_flag("--processes", arguments.processes, 1),
       number_flag("--limit", arguments.limit, 0),
@@ -172,6 +184,24 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
   return flags;
 }
 
+std::optional<std::string> refusal_of_groups(const Arguments& arguments) {
+  if (!plays_groups()) return "--groups needs a build with SYNOD_GROUPS and membership";
+  const RunOptions& options = arguments.options;
+  if (options.nodes < 2) return "--groups needs at least 2 nodes";
+  const std::pair<bool, const char*> flags[] = {
+      {arguments.minimize, "--minimize"},
+      {!arguments.html.empty(), "--html"},
+      {options.on_disk, "--on-disk"},
+      {options.replica.found_by_quorum, "--roles"},
+      {options.decorations != nullptr, "--decorations"},
+      {options.policy != QuorumPolicy(), "--cluster with quorums"},
+      {options.until != Duration::max(), "--until"}};
+  for (const auto& [is_given, flag] : flags) {
+    if (is_given) return std::string(flag) + " is for one cluster: leave --groups out";
+  }
+  return std::nullopt;
+}
+
 std::optional<std::string> contradiction(const Arguments& arguments) {
   if (arguments.seeds > 1) {
     const char* const alone = arguments.minimize        ? "--minimize"
@@ -182,7 +212,7 @@ std::optional<std::string> contradiction(const Arguments& arguments) {
   }
   if (arguments.minimize && arguments.trace) return "--minimize plays many runs: leave --trace out";
   if (arguments.from != Timestamp() && arguments.html.empty()) return "--from is for --html";
-  return std::nullopt;
+  return arguments.options.groups > 0 ? refusal_of_groups(arguments) : std::nullopt;
 }
 
 }  // namespace
@@ -195,6 +225,9 @@ std::optional<std::string> parse(const tools::Words& words, Arguments& arguments
   if (!line.mistake.empty()) return line.mistake;
   if (!line.operands.empty()) return "unknown flag " + line.operands.front();
   if (no_buggify) arguments.options.buggify = false;
+  if (arguments.options.groups > 0 && !arguments.has_entries) {
+    arguments.options.entries = kEntriesOfGroups;
+  }
   if (is_decorated) {
     arguments.options.decorations = decorate;
     arguments.options.components = make_components;

@@ -5,17 +5,17 @@
 #include <optional>
 #include <string>
 
-#include <synod/simulation/cluster.hpp>
-
 #include "tools/shared/flags.hpp"
+#include "tools/simulate/play.hpp"
 
 namespace synod::simulation::tool {
 
 struct Arguments {
-  SimulationOptions options;
+  RunOptions options;
   std::uint64_t seeds = 1;
   std::uint64_t processes = 1;  // At the same time.
   std::uint64_t limit = 0;      // Seconds that one run may take; 0: any.
+  bool has_entries = false;
   bool trace = false;
   bool quiet = false;
   bool stop = false;

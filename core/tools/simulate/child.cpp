@@ -26,7 +26,7 @@ constexpr auto kForever = Child::Clock::time_point::max();
 
 // Globals, because the handler for failed checks is a plain function. One run at a time.
 int g_descriptor = -1;
-const SimulationOptions* g_options = nullptr;
+const RunOptions* g_options = nullptr;
 std::function<void(std::string_view)> g_before_the_end;
 CheckFailureHandler g_handler_before = nullptr;
 
@@ -39,11 +39,11 @@ void write_all(int descriptor, std::string_view text) {
   }
 }
 
-Report report_of(const SimulationOptions& options, const std::string& violation) {
+Report report_of(const RunOptions& options, const std::string& violation) {
   Report report;
   report.seed = options.seed;
   report.faults = options.faults.text();
-  report.replay = replay_line(options);
+  report.replay = command_of(options);
   report.violations.push_back(violation);
   return report;
 }
@@ -72,7 +72,7 @@ void keep_freed_memory() {
 #endif
 }
 
-[[noreturn]] void play_as_child(SimulationOptions options, std::uint64_t seeds, int descriptor) {
+[[noreturn]] void play_as_child(RunOptions options, std::uint64_t seeds, int descriptor) {
   keep_freed_memory();
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   signal(SIGINT, SIG_DFL);
@@ -80,7 +80,7 @@ void keep_freed_memory() {
   g_descriptor = descriptor;
   g_options = &options;
   set_check_failure_handler(tell_parent_and_end);
-  for (; seeds > 0; --seeds, ++options.seed) write_all(descriptor, framed(simulate(options)));
+  for (; seeds > 0; --seeds, ++options.seed) write_all(descriptor, framed(play(options)));
   _exit(0);
 }
 
@@ -98,7 +98,7 @@ std::string death_of(int status) {
 
 }  // namespace
 
-Child::Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit,
+Child::Child(const RunOptions& options, std::uint64_t seeds, std::uint64_t limit,
              tools::Output& output)
     : output_(output), next_(options), left_(seeds), limit_(limit), end_(end_of(limit)) {
   int ends[2] = {-1, -1};
@@ -177,7 +177,7 @@ void Child::finish(std::vector<Report>& reports) {
   }
 }
 
-std::optional<Report> play_in_child(const SimulationOptions& options, std::uint64_t limit,
+std::optional<Report> play_in_child(const RunOptions& options, std::uint64_t limit,
                                     tools::Output& output) {
   Child child(options, 1, limit, output);
   while (true) {
@@ -189,13 +189,13 @@ std::optional<Report> play_in_child(const SimulationOptions& options, std::uint6
   }
 }
 
-CheckFailureReporter::CheckFailureReporter(const SimulationOptions& options,
+CheckFailureReporter::CheckFailureReporter(const RunOptions& options,
                                            std::function<void(std::string_view)> before_the_end) {
   g_options = &options;
   g_before_the_end = std::move(before_the_end);
   g_handler_before = set_check_failure_handler([](std::string_view failure) {
     if (g_before_the_end) std::exchange(g_before_the_end, nullptr)(failure);
-    g_handler_before(std::string(failure) + "\n  replay: " + replay_line(*g_options));
+    g_handler_before(std::string(failure) + "\n  replay: " + command_of(*g_options));
   });
 }
 

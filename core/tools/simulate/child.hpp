@@ -9,9 +9,8 @@
 #include <string>
 #include <vector>
 
-#include <synod/simulation/cluster.hpp>
-
 #include "tools/shared/output.hpp"
+#include "tools/simulate/play.hpp"
 
 namespace synod::simulation::tool {
 
@@ -21,8 +20,7 @@ class Child {
 
   // Starts a process that plays `seeds` seeds in sequence, from options.seed on. A process per seed
   // would add up to a tenth to a short run. `limit` is in real seconds per seed; 0 means none.
-  Child(const SimulationOptions& options, std::uint64_t seeds, std::uint64_t limit,
-        tools::Output& output);
+  Child(const RunOptions& options, std::uint64_t seeds, std::uint64_t limit, tools::Output& output);
   // Kills the process if it still runs.
   ~Child();
   Child(const Child&) = delete;
@@ -36,7 +34,7 @@ class Child {
   // Whether the process has ended.
   [[nodiscard]] bool ended() const { return process_ < 0; }
   // If the child ended early: the first seed that it did not play, and how many remain.
-  [[nodiscard]] const SimulationOptions& next() const { return next_; }
+  [[nodiscard]] const RunOptions& next() const { return next_; }
   [[nodiscard]] std::uint64_t left() const { return left_; }
   // Whether the last run exceeded the time limit.
   [[nodiscard]] bool timed_out() const { return timed_out_; }
@@ -47,7 +45,7 @@ class Child {
   void finish(std::vector<Report>& reports);
 
   tools::Output& output_;
-  SimulationOptions next_;
+  RunOptions next_;
   std::uint64_t left_;
   std::uint64_t limit_;
   Clock::time_point end_;
@@ -58,14 +56,14 @@ class Child {
 };
 
 // Plays one seed in a child and waits for it. Returns nullopt after a time-out.
-[[nodiscard]] std::optional<Report> play_in_child(const SimulationOptions& options,
-                                                  std::uint64_t limit, tools::Output& output);
+[[nodiscard]] std::optional<Report> play_in_child(const RunOptions& options, std::uint64_t limit,
+                                                  tools::Output& output);
 
 // While it exists, a check that fails in this process calls `before_the_end`, and its report gets
 // the replay command. One at a time.
 class CheckFailureReporter {
  public:
-  CheckFailureReporter(const SimulationOptions& options,
+  CheckFailureReporter(const RunOptions& options,
                        std::function<void(std::string_view)> before_the_end);
   ~CheckFailureReporter();
   CheckFailureReporter(const CheckFailureReporter&) = delete;

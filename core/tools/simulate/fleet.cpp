@@ -63,7 +63,7 @@ class Fleet {
 
   // Batches shrink towards the end, so that all processes finish together.
   void start() {
-    SimulationOptions options = arguments_.options;
+    RunOptions options = arguments_.options;
     options.seed = next_;
     const std::uint64_t share = (end_ - next_) / (2 * arguments_.processes);
     const std::uint64_t seeds = std::clamp<std::uint64_t>(share, 1, kSeedsMax);

@@ -50,7 +50,7 @@ int play_one(Arguments arguments, tools::Output& output) {
         {.happening = Happening::kViolation, .text = "CHECK: " + std::string(failure), .at = now});
     (void)save(diagram, arguments.html, output);
   });
-  const Report report = simulate(arguments.options);
+  const Report report = play(arguments.options);
   if (!report.ok() || !arguments.quiet) print_run(report, output);
   Totals totals;
   totals.add(report);
@@ -70,7 +70,8 @@ int play_minimized(Arguments arguments, tools::Output& output) {
   };
   const std::optional<Minimized> minimized = minimize(
       arguments.options,
-      [&](const SimulationOptions& options) { return play_in_child(options, limit, output); }, say);
+      [&](const SimulationOptions& options) { return play_in_child({options}, limit, output); },
+      say);
   if (!minimized) {
     output.print("seed %llu does not fail: there is nothing to make smaller\n",
                  static_cast<unsigned long long>(arguments.options.seed));
@@ -80,7 +81,7 @@ int play_minimized(Arguments arguments, tools::Output& output) {
   output.print_line(minimized->text());
   if (arguments.html.empty()) return 1;
   output.flush();
-  arguments.options = minimized->options;
+  arguments.options = {minimized->options};
   return play_one(std::move(arguments), output);
 }
 
@@ -99,7 +100,7 @@ int list_mutants(tools::Output& output) {
 
 int run_words(const tools::Words& words, const SimulationOptions& defaults, tools::Output& output) {
   Arguments arguments;
-  arguments.options = defaults;
+  arguments.options = {defaults};
   if (const std::optional<std::string> wrong = parse(words, arguments)) {
     output.remark("synod-simulate: %s\n(see synod-simulate --help)\n", wrong->c_str());
     return 2;

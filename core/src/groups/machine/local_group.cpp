@@ -108,6 +108,16 @@ void LocalGroup::on_founding_ended(const absl::StatusOr<ClusterId>& result) {
   touch_();
 }
 
+// 1. A founder records the identity in the catalog. 2. It dies before the others hear that the
+// founding is complete. 3. No command follows. A start with that identity completes their votes.
+void LocalGroup::on_identity_due(const ClusterId& recorded) {
+  if (life_.news.identity == recorded) return;
+  phase_ = GroupPhase::kFailed;
+  stop_node([weak = weak_from_this()] {
+    if (const auto self = weak.lock()) self->start_again();
+  });
+}
+
 void LocalGroup::advance(const Catalog& catalog) {
   const GroupRecord& record = *catalog.find(group_);
   const NodeId self = shared_.options.id;
@@ -129,6 +139,11 @@ void LocalGroup::advance(const Catalog& catalog) {
     const bool founds = record.identity == ClusterId() && record.leader == self;
     if (founds && !std::exchange(life_.is_founding, true)) {
       life_.node->found(back_to(&LocalGroup::on_founding_ended));
+    }
+    const bool has_missed = life_.is_new && record.identity != ClusterId();
+    if (has_missed && !std::exchange(life_.awaits_identity, true)) {
+      shared_.after(3 * shared_.options.tuning.quorum_timeout,
+                    std::bind_front(back_to(&LocalGroup::on_identity_due), record.identity));
     }
     return;
   }

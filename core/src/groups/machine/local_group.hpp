@@ -58,6 +58,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
     bool is_new = false;
     bool has_started = false;
     bool is_founding = false;
+    bool awaits_identity = false;
     bool has_told_identity = false;
     bool has_told_ability = false;
     std::uint32_t told_move = 0;
@@ -75,6 +76,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void on_news(const News& news);
   void on_summary(const NodeSummary& summary) { life_.summary = summary; }
   void on_founding_ended(const absl::StatusOr<ClusterId>& result);
+  void on_identity_due(const ClusterId& recorded);
   void fail(const absl::Status& failure);
   void start_again();
   void stop_node(Task done);

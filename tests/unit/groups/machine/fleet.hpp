@@ -8,12 +8,16 @@
 
 #include <synod/decorations/recommended.hpp>
 
-#include "unit/groups/machine/simulated_machine.hpp"
+#include "tools/simulate/groups/simulated_machine.hpp"
 
 namespace synod::groups::test {
 
 using Ids = std::vector<std::uint64_t>;
 using absl::StatusCode;
+using simulated::JournalOf;
+using simulated::RunnerNode;
+using simulated::SimulatedMachine;
+using simulated::Site;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
@@ -62,6 +66,7 @@ class Fleet {
  public:
   explicit Fleet(std::uint64_t seed = 1) : site(seed) {
     site.decorations = recommended_decorations;
+    site.tuning.scrub_bytes_per_second = 0;
     site.placement.patience = seconds(5);
     site.states = [this](NodeId machine, const NodeRecipe& recipe) {
       return state_of(machine, recipe);
@@ -159,11 +164,7 @@ class Fleet {
   static void begin_add(RunnerNode& node, AppendDone done) {
     Bytes bytes;
     ASSERT_TRUE(encode_value(std::uint64_t{1}, bytes));
-    AppendRequest request;
-    request.entry.kind = EntryKind::kState;
-    request.entry.payload = Payload::of(std::move(bytes));
-    request.done = std::move(done);
-    node.runner().append(std::move(request));
+    node.append(Payload::of(std::move(bytes)), seconds(10), std::move(done));
   }
   // Adds 1 at a member that runs and stays, and returns the sum; 0 after a failure.
   std::uint64_t add(std::uint64_t group) {

@@ -38,6 +38,35 @@ TEST_F(LifeTest, a_group_is_founded_when_its_last_member_returns_and_holds_up_no
   EXPECT_EQ(add(1), 1u);
 }
 
+// Only machine 2 knows that the founding is complete. It tells the catalog, but not its disk.
+void found_in_memory_only(Fleet& fleet) {
+  fleet.found(4);
+  fleet.at(1).machine().create({GroupId(1)}, on({2, 3, 4}), [](const auto& /*status*/) {});
+  const auto knows = [&fleet](std::uint64_t id) {
+    RunnerNode* const node = fleet.at(id).node(GroupId(1));
+    return node != nullptr && node->runner().view().cluster_id != ClusterId();
+  };
+  for (int step = 0; step < 100'000 && !knows(2); ++step) fleet.site.scheduler.run_one();
+  fleet.at(2).disk(JournalOf::kGroups).faults().hung = true;
+  fleet.run(milliseconds(200));
+  ASSERT_NE(fleet.record(1).identity, ClusterId());
+  ASSERT_FALSE(knows(3) || knows(4));
+  fleet.at(2).crash();
+  fleet.at(2).disk(JournalOf::kGroups).wake();
+}
+
+TEST_F(LifeTest, a_recorded_founding_survives_a_power_cut_of_all_founders) {
+  found_in_memory_only(*this);
+  for (const std::uint64_t id : {3u, 4u}) at(id).crash();
+  for (const std::uint64_t id : {2u, 3u, 4u}) start(id);
+  EXPECT_EQ(add(1), 1u);
+}
+
+TEST_F(LifeTest, a_recorded_founding_survives_the_only_founder_that_knew_of_it) {
+  found_in_memory_only(*this);
+  EXPECT_EQ(add(1), 1u);
+}
+
 TEST_F(LifeTest, a_machine_founds_only_some_groups_at_once_in_the_order_of_their_creation) {
   site.placement.starts_max = 2;
   found(3);
@@ -86,7 +115,7 @@ TEST_F(LifeTest, members_that_have_lost_their_storage_join_the_group_or_wait_and
   populate(1, 1, copies(3));
   const auto empty = [this](std::uint64_t id) {
     at(id).crash();
-    at(id).lose_groups();
+    at(id).lose(JournalOf::kGroups);
     start(id);
   };
   empty(2);

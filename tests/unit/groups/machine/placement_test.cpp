@@ -90,7 +90,7 @@ void strike_a_move(std::uint64_t seed, const Ids& first_members) {
   Fleet fleet(seed);
   fleet.found(5);
   for (std::uint64_t id = 1; id <= 5; ++id)
-    fleet.at(id).disk_of_groups().faults().delay_max = milliseconds(5);
+    fleet.at(id).disk(JournalOf::kGroups).faults().delay_max = milliseconds(5);
   fleet.populate(1, 1, on(first_members));
   const Timestamp began = fleet.site.scheduler.now();
   ASSERT_EQ(fleet.move(1, 2, 5), absl::OkStatus());

@@ -1,0 +1,42 @@
+// What the simulator knows of one group, from outside.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <synod/simulation/checker.hpp>
+#include <synod/simulation/list_state.hpp>
+
+#include "groups/catalog/group_record.hpp"
+
+namespace synod::groups::simulated {
+
+// The state of each group but group 0 is a ListState, whose items begin with this text.
+inline std::string label_of(GroupId group) { return describe(group) + ":"; }
+
+struct GroupLedger {
+  GroupLedger(GroupId id, Cluster founders) : group(id), checker(std::move(founders)) {}
+
+  [[nodiscard]] bool is_removed() const { return removed_at.has_value(); }
+
+  GroupId group;
+  simulation::Checker checker;
+  GroupRecord record;  // The newest that any catalog has had.
+  std::optional<Timestamp> removed_at;
+
+  simulation::Checker::Memories memories;  // Those that the disks hold.
+  std::set<NodeId> endangered;             // A fault may have damaged their memories.
+  bool was_struck = false;                 // A fault has endangered a memory, or destroyed one.
+  std::set<NodeId> erased;                 // Their storages are gone, and they have made no node.
+
+  std::map<RoundNum, std::shared_ptr<const Cluster>> clusters;  // By the first round of each.
+  RoundNum applied;                                             // By any node.
+  std::vector<simulation::ListState::Item> items;               // Up to that round.
+  std::set<std::string> texts;                                  // Of these.
+};
+
+}  // namespace synod::groups::simulated

@@ -1,0 +1,29 @@
+#include "tools/simulate/play.hpp"
+
+#ifdef SYNOD_HAS_GROUPS
+#include "tools/simulate/groups/site_run.hpp"
+#endif
+
+namespace synod::simulation::tool {
+
+#ifdef SYNOD_HAS_GROUPS
+bool plays_groups() { return true; }
+
+Report play(const RunOptions& options) {
+  if (options.groups == 0) return simulate(options);
+  Report report = groups::simulated::simulate_groups(options, options.groups);
+  report.replay = command_of(options);
+  return report;
+}
+#else
+bool plays_groups() { return false; }
+
+Report play(const RunOptions& options) { return simulate(options); }
+#endif
+
+std::string command_of(const RunOptions& options) {
+  const std::string line = replay_line(options);
+  return options.groups == 0 ? line : line + " --groups " + std::to_string(options.groups);
+}
+
+}  // namespace synod::simulation::tool

@@ -1,0 +1,49 @@
+// A few seeds of the simulator for groups (docs/testing/groups.md).
+#include "tools/simulate/groups/site_run.hpp"
+
+#include <gtest/gtest.h>
+
+namespace synod::groups::test {
+namespace {
+
+simulation::Report play_site(std::uint64_t seed, std::string_view faults = "all") {
+  simulation::SimulationOptions options;
+  options.seed = seed;
+  options.entries = 60;
+  options.exactly = faults != "all";
+  EXPECT_TRUE(options.faults.parse(faults));
+  return simulated::simulate_groups(options, 4);
+}
+
+TEST(SiteRun, drawn_faults_break_no_invariant) {
+  std::uint64_t acknowledged = 0;
+  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+    const simulation::Report report = play_site(seed);
+    EXPECT_TRUE(report.ok()) << report.text();
+    acknowledged += report.acknowledged_under_faults;
+  }
+  EXPECT_GT(acknowledged, 100u);
+}
+
+TEST(SiteRun, groups_move_while_machines_lose_their_power_and_their_journals) {
+  simulation::FaultCounts struck{};
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    const simulation::Report report = play_site(seed, "crash,wipe,torn,unsynced,join");
+    EXPECT_TRUE(report.ok()) << report.text();
+    for (std::size_t fault = 0; fault < struck.size(); ++fault)
+      struck[fault] += report.struck[fault];
+  }
+  using simulation::Fault;
+  for (const Fault fault : {Fault::kCrash, Fault::kWipe, Fault::kSwap}) {
+    EXPECT_GT(struck.at(static_cast<std::size_t>(fault)), 0u) << to_string(fault);
+  }
+}
+
+TEST(SiteRun, one_seed_is_one_history) {
+  const std::uint64_t hash = play_site(3).trace_hash;
+  EXPECT_NE(play_site(4).trace_hash, hash);
+  EXPECT_EQ(play_site(3).trace_hash, hash);
+}
+
+}  // namespace
+}  // namespace synod::groups::test
