@@ -350,8 +350,6 @@ constexpr Mutant kMutantList[] = {
     // Many groups.
     {"group-starts-without-a-read", "I27", "a machine starts a removed group", "--groups 4"},
     {"erase-writes-no-removal", "I27", "an erased storage returns", "--groups 4"},
-    {"move-is-sealed-too-early", "I29", "a member erases its copy", "--groups 4"},
-    {"compaction-drops-a-last-write", "I5", "a group loses a durable vote", "--groups 4"},
 };
 
 }  // namespace

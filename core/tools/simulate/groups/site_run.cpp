@@ -60,9 +60,9 @@ class SiteRun {
 
   simulation::Report run() {
     const ProbeScope scope(probes_);
-    for (const auto phase :
-         {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down, &SiteRun::serve,
-          &SiteRun::calm_down, &SiteRun::compare_states, &SiteRun::restart}) {
+    for (const auto phase : {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down,
+                             &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states,
+                             &SiteRun::restart, &SiteRun::calm_down, &SiteRun::compare_states}) {
       if (goes_on()) (this->*phase)();
     }
     for (auto& [group, ledger] : audit_->ledgers()) ledger.checker.finish();
