@@ -1,7 +1,7 @@
 // The backups of one node (ADR 39).
 #pragma once
 
-#include <deque>
+#include <list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -67,7 +67,7 @@ class NodeBackups {
   Runner& runner_;
   Storage& storage_;
   Warn warn_;
-  std::deque<Request> waiting_;
+  std::list<Request> waiting_;
   std::size_t without_snapshot_ = 0;  // Requests that will wait once their snapshot is saved.
   std::optional<Running> running_;
   bool has_warned_ = false;  // Since the last automatic backup that succeeded.

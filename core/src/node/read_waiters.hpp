@@ -2,12 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
+
+#include "base/fifo.hpp"
 
 namespace synod {
 
@@ -24,7 +25,7 @@ class ReadWaiters {
   // Ignores a ticket whose read has ended.
   void end(std::uint64_t ticket, absl::Status status) {
     if (ticket < first_ticket_ || ticket - first_ticket_ >= waiting_.size()) return;
-    end(std::exchange(waiting_[ticket - first_ticket_], nullptr), std::move(status));
+    end(std::exchange(waiting_.begin()[ticket - first_ticket_], nullptr), std::move(status));
     for (; !waiting_.empty() && !waiting_.front(); ++first_ticket_) waiting_.pop_front();
   }
   // For a read that has no ticket.
@@ -39,7 +40,7 @@ class ReadWaiters {
   }
 
  private:
-  std::deque<Done> waiting_;        // By ticket; empty once its read has ended.
+  Fifo<Done> waiting_;              // By ticket; empty once its read has ended.
   std::uint64_t first_ticket_ = 1;  // Of the front one.
   std::vector<std::pair<Done, absl::Status>> ended_;
 };

@@ -4,7 +4,7 @@
 // side that was asked to append, delegation_server.cpp the side that does it for others.
 #pragma once
 
-#include <deque>
+#include <list>
 #include <map>
 #include <set>
 #include <vector>
@@ -103,7 +103,7 @@ class Delegation::Implementation {
 
   ForwardedById forwarded_;
   std::size_t forwarded_bytes_ = 0;
-  std::deque<Deferred> backlog_;  // They wait for a leader, or for room in the window.
+  std::list<Deferred> backlog_;  // They wait for a leader, or for room in the window.
   Timestamp due_ = Timestamp::max();
 
   std::set<EntryId> served_;  // Being appended here for others.

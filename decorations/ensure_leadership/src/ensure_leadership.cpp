@@ -7,15 +7,17 @@ namespace synod {
 namespace {
 
 constexpr Duration kLookEvery = std::chrono::milliseconds(100);
+constexpr Duration kBusyFor = std::chrono::seconds(1);
 constexpr int kTimesAsFast = 4;
 constexpr int kDoublingsMax = 6;
 
 }  // namespace
 
 void EnsureLeadership::on_event(DecorationContext& context, const Event& event) {
-  if (std::exchange(is_paused_, false)) due_ = context.now().after(kLookEvery);
+  if (is_paused_) resume_if_busy(context.now());
   if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
     due_ = changed->leader.is_self() ? context.now().after(kLookEvery) : Timestamp::max();
+    is_paused_ = false;
     fit_since_.clear();
     if (changed->leader.is_known()) note_leader(changed->leader.id(), context.now());
   } else if (const auto* ended = std::get_if<TransferEnded>(&event)) {
@@ -23,6 +25,14 @@ void EnsureLeadership::on_event(DecorationContext& context, const Event& event) 
     if (!ended->failure.empty()) note_failure(successor_, context.now());
     successor_ = NodeId();
   }
+}
+
+// A look after each lone append would cost a turn, and find the node at rest.
+void EnsureLeadership::resume_if_busy(Timestamp now) {
+  if (now.since(std::exchange(last_event_, now)) > kBusyFor) busy_since_ = now;
+  if (now.since(busy_since_) < kBusyFor) return;
+  is_paused_ = false;
+  due_ = now.after(kLookEvery);
 }
 
 // Every node keeps count, because any of them may lead next.
@@ -51,6 +61,7 @@ void EnsureLeadership::on_deadline(DecorationContext& context) {
   is_paused_ = own.is_resting;
   if (is_paused_) {
     due_ = Timestamp::max();
+    busy_since_ = last_event_ = context.now();
     return;
   }
   const std::vector<PeerStatus> peers = context.peers();

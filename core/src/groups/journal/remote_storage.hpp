@@ -10,12 +10,13 @@
 #include <synod/storage.hpp>
 
 #include "groups/journal/station.hpp"
+#include "node/storage/self_marking_storage.hpp"
 
 namespace synod::groups {
 
 // Passes each call to the station's strand, and its completion back, in order. Functions that
 // answer at once give the values as of the last completion. The station marks and scrubs by itself.
-class RemoteStorage final : public Storage {
+class RemoteStorage final : public SelfMarkingStorage {
  public:
   // Any thread may copy it, also after the station's end.
   struct Route {

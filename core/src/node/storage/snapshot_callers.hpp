@@ -1,7 +1,7 @@
 // The callers that wait for a snapshot of their node.
 #pragma once
 
-#include <deque>
+#include <list>
 #include <memory>
 #include <variant>
 
@@ -43,10 +43,10 @@ class SnapshotCallers {
 
   Runtime& runtime_;
   Storage& storage_;
-  std::deque<Waiting> waiting_;  // By rising round.
+  std::list<Waiting> waiting_;  // By rising round.
   // In the order of their reads. The reads' completions hold the queue weakly.
-  std::shared_ptr<std::deque<SnapshotCopied>> copying_ =
-      std::make_shared<std::deque<SnapshotCopied>>();
+  std::shared_ptr<std::list<SnapshotCopied>> copying_ =
+      std::make_shared<std::list<SnapshotCopied>>();
 };
 
 }  // namespace synod

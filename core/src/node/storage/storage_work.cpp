@@ -6,6 +6,7 @@
 #include <synod/probe.hpp>
 
 #include "node/shared/descriptors.hpp"
+#include "node/storage/self_marking_storage.hpp"
 
 namespace synod {
 
@@ -19,6 +20,7 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
       stats_(stats),
       leaving_(leaving),
       writes_(shared.options.replica.limits.lazy_bytes_max),
+      needs_marks_(dynamic_cast<SelfMarkingStorage*>(&storage) == nullptr),
       schedule_(shared.options.replica.snapshot_every_bytes, shared.options.replica.storage_retry),
       snapshot_callers_(runtime, storage) {}
 
@@ -113,7 +115,9 @@ void StorageWork::on_write_done(const absl::Status& status) {
     return;
   }
   const QueuedBatch& batch = *writes_.in_flight();
-  mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
+  if (needs_marks_ || format_ != kNewestFormat) {
+    mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
+  }
   ++stats_.writes;
   stats_.write_times.add(disk_watch_.status(shared_.now).last_write);
   stats_.records_written += batch.batch.records.size();

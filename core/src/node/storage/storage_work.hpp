@@ -112,6 +112,7 @@ class StorageWork {
   WriteQueue writes_;
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
   Timestamp mark_at_ = Timestamp::max();      // The next call of Storage::mark_durable().
+  bool needs_marks_;
   DiskWatch disk_watch_;
   // The disk is full, hangs, or has not yet written what piled up meanwhile.
   bool trouble_ = false;

@@ -120,7 +120,7 @@ std::shared_ptr<const QueuedBatch> WriteQueue::begin(Timestamp now) {
     return nullptr;
   }
   in_flight_ = std::move(pending_.front());
-  pending_.pop_front();
+  pending_.erase(pending_.begin());
   return in_flight_;
 }
 
@@ -165,10 +165,10 @@ bool WriteQueue::drop_learned(QueuedBatch& queued) {
 }
 
 void WriteQueue::prepare_retry(RoundNum saved) {
-  pending_.push_front(std::move(in_flight_));
+  pending_.insert(pending_.begin(), std::move(in_flight_));
   drop_replaced(saved);
   in_flight_ = std::move(pending_.front());
-  pending_.pop_front();
+  pending_.erase(pending_.begin());
 }
 
 void WriteQueue::want_all() {

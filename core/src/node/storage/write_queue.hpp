@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <vector>
 
@@ -76,7 +75,7 @@ class WriteQueue {
 
   std::uint64_t lazy_bytes_max_;
   std::uint64_t bytes_ = 0;
-  std::deque<std::shared_ptr<QueuedBatch>> pending_;
+  std::vector<std::shared_ptr<QueuedBatch>> pending_;  // Rarely more than two.
   std::shared_ptr<QueuedBatch> in_flight_;
   std::shared_ptr<QueuedBatch> spare_;  // Kept for its buffers.
   std::uint64_t last_ordinal_ = 0;

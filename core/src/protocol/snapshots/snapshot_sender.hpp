@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 
+#include "base/fifo.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/shared/allowance.hpp"
 #include "protocol/shared/electorates.hpp"
@@ -83,7 +83,7 @@ class SnapshotSender {
   std::map<NodeId, Receiver> receivers_;
   std::optional<Kept> kept_;
   std::map<NodeId, Reading> readings_;
-  std::deque<SnapshotRead> waiting_reads_;
+  Fifo<SnapshotRead> waiting_reads_;
   Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
   std::map<NodeId, Brake> brakes_;
   // A node that joins may ask before the state wants it. All such guests share this.

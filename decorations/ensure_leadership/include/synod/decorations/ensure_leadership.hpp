@@ -50,6 +50,7 @@ class EnsureLeadership final : public Decoration {
                                          Timestamp now) const;
   [[nodiscard]] const PeerStatus* preferred(const std::vector<PeerStatus>& peers,
                                             const ReplicaView& own, Timestamp now);
+  void resume_if_busy(Timestamp now);
   void note_leader(NodeId leader, Timestamp now);
   void note_failure(NodeId node, Timestamp now);
 
@@ -60,7 +61,9 @@ class EnsureLeadership final : public Decoration {
   Timestamp last_leader_since_;
   std::map<NodeId, Timestamp> fit_since_;
   std::map<NodeId, Failures> failures_;
-  bool is_paused_ = false;  // The leader has rested, and nothing has happened since.
+  bool is_paused_ = false;  // The leader has rested, and has not been busy for long since.
+  Timestamp busy_since_;
+  Timestamp last_event_;
 };
 
 }  // namespace synod
