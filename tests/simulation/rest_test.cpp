@@ -164,6 +164,37 @@ TEST(Rest, ALeaderOnASlowNetworkSoonSendsNoCopyAndNoBeat) {
   EXPECT_EQ(cluster.sent() - before, 10u);
 }
 
+TEST(Rest, TimeOutsGrowWithTheQueuesAndShrinkAfterwards) {
+  RestingCluster cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  const NetworkConditions usual = cluster.world.network.conditions();
+  for (const Duration delay : {300ms, 1200ms, 1200ms}) {
+    cluster.world.network.set_conditions({.delay_min = delay});
+    cluster.count_later(2, [](bool /*ok*/) {});
+    cluster.run(4 * delay);
+  }
+  cluster.world.network.set_conditions(usual);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
+  ASSERT_TRUE(cluster.count_at(2));
+  EXPECT_TRUE(cluster.falls_silent());
+  cluster.isolate(1);
+  EXPECT_LT(cluster.time_of_append(2), 3s);
+}
+
+TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
+  RestingCluster cluster;
+  ASSERT_TRUE(cluster.count_at(1));
+  const RoundNum first = cluster.node(1).applied();
+  cluster.run(2s);
+  EXPECT_LT(cluster.node(2).view().durably_applied, first);
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(100ms);
+  EXPECT_EQ(cluster.node(2).view().durably_applied, first);
+  cluster.run(7s);
+  EXPECT_EQ(cluster.node(2).view().durably_applied, cluster.node(1).applied());
+}
+
 TEST(Rest, ANodeAnnouncesANewLeaderBeforeItRests) {
   RestingCluster cluster(5);
   std::map<NodeId, NodeId> announced;

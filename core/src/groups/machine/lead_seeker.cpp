@@ -42,9 +42,10 @@ Timestamp LeadSeeker::look(DecorationContext& context, const ReplicaView& view,
       order.should_lead && view.leader.is_another() && view.participation == Participation::kActive;
   if ((!gives && !takes) || successor_ != NodeId()) return due_ = Timestamp::max();
   if (due_ == Timestamp::max()) {
-    const auto jitter = context.prng().below(static_cast<std::uint64_t>(spread_.count()) + 1);
+    // A machine that has just started should first serve all its groups.
+    const Duration jitter = context.prng().between(spread_ / 2, spread_ * 3 / 2);
     due_ = context.now().after(kFirstLeadPause * (1 << std::min(failures_, kLeadDoublingsMax)) +
-                               Duration(static_cast<Duration::rep>(jitter)));
+                               jitter);
   }
   if (context.now() < due_) return due_;
   successor_ = gives ? order.heirs[failures_ % order.heirs.size()] : view.id;

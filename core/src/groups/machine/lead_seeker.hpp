@@ -13,7 +13,7 @@ namespace synod::groups {
 // pause grows with each failure, and each time it soon loses the lead again.
 class LeadSeeker {
  public:
-  // The order has changed. The groups of a machine ask at random times within `spread`.
+  // The order has changed. The groups of a machine ask at random times in a span of `spread`.
   void begin_anew(Duration spread);
   void on(const TransferEnded& ended);
   // Returns when it must look again, even without an event.

@@ -6,8 +6,8 @@
 namespace synod::groups {
 namespace {
 
-// A machine asks for about a thousand leads a second.
-constexpr Duration kSpreadPerLead = std::chrono::milliseconds(1);
+// A machine asks for about 500 leads a second.
+constexpr Duration kSpreadPerLead = std::chrono::milliseconds(2);
 constexpr std::uint32_t kRestartDoublingsMax = 6;
 
 // Other failures need another program, or an operator.

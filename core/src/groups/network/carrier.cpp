@@ -74,7 +74,9 @@ void Carrier::tell_machines() {
 void Carrier::report(NodeId machine, std::optional<Presence> presence) {
   if (!presence.has_value()) return;
   board_->report(machine, *presence);
-  spread_reports();
+  if (*presence != Presence::kAnew) return spread_reports();
+  // The members on a machine that restarts call their groups themselves, as soon as they run.
+  spread_at_ = runtime_.now().after(board_->options().silence);
 }
 
 void Carrier::spread_reports() {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstring>
 #include <utility>
+#include <variant>
 
 namespace synod::tcp_detail {
 namespace {
@@ -36,7 +37,9 @@ TcpFrames::TcpFrames(const Limits& limits, std::size_t read_bytes)
 
 std::span<std::byte> TcpFrames::room() {
   const std::size_t left = end_ - start_;
-  if (left == 0) {
+  if (std::exchange(wants_more_, false) && capacity_ < kKeptReads * read_bytes_) {
+    move_into(std::min(2 * capacity_, kKeptReads * read_bytes_));
+  } else if (left == 0) {
     start_ = end_ = 0;
     if (capacity_ == 0 || capacity_ > kKeptReads * read_bytes_) move_into(read_bytes_);
   } else if (capacity_ - end_ < read_bytes_ / 2) {
@@ -69,6 +72,10 @@ TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
     const bool is_part = skip_ == 0 && starts_as_part(unread());
     if (!(is_part ? begin_part(taken) : take_frame(from, received, taken))) break;
   }
+  // Notes may feed thousands of nodes, which all get a turn before the next read. With small reads
+  // their timers would run while their messages, and this node's beats, wait in the socket.
+  wants_more_ = was_too_small_ && !received.empty() &&
+                std::holds_alternative<protocol::Note>(received.back().message);
   return taken;
 }
 

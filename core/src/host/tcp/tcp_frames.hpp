@@ -28,7 +28,10 @@ class TcpFrames {
   // Where the next bytes go; never empty.
   [[nodiscard]] std::span<std::byte> room();
   // The caller has written `bytes` bytes into room().
-  void filled(std::size_t bytes) { end_ += bytes; }
+  void filled(std::size_t bytes) {
+    end_ += bytes;
+    was_too_small_ = end_ == capacity_ && bytes >= capacity_ / 2;
+  }
 
   struct Taken {
     StreamFault fault = StreamFault::kNone;
@@ -61,9 +64,11 @@ class TcpFrames {
   std::size_t read_bytes_;
   std::unique_ptr<std::byte[]> buffer_;
   std::size_t capacity_ = 0;
-  std::uint64_t skip_ = 0;  // Bytes of an oversized frame still to discard.
-  std::size_t start_ = 0;   // The start of the unread bytes.
-  std::size_t end_ = 0;     // Their end.
+  std::uint64_t skip_ = 0;      // Bytes of an oversized frame still to discard.
+  std::size_t start_ = 0;       // The start of the unread bytes.
+  std::size_t end_ = 0;         // Their end.
+  bool was_too_small_ = false;  // For the last read.
+  bool wants_more_ = false;
   // The bytes of all parts form a second stream of frames.
   JoinedFrame joined_;
   std::size_t part_left_ = 0;

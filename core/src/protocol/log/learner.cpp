@@ -170,8 +170,9 @@ void Learner::emit_mark() {
     mark = mark.next();
   }
   if (mark == marked_) return;
+  const Duration wait = shared_.options.rests ? wait_of_mark(mark) : shared_.options.lazy_after;
   marked_ = mark;
-  shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(shared_.options.lazy_after));
+  shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(wait));
   last_mark_ = mark;
   last_mark_sequence_ = shared_.outbox.sequence();
   // Track one earlier mark too: under load, the latest mark is never durable yet.
@@ -179,6 +180,20 @@ void Learner::emit_mark() {
     mark_in_flight_ = mark;
     mark_sequence_ = shared_.outbox.sequence();
   }
+}
+
+// Among many groups few appends follow each other closely, and a write for the mark alone would be
+// a third of their work. Only changes of members, and states on disk, wait until a mark is durable.
+Duration Learner::wait_of_mark(RoundNum mark) const {
+  constexpr int kTimesAsLazy = 50;
+  const Duration usual = shared_.options.lazy_after;
+  if (shared_.is_on_disk || usual > Duration::max() / kTimesAsLazy) return usual;
+  for (RoundNum round = marked_.next(); round <= mark; round = round.next()) {
+    const HeldRun& run = *log_.find(round);
+    const EntryKind kind = run.entries[round.above(run.first)].kind;
+    if (kind != EntryKind::kState && kind != EntryKind::kOrigin) return usual;
+  }
+  return kTimesAsLazy * usual;
 }
 
 void Learner::refresh_gaps() {

@@ -155,6 +155,7 @@ class Learner {
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
+  [[nodiscard]] Duration wait_of_mark(RoundNum mark) const;
 
   Shared& shared_;
   StateMachine& state_;

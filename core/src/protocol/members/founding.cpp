@@ -120,6 +120,13 @@ void Founding::start() {
     self->incarnation = shared_.options.incarnation;
   ask_at_ = shared_.now;
   listens_until_ = shared_.now.after(shared_.options.founding_delay);
+  // 1. All founders accept a map, and one reports its identity. 2. They stop before any has
+  // recorded the map as complete. 3. They start with that identity, so none may vote again.
+  const std::optional<GenesisMap>& accepted = vote_.vote().accepted;
+  if (accepted.has_value() && !shared_.options.found_by_quorum &&
+      identity_of(shared_.options.cluster, *accepted) == shared_.options.cluster_id) {
+    adopt(*accepted);
+  }
   consider();
   tick();
 }
@@ -128,6 +135,7 @@ void Founding::start() {
 void Founding::consider() {
   if (!may_bid()) return;
   if (std::optional<GenesisMap> decided = vote_.advance(gathered())) {
+    has_won_ = true;
     complete_founding(*std::move(decided));
     return tell(others(), false);
   }

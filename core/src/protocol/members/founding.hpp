@@ -38,6 +38,8 @@ class Founding {
 
   void start();
   void on(const FoundCluster& command);
+  // Whether a bid of this process has completed the map.
+  [[nodiscard]] bool has_won() const { return has_won_; }
   // A member of some cluster calls this node, and takes it for another member.
   void called_by(const Speaker& speaker);
   // Requires, of all of these: the map is not complete.
@@ -105,6 +107,7 @@ class Founding {
   FoundingCommand command_;
   bool was_commanded_ = false;  // The last bid that this node made or answered.
   NodeId bids_by_itself_;       // A founder whose bid this node has ignored; 0: none.
+  bool has_won_ = false;
   bool is_replacement_ = false;
   bool ready_ = false;  // This node has heard enough founders to bid.
   Timestamp listens_until_;
@@ -114,9 +117,9 @@ class Founding {
   std::optional<Version>
       lowered_to_;  // The oldest version in a bid, if it is below this program's.
 
-  SYNOD_RECORDED(founders_, callers_, map_, vote_, search_, is_replacement_, ready_, listens_until_,
-                 ask_at_, attempts_, violation_, lowered_to_, command_, was_commanded_,
-                 bids_by_itself_);
+  SYNOD_RECORDED(has_won_, founders_, callers_, map_, vote_, search_, is_replacement_, ready_,
+                 listens_until_, ask_at_, attempts_, violation_, lowered_to_, command_,
+                 was_commanded_, bids_by_itself_);
 };
 
 }  // namespace synod::protocol

@@ -149,7 +149,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   shared_.now = now;
   if (violations_.any()) return;
   if (!is_steady(input)) calm_.reset();
-  if (is_resting_) proposer_.presume_quorum();
+  if (shared_.options.rests) begin_step_among_many();
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
@@ -216,7 +216,10 @@ void Replica::Implementation::settle() {
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   if (shared_.is_on_disk) feeder_.feed();
   calm_.has_value() ? check_calm() : calm_down();
-  if (shared_.options.rests) review_rest();
+  if (shared_.options.rests) {
+    review_rest();
+    slowdown_.expect_turn(deadline());
+  }
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }

@@ -55,6 +55,7 @@ void Replica::Implementation::follow_leader() {
 void Replica::Implementation::beat() {
   if (!beats_.is_due()) return;
   beats_.send(report(), proposer_.leads());
+  if (shared_.options.rests && !peers_.rows().empty()) slowdown_.note_beat(shared_.now);
   limit_rate();
   warn_if_out_of_touch();
 }
@@ -91,7 +92,9 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 void Replica::Implementation::on(From from, const Echo& echo) {
   if (peers_.on(from.first, echo, learner_.applied())) {
     proposer_.on(from.first, from.second, echo);
-    if (shared_.options.rests) shared_.pace.echoed(peers_.rows().at(from.first).round_trip);
+    if (shared_.options.rests) {
+      slowdown_.note_echo(peers_.rows().at(from.first).round_trip, shared_.now, shared_.options);
+    }
   }
   take(from, echo.report);
   if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);

@@ -57,6 +57,7 @@
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/shared/slowdown.hpp"
 #include "protocol/shared/violations.hpp"
 #include "protocol/snapshots/snapshot_keeper.hpp"
 
@@ -129,6 +130,7 @@ class Replica::Implementation {
   void wake_for(const Beat& beat);
   void wake_for_work();
   void wake();
+  void begin_step_among_many();
   void review_rest();
   void call_the_roll();
   void on_roll(NodeId leader, const Propose& roll);
@@ -341,6 +343,7 @@ class Replica::Implementation {
 
   // Rest.
   RollCall roll_call_{shared_, peers_};
+  Slowdown slowdown_{shared_.options};
   bool has_demand_ = false;
   bool is_resting_ = false;
   std::uint64_t awaited_sequence_ = 0;  // Of the last records that are not lazy; 0 once written.
@@ -362,7 +365,7 @@ class Replica::Implementation {
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
                  below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_,
-                 awaited_sequence_);
+                 awaited_sequence_, slowdown_);
 };
 
 }  // namespace synod::protocol

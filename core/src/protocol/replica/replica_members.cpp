@@ -78,6 +78,8 @@ void Replica::Implementation::found() {
   // The initial state of a later version may have another window, or other members (H22).
   if (!map->version.includes(shared_.versions.oldest)) return leave_old_version();
   (void)extend_window(window_.concurrency());
+  // A host has the member that should lead found the group. A canvass would prefer the lowest id.
+  if (shared_.options.rests && founding_.has_won()) succession_.designate();
 }
 
 void Replica::Implementation::update_participation() {

@@ -8,6 +8,11 @@
 
 namespace synod::protocol {
 
+void Replica::Implementation::begin_step_among_many() {
+  slowdown_.begin_step(shared_.now, shared_.options);
+  if (is_resting_) proposer_.presume_quorum();
+}
+
 void Replica::Implementation::on(const PeerSeen& seen) {
   // A member that has missed a beat counts as down until it echoes one, even if it is level.
   const auto row = peers_.rows().find(seen.node);
@@ -55,6 +60,7 @@ void Replica::Implementation::review_rest() {
   if (is_resting_) return wake_for_work();
   if (proposer_.is_presumed() || leadership_.is_presumed() || has_work()) return;
   is_resting_ = true;
+  slowdown_.note_rest();
   canvass_.begin_rest();
   peers_.begin_rest(beats_.last());
   alarm_.begin_rest(proposer_.leads(), awaited_sequence_ == 0 && !shared_.outbox.has_records());

@@ -69,7 +69,7 @@ Duration Pace::write_time(Timestamp now) const {
 }
 
 Duration Pace::patience(Duration usual) const {
-  return std::clamp(kTimesAsLong * std::max({write_, answer_, echo_}), usual, kStretchMax * usual);
+  return std::clamp(kTimesAsLong * std::max(write_, answer_), usual, kStretchMax * usual);
 }
 
 }  // namespace synod::protocol

@@ -33,10 +33,6 @@ class Pace {
   void answered(Question question, const CoordNum& coord, RoundNum first, std::uint64_t count,
                 NodeId from, Incarnation incarnation, Timestamp now);
 
-  // The last round trip of a beat. Where many nodes share a machine, it shows how long messages
-  // wait there now, also to a node that has asked nothing for long.
-  void echoed(Duration round_trip) { echo_ = round_trip; }
-
   // Four times the measured time, but at least `usual` and at most ten times `usual`.
   [[nodiscard]] Duration patience(Duration usual) const;
   // How long own records have lately taken, or the present ones so far, if that is longer.
@@ -57,7 +53,6 @@ class Pace {
 
   Duration write_ = Duration::zero();   // From the hand-over of a record until it is durable.
   Duration answer_ = Duration::zero();  // Of a quorum.
-  Duration echo_ = Duration::zero();
   std::uint64_t handed_sequence_ = 0;   // Of the write being timed; 0: none.
   Timestamp handed_at_;
   Timestamp written_at_;
@@ -67,7 +62,7 @@ class Pace {
   std::size_t next_ = 0;
 
   SYNOD_RECORDED(write_, answer_, handed_sequence_, handed_at_, written_at_, lately_, followed_,
-                 next_, echo_);
+                 next_);
 };
 
 }  // namespace synod::protocol

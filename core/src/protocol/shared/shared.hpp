@@ -146,6 +146,7 @@ struct Shared {
   // The same for a question whose answer usually takes `wait`. The pause is never longer than for
   // any other message, so a node goes on within a second when the link works again.
   [[nodiscard]] Duration before_repeat(Duration wait, std::uint32_t repeats) {
+    if (options.rests) wait = std::max(wait, options.retransmit_after);  // It may have grown since.
     return jittered(std::min(wait * (1 << std::min(repeats, 3u)), 8 * options.retransmit_after));
   }
   // How long to wait for the next answer if the last one `took` so long.

@@ -167,12 +167,22 @@ TEST(Carrier, a_machine_is_heard_only_while_it_echoes) {
   EXPECT_TRUE(early.sights[NodeId(2)].empty());
 }
 
+// All machines stay heard meanwhile.
+void wait_for_first_reports(Machines& machines) {
+  machines.runtime.time = machines.runtime.time.after(LinkOptions().silence);
+  for (const std::uint64_t id : {2, 3}) machines[id].zero.send(1, protocol::Echo());
+  machines.run();
+  machines.beat(1, 2);
+  machines.run();
+}
+
 TEST(Carrier, a_machine_is_heard_anew_after_its_end_or_with_another_memory) {
   Machines machines;
   const std::vector<Presence>& sights = machines.group(1, 7).inbox.sights[NodeId(2)];
   const auto echo = [&] {
     machines[2].zero.send(1, protocol::Echo());
     machines.run();
+    wait_for_first_reports(machines);
   };
   echo();
   machines.cable.ends.at(NodeId(1))->gone(NodeId(2));
@@ -200,6 +210,8 @@ TEST(Carrier, the_groups_hear_of_a_return_in_steps_or_with_their_next_frame) {
   machines.cable.ends.at(NodeId(1))->gone(NodeId(2));
   EXPECT_EQ(count_told(Presence::kUnheard), kGroups);
   machines[2].zero.send(1, protocol::Echo());
+  EXPECT_EQ(count_told(Presence::kAnew), 0u);
+  wait_for_first_reports(machines);
   EXPECT_EQ(count_told(Presence::kAnew), Switchboard::kReportsAtOnce);
   machines.group(2, kGroups).send(1, protocol::Beat());
   machines.beat(1, 2);

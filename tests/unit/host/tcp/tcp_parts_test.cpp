@@ -141,6 +141,21 @@ TEST(TcpFrames, pieces_of_any_size_give_the_same_messages) {
   }
 }
 
+TEST(TcpFrames, a_flood_of_notes_is_read_in_larger_pieces) {
+  const Envelope envelope = {
+      .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
+  const auto capacity_after = [&envelope](const Message& message) {
+    Bytes bytes;
+    while (bytes.size() < 100'000) encode_frame(envelope, message, bytes);
+    TcpFrames frames(Limits(), 1024);
+    EXPECT_FALSE(fed(frames, bytes, bytes.size()).empty());
+    return frames.capacity();
+  };
+  EXPECT_EQ(capacity_after(protocol::Note{"many", Payload::copy_of(std::string(100, 'x'))}),
+            16u * 1024);
+  EXPECT_EQ(capacity_after(protocol::ReadQuery{1}), 1024u);
+}
+
 TEST(TcpFrames, memory_grows_only_with_what_came) {
   Bytes bytes;
   const Envelope envelope = {
