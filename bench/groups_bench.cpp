@@ -1,16 +1,19 @@
 // What many groups cost on three machines, one process each. README.md describes the method.
 //
-// synod-bench-groups GROUPS [SECONDS]
+// synod-bench-groups GROUPS [SECONDS [PART…]]
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
 #include <iterator>
+#include <set>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <vector>
 
@@ -26,9 +29,19 @@ constexpr std::uint32_t kSpreadOutstanding = 1000;
 constexpr int kRepeats = 3;
 // The last timers of a group run about a second after its work.
 constexpr double kSettlingSeconds = 1.5;
+// The threads that scrub the journals begin after five seconds.
+constexpr double kFirstScrubSeconds = 6;
+
+using Parts = std::set<std::string, std::less<>>;
+constexpr std::array<std::string_view, 6> kParts = {"idle",  "kill",   "blackout",
+                                                    "burst", "spread", "busy"};
 
 void print_row(const std::string& name, double figure, const char* unit = "") {
-  std::printf("%-60s %10.*f %s\n", name.c_str(), figure < 100 ? 2 : 0, figure, unit);
+  std::printf("%-60s %10.*f %s\n", name.c_str(),
+              figure < 0.1   ? 3
+              : figure < 100 ? 2
+                             : 0,
+              figure, unit);
   (void)std::fflush(stdout);
 }
 
@@ -68,30 +81,59 @@ double median_of(std::vector<double> figures) {
   return figures[figures.size() / 2];
 }
 
-// In steps, because the parent waits only so long for an answer.
+// Prints how long `work` takes. `used` gives the processor time so far.
+void print_times(const std::string& name, const std::function<double()>& used,
+                 const std::function<void()>& work) {
+  const double used_before = used();
+  const std::int64_t began = monotonic_now();
+  work();
+  print_row(name, seconds_since(began), "s");
+  print_row("  processor time", used() - used_before, "s");
+}
+
+// Waits until all groups rest with their intended leaders. Returns the last survey.
+Machines::Samples settle(const Machines& machines) {
+  for (const std::int64_t began = monotonic_now(); seconds_since(began) < 120; pause_for(0.5)) {
+    const Machines::Samples survey = machines.ask_all({Order::kSurvey});
+    if (total(survey, &Sample::unsettled) == 0) return survey;
+  }
+  (void)std::fputs("the groups do not come to rest with their intended leaders\n", stderr);
+  _exit(1);
+}
+
+void print_settling(const Machines& hosts) {
+  print_times(
+      "then, until all rest with their intended leaders",
+      [&hosts] { return processor_seconds(hosts); }, [&hosts] { settle(hosts); });
+}
+
 void grow(const Machines& machines, std::uint32_t groups) {
+  machines[0].send({Order::kCreate, groups});
+  (void)machines[0].answer();
+  // In steps, because the parent waits only so long for an answer.
   for (std::uint32_t reached = 0; reached < groups;) {
-    reached += std::min(groups - reached, 1000u);
-    machines[0].send({Order::kCreate, reached});
-    (void)machines[0].answer();
+    reached += std::min(groups - reached, 2000u);
     machines.ask_all({Order::kOpen, reached});
   }
 }
 
+void measure_creation(const Machines& hosts, std::uint32_t groups) {
+  print_times(
+      "creation, until all answer a read on all machines",
+      [&hosts] { return processor_seconds(hosts); }, [&] { grow(hosts, groups); });
+  print_settling(hosts);
+}
+
 void measure_empty_groups(const Machines& hosts, std::uint32_t groups, double seconds) {
   grow(hosts, kFewGroups);
-  pause_for(kSettlingSeconds);
+  pause_for(kFirstScrubSeconds);
   const double memory = resident_kib(hosts);
   const double threads = entries_in(hosts, "task");
   const double descriptors = entries_in(hosts, "fd");
-  double used = processor_seconds(hosts);
-  std::int64_t began = monotonic_now();
-  grow(hosts, groups);
-  print_row("creation, until all answer a read on all machines", seconds_since(began), "s");
-  print_row("  processor time", processor_seconds(hosts) - used, "s");
-  pause_for(2 * kSettlingSeconds);
-  used = processor_seconds(hosts);
-  began = monotonic_now();
+  measure_creation(hosts, groups);
+  pause_for(kSettlingSeconds);
+  const double used = processor_seconds(hosts);
+  const std::int64_t began = monotonic_now();
   pause_for(2 * seconds);
   print_row("idle, all three processes",
             100 * (processor_seconds(hosts) - used) / seconds_since(began), "% of a core");
@@ -103,35 +145,55 @@ void measure_empty_groups(const Machines& hosts, std::uint32_t groups, double se
             (resident_kib(hosts) - memory) / (groups - kFewGroups), "KiB");
 }
 
-// Returns the place of the leader of group 1.
-std::size_t spread_leaders(const Machines& machines) {
-  machines.ask_all({Order::kLead});
-  pause_for(kSettlingSeconds);
-  return std::max<std::size_t>(machines.ask_all({Order::kSurvey})[0].leader, 1) - 1;
-}
-
 void measure_failure(Machines& hosts, std::uint32_t groups) {
   constexpr std::size_t kVictim = 2;
-  spread_leaders(hosts);
-  const auto led = static_cast<double>(hosts.ask_all({Order::kSurvey})[kVictim].completed);
-  const auto of_survivors = [&hosts] {
-    return static_cast<double>(hosts[0].processor_time() + hosts[1].processor_time()) / 1e9;
+  const auto led = static_cast<double>(settle(hosts)[kVictim].completed);
+  bool is_back = false;
+  const auto used = [&] {
+    const auto of_survivors = hosts[0].processor_time() + hosts[1].processor_time();
+    return is_back ? processor_seconds(hosts) : static_cast<double>(of_survivors) / 1e9;
   };
-  double used = of_survivors();
-  std::int64_t began = monotonic_now();
-  hosts.kill(kVictim);
-  hosts.ask_all({Order::kRecover, kVictim + 1});
-  print_row("after a kill, until all groups have taken an append", seconds_since(began), "s");
-  print_row("  processor time", of_survivors() - used, "s");
+  print_times("after a kill, until all groups have taken an append", used, [&] {
+    hosts.kill(kVictim);
+    hosts.ask_all({Order::kRecover, kVictim + 1});
+  });
   print_row("  groups that lost their leader", led);
-  pause_for(kSettlingSeconds);
-  used = of_survivors();
-  began = monotonic_now();
-  hosts.start(kVictim);
-  hosts[kVictim].send({Order::kOpen, groups});
-  (void)hosts[kVictim].answer();
-  print_row("restart, until all groups answer a read there", seconds_since(began), "s");
-  print_row("  processor time", processor_seconds(hosts) - used, "s");
+  pause_for(2 * kSettlingSeconds);
+  print_times("restart, until all groups answer a read there", used, [&] {
+    hosts.start(kVictim);
+    is_back = true;
+    hosts[kVictim].send({Order::kOpen, groups});
+    (void)hosts[kVictim].answer();
+  });
+  print_settling(hosts);
+}
+
+void measure_blackout(Machines& hosts, std::uint32_t groups) {
+  for (std::size_t place = 0; place < Machines::kCount; ++place) hosts.kill(place);
+  bool are_back = false;
+  print_times(
+      "restart of all, until all groups answer a read everywhere",
+      [&] { return are_back ? processor_seconds(hosts) : 0; },
+      [&] {
+        for (std::size_t place = 0; place < Machines::kCount; ++place) hosts.start(place);
+        are_back = true;
+        hosts.ask_all({Order::kOpen, groups});
+      });
+  print_settling(hosts);
+}
+
+void measure_burst(const Machines& hosts) {
+  const Machines::Samples before = settle(hosts);
+  print_times(
+      "one append to each group, all at once", [&hosts] { return processor_seconds(hosts); },
+      [&hosts] { hosts.ask_all({Order::kBurst}); });
+  print_settling(hosts);
+  const Machines::Samples after = settle(hosts);
+  const auto growth = [&](std::uint64_t Sample::*counter) {
+    return total(after, counter) - total(before, counter);
+  };
+  print_row("  changes of the leader that nodes saw", growth(&Sample::elections));
+  print_row("  the same in group 0", growth(&Sample::elections_of_machines));
 }
 
 // Appends a second, from the answers to the orders that begin and end a window.
@@ -198,22 +260,36 @@ void measure_spread_load(const Machines& hosts, double lone_rate, double seconds
   print_row("  for each, on all machines: processor time", used * 1e6 / appends, "µs");
   print_row("    messages", growth(&Sample::messages) / appends);
   print_row("    bytes sent", growth(&Sample::bytes) / appends);
+  print_row("    syncs", growth(&Sample::syncs) / appends);
   print_row("    writes of groups", growth(&Sample::writes) / appends);
   print_row("    turns", growth(&Sample::turns) / appends);
   print_row("    allocations", growth(&Sample::allocations) / appends);
 }
 
-void measure_groups(const std::string& directory, std::uint32_t groups, double seconds) {
-  Machines hosts(directory + "/hosts", false);
-  measure_empty_groups(hosts, groups, seconds);
-  measure_failure(hosts, groups);
-  const Process& hosted = hosts[spread_leaders(hosts)];
-  const Machines nodes(directory + "/alone", true);
-  const Process& alone = nodes[spread_leaders(nodes)];
-  const double lone_rate = measure_busy_group(hosted, alone, 1, seconds);
-  measure_spread_load(hosts, lone_rate, seconds);
-  measure_busy_group(hosted, alone, 512, seconds);
+void measure_loads(const std::string& directory, const Machines& hosts, const Parts& parts,
+                   double seconds) {
+  const Machines nodes(directory, true);
+  const Process& alone = nodes[settle(nodes)[0].leader - 1];
+  const auto hosted = [&hosts]() -> const Process& { return hosts[settle(hosts)[0].leader - 1]; };
+  const double lone_rate = measure_busy_group(hosted(), alone, 1, seconds);
+  if (parts.contains("spread")) measure_spread_load(hosts, lone_rate, seconds);
+  if (parts.contains("busy")) measure_busy_group(hosted(), alone, 512, seconds);
 }
+
+void measure_groups(const std::string& directory, std::uint32_t groups, const Parts& parts,
+                    double seconds) {
+  Machines hosts(directory + "/hosts", false);
+  parts.contains("idle") ? measure_empty_groups(hosts, groups, seconds)
+                         : measure_creation(hosts, groups);
+  if (parts.contains("kill")) measure_failure(hosts, groups);
+  if (parts.contains("blackout")) measure_blackout(hosts, groups);
+  if (parts.contains("burst")) measure_burst(hosts);
+  if (parts.contains("spread") || parts.contains("busy")) {
+    measure_loads(directory + "/alone", hosts, parts, seconds);
+  }
+}
+
+bool is_part(const std::string& word) { return std::ranges::count(kParts, word) > 0; }
 
 }  // namespace
 }  // namespace synod::bench
@@ -222,11 +298,15 @@ int main(int argc, char** argv) {
   const std::vector<std::string> words(argv + 1, argv + argc);
   std::uint32_t groups = 0;
   double seconds = 1;
-  if (words.empty() || words.size() > 2 || !absl::SimpleAtoi(words[0], &groups) ||
-      groups <= synod::bench::kFewGroups ||
-      (words.size() == 2 && !absl::SimpleAtod(words[1], &seconds)) || !(seconds > 0)) {
-    (void)std::fputs("usage: synod-bench-groups GROUPS [SECONDS], with more than 10 groups\n",
-                     stderr);
+  synod::bench::Parts parts(synod::bench::kParts.begin(), synod::bench::kParts.end());
+  if (words.size() > 2) parts = {words.begin() + 2, words.end()};
+  if (words.empty() || !absl::SimpleAtoi(words[0], &groups) || groups <= synod::bench::kFewGroups ||
+      (words.size() >= 2 && !absl::SimpleAtod(words[1], &seconds)) || !(seconds > 0) ||
+      !std::ranges::all_of(parts, synod::bench::is_part)) {
+    (void)std::fputs(
+        "usage: synod-bench-groups GROUPS [SECONDS [PART...]], with more than 10 groups\n"
+        "parts: idle kill blackout burst spread busy\n",
+        stderr);
     return 2;
   }
   std::string directory = std::filesystem::temp_directory_path() / "synod-bench-groups-XXXXXX";
@@ -234,7 +314,7 @@ int main(int argc, char** argv) {
     std::perror(directory.c_str());
     return 1;
   }
-  synod::bench::measure_groups(directory, groups, seconds);
+  synod::bench::measure_groups(directory, groups, parts, seconds);
   std::filesystem::remove_all(directory);
   return 0;
 }

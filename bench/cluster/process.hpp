@@ -26,9 +26,9 @@ enum class Order : std::uint32_t {
   // For many groups: see groups/machine.hpp.
   kCreate,
   kOpen,
-  kLead,
   kSurvey,
   kRecover,
+  kBurst,
   kSpread,
 };
 struct Command {
@@ -50,9 +50,12 @@ struct Sample {
   std::uint64_t socket_calls = 0;  // System calls that read or wrote between nodes.
   std::uint64_t turns = 0;
   // Only for many groups.
-  std::uint64_t bytes = 0;   // Sent.
-  std::uint64_t writes = 0;  // Of the groups, which share their syncs.
-  std::uint64_t leader = 0;  // Of group 1.
+  std::uint64_t bytes = 0;      // Sent.
+  std::uint64_t writes = 0;     // Of the groups, which share their syncs.
+  std::uint64_t leader = 0;     // Of group 1.
+  std::uint64_t unsettled = 0;  // Groups that are awake, or have another leader than intended.
+  std::uint64_t elections = 0;  // Changes of the leader, as the groups saw them.
+  std::uint64_t elections_of_machines = 0;  // The same for group 0.
 };
 
 [[nodiscard]] std::int64_t monotonic_now();

@@ -2,11 +2,13 @@
 
 #include <unistd.h>
 
+#include <chrono>
 #include <cstdio>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include <asio/io_context.hpp>
 
@@ -28,8 +30,6 @@ using Step = std::function<void(std::size_t place, const Next& next)>;
 
 // How many groups a machine works on at once, outside the loads.
 constexpr std::size_t kGroupsAtOnce = 500;
-// A transfer ends before the other members have done their part of it.
-constexpr std::size_t kTransfersAtOnce = 32;
 
 void require_ok(const absl::Status& status, const char* what) {
   if (status.ok()) return;
@@ -64,7 +64,7 @@ NodeOptions machine_options(const MachinePlan& plan) {
   options.cluster = "bench";
   options.members = plan.machines;
   options.founding_delay = Duration(0);
-  options.tuning.rests = !plan.is_alone;
+  options.tuning.append_timeout = std::chrono::seconds(30);
   options.log = [](const LogRecord& record) {
     if (record.level < LogLevel::kError) return;
     (void)std::fprintf(stderr, "%s: %s\n", record.source.c_str(), record.text.c_str());
@@ -105,7 +105,7 @@ class Machine {
     if (command.order == Order::kSample) return sample();
     if (command.order == Order::kCreate) return create(command.value);
     if (command.order == Order::kOpen) return open(command.value);
-    if (command.order == Order::kLead) return lead();
+    if (command.order == Order::kBurst) return burst();
     if (command.order == Order::kSurvey) return survey();
     if (command.order == Order::kRecover) return recover(NodeId(command.value));
     loaded_ = command.order == Order::kSpread ? places_led_by(plan_.id) : Places{0};
@@ -129,12 +129,11 @@ class Machine {
   }
 
   void create(std::size_t groups) {
-    walk(nodes_.size(), groups, [this](std::size_t place, const Next& next) {
-      host_->async_create(groups::GroupId(place + 1), {"blobs", plan_.machines},
-                          [next](const absl::Status& status) {
-                            require_ok(status, "a creation");
-                            next();
-                          });
+    std::vector<groups::GroupId> ids;
+    for (std::size_t place = nodes_.size(); place < groups; ++place) ids.emplace_back(place + 1);
+    host_->async_create_all(ids, {"blobs", plan_.machines}, [this](const absl::Status& status) {
+      require_ok(status, "a creation");
+      control_.answer({});
     });
   }
 
@@ -167,32 +166,35 @@ class Machine {
     });
   }
 
-  // A transfer may fail, or the host may undo it. The survey shows who really leads.
-  void lead() {
-    const std::size_t first = plan_.id.value() - 1;
-    const Step take = [this, first](std::size_t turn, const Next& next) {
-      const std::size_t place = first + 3 * turn;
-      append(place, [this, place, next] {
-        nodes_[place]->async_transfer_leadership(plan_.id, [next](const absl::Status&) { next(); });
+  void survey() {
+    if (plan_.is_alone) {
+      nodes_[0]->async_status([this](const NodeStatus& status) {
+        control_.answer({.leader = status.leader.id().value(),
+                         .unsettled = status.leader.is_known() ? 0u : 1u});
       });
-    };
-    walk(0, (nodes_.size() + 2 - first) / 3, take, nullptr, kTransfersAtOnce);
+      return;
+    }
+    host_->async_status([this](const groups::HostStatus& status) {
+      Sample sample{.elections_of_machines = status.machines.activity.leader_changes};
+      leaders_.clear();
+      for (const groups::GroupStatus& group : status.groups) {
+        leaders_.push_back(group.node.leader);
+        const bool is_settled = group.node.is_resting && group.node.leader == group.intended_leader;
+        sample.unsettled += is_settled ? 0 : 1;
+        sample.elections += group.node.leader_changes;
+      }
+      sample.completed = places_led_by(plan_.id).size();
+      sample.leader = leaders_.front().value();
+      control_.answer(sample);
+    });
   }
 
-  void survey() {
-    leaders_.resize(nodes_.size());
-    walk(
-        0, nodes_.size(),
-        [this](std::size_t place, const Next& next) {
-          nodes_[place]->async_status([this, place, next](const NodeStatus& status) {
-            leaders_[place] = status.leader.id();
-            next();
-          });
-        },
-        [this] {
-          control_.answer(
-              {.completed = places_led_by(plan_.id).size(), .leader = leaders_.front().value()});
-        });
+  void burst() {
+    const Places places = places_led_by(plan_.id);
+    const Step step = [this, places](std::size_t turn, const Next& next) {
+      append(places[turn], next);
+    };
+    walk(0, places.size(), step, nullptr, places.size());
   }
 
   [[nodiscard]] Places places_led_by(NodeId machine) const {
@@ -242,6 +244,7 @@ class Machine {
     walk(0, nodes_.size(), add, [this, sum] {
       host_->async_status([this, sum](const groups::HostStatus& status) {
         for (const PeerTraffic& peer : status.machines.network.peers) sum->bytes += peer.sent;
+        sum->syncs = status.storage.batches;
         control_.answer(*sum);
       });
     });

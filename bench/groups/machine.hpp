@@ -23,9 +23,9 @@ struct MachinePlan {
 //
 // kCreate    creates the groups up to `value`
 // kOpen      opens the groups up to `value`, and makes a linearizable read in each new one
-// kLead      appends to its third of the open groups, and takes their lead
-// kSurvey    finds out who leads each group
+// kSurvey    finds out who leads each group, and which have not settled
 // kRecover   appends to the groups that it leads, and to half of those that machine `value` led
+// kBurst     appends to all groups that it leads, at once
 // kLoad      keeps `value` appends outstanding in group 1
 // kSpread    the same in the groups that it leads, one after the other
 void run_machine(Control& control, const MachinePlan& plan);
