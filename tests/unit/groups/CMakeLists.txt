@@ -1,7 +1,12 @@
 if(TARGET synod::groups)
   file(GLOB programs CONFIGURE_DEPENDS */CMakeLists.txt)
   list(TRANSFORM programs REPLACE "/CMakeLists.txt$" "")
+  add_custom_target(groups_tests)  # tests_unit_groups builds only the targets of this folder.
   foreach(program IN LISTS programs)
     add_subdirectory(${program})
+    get_property(targets DIRECTORY ${program} PROPERTY BUILDSYSTEM_TARGETS)
+    if(targets)
+      add_dependencies(groups_tests ${targets})
+    endif()
   endforeach()
 endif()
