@@ -19,7 +19,7 @@ declare -A needs=([tests]=dev [slow]=dev [released]=dev [subsets]=subsets [lint]
 
 build_dev() { build dev tests_quick; }  # No more than tests/run builds. Later steps add what they need.
 build_asan() { build asan; }
-build_tsan() { build tsan tests_unit_host tests_integration; }
+build_tsan() { build tsan tests_unit_host tests_integration groups_{host,client,operate,backup}_test; }
 build_programs() { build asan-programs tests_integration checked_example_test docs_programs; }
 build_release() { build release bench/all tests_integration synod-calculator synod-abcast synod-store; }
 build_headers() { build_in build/headers dev synod_headers; }
@@ -73,9 +73,13 @@ step_programs() {
     run_ctest build/asan-programs -R 'calculator_test.Answers|^Shop|^docs.program'
 }
 
-# Threads are the host's alone: its unit tests and the tests on real sockets and files.
+# Only the hosts have threads: their unit tests and the tests on real sockets and files.
 step_tsan() {
-  run_ctest build/tsan/tests/unit/host && run_ctest build/tsan/tests/integration -E "$repeats"
+  local folder status=0
+  for folder in unit/host unit/groups/{host,client,operate,backup} integration; do
+    run_ctest "build/tsan/tests/$folder" -E "$repeats" || status=1
+  done
+  return "$status"
 }
 
 # What users optimise: the templates of nodes and clients, the benchmarks, and the calculator from end to end.
@@ -219,12 +223,14 @@ step_long() {
 same_histories() {
   local preset hashes=()
   for preset in dev asan; do
-    hashes+=("$("build/$preset/bin/synod-simulate" --seeds 40 --entries 200 |
-      grep -o 'hash [0-9a-f]*')") || return 1
+    hashes+=("$(hashes_of "$preset" --seeds 40 && hashes_of "$preset" --seeds 10 --groups 4)") || return 1
   done
   [ "${hashes[0]}" = "${hashes[1]}" ] || { echo 'the two builds play different histories' && return 1; }
-  echo 'two builds play 40 seeds alike'
+  echo 'two builds play 50 seeds alike'
 }
+
+# hashes_of PRESET FLAG…
+hashes_of() { "build/$1/bin/synod-simulate" --entries 200 "${@:2}" | grep -o 'hash [0-9a-f]*'; }
 
 # --- What they use ---------------------------------------------------------------------------------
 
