@@ -29,6 +29,7 @@ class AdminPort {
 
   // As those of synod::AdminPort.
   [[nodiscard]] absl::Status listen(const std::string& path) { return port_.listen(path); }
+  // Runs one command without a socket, and gives its answer: void(std::string).
   template <class Token>
   auto async_ask(const std::string& line, Token&& token) {
     const auto start = [](auto handler, const synod::AdminPort::Commands& run,

@@ -21,6 +21,7 @@
 
 namespace synod::groups {
 
+// What a GroupClient needs besides its ClientOptions.
 struct GroupClientOptions {
   // The client keeps the session and the leader of this many groups without pending requests.
   // Beyond it, it ends the session that has been idle for longest.
@@ -55,6 +56,7 @@ class GroupClient {
   auto async_create(GroupId id, const GroupPlan& plan, Token&& token) {
     return call<Token>(token, &GroupClient::order, creation(id, plan));
   }
+  // See async_create().
   template <class Token>
   auto async_remove(GroupId id, Token&& token) {
     return call<Token>(token, &GroupClient::order, removal(id));

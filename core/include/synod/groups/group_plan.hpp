@@ -20,28 +20,29 @@ struct GroupPlan {
   // Their ids are those of machines, and their addresses are ignored. A copy leaves its machine
   // only on command, or if the machine is drained or removed.
   std::vector<Member> members = {};
-  QuorumPolicy policy = {};
+  QuorumPolicy policy = {};  // As NodeOptions::policy.
   // The hosts choose so many machines, and move copies to keep the machines even.
   std::uint32_t copies = 0;
 
   friend bool operator==(const GroupPlan&, const GroupPlan&) = default;
+  // For the codec.
   static auto fields(auto& m) { return std::tie(m.kind, m.members, m.policy, m.copies); }
 };
 
 // A cluster that was founded elsewhere, and whose only member is now one machine.
 struct AdoptedGroup {
-  std::string kind = {};
+  std::string kind = {};     // As in Host::define().
   std::string cluster = {};  // Its NodeOptions::cluster, on which its identity depends.
-  ClusterId identity = {};
+  ClusterId identity = {};   // The id that it got at its founding.
   std::uint32_t copies = 1;  // It grows to so many.
 };
 
 // Where a group runs, as far as one machine knows.
 struct GroupLocation {
-  std::string kind;
+  std::string kind;             // As in Host::define().
   std::vector<NodeId> members;  // Machines, by ascending id.
   NodeId leader;                // The member that should lead. Another one may lead for now.
-  GroupId group = {};
+  GroupId group = {};           // Whose location this is.
 };
 
 // Give all machines the same values.
@@ -61,8 +62,8 @@ struct PlacementOptions {
 
 // What stays on a machine that is drained.
 struct Remainder {
-  std::uint64_t copies = 0;
-  std::string reason = {};  // Why the first of them cannot move, for a person.
+  std::uint64_t copies = 0;  // How many stay.
+  std::string reason = {};   // Why the first of them cannot move, for a person.
 };
 
 }  // namespace synod::groups

@@ -23,9 +23,11 @@
 
 namespace synod::groups {
 
+// Runs an admin command, and passes its answer to `done`.
 using Administer =
     std::function<void(const std::string& line, absl::AnyInvocable<void(std::string)> done)>;
 
+// Whom a GroupPort serves, and what they may do.
 struct GroupPortOptions {
   // Its limits hold for all groups together, and its users have their rights in every group.
   ClientPortOptions port = {};
@@ -62,7 +64,9 @@ class GroupPort {
 
   // As those of ClientPort. A port that only gets serve() needs GroupPortOptions::advertise.
   [[nodiscard]] absl::Status listen(const std::string& address);
+  // Where it listens.
   [[nodiscard]] std::string address() const { return port_.address(); }
+  // Serves a connection that was accepted elsewhere.
   void serve(asio::ip::tcp::socket socket) { port_.serve(std::move(socket)); }
 
   // Not for applications. Returns null if the node has another state.

@@ -21,7 +21,9 @@ namespace synod::groups {
 // there, inside the call or later. It destroys this object after all nodes have stopped.
 class GroupStorages {
  public:
+  // Gets the result of start().
   using ListDone = absl::AnyInvocable<void(absl::StatusOr<std::vector<GroupId>>)>;
+  // Gets the result of erase().
   using EraseDone = absl::AnyInvocable<void(absl::Status)>;
 
   virtual ~GroupStorages() = default;
@@ -42,6 +44,7 @@ class GroupStorages {
   virtual void attach(StorageHooks /*hooks*/) {}
   // Whether it checks the data of all groups by itself, so that their nodes need not.
   [[nodiscard]] virtual bool scrubs() const { return false; }
+  // For HostStatus::storage.
   [[nodiscard]] virtual StorageStatus status() const { return {}; }
   // Where `synod journal import` leaves its files. Empty: nowhere.
   [[nodiscard]] virtual std::string imports_folder() const { return {}; }

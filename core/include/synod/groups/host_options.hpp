@@ -19,8 +19,8 @@ struct HostOptions {
   NodeOptions machines = {};
   // No creation or move through this host gives a machine more groups.
   std::uint64_t groups_max = 16'384;
-  LinkOptions links = {};
-  PlacementOptions placement = {};
+  LinkOptions links = {};           // How the groups share this machine's connections.
+  PlacementOptions placement = {};  // How copies and leads spread over the machines.
   // Tuning::rests for all groups but group 0, which never rests.
   bool rests = true;
   // For the entries and records that all groups but group 0 hold in memory (ADR 68). At least 1

@@ -27,60 +27,64 @@ enum class GroupPhase : std::uint8_t {
   kFailed,    // If the cause may pass, the host starts it again after a pause.
   kClosing,   // It is removed or has moved away, or the host shuts down.
 };
+// The phase's name.
 [[nodiscard]] std::string_view to_string(GroupPhase phase);
 
+// A copy on its way to another machine.
 struct MoveStatus {
-  GroupId group;
-  NodeId from;  // 0: the group grows.
-  NodeId to;
+  GroupId group;              // Whose copy moves.
+  NodeId from;                // 0: the group grows.
+  NodeId to;                  // The machine that gets the copy.
   bool is_abandoned = false;  // It ends with the members that the group has then.
 };
 
 // From the NodeStatus of a group's node. The counts begin anew with each node.
 struct NodeSummary {
-  NodeId leader;  // 0: none is known. At rest it may have died since.
-  bool leads = false;
-  bool is_resting = false;
-  bool votes = false;
-  RoundNum applied;
-  std::uint64_t lag = 0;         // Rounds that the node has heard of, and not applied.
-  std::uint64_t held_bytes = 0;  // Entries in memory.
-  std::uint64_t storage_bytes = 0;
+  NodeId leader;                    // 0: none is known. At rest it may have died since.
+  bool leads = false;               // This node is the leader.
+  bool is_resting = false;          // See Tuning::rests.
+  bool votes = false;               // This node takes part in quorums.
+  RoundNum applied;                 // The last round that its state has applied.
+  std::uint64_t lag = 0;            // Rounds that the node has heard of, and not applied.
+  std::uint64_t held_bytes = 0;     // Entries in memory.
+  std::uint64_t storage_bytes = 0;  // What its storage holds.
   // Appends that callers began at this node, by their fate.
   std::uint64_t appends_ok = 0;
-  std::uint64_t appends_failed = 0;
-  std::uint64_t appends_unknown = 0;
-  std::uint64_t reads = 0;
-  std::uint64_t leader_changes = 0;
-  bool is_behind = false;  // It lags, or has no state.
+  std::uint64_t appends_failed = 0;   // Those that took no effect.
+  std::uint64_t appends_unknown = 0;  // Those that may have taken effect.
+  std::uint64_t reads = 0;            // Reads at this node.
+  std::uint64_t leader_changes = 0;   // As this node saw them.
+  bool is_behind = false;             // It lags, or has no state.
 };
 
+// One group, as one of its machines sees it.
 struct GroupStatus {
-  GroupId id;
-  std::string kind = {};
-  GroupPhase phase = GroupPhase::kWaiting;
-  absl::Status failure = {};  // For kFailed and kClosing.
-  std::vector<NodeId> members = {};
-  NodeId intended_leader = {};
-  bool can_move = false;  // Its state holds a synod::Membership.
-  std::optional<MoveStatus> move = {};
+  GroupId id;                               // Which group.
+  std::string kind = {};                    // As in Host::define().
+  GroupPhase phase = GroupPhase::kWaiting;  // On this machine.
+  absl::Status failure = {};                // For kFailed and kClosing.
+  std::vector<NodeId> members = {};         // The machines that have a copy.
+  NodeId intended_leader = {};              // As GroupLocation::leader.
+  bool can_move = false;                    // Its state holds a synod::Membership.
+  std::optional<MoveStatus> move = {};      // The move under way.
   // If the node does not answer within a second, these are its last values.
   NodeSummary node = {};
   bool hears_quorums = true;  // Its members on the machines that this one hears are enough.
 };
 
+// One machine, as the catalog lists it.
 struct MachineStatus {
-  NodeId id;
-  bool is_member = false;  // Of group 0. A removed machine is listed while it has copies.
-  bool is_heard = false;   // By the machine that reports.
-  bool is_draining = false;
-  std::uint64_t copies = 0;  // With those that move to it.
-  std::uint64_t intended_leads = 0;
+  NodeId id;                         // Its id in group 0.
+  bool is_member = false;            // Of group 0. A removed machine is listed while it has copies.
+  bool is_heard = false;             // By the machine that reports.
+  bool is_draining = false;          // Its copies shall move away.
+  std::uint64_t copies = 0;          // With those that move to it.
+  std::uint64_t intended_leads = 0;  // The groups that it should lead.
 };
 
 // The whole cluster, from this machine's copy of the catalog.
 struct PlacementStatus {
-  std::uint64_t groups = 0;
+  std::uint64_t groups = 0;             // How many exist, without group 0.
   std::vector<MachineStatus> machines;  // By ascending id.
   std::vector<MoveStatus> moves;        // By ascending group.
 };
@@ -88,10 +92,10 @@ struct PlacementStatus {
 struct HostStatus {
   NodeStatus machines;              // Of group 0.
   std::vector<GroupStatus> groups;  // Those of this machine, by ascending id.
-  LinkStatus links;
-  PlacementStatus placement;
-  MemoryStatus memory;
-  StorageStatus storage;
+  LinkStatus links;                 // Of the messages to and from other machines.
+  PlacementStatus placement;        // Of the whole cluster.
+  MemoryStatus memory;              // Of this machine's budget.
+  StorageStatus storage;            // Of this machine's shared journal.
 };
 
 }  // namespace synod::groups

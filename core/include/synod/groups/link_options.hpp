@@ -33,8 +33,8 @@ struct LinkStatus {
       0;  // Or they named another sender than the machine that they came from.
   // Their group does not run on this machine. That is normal while a group starts or is removed.
   std::uint64_t for_unknown_groups = 0;
-  GroupId last_unknown_group = {};
-  std::uint64_t queued_bytes = 0;  // What waits now, in both directions.
+  GroupId last_unknown_group = {};  // The group of the last such message.
+  std::uint64_t queued_bytes = 0;   // What waits now, in both directions.
 };
 
 }  // namespace synod::groups

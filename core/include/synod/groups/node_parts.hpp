@@ -13,14 +13,14 @@
 namespace synod::groups {
 
 struct NodeParts {
-  GroupId group;
-  asio::any_io_executor executor;
+  GroupId group;                   // Whose node this is.
+  asio::any_io_executor executor;  // The node runs on it.
   // You may change it, but not who the node is and how it founds: `id`, `cluster`, `cluster_id`,
   // `members`, `peers`, `policy` and the options that begin with `found`.
   NodeOptions options;
   // You may wrap both.
   CommunicatorFactory communicator;
-  StorageFactory storage;
+  StorageFactory storage;  // Makes the group's storage on this machine.
 
   // Uses the parts up. `more` are the further arguments of Node's constructor: a database, or
   // synod::arguments(…).

@@ -26,6 +26,7 @@ namespace shared_format {
 class SharedLog;
 }
 
+// Where a SharedJournal lies, and how it stores.
 struct SharedJournalOptions {
   // The owner is the machine. A one-group journal and a shared one refuse each other's directory.
   JournalOptions journal = {};
@@ -44,17 +45,18 @@ enum class GroupPast : std::uint8_t {
   kNone,
 };
 
+// The figures of a SharedJournal.
 struct SharedJournalStatus {
-  Incarnation incarnation;
+  Incarnation incarnation;       // Names this journal.
   bool has_lost_groups = false;  // This journal replaces a damaged one, or a copy.
-  std::uint64_t groups = 0;
+  std::uint64_t groups = 0;      // How many it lists.
   // The records and small snapshots that a start needs. The journal keeps them in memory, too.
   std::uint64_t live_bytes = 0;
   std::uint64_t log_bytes = 0;  // On the disk, without the files of large snapshots.
   // These three count from load() on.
   std::uint64_t batches = 0;
-  std::uint64_t compactions = 0;
-  std::uint64_t copied_bytes = 0;
+  std::uint64_t compactions = 0;   // Each frees old segments.
+  std::uint64_t copied_bytes = 0;  // What the compactions have written again.
 };
 
 // All calls, also those of the groups' storages, are made on one thread: that of the file system's
@@ -67,6 +69,7 @@ class SharedJournal {
  public:
   // Runs the work on the journal's thread, later, never inside the call.
   using Post = absl::AnyInvocable<void(absl::AnyInvocable<void()>)>;
+  // Gets the result of a change.
   using Done = absl::AnyInvocable<void(absl::Status)>;
   // Of Loaded, only `memory`, `detail`, `is_doubtful` and `was_closed` are set.
   using LoadDone = synod::LoadDone;
@@ -83,6 +86,7 @@ class SharedJournal {
 
   // In ascending order. A group is listed from the end of create() to the end of remove().
   [[nodiscard]] std::vector<std::uint64_t> groups() const;
+  // Whether groups() lists it.
   [[nodiscard]] bool contains(std::uint64_t group) const;
   // Ok: the group exists durably, and is empty. AlreadyExists: it is listed, or being created.
   // ResourceExhausted: there is no space, and nothing changed.
@@ -108,6 +112,7 @@ class SharedJournal {
   // As Storage::scrub(), for all but the files of large snapshots, which Storage::read() checks.
   // The journal repairs damage from its memory; no group has to act.
   void scrub(std::uint64_t bytes_max, ScrubDone done);
+  // Its present figures.
   [[nodiscard]] SharedJournalStatus status() const;
 
  private:

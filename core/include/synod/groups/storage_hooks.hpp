@@ -40,11 +40,11 @@ struct StorageStatus {
   std::uint64_t log_bytes = 0;   // On the disk, without the files of large snapshots.
   // These two count from the start on. A batch has one sync.
   std::uint64_t batches = 0;
-  std::uint64_t compactions = 0;
-  bool has_lost_groups = false;  // The journal replaces a damaged one, or a copy.
-  bool is_nearly_full = false;
-  bool hangs = false;
-  DiskStatus disk = {};  // Its writes are the batches.
+  std::uint64_t compactions = 0;  // Each frees old segments.
+  bool has_lost_groups = false;   // The journal replaces a damaged one, or a copy.
+  bool is_nearly_full = false;    // The disk has little space left.
+  bool hangs = false;             // As last told to StorageHooks::on_hang.
+  DiskStatus disk = {};           // Its writes are the batches.
 };
 
 }  // namespace synod::groups
