@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Searches all states of one group's life cycle (ADR 66) and of its moves (ADR 67): placement.py [NAME…].
 
-The catalog and the group's log are linearizable. Each machine sees some earlier state of the catalog, and a crash may set
-that back. Entries and reports arrive at any later time. Each variant removes one rule, and must break a claim.
+The catalog and the group's log are linearizable. Each machine sees some earlier state of the catalog, and a crash may
+set that back. Entries and reports arrive at any later time. Each variant removes one rule, and must break a claim.
 """
 import sys
 from typing import Any, Callable, Iterator, NamedTuple
@@ -148,7 +148,8 @@ def move_steps(now: Moves, without: str) -> Iterator[Moves]:
             yield record(Record(last.number, 1 - last.member if outcome == MOVED else last.member))
     for roster, mark in now.entries:
         yield now._replace(roster=roster, mark=mark, entries=frozenset())
-    if now.roster != now.voter and all(now.runs) and now.has_log[now.voter]:  # The core admits only a node that answers.
+    # The core admits only a node that answers.
+    if now.roster != now.voter and all(now.runs) and now.has_log[now.voter]:
         yield now._replace(voter=now.roster, has_log=put(now.has_log, now.roster, False))
     if now.runs[now.voter]:
         yield from agent_steps(now, now.catalogs[now.views[now.voter]], without)
@@ -174,7 +175,8 @@ def explore(first: Any, steps: Callable[[Any, str], Iterator[Any]], flaw: Callab
     return "", len(found)
 
 
-MODELS: dict[str, tuple[Any, Any, Any]] = {"life": (Life(), life_steps, life_flaw), "moves": (Moves(), move_steps, move_flaw)}
+MODELS: dict[str, tuple[Any, Any, Any]] = {"life": (Life(), life_steps, life_flaw),
+                                           "moves": (Moves(), move_steps, move_flaw)}
 STATES = {"life": 3_323, "moves": 23_388}
 VARIANTS = {
     "a start needs no read": ("life", "a removed group returns"),

@@ -18,7 +18,8 @@ NOBODY = -1
 
 
 class Node(NamedTuple):
-    life: str = "runs"  # Or "down", or "dead" for good; "empty" until a message comes; "hung" while its machine is heard.
+    # Or "down", or "dead" for good; "empty" until a message comes; "hung" while its machine is heard.
+    life: str = "runs"
     rests: bool = True
     leader: int = 0
     presumes: bool = False  # Its leader, or the leader's quorum, has not answered since it woke.
@@ -358,7 +359,8 @@ def flaw(w: World, setting: Setting) -> str:
             return WAITS
         # A member that is heard but does not answer, or that calls and does not hear, keeps them awake.
         others = [(j, n) for j, n in enumerate(w.nodes) if j not in group]
-        is_disturbed = any(t.hears(i, j) or t.reaches(j, i) and n.life == "runs" and not n.rests for i in group for j, n in others)
+        is_disturbed = any(t.hears(i, j) or t.reaches(j, i) and n.life == "runs" and not n.rests
+                           for i in group for j, n in others)
         if not is_disturbed and not all(n.rests for n in nodes):
             return AWAKE
     return "a message is on its way" if w.late else ""
