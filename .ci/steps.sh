@@ -53,16 +53,18 @@ step_released() {
 # Each public header compiles by itself. The build is the whole check.
 step_headers() { echo 'each header compiles by itself'; }
 
-# The whole library under clang's AddressSanitizer and UndefinedBehaviorSanitizer. It leaves out the longest
-# simulations too; `ctest --preset asan` runs everything.
+# The whole library under clang's AddressSanitizer and UndefinedBehaviorSanitizer. Of the simulations, which
+# `tests` and `slow` run too, it leaves out the longest, and takes every third of the others.
+# `ctest --preset asan` runs everything.
 step_asan() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local store='Stays?Equal(OnAllNodes|ThroughFaults)|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
   store+='|store_import_test|store_applications_test|EndlessScripts|store_cluster_test.LongRequests'
   export SYNOD_COMMANDS=30000  # For the store's comparison with Redis; `slow` sends a million.
-  run_ctest build/asan -LE 'models|tidy|fuzz' \
-    -E "$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test|$store" &&
+  local long="$repeats|LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test|$store"
+  run_ctest build/asan -LE 'models|tidy|fuzz|simulation' -E "$long" &&
+    run_ctest build/asan -L simulation -E "$long" -I 1,,3 &&
     run_ctest build/asan -R 'LongStrangers|LongCrashes'
 }
 
@@ -207,15 +209,17 @@ step_neighbour() {
     python3 -B tests/integration/upgrade_test.py OldProgram
 }
 
-# Simulated clusters: a fixed set of seeds. Each failure prints how to replay it.
-step_seeds() { same_histories && ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
+# Simulated clusters: a third of the fixed seeds. Each failure prints how to replay it.
+step_seeds() { same_histories && ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" --third; }
 
-# What a release must pass besides: ten million inputs for the parsers that face the network, and new seeds.
+# What a release must pass besides: ten million inputs for the parsers that face the network, all fixed seeds,
+# and new ones.
 step_long() {
   local name status=0
   for name in wire store_frames store_requests store_scripts; do
     tests/fuzz/run --long --seed 0 "build/fuzz/tests/fuzz/${name}_fuzz" || status=1
   done
+  ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" || status=1
   ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" --fresh && return "$status"
 }
 

@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """Plays many simulated clusters and reports what they came to.
 
-play_seeds.py BUILD [--jobs N] [--times T] [--first SEED] [--fresh]
+play_seeds.py BUILD [--jobs N] [--times T] [--first SEED] [--fresh | --third]
 
 Plays a fixed set of seeds: most with three nodes, a few with 2,000 entries, and the full swarm with one to
 seven nodes, with and without decorations; and all seeds that once found a bug. --times plays T times as
 many, --first begins with another seed, and --fresh plays a tenth as many, from a new random seed on.
+--third plays the first third of each set, and all seeds that found a bug.
 
 Fails where a seed fails (each says how to replay it), and, with fixed seeds, where a class of faults
-struck less than a hundred times: a class that hardly ever strikes proves nothing.
+struck less than a hundred times, or ten with --third: a class that hardly ever strikes proves nothing.
 """
 import argparse
 import collections
@@ -127,9 +128,9 @@ class Sums:
         self.failed += len(failed - set(KNOWN))
         return not failed - set(KNOWN)
 
-    def too_few(self):
+    def too_few(self, strikes_min):
         return sorted(name for name, count in self.struck.items()
-                      if count < STRIKES_MIN)
+                      if count < strikes_min)
 
     def print(self, seconds):
         print(", ".join(f"{self.counts[name]:,} {name}" for name in self.counts))
@@ -149,7 +150,9 @@ def main():
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--times", type=int, default=1)
     parser.add_argument("--first", type=int, default=1)
-    parser.add_argument("--fresh", action="store_true")
+    part = parser.add_mutually_exclusive_group()
+    part.add_argument("--fresh", action="store_true")
+    part.add_argument("--third", action="store_true")
     arguments = parser.parse_args()
     simulate = os.path.join(arguments.build, "bin/synod-simulate")
     first = time.time_ns() >> 10 if arguments.fresh else arguments.first
@@ -157,7 +160,7 @@ def main():
     if arguments.fresh:
         plays = [(first, max(1, seeds // 10), options) for seeds, options in FIXED]
     else:
-        plays = [(first, seeds * arguments.times, options) for seeds, options in FIXED]
+        plays = [(first, seeds * arguments.times // (3 if arguments.third else 1), options) for seeds, options in FIXED]
         plays += [(seed, 1, options) for seed, options in FOUND]
     for start, seeds, options in plays:
         command = [simulate, "--seed", str(start), "--seeds", str(seeds), "--processes",
@@ -170,12 +173,13 @@ def main():
         died = done.returncode != 0 and "FAILED" not in done.stdout
         status = status or int(died or not fine)
     sums.print(time.monotonic() - began)
-    if not arguments.fresh and sums.too_few():
-        print(f"struck less than {STRIKES_MIN} times: " + " ".join(sums.too_few()))
+    strikes_min = STRIKES_MIN // 10 if arguments.third else STRIKES_MIN
+    if not arguments.fresh and sums.too_few(strikes_min):
+        print(f"struck less than {strikes_min} times: " + " ".join(sums.too_few(strikes_min)))
         status = 1
     for seed in sorted(sums.known):
         print(f"known to fail: {seed}: {KNOWN[seed]}")
-    played_all = not arguments.fresh and arguments.first == 1
+    played_all = not (arguments.fresh or arguments.third) and arguments.first == 1
     if played_all and sums.known != set(KNOWN):
         print("no longer fails: " + ", ".join(sorted(set(KNOWN) - sums.known)))
         status = 1
