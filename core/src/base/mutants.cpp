@@ -350,6 +350,12 @@ constexpr Mutant kMutantList[] = {
     // Many groups.
     {"group-starts-without-a-read", "I27", "a machine starts a removed group", "--groups 4"},
     {"erase-writes-no-removal", "I27", "an erased storage returns", "--groups 4"},
+    {"group-answered-before-sync", "H11", "a group's write is answered before the shared sync",
+     "--groups 4 --faults crash,crash-all,unsynced,slow-disk --exactly"},
+    {"compaction-drops-a-write", "H19", "a compaction leaves out the last write of each group",
+     "--groups 4"},
+    {"shared-journal-never-compacts", "I16", "the shared journal keeps its dead bytes",
+     "--groups 4"},
 };
 
 }  // namespace

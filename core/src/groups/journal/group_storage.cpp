@@ -169,8 +169,7 @@ void GroupStorage::save_large(const SnapshotPart& part, WriteDone done) {
                 end = begin_operation(std::move(done))](const absl::Status& status) mutable {
     if (!status.ok() && !absl::IsResourceExhausted(status)) log->fail(status);
     if (status.ok() && part.is_last) {
-      log->table().apply(group, {part.round, part.offset + part.bytes.size()});
-      SharedLog::remove_old_files(group);
+      log->note_saved(group, {part.round, part.offset + part.bytes.size()});
     }
     (void)log->journal().space_left();  // Measures anew: no segment may count on this space.
     end(status);

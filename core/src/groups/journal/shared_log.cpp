@@ -32,6 +32,12 @@ void SharedLog::submit(Item item, WriteDone done, bool frees_space) {
   schedule();
 }
 
+void SharedLog::note_saved(StoredGroup& group, const SavedSnapshot& large) {
+  table_.apply(group, large);
+  remove_old_files(group);
+  schedule();
+}
+
 // Later, so that the writes of one turn share a batch.
 void SharedLog::schedule() {
   if (batch_.has_value() || std::exchange(is_scheduled_, true)) return;

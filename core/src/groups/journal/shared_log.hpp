@@ -48,6 +48,8 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   // Writes the item with the next batch, and applies it to the table. `frees_space`: it helps a
   // compaction to free some, so it may use the reserve.
   void submit(Item item, WriteDone done, bool frees_space = false);
+  // A snapshot has its file. That may make a compaction due.
+  void note_saved(StoredGroup& group, const SavedSnapshot& large);
   void mark_durable();
   // Does nothing if an earlier call covers this batch, which counts as status().batches does.
   void mark_durable(std::uint64_t batch);

@@ -164,6 +164,11 @@ absl::Status SharedLog::end_load(const Loaded& loaded) {
         has_identity_ && !header_.has_lost_groups && table_.find(group) == nullptr;
     if (is_removed) violations_.forget(group);
   }
+  // The items do not show the padding of their batches, which may be far larger. The last segment,
+  // and the one prepared behind it, may be empty.
+  const std::uint64_t taken = journal_.size();
+  const std::uint64_t unused = std::min(taken, 2 * options_.journal.segment_bytes);
+  if (!is_compacting()) epoch_bytes_ = std::max(epoch_bytes_, taken - unused);
   // No release without padded segments reads a shared journal.
   journal_.allow_format(kNewestFormat);
   is_loaded_ = true;

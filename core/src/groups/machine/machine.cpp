@@ -15,7 +15,9 @@ constexpr Duration kLookAfterChange = std::chrono::milliseconds(50);
 void Machine::follow(const Catalog& catalog, std::optional<GroupId> changed) {
   shared_.follow(catalog, changed);
   groups_.touch(changed);
-  look_soon();
+  // New groups change the catalog all the time, and can wait for the tick. A move cannot.
+  const GroupRecord* const record = changed.has_value() ? catalog.find(*changed) : nullptr;
+  if (record == nullptr || record->moves > 0) look_soon();
 }
 
 void Machine::start(const std::vector<GroupId>& stored) {
@@ -57,10 +59,7 @@ void Machine::look_soon() {
 
 void Machine::look() {
   shared_.look_at_machines();
-  if (seen_.members != shared_.machines().members || seen_.heard != shared_.machines().heard) {
-    seen_ = shared_.machines();
-    groups_.touch(std::nullopt);
-  }
+  if (shared_.take_change_of_machines()) groups_.touch(std::nullopt);
   const Catalog* const catalog = shared_.catalog();
   if (catalog == nullptr) return;
   if (shared_.leads_machines() && shared_.knows_who_runs()) balance(*catalog);
@@ -79,8 +78,10 @@ void Machine::balance(const Catalog& catalog) {
     return;
   }
   is_balancing_ = true;
-  shared_.environment.append(entry_of(changes),
-                             [this](const absl::Status& /*status*/) { is_balancing_ = false; });
+  shared_.environment.append(entry_of(changes), [this](const absl::Status& status) {
+    is_balancing_ = false;
+    if (status.ok()) look_soon();
+  });
 }
 
 void Machine::confirm_drain(const Catalog& catalog) {

@@ -70,7 +70,6 @@ class Machine {
   bool is_look_due_ = false;
   bool is_balancing_ = false;
   bool is_confirming_ = false;
-  Machines seen_;  // By the local groups.
   // With these, the balancer had nothing to do.
   std::optional<std::pair<RoundNum, Machines>> balanced_;
 };

@@ -87,7 +87,7 @@ void MachineShared::look_at_machines() {
   leads_machines_ = status.leader.is_self();
   if (status.cluster == nullptr) return;
   const Timestamp moment = now();
-  machines_ = {.heard = {options.id}};
+  const Machines before = std::exchange(machines_, {.heard = {options.id}});
   for (const PeerStatus& peer : status.peers) {
     if (peer.link == PeerLink::kUp) machines_.heard.insert(peer.id);
   }
@@ -100,6 +100,7 @@ void MachineShared::look_at_machines() {
       machines_.lost.insert(member.id);
     }
   }
+  if (before.members != machines_.members || before.heard != machines_.heard) have_changed_ = true;
   std::erase_if(heard_at_, [this](auto& each) { return !machines_.members.contains(each.first); });
   std::erase_if(shunned_until_, [moment](const auto& each) { return each.second <= moment; });
   for (const auto& [machine, until] : shunned_until_) machines_.shunned.insert(machine);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 
 #include <synod/limits.hpp>
 #include <synod/runtime.hpp>
@@ -48,9 +49,12 @@ class MachineShared {
   // Appends it with others, and repeats that until it is recorded.
   void tell(CatalogChange change);
 
-  // Asks the node of group 0 for the next three.
+  // Asks the node of group 0 for the next four.
   void look_at_machines();
   [[nodiscard]] const Machines& machines() const { return machines_; }
+  // Whether the members, or those that are heard, have changed since the last call, if only
+  // briefly.
+  [[nodiscard]] bool take_change_of_machines() { return std::exchange(have_changed_, false); }
   [[nodiscard]] bool leads_machines() const { return leads_machines_; }
   // Whether each machine is heard, or has had time for that.
   [[nodiscard]] bool knows_who_runs() const;
@@ -68,6 +72,7 @@ class MachineShared {
   bool is_telling_ = false;
 
   Machines machines_;
+  bool have_changed_ = false;
   bool leads_machines_ = false;
   Timestamp newest_since_;  // When this machine learned of the newest member.
   std::map<NodeId, Timestamp> heard_at_;

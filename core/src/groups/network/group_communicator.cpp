@@ -52,8 +52,13 @@ void GroupCommunicator::send(std::span<const Outgoing> turn) {
 }
 
 // The node has dropped the reports about machines that were no members then.
-void GroupCommunicator::reach(const std::vector<Member>& /*members*/) {
-  if (receiver_ != nullptr) board_->repeat_reports(group_);
+void GroupCommunicator::reach(const std::vector<Member>& members) {
+  if (receiver_ == nullptr) return;
+  std::vector<NodeId> peers;
+  for (const Member& member : members) {
+    if (member.id != envelope_.from) peers.push_back(member.id);
+  }
+  board_->repeat_reports(group_, peers);
 }
 
 void GroupCommunicator::stop() {

@@ -45,11 +45,18 @@ void Switchboard::unplug(GroupId group) {
   std::ignore = arrived_.take(group, UINT64_MAX);
 }
 
-void Switchboard::repeat_reports(GroupId group) {
+void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers) {
   const std::lock_guard lock(mutex_);
   Plug& plug = plugs_.at(group);
   for (const NodeId machine : unheard_) plug.see(machine, Presence::kUnheard);
-  if (!unheard_.empty()) plug.sleeper.wake();
+  bool has_news = !unheard_.empty();
+  for (const NodeId machine : peers) {
+    if (links_.contains(machine)) continue;
+    unlinked_.insert(machine);
+    plug.see(machine, Presence::kUnheard);
+    has_news = true;
+  }
+  if (has_news) plug.sleeper.wake();
 }
 
 void Switchboard::send(std::vector<QueuedFrame> frames) {
@@ -95,10 +102,16 @@ void Switchboard::close() {
 
 void Switchboard::reach(const std::vector<NodeId>& machines) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(links_,
-                [&](const auto& link) { return std::ranges::count(machines, link.first) == 0; });
-  for (const NodeId machine : machines) links_.try_emplace(machine, options_);
-  std::erase_if(unheard_, [this](NodeId machine) { return !links_.contains(machine); });
+  for (const auto& [machine, link] : links_) {
+    if (std::ranges::count(machines, machine) > 0) continue;
+    unlinked_.insert(machine);
+    if (unheard_.erase(machine) == 0) tell_groups(machine, Presence::kUnheard);
+  }
+  for (const NodeId machine : machines) {
+    links_.try_emplace(machine, options_);
+    if (unlinked_.erase(machine) > 0) tell_groups(machine, Presence::kAnew);
+  }
+  for (const NodeId machine : unlinked_) links_.erase(machine);
 }
 
 std::vector<std::pair<NodeId, Bundle>> Switchboard::take_bundles() {
@@ -155,6 +168,10 @@ void Switchboard::report(NodeId machine, Presence presence) {
   const std::lock_guard lock(mutex_);
   unheard_.erase(machine);
   if (presence == Presence::kUnheard) unheard_.insert(machine);
+  tell_groups(machine, presence);
+}
+
+void Switchboard::tell_groups(NodeId machine, Presence presence) {
   for (auto& [group, plug] : plugs_) {
     plug.see(machine, presence);
     if (presence == Presence::kUnheard) plug.sleeper.wake();

@@ -46,8 +46,8 @@ class Switchboard {
   // Requires: the group is not plugged in. After unplug() has returned, the waker is not called.
   void plug(GroupId group, Waker waker);
   void unplug(GroupId group);
-  // Tells the group again which machines are unheard.
-  void repeat_reports(GroupId group);
+  // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
+  void repeat_reports(GroupId group, const std::vector<NodeId>& peers);
   // Skips frames for unknown machines.
   void send(std::vector<QueuedFrame> frames);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
@@ -57,6 +57,8 @@ class Switchboard {
   void open(Waker waker);
   // Drops what waits to be sent. Afterwards the waker is not called.
   void close();
+  // The groups hear that a machine which loses its link is unheard, and that it is new if it gets
+  // one.
   void reach(const std::vector<NodeId>& machines);
   [[nodiscard]] std::vector<std::pair<NodeId, Bundle>> take_bundles();
   // Ignores an unknown machine.
@@ -93,6 +95,7 @@ class Switchboard {
   };
 
   [[nodiscard]] Link* find_link(NodeId machine);
+  void tell_groups(NodeId machine, Presence presence);
 
   const LinkOptions options_;
   const std::uint32_t frame_bytes_max_;
@@ -101,6 +104,7 @@ class Switchboard {
   Sleeper carrier_;
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
+  std::set<NodeId> unlinked_;  // Some group has heard that these are unheard.
   std::map<GroupId, Plug> plugs_;
   std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.

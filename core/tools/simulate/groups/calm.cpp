@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "journal/format.hpp"
+
 namespace synod::groups::simulated {
 namespace {
 
@@ -71,6 +73,28 @@ std::string what_is_amiss(Site& site, const SimulatedMachines& machines) {
   const bool is_even =
       Balancer(catalog, all, site.placement, site.groups_max).next_changes().empty();
   return is_even ? "" : "copies or leads are not where the balancer wants them";
+}
+
+// At rest the dead bytes are at most the live ones, or two segments. Batches that do not fit may
+// leave half of the segments unused. Then come the last segment, the prepared one and the small
+// files.
+std::string what_is_too_large(const Site& site, const SimulatedMachines& machines) {
+  const auto is_spare = [](const std::string& name) {
+    return name.starts_with("segment-") && name.ends_with(journal_format::kTemporarySuffix);
+  };
+  for (const auto& machine : machines) {
+    const StorageStatus journal = machine->storage_status();
+    const std::uint64_t spares = std::min<std::uint64_t>(
+        std::ranges::count_if(machine->disk(JournalOf::kGroups).names(), is_spare),
+        JournalOptions().spare_segments_max);
+    const std::uint64_t dead = std::max(journal.live_bytes, 2 * site.segment_bytes);
+    const std::uint64_t bound = 2 * (journal.live_bytes + dead) + (3 + spares) * site.segment_bytes;
+    if (journal.log_bytes <= bound) continue;
+    return "on " + machine_name(machine->id()) + ", the journal takes " +
+           std::to_string(journal.log_bytes) + " bytes for " + std::to_string(journal.live_bytes) +
+           ", and not at most " + std::to_string(bound);
+  }
+  return {};
 }
 
 }  // namespace synod::groups::simulated

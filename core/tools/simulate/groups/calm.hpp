@@ -12,4 +12,7 @@ namespace synod::groups::simulated {
 // Otherwise the first thing that is amiss. Requires: the site has an audit.
 [[nodiscard]] std::string what_is_amiss(Site& site, const SimulatedMachines& machines);
 
+// Empty if each shared journal is as small as its rule for compactions demands.
+[[nodiscard]] std::string what_is_too_large(const Site& site, const SimulatedMachines& machines);
+
 }  // namespace synod::groups::simulated

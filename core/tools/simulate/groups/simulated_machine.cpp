@@ -207,7 +207,10 @@ std::uint64_t SimulatedMachine::sync_errors() const {
 
 // --- Group 0 -------------------------------------------------------------------------------------
 
-NodeStatus SimulatedMachine::status_of_machines() const { return life_->zero->present_status(); }
+NodeStatus SimulatedMachine::status_of_machines() const {
+  ++looks_;
+  return life_->zero->present_status();
+}
 
 void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
   Bytes bytes;

@@ -65,6 +65,7 @@ class SimulatedMachine final : private Environment {
   [[nodiscard]] bool has_failed_group() const { return life_->has_failed_group; }
   // Over all lives.
   [[nodiscard]] const std::vector<NodeRecipe>& made() const { return made_; }
+  [[nodiscard]] std::uint64_t looks_at_machines() const { return looks_; }
   [[nodiscard]] SimulatedDisk& disk(JournalOf journal) {
     return journal == JournalOf::kGroups ? groups_disk_ : machines_disk_;
   }
@@ -124,6 +125,7 @@ class SimulatedMachine final : private Environment {
   std::uint64_t errors_at_start_ = 0;
   std::uint64_t sync_errors_at_start_ = 0;
   std::vector<NodeRecipe> made_;
+  mutable std::uint64_t looks_ = 0;
   std::unique_ptr<Life> life_;
 };
 

@@ -76,6 +76,10 @@ class SiteRun {
   [[nodiscard]] bool loses_memories() const {
     return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot);
   }
+  // This site leaves segments nearly empty on purpose.
+  [[nodiscard]] bool wastes_segments() const {
+    return probes_.is_active(probe_internal::buggify("journal.segment-rolls-early"));
+  }
   [[nodiscard]] bool goes_on() const { return audit_->violations().empty() && lost_.empty(); }
 
   // Everything is small, so that a short run has snapshots, compactions and full windows.
@@ -191,7 +195,8 @@ class SiteRun {
       const Member* const last = voters.find(machines_.back()->id());
       if (last == nullptr) workload_.admit_last_machine();
       if (last == nullptr || !last->roles.accept) return "the new machine gets no vote";
-      const std::string amiss = what_is_amiss(site_, machines_);
+      std::string amiss = what_is_amiss(site_, machines_);
+      if (amiss.empty() && !wastes_segments()) amiss = what_is_too_large(site_, machines_);
       return amiss.empty() ? workload_.open_call() : amiss;
     });
   }

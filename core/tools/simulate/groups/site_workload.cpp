@@ -9,6 +9,8 @@ namespace {
 
 constexpr Duration kCallTimeout = std::chrono::seconds(3);
 constexpr std::uint64_t kBurstMax = 12;
+constexpr Duration kOutagesSeenWithin = std::chrono::milliseconds(20);
+constexpr std::uint64_t kCreationsInOutagesMax = 3;
 
 }  // namespace
 
@@ -33,6 +35,7 @@ void SiteWorkload::begin(Duration span, std::uint64_t appends, std::uint64_t com
   }
   for (; commands > 0; --commands) some_time([this] { command(); });
   if (machines_.size() > site_.founders.size()) some_time([this] { admit_last_machine(); });
+  watch_outages(site_.scheduler.now().after(span));
 }
 
 // --- Calls ---------------------------------------------------------------------------------------
@@ -187,6 +190,28 @@ void SiteWorkload::admit_last_machine() {
   machine.runner_of_machines().run_turn();
 }
 
+void SiteWorkload::ask_for_status(SimulatedMachine& machine) {
+  machine.machine().status([answer = call(machine, GroupId(0), "status")](
+                               const HostStatus& /*status*/) { answer(absl::OkStatus()); });
+}
+
+// These calls see an outage that may be over before the machine looks by itself.
+void SiteWorkload::watch_outages(Timestamp end) {
+  if (site_.scheduler.now() >= end) return;
+  site_.after(kOutagesSeenWithin, lane_, [this, end] { watch_outages(end); });
+  const auto is_up = [](const PeerStatus& peer) { return peer.link == PeerLink::kUp; };
+  for (const auto& machine : machines_) {
+    if (!machine->is_ready() || std::ranges::all_of(machine->runner_of_machines().peers(), is_up)) {
+      missing_a_peer_.erase(machine->id());
+    } else if (missing_a_peer_.insert(machine->id()).second) {
+      ask_for_status(*machine);
+      if (creations_in_outages_ == kCreationsInOutagesMax || prng_.chance(0.7)) continue;
+      ++creations_in_outages_;
+      create(*machine, nullptr);
+    }
+  }
+}
+
 void SiteWorkload::command() {
   SimulatedMachine& machine = any_machine();
   if (!machine.is_ready()) return;
@@ -198,12 +223,7 @@ void SiteWorkload::command() {
   if (kind < 4) return machine.machine().remove(group, call(machine, group, "remove"));
   if (kind < 9) return move(machine, group);
   if (kind == 9) return create_again(machine);
-  if (kind == 10) {
-    return machine.machine().status(
-        [answer = call(machine, GroupId(0), "status")](const HostStatus& /*status*/) {
-          answer(absl::OkStatus());
-        });
-  }
+  if (kind == 10) return ask_for_status(machine);
   if (drained_ != NodeId()) {
     const NodeId drained = std::exchange(drained_, NodeId());
     return machine.machine().undrain(drained, call(machine, GroupId(0), "undrain"));

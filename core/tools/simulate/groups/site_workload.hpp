@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 
 #include "tools/simulate/groups/site_nemesis.hpp"
@@ -53,6 +54,8 @@ class SiteWorkload {
   void with_node(SimulatedMachine& machine, GroupId group, const Answer& answer,
                  std::function<void(RunnerNode&)> work);
   void use(bool is_busy, std::uint64_t appends);
+  void watch_outages(Timestamp end);
+  void ask_for_status(SimulatedMachine& machine);
   void command();
   void move(SimulatedMachine& machine, GroupId group);
   void create_again(SimulatedMachine& machine);
@@ -69,6 +72,8 @@ class SiteWorkload {
   simulation::Lane lane_;
   GroupId last_group_;
   NodeId drained_;
+  std::set<NodeId> missing_a_peer_;
+  std::uint64_t creations_in_outages_ = 0;
   std::map<std::uint64_t, Call> calls_;
   std::uint64_t last_call_ = 0;
   std::uint64_t admission_ = 0;  // The number of that call.

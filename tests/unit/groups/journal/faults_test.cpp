@@ -206,6 +206,18 @@ TEST_F(SharedJournalFaults, ALostSnapshotOfAnotherNodeIsAKnownLossAtOnce) {
   EXPECT_EQ(load(1).loss.value_or(KnownLoss{}).snapshot, RoundNum(5));
 }
 
+// A node that finds such a snapshot writes the checkpoint before any record that depends on it.
+TEST_F(SharedJournalFaults, SoIsOneThatGetsItsCheckpointOnlyAfterACrash) {
+  ASSERT_TRUE(save(1, snapshot(5, kLarge)).ok());
+  cut_power();
+  restart();
+  ASSERT_TRUE(load(1).snapshot.has_value());
+  ASSERT_TRUE(write(1, checkpoint_of(5, {kIdentity, GenesisRecord{}})).ok());
+  ASSERT_TRUE(disk.rot(names("group-").at(0), 200));
+  restart();
+  EXPECT_EQ(load(1).loss.value_or(KnownLoss{}).snapshot, RoundNum(5));
+}
+
 TEST_F(SharedJournalFaults, AScrubRepairsDamageWithoutTheGroups) {
   storages.clear();
   rot_entry('b', 40);

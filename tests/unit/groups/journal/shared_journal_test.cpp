@@ -181,6 +181,30 @@ TEST_F(SharedJournalTest, ItsSizeFollowsTheLiveDataWithOneBusyGroupAmongAThousan
   for (std::uint64_t group = 1; group <= 1000; ++group) ASSERT_TRUE(load(group).records == records);
 }
 
+TEST_F(SharedJournalTest, ALargeSnapshotFreesTheLogWithoutAFurtherWrite) {
+  begin();
+  populate(1, 1, {kIdentity});
+  for (std::uint64_t round = 1; round <= 100; ++round) {
+    ASSERT_TRUE(write(1, batch_of({accepted(round, 1000)})).ok());
+  }
+  ASSERT_TRUE(write(1, checkpoint_of(100, {kIdentity})).ok());
+  ASSERT_TRUE(save(1, snapshot(100, kLarge)).ok());
+  EXPECT_LT(journal->status().log_bytes, (3 + options.journal.spare_segments_max) * 4096u);
+}
+
+TEST_F(SharedJournalTest, AStartCountsThePaddingOfEarlierLivesAsDead) {
+  constexpr std::uint64_t kSegment = 16 << 10;
+  disk.set_sector_bytes(512);
+  begin(kSegment);
+  populate(1, 1, {kIdentity});
+  for (std::uint64_t life = 1; life <= 20; ++life) {
+    for (int batch = 0; batch < 20; ++batch) ASSERT_TRUE(write(1, batch_of({promise(life)})).ok());
+    cut_power();
+    restart();
+    ASSERT_LE(journal->status().log_bytes, 6 * kSegment) << life;
+  }
+}
+
 TEST_F(SharedJournalTest, CompactionsDoNotRewriteLargeSnapshots) {
   begin();
   populate(1, 2, {kIdentity});

@@ -38,6 +38,49 @@ TEST_F(LifeTest, a_group_is_founded_when_its_last_member_returns_and_holds_up_no
   EXPECT_EQ(add(1), 1u);
 }
 
+TEST_F(LifeTest, a_group_is_founded_after_an_outage_that_only_its_creation_has_seen) {
+  found(3);
+  populate(1, 1, on({1, 2}));
+  ASSERT_TRUE(calms_down());
+  const auto hears_all = [this] {
+    return std::ranges::all_of(at(1).runner_of_machines().peers(),
+                               [](const PeerStatus& peer) { return peer.link == PeerLink::kUp; });
+  };
+  for (std::uint64_t group = 2; group <= 4; ++group) {
+    site.network.report_gone(NodeId(1), NodeId(2));
+    for (int step = 0; step < 1000 && hears_all(); ++step) site.scheduler.run_one();
+    ASSERT_FALSE(hears_all());
+    ASSERT_EQ(create(group, group, on({1, 2})), ok());
+    ASSERT_EQ(add(group), 1u);
+  }
+}
+
+// Each look of the leader of the machines reads the whole catalog.
+TEST_F(LifeTest, foundings_cause_no_further_looks) {
+  site.placement.starts_max = 1;
+  for (const std::uint64_t id : {1u, 2u, 3u}) {
+    at(id).disk(JournalOf::kGroups).faults().delay_max = milliseconds(10);
+  }
+  found(3);
+  ASSERT_EQ(create(1, 30, on({1, 2, 3})), ok());
+  const std::uint64_t before = at(1).looks_at_machines();
+  run(seconds(2));
+  EXPECT_NE(record(5).identity, ClusterId());
+  EXPECT_EQ(at(1).looks_at_machines() - before, 4u);
+}
+
+TEST_F(LifeTest, a_group_rests_although_a_member_is_on_a_machine_that_was_removed) {
+  found(3);
+  join(4);
+  populate(1, 1, on({1, 2, 4}, "fixed"));
+  at(4).crash();
+  ASSERT_EQ(change_machines(MemberChange().remove(NodeId(4))), ok());
+  run(seconds(10));
+  for (const std::uint64_t id : {1u, 2u}) at(id).crash();
+  for (const std::uint64_t id : {1u, 2u}) start(id);
+  EXPECT_TRUE(calms_down());
+}
+
 // Only machine 2 knows that the founding is complete. It tells the catalog, but not its disk.
 void found_in_memory_only(Fleet& fleet) {
   fleet.found(4);

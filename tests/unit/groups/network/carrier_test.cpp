@@ -167,6 +167,19 @@ TEST(Carrier, a_machine_is_heard_only_while_it_echoes) {
   EXPECT_TRUE(early.sights[NodeId(2)].empty());
 }
 
+TEST(Carrier, a_machine_without_a_link_is_unheard_until_it_gets_one) {
+  Machines machines;
+  GroupEnd& group = machines.group(1, 7);
+  group.communicator->reach({{NodeId(1)}, {NodeId(2)}, {NodeId(3)}, {NodeId(4)}});
+  machines.run();
+  machines[1].zero.communicator->reach({{NodeId(1)}, {NodeId(2)}, {NodeId(4)}});
+  machines.beat(1, 2);
+  machines.run();
+  const std::map<NodeId, std::vector<Presence>> expected = {
+      {NodeId(3), {Presence::kUnheard}}, {NodeId(4), {Presence::kUnheard, Presence::kAnew}}};
+  EXPECT_EQ(group.inbox.sights, expected);
+}
+
 // All machines stay heard meanwhile.
 void wait_for_first_reports(Machines& machines) {
   machines.runtime.time = machines.runtime.time.after(LinkOptions().silence);
