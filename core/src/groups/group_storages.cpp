@@ -15,6 +15,7 @@ class Memories final : public GroupStorages {
   void start(ListDone done) override { done(std::vector<GroupId>()); }
   StorageFactory of(GroupId /*group*/, bool /*is_founded*/) override { return memory(); }
   void erase(GroupId /*group*/, EraseDone done) override { done(absl::OkStatus()); }
+  [[nodiscard]] bool scrubs() const override { return true; }  // There is no disk to check.
 };
 
 // The journal of group 0 holds the lock for all. Listing and erasing block the caller.

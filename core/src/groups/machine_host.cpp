@@ -91,6 +91,7 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
       board_(std::make_shared<Switchboard>(options.links, options.machines.limits.frame_bytes_max)),
       workshop_(executor, options, board_),
       storages_(std::move(storages)),
+      eraser_strand_(executor),
       regular_backups_(RegularBackups::take_from(options.machines)),
       node_(executor, never_resting(std::move(options.machines)),
             carrying(std::move(communicator), board_, hangs_), storages_->of_machines()),
@@ -125,6 +126,7 @@ void MachineHost::define(std::string kind, NodeMaker maker) {
 }
 
 void MachineHost::decorate(std::unique_ptr<Decoration> decoration) {
+  SYNOD_CHECK(!was_started_, "Call decorate(), and make a GroupPort, before the host starts.");
   if (decoration->name() == MemberControl::kName) has_member_control_ = true;
   machines()->add(std::move(decoration));
 }
@@ -137,11 +139,12 @@ void MachineHost::on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
 }
 
 void MachineHost::start(Done<absl::Status> done) {
+  was_started_ = true;
   run([this, done = std::move(done)]() mutable {
     if (phase_ != Phase::kNew) return done(absl::FailedPreconditionError("a host is started once"));
     phase_ = Phase::kStarting;
     if (!refusal_.empty()) return end_start(absl::InvalidArgumentError(refusal_), std::move(done));
-    if (!has_member_control_) decorate(std::make_unique<MemberControl>());
+    if (!has_member_control_) machines()->add(std::make_unique<MemberControl>());
     node_.async_start(
         [self = shared_from_this(), done = std::move(done)](const absl::Status& status) mutable {
           status.ok() ? self->start_storages(std::move(done))
@@ -215,16 +218,22 @@ void MachineHost::wait_stopped(Done<absl::Status> done) {
 void MachineHost::stop_parts() {
   phase_ = Phase::kStopping;
   imports_.reset();
-  if (const auto backups = std::exchange(backups_, nullptr)) backups->stop();
+  if (backups_ != nullptr) backups_->stop();
   machine_->close([self = shared_from_this()] {
     self->node_.async_shut_down([self](const absl::Status& status) {
       self->storages_.reset();
-      self->phase_ = Phase::kStopped;
-      for (auto& waiter : std::exchange(self->shut_down_waiters_, {})) waiter(status);
-      for (auto& waiter : std::exchange(self->stop_waiters_, {})) waiter(self->failure_);
+      if (self->backups_ == nullptr) return self->end_stop(status);
+      self->backups_->wait_stopped([self, status] { self->end_stop(status); });
     });
   });
   runtime_.reset();
+}
+
+void MachineHost::end_stop(const absl::Status& status) {
+  backups_.reset();
+  phase_ = Phase::kStopped;
+  for (auto& waiter : std::exchange(shut_down_waiters_, {})) waiter(status);
+  for (auto& waiter : std::exchange(stop_waiters_, {})) waiter(failure_);
 }
 
 void MachineHost::drop() {
@@ -276,6 +285,10 @@ void MachineHost::inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done)
         done(NodeCorePtr(node_in(*node).node, node_in(*node).core));
       };
   ask(&Machine::inspect, std::move(reply), group);
+}
+
+bool MachineHost::knows(GroupId group) const {
+  return catalog() != nullptr && catalog()->find(group) != nullptr;
 }
 
 void MachineHost::locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) {
@@ -375,13 +388,23 @@ absl::StatusOr<GroupNodePtr> MachineHost::make_node(const NodeRecipe& recipe,
 
 // The storage goes last: while it is listed, each start tries again.
 void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
-  absl::Status status;
+  if (eraser_ == nullptr) return storages_->erase(group, std::move(reply));
+  // The machine does not close before the reply, so the storages stay.
+  post_to(eraser_strand_, [self = shared_from_this(), home = node_.get_executor(), group,
+                           reply = std::move(reply)]() mutable {
+    const absl::Status status = self->call_eraser(group);
+    post_to(home, [self = std::move(self), group, status, reply = std::move(reply)]() mutable {
+      status.ok() ? self->storages_->erase(group, std::move(reply)) : reply(status);
+    });
+  });
+}
+
+absl::Status MachineHost::call_eraser(GroupId group) {
   try {
-    if (eraser_ != nullptr) status = eraser_(group);
+    return eraser_(group);
   } catch (const std::exception& thrown) {
-    status = absl::UnknownError(std::string("the function of on_erase() threw: ") + thrown.what());
+    return absl::UnknownError(std::string("the function of on_erase() threw: ") + thrown.what());
   }
-  status.ok() ? storages_->erase(group, std::move(reply)) : reply(status);
 }
 
 void MachineHost::report(GroupId group, const absl::Status& failure) {

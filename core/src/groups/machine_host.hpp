@@ -39,6 +39,7 @@ class MachineHost final : public HostCore,
   void adopt(GroupId group, AdoptedGroup adopted, Done<absl::Status> done) override;
   void inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done) override;
   void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) override;
+  [[nodiscard]] bool knows(GroupId group) const override;
   void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) override;
   void remove(GroupId group, Done<absl::Status> done) override;
   void list(Done<absl::StatusOr<std::vector<GroupLocation>>> done) override;
@@ -78,22 +79,26 @@ class MachineHost final : public HostCore,
   void end_start(const absl::StatusOr<std::vector<GroupId>>& stored, Done<absl::Status> done);
   void fail(const absl::Status& failure);
   void stop_parts();
+  void end_stop(const absl::Status& status);
+  [[nodiscard]] absl::Status call_eraser(GroupId group);
 
   const std::string refusal_;  // Of the options.
   std::atomic<bool> has_member_control_ = false;
+  std::atomic<bool> was_started_ = false;  // Set by the caller, before the strand hears of it.
   std::shared_ptr<Switchboard> board_;
   std::shared_ptr<bool> hangs_ = std::make_shared<bool>(false);  // The shared journal.
   NodeWorkshop workshop_;
   std::unique_ptr<GroupStorages> storages_;  // Null in Phase::kStopped.
   absl::AnyInvocable<absl::Status(GroupId)> eraser_;
+  const Strand eraser_strand_;
   RegularBackups regular_backups_;
   Node<Catalog> node_;
   // Where the state of that node is, from its start on.
   std::shared_ptr<const StateAdapter<Catalog>*> state_;
   std::unique_ptr<AsioRuntime> runtime_;  // Until the machine closes.
   std::unique_ptr<Machine> machine_;      // Until drop().
-  std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning.
-  std::shared_ptr<HostImports> imports_;  // Likewise.
+  std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning and kStopping.
+  std::shared_ptr<HostImports> imports_;  // In Phase::kRunning.
   bool has_read_ = false;                 // No group starts before the catalog was read.
   Phase phase_ = Phase::kNew;
   absl::Status failure_;

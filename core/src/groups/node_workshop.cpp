@@ -49,7 +49,7 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
   if (absl::Status known = check_kind(recipe.kind); !known.ok()) return known;
   NodeParts parts{recipe.group, executor_, options_of(recipe), communicator_of(recipe.group),
                   storages.of(recipe.group, recipe.cluster_id != ClusterId())};
-  if (inherited_.tuning.rests || storages.scrubs()) parts.options.tuning.scrub_bytes_per_second = 0;
+  if (storages.scrubs()) parts.options.tuning.scrub_bytes_per_second = 0;
   try {
     AnyNode node = makers_.at(recipe.kind)(std::move(parts));
     node.core->add(std::make_unique<BudgetShare>(budget_, recipe.group,

@@ -1,4 +1,4 @@
-// `synod groups`: turns a host's answers into tables, and waits for moves and drains.
+// `synod groups`: turns a host's answers into tables, waits for moves and drains, and upgrades.
 #include <algorithm>
 #include <iostream>
 
@@ -16,6 +16,7 @@ namespace {
 // The host answers after this long at the latest. A repeat costs it work, so the waits grow.
 constexpr std::chrono::seconds kFirstWait(2);
 constexpr std::chrono::seconds kLongestWait(16);
+constexpr std::size_t kUpgradesPerLine = 1000;
 
 // A pair such as machine3=heard,copies:5 is an item of a list.
 struct ItemKind {
@@ -166,12 +167,56 @@ Answer see_through(const Call& call) {
   }
 }
 
+// Group 0 first, and then one group of this machine after another, so that few are awake at once.
+Answer upgrade_groups(const Call& call) {
+  using Clock = std::chrono::steady_clock;
+  if (call.words.size() > 2) return {kError, "`groups upgrade` takes no arguments"};
+  Call step = call;
+  step.words = {"groups", "list"};
+  Answer listed = list_groups(step);
+  if (listed.result != kOk) return listed;
+  step.words = {"upgrade"};
+  if (const Answer said = ask_node(step); said.result != kOk) {
+    return {said.result, "group 0: " + said.text};
+  }
+  Words own;
+  for (Json& group : listed.fields["list"]) {
+    const Json& members = group["members"];
+    if (std::count(members.begin(), members.end(), listed.fields["id"]) > 0)
+      own.push_back(group["id"].dump());
+  }
+  Answer answer{kOk, "", {{"failures", Json::array()}}};
+  std::size_t upgraded = 0;
+  Clock::time_point deadline = Clock::now() + call.timeout;
+  for (auto group = own.begin(); group != own.end() && Clock::now() < deadline; ++group) {
+    step.group = *group;
+    const Answer said = ask_node(step);
+    if (said.result == kOk) {
+      deadline = Clock::now() + call.timeout;
+      if (++upgraded % kUpgradesPerLine != 0 || call.json) continue;
+      std::cerr << "synod: " << upgraded << " of " << own.size() << " groups" << std::endl;
+    } else {
+      if (answer.result != kUnknown) answer.result = said.result == kUnknown ? kUnknown : kFailed;
+      answer.fields["failures"].push_back({{"id", value_of("", *group)}, {"failure", said.text}});
+    }
+  }
+  const std::size_t elsewhere = listed.fields["list"].size() - own.size();
+  answer.fields.update(
+      {{"upgraded", upgraded}, {"left", own.size() - upgraded}, {"elsewhere", elsewhere}});
+  answer.text = absl::StrFormat("upgraded=%d left=%d elsewhere=%d", upgraded, own.size() - upgraded,
+                                elsewhere);
+  if (answer.result != kOk)
+    answer.text += "\n" + table_of(answer.fields["failures"], "GROUP", {"failure"});
+  return answer;
+}
+
 }  // namespace
 
 Answer run_groups(const Call& call) {
   const Words& words = call.words;
   if (words.size() == 1) return show_groups(call);
   if (words[1] == "list") return list_groups(call);
+  if (words[1] == "upgrade") return upgrade_groups(call);
   const bool waits =
       (words[1] == "drain" && words.size() == 3) || (words[1] == "move" && words.size() == 5);
   return waits ? see_through(call) : ask_node(call);

@@ -87,7 +87,11 @@ const std::vector<Section> kSections = {
        "It waits, and shows what is left. It fails if copies must stay, or if nothing has moved "
        "for --timeout; the drain then goes on. The machine gets no new work, also after a restart, "
        "until `groups undrain`."},
-      {"groups undrain MACHINE", "Let the machine take its share again."}}},
+      {"groups undrain MACHINE", "Let the machine take its share again."},
+      {"groups upgrade", "Upgrade all groups of this machine.",
+       "It runs `upgrade` for group 0, and then for one group after another. Run it at each "
+       "machine, once all have the new program. It lists the groups that fail, and gives up if "
+       "none has succeeded for --timeout. A repeat is harmless."}}},
     {"Commands for files",
      {{"journal verify DIR|BACKUP", "Check a stopped node's journal, or a backup."},
       {"journal inspect DIR|BACKUP", "Print its content."},

@@ -11,6 +11,7 @@ namespace {
 // With its own storages, a server needs no directory.
 ServeOptions take_server_of(GroupServeOptions& options) {
   if (options.storages != nullptr) options.server.storage = memory();
+  options.server.shutdown_max = options.shutdown_limit();
   return std::move(options.server);
 }
 
@@ -80,6 +81,7 @@ std::optional<int> GroupServerConfig::read(std::vector<std::string> arguments) {
   const std::optional<int> status = server_.read(std::move(arguments));
   is_read_ = true;
   options_.server = std::move(server_.options());
+  options_.shutdown_max = options_.server.shutdown_max;
   return status;
 }
 

@@ -79,6 +79,7 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
   absl::Status prepared = check_for_host(options);
   if (options.storages != nullptr) server.storage = memory();  // So it needs no directory.
   if (options.storages == nullptr) options.storages = shared_journal(server.directory);
+  server.shutdown_max = options.shutdown_limit();
   share_log(server);
 
   const std::uint32_t threads = threads_of(options);

@@ -18,7 +18,8 @@
 namespace synod::groups {
 
 // Except for of_machines(), the host calls it on the strand of group 0, and expects each `done`
-// there, inside the call or later. It destroys this object after all nodes have stopped.
+// there, inside the call or later. A call that blocks stalls every group. The host destroys this
+// object after all nodes have stopped.
 class GroupStorages {
  public:
   // Gets the result of start().
@@ -42,7 +43,8 @@ class GroupStorages {
   // Called once, before start().
   // NOLINTNEXTLINE(performance-unnecessary-value-param): an override keeps them.
   virtual void attach(StorageHooks /*hooks*/) {}
-  // Whether it checks the data of all groups by itself, so that their nodes need not.
+  // Whether it checks the data of all groups by itself, so that their nodes need not. If not, each
+  // node scrubs its own storage, also at rest.
   [[nodiscard]] virtual bool scrubs() const { return false; }
   // For HostStatus::storage.
   [[nodiscard]] virtual StorageStatus status() const { return {}; }
@@ -57,7 +59,8 @@ class GroupStorages {
 [[nodiscard]] std::unique_ptr<GroupStorages> shared_journal(const std::string& directory,
                                                             Copies copies = Copies::kMayBeOld);
 // Keeps a synod::journal() for each group, in the folders "0", "1", … of `directory`. Each takes a
-// thread, descriptors and a segment, so this suits a few groups.
+// thread, descriptors and a segment, and erasing one blocks the strand of group 0. So this suits a
+// few groups.
 [[nodiscard]] std::unique_ptr<GroupStorages> journals(std::string directory,
                                                       Copies copies = Copies::kMayBeOld);
 

@@ -11,6 +11,10 @@
 //
 // Calls take completion tokens, and may come from any thread, as those of a Node. They ignore
 // cancellations. Those about one group end by the time-outs of HostOptions::machines.
+//
+// Nothing may block the strand of group 0: the messages, writes and clients of all groups pass it.
+// It runs the functions of define(), the host's decorations, and each completion that has no
+// executor of its own.
 #pragma once
 
 #include <chrono>
@@ -46,7 +50,8 @@ class Host {
 
   // Says how to make the node of a group of this kind: `Node<S> make(NodeParts)`. It may decorate
   // the node, but must not start it. It runs on the strand of group 0, each time this machine
-  // begins to run such a group. If it throws, the group fails here. Each kind has one definition.
+  // begins to run such a group, so it must be quick. If it throws, the group fails here. Each kind
+  // has one definition.
   template <std::invocable<NodeParts> Make>
   void define(const std::string& kind, Make make) {
     using Typed = std::invoke_result_t<Make&, NodeParts>;
@@ -65,8 +70,9 @@ class Host {
     return reference;
   }
   // Erases what the application keeps of a group on this machine, such as its database. The host
-  // calls it on the strand of group 0 when the group is removed or has moved away, after the node
-  // has stopped. It calls it again after an error or a crash, until it has erased the storage.
+  // calls it when the group is removed or has moved away, after the node has stopped, and again
+  // after an error or a crash, until it has erased the storage. It runs on a strand of its own, for
+  // one group at a time. If it blocks, it takes one thread of the executor, and delays a shutdown.
   void on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
     core_->on_erase(std::move(eraser));
   }

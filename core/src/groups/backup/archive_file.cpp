@@ -38,7 +38,27 @@ ArchiveFile::~ArchiveFile() {
   if (is_unfinished_) files_.remove(kUnfinishedArchive, [](const absl::Status& /*status*/) {});
 }
 
+ArchiveFile::Done ArchiveFile::as_operation(Done done) {
+  is_busy_ = true;
+  return [this, done = std::move(done)](const absl::Status& status) mutable {
+    is_busy_ = false;
+    closed_ != nullptr ? discard() : done(status);
+  };
+}
+
+void ArchiveFile::close(Done done) {
+  closed_ = std::move(done);
+  if (!is_busy_) discard();
+}
+
+void ArchiveFile::discard() {
+  Done done = std::exchange(closed_, nullptr);
+  if (!std::exchange(is_unfinished_, false)) return done(absl::OkStatus());
+  files_.remove(kUnfinishedArchive, std::move(done));
+}
+
 void ArchiveFile::open(Done done) {
+  done = as_operation(std::move(done));
   files_.lock([this, done = std::move(done)](const absl::Status& status) mutable {
     if (absl::IsFailedPrecondition(status)) {
       return done(absl::FailedPreconditionError(
@@ -51,7 +71,7 @@ void ArchiveFile::open(Done done) {
   });
 }
 
-void ArchiveFile::flush(Done done) { write(false, std::move(done)); }
+void ArchiveFile::flush(Done done) { write(false, as_operation(std::move(done))); }
 
 // It syncs often, so that a journal on the same disk does not wait behind gigabytes.
 void ArchiveFile::write(bool syncs, Done done) {
@@ -68,12 +88,14 @@ void ArchiveFile::take_over(GroupId group, const Backup& backup, Done done) {
   encoder_.begin(
       {BlockKind::kSnapshot, group, backup.round, backup.bytes - journal_format::kHeaderBytes});
   copied_checksum_ = 0;
-  copy_part(std::filesystem::path(backup.path).filename(), 0, backup.bytes, std::move(done));
+  copy_part(std::filesystem::path(backup.path).filename(), 0, backup.bytes,
+            as_operation(std::move(done)));
 }
 
 void ArchiveFile::copy_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
                             Done done) {
   const auto changed = [name] { return absl::DataLossError("scratch/" + name + " has changed"); };
+  if (closed_ != nullptr) return done(absl::CancelledError());
   if (offset == size) {
     encoder_.end();
     return copied_checksum_ == expected_checksum_ ? clear_scratch(std::move(done))
@@ -92,9 +114,10 @@ void ArchiveFile::copy_part(const std::string& name, std::uint64_t offset, std::
     }
     copied_checksum_ = crc32c(part, copied_checksum_);
     encoder_.extend(part);
-    flush([this, name, end, size, done = std::move(done)](const absl::Status& status) mutable {
-      status.ok() ? copy_part(name, end, size, std::move(done)) : done(status);
-    });
+    write(false,
+          [this, name, end, size, done = std::move(done)](const absl::Status& status) mutable {
+            status.ok() ? copy_part(name, end, size, std::move(done)) : done(status);
+          });
   };
   scratch_->read_part(name, offset, end - offset, std::move(copy));
 }
@@ -110,13 +133,14 @@ void ArchiveFile::clear_scratch(Done done) {
 }
 
 void ArchiveFile::finish(ClusterId cluster, bool is_partial, std::uint32_t keep, Done done) {
+  done = as_operation(std::move(done));
   encoder_.add({BlockKind::kEnd});
   const std::string stem = "backup-" + to_string(cluster) + "-groups";
   write(true, [=, this, done = std::move(done)](const absl::Status& status) mutable {
     if (!status.ok()) return done(status);
     if (is_partial) {
       name_ = "partial-" + stem;
-      return files_.rename(kUnfinishedArchive, name_, std::move(done));
+      return give_name(std::move(done));
     }
     files_.list([this, stem, keep,
                  done = std::move(done)](absl::StatusOr<std::vector<std::string>> names) mutable {
@@ -124,6 +148,14 @@ void ArchiveFile::finish(ClusterId cluster, bool is_partial, std::uint32_t keep,
                  : done(names.status());
     });
   });
+}
+
+void ArchiveFile::give_name(Done done) {
+  files_.rename(kUnfinishedArchive, name_,
+                [this, done = std::move(done)](const absl::Status& status) mutable {
+                  is_unfinished_ = !status.ok();
+                  done(status);
+                });
 }
 
 void ArchiveFile::rename(std::vector<std::string> names, const std::string& prefix,
@@ -137,8 +169,7 @@ void ArchiveFile::rename(std::vector<std::string> names, const std::string& pref
   if (!names.empty() && !absl::SimpleAtoi(names.back().substr(prefix.size()), &last)) last = 0;
   name_ = absl::StrCat(prefix, absl::Dec(last + 1, absl::kZeroPad10));
   names.resize(names.size() - std::min<std::size_t>(names.size(), keep - 1));
-  files_.rename(
-      kUnfinishedArchive, name_,
+  give_name(
       [this, old = std::move(names), done = std::move(done)](const absl::Status& status) mutable {
         status.ok() ? remove_files(files_, old, std::move(done)) : done(status);
       });

@@ -14,7 +14,8 @@
 namespace synod::groups {
 
 // The file gets a backup's name only when it is whole and synced, and older backups go only after
-// that. One operation at a time. The destructor waits for the current write, and drops its `done`.
+// that. One operation at a time. Unless close() has ended, the destructor waits for the disk, and
+// drops `done`.
 class ArchiveFile {
  public:
   using Done = FileSystem::Done;
@@ -34,15 +35,20 @@ class ArchiveFile {
   void take_over(GroupId group, const Backup& backup, Done done);
   // A partial backup replaces the last partial one, and nothing else.
   void finish(ClusterId cluster, bool is_partial, std::uint32_t keep, Done done);
+  // The last call, also during an operation. It lets that end, and removes an unfinished file.
+  void close(Done done);
 
   // Valid after finish().
   [[nodiscard]] std::string path() const { return directory_ + "/" + name_; }
   [[nodiscard]] std::uint64_t size() const { return written_; }
 
  private:
+  [[nodiscard]] Done as_operation(Done done);
+  void discard();
   void write(bool syncs, Done done);
   void copy_part(const std::string& name, std::uint64_t offset, std::uint64_t size, Done done);
   void clear_scratch(Done done);
+  void give_name(Done done);
   void rename(std::vector<std::string> names, const std::string& prefix, std::uint32_t keep,
               Done done);
 
@@ -54,6 +60,8 @@ class ArchiveFile {
   std::uint32_t copied_checksum_ = 0;
   std::uint32_t expected_checksum_ = 0;
   bool is_unfinished_ = false;
+  bool is_busy_ = false;
+  Done closed_;  // From close() on.
   std::string name_;
   std::unique_ptr<PosixFileSystem> scratch_;
   PosixFileSystem files_;

@@ -14,11 +14,8 @@ constexpr std::uint64_t kSmallSnapshotBytesMax = 512u << 10;
 
 }  // namespace
 
-BackupRun::BackupRun(HostParts host, Runtime& runtime, BackupWish wish)
-    : host_(std::move(host)),
-      wish_(std::move(wish)),
-      at_work_(kept_at_work(host_.strand)),
-      file_(wish_.directory, runtime) {}
+BackupRun::BackupRun(HostParts host, ArchiveFile& file, BackupWish wish)
+    : host_(std::move(host)), wish_(std::move(wish)), file_(file) {}
 
 template <class Result, class... Given>
 Reply<Result> BackupRun::then(void (BackupRun::*method)(const Result&, const Given&...),

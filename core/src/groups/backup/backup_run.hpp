@@ -25,7 +25,8 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
  public:
   using Done = Reply<absl::StatusOr<Backup>>;
 
-  BackupRun(HostParts host, Runtime& runtime, BackupWish wish);
+  // `file` is new, and outlives this object.
+  BackupRun(HostParts host, ArchiveFile& file, BackupWish wish);
 
   // `done` may release the object.
   void start(Done done);
@@ -59,9 +60,7 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
 
   HostParts host_;
   BackupWish wish_;
-  asio::any_io_executor
-      at_work_;  // The context has nothing else to wait for while a thread writes.
-  ArchiveFile file_;
+  ArchiveFile& file_;
   Done done_;
   ClusterId identity_;
   RoundNum round_;

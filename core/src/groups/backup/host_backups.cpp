@@ -62,16 +62,26 @@ void HostBackups::back_up(BackupWish wish, BackupRun::Done done) {
 }
 
 void HostBackups::start_next() {
-  if (run_ != nullptr || requests_.empty()) return;
-  run_ = std::make_shared<BackupRun>(host_, runtime_, requests_.front().wish);
-  // The run must be gone, and its directory unlocked, before the caller hears of the backup.
-  run_->start([this](absl::StatusOr<Backup> result) {
+  if (file_ != nullptr || requests_.empty()) return;
+  at_work_ = kept_at_work(host_.strand);
+  file_ = std::make_unique<ArchiveFile>(requests_.front().wish.directory, runtime_);
+  run_ = std::make_shared<BackupRun>(host_, *file_, requests_.front().wish);
+  run_->start([this](absl::StatusOr<Backup> result) { end_run(std::move(result)); });
+}
+
+// The file must be gone, and its directory unlocked, before the caller hears of the backup.
+void HostBackups::end_run(absl::StatusOr<Backup> result) {
+  if (std::exchange(run_, nullptr) == nullptr) return;
+  file_->close([this, result = std::move(result)](const absl::Status& /*removed*/) mutable {
     runtime_.post([this, result = std::move(result)]() mutable { on_ended(std::move(result)); });
   });
 }
 
 void HostBackups::on_ended(absl::StatusOr<Backup> result) {
-  run_.reset();
+  file_.reset();
+  at_work_.reset();
+  if (stopped_ != nullptr) return std::exchange(stopped_, nullptr)();
+  if (requests_.empty()) return;  // stop() has answered them.
   Request request = std::move(requests_.front());
   requests_.pop_front();
   const std::string& directory = request.wish.directory;
@@ -94,11 +104,17 @@ void HostBackups::on_ended(absl::StatusOr<Backup> result) {
 }
 
 void HostBackups::stop() {
-  run_.reset();
+  runtime_.rest();
+  end_run(absl::CancelledError());
   for (Request& request : std::exchange(requests_, {})) {
     if (request.done == nullptr) continue;
     request.done(absl::CancelledError("the host was shut down before the backup was whole"));
   }
+}
+
+void HostBackups::wait_stopped(Task done) {
+  if (file_ == nullptr) return done();
+  stopped_ = std::move(done);
 }
 
 }  // namespace synod::groups

@@ -31,8 +31,11 @@ class HostBackups {
 
   void back_up(BackupWish wish, BackupRun::Done done);
   [[nodiscard]] const BackupStatus& status() const { return status_; }
-  // Ends all backups. No call may follow.
+  // Ends all backups. None may be asked for afterwards.
   void stop();
+  // After stop(): calls `done` when the destructor need not wait for a disk. It may destroy this
+  // object.
+  void wait_stopped(Task done);
 
  private:
   struct Request {
@@ -42,6 +45,7 @@ class HostBackups {
 
   void follow_schedule();
   void start_next();
+  void end_run(absl::StatusOr<Backup> result);
   void on_ended(absl::StatusOr<Backup> result);
 
   HostParts host_;
@@ -51,7 +55,11 @@ class HostBackups {
   std::future<std::optional<BackupSchedule::Time>> newest_;  // Until the schedule has begun.
   BackupStatus status_;
   std::deque<Request> requests_;  // The first one runs.
+  // The context has nothing else to wait for while a thread writes.
+  std::optional<asio::any_io_executor> at_work_;
+  std::unique_ptr<ArchiveFile> file_;  // From the start of a run until it is closed.
   std::shared_ptr<BackupRun> run_;
+  Task stopped_;
 };
 
 }  // namespace synod::groups

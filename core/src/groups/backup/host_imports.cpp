@@ -1,5 +1,6 @@
 #include "groups/backup/host_imports.hpp"
 
+#include <chrono>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -39,8 +40,20 @@ std::string HostImports::path() const {
   return storages_.imports_folder() + "/" + import_name(waiting_.front());
 }
 
-absl::Status HostImports::read_file() {
-  absl::StatusOr<ImportFile> file = read_import(path());
+bool HostImports::has_read_file() {
+  if (reading_.valid()) return reading_.wait_for(Duration::zero()) == std::future_status::ready;
+  std::promise<absl::StatusOr<ImportFile>> read;
+  reading_ = read.get_future();
+  auto job = [file = path(), read = std::move(read)]() mutable -> posix::SideThread::Report {
+    read.set_value(read_import(file));
+    return [] {};
+  };
+  if (!reader_.add(std::move(job))) reading_ = {};
+  return false;
+}
+
+absl::Status HostImports::take_file() {
+  absl::StatusOr<ImportFile> file = reading_.get();
   if (!file.ok()) return file.status();
   const NodeOptions& own = host_.workshop.inherited();
   const ImportLabel& label = file->label;
@@ -65,8 +78,10 @@ absl::Status HostImports::read_file() {
 
 void HostImports::begin_attempt() {
   if (waiting_.empty()) return;
-  if (const absl::Status read = batch_.has_value() ? absl::OkStatus() : read_file(); !read.ok()) {
-    return end_file(read);
+  if (!batch_.has_value()) {
+    if (!has_read_file())
+      return runtime_.wake_at(runtime_.now().after(std::chrono::milliseconds(10)));
+    if (const absl::Status taken = take_file(); !taken.ok()) return end_file(taken);
   }
   adoption_.attempt = system_seed() | 1;
   adoption_.is_stored = false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,6 +10,7 @@
 #include "groups/backup/host_parts.hpp"
 #include "groups/backup/import_file.hpp"
 #include "groups/catalog/changes.hpp"
+#include "host/posix/side_thread.hpp"
 
 namespace synod::groups {
 
@@ -26,7 +28,9 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   template <class Result = absl::Status>
   [[nodiscard]] Reply<Result> then(void (HostImports::*method)());
   [[nodiscard]] std::string path() const;
-  [[nodiscard]] absl::Status read_file();
+  // Begins to read it, unless that is under way.
+  [[nodiscard]] bool has_read_file();
+  [[nodiscard]] absl::Status take_file();
   void begin_attempt();
   void on_recorded(const absl::Status& status);
   void load_storage();
@@ -41,6 +45,8 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   GroupStorages& storages_;
   AsioRuntime runtime_;
   std::deque<GroupId> waiting_;  // The first one is under way.
+  posix::SideThread reader_;
+  std::future<absl::StatusOr<ImportFile>> reading_;
   Adoption adoption_;
   std::optional<WriteBatch> batch_;
   SnapshotPtr snapshot_;

@@ -13,6 +13,8 @@ namespace {
 using client_detail::ClientRouter;
 
 constexpr std::size_t kWaitingCallsMax = 16'384;
+// Past this, only groups that the catalog knows are looked up.
+constexpr std::size_t kOpenQuestionsMax = 16'384;
 
 // After an error that is no verdict, the client asks another machine.
 HostCore::Done<absl::Status> answering(GroupCall call) {
@@ -62,9 +64,14 @@ void GroupDispatcher::route(const client_detail::Request& request, ClientRouter:
   GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply)};
   if (!target.has_value()) return refuse_name(call);
   if (target->group == GroupId(0)) return obey(std::move(call), check);
+  if (waiting_.size() >= kOpenQuestionsMax && !host_->knows(target->group)) {
+    return call.refuse(AppendErrorKind::kOverloaded, "too many unknown groups are being looked up");
+  }
   make_room();
   const auto [waiting, is_new] = waiting_.try_emplace(target->group);
+  if (waiting->second.calls.empty()) waiting->second.since = arrivals_;
   waiting->second.calls.push_back(std::move(call));
+  ++arrivals_;
   ++waiting_calls_;
   if (is_new) locate(target->group);
 }
@@ -101,11 +108,12 @@ void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
   host_->create(order.group, std::move(plan), answering(std::move(call)));
 }
 
-// Calls for a group that runs hardly wait, so this hits those for unknown and starting groups.
+// Calls for a group that runs hardly wait, so it spares the groups whose calls are all recent.
 void GroupDispatcher::make_room() {
   if (waiting_calls_ < kWaitingCallsMax) return;
-  waiting_calls_ = 0;
   for (auto& [group, waiting] : waiting_) {
+    if (arrivals_ - waiting.since <= kWaitingCallsMax / 2) continue;
+    waiting_calls_ -= waiting.calls.size();
     waiting.asked_for = 0;
     for (GroupCall& call : std::exchange(waiting.calls, {})) {
       call.refuse(AppendErrorKind::kOverloaded,
@@ -153,6 +161,7 @@ void GroupDispatcher::on_located(GroupId group, const absl::StatusOr<GroupLocati
 // without the group. So a call that came later needs a read of its own.
 void GroupDispatcher::on_absent(GroupId group, const absl::Status& status) {
   const std::size_t asked_for = waiting_.at(group).asked_for;
+  const std::uint64_t since = waiting_.at(group).since;
   GroupCalls calls = take(group);
   const auto later = calls.begin() + static_cast<std::ptrdiff_t>(asked_for);
   std::for_each(calls.begin(), later,
@@ -160,6 +169,7 @@ void GroupDispatcher::on_absent(GroupId group, const absl::Status& status) {
   if (later == calls.end()) return;
   waiting_calls_ += calls.size() - asked_for;
   std::move(later, calls.end(), std::back_inserter(waiting_[group].calls));
+  waiting_.at(group).since = since;
   locate(group);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -34,6 +35,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   struct Waiting {
     GroupCalls calls;
     std::size_t asked_for = 0;  // So many of them came before the host was asked.
+    std::uint64_t since = 0;    // `arrivals_` when the first of them came.
   };
 
   void refuse_name(GroupCall& call) const;
@@ -57,6 +59,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   std::map<std::string, GroupPort::ServiceMaker> makers_;  // By kind.
   std::map<GroupId, Waiting> waiting_;
   std::size_t waiting_calls_ = 0;
+  std::uint64_t arrivals_ = 0;
 };
 
 }  // namespace synod::groups

@@ -82,6 +82,7 @@ class HostRecovery {
   std::string plan_group(GroupId group);
   [[nodiscard]] absl::StatusOr<SalvagedGroup> salvage(GroupId group) const;
   void report(GroupId group, const SalvagedGroup& salvaged);
+  void begin_empty(GroupId group, const std::string& machines);
   absl::Status write(const std::string& into);
 
   const GroupRecovery& call_;
@@ -183,6 +184,17 @@ void HostRecovery::report(GroupId group, const SalvagedGroup& salvaged) {
   print(log.holes, "are missing");
 }
 
+// The recovered catalog may end between the creation and the founding.
+void HostRecovery::begin_empty(GroupId group, const std::string& machines) {
+  const std::string why =
+      "the catalog ends before its founding, and no source of a member holds it. If it has served, "
+      "add a newer source, or name it in --give-up. " +
+      machines;
+  output_.print_line("- Warning: " + groups::describe(group) + " begins empty: " + why + ".");
+  output_.add("empty", {{"group", group.value()}, {"what", why}});
+  changes_.emplace_back(groups::Restoration{group, survivor_, ClusterId()});
+}
+
 std::string HostRecovery::plan_group(GroupId group) {
   const groups::GroupRecord* const record = catalog_.catalog().find(group);
   bool is_missing = true;
@@ -195,13 +207,13 @@ std::string HostRecovery::plan_group(GroupId group) {
       return {};
     }
     is_missing = absl::IsNotFound(salvaged.status());
-    if (is_missing && record->identity == ClusterId()) {  // It has never served.
-      changes_.emplace_back(groups::Restoration{group, survivor_, ClusterId()});
+    std::string machines = "Its machines were";
+    for (const Member& member : record->members) machines += " " + to_string(member.id);
+    if (is_missing && record->identity == ClusterId()) {
+      begin_empty(group, machines);
       return {};
     }
-    why = std::string(salvaged.status().message());
-    why += ". Its machines were";
-    for (const Member& member : record->members) why += " " + to_string(member.id);
+    why = std::string(salvaged.status().message()) + ". " + machines;
   }
   if (!call_.given_up.contains(group.value()) && !(is_missing && call_.gives_up_missing))
     return why;

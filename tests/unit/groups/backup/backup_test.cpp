@@ -1,4 +1,9 @@
 // Backups of hosts, and recoveries from backups and from directories.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <csignal>
+
 #include "unit/groups/backup/stored_hosts.hpp"
 
 namespace synod::groups::test {
@@ -78,6 +83,17 @@ TEST_F(HostRecover, DirectoriesGiveTheLastEntriesAlsoAfterDamageAndAViolation) {
   start(1);
   EXPECT_EQ(add(1, 1, "!"), 4u);
   EXPECT_EQ(add(1, 2, "!"), kLarge + 4);
+}
+
+TEST_F(HostRecover, AGroupThatBeginsEmptyIsNamed) {
+  start_all();
+  create(1, "fixed", {1, 3});
+  add(1, 1, "one");
+  stop(3);
+  create(2, "fixed", {2, 3});
+  const std::string backup = back_up(2).value().path;
+  EXPECT_TRUE(tool_says({"recover", backup, "--give-up", "1"}, 0, "group 2 begins empty"));
+  EXPECT_THAT(printed_, HasSubstr("Its machines were 2 3"));
 }
 
 // The steps of docs/how-to/groups-backups.md.
@@ -172,6 +188,31 @@ TEST_F(HostBackup, AShutdownEndsABackupThatWaits) {
   auto waiting = async_back_up(host(1), path(1, "backups"), {}, asio::use_future);
   stop(1);
   EXPECT_TRUE(absl::IsCancelled(waiting.get().status()));
+  EXPECT_FALSE(fs::exists(path(1, "backups/backup.new")));
+}
+
+// A lease on the directory's lock makes the thread that opens it wait, as a hung disk would.
+TEST_F(HostBackup, AHungDiskHoldsUpOnlyTheEndOfAShutdown) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  const auto running = node(1, 1);
+  ASSERT_TRUE(back_up(1).ok());
+  const int lock = ::open(path(1, "backups/lock").c_str(), O_RDONLY | O_CLOEXEC);
+  ASSERT_GE(lock, 0);
+  if (::fcntl(lock, F_SETSIG, SIGURG) != 0 || ::fcntl(lock, F_SETLEASE, F_WRLCK) != 0) {
+    ::close(lock);
+    GTEST_SKIP() << "this file system has no leases";
+  }
+  auto hung = async_back_up(host(1), path(1, "backups"), {}, asio::use_future);
+  await([&] { return ::fcntl(lock, F_GETLEASE) != F_WRLCK; });
+  auto stopped = host(1).async_shut_down(asio::use_future);
+  EXPECT_TRUE(absl::IsCancelled(hung.get().status()));
+  running->async_wait_stopped(asio::use_future).wait();
+  host(1).async_status(asio::use_future).wait();
+  EXPECT_EQ(stopped.wait_for(Duration::zero()), std::future_status::timeout);
+  ::close(lock);
+  EXPECT_TRUE(stopped.get().ok());
   EXPECT_FALSE(fs::exists(path(1, "backups/backup.new")));
 }
 

@@ -1,4 +1,5 @@
 // What the port of a host serves, and what it refuses.
+#include "groups/client/group_dispatcher.hpp"
 #include "unit/groups/client/served_hosts.hpp"
 
 namespace synod::groups::test {
@@ -34,6 +35,38 @@ TEST_F(GroupPortTest, RequestsForUnknownGroupsAppendNothingToTheCatalog) {
   for (std::uint64_t group = 2; group < 2000; ++group) totals.push_back(deposit(client, group));
   for (auto& total : totals) ASSERT_TRUE(absl::IsNotFound(total.get().status()));
   EXPECT_LT(applied(), before + 100);
+}
+
+// Its executor never runs, so all calls wait.
+class FloodedDispatcherTest : public ::testing::Test {
+ protected:
+  void send(std::uint64_t group) {
+    client_detail::Request request;
+    request.name = "shop/" + std::to_string(group);
+    dispatcher_->route(
+        request, [] { return std::string(); },
+        [this, group](const auto&... /*answer*/) { ++refused_[group]; });
+  }
+
+  std::map<std::uint64_t, int> refused_;
+
+ private:
+  asio::io_context io_;
+  Host host_{io_.get_executor(), {.machines = {.cluster = "shop"}}, tcp("127.0.0.1:0"), memories()};
+  std::shared_ptr<GroupDispatcher> dispatcher_ =
+      std::make_shared<GroupDispatcher>(host_, GroupPortOptions());
+};
+
+TEST_F(FloodedDispatcherTest, SparesTheGroupsWhoseCallsAreRecent) {
+  for (int count = 0; count < 16'000; ++count) send(7);
+  for (int count = 0; count < 1'000; ++count) send(1);
+  EXPECT_EQ(refused_[7], 16'000);
+  EXPECT_EQ(refused_[1], 0);
+}
+
+TEST_F(FloodedDispatcherTest, LooksUpALimitedNumberOfUnknownGroups) {
+  for (std::uint64_t group = 1; group <= 16'385; ++group) send(group);
+  EXPECT_THAT(refused_, ::testing::ElementsAre(::testing::Pair(16'385u, 1)));
 }
 
 TEST_F(GroupPortTest, WaitsForAGroupThatStarts) {

@@ -56,6 +56,53 @@ TEST_F(HostPartsTest, a_host_refuses_the_directory_of_a_single_node) {
   EXPECT_FALSE(std::filesystem::exists(directory_of(1) + "/machines"));
 }
 
+TEST_F(HostPartsTest, a_node_scrubs_unless_the_storages_do) {
+  storages_ = [this](const std::string& directory) {
+    return directory == directory_of(1) ? journals(directory) : shared_journal(directory);
+  };
+  const auto rates = std::make_shared<std::array<std::atomic<std::uint64_t>, 3>>();
+  prepare_ = [rates](std::uint64_t id, Host& made) {
+    made.define("watched", [rates, id](NodeParts parts) {
+      rates->at(id - 1) = parts.options.tuning.scrub_bytes_per_second;
+      return parts.make<Account>();
+    });
+  };
+  start_all();
+  ASSERT_EQ(create(1, 1, plan_of("watched", {1, 2})), ok());
+  for (const std::uint64_t id : {1u, 2u}) ASSERT_EQ(try_open(id, 1).status(), ok());
+  EXPECT_EQ(rates->at(0).load(), Tuning().scrub_bytes_per_second);
+  EXPECT_EQ(rates->at(1).load(), 0u);
+}
+
+TEST_F(HostPartsTest, groups_work_while_the_eraser_blocks) {
+  founders_ = 1;
+  adjust_ = [](HostOptions& options) { options.machines.found_alone = true; };
+  const auto entered = std::make_shared<std::promise<void>>();
+  std::future<void> is_erasing = entered->get_future();
+  std::promise<void> released;
+  make(1).on_erase([entered, release = released.get_future()](GroupId /*group*/) {
+    entered->set_value();
+    release.wait();
+    return ok();
+  });
+  ASSERT_EQ(host(1).async_start(asio::use_future).get(), ok());
+  for (const std::uint64_t group : {1u, 2u})
+    ASSERT_EQ(create(1, group, plan_of("account", {1})), ok());
+  ASSERT_EQ(deposit(1, 1, 1), 1);
+  auto removed = host(1).async_remove(GroupId(1), asio::use_future);
+  is_erasing.wait();
+  EXPECT_EQ(deposit(1, 2, 5), 5);
+  released.set_value();
+  EXPECT_EQ(removed.get(), ok());
+}
+
+TEST(HostDeathTest, a_decoration_after_the_start_is_always_caught) {
+  asio::io_context io;
+  Host host(io.get_executor(), {}, tcp("127.0.0.1:0"), memories());
+  host.async_start([](const absl::Status& /*status*/) {});
+  EXPECT_DEATH(host.decorate(std::make_unique<MemberControl>()), "before the host starts");
+}
+
 // It has only the calls that every communicator must have, and loses each seventh message.
 class ForgetfulCourier final : public Communicator {
  public:

@@ -64,6 +64,13 @@ TEST_F(GroupServerTest, the_hooks_run_in_order_and_reach_the_groups) {
   EXPECT_THAT(lines_, Contains("serving clients at its own port"));
 }
 
+TEST_F(GroupServerTest, a_shutdown_may_take_longer_than_that_of_one_node) {
+  options_.server.shutdown_max = std::chrono::seconds(2);
+  EXPECT_EQ(options_.shutdown_limit().count(), 2);
+  options_.server = {};
+  EXPECT_EQ(options_.shutdown_limit().count(), 60);
+}
+
 TEST_F(GroupServerTest, it_refuses_the_storage_of_one_node) {
   options_.storages = nullptr;
   options_.server.storage = memory();

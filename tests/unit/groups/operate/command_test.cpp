@@ -81,6 +81,19 @@ TEST_F(HostCommandTest, ShowsTablesAndJsonAndWaitsForTheGroups) {
   EXPECT_THAT(local("help groups"), HasSubstr("synod groups drain MACHINE"));
 }
 
+TEST_F(HostCommandTest, UpgradesTheGroupsOfItsMachineAndNamesThoseThatFail) {
+  local("groups create 1..3 account");
+  local("groups create 4 account on 2,3");
+  EXPECT_EQ(local("wait"), "healthy\n");
+  ask_until(1, "group 2 status", " resting=yes ");
+  EXPECT_EQ(local("groups upgrade"), "upgraded=3 left=0 elsewhere=1\n");
+  fail_at_machine_1(5);
+  local("groups create 6 account on 1");
+  ASSERT_EQ(try_open(1, 6).status(), ok());
+  EXPECT_THAT(local("groups upgrade", 1),
+              HasSubstr("upgraded=4 left=1 elsewhere=1\nGROUP  FAILURE\n5 "));
+}
+
 TEST_F(HostCommandTest, DrainsAMachineAndSaysWhatStays) {
   local("groups create 1..3 movable copies 2");
   for (std::uint64_t id = 1; id <= 3; ++id) {

@@ -48,6 +48,8 @@ class HostCore {
   // As open(), but it gives the node as soon as there is one, also one that has failed.
   virtual void inspect(GroupId group, Done<absl::StatusOr<NodeCorePtr>> done) = 0;
   virtual void open(GroupId group, Done<absl::StatusOr<AnyNode>> done) = 0;
+  // Whether this machine's catalog has the group now. Only on the strand of group 0.
+  [[nodiscard]] virtual bool knows(GroupId group) const = 0;
   virtual void locate(GroupId group, Done<absl::StatusOr<GroupLocation>> done) = 0;
   virtual void remove(GroupId group, Done<absl::Status> done) = 0;
   virtual void list(Done<absl::StatusOr<std::vector<GroupLocation>>> done) = 0;

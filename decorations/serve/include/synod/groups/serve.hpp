@@ -14,6 +14,7 @@
 // synod/groups/config.hpp adds flags and a configuration file. See docs/how-to/groups.md.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -71,6 +72,13 @@ struct GroupServeOptions {
   bool clients_change_groups = false;
   // Null: shared_journal(server.directory).
   std::unique_ptr<GroupStorages> storages = nullptr;
+  // Takes the place of `server.shutdown_max` while that has its default, which is for one node.
+  std::chrono::seconds shutdown_max = std::chrono::seconds(60);
+
+  // The limit that applies.
+  [[nodiscard]] std::chrono::seconds shutdown_limit() const {
+    return server.shutdown_max == ServeOptions().shutdown_max ? shutdown_max : server.shutdown_max;
+  }
 };
 // The limit of GroupServeOptions::threads.
 inline constexpr std::uint32_t kThreadsMax = 1024;
