@@ -41,8 +41,9 @@ void NodeWorkshop::define(std::string kind, NodeMaker maker) {
 
 absl::Status NodeWorkshop::check_kind(const std::string& kind) const {
   if (makers_.contains(kind)) return absl::OkStatus();
-  return absl::InvalidArgumentError("this program has no Host::define() for the kind \"" + kind +
-                                    "\"");
+  std::string text = "this program has no kind \"" + kind + "\". It defines";
+  for (const auto& [name, maker] : makers_) text.append(" \"").append(name).append("\"");
+  return absl::InvalidArgumentError(makers_.empty() ? text + " none" : text);
 }
 
 absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorages& storages) {

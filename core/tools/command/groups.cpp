@@ -113,9 +113,12 @@ std::string overview_text(Json fields) {
     text += "\n\n" + table_of(fields["moves"], "MOVE OF", {"from", "to", "state"});
   }
   if (!fields["list"].empty()) {
-    text += "\n\n" + table_of_groups(fields["list"]) + "\n(the worst " +
-            std::to_string(fields["list"].size()) + " of " + field("groups_here") +
-            "; `synod groups list` shows all)";
+    text += "\n\n" + table_of_groups(fields["list"]);
+    const std::string shown = std::to_string(fields["list"].size());
+    if (shown != field("groups_here")) {
+      text += "\n(the worst " + shown + " of " + field("groups_here") +
+              "; `synod groups list` shows all)";
+    }
   }
   if (fields["groups_trouble"].is_string()) text += "\n\ntrouble: " + field("groups_trouble");
   return text;

@@ -12,6 +12,7 @@
 #include "client/admin/admin_commands.hpp"
 #include "groups/admin/census_lines.hpp"
 #include "groups/admin/groups_commands.hpp"
+#include "groups/admin/removal_guard.hpp"
 
 namespace synod::groups {
 namespace {
@@ -46,6 +47,7 @@ void run_at_host(const HostCorePtr& host, std::vector<std::string> words, LineDo
   const std::string verb = words.empty() ? "" : words.front();
   if (verb == "groups") return run_groups_command(host, std::move(words), std::move(done));
   if (verb == "status" && words.size() == 1) return tell_host_status(host, std::move(done));
+  if (verb == "member") return run_member_command(host, std::move(words), std::move(done));
   if (verb == "help") return tell_host_commands(host, std::move(done));
   if (verb == "backup") {
     return back_up_host(host, command_of(std::move(words), {kBackupForm}, std::move(done)));

@@ -56,6 +56,15 @@ std::string row_of(const Census& census, std::size_t place) {
          (failure.empty() ? "" : ",failure:" + as_part(failure));
 }
 
+// If no member runs, no machine reports the group as its own.
+std::string condition_elsewhere(const Census& census, const GroupLocation& group) {
+  const bool is_heard =
+      std::ranges::any_of(census.status.placement.machines, [&](const MachineStatus& machine) {
+        return machine.is_heard && std::ranges::count(group.members, machine.id) > 0;
+      });
+  return is_heard ? "elsewhere" : "unheard";
+}
+
 class PageOfGroups {
  public:
   explicit PageOfGroups(const Census& census)
@@ -120,10 +129,10 @@ std::string page_of_cluster(const Census& census, std::span<const GroupLocation>
   for (const GroupLocation& each : all) {
     if (each.group <= after) continue;
     const auto found = std::ranges::lower_bound(own, each.group, {}, &GroupStatus::id);
-    const std::string row =
-        found != own.end() && found->id == each.group
-            ? row_of(census, static_cast<std::size_t>(found - own.begin()))
-            : row_head(each.group, "elsewhere", each.kind, each.members, each.leader);
+    const std::string row = found != own.end() && found->id == each.group
+                                ? row_of(census, static_cast<std::size_t>(found - own.begin()))
+                                : row_head(each.group, condition_elsewhere(census, each), each.kind,
+                                           each.members, each.leader);
     if (!page.add(each.group, row)) break;
   }
   return page.line();

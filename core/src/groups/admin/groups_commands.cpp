@@ -190,7 +190,8 @@ void free_of_group_0(const HostCorePtr& host, NodeId machine, HostCore::Done<abs
 absl::Status outcome_of_drain(NodeId machine, const Remainder& left, const absl::Status& lead) {
   std::string text;
   if (left.copies > 0) {
-    text = " keeps " + std::to_string(left.copies) + " copies: " + left.reason;
+    text = " keeps " + std::to_string(left.copies) + (left.copies == 1 ? " copy: " : " copies: ") +
+           left.reason;
   }
   if (!lead.ok()) {
     text += (text.empty() ? "" : ". It") + (" still leads group 0: " + std::string(lead.message()));

@@ -140,7 +140,10 @@ absl::StatusOr<std::vector<ArchiveBlock>> read_archive(const std::string& path) 
   std::error_code error;
   const std::uint64_t size = std::filesystem::file_size(path, error);
   if (error || !std::ifstream(path)) return unreadable_archive();
-  if (!is_archive(path)) return absl::DataLossError("is no backup of groups, or it is damaged");
+  if (!is_archive(path))
+    return absl::DataLossError(
+        "is no backup of groups, or it is damaged. A backup that was made with --group is that of "
+        "a single cluster, for `synod restore`");
   return ArchiveChecker(path, size).run();
 }
 

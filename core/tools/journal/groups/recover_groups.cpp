@@ -77,6 +77,9 @@ class HostRecovery {
 
   absl::Status read_sources();
   [[nodiscard]] absl::Status check_call() const;
+  // The first source that holds the group, or null.
+  [[nodiscard]] const MachineSource* holder_of(GroupId group) const;
+  void report_age(GroupId group, RoundNum last);
   absl::Status plan();
   // Returns why the group cannot be recovered; empty if the plan has it.
   std::string plan_group(GroupId group);
@@ -123,6 +126,12 @@ absl::Status HostRecovery::read_sources() {
   return about(call_.sources.front(), catalog_.load(result.memory));
 }
 
+const MachineSource* HostRecovery::holder_of(GroupId group) const {
+  const auto found = std::ranges::find_if(
+      sources_, [group](const MachineSource& source) { return source.groups.contains(group); });
+  return found != sources_.end() ? &*found : nullptr;
+}
+
 absl::Status HostRecovery::check_call() const {
   if (ClusterId::of(cluster_) != name_) {
     return absl::FailedPreconditionError(
@@ -138,6 +147,13 @@ absl::Status HostRecovery::check_call() const {
     if (source != sources_.end() && source->groups.contains(GroupId(group))) continue;
     return absl::FailedPreconditionError("--only: " + path + " is no source that holds " +
                                          groups::describe(GroupId(group)));
+  }
+  for (const std::uint64_t number : call_.given_up) {
+    const GroupId group(number);
+    const groups::Catalog& catalog = catalog_.catalog();
+    if (catalog.find(group) != nullptr || catalog.is_removed(group) || holder_of(group) != nullptr)
+      continue;
+    return absl::FailedPreconditionError("--give-up: no source knows " + groups::describe(group));
   }
   return absl::OkStatus();
 }
@@ -165,9 +181,24 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
   return salvage_group(group, record, cluster_, survivor_, holders);
 }
 
+// Beside groups from a directory, one that only backups hold is older than the operator may think.
+void HostRecovery::report_age(GroupId group, RoundNum last) {
+  if (std::ranges::all_of(sources_, &MachineSource::is_backup)) return;
+  const auto only = call_.only.find(group.value());
+  const auto is_directory_with_it = [&](const MachineSource& source) {
+    const bool is_used = only == call_.only.end() || source.path == only->second;
+    return is_used && !source.is_backup && source.groups.contains(group);
+  };
+  if (std::ranges::any_of(sources_, is_directory_with_it)) return;
+  output_.print_line("- Only backups give " + groups::describe(group) +
+                     ", so its entries after round " + to_string(last) + " are gone.");
+  output_.add("from_backups", {{"group", group.value()}, {"last_round", last.value()}});
+}
+
 void HostRecovery::report(GroupId group, const SalvagedGroup& salvaged) {
   const protocol::Salvage::Result& log = salvaged.log;
   output_.add("groups", {{"group", group.value()}, {"last_round", log.last.value()}});
+  report_age(group, log.last);
   for (const std::string& why : salvaged.skipped) output_.print_line("- Skipped " + why);
   const auto print = [&](const std::vector<RoundRange>& ranges, const char* what) {
     for (const auto& [first, last] : ranges) {
@@ -217,7 +248,10 @@ std::string HostRecovery::plan_group(GroupId group) {
   }
   if (!call_.given_up.contains(group.value()) && !(is_missing && call_.gives_up_missing))
     return why;
-  output_.print_line("- Gave up " + groups::describe(group) + ".");
+  const MachineSource* const holder = holder_of(group);
+  output_.print_line(
+      "- Gave up " + groups::describe(group) +
+      (holder != nullptr ? ", although " + holder->path + " holds data of it." : "."));
   output_.add("given_up", {{"group", group.value()}});
   if (record != nullptr) changes_.emplace_back(groups::Removal{group});
   return {};

@@ -37,6 +37,10 @@ TEST_F(HostRecover, AllGroupsReturnFromTheBackupsOfTwoMachinesAndGrow) {
   EXPECT_FALSE(fs::exists(path(1, "no")));
   EXPECT_TRUE(tool_says({"recover", first, "--give-up", "2"}, 1, "Cannot recover group 3"));
   EXPECT_TRUE(tool_says({"recover", first, "--give-up", "missing"}, 0, "Gave up group 3"));
+  EXPECT_TRUE(tool_says({"recover", first, second, "--give-up", "2"}, 0, "group 2, although"));
+  EXPECT_TRUE(tool_says({"recover", first, "--give-up", "777"}, 3, "no source knows group 777"));
+  EXPECT_TRUE(tool_says({"recover", data(1), second}, 0, "Only backups give group 2,"));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("Only backups give group 1,")));
   recover({first, second});
   EXPECT_TRUE(tool_says({"verify", data(1)}, 0, "shared journal"));
   EXPECT_TRUE(tool_says({"recover", data(1), old_directory}, 1, "different clusters"));

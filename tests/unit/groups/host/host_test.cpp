@@ -138,7 +138,7 @@ TEST_F(HostTest, a_machine_that_cannot_run_a_group_says_why_and_drops_its_messag
   ASSERT_EQ(create(1, 7, plan_of("new")), ok());
   EXPECT_THAT(try_open(2, 7).status(), is_error(StatusCode::kUnknown, "no database"));
   EXPECT_THAT(try_open(3, 7).status(),
-              is_error(StatusCode::kInvalidArgument, "no Host::define() for the kind \"new\""));
+              is_error(StatusCode::kInvalidArgument, "no kind \"new\". It defines"));
   await(3, [](const HostStatus& now) { return now.links.for_unknown_groups > 0; });
   EXPECT_EQ(status(3).links.last_unknown_group, GroupId(7));
   EXPECT_EQ(status(3).groups.at(0).phase, GroupPhase::kFailed);

@@ -24,7 +24,7 @@ TEST_F(HostAdminTest, CreatesReachesAndRemovesGroups) {
   EXPECT_THAT(ask(1, "group 7 backup \"" + directory_of(1) + " x\""), HasSubstr(" x/backup-"));
   EXPECT_EQ(ask(1, "group 9 status"), "failed group 9 does not run on machine 1, but on: 2 3");
   EXPECT_EQ(ask(1, "group 8 status"), "failed group 8 was never created");
-  EXPECT_THAT(ask(1, "groups list after 7"),
+  EXPECT_THAT(ask_until(1, "groups list after 7", "=elsewhere,"),
               StartsWith("ok id=1 group9=elsewhere,kind:account,members:2+3,"));
   EXPECT_THAT(ask(1, "group 7 member remove 3"), ContainsRegex("^failed .*groups move 7 FROM TO"));
   EXPECT_THAT(ask(1, "group 7 found"), ContainsRegex("^failed .*groups create"));

@@ -94,6 +94,25 @@ TEST_F(HostCommandTest, UpgradesTheGroupsOfItsMachineAndNamesThoseThatFail) {
               HasSubstr("upgraded=4 left=1 elsewhere=1\nGROUP  FAILURE\n5 "));
 }
 
+TEST_F(HostCommandTest, RemovesAMachineThatAGroupNeedsOnlyWithForce) {
+  local("groups create 1 account");
+  local("groups create 2 account on 3");
+  local("groups create 3 account on 2,3");
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 2 and 1 more would keep no majority"));
+  stop(3);
+  ask_until(1, "groups list", " group2=unheard,");
+  local("groups remove 2 force");
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 and 0 more"));
+  ask_until(1, "member remove 3 force", "ok ");
+}
+
+TEST_F(HostCommandTest, RemovesAMachineThatNoGroupNeeds) {
+  local("groups create 1 account");
+  local("groups create 2 account on 1,2");
+  local("wait");
+  ask_until(1, "member remove 3", "ok ");
+}
+
 TEST_F(HostCommandTest, DrainsAMachineAndSaysWhatStays) {
   local("groups create 1..3 movable copies 2");
   for (std::uint64_t id = 1; id <= 3; ++id) {

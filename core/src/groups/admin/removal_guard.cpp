@@ -1,0 +1,74 @@
+#include "groups/admin/removal_guard.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include <synod/status_line.hpp>
+
+#include "client/admin/admin_commands.hpp"
+
+namespace synod::groups {
+namespace {
+
+std::set<NodeId> machines_removed_by(const std::vector<std::string>& words) {
+  std::set<NodeId> removed;
+  for (std::size_t i = 1; i + 1 < words.size(); ++i) {
+    std::uint64_t id = 0;
+    const bool removes = words[i] == "remove" || words[i] == "replace";
+    if (removes && absl::SimpleAtoi(words[i + 1], &id)) removed.emplace(id);
+  }
+  return removed;
+}
+
+// Empty if the machines may go.
+std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus& status,
+                               const std::vector<GroupLocation>& groups) {
+  std::set<NodeId> going;
+  std::set<NodeId> staying;
+  for (const MachineStatus& machine : status.placement.machines) {
+    if (machine.is_member) (removed.contains(machine.id) ? going : staying).insert(machine.id);
+  }
+  const auto is_stranded = [&](const GroupLocation& group) {
+    const auto count_in = [&group](const std::set<NodeId>& machines) {
+      return std::ranges::count_if(group.members, [&](NodeId id) { return machines.contains(id); });
+    };
+    return count_in(going) > 0 && 2 * count_in(staying) <= std::ssize(group.members);
+  };
+  const auto first = std::ranges::find_if(groups, is_stranded);
+  if (first == groups.end()) return {};
+  return absl::StrCat(
+      describe(first->group), " and ", std::ranges::count_if(groups, is_stranded) - 1,
+      " more would keep no majority of their copies, and could not move any more. Start the "
+      "machine, and run `groups drain MACHINE` first. To remove it anyway, keep its directory, and "
+      "use `remove MACHINE force`");
+}
+
+}  // namespace
+
+void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
+                        absl::AnyInvocable<void(std::string)> done) {
+  if (machines_removed_by(words).empty() || std::ranges::count(words, "force") > 0) {
+    return run_admin_words(host->machines(), std::move(words), std::move(done));
+  }
+  host->list([weak = std::weak_ptr(host), words = std::move(words),
+              done = std::move(done)](absl::StatusOr<std::vector<GroupLocation>> all) mutable {
+    if (!all.ok()) return done("failed " + reason_line(all.status()));
+    const HostCorePtr running = weak.lock();
+    if (running == nullptr) return done("failed the host has stopped");
+    running->status([weak, groups = *std::move(all), words = std::move(words),
+                     done = std::move(done)](const HostStatus& status) mutable {
+      const std::string refusal = refusal_of_removal(machines_removed_by(words), status, groups);
+      if (!refusal.empty()) return done("failed " + refusal);
+      const HostCorePtr alive = weak.lock();
+      if (alive == nullptr) return done("failed the host has stopped");
+      run_admin_words(alive->machines(), std::move(words), std::move(done));
+    });
+  });
+}
+
+}  // namespace synod::groups

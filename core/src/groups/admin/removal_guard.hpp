@@ -1,0 +1,18 @@
+// Keeps an operator from removing a machine that a group needs for its quorum.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include <absl/functional/any_invocable.h>
+
+#include <synod/groups/detail/host_core.hpp>
+
+namespace synod::groups {
+
+// Runs a `member` command at group 0. Without `force`, it refuses one that would leave a group no
+// majority of its copies on the remaining machines: such a group cannot replace the others.
+void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
+                        absl::AnyInvocable<void(std::string)> done);
+
+}  // namespace synod::groups
