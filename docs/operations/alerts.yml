@@ -167,11 +167,11 @@ groups:
   - name: synod-groups
     rules:
       - alert: SynodGroupsFail
-        expr: synod_groups_here{condition=~"failed|no-quorum"} > 0
+        expr: synod_groups_here{condition=~"failed|no-quorum"} > 0 or synod_groups_unheard > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Groups of this machine cannot work. `synod groups list {{ $labels.condition }}` names them.
+          summary: Groups cannot work, or none of their members is heard. `synod groups list {{ $labels.condition }}` names them.
 
       - alert: SynodGroupsStuck
         expr: sum without (condition) (synod_groups_here{condition=~"starting|passive|no-leader|lagging"}) > 0

@@ -70,6 +70,7 @@ struct GroupStatus {
   // If the node does not answer within a second, these are its last values.
   NodeSummary node = {};
   bool hears_quorums = true;  // Its members on the machines that this one hears are enough.
+  bool lacks_copies = false;  // It has fewer members than its plan.
 };
 
 // One machine, as the catalog lists it.
@@ -87,6 +88,7 @@ struct PlacementStatus {
   std::uint64_t groups = 0;             // How many exist, without group 0.
   std::vector<MachineStatus> machines;  // By ascending id.
   std::vector<MoveStatus> moves;        // By ascending group.
+  std::uint64_t unheard_groups = 0;     // This machine hears none of their members.
 };
 
 struct HostStatus {

@@ -24,6 +24,7 @@ GroupCondition condition_of(const GroupStatus& group, NodeId self,
   if (group.node.is_behind) return kLagging;
   if (std::ranges::find_first_of(group.members, unheard) != group.members.end()) return kDegraded;
   if (group.move.has_value()) return kMoving;
+  if (group.lacks_copies) return kDegraded;
   return group.node.is_resting ? kResting : kAwake;
 }
 
@@ -67,6 +68,10 @@ std::string Census::trouble_of_journal() const {
 
 std::string Census::trouble() const {
   std::string text = trouble_of_journal();
+  if (const std::uint64_t unheard = status.placement.unheard_groups; unheard > 0) {
+    if (!text.empty()) text += "; ";
+    text += "groups without a member that is heard: " + std::to_string(unheard);
+  }
   if (troubled == 0) return text;
   if (!text.empty()) text += "; ";
   text += std::to_string(troubled) + " of the " + std::to_string(here) + " groups here cannot work";

@@ -20,7 +20,7 @@ enum class GroupCondition : std::uint8_t {
   kPassive,
   kNoLeader,
   kLagging,
-  kDegraded,  // This machine does not hear the machine of some member.
+  kDegraded,  // This machine does not hear the machine of some member, or a copy is missing.
   kMoving,    // Also while its copy here is given up.
   kAwake,
   kResting,

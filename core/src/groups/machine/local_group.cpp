@@ -286,6 +286,7 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
   status.members = ids_of(record->members);
   status.intended_leader = record->leader;
   status.can_move = record->can_move;
+  status.lacks_copies = record->members.size() < record->copies_wanted();
   const auto is_heard = [this](NodeId id) { return shared_.machines().heard.contains(id); };
   if (!std::ranges::all_of(status.members, is_heard)) {
     std::vector<NodeId> heard = status.members;

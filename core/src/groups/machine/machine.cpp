@@ -1,5 +1,6 @@
 #include "groups/machine/machine.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace synod::groups {
@@ -181,6 +182,11 @@ PlacementStatus Machine::placement_status() {
     status.moves.push_back({group, move.from, move.to, move.is_abandoned});
   }
   status.groups = catalog->groups().size();
+  if (std::ranges::all_of(status.machines, &MachineStatus::is_heard)) return status;
+  const auto is_heard = [&](const Member& member) { return machines.heard.contains(member.id); };
+  for (const auto& [group, record] : catalog->groups()) {
+    if (std::ranges::none_of(record.members, is_heard)) ++status.unheard_groups;
+  }
   return status;
 }
 

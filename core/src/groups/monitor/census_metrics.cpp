@@ -38,6 +38,8 @@ void add_conditions(SeriesList& out, const Census& census) {
   }
   out.add("synod_groups_resting", "The groups that rest here, in any condition.",
           std::ranges::count_if(groups, [](const auto& group) { return group.node.is_resting; }));
+  out.add("synod_groups_unheard", "The cluster's groups of which this machine hears no member.",
+          census.status.placement.unheard_groups);
   out.add("synod_groups_leading", "The groups that this machine leads.", census.leading);
   for (const std::size_t place : census.worst(kLabelledGroupsMax)) {
     if (!is_trouble(census.conditions[place])) break;

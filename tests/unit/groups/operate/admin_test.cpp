@@ -82,6 +82,15 @@ TEST_F(HostAdminTest, AFailedGroupOrALostQuorumIsTrouble) {
   EXPECT_THAT(ask(3, "groups list"), StartsWith("failed "));
 }
 
+TEST_F(HostAdminTest, AGroupWhoseMachinesAreAllDownIsTroubleAtTheOthers) {
+  start_operated();
+  ASSERT_THAT(ask(1, "groups create 5 account on 3"), StartsWith("ok "));
+  ask_until(1, "status", " groups=1 ");
+  ask_until(1, "status", "groups_trouble=none");
+  stop(3);
+  ask_until(1, "status", "groups_trouble=\"groups without a member that is heard: 1\"");
+}
+
 TEST_F(HostAdminTest, ABackupIsNeverOfTheCatalogAlone) {
   start_operated();
   const std::string backup = "backup " + directory_of(9);

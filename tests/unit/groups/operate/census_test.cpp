@@ -40,6 +40,13 @@ TEST(CensusTest, AnUnheardMemberIsNoTroubleButAMissingGroupOrAHangingJournalIs) 
             "the shared journal hangs; 1 of the 5 groups here cannot work: 1 starting");
 }
 
+TEST(CensusTest, AGroupWithFewerCopiesThanItsPlanIsDegraded) {
+  HostStatus status = imagined_host(2);
+  status.groups[1].lacks_copies = true;
+  EXPECT_THAT(Census(status).conditions,
+              ::testing::ElementsAre(GroupCondition::kResting, GroupCondition::kDegraded));
+}
+
 TEST(CensusTest, PagesAreBoundedAndHaveEachGroupOnce) {
   const Census census(imagined_host(10'000));
   std::size_t rows = 0;
