@@ -86,7 +86,7 @@ TEST_F(HostImport, AnIdThatIsTakenMeanwhileCostsNeitherGroupItsData) {
   run_old_cluster();
   stop(1);
   ASSERT_TRUE(tool_says(import_of({path(7, "old"), path(9, "old")}, "5"), 0, "group 5"));
-  create(5, "fixed", {1, 2});
+  create(5, "fixed", {2, 1});
   start(1);
   await([&] { return log().find("this id is in use") != std::string::npos; });
   EXPECT_EQ(add(2, 5, "other"), 5u);
