@@ -264,15 +264,15 @@ bool SiteNemesis::strike_process(Fault fault, SimulatedMachine& victim) {
 }
 
 void SiteNemesis::crash_midway(SimulatedMachine& victim) {
-  const auto crash = [this, &victim, life = victim.life()] {
-    if (victim.life() != life) return;
-    victim.crash();
-    hold_back(victim);
-  };
   const std::uint64_t operations = 1 + prng_.below(12);
   const auto moment = static_cast<TrapMoment>(prng_.below(3));
-  victim.disk(any_journal()).set_trap(operations, moment, [this, crash] {
-    site_.after(Duration::zero(), lane_, crash);
+  victim.disk(any_journal()).set_trap(operations, moment, [this, &victim] {
+    // The disk has halted, so the crash must follow: also in a later life, or after heal().
+    site_.after(Duration::zero(), trap_lane_, [this, &victim, life = victim.life()] {
+      if (victim.life() != life) return;
+      victim.crash();
+      hold_back(victim);
+    });
   });
 }
 

@@ -60,6 +60,7 @@ class SiteNemesis {
   const simulation::SimulationOptions& options_;
   Prng prng_;
   simulation::Lane lane_;
+  simulation::Lane trap_lane_;  // heal() does not end it.
   std::vector<Fault> choice_;
   bool is_active_ = false;
   std::map<NodeId, Timestamp> held_until_;  // Then it starts, or goes on.
