@@ -220,13 +220,16 @@ void MachineHost::stop_parts() {
   imports_.reset();
   if (backups_ != nullptr) backups_->stop();
   machine_->close([self = shared_from_this()] {
-    self->node_.async_shut_down([self](const absl::Status& status) {
-      self->storages_.reset();
-      if (self->backups_ == nullptr) return self->end_stop(status);
-      self->backups_->wait_stopped([self, status] { self->end_stop(status); });
-    });
+    self->node_.async_shut_down(
+        [self](const absl::Status& status) { self->stop_storages(status); });
   });
   runtime_.reset();
+}
+
+void MachineHost::stop_storages(const absl::Status& status) {
+  storages_.reset();
+  if (backups_ == nullptr) return end_stop(status);
+  backups_->wait_stopped([self = shared_from_this(), status] { self->end_stop(status); });
 }
 
 void MachineHost::end_stop(const absl::Status& status) {

@@ -79,6 +79,8 @@ class MachineHost final : public HostCore,
   void end_start(const absl::StatusOr<std::vector<GroupId>>& stored, Done<absl::Status> done);
   void fail(const absl::Status& failure);
   void stop_parts();
+  // `status` is that of the shutdown of group 0.
+  void stop_storages(const absl::Status& status);
   void end_stop(const absl::Status& status);
   [[nodiscard]] absl::Status call_eraser(GroupId group);
 

@@ -125,7 +125,7 @@ std::string overview_text(Json fields) {
 }
 
 Answer show_groups(const Call& call) {
-  const Answer said = ask_node(call);
+  Answer said = ask_node(call);
   if (said.result != kOk) return said;
   Json fields = {{"machines", Json::array()}, {"moves", Json::array()}, {"list", Json::array()}};
   read_pairs(said.text, fields);
@@ -137,7 +137,7 @@ Answer list_groups(const Call& call) {
   Call page = call;
   Json last;
   while (true) {
-    const Answer said = ask_node(page);
+    Answer said = ask_node(page);
     if (said.result != kOk) return said;
     read_pairs(said.text, fields);
     const Json next = fields.value("more_after", Json());
@@ -160,7 +160,7 @@ Answer see_through(const Call& call) {
     Call step = call;
     step.words.push_back(std::to_string(std::min(pace, left).count()));
     step.timeout += kLongestWait;
-    const Answer said = ask_node(step);
+    Answer said = ask_node(step);
     const Json now = said.fields.value("pending", Json());
     if (said.result != kOk || !now.is_string()) return said;
     if (now.get<std::string>() == pending) continue;

@@ -1,6 +1,7 @@
 #include "groups/admin/removal_guard.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
 #include <set>
 #include <utility>
@@ -25,6 +26,10 @@ std::set<NodeId> machines_removed_by(const std::vector<std::string>& words) {
   return removed;
 }
 
+std::ptrdiff_t copies_on(const std::set<NodeId>& machines, const GroupLocation& group) {
+  return std::ranges::count_if(group.members, [&](NodeId id) { return machines.contains(id); });
+}
+
 // Empty if the machines may go.
 std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus& status,
                                const std::vector<GroupLocation>& groups) {
@@ -34,10 +39,8 @@ std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus
     if (machine.is_member) (removed.contains(machine.id) ? going : staying).insert(machine.id);
   }
   const auto is_stranded = [&](const GroupLocation& group) {
-    const auto count_in = [&group](const std::set<NodeId>& machines) {
-      return std::ranges::count_if(group.members, [&](NodeId id) { return machines.contains(id); });
-    };
-    return count_in(going) > 0 && 2 * count_in(staying) <= std::ssize(group.members);
+    return copies_on(going, group) > 0 &&
+           2 * copies_on(staying, group) <= std::ssize(group.members);
   };
   const auto first = std::ranges::find_if(groups, is_stranded);
   if (first == groups.end()) return {};

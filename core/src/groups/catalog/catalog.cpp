@@ -78,7 +78,9 @@ void Catalog::edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change) 
 void Catalog::count(const GroupRecord& record, std::int64_t step) {
   loads_[record.leader].leads += step;
   const auto count_copy = [this, step](NodeId machine) {
-    if ((loads_[machine].copies += step) == 0) loads_.erase(machine);
+    Load& load = loads_[machine];
+    load.copies += step;
+    if (load.copies == 0) loads_.erase(machine);
   };
   for (const Member& member : record.members) count_copy(member.id);
   if (record.move.has_value()) count_copy(record.move->to);

@@ -24,6 +24,12 @@ Load load_of(const Loads& loads, NodeId machine) {
   return found != loads.end() ? found->second : Load();
 }
 
+bool are_all_able(const GroupRecord& record) {
+  return std::ranges::all_of(record.members, [&record](const Member& member) {
+    return std::ranges::count(record.able, member.id) > 0;
+  });
+}
+
 }  // namespace
 
 absl::Status check_room(const Loads& loads, NodeId machine, std::uint64_t groups_max) {
@@ -115,9 +121,7 @@ absl::Status Catalog::on(const Foundation& foundation) {
   } else if (known->identity == foundation.identity && foundation.can_move && !known->can_move) {
     edit(foundation.group, [&](GroupRecord& record) {
       add_once(record.able, foundation.machine);
-      record.can_move = std::ranges::all_of(record.members, [&record](const Member& member) {
-        return std::ranges::count(record.able, member.id) > 0;
-      });
+      record.can_move = are_all_able(record);
     });
   }
   return absl::OkStatus();
@@ -148,9 +152,8 @@ absl::Status Catalog::on(const Adoption& adoption) {
     if (!is_repeat) return exists_otherwise(adoption.group);
     // The late entry of an earlier attempt must not let the group start with half a storage.
     const bool counts = !adoption.is_stored || known->import_attempt == adoption.attempt;
-    if (known->import_attempt != 0 && counts) {
-      edit(adoption.group, [&](GroupRecord& record) { record.import_attempt = attempt; });
-    }
+    if (known->import_attempt == 0 || !counts) return absl::OkStatus();
+    edit(adoption.group, [&](GroupRecord& record) { record.import_attempt = attempt; });
     return absl::OkStatus();
   }
   absl::Status status = check_id(adoption.group);

@@ -151,7 +151,7 @@ void LocalGroups::confirm(GroupId group) {
   if (shared_.is_closed()) return;
   shared_.read([this, group](const absl::StatusOr<const Catalog*>& catalog) {
     if (!catalog.ok()) {
-      shared_.after(shared_.options.tuning.storage_retry, [this, group] { confirm(group); });
+      confirm_after(shared_.options.tuning.storage_retry, group);
     } else if ((*catalog)->check_copy(group, shared_.options.id).ok()) {
       stored_.insert(group);
       forget(group);
@@ -159,6 +159,10 @@ void LocalGroups::confirm(GroupId group) {
       erase(group);
     }
   });
+}
+
+void LocalGroups::confirm_after(Duration delay, GroupId group) {
+  shared_.after(delay, [this, group] { confirm(group); });
 }
 
 void LocalGroups::erase(GroupId group) {
@@ -169,7 +173,7 @@ void LocalGroups::erase(GroupId group) {
       forget(group);
     } else {
       shared_.environment.report(group, status);
-      shared_.after(10 * shared_.options.tuning.storage_retry, [this, group] { confirm(group); });
+      confirm_after(10 * shared_.options.tuning.storage_retry, group);
     }
     end_task();
   });

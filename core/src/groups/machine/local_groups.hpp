@@ -55,6 +55,7 @@ class LocalGroups {
 
   void retire(GroupId group, const absl::Status& reason);
   void confirm(GroupId group);
+  void confirm_after(Duration delay, GroupId group);
   void erase(GroupId group);
   void forget(GroupId group);
   void end_task();

@@ -83,9 +83,10 @@ std::vector<Received> GroupCommunicator::decode_all(std::vector<QueuedFrame> fra
   std::vector<Received> received;
   received.reserve(frames.size());
   for (QueuedFrame& frame : frames) {
-    const bool is_small = frame.bytes.size() < kSmallFrameBytes;
-    auto owner = is_small ? nullptr : std::make_shared<const Payload>(frame.bytes);
-    auto decoded = decode_frame(std::move(owner), frame.bytes.bytes(), limits_);
+    const Payload encoded = std::move(frame.bytes);  // So that each frame is released at once.
+    const bool is_small = encoded.size() < kSmallFrameBytes;
+    auto owner = is_small ? nullptr : std::make_shared<const Payload>(encoded);
+    auto decoded = decode_frame(std::move(owner), encoded.bytes(), limits_);
     if (!decoded.ok() || decoded->first.from != frame.machine) {
       board_->count_malformed();
       continue;
