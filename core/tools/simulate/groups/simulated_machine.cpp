@@ -116,13 +116,15 @@ void SimulatedMachine::stop() {
   if (std::exchange(life_->stops, true)) return;
   site_.tell(id_, GroupId(0), "the host shuts down");
   life_->machine->close([this] {
-    life_->zero->shut_down([this](const absl::Status& /*status*/) {
-      site_.after(Duration(1), lane_, [this] {
-        site_.tell(id_, GroupId(0), "the process ends");
-        site_.network.close_connections(id_, id_);
-        end_life();
-      });
-    });
+    life_->zero->shut_down([this](const absl::Status& /*status*/) { end_process_soon(); });
+  });
+}
+
+void SimulatedMachine::end_process_soon() {
+  site_.after(Duration(1), lane_, [this] {
+    site_.tell(id_, GroupId(0), "the process ends");
+    site_.network.close_connections(id_, id_);
+    end_life();
   });
 }
 

@@ -106,6 +106,7 @@ class SimulatedMachine final : private Environment {
   void load_groups();
   void begin(const std::vector<GroupId>& stored);
   void fail(const absl::Status& failure);
+  void end_process_soon();
   void end_life();
   [[nodiscard]] std::vector<simulation::Lane*> lanes();
   [[nodiscard]] Post way_to(simulation::Lane& lane);

@@ -24,8 +24,8 @@ RoundNum departure_of(NodeId machine, const GroupLedger& ledger) {
 
 SiteAudit::SiteAudit(Site& site) : site_(site) { add(GroupId(0), {site.founders, {}}); }
 
-GroupLedger& SiteAudit::add(GroupId group, Cluster founders) {
-  GroupLedger& made = ledgers_.try_emplace(group, group, std::move(founders)).first->second;
+GroupLedger& SiteAudit::add(GroupId group, const Cluster& founders) {
+  GroupLedger& made = ledgers_.try_emplace(group, group, founders).first->second;
   made.checker.listen({.chosen = nullptr, .violation = [this, group](const std::string& text) {
                          violations_.push_back(text + " (" + describe(group) + ")");
                          site_.tell(NodeId(), group, "VIOLATION " + text);

@@ -53,7 +53,7 @@ class SiteAudit {
   [[nodiscard]] std::uint64_t moves() const { return moves_; }
 
  private:
-  GroupLedger& add(GroupId group, Cluster founders);
+  GroupLedger& add(GroupId group, const Cluster& founders);
   [[nodiscard]] bool can_spare(const GroupLedger& each, NodeId machine) const;
 
   Site& site_;

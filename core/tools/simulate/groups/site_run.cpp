@@ -72,6 +72,7 @@ class SiteRun {
  private:
   // What is missing; empty once the goal is reached.
   using Goal = std::function<std::string()>;
+  using MemberCall = void (SiteWorkload::*)(SimulatedMachine&, GroupId, const SiteWorkload::Done&);
 
   [[nodiscard]] bool loses_memories() const {
     return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot);
@@ -147,13 +148,27 @@ class SiteRun {
   void demand_success(const std::string& what,
                       const std::function<void(const SiteWorkload::Done&)>& call) {
     const auto result = std::make_shared<std::optional<bool>>(false);
+    const SiteWorkload::Done note_result = [result](bool is_ok) { *result = is_ok; };
     demand(kServesWithin, [&] {
       if (*result == std::optional(false)) {
         result->reset();
-        call([result](bool is_ok) { *result = is_ok; });
+        call(note_result);
       }
       return *result == std::optional(true) ? "" : what;
     });
+  }
+  // Each attempt draws a member anew. A group that is removed meanwhile owes no answer.
+  void demand_of_member(GroupId group, const char* complaint, MemberCall call) {
+    demand_success(describe(group) + complaint, [&](const SiteWorkload::Done& done) {
+      SimulatedMachine& machine = draw_member(group);
+      if (audit_->ledger(group).is_removed()) return done(true);
+      if (!machine.is_ready()) return done(false);
+      (workload_.*call)(machine, group, done);
+    });
+  }
+  [[nodiscard]] SimulatedMachine& draw_member(GroupId group) {
+    const std::vector<Member>& members = audit_->ledger(group).record.members;
+    return *machines_[members[prng_.below(members.size())].id.value() - 1];
   }
   [[nodiscard]] std::string who_is_not_ready() const {
     const auto found = std::ranges::find(machines_, false, &SimulatedMachine::is_ready);
@@ -203,20 +218,8 @@ class SiteRun {
 
   void serve() {
     for (const GroupId group : audit_->live_groups()) {
-      const auto member = [this, group]() -> SimulatedMachine& {
-        const std::vector<Member>& members = audit_->ledger(group).record.members;
-        return *machines_[members[prng_.below(members.size())].id.value() - 1];
-      };
-      const auto serves = [&](auto call) {
-        return [&, call](const SiteWorkload::Done& done) {
-          SimulatedMachine& machine = member();
-          const bool has_group = !audit_->ledger(group).is_removed();
-          has_group&& machine.is_ready() ? (workload_.*call)(machine, group, done)
-                                         : done(!has_group);
-        };
-      };
-      demand_success(describe(group) + " takes no append", serves(&SiteWorkload::append));
-      demand_success(describe(group) + " answers no read", serves(&SiteWorkload::read));
+      demand_of_member(group, " takes no append", &SiteWorkload::append);
+      demand_of_member(group, " answers no read", &SiteWorkload::read);
     }
   }
 
