@@ -55,12 +55,13 @@ struct StoredText {
 };
 
 class StoredHosts : public ::testing::Test {
- protected:
+ public:
   ~StoredHosts() override {
     for (auto& each : hosts_) each = nullptr;
     threads_.finish();
   }
 
+ protected:
   Host& host(std::uint64_t id) { return *hosts_.at(id - 1); }
   [[nodiscard]] std::string path(std::uint64_t id, const std::string& name) const {
     return directory_.part(NodeId(id)) + "/" + name;

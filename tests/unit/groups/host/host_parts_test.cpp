@@ -140,6 +140,13 @@ TEST_F(HostPartsTest, groups_run_and_move_over_a_communicator_of_the_user) {
   EXPECT_EQ(try_open<MovableAccount>(3, 7).status(), ok());
 }
 
+void count_installed_snapshots(Node<MovableAccount>& node,
+                               const std::shared_ptr<std::atomic<int>>& count) {
+  node.on_event([count](const Event& event) {
+    if (std::holds_alternative<Installed>(event)) ++*count;
+  });
+}
+
 TEST_F(HostPartsTest, a_group_moves_by_a_snapshot_if_its_entries_are_gone) {
   storages_ = [](const std::string& directory) { return shared_journal(directory); };
   adjust_ = [](HostOptions& options) { options.machines.limits.retained_entries_max = 4; };
@@ -148,9 +155,7 @@ TEST_F(HostPartsTest, a_group_moves_by_a_snapshot_if_its_entries_are_gone) {
     host.define("watched", [installed](NodeParts parts) {
       Node<MovableAccount> node = parts.make<MovableAccount>();
       decorate_recommended(node);
-      node.on_event([installed](const Event& event) {
-        if (std::holds_alternative<Installed>(event)) ++*installed;
-      });
+      count_installed_snapshots(node, installed);
       return node;
     });
   };

@@ -50,16 +50,19 @@ inline GroupPlan plan_of(std::string kind, const std::vector<std::uint64_t>& mac
 }
 
 class ThreeHosts : public ::testing::Test {
- protected:
-  using Storages = std::function<std::unique_ptr<GroupStorages>(const std::string& directory)>;
-
+ public:
   ~ThreeHosts() override {
     for (auto& host : hosts_) host = nullptr;
     threads_.finish();
   }
 
+ protected:
+  using Storages = std::function<std::unique_ptr<GroupStorages>(const std::string& directory)>;
+
   Host& host(std::uint64_t id) { return *hosts_.at(id - 1); }
-  std::string directory_of(std::uint64_t id) const { return directory_.part(NodeId(id)); }
+  [[nodiscard]] std::string directory_of(std::uint64_t id) const {
+    return directory_.part(NodeId(id));
+  }
 
   // Not started yet.
   Host& make(std::uint64_t id) {

@@ -52,6 +52,13 @@ class Workload {
       machine.loop.run();
     }
   }
+  void run_with_changing_space() {
+    for (int change = 0; change < 4; ++change) {
+      machine.disk.faults().capacity =
+          machine.disk.used() + machine.prng.next() % (change % 2 == 0 ? 900 : 20'000);
+      run(8);
+    }
+  }
   void end_life(std::uint64_t way) {
     if (way % 3 == 0) machine.disk.kill(machine.prng);
     if (way % 3 == 1) machine.disk.crash(machine.prng);
@@ -147,7 +154,15 @@ class Workload {
   std::map<std::uint64_t, Known> groups_;
 };
 
-class SharedJournalCrash : public ::testing::TestWithParam<TrapMoment> {};
+class SharedJournalCrash : public ::testing::TestWithParam<TrapMoment> {
+ protected:
+  // For a workload that has run to its end.
+  static void expect_thorough(const Workload& load, std::uint64_t steps) {
+    EXPECT_GE(load.machine.journal->status().compactions, 3u);
+    EXPECT_GE(load.removals, 5);
+    RecordProperty("steps", static_cast<int>(steps));
+  }
+};
 
 TEST_P(SharedJournalCrash, LosesNothingAndBringsNothingBackAtAnyStep) {
   for (std::uint64_t step = 1; !HasFailure(); ++step) {
@@ -156,12 +171,7 @@ TEST_P(SharedJournalCrash, LosesNothingAndBringsNothingBackAtAnyStep) {
       Workload load(step);
       load.set_trap(step, GetParam());
       load.run(Workload::kTurns);
-      if (!load.has_sprung) {
-        EXPECT_GE(load.machine.journal->status().compactions, 3u);
-        EXPECT_GE(load.removals, 5);
-        RecordProperty("steps", static_cast<int>(step));
-        return;
-      }
+      if (!load.has_sprung) return expect_thorough(load, step);
       load.end_life(way);
       // The start is struck too, or the compaction that it takes up again.
       load.set_trap(1 + load.machine.prng.next() % 40, GetParam());
@@ -186,11 +196,7 @@ TEST(SharedJournalCrashOnFullDisk, ARefusedOperationChangesNothing) {
     Workload load(seed);
     load.machine.disk.faults().copies_on_write = seed % 2 == 0;
     for (int life = 0; life < 3; ++life) {
-      for (int change = 0; change < 4; ++change) {
-        load.machine.disk.faults().capacity =
-            load.machine.disk.used() + load.machine.prng.next() % (change % 2 == 0 ? 900 : 20'000);
-        load.run(8);
-      }
+      load.run_with_changing_space();
       load.end_life(seed);
       load.machine.disk.faults().capacity.reset();
       load.start_and_compare();

@@ -39,6 +39,14 @@ class SharedJournalFaults : public ::testing::Test, public Machine {
     ADD_FAILURE() << "the disk never fills";
     return 0;
   }
+  // Returns the first damage that it finds; empty if there is none.
+  std::string scrub_pass() {
+    Scrubbed result;
+    for (int i = 0; i < 100 && !result.is_last && result.damage.empty(); ++i) {
+      result = await<Scrubbed>([&](auto done) { journal->scrub(1 << 20, done); });
+    }
+    return result.damage;
+  }
 
   const std::vector<Record> records_ = {kIdentity, GenesisRecord{}, accepted(1, 100)};
 };
@@ -221,13 +229,6 @@ TEST_F(SharedJournalFaults, SoIsOneThatGetsItsCheckpointOnlyAfterACrash) {
 TEST_F(SharedJournalFaults, AScrubRepairsDamageWithoutTheGroups) {
   storages.clear();
   rot_entry('b', 40);
-  const auto scrub_pass = [this] {
-    Scrubbed result;
-    for (int i = 0; i < 100 && !result.is_last && result.damage.empty(); ++i) {
-      result = await<Scrubbed>([&](auto done) { journal->scrub(1 << 20, done); });
-    }
-    return result.damage;
-  };
   EXPECT_NE(scrub_pass(), "");
   EXPECT_EQ(scrub_pass(), "");
   cut_power();

@@ -26,6 +26,9 @@ struct Text {
 };
 
 class NodesOnSharedJournals : public ::testing::Test {
+ public:
+  ~NodesOnSharedJournals() override { stop_nodes(); }
+
  protected:
   static constexpr std::uint64_t kGroups = 3;
   static constexpr std::size_t kMachines = 3;
@@ -38,12 +41,11 @@ class NodesOnSharedJournals : public ::testing::Test {
       append(group, std::string(group == 0 ? 5000 : 10, 'x'));
       for (std::size_t machine = 0; machine < kMachines; ++machine) {
         expect_text(group, machine);
-        expect_ok([&](auto done) { node(group, machine).async_take_snapshot(done); });
+        take_snapshot(group, machine);
       }
       append(group, std::string(100, 'y'));
     }
   }
-  ~NodesOnSharedJournals() override { stop_nodes(); }
 
   void start_nodes() {
     for (std::size_t machine = 0; machine < kMachines; ++machine) {
@@ -115,6 +117,9 @@ class NodesOnSharedJournals : public ::testing::Test {
   void append(std::uint64_t group, const std::string& more) {
     texts_[group] += more;
     expect_ok([&](auto done) { node(group, 0).async_append(more, done); });
+  }
+  void take_snapshot(std::uint64_t group, std::size_t machine) {
+    expect_ok([&](auto done) { node(group, machine).async_take_snapshot(done); });
   }
   void expect_text(std::uint64_t group, std::size_t machine) {
     const auto compare = [&](const Text& state) {

@@ -272,11 +272,13 @@ TEST(SharedJournalOnPosix, KeepsAGroupThroughAStartAndCompactions) {
                           {{kCluster, kNode, 1 << 16}, Incarnation(life), kSmall});
     std::optional<absl::Status> answer;
     const auto done = [&](absl::Status status) { answer = std::move(status); };
+    const auto done_with_result = [&](const auto& result) { done(result.status()); };
+    const auto is_answered = [&] { return answer.has_value(); };
     const auto succeeds = [&] {
-      work.run_until([&] { return answer.has_value(); });
+      work.run_until(is_answered);
       return std::exchange(answer, std::nullopt)->ok();
     };
-    journal.load([&](const auto& loaded) { done(loaded.status()); });
+    journal.load(done_with_result);
     ASSERT_TRUE(succeeds());
     journal.create(life, GroupPast::kNone, done);
     ASSERT_TRUE(succeeds());
@@ -295,7 +297,7 @@ TEST(SharedJournalOnPosix, KeepsAGroupThroughAStartAndCompactions) {
     const std::unique_ptr<Storage> earlier = journal.open(1).value();
     earlier->load([&](const absl::StatusOr<Loaded>& loaded) {
       EXPECT_TRUE(loaded.ok() && loaded->records == first.records && loaded->snapshot);
-      earlier->read({RoundNum(1), 0, kLarge}, [&](const auto& read) { done(read.status()); });
+      earlier->read({RoundNum(1), 0, kLarge}, done_with_result);
     });
     ASSERT_TRUE(succeeds());
   }

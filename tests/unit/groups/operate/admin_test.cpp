@@ -138,9 +138,7 @@ TEST_F(HostAdminTest, TheHookAnswersOnTheStrandOfGroupZeroAndOutlivesTheHost) {
 
 TEST(RemoteGuard, ItFindsABackupBehindAGroup) {
   for (const char* const line : {"backup /a", "group 7 backup /a", " group\t0  backup /a stale\r\n",
-                                 "group 7 backup \"/a b\"",
-                                 "\xef\xbb\xbf"
-                                 "group +7 backup /a"}) {
+                                 "group 7 backup \"/a b\"", "\xef\xbb\xbfgroup +7 backup /a"}) {
     EXPECT_TRUE(writes_where_it_is_told(line)) << line;
   }
   for (const char* const line :
