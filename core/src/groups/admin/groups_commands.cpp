@@ -127,6 +127,9 @@ bool read_placement(Arguments words, GroupPlan& plan) {
 void create_groups(const HostCorePtr& host, Arguments words, Answer done) {
   GroupPlan plan;
   if (words.size() < 2 || !read_placement(words.subspan(2), plan)) return done(senseless());
+  if (plan.copies == 0 && plan.members.empty()) {
+    return done(absl::InvalidArgumentError("a group needs at least one copy"));
+  }
   plan.kind = unescape_text(words[1]);
   std::vector<GroupId> groups = range_of(words[0]);
   if (groups.empty()) {
@@ -220,10 +223,27 @@ void drain_machine(const HostCorePtr& host, Arguments words, Answer done) {
               });
 }
 
+// A removed machine is listed while it has copies. Without a catalog none is, and nothing is known.
+absl::Status check_is_listed(NodeId machine, const std::vector<MachineStatus>& listed) {
+  if (listed.empty() || std::ranges::count(listed, machine, &MachineStatus::id) > 0) {
+    return absl::OkStatus();
+  }
+  return absl::InvalidArgumentError("node " + to_string(machine) + " is none of the machines");
+}
+
+// The entry comes first, because it brings the list up to date. For other ids it changes nothing.
 void undrain_machine(const HostCorePtr& host, Arguments words, Answer done) {
   NodeId machine;
   if (words.size() != 1 || !read_id(words[0], machine)) return done(senseless());
-  host->undrain(machine, answering("undrained=" + to_string(machine), std::move(done)));
+  auto answer = answering("undrained=" + to_string(machine), std::move(done));
+  host->undrain(machine, [weak = std::weak_ptr(host), machine,
+                          then = std::move(answer)](const absl::Status& recorded) mutable {
+    const HostCorePtr running = weak.lock();
+    if (!recorded.ok() || running == nullptr) return then(recorded);
+    running->status([machine, then = std::move(then)](const HostStatus& status) mutable {
+      then(check_is_listed(machine, status.placement.machines));
+    });
+  });
 }
 
 struct GroupsCommand {

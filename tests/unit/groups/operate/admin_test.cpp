@@ -60,6 +60,10 @@ TEST_F(HostAdminTest, CreatesReachesAndRemovesGroups) {
                                  "groups undrain"}) {
     EXPECT_THAT(ask(1, line), StartsWith("error ")) << line;
   }
+  EXPECT_THAT(ask(1, "groups create 1 account copies 0"),
+              StartsWith("error a group needs at least one copy"));
+  EXPECT_THAT(ask(1, "groups undrain 9"), StartsWith("error node 9 is none of the machines"));
+  EXPECT_EQ(ask(1, "groups undrain 2"), "ok undrained=2");
   EXPECT_THAT(ask(1, "status"), HasSubstr(" groups=3 "));
 }
 
