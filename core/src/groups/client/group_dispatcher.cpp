@@ -44,7 +44,8 @@ void refuse_as_absent(GroupCall& call, const std::string& why) {
 GroupDispatcher::GroupDispatcher(Host& host, const GroupPortOptions& options)
     : host_(host.host_core()),
       book_(host.decorate(std::make_unique<AddressBook>())),
-      clients_change_groups_(options.clients_change_groups && !options.port.users.has_value()),
+      has_users_(options.port.users.has_value()),
+      clients_change_groups_(options.clients_change_groups),
       courier_(
           std::make_shared<GroupCourier>(machines()->executor(), options.port.unsent_bytes_max)) {}
 
@@ -96,7 +97,7 @@ void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
                        "this is no valid request to the catalog of groups");
   }
   if (order.verb == CatalogVerb::kList) return call.reply(to_payload(all_machines()), nullptr);
-  if (const std::string why = clients_change_groups_ ? "" : check(); !why.empty()) {
+  if (const std::string why = refusal_of_change(check); !why.empty()) {
     return call.refuse(AppendErrorKind::kUnacceptable, why);
   }
   if (order.verb == CatalogVerb::kRemove)
@@ -106,6 +107,13 @@ void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
     return call.refuse(AppendErrorKind::kInvalid, "the plan is malformed, or has too long a name");
   }
   host_->create(order.group, std::move(plan), answering(std::move(call)));
+}
+
+std::string GroupDispatcher::refusal_of_change(ClientRouter::AdminCheck check) const {
+  if (has_users_) return check();
+  if (clients_change_groups_) return {};
+  return "this port lets no client create or remove groups: list a user with the right `admin`, or "
+         "allow it to all with groups.clients_change_groups (GroupPortOptions)";
 }
 
 // Calls for a group that runs hardly wait, so it spares the groups whose calls are all recent.

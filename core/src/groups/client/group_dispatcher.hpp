@@ -40,6 +40,8 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
 
   void refuse_name(GroupCall& call) const;
   void obey(GroupCall call, client_detail::ClientRouter::AdminCheck check);
+  // Empty if the caller may create and remove groups.
+  [[nodiscard]] std::string refusal_of_change(client_detail::ClientRouter::AdminCheck check) const;
   void make_room();
   void locate(GroupId group);
   void on_located(GroupId group, const absl::StatusOr<GroupLocation>& location);
@@ -54,6 +56,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
 
   const HostCorePtr host_;
   AddressBook& book_;  // The node of group 0 owns it.
+  const bool has_users_;
   const bool clients_change_groups_;
   const std::shared_ptr<GroupCourier> courier_;
   std::map<std::string, GroupPort::ServiceMaker> makers_;  // By kind.

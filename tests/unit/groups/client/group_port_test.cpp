@@ -151,7 +151,9 @@ TEST_F(GroupPortTest, ClientsChangeGroupsOnlyWhereThatIsAllowed) {
   ClientOptions options = client_options();
   options.nodes = {address(2)};
   GroupClient other(executor(), options);
-  EXPECT_TRUE(absl::IsPermissionDenied(other.async_remove(GroupId(7), asio::use_future).get()));
+  const absl::Status refused = other.async_remove(GroupId(7), asio::use_future).get();
+  EXPECT_TRUE(absl::IsPermissionDenied(refused)) << refused;
+  EXPECT_THAT(message_of(refused), HasSubstr("clients_change_groups"));
   EXPECT_EQ(client.async_remove(GroupId(7), asio::use_future).get(), absl::OkStatus());
   EXPECT_TRUE(absl::IsNotFound(client.async_remove(GroupId(8), asio::use_future).get()));
 }
