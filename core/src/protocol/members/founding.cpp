@@ -122,6 +122,8 @@ void Founding::start() {
   listens_until_ = shared_.now.after(shared_.options.founding_delay);
   // 1. All founders accept a map, and one reports its identity. 2. They stop before any has
   // recorded the map as complete. 3. They start with that identity, so none may vote again.
+  // If a quorum founds, this node's map may have lost against one that differs only in its version,
+  // which the identity omits.
   const std::optional<GenesisMap>& accepted = vote_.vote().accepted;
   if (accepted.has_value() && !shared_.options.found_by_quorum &&
       identity_of(shared_.options.cluster, *accepted) == shared_.options.cluster_id) {
