@@ -83,6 +83,7 @@ class HostRecovery {
   absl::Status plan();
   // Returns why the group cannot be recovered; empty if the plan has it.
   std::string plan_group(GroupId group);
+  // NotFound: no source holds the group. FailedPrecondition: only copies that may lack much do.
   [[nodiscard]] absl::StatusOr<SalvagedGroup> salvage(GroupId group) const;
   void report(GroupId group, const SalvagedGroup& salvaged);
   void begin_empty(GroupId group, const std::string& machines);
@@ -175,8 +176,9 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
     return absl::DataLossError("it has had a violation: choose its history with --only");
   }
   if (!holders.empty() && !has_member && !is_chosen) {
-    return absl::NotFoundError("no source of a member holds it, and the copy in " +
-                               holders.front()->path + " may lack much: --only takes that");
+    return absl::FailedPreconditionError("no source of a member holds it, and the copy in " +
+                                         holders.front()->path +
+                                         " may lack much: --only takes that");
   }
   return salvage_group(group, record, cluster_, survivor_, holders);
 }
@@ -218,8 +220,8 @@ void HostRecovery::report(GroupId group, const SalvagedGroup& salvaged) {
 // The recovered catalog may end between the creation and the founding.
 void HostRecovery::begin_empty(GroupId group, const std::string& machines) {
   const std::string why =
-      "the catalog ends before its founding, and no source of a member holds it. If it has served, "
-      "add a newer source, or name it in --give-up. " +
+      "the catalog ends before its founding, and no source holds it. If it has served, add a newer "
+      "source, or name it in --give-up. " +
       machines;
   output_.print_line("- Warning: " + groups::describe(group) + " begins empty: " + why + ".");
   output_.add("empty", {{"group", group.value()}, {"what", why}});
@@ -237,10 +239,11 @@ std::string HostRecovery::plan_group(GroupId group) {
       kept_.push_back(group);
       return {};
     }
-    is_missing = absl::IsNotFound(salvaged.status());
+    const bool is_absent = absl::IsNotFound(salvaged.status());
+    is_missing = is_absent || absl::IsFailedPrecondition(salvaged.status());
     std::string machines = "Its machines were";
     for (const Member& member : record->members) machines += " " + to_string(member.id);
-    if (is_missing && record->identity == ClusterId()) {
+    if (is_absent && record->identity == ClusterId() && !call_.gives_up_missing) {
       begin_empty(group, machines);
       return {};
     }
