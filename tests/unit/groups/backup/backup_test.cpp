@@ -98,6 +98,22 @@ TEST_F(HostRecover, AGroupThatBeginsEmptyIsNamed) {
   const std::string backup = back_up(2).value().path;
   EXPECT_TRUE(tool_says({"recover", backup, "--give-up", "1"}, 0, "group 2 begins empty"));
   EXPECT_THAT(printed_, HasSubstr("Its machines were 2 3"));
+  EXPECT_TRUE(tool_says({"recover", backup, "--give-up", "missing"}, 0, "Gave up group 2"));
+}
+
+TEST_F(HostRecover, AGroupThatHasMovedToASourceDoesNotBeginEmpty) {
+  start_all();
+  create(1, "fixed", {1, 3});
+  add(1, 1, "one");
+  stop(3);
+  create(2, "stored", {2, 3});
+  const std::string backup = back_up(2).value().path;
+  start(3);
+  add<StoredText>(2, 2, "two");
+  ASSERT_TRUE(host(2).async_move(GroupId(2), NodeId(3), NodeId(1), asio::use_future).get().ok());
+  stop_all();
+  EXPECT_TRUE(tool_says({"recover", backup, data(1) + "/groups"}, 1, "Cannot recover group 2"));
+  EXPECT_THAT(printed_, HasSubstr("--only takes that"));
 }
 
 // The steps of docs/how-to/groups-backups.md.
