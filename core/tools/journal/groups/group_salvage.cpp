@@ -8,6 +8,7 @@
 
 #include "host/shared/system_seed.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
+#include "protocol/values/lineage.hpp"
 
 namespace synod::tools {
 namespace {
@@ -48,6 +49,17 @@ const GenesisRecord* genesis_record_in(const GroupRemains::Log& log) {
   return nullptr;
 }
 
+// A founder's memory has nothing to fetch. Any other one is admitted only when it has caught up.
+bool is_founder_or_admitted(const GroupRemains::Log& log, NodeId machine) {
+  const GenesisRecord* const genesis = genesis_record_in(log);
+  return std::ranges::any_of(log.records, [genesis, machine](const Record& record) {
+    const auto* const own = std::get_if<IdentityRecord>(&record);
+    if (own == nullptr) return std::get_if<AdmissionRecord>(&record) != nullptr;
+    return genesis != nullptr &&
+           protocol::is_same_journal(genesis->map.incarnation_of(machine), own->incarnation);
+  });
+}
+
 // Damage may have taken the genesis record of one log.
 absl::Status add_logs(groups::GroupId group, const std::vector<const MachineSource*>& sources,
                       const SnapshotPtr& snapshot, Salvage& salvage) {
@@ -85,6 +97,15 @@ Cluster with_survivor(groups::GroupId group, const groups::GroupRecord& record, 
 }
 
 }  // namespace
+
+bool has_settled_copy(groups::GroupId group, const std::vector<const MachineSource*>& sources) {
+  for (const MachineSource* const source : sources) {
+    for (const GroupRemains::Log& log : source->groups.at(group).logs) {
+      if (is_founder_or_admitted(log, source->machine)) return true;
+    }
+  }
+  return false;
+}
 
 // Beside a survivor, the incarnations of the members count for nothing.
 GenesisMap replace_founders(Salvage::Memory& memory, const Cluster& cluster) {

@@ -54,6 +54,10 @@ class NewGroups {
   std::uint64_t bytes_ = 0;
 };
 
+bool has_backup(const std::vector<const MachineSource*>& sources) {
+  return std::ranges::any_of(sources, &MachineSource::is_backup);
+}
+
 class HostRecovery {
  public:
   HostRecovery(const GroupRecovery& call, Output& output)
@@ -79,6 +83,8 @@ class HostRecovery {
   [[nodiscard]] absl::Status check_call() const;
   // The first source that holds the group, or null.
   [[nodiscard]] const MachineSource* holder_of(GroupId group) const;
+  // The sources that hold the group, unless --only excludes them.
+  [[nodiscard]] std::vector<const MachineSource*> sources_of(GroupId group) const;
   void report_age(GroupId group, RoundNum last);
   absl::Status plan();
   // Returns why the group cannot be recovered; empty if the plan has it.
@@ -133,6 +139,16 @@ const MachineSource* HostRecovery::holder_of(GroupId group) const {
   return found != sources_.end() ? &*found : nullptr;
 }
 
+std::vector<const MachineSource*> HostRecovery::sources_of(GroupId group) const {
+  const auto only = call_.only.find(group.value());
+  std::vector<const MachineSource*> holders;
+  for (const MachineSource& source : sources_) {
+    const bool is_used = only == call_.only.end() || source.path == only->second;
+    if (is_used && source.groups.contains(group)) holders.push_back(&source);
+  }
+  return holders;
+}
+
 absl::Status HostRecovery::check_call() const {
   if (ClusterId::of(cluster_) != name_) {
     return absl::FailedPreconditionError(
@@ -161,40 +177,41 @@ absl::Status HostRecovery::check_call() const {
 
 absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
   const groups::GroupRecord& record = *catalog_.catalog().find(group);
-  const auto only = call_.only.find(group.value());
-  const bool is_chosen = only != call_.only.end();
-  std::vector<const MachineSource*> holders;
-  bool is_violated = false;
-  bool has_member = false;
-  for (const MachineSource& source : sources_) {
-    is_violated = is_violated || source.violated.contains(group);
-    if (!source.groups.contains(group) || (is_chosen && source.path != only->second)) continue;
-    holders.push_back(&source);
-    has_member = has_member || source.is_backup || record.has_member(source.machine);
-  }
+  const std::vector<const MachineSource*> holders = sources_of(group);
+  const bool is_violated = std::ranges::any_of(
+      sources_, [group](const MachineSource& source) { return source.violated.contains(group); });
   if (is_violated && holders.size() > 1) {
     return absl::DataLossError("it has had a violation: choose its history with --only");
   }
-  if (!holders.empty() && !has_member && !is_chosen) {
+  const bool is_trusted = call_.only.contains(group.value()) || has_backup(holders);
+  const bool has_member = std::ranges::any_of(
+      holders, [&record](const MachineSource* each) { return record.has_member(each->machine); });
+  if (!holders.empty() && !has_member && !is_trusted) {
     return absl::FailedPreconditionError("no source of a member holds it, and the copy in " +
                                          holders.front()->path +
                                          " may lack much: --only takes that");
   }
-  return salvage_group(group, record, cluster_, survivor_, holders);
+  absl::StatusOr<SalvagedGroup> salvaged =
+      salvage_group(group, record, cluster_, survivor_, holders);
+  const bool is_empty = salvaged.ok() && salvaged->log.last == RoundNum(0);
+  if (is_empty && !is_trusted && !has_settled_copy(group, holders)) {
+    return absl::FailedPreconditionError("the copy in " + holders.front()->path +
+                                         " is new, and had fetched nothing yet: --only takes that");
+  }
+  return salvaged;
 }
 
-// Beside groups from a directory, one that only backups hold is older than the operator may think.
+// Beside groups from a directory, one without a settled copy is older than the operator may think.
 void HostRecovery::report_age(GroupId group, RoundNum last) {
   if (std::ranges::all_of(sources_, &MachineSource::is_backup)) return;
-  const auto only = call_.only.find(group.value());
-  const auto is_directory_with_it = [&](const MachineSource& source) {
-    const bool is_used = only == call_.only.end() || source.path == only->second;
-    return is_used && !source.is_backup && source.groups.contains(group);
-  };
-  if (std::ranges::any_of(sources_, is_directory_with_it)) return;
-  output_.print_line("- Only backups give " + groups::describe(group) +
-                     ", so its entries after round " + to_string(last) + " are gone.");
-  output_.add("from_backups", {{"group", group.value()}, {"last_round", last.value()}});
+  const std::vector<const MachineSource*> holders = sources_of(group);
+  if (has_settled_copy(group, holders)) return;
+  const bool is_backed_up = has_backup(holders);
+  output_.print_line(
+      (is_backed_up ? "- Only backups give " : "- Warning: only copies that may lack much give ") +
+      groups::describe(group) + ", so its entries after round " + to_string(last) + " are gone.");
+  output_.add(is_backed_up ? "from_backups" : "from_new_copies",
+              {{"group", group.value()}, {"last_round", last.value()}});
 }
 
 void HostRecovery::report(GroupId group, const SalvagedGroup& salvaged) {
