@@ -2,8 +2,13 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
+#include <functional>
 
+#include <synod/groups/shared_journal.hpp>
+
+#include "tools/journal/disk.hpp"
 #include "unit/groups/backup/stored_hosts.hpp"
 
 namespace synod::groups::test {
@@ -13,6 +18,38 @@ using HostBackup = StoredHosts;
 using HostRecover = StoredHosts;
 
 constexpr std::uint64_t kLarge = 700'000;
+
+// Changes the records of a group without a snapshot, in the directory of the stopped machine 1.
+void rewrite_copy(const std::string& directory, std::uint64_t group,
+                  const std::function<void(std::vector<Record>&)>& change) {
+  Disk disk(directory + "/groups");
+  const JournalOptions owner{.cluster = ClusterId::of("texts"), .node = NodeId(1)};
+  SharedJournal shared(disk.files(), std::bind_front(&Disk::post, &disk),
+                       {.journal = owner, .incarnation = Incarnation(1)});
+  ASSERT_TRUE(disk.wait<absl::StatusOr<Loaded>>([&](auto done) { shared.load(done); }).ok());
+  std::unique_ptr<Storage> storage = shared.open(group).value();
+  Loaded old = disk.wait<absl::StatusOr<Loaded>>([&](auto done) { storage->load(done); }).value();
+  storage.reset();
+  change(old.records);
+  ASSERT_TRUE(disk.wait<absl::Status>([&](auto done) { shared.remove(group, done); }).ok());
+  const auto store = [&](auto done) { shared.import(group, old.records, nullptr, done); };
+  ASSERT_TRUE(disk.wait<absl::Status>(store).ok());
+}
+
+void keep_identity_and_genesis(std::vector<Record>& records) {
+  std::erase_if(records, [](const Record& record) {
+    return std::get_if<IdentityRecord>(&record) == nullptr &&
+           std::get_if<GenesisRecord>(&record) == nullptr;
+  });
+}
+
+void give_new_identity(std::vector<Record>& records) {
+  records.at(0) = IdentityRecord{Incarnation(77)};
+}
+
+void add_admission(std::vector<Record>& records) {
+  records.emplace_back(AdmissionRecord{RoundNum(2)});
+}
 
 TEST_F(HostRecover, AllGroupsReturnFromTheBackupsOfTwoMachinesAndGrow) {
   start_all();
@@ -87,6 +124,41 @@ TEST_F(HostRecover, DirectoriesGiveTheLastEntriesAlsoAfterDamageAndAViolation) {
   start(1);
   EXPECT_EQ(add(1, 1, "!"), 4u);
   EXPECT_EQ(add(1, 2, "!"), kLarge + 4);
+}
+
+TEST_F(HostRecover, AnEmptyCopyPassesForTheGroupOnlyIfItIsAFounders) {
+  start_all();
+  create(1, "fixed", {1, 2});
+  add(1, 1, "one");
+  stop_all();
+  const std::string one = data(1);
+  const std::string two = data(2);
+  rewrite_copy(one, 1, keep_identity_and_genesis);
+  EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 0, "hold 1 groups"));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may lack much")));
+
+  rewrite_copy(one, 1, give_new_identity);
+  EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 1, "Cannot recover group 1"));
+  EXPECT_THAT(printed_, HasSubstr("fetched nothing yet: --only takes that. Its machines were 1 2"));
+  EXPECT_TRUE(
+      tool_says({"recover", one, "--cluster", "texts", "--only", "1=" + one}, 0, "hold 1 groups"));
+  recover({one, two, "--cluster", "texts"});
+  start(1);
+  EXPECT_EQ(add(1, 1, "!"), 4u);
+}
+
+TEST_F(HostRecover, AGroupIsNamedIfItsOnlyCopyWasStillFetching) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  stop(1);
+  const tools::Words command = {"recover", data(1), "--cluster", "texts"};
+  rewrite_copy(data(1), 1, give_new_identity);
+  EXPECT_TRUE(tool_says(command, 0, "only copies that may lack much give group 1,"));
+  rewrite_copy(data(1), 1, add_admission);
+  EXPECT_TRUE(tool_says(command, 0, "hold 1 groups"));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may lack much")));
 }
 
 TEST_F(HostRecover, AGroupThatBeginsEmptyIsNamed) {
