@@ -36,7 +36,12 @@ std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus
   std::set<NodeId> going;
   std::set<NodeId> staying;
   for (const MachineStatus& machine : status.placement.machines) {
-    if (machine.is_member) (removed.contains(machine.id) ? going : staying).insert(machine.id);
+    if (!machine.is_member) continue;
+    if (removed.contains(machine.id)) {
+      going.insert(machine.id);
+    } else if (machine.is_heard) {
+      staying.insert(machine.id);
+    }
   }
   const auto is_stranded = [&](const GroupLocation& group) {
     return copies_on(going, group) > 0 &&
@@ -46,9 +51,9 @@ std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus
   if (first == groups.end()) return {};
   return absl::StrCat(
       describe(first->group), " and ", std::ranges::count_if(groups, is_stranded) - 1,
-      " more would keep no majority of their copies, and could not move any more. Start the "
-      "machine, and run `groups drain MACHINE` first. To remove it anyway, keep its directory, and "
-      "use `remove MACHINE force`");
+      " more would keep no majority of their copies on machines that answer, and could not move "
+      "any more. Start the machines that are down, and run `groups drain MACHINE` first. To remove "
+      "it anyway, keep its directory, and use `remove MACHINE force`");
 }
 
 }  // namespace
