@@ -98,12 +98,22 @@ TEST_F(HostCommandTest, RemovesAMachineThatAGroupNeedsOnlyWithForce) {
   local("groups create 1 account");
   local("groups create 2 account on 3");
   local("groups create 3 account on 2,3");
+  ask_until(1, "groups", "machine2=heard");
   EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 2 and 1 more would keep no majority"));
   stop(3);
   ask_until(1, "groups list", " group2=unheard,");
   local("groups remove 2 force");
   EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 and 0 more"));
   ask_until(1, "member remove 3 force", "ok ");
+}
+
+TEST_F(HostCommandTest, KeepsAMachineThatAGroupNeedsWhileAnotherIsDown) {
+  local("groups create 1 account");
+  local("wait");
+  stop(2);
+  ask_until(1, "groups", "machine2=unheard");
+  ask_until(1, "groups list", " group1=");
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 1 and 0 more would keep no majority"));
 }
 
 TEST_F(HostCommandTest, RemovesAMachineThatNoGroupNeeds) {
