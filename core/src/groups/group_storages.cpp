@@ -6,6 +6,8 @@
 
 #include <absl/strings/numbers.h>
 
+#include "journal/format.hpp"
+
 namespace synod::groups {
 namespace {
 
@@ -48,6 +50,12 @@ class Journals final : public GroupStorages {
     std::filesystem::remove_all(folder_of(group), error);
     if (!error) return done(absl::OkStatus());
     done(absl::UnknownError("cannot remove " + folder_of(group) + ": " + error.message()));
+  }
+
+  [[nodiscard]] bool has_violation(GroupId group) const override {
+    const std::filesystem::path folder = folder_of(group);
+    std::error_code error;
+    return std::filesystem::exists(folder / journal_format::kViolationName, error);
   }
 
  private:

@@ -391,6 +391,13 @@ absl::StatusOr<GroupNodePtr> MachineHost::make_node(const NodeRecipe& recipe,
 
 // The storage goes last: while it is listed, each start tries again.
 void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
+  const bool is_removed = catalog() != nullptr && catalog()->is_removed(group);
+  if (!is_removed && storages_->has_violation(group)) {
+    return reply(absl::FailedPreconditionError(
+        describe(group) +
+        " has moved away, but its copy here has had a violation, and stays until the group is "
+        "removed. Keep this machine's directory, and follow docs/how-to/recover.md"));
+  }
   if (eraser_ == nullptr) return storages_->erase(group, std::move(reply));
   // The machine does not close before the reply, so the storages stay.
   post_to(eraser_strand_, [self = shared_from_this(), home = node_.get_executor(), group,

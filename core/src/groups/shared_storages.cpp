@@ -115,6 +115,9 @@ class SharedStorages final : public GroupStorages {
 
   void erase(GroupId group, EraseDone done) override { station_->erase(group, std::move(done)); }
   [[nodiscard]] std::string imports_folder() const override { return of_imports_; }
+  [[nodiscard]] bool has_violation(GroupId group) const override {
+    return station_->has_violation(group);
+  }
   [[nodiscard]] bool scrubs() const override { return true; }
   [[nodiscard]] StorageStatus status() const override {
     return station_ != nullptr ? station_->status() : StorageStatus();

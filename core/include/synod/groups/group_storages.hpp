@@ -50,6 +50,9 @@ class GroupStorages {
   [[nodiscard]] virtual StorageStatus status() const { return {}; }
   // Where `synod journal import` leaves its files. Empty: nowhere.
   [[nodiscard]] virtual std::string imports_folder() const { return {}; }
+  // Whether the group's storage has the note of Storage::keep_violation(). The host erases such a
+  // storage only when the group is removed, and not when it has moved away.
+  [[nodiscard]] virtual bool has_violation(GroupId /*group*/) const { return false; }
 };
 
 // Keeps everything in memory, as synod::memory() does.

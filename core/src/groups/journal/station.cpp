@@ -108,6 +108,10 @@ void JournalStation::erase(GroupId group, WriteDone done) {
   });
 }
 
+bool JournalStation::has_violation(GroupId group) const {
+  return !log_.violations().check(group.value()).ok();
+}
+
 void JournalStation::when_steady(GroupId group, absl::AnyInvocable<void()> work) {
   const auto change = changing_.find(group);
   change == changing_.end() ? work() : change->second.push_back(std::move(work));

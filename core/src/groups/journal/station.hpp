@@ -46,6 +46,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   [[nodiscard]] StorageStatus status() const;
   void load(ListDone done);
   void erase(GroupId group, WriteDone done);
+  [[nodiscard]] bool has_violation(GroupId group) const;
   // For a node on the strand of `post_to_node`. Its load creates the group if there is none.
   [[nodiscard]] std::unique_ptr<Storage> storage(GroupId group, bool is_founded, Post post_to_node);
 

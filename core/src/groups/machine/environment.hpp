@@ -74,7 +74,7 @@ class Environment {
   // `agent` comes after the node's own decorations.
   [[nodiscard]] virtual absl::StatusOr<GroupNodePtr> make_node(
       const NodeRecipe& recipe, std::unique_ptr<Decoration> agent) = 0;
-  // As GroupStorages::erase().
+  // As GroupStorages::erase(). After an error the machine asks again.
   virtual void erase(GroupId group, Reply<absl::Status> reply) = 0;
   // For the operator.
   virtual void report(GroupId group, const absl::Status& failure) = 0;
