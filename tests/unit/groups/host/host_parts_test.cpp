@@ -2,6 +2,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <fstream>
+
 #include <synod/communicator.hpp>
 #include <synod/in_process_communicator.hpp>
 
@@ -94,6 +96,63 @@ TEST_F(HostPartsTest, groups_work_while_the_eraser_blocks) {
   EXPECT_EQ(deposit(1, 2, 5), 5);
   released.set_value();
   EXPECT_EQ(removed.get(), ok());
+}
+
+// Its hosts erase nothing, until they start again after allow_erasures().
+class HostErasureTest : public ThreeHosts {
+ protected:
+  HostErasureTest() {
+    storages_ = [](const std::string& directory) { return shared_journal(directory); };
+    adjust_ = [this](HostOptions& options) {
+      options.machines.found_alone = founders_ == 1;
+      options.machines.tuning.storage_retry = std::chrono::milliseconds(10);
+      options.machines.log = std::bind_front(&count_complaint, complaints_);
+    };
+    prepare_ = [](std::uint64_t /*id*/, Host& prepared) { prepared.on_erase(&refuse_erasure); };
+  }
+
+  void allow_erasures() {
+    prepare_ = [](std::uint64_t /*id*/, Host& /*host*/) {};
+  }
+  // `note` is the file of group 1's violation on machine 2.
+  void expect_kept_until_removal(const std::string& note) {
+    start_all();
+    ASSERT_EQ(create(1, 1, plan_of("movable", {1, 2})), ok());
+    ASSERT_EQ(try_open<MovableAccount>(2, 1).status(), ok());
+    ASSERT_EQ(host(2).async_move(GroupId(1), NodeId(2), NodeId(3), asio::use_future).get(), ok());
+    stop(2);
+    std::ofstream(note) << "rounds differ";
+    allow_erasures();
+    start(2);
+    await(2, [this](const HostStatus& /*now*/) { return *complaints_ > 0 || erased_ > 0; });
+    EXPECT_EQ(erased_.load(), 0);
+    EXPECT_TRUE(std::filesystem::exists(note));
+
+    ASSERT_EQ(remove(1, 1), ok());
+    await(2, [&note](const HostStatus& /*now*/) { return !std::filesystem::exists(note); });
+    EXPECT_EQ(erased_.load(), 1);
+  }
+
+ private:
+  using Counter = std::shared_ptr<std::atomic<int>>;
+
+  static absl::Status refuse_erasure(GroupId /*group*/) {
+    return absl::UnavailableError("not now");
+  }
+  static void count_complaint(const Counter& count, const LogRecord& record) {
+    if (record.text.find("has had a violation") != std::string::npos) ++*count;
+  }
+
+  const Counter complaints_ = std::make_shared<std::atomic<int>>(0);
+};
+
+TEST_F(HostErasureTest, a_move_keeps_a_copy_with_a_violation_in_the_shared_journal) {
+  expect_kept_until_removal(directory_of(2) + "/groups/violation-1");
+}
+
+TEST_F(HostErasureTest, a_move_keeps_a_copy_with_a_violation_in_a_journal_of_its_own) {
+  storages_ = [](const std::string& directory) { return journals(directory); };
+  expect_kept_until_removal(directory_of(2) + "/1/violation");
 }
 
 TEST(HostDeathTest, a_decoration_after_the_start_is_always_caught) {
