@@ -200,6 +200,7 @@ void MachineHost::fail(const absl::Status& failure) {
 }
 
 void MachineHost::shut_down(Done<absl::Status> done) {
+  is_stopping_ = true;
   run([this, done = std::move(done)]() mutable {
     if (phase_ == Phase::kStopped) return done(absl::OkStatus());
     shut_down_waiters_.push_back(std::move(done));
@@ -217,6 +218,7 @@ void MachineHost::wait_stopped(Done<absl::Status> done) {
 // Group 0 stops last, because it carries the last messages of the others.
 void MachineHost::stop_parts() {
   phase_ = Phase::kStopping;
+  is_stopping_ = true;
   imports_.reset();
   if (backups_ != nullptr) backups_->stop();
   machine_->close([self = shared_from_this()] {
@@ -409,7 +411,9 @@ void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
   });
 }
 
+// A stop waits for all queued erasures, and what the eraser has captured may end with the Host.
 absl::Status MachineHost::call_eraser(GroupId group) {
+  if (is_stopping_) return host_is_shut_down();
   try {
     return eraser_(group);
   } catch (const std::exception& thrown) {

@@ -87,6 +87,7 @@ class MachineHost final : public HostCore,
   const std::string refusal_;  // Of the options.
   std::atomic<bool> has_member_control_ = false;
   std::atomic<bool> was_started_ = false;  // Set by the caller, before the strand hears of it.
+  std::atomic<bool> is_stopping_ = false;  // Likewise; the eraser's strand reads it.
   std::shared_ptr<Switchboard> board_;
   std::shared_ptr<bool> hangs_ = std::make_shared<bool>(false);  // The shared journal.
   NodeWorkshop workshop_;

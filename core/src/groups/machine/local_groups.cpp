@@ -172,7 +172,7 @@ void LocalGroups::erase(GroupId group) {
       stored_.erase(group);
       forget(group);
     } else {
-      shared_.environment.report(group, status);
+      if (!shared_.is_closed()) shared_.environment.report(group, status);
       confirm_after(10 * shared_.options.tuning.storage_retry, group);
     }
     end_task();
