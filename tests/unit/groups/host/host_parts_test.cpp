@@ -155,6 +155,38 @@ TEST_F(HostErasureTest, a_move_keeps_a_copy_with_a_violation_in_a_journal_of_its
   expect_kept_until_removal(directory_of(2) + "/1/violation");
 }
 
+TEST_F(HostErasureTest, a_shutdown_leaves_queued_erasures_to_the_next_start) {
+  founders_ = 1;
+  start(1);
+  for (const std::uint64_t group : {1u, 2u}) {
+    ASSERT_EQ(create(1, group, plan_of("account", {1})), ok());
+    ASSERT_EQ(deposit(1, group, 1), 1);
+    ASSERT_EQ(remove(1, group), ok());
+  }
+  stop(1);
+
+  allow_erasures();
+  const auto entered = std::make_shared<std::promise<void>>();
+  std::future<void> is_erasing = entered->get_future();
+  std::promise<void> released;
+  make(1).on_erase([this, entered, release = released.get_future()](GroupId /*group*/) {
+    if (++erased_ == 1) entered->set_value();
+    release.wait();
+    return ok();
+  });
+  ASSERT_EQ(host(1).async_start(asio::use_future).get(), ok());
+  is_erasing.wait();
+  // This read of the catalog ends after those that precede the two erasures.
+  EXPECT_TRUE(host(1).async_list(asio::use_future).get().ok());
+  auto stopped = host(1).async_shut_down(asio::use_future);
+  released.set_value();
+  EXPECT_EQ(stopped.get(), ok());
+  ASSERT_EQ(erased_.load(), 1);
+
+  start(1);
+  await(1, [this](const HostStatus& /*now*/) { return erased_ == 2; });
+}
+
 TEST(HostDeathTest, a_decoration_after_the_start_is_always_caught) {
   asio::io_context io;
   Host host(io.get_executor(), {}, tcp("127.0.0.1:0"), memories());
