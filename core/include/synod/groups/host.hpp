@@ -75,6 +75,8 @@ class Host {
   // one group at a time, and at the same time as the functions of define(). If it blocks, it takes
   // one thread of the executor. A shutdown waits for the call that runs, and leaves the other
   // groups to the next start.
+  // The host knows its old groups only by their storages. So after it has lost these, and always
+  // with memories(), there is no call for a group that left while the machine was down.
   void on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
     core_->on_erase(std::move(eraser));
   }
