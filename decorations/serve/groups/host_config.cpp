@@ -81,7 +81,8 @@ std::optional<int> GroupServerConfig::read(std::vector<std::string> arguments) {
   const std::optional<int> status = server_.read(std::move(arguments));
   is_read_ = true;
   options_.server = std::move(server_.options());
-  options_.shutdown_max = options_.server.shutdown_max;
+  // Any other value in `server` would override what the program sets after this call.
+  options_.shutdown_max = std::exchange(options_.server.shutdown_max, ServeOptions().shutdown_max);
   return status;
 }
 
