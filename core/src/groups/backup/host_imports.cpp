@@ -48,7 +48,7 @@ bool HostImports::has_read_file() {
     read.set_value(read_import(file));
     return [] {};
   };
-  if (!reader_.add(std::move(job))) reading_ = {};
+  if (!file_thread_.add(std::move(job))) reading_ = {};
   return false;
 }
 
@@ -150,8 +150,12 @@ void HostImports::retry(const absl::Status& why) {
 
 void HostImports::end_file(const absl::Status& refusal) {
   if (refusal.ok()) {
-    std::error_code ignored;  // The next start tries again.
-    std::filesystem::remove(path(), ignored);
+    // If the job fails, or a stop drops it, the next start tries again.
+    (void)file_thread_.add([file = path()]() -> posix::SideThread::Report {
+      std::error_code ignored;
+      std::filesystem::remove(file, ignored);
+      return [] {};
+    });
     host_.workshop.log(waiting_.front(), LogLevel::kInfo, "imported " + path());
   } else {
     host_.workshop.log(waiting_.front(), LogLevel::kError,

@@ -44,8 +44,8 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   HostParts host_;
   GroupStorages& storages_;
   AsioRuntime runtime_;
-  std::deque<GroupId> waiting_;  // The first one is under way.
-  posix::SideThread reader_;
+  std::deque<GroupId> waiting_;    // The first one is under way.
+  posix::SideThread file_thread_;  // Reads and removes the files.
   std::future<absl::StatusOr<ImportFile>> reading_;
   Adoption adoption_;
   std::optional<WriteBatch> batch_;
