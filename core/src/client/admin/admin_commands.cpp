@@ -143,8 +143,8 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   // For other commands, this code means a disk error.
   if (absl::IsUnknown(result.status()) && (usage == kLeaderForm || usage == kFoundForm))
     return "unknown " + reason;
-  return absl::IsInvalidArgument(result.status()) ? "error " + reason + ". Usage: " + usage
-                                                  : "failed " + reason;
+  if (!absl::IsInvalidArgument(result.status())) return "failed " + reason;
+  return "error " + reason + (reason.ends_with('.') ? "" : ".") + " Usage: " + usage;
 }
 
 void offer_command(NodeLink::Decorations decorations, std::vector<std::string> words,
