@@ -62,6 +62,7 @@ TEST_F(HostAdminTest, CreatesReachesAndRemovesGroups) {
   }
   EXPECT_THAT(ask(1, "groups create 1 account copies 0"),
               StartsWith("error a group needs at least one copy"));
+  EXPECT_THAT(ask(1, "groups create 1 account on 2,2"), HasSubstr(" is named twice. Usage: "));
   EXPECT_THAT(ask(1, "groups undrain 9"), StartsWith("error node 9 is none of the machines"));
   EXPECT_EQ(ask(1, "groups undrain 2"), "ok undrained=2");
   EXPECT_THAT(ask(1, "status"), HasSubstr(" groups=3 "));
