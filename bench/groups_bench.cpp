@@ -113,7 +113,7 @@ void grow(const Machines& machines, std::uint32_t groups) {
   // In steps, because the parent waits only so long for an answer.
   for (std::uint32_t reached = 0; reached < groups;) {
     reached += std::min(groups - reached, 2000u);
-    machines.ask_all({Order::kOpen, reached});
+    machines.tell_all({Order::kOpen, reached});
   }
 }
 
@@ -155,7 +155,7 @@ void measure_failure(Machines& hosts, std::uint32_t groups) {
   };
   print_times("after a kill, until all groups have taken an append", used, [&] {
     hosts.kill(kVictim);
-    hosts.ask_all({Order::kRecover, kVictim + 1});
+    hosts.tell_all({Order::kRecover, kVictim + 1});
   });
   print_row("  groups that lost their leader", led);
   pause_for(2 * kSettlingSeconds);
@@ -177,7 +177,7 @@ void measure_blackout(Machines& hosts, std::uint32_t groups) {
       [&] {
         for (std::size_t place = 0; place < Machines::kCount; ++place) hosts.start(place);
         are_back = true;
-        hosts.ask_all({Order::kOpen, groups});
+        hosts.tell_all({Order::kOpen, groups});
       });
   print_settling(hosts);
 }
@@ -186,7 +186,7 @@ void measure_burst(const Machines& hosts) {
   const Machines::Samples before = settle(hosts);
   print_times(
       "one append to each group, all at once", [&hosts] { return processor_seconds(hosts); },
-      [&hosts] { hosts.ask_all({Order::kBurst}); });
+      [&hosts] { hosts.tell_all({Order::kBurst}); });
   print_settling(hosts);
   const Machines::Samples after = settle(hosts);
   const auto growth = [&](std::uint64_t Sample::*counter) {
@@ -236,12 +236,12 @@ void measure_spread_load(const Machines& hosts, double lone_rate, double seconds
   const Command load{Order::kSpread, kSpreadOutstanding / Machines::kCount};
   const Machines::Samples before = hosts.ask_all({Order::kSample});
   const double used_before = processor_seconds(hosts);
-  hosts.ask_all(load);
+  hosts.tell_all(load);
   pause_for(seconds);
   const Machines::Samples first = hosts.ask_all(load);
   pause_for(3 * seconds);
   const Machines::Samples last = hosts.ask_all(load);
-  hosts.ask_all({Order::kSpread, 0});
+  hosts.tell_all({Order::kSpread, 0});
   pause_for(kSettlingSeconds);
   const double used = processor_seconds(hosts) - used_before;
   const Machines::Samples after = hosts.ask_all({Order::kSample});

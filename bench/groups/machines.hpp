@@ -23,7 +23,8 @@ class Machines {
   void start(std::size_t place);
 
   // Gives the order to all that run, and waits for their answers.
-  Samples ask_all(Command command) const;
+  [[nodiscard]] Samples ask_all(Command command) const;
+  void tell_all(Command command) const { (void)ask_all(command); }
   // The sum of `figure(process)`.
   template <class Figure>
   [[nodiscard]] double sum(Figure figure) const {
