@@ -23,7 +23,7 @@ endforeach()
 synod_add_library(groups
   SOURCES ${own_sources}
   DEPENDS synod::host synod::membership
-  PRIVATE_DEPENDS synod::checksum absl::cord absl::strings)
+  PRIVATE_DEPENDS synod::checksum absl::btree absl::cord absl::strings)
 set_target_properties(synod_groups PROPERTIES UNITY_BUILD_MODE GROUP)
 foreach(library IN LISTS libraries)
   add_subdirectory(${library})

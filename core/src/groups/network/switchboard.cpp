@@ -35,7 +35,8 @@ Link* Switchboard::find_link(NodeId machine) {
 
 void Switchboard::plug(GroupId group, Waker waker) {
   const std::lock_guard lock(mutex_);
-  const bool is_new = plugs_.emplace(group, Plug{{std::move(waker)}}).second;
+  const bool is_new =
+      plugs_.emplace(group, std::make_unique<Plug>(Plug{{std::move(waker)}})).second;
   SYNOD_CHECK(is_new, "a machine runs each group once");
 }
 
@@ -47,7 +48,7 @@ void Switchboard::unplug(GroupId group) {
 
 void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers) {
   const std::lock_guard lock(mutex_);
-  Plug& plug = plugs_.at(group);
+  Plug& plug = *plugs_.at(group);
   for (const NodeId machine : unheard_) plug.see(machine, Presence::kUnheard);
   bool has_news = !unheard_.empty();
   for (const NodeId machine : peers) {
@@ -75,7 +76,7 @@ void Switchboard::send(std::vector<QueuedFrame> frames) {
 
 Switchboard::Delivery Switchboard::take_delivery(GroupId group) {
   const std::lock_guard lock(mutex_);
-  Plug& plug = plugs_.at(group);
+  Plug& plug = *plugs_.at(group);
   plug.sleeper.is_woken = false;
   Delivery delivery{std::exchange(plug.sights, {}), arrived_.take(group, kDeliveryBytes), {}};
   // A machine's last messages come before its end.
@@ -137,7 +138,7 @@ void Switchboard::receive(NodeId machine, Bundle bundle) {
       continue;
     }
     counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
-    plug->second.sleeper.wake();
+    plug->second->sleeper.wake();
   }
   if (link->has_bundle()) carrier_.wake();
 }
@@ -159,8 +160,8 @@ void Switchboard::report_gone(NodeId machine) {
   const std::lock_guard lock(mutex_);
   if (find_link(machine) == nullptr) return;
   for (auto& [group, plug] : plugs_) {
-    add_once(plug.gone, machine);
-    plug.sleeper.wake();
+    add_once(plug->gone, machine);
+    plug->sleeper.wake();
   }
 }
 
@@ -173,8 +174,8 @@ void Switchboard::report(NodeId machine, Presence presence) {
 
 void Switchboard::tell_groups(NodeId machine, Presence presence) {
   for (auto& [group, plug] : plugs_) {
-    plug.see(machine, presence);
-    if (presence == Presence::kUnheard) plug.sleeper.wake();
+    plug->see(machine, presence);
+    if (presence == Presence::kUnheard) plug->sleeper.wake();
   }
   if (presence != Presence::kUnheard) unreported_from_ = GroupId(0);
 }
@@ -184,8 +185,8 @@ void Switchboard::spread_reports() {
   if (!unreported_from_.has_value()) return;
   auto plug = plugs_.lower_bound(*unreported_from_);
   for (std::size_t woken = 0; plug != plugs_.end() && woken < kReportsAtOnce; ++plug) {
-    if (plug->second.sights.empty()) continue;
-    plug->second.sleeper.wake();
+    if (plug->second->sights.empty()) continue;
+    plug->second->sleeper.wake();
     ++woken;
   }
   unreported_from_ = plug != plugs_.end() ? std::optional(plug->first) : std::nullopt;

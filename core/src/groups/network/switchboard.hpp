@@ -4,11 +4,14 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
+
+#include <absl/container/btree_map.h>
 
 #include <synod/cluster.hpp>
 #include <synod/groups/link_options.hpp>
@@ -105,7 +108,7 @@ class Switchboard {
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
   std::set<NodeId> unlinked_;  // Some group has heard that these are unheard.
-  std::map<GroupId, Plug> plugs_;
+  absl::btree_map<GroupId, std::unique_ptr<Plug>> plugs_;  // Each frame needs two searches.
   std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;
