@@ -9,6 +9,15 @@
 #include "host/shared/system_seed.hpp"
 
 namespace synod::groups {
+namespace {
+
+posix::SideThread::Report remove_imported_file(const std::string& file) {
+  std::error_code ignored;
+  std::filesystem::remove(file, ignored);
+  return [] {};
+}
+
+}  // namespace
 
 HostImports::HostImports(HostParts host, GroupStorages& storages)
     : host_(std::move(host)), storages_(storages), runtime_(host_.strand) {}
@@ -151,11 +160,7 @@ void HostImports::retry(const absl::Status& why) {
 void HostImports::end_file(const absl::Status& refusal) {
   if (refusal.ok()) {
     // If the job fails, or a stop drops it, the next start tries again.
-    (void)file_thread_.add([file = path()]() -> posix::SideThread::Report {
-      std::error_code ignored;
-      std::filesystem::remove(file, ignored);
-      return [] {};
-    });
+    (void)file_thread_.add([file = path()] { return remove_imported_file(file); });
     host_.workshop.log(waiting_.front(), LogLevel::kInfo, "imported " + path());
   } else {
     host_.workshop.log(waiting_.front(), LogLevel::kError,
