@@ -63,8 +63,8 @@ class Leadership {
   Leader view_;
   Leader last_known_;
 
-  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_,
-                 is_presumed_, shown_at_);
+  SYNOD_RECORDED(trusted_, until_, is_heard_, out_of_touch_since_, view_, last_known_, is_presumed_,
+                 shown_at_);
 };
 
 }  // namespace synod::protocol
