@@ -1,5 +1,6 @@
 // How the catalog records moves, leaders and drains.
 #include <algorithm>
+#include <string>
 #include <utility>
 
 #include "base/add_once.hpp"
@@ -9,7 +10,7 @@ namespace synod::groups {
 
 absl::Status Catalog::check_departure(const Departure& departure) const {
   const GroupRecord& record = groups_.at(departure.group);
-  const auto refuse = absl::FailedPreconditionError;
+  const auto refuse = [](const std::string& why) { return absl::FailedPreconditionError(why); };
   if (record.identity == ClusterId()) return refuse("it is not founded yet");
   if (!record.can_move) {
     return refuse("its state lacks a synod::Membership: add one, and list it in components()");
