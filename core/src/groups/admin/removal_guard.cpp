@@ -20,8 +20,7 @@ std::set<NodeId> machines_removed_by(const std::vector<std::string>& words) {
   std::set<NodeId> removed;
   for (std::size_t i = 1; i + 1 < words.size(); ++i) {
     std::uint64_t id = 0;
-    const bool removes = words[i] == "remove" || words[i] == "replace";
-    if (removes && absl::SimpleAtoi(words[i + 1], &id)) removed.emplace(id);
+    if (words[i] == "remove" && absl::SimpleAtoi(words[i + 1], &id)) removed.emplace(id);
   }
   return removed;
 }
@@ -60,7 +59,17 @@ std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus
 
 void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
                         absl::AnyInvocable<void(std::string)> done) {
-  if (machines_removed_by(words).empty() || std::ranges::count(words, "force") > 0) {
+  const bool is_forced = std::ranges::count(words, "force") > 0;
+  // The old machine leaves only when the new one votes. A check now would not hold then, and later
+  // checks would count the old machine as staying.
+  if (!is_forced && std::ranges::count(words, "replace") > 0) {
+    return done(
+        "failed a host does not replace a machine in one step, because groups could lose their "
+        "quorums. Add the new machine, run `groups drain OLD` if the old one runs, and then remove "
+        "that. If it has groups that cannot move, stop it instead, and start the new machine with "
+        "the same id and an empty directory");
+  }
+  if (is_forced || machines_removed_by(words).empty()) {
     return run_admin_words(host->machines(), std::move(words), std::move(done));
   }
   host->list([weak = std::weak_ptr(host), words = std::move(words),

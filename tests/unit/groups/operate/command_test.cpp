@@ -123,6 +123,17 @@ TEST_F(HostCommandTest, RemovesAMachineThatNoGroupNeeds) {
   ask_until(1, "member remove 3", "ok ");
 }
 
+TEST_F(HostCommandTest, ReplacesAMachineInOneStepOnlyWithForce) {
+  const std::string address = synod::test::members_on_free_ports(1).front().address;
+  local("wait");
+  EXPECT_THAT(local("members replace 3 4=" + address, 1),
+              AllOf(HasSubstr("in one step"), HasSubstr("with the same id")));
+  EXPECT_THAT(ask(1, "members"), Not(HasSubstr(address)));
+  // These reach group 0.
+  ask_until(1, "member replace 9 4=" + address + " force", "node 9 is not a member");
+  ask_until(1, "member address 9=" + address, "node 9 is not a member");
+}
+
 TEST_F(HostCommandTest, DrainsAMachineAndSaysWhatStays) {
   local("groups create 1..3 movable copies 2");
   for (std::uint64_t id = 1; id <= 3; ++id) {
