@@ -48,9 +48,10 @@ std::string refusal_of_removal(const std::set<NodeId>& removed, const HostStatus
   };
   const auto first = std::ranges::find_if(groups, is_stranded);
   if (first == groups.end()) return {};
+  const std::ptrdiff_t others = std::ranges::count_if(groups, is_stranded) - 1;
   return absl::StrCat(
-      describe(first->group), " and ", std::ranges::count_if(groups, is_stranded) - 1,
-      " more would keep no majority of their copies on machines that answer, and could not move "
+      describe(first->group), others > 0 ? absl::StrCat(" and ", others, " more") : std::string(),
+      " would keep no majority of copies on machines that answer, and could not move "
       "any more. Start the machines that are down, and run `groups drain MACHINE` first. To remove "
       "it anyway, keep its directory, and use `remove MACHINE force`");
 }

@@ -151,9 +151,10 @@ void BackupRun::note_failure(GroupId group, const absl::Status& why) {
 
 void BackupRun::finish() {
   if (flaws_ == 0) return done_(Backup{file_.path(), round_, file_.size()});
-  done_(absl::UnavailableError("it could not read or save " + first_flaw_ + ", and " +
-                               std::to_string(flaws_ - 1) + " more. What it could save is in " +
-                               file_.path()));
+  std::string flawed = first_flaw_;
+  if (flaws_ > 1) flawed += ", and " + std::to_string(flaws_ - 1) + " more";
+  done_(absl::UnavailableError("it could not read or save " + flawed +
+                               ". What it could save is in " + file_.path()));
 }
 
 }  // namespace synod::groups

@@ -230,6 +230,7 @@ TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
   start(1);
   const absl::Status partial = back_up(1, 1).status();
   EXPECT_THAT(partial.ToString(), HasSubstr("could not read or save group 7"));
+  EXPECT_THAT(partial.ToString(), ::testing::Not(HasSubstr("and 0 more")));
   EXPECT_TRUE(fs::exists(older) && fs::exists(newest.path));
   const std::string text(partial.message());
   EXPECT_TRUE(tool_says({"verify", text.substr(text.rfind(' ') + 1)}, 1, "group 7 is missing"));

@@ -103,7 +103,7 @@ TEST_F(HostCommandTest, RemovesAMachineThatAGroupNeedsOnlyWithForce) {
   stop(3);
   ask_until(1, "groups list", " group2=unheard,");
   local("groups remove 2 force");
-  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 and 0 more"));
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 would keep no majority"));
   ask_until(1, "member remove 3 force", "ok ");
 }
 
@@ -113,7 +113,7 @@ TEST_F(HostCommandTest, KeepsAMachineThatAGroupNeedsWhileAnotherIsDown) {
   stop(2);
   ask_until(1, "groups", "machine2=unheard");
   ask_until(1, "groups list", " group1=");
-  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 1 and 0 more would keep no majority"));
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 1 would keep no majority"));
 }
 
 TEST_F(HostCommandTest, RemovesAMachineThatNoGroupNeeds) {
