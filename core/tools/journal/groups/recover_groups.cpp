@@ -89,7 +89,7 @@ class HostRecovery {
   absl::Status plan();
   // Returns why the group cannot be recovered; empty if the plan has it.
   std::string plan_group(GroupId group);
-  // NotFound: no source holds the group. FailedPrecondition: only copies that may lack much do.
+  // NotFound: no source holds the group. FailedPrecondition: its copies may be far behind.
   [[nodiscard]] absl::StatusOr<SalvagedGroup> salvage(GroupId group) const;
   void report(GroupId group, const SalvagedGroup& salvaged);
   void begin_empty(GroupId group, const std::string& machines);
@@ -189,7 +189,7 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
   if (!holders.empty() && !has_member && !is_trusted) {
     return absl::FailedPreconditionError("no source of a member holds it, and the copy in " +
                                          holders.front()->path +
-                                         " may lack much: --only takes that");
+                                         " may be far behind: --only takes that");
   }
   absl::StatusOr<SalvagedGroup> salvaged =
       salvage_group(group, record, cluster_, survivor_, holders);
@@ -207,9 +207,10 @@ void HostRecovery::report_age(GroupId group, RoundNum last) {
   const std::vector<const MachineSource*> holders = sources_of(group);
   if (has_settled_copy(group, holders)) return;
   const bool is_backed_up = has_backup(holders);
-  output_.print_line(
-      (is_backed_up ? "- Only backups give " : "- Warning: only copies that may lack much give ") +
-      groups::describe(group) + ", so its entries after round " + to_string(last) + " are gone.");
+  output_.print_line((is_backed_up ? "- Only backups give "
+                                   : "- Warning: only copies that may be far behind give ") +
+                     groups::describe(group) + ", so its entries after round " + to_string(last) +
+                     " are gone.");
   output_.add(is_backed_up ? "from_backups" : "from_new_copies",
               {{"group", group.value()}, {"last_round", last.value()}});
 }

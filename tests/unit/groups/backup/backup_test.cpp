@@ -135,7 +135,7 @@ TEST_F(HostRecover, AnEmptyCopyPassesForTheGroupOnlyIfItIsAFounders) {
   const std::string two = data(2);
   rewrite_copy(one, 1, keep_identity_and_genesis);
   EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 0, "hold 1 groups"));
-  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may lack much")));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may be far behind")));
 
   rewrite_copy(one, 1, give_new_identity);
   EXPECT_TRUE(tool_says({"recover", one, "--cluster", "texts"}, 1, "Cannot recover group 1"));
@@ -155,10 +155,10 @@ TEST_F(HostRecover, AGroupIsNamedIfItsOnlyCopyWasStillFetching) {
   stop(1);
   const tools::Words command = {"recover", data(1), "--cluster", "texts"};
   rewrite_copy(data(1), 1, give_new_identity);
-  EXPECT_TRUE(tool_says(command, 0, "only copies that may lack much give group 1,"));
+  EXPECT_TRUE(tool_says(command, 0, "only copies that may be far behind give group 1,"));
   rewrite_copy(data(1), 1, add_admission);
   EXPECT_TRUE(tool_says(command, 0, "hold 1 groups"));
-  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may lack much")));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("may be far behind")));
 }
 
 TEST_F(HostRecover, AGroupThatBeginsEmptyIsNamed) {
