@@ -58,6 +58,19 @@ bool has_backup(const std::vector<const MachineSource*>& sources) {
   return std::ranges::any_of(sources, &MachineSource::is_backup);
 }
 
+// Leaves out the directories of other machines: a copy that was settled there may be old.
+std::vector<const MachineSource*> members_and_backups(std::vector<const MachineSource*> sources,
+                                                      const groups::GroupRecord& record) {
+  std::erase_if(sources, [&record](const MachineSource* each) {
+    return !each->is_backup && !record.has_member(each->machine);
+  });
+  return sources;
+}
+
+bool has_no_entries(const absl::StatusOr<SalvagedGroup>& salvaged) {
+  return salvaged.ok() ? salvaged->log.last == RoundNum(0) : absl::IsNotFound(salvaged.status());
+}
+
 class HostRecovery {
  public:
   HostRecovery(const GroupRecovery& call, Output& output)
@@ -183,18 +196,20 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
   if (is_violated && holders.size() > 1) {
     return absl::DataLossError("it has had a violation: choose its history with --only");
   }
-  const bool is_trusted = call_.only.contains(group.value()) || has_backup(holders);
-  const bool has_member = std::ranges::any_of(
-      holders, [&record](const MachineSource* each) { return record.has_member(each->machine); });
-  if (!holders.empty() && !has_member && !is_trusted) {
-    return absl::FailedPreconditionError("no source of a member holds it, and the copy in " +
-                                         holders.front()->path +
+  const std::vector<const MachineSource*> members = members_and_backups(holders, record);
+  const bool is_trusted =
+      call_.only.contains(group.value()) || has_backup(members) || has_settled_copy(group, members);
+  const auto outsider = std::ranges::find_if(
+      holders, [&record](const MachineSource* each) { return !record.has_member(each->machine); });
+  if (!is_trusted && outsider != holders.end() &&
+      has_no_entries(salvage_group(group, record, cluster_, survivor_, members))) {
+    return absl::FailedPreconditionError("no source of a member has its entries, and the copy in " +
+                                         (*outsider)->path +
                                          " may be far behind: --only takes that");
   }
   absl::StatusOr<SalvagedGroup> salvaged =
       salvage_group(group, record, cluster_, survivor_, holders);
-  const bool is_empty = salvaged.ok() && salvaged->log.last == RoundNum(0);
-  if (is_empty && !is_trusted && !has_settled_copy(group, holders)) {
+  if (!is_trusted && salvaged.ok() && has_no_entries(salvaged)) {
     return absl::FailedPreconditionError("the copy in " + holders.front()->path +
                                          " is new, and had fetched nothing yet: --only takes that");
   }
@@ -204,7 +219,8 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
 // Beside groups from a directory, one without a settled copy is older than the operator may think.
 void HostRecovery::report_age(GroupId group, RoundNum last) {
   if (std::ranges::all_of(sources_, &MachineSource::is_backup)) return;
-  const std::vector<const MachineSource*> holders = sources_of(group);
+  const std::vector<const MachineSource*> holders =
+      members_and_backups(sources_of(group), *catalog_.catalog().find(group));
   if (has_settled_copy(group, holders)) return;
   const bool is_backed_up = has_backup(holders);
   output_.print_line((is_backed_up ? "- Only backups give "

@@ -188,6 +188,27 @@ TEST_F(HostRecover, AGroupThatHasMovedToASourceDoesNotBeginEmpty) {
   EXPECT_THAT(printed_, HasSubstr("--only takes that"));
 }
 
+TEST_F(HostRecover, TheOldDirectoryOfAFormerMemberDoesNotPassForTheGroup) {
+  start_all();
+  create(1, "stored", {1, 3});
+  add<StoredText>(3, 1, "one");
+  stop(3);
+  const std::string former = path(3, "former");
+  fs::copy(data(3), former, fs::copy_options::recursive);
+  start(3);
+  add<StoredText>(1, 1, "two");
+  ASSERT_TRUE(host(1).async_move(GroupId(1), NodeId(3), NodeId(2), asio::use_future).get().ok());
+  await_member<StoredText>(2, 1, 2);
+  const std::string backup = back_up(2).value().path;
+  stop_all();
+  EXPECT_TRUE(tool_says({"recover", backup, former}, 0, "Only backups give group 1,"));
+
+  rewrite_copy(data(1), 1, keep_identity_and_genesis);
+  rewrite_copy(data(1), 1, give_new_identity);
+  EXPECT_TRUE(tool_says({"recover", data(1), former, "--cluster", "texts"}, 1,
+                        "the copy in " + former + " may be far behind"));
+}
+
 // The steps of docs/how-to/groups-backups.md.
 TEST_F(HostRecover, ADatabaseIsSavedOnAMachineThatHasRestartedWithoutAQuorum) {
   start_all();
