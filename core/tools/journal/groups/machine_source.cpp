@@ -218,12 +218,25 @@ absl::Status read_shared_journal(const std::string& folder, bool is_named, Machi
   return absl::OkStatus();
 }
 
+// The groups of a machine may be sound although its catalog is lost.
+absl::Status with_advice_on_groups(const std::string& path, const absl::Status& status) {
+  std::error_code error;
+  const bool is_lost = absl::IsNotFound(status) || absl::IsDataLoss(status);
+  if (!is_lost || !std::filesystem::is_directory(path + "/groups", error)) return status;
+  const std::string why = absl::IsNotFound(status)
+                              ? path + "/machines: contains no journal that this release can read"
+                              : std::string(status.message());
+  return {status.code(), why + ". To use the groups of this machine without its catalog, name " +
+                             path + "/groups instead"};
+}
+
 absl::Status read_host_directory(MachineSource& source, Survivors& machines, Output& output) {
   const std::string& path = source.path;
   if (!is_host_directory(path)) return about(path, read_shared_journal(path, true, source, output));
   std::error_code error;
   if (std::filesystem::is_directory(path + "/machines", error)) {
-    if (absl::Status status = machines.add(path + "/machines"); !status.ok()) return status;
+    const absl::Status status = machines.add(path + "/machines");
+    if (!status.ok()) return with_advice_on_groups(path, status);
   }
   print_imports(path, output);
   if (!std::filesystem::is_directory(path + "/groups", error)) return absl::OkStatus();

@@ -209,6 +209,26 @@ TEST_F(HostRecover, TheOldDirectoryOfAFormerMemberDoesNotPassForTheGroup) {
                         "the copy in " + former + " may be far behind"));
 }
 
+TEST_F(HostRecover, ADirectoryWithoutItsCatalogStillGivesItsGroups) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  const std::string backup = back_up(1).value().path;
+  const std::string folder = data(1) + "/groups";
+  EXPECT_TRUE(tool_says({"recover", data(1), backup}, 3, "stop all nodes first"));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr(folder)));
+  add(1, 1, "two");
+  stop(1);
+  fs::remove_all(data(1) + "/machines");
+  fs::create_directory(data(1) + "/machines");
+  EXPECT_TRUE(tool_says({"recover", data(1), backup}, 3, "name " + folder + " instead"));
+  EXPECT_THAT(printed_, ::testing::Not(HasSubstr("leave it out")));
+  recover({folder, backup});
+  start(1);
+  EXPECT_EQ(add(1, 1, "!"), 7u);
+}
+
 // The steps of docs/how-to/groups-backups.md.
 TEST_F(HostRecover, ADatabaseIsSavedOnAMachineThatHasRestartedWithoutAQuorum) {
   start_all();
