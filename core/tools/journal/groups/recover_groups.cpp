@@ -264,8 +264,10 @@ void HostRecovery::begin_empty(GroupId group, const std::string& machines) {
 
 std::string HostRecovery::plan_group(GroupId group) {
   const groups::GroupRecord* const record = catalog_.catalog().find(group);
-  bool is_missing = true;
-  std::string why = "a source holds it, but the catalog is too old to know it";
+  bool is_missing = false;
+  std::string why =
+      "a source holds it, but the catalog is too old to know it, so --only cannot take it. Add a "
+      "newer backup or directory of any machine, or name its id in --give-up";
   if (record != nullptr && !call_.given_up.contains(group.value())) {
     const absl::StatusOr<SalvagedGroup> salvaged = salvage(group);
     if (salvaged.ok()) {

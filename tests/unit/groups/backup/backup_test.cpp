@@ -188,6 +188,20 @@ TEST_F(HostRecover, AGroupThatHasMovedToASourceDoesNotBeginEmpty) {
   EXPECT_THAT(printed_, HasSubstr("--only takes that"));
 }
 
+TEST_F(HostRecover, AGroupThatIsNewerThanTheCatalogIsGivenUpOnlyByItsId) {
+  start_all();
+  create(1, "fixed", {1, 2});
+  add(1, 1, "one");
+  const std::string backup = back_up(2).value().path;
+  create(2, "fixed", {1, 3});
+  add(1, 2, "two");
+  stop_all();
+  const std::string groups = data(1) + "/groups";
+  EXPECT_TRUE(tool_says({"recover", backup, groups, "--give-up", "missing"}, 1,
+                        "Cannot recover group 2: a source holds it"));
+  EXPECT_TRUE(tool_says({"recover", backup, groups, "--give-up", "2"}, 0, "Gave up group 2"));
+}
+
 TEST_F(HostRecover, TheOldDirectoryOfAFormerMemberDoesNotPassForTheGroup) {
   start_all();
   create(1, "stored", {1, 3});
