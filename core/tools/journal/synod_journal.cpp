@@ -113,8 +113,7 @@ int explain_interruption(const std::string& set, Output& output) {
 const char* explain_damage(const Image& image) {
   if (image.is_shared()) {
     return "damaged: entries or votes that were durable may be missing. When the machine starts, "
-           "it "
-           "sets these files aside, and all its groups learn from their other members";
+           "it sets these files aside, and all its groups learn from their other members";
   }
   const Scan scan = image.scan(image.in_place, {.keeps_records = false, .allows_holes = true});
   if (!scan.damaged() && scan.knows_its_loss() && image.copied(image.in_place, scan).empty()) {
@@ -330,9 +329,13 @@ bool read_above_zero(std::string_view text, Integer& number) {
 
 bool read_given_up(std::string_view list, synod::tools::GroupRecovery& call) {
   for (const std::string& item : synod::split_list(list)) {
+    if (item == "missing") {
+      call.gives_up_missing = true;
+      continue;
+    }
     std::uint64_t group = 0;
-    if (item != "missing" && !read_above_zero(item, group)) return false;
-    item == "missing" ? (void)(call.gives_up_missing = true) : (void)call.given_up.insert(group);
+    if (!read_above_zero(item, group)) return false;
+    call.given_up.insert(group);
   }
   return !list.empty();
 }
