@@ -83,7 +83,7 @@ struct GroupServeOptions {
 // The limit of GroupServeOptions::threads.
 inline constexpr std::uint32_t kThreadsMax = 1024;
 
-// As ServeHooks. The first and the last run on the thread that called serve(), while no other
+// As ServeHooks. `before_start` and `at_end` run on the thread that called serve(), while no other
 // thread runs; the others on the strand of group 0.
 struct GroupServeHooks {
   // Before the host starts. An error ends the server with kServerCannotStart.
