@@ -238,7 +238,7 @@ hashes_of() { "build/$1/bin/synod-simulate" --entries 200 "${@:2}" | grep -o 'ha
 
 # --- What they use ---------------------------------------------------------------------------------
 
-subsets() { echo none && basename -a decorations/*/ | grep -vxE 'recommended|serve'; }
+subsets() { echo none && basename -a decorations/*/ | grep -vx recommended; }
 
 build_subset() {
   local targets=(decorations_test synod-calculator synod-simulate)

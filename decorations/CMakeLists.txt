@@ -1,7 +1,7 @@
 # Each folder here is a decoration, with include/ and src/ and a row in recommended/src/recommended.cpp.
 file(GLOB decorations CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */src)
 list(TRANSFORM decorations REPLACE "/src$" "")
-list(REMOVE_ITEM decorations recommended serve)
+list(REMOVE_ITEM decorations recommended)
 
 # A decoration is built if this list names it and its own option is on.
 set(SYNOD_DECORATIONS all CACHE STRING "The decorations to build: all, none, or a list of names")
@@ -45,12 +45,6 @@ endfunction()
 # Always built. It is installed, and its header is checked, like a decoration.
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
-
-# The groups lie above the decoration membership, and below serve.
-add_subdirectory(${PROJECT_SOURCE_DIR}/core/src/groups ${PROJECT_BINARY_DIR}/core/src/groups)
-
-# Not a decoration either: it builds a server from a node and the recommended set.
-add_subdirectory(serve)
 
 # Programs for release 0.1 get track_leadership through these two.
 foreach(decoration delegation heartbeats)

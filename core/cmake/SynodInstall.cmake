@@ -58,7 +58,7 @@ if(SYNOD_SHARED)
 endif()
 install(DIRECTORY core/include/ core/src/compat/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
         FILES_MATCHING PATTERN "*.hpp")
-foreach(decoration IN LISTS decorations ITEMS serve)
+foreach(decoration IN LISTS decorations)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
           FILES_MATCHING PATTERN "*.hpp")
 endforeach()

@@ -113,7 +113,8 @@ endfunction()
 function(synod_add_test name)
   cmake_parse_arguments(arg "" "LABEL;PREFIX" "SOURCES;DEPENDS" ${ARGN})
   add_executable(${name} ${arg_SOURCES})
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core/src ${PROJECT_SOURCE_DIR}/tests)
+  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core/src ${PROJECT_SOURCE_DIR}/core/optional
+                                             ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${arg_DEPENDS} GTest::gtest GTest::gmock GTest::gtest_main
                         $<TARGET_NAME_IF_EXISTS:synod_test_paths> $<TARGET_NAME_IF_EXISTS:synod_thread_sanitizer>)
   synod_compile_options(${name})

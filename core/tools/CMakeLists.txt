@@ -9,6 +9,8 @@ if(SYNOD_COMMAND)
   add_subdirectory(migrate)
   add_subdirectory(command)
 endif()
+add_subdirectory(../optional/groups/tools groups)
+add_subdirectory(../optional/tls/tools tls)
 
 # Scripts for the release 0.2 look for the programs in these places of a build.
 foreach(link journal/synod-journal simulation/tool/synod-replay simulation/tool/synod-simulate)

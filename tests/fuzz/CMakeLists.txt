@@ -23,12 +23,13 @@ endforeach()
 
 # A target links synod::host unless it lists its libraries here.
 set(core ${PROJECT_SOURCE_DIR}/core/src)
+set(optional ${PROJECT_SOURCE_DIR}/core/optional)
 set(components synod::state synod::leases synod::membership synod::window)
 set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
 set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp)
 set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
-set(certificate_uri_fuzz_sources ${core}/tls/certificate.cpp ${core}/tls/openssl.cpp ${core}/tls/verify_errors.cpp
-                                 ${core}/host/tcp/certificate_watch.cpp)
+set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls/openssl.cpp
+                                 ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
 set(journal_files_fuzz_links synod::wire)
@@ -44,8 +45,8 @@ set(old_journal_fuzz_sources ${core}/compat/migrate/old_chain.cpp ${core}/compat
                              ${core}/compat/migrate/old_journal.cpp ${core}/journal/format.cpp
                              ${core}/journal/reading/segment_window.cpp ${core}/journal/reuse/sectors.cpp)
 set(shared_items_fuzz_links synod::wire)
-set(shared_items_fuzz_sources ${core}/groups/journal/group_table.cpp ${core}/groups/journal/item.cpp
-                              ${core}/groups/journal/replay.cpp)
+set(shared_items_fuzz_sources ${optional}/groups/journal/group_table.cpp ${optional}/groups/journal/item.cpp
+                              ${optional}/groups/journal/replay.cpp)
 set(snapshot_content_fuzz_links ${components})
 set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)
@@ -64,7 +65,7 @@ foreach(source IN LISTS sources)
   endif()
   add_executable(${name} ${source} ${${name}_sources})
   set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
-  target_include_directories(${name} PRIVATE ${core} ${PROJECT_SOURCE_DIR}/tests)
+  target_include_directories(${name} PRIVATE ${core} ${optional} ${PROJECT_SOURCE_DIR}/tests)
   target_link_libraries(${name} PRIVATE ${${name}_links} synod::checksum)
   target_compile_options(${name} PRIVATE ${coverage})
   # The fuzzer clears and reads all counters for each input, so those of unused functions must go.

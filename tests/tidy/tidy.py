@@ -23,18 +23,14 @@ def floor_of(path):
         return None
     if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
         return path.split("/")[4]
-    if re.match(r"core/src/groups/(admin|client|monitor)/", path):
-        return "groups_" + path.split("/")[3]
-    if path.startswith("core/src/"):
-        return path.split("/")[2]
-    if path.startswith("core/tools/"):
+    if re.match(r"core/(optional/\w+/)?tools/", path):
         return "examples"
-    if re.match(r"decorations/serve/.*groups/", path):
-        return "groups_config" if "config" in path else "groups_serve"
-    if re.match(r"decorations/serve/(config/|include/synod/(config|settings)\.hpp)", path):
+    if re.match(r"core/optional/groups/(admin|client|monitor|serve)/", path):
+        return "groups_config" if "config" in path else "groups_" + path.split("/")[3]
+    if path.startswith("core/optional/serve/config/"):
         return "config"
-    if path.startswith("decorations/serve/"):
-        return "serve"
+    if path.startswith(("core/src/", "core/optional/")):
+        return path.split("/")[2]
     return next((top for top in ("decorations", "examples") if path.startswith(top + "/")), None)
 
 
@@ -70,7 +66,7 @@ def wrong_include(path, floor, quote, target):
             return f'a public header includes the private "{target}"'
         if found == floor and floor in FOLDER_ORDER and "compat/api/" not in path + target:
             return wrong_order(path.removeprefix("core/src/"), target)
-        if path.startswith(("decorations/", "examples/")):
+        if path.startswith(("decorations/", "examples/", "core/optional/serve/", "core/optional/groups/serve/")):
             return f'"{target}" is private to the core' if found in BELOW and found != floor else None
     elif "." not in target and "/" not in target:
         return None
@@ -183,7 +179,7 @@ NAMED_SITES = [("core/include/synod/detail/probe_names.hpp", r"kMarkNames\[\].*?
 
 def check_sites(root):
     """That each listed name has its site; a site whose name is not listed does not compile."""
-    sources = "".join(read(folder, name) for top in ("core/src", "decorations")
+    sources = "".join(read(folder, name) for top in ("core/src", "core/optional", "decorations")
                       for folder, _, names in os.walk(os.path.join(root, top))
                       for name in names if name.endswith((".hpp", ".cpp")))
     for path, pattern, macro, several in NAMED_SITES:
@@ -202,7 +198,7 @@ def check_good_news(root):
     """That each text which the log takes for good news still begins a message."""
     path = "core/src/host/log/log_record.cpp"
     listed = re.search(r"kGoodNews = \{.*?\};", read(root, path), re.S)
-    sources = "".join(read(folder, name) for folder, _, names in os.walk(os.path.join(root, "core/src"))
+    sources = "".join(read(folder, name) for folder, _, names in os.walk(os.path.join(root, "core"))
                       for name in names if name.endswith(".cpp"))
     for text in re.findall(r'"([^"]+)"', listed.group()) if listed else []:
         if sources.count(f'"{text}') < 2:

@@ -1,5 +1,5 @@
 synod_add_executable(synod-command
-  SOURCES admin.cpp answer.cpp cert.cpp groups.cpp help.cpp main.cpp programs.cpp remote.cpp
+  SOURCES admin.cpp answer.cpp help.cpp main.cpp programs.cpp remote.cpp
   DEPENDS synod_journal_tool synod_migrate_tool synod_replay_tool synod_simulate_tool
           absl::strings absl::time nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:synod::tls>)
 target_compile_definitions(synod-command PRIVATE SYNOD_VERSION="${PROJECT_VERSION}")

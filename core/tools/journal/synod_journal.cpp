@@ -23,7 +23,7 @@
 #include "journal/set_aside.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
-#include "tools/journal/groups/commands.hpp"
+#include "tools/journal/group_commands.hpp"
 #include "tools/journal/recover.hpp"
 #include "tools/journal/shared_journal.hpp"
 #include "tools/journal/violation.hpp"

@@ -15,8 +15,6 @@ synod_compile_options(synod_simulate_tool)
 # Only these sources differ between subsets of the decorations.
 set_source_files_properties(decorate.cpp play.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(TARGET synod::groups)
-  add_subdirectory(groups)
-  target_link_libraries(synod_simulate_tool PRIVATE synod_simulated_groups)
   set_source_files_properties(play.cpp PROPERTIES COMPILE_DEFINITIONS SYNOD_HAS_GROUPS)
 endif()
 

@@ -1,7 +1,7 @@
 #include "tools/simulate/play.hpp"
 
 #ifdef SYNOD_HAS_GROUPS
-#include "tools/simulate/groups/site_run.hpp"
+#include "groups/tools/simulate/site_run.hpp"
 #endif
 
 namespace synod::simulation::tool {

@@ -8,7 +8,7 @@
 
 #include <synod/decorations/recommended.hpp>
 
-#include "tools/simulate/groups/simulated_machine.hpp"
+#include "groups/tools/simulate/simulated_machine.hpp"
 
 namespace synod::groups::test {
 

@@ -1,5 +1,5 @@
 // A few seeds of the simulator for groups (docs/testing/groups.md).
-#include "tools/simulate/groups/site_run.hpp"
+#include "groups/tools/simulate/site_run.hpp"
 
 #include <gtest/gtest.h>
 

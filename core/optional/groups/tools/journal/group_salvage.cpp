@@ -1,0 +1,157 @@
+#include "groups/tools/journal/group_salvage.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <utility>
+#include <variant>
+
+#include "host/shared/system_seed.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
+#include "protocol/values/lineage.hpp"
+
+namespace synod::tools {
+namespace {
+
+using protocol::Salvage;
+
+struct BestSnapshot {
+  SnapshotPtr snapshot;
+  bool follows_stub = false;
+  std::vector<std::string> skipped;
+};
+
+BestSnapshot best_snapshot(groups::GroupId group,
+                           const std::vector<const MachineSource*>& sources) {
+  std::multimap<RoundNum, const GroupRemains::Saved*, std::greater<>> by_round;
+  for (const MachineSource* const source : sources) {
+    for (const auto& saved : source->groups.at(group).snapshots)
+      by_round.emplace(saved.round, &saved);
+  }
+  BestSnapshot best;
+  for (auto each = by_round.begin(); each != by_round.end() && best.snapshot == nullptr; ++each) {
+    const absl::StatusOr<SnapshotPtr> loaded = each->second->load();
+    if (!loaded.ok()) {
+      best.skipped.emplace_back(loaded.status().message());
+    } else if (protocol::is_stub(**loaded)) {
+      best.follows_stub = true;
+    } else {
+      best.snapshot = *loaded;
+    }
+  }
+  return best;
+}
+
+const GenesisRecord* genesis_record_in(const GroupRemains::Log& log) {
+  for (const Record& record : log.records) {
+    if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) return genesis;
+  }
+  return nullptr;
+}
+
+// A founder's memory has nothing to fetch. Any other one is admitted only when it has caught up.
+bool is_founder_or_admitted(const GroupRemains::Log& log, NodeId machine) {
+  const GenesisRecord* const genesis = genesis_record_in(log);
+  return std::ranges::any_of(log.records, [genesis, machine](const Record& record) {
+    const auto* const own = std::get_if<IdentityRecord>(&record);
+    if (own == nullptr) return std::get_if<AdmissionRecord>(&record) != nullptr;
+    return genesis != nullptr &&
+           protocol::is_same_journal(genesis->map.incarnation_of(machine), own->incarnation);
+  });
+}
+
+// Damage may have taken the genesis record of one log.
+absl::Status add_logs(groups::GroupId group, const std::vector<const MachineSource*>& sources,
+                      const SnapshotPtr& snapshot, Salvage& salvage) {
+  const GenesisRecord* genesis = nullptr;
+  for (const MachineSource* const source : sources) {
+    for (const GroupRemains::Log& log : source->groups.at(group).logs) {
+      if (genesis == nullptr) genesis = genesis_record_in(log);
+    }
+  }
+  if (genesis == nullptr && snapshot == nullptr) return absl::NotFoundError("no source holds it");
+  for (const MachineSource* const source : sources) {
+    for (const GroupRemains::Log& log : source->groups.at(group).logs) {
+      Salvage::Memory memory{log.records, snapshot};
+      if (genesis != nullptr) memory.records.emplace_back(*genesis);
+      const std::string refusal = salvage.add(memory, log.needed).refusal;
+      if (!refusal.empty()) return about(source->path, absl::DataLossError(refusal));
+    }
+  }
+  const std::string refusal = salvage.add(Salvage::Memory{{}, snapshot}).refusal;
+  return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
+}
+
+// The members of a group that cannot move never change, so the survivor must be one of them.
+Cluster with_survivor(groups::GroupId group, const groups::GroupRecord& record, NodeId survivor) {
+  Cluster cluster = record.present();
+  if (record.has_member(survivor)) return cluster;
+  std::vector<Member>& members = cluster.members;
+  std::ranges::rotate(
+      members, members.begin() + static_cast<std::ptrdiff_t>(group.value() % members.size()));
+  std::ranges::min_element(members, {}, [](const Member& member) {
+    return std::pair(!member.roles.accept, !member.roles.propose);
+  })->id = survivor;
+  std::ranges::sort(members, {}, &Member::id);
+  return cluster;
+}
+
+}  // namespace
+
+bool has_settled_copy(groups::GroupId group, const std::vector<const MachineSource*>& sources) {
+  for (const MachineSource* const source : sources) {
+    for (const GroupRemains::Log& log : source->groups.at(group).logs) {
+      if (is_founder_or_admitted(log, source->machine)) return true;
+    }
+  }
+  return false;
+}
+
+// Beside a survivor, the incarnations of the members count for nothing.
+GenesisMap replace_founders(Salvage::Memory& memory, const Cluster& cluster) {
+  GenesisMap genesis = std::get<GenesisRecord>(memory.records.at(1)).map;
+  genesis.survivor->member.address.clear();
+  genesis.policy = cluster.policy;
+  genesis.members.clear();
+  for (const Member& member : cluster.members) genesis.members.push_back({member, Incarnation(1)});
+  memory.records.at(1) = GenesisRecord{genesis};
+  if (memory.snapshot == nullptr) return genesis;
+  protocol::SnapshotHead head = *protocol::head_of(*memory.snapshot);
+  head.membership.genesis = genesis;
+  memory.snapshot = protocol::with_head(*memory.snapshot, head);
+  return genesis;
+}
+
+absl::StatusOr<SalvagedGroup> salvage_group(groups::GroupId group,
+                                            const groups::GroupRecord& record,
+                                            const std::string& cluster, NodeId survivor,
+                                            const std::vector<const MachineSource*>& sources) {
+  const ClusterId name = ClusterId::of(
+      record.cluster.empty() ? cluster + "/" + std::to_string(group.value()) : record.cluster);
+  BestSnapshot best = best_snapshot(group, sources);
+  Salvage salvage(name);
+  if (absl::Status status = add_logs(group, sources, best.snapshot, salvage); !status.ok()) {
+    return status;
+  }
+  SalvagedGroup result{{group, survivor, {}},
+                       salvage.finish(survivor, Incarnation(system_seed() | 1)),
+                       std::move(best.skipped)};
+  if (!result.log.refusal.empty()) {
+    if (best.follows_stub) {
+      return absl::DataLossError("its state is in a database, so add a new backup that has it");
+    }
+    return absl::DataLossError(result.skipped.empty() ? result.log.refusal
+                                                      : result.skipped.front());
+  }
+  if (record.identity != ClusterId() && record.identity != result.log.old_cluster) {
+    return absl::DataLossError("what " + sources.front()->path + " holds is of another cluster");
+  }
+  result.restoration.identity = result.log.new_cluster;
+  if (record.can_move) return result;
+  const Cluster fixed = with_survivor(group, record, survivor);
+  result.restoration.identity = identity_of(name, replace_founders(result.log.memory, fixed));
+  result.restoration.members = fixed.members;
+  return result;
+}
+
+}  // namespace synod::tools

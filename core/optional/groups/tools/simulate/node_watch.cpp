@@ -1,0 +1,147 @@
+#include "groups/tools/simulate/node_watch.hpp"
+
+#include <functional>
+#include <utility>
+#include <variant>
+
+#include <synod/hash.hpp>
+#include <synod/status.hpp>
+
+#include "simulation/checkers/watched_communicator.hpp"
+
+namespace synod::groups::simulated {
+
+NodeWatch::NodeWatch(Site& site, GroupLedger& ledger, NodeId machine, bool is_rotten,
+                     RunnerParts& parts)
+    : site_(site),
+      ledger_(ledger),
+      checker_(ledger.checker),
+      machine_(machine),
+      is_rotten_(is_rotten),
+      storage_(std::move(parts.storage)) {
+  checker_.on_started(machine);
+  auto communicator =
+      std::make_unique<simulation::WatchedCommunicator>(std::move(parts.communicator), checker_);
+  simulation::WatchedStorage::Tell tell;
+  if (site.trace != nullptr) {
+    tell = [this](const simulation::Moment& moment) {
+      site_.tell(machine_, ledger_.group, "disk: " + moment.text);
+    };
+    communicator->listen([this](const Message& message) {
+      site_.tell(machine_, ledger_.group, "sends " + simulation::moment_of(message).text);
+    });
+  }
+  auto storage = std::make_unique<simulation::WatchedStorage>(
+      *storage_, checker_, space_, machine, machine, std::move(tell),
+      std::bind_front(&NodeWatch::on_memory, this));
+  storage->listen(*this);
+  auto state = std::make_unique<simulation::WatchedState>(
+      std::move(parts.state), checker_, machine, /*has_fixed_members=*/false,
+      std::bind_front(&NodeWatch::on_applied, this));
+  state_ = state.get();
+  parts.state = std::move(state);
+  parts.storage = std::move(storage);
+  parts.communicator = std::move(communicator);
+}
+
+void NodeWatch::violation(const std::string& invariant, const std::string& text) {
+  checker_.violation(invariant, "node " + to_string(machine_) + " " + text);
+}
+
+// --- The storage ---------------------------------------------------------------------------------
+
+void NodeWatch::on_record(const Record& record, bool /*is_new*/) {
+  if (const auto* const identity = std::get_if<IdentityRecord>(&record)) {
+    ledger_.memories[machine_] = identity->incarnation;
+  }
+}
+
+void NodeWatch::on_memory(MemoryKind kind, bool has_loss) {
+  const bool is_whole = kind == MemoryKind::kIntact && !has_loss;
+  const bool may_lose = is_rotten_ || ledger_.endangered.contains(machine_);
+  if (!is_whole && ledger_.memories.contains(machine_) && !may_lose) {
+    violation("I9", "has lost its memory, or a part of it, without damage");
+  }
+  if (kind != MemoryKind::kIntact) ledger_.memories.erase(machine_);
+  if (!has_loss) ledger_.endangered.erase(machine_);
+}
+
+// --- The state -----------------------------------------------------------------------------------
+
+void NodeWatch::on_applied(RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
+  site_.stamp(simulation::fingerprint(entry) ^ mix(round.value() + mix(ledger_.group.value())) ^
+              machine_.value());
+  checker_.on_applied(machine_, round, entry, skipped, state_->concurrency());
+  if (round <= ledger_.applied) return;
+  ledger_.applied = round;
+  const bool is_item = !skipped.has_value() && entry.kind != EntryKind::kComponent;
+  if (is_item && ledger_.group != GroupId(0)) note_item(round, entry);
+}
+
+void NodeWatch::note_item(RoundNum round, const Entry& entry) {
+  const std::string text(entry.payload.text());
+  ledger_.items.push_back({round, entry.id, text});
+  if (!text.starts_with(label_of(ledger_.group))) {
+    violation("I28", "applied an entry of another group: " + describe(entry));
+  }
+  if (!ledger_.texts.insert(text).second) violation("I10", "applied again: " + describe(entry));
+}
+
+void NodeWatch::on_loaded(RoundNum round) {
+  state_->loaded_after(round);
+  checker_.on_installed(machine_, round);
+}
+
+// Once in each turn, at its last apply.
+void NodeWatch::check_digest(RoundNum round, const Runner& runner) {
+  if (round != state_->applied()) return;
+  runner.check_invariants();
+  const ReplicaView view = runner.view();
+  if (view.applied != round) return;
+  checker_.on_digest(machine_, round, view.log_digest);
+  if (view.cluster != nullptr) checker_.on_next_cluster(machine_, round.next(), view.cluster);
+}
+
+void NodeWatch::on_event(const Event& event, const Runner& runner) {
+  if (site_.trace != nullptr) site_.tell(machine_, ledger_.group, describe(event));
+  if (const auto* const applied = std::get_if<Applied>(&event)) {
+    check_digest(applied->placed.round, runner);
+  } else if (const auto* const started = std::get_if<Started>(&event)) {
+    on_loaded(started->applied);
+  } else if (const auto* const installed = std::get_if<Installed>(&event)) {
+    on_loaded(installed->round);
+  } else if (const auto* const changed = std::get_if<ClusterChanged>(&event)) {
+    checker_.on_cluster(machine_, changed->from, changed->cluster);
+    ledger_.clusters.emplace(changed->from, changed->cluster);
+  } else if (const auto* const memory = std::get_if<MemoryChanged>(&event)) {
+    checker_.on_memory(machine_, memory->node, memory->from, memory->memory);
+  } else if (const auto* const removed = std::get_if<RemovalComplete>(&event)) {
+    checker_.on_removal_complete(machine_, removed->boundary);
+  } else if (std::holds_alternative<Violation>(event) || std::holds_alternative<Ejected>(event)) {
+    violation("I19", "says: " + describe(event));
+  }
+}
+
+// --- The clients ---------------------------------------------------------------------------------
+
+void NodeWatch::watch(AppendRequest& request) {
+  request.done = [&checker = checker_, done = std::move(request.done)](
+                     const absl::StatusOr<AppendReceipt>& result) mutable {
+    if (result.ok()) checker.on_acknowledged(result->id, result->round);
+    const std::optional<AppendError> error = append_error(result.status());
+    if (error.has_value() && error->fate == Fate::kDidNotHappen && !error->id.is_nil()) {
+      checker.on_failed(error->id, simulation::ClientView::kDidNotHappen);
+    }
+    done(result);
+  };
+}
+
+void NodeWatch::watch(ReadRequest& request, const Runner& runner) {
+  request.done = [this, &runner, bound = checker_.read_begins(),
+                  done = std::move(request.done)](const absl::Status& status) mutable {
+    if (status.ok()) checker_.on_read(machine_, bound, runner.view().applied);
+    done(status);
+  };
+}
+
+}  // namespace synod::groups::simulated

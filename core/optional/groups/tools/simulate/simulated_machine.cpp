@@ -1,0 +1,319 @@
+#include "groups/tools/simulate/simulated_machine.hpp"
+
+#include <utility>
+
+#include <synod/detail/check.hpp>
+#include <synod/journal.hpp>
+#include <synod/log.hpp>
+
+#include "groups/journal/silencer.hpp"
+#include "groups/memory/budget_share.hpp"
+#include "groups/network/carrier.hpp"
+#include "groups/network/group_communicator.hpp"
+
+namespace synod::groups::simulated {
+namespace {
+
+constexpr const char* kSiteName = "site";
+
+}  // namespace
+
+SimulatedMachine::SimulatedMachine(Site& site, NodeId id, simulation::ClockDrift drift)
+    : site_(site),
+      id_(id),
+      drift_(drift),
+      machines_disk_(site.prng.fork()),
+      groups_disk_(site.prng.fork()) {
+  site.network.add(id, lane_);
+}
+
+// --- Starting ------------------------------------------------------------------------------------
+
+// After a failed sync, reads return what the disk lacks. The operator reboots the machine (H11).
+void SimulatedMachine::start() {
+  if (sync_errors() > sync_errors_at_start_) crash();
+  errors_at_start_ = errors();
+  sync_errors_at_start_ = sync_errors();
+  site_.tell(id_, GroupId(0), "the process starts");
+  if (site_.audit != nullptr) site_.audit->on_start(id_);
+  life_ = std::make_unique<Life>();
+  life_->files = files_on(machines_disk_);
+  life_->budget = std::make_shared<MemoryBudget>(site_.memory_bytes);
+  life_->board = std::make_shared<Switchboard>(site_.links, site_.limits.frame_bytes_max);
+  life_->runtime = make_runtime();
+  life_->machine = std::make_unique<Machine>(
+      MachineOptions{id_, kSiteName, site_.limits, site_.tuning, site_.groups_max, site_.placement},
+      *life_->runtime, static_cast<Environment&>(*this));
+  make_zero();
+  life_->zero->start([this](const absl::Status& status) {
+    way_back()([this, status] { status.ok() ? load_groups() : fail(status); });
+  });
+}
+
+void SimulatedMachine::make_zero() {
+  NodeRecipe recipe{GroupId(0), "", kSiteName, {}, {site_.founders, {}}, {}};
+  if (recipe.founders.find(id_) == nullptr)
+    recipe.peers = std::exchange(recipe.founders, {}).members;
+  RunnerOptions options = options_of(recipe);
+  options.replica.found = Found::kAutomatically;
+  auto state = std::make_unique<StateAdapter<NarrowCatalog>>(std::make_unique<NarrowCatalog>());
+  state->local().on_change = [this](const Catalog& catalog, std::optional<GroupId> changed) {
+    if (site_.audit != nullptr) site_.audit->on_catalog(catalog, changed);
+    life_->machine->follow(catalog, changed);
+  };
+  life_->state = state.get();
+  life_->zero = std::make_unique<RunnerNode>(site_.scheduler, lane_, drift_);
+  RunnerParts parts{
+      std::move(state),
+      std::make_unique<Journal>(*life_->files,
+                                JournalOptions{ClusterId::of(kSiteName), id_, site_.segment_bytes}),
+      std::make_unique<Carrier>(
+          std::make_unique<Silencer>(site_.network.connect(id_), life_->hangs),
+          life_->zero->runtime(), life_->board),
+      site_.decorations()};
+  for (const auto& each : parts.decorations) {
+    if (auto* const found = dynamic_cast<MemberControl*>(each.get())) life_->member_control = found;
+  }
+  life_->zero->build(std::move(options), GroupId(0), std::move(parts), site_.audit);
+}
+
+void SimulatedMachine::load_groups() {
+  life_->station = std::make_shared<JournalStation>(
+      make_runtime(), files_on(groups_disk_), way_back(),
+      SharedJournalOptions{.journal = {ClusterId::of(kSiteName), id_, site_.segment_bytes},
+                           .incarnation = Incarnation(site_.prng.next() | 1u),
+                           .small_snapshot_bytes_max = site_.small_snapshot_bytes_max},
+      "groups");
+  StorageHooks hooks = hooks_of(life_->budget);
+  hooks.tuning = site_.tuning;
+  hooks.log = [this](const LogRecord& record) { site_.tell(id_, GroupId(0), record.text); };
+  hooks.on_failure = [this](const absl::Status& why) { fail(why); };
+  hooks.on_hang = [hangs = life_->hangs](bool now) { *hangs = now; };
+  life_->station->attach(std::move(hooks));
+  life_->station->load([this](const absl::StatusOr<std::vector<GroupId>>& stored) {
+    stored.ok() ? begin(*stored) : fail(stored.status());
+  });
+}
+
+void SimulatedMachine::begin(const std::vector<GroupId>& stored) {
+  life_->stored.insert(stored.begin(), stored.end());
+  if (site_.audit != nullptr) site_.audit->on_listed(id_, life_->stored);
+  if (life_->stops) return;
+  life_->is_ready = true;
+  life_->machine->start(stored);
+  life_->zero->wait_stopped([this](const absl::Status& status) { fail(status); });
+}
+
+// --- Ending --------------------------------------------------------------------------------------
+
+void SimulatedMachine::fail(const absl::Status& failure) {
+  if (life_->stops) return;
+  report(GroupId(0), failure);
+  stop();
+}
+
+void SimulatedMachine::stop() {
+  if (std::exchange(life_->stops, true)) return;
+  site_.tell(id_, GroupId(0), "the host shuts down");
+  life_->machine->close([this] {
+    life_->zero->shut_down([this](const absl::Status& /*status*/) { end_process_soon(); });
+  });
+}
+
+void SimulatedMachine::end_process_soon() {
+  site_.after(Duration(1), lane_, [this] {
+    site_.tell(id_, GroupId(0), "the process ends");
+    site_.network.close_connections(id_, id_);
+    end_life();
+  });
+}
+
+void SimulatedMachine::crash() {
+  site_.tell(id_, GroupId(0), "the power fails");
+  machines_disk_.crash(site_.prng);
+  groups_disk_.crash(site_.prng);
+  end_life();
+}
+
+void SimulatedMachine::kill() {
+  site_.tell(id_, GroupId(0), "the process is killed");
+  machines_disk_.kill(site_.prng);
+  groups_disk_.kill(site_.prng);
+  end_life();
+  site_.network.close_connections(id_, id_);
+}
+
+// Destructors post work too, and would send the last bundles, which a dead process cannot.
+void SimulatedMachine::end_life() {
+  if (life_ != nullptr) *life_->hangs = true;
+  for (simulation::Lane* const lane : lanes()) site_.scheduler.end_life(*lane);
+  life_.reset();
+  for (simulation::Lane* const lane : lanes()) site_.scheduler.end_life(*lane);
+}
+
+void SimulatedMachine::lose(JournalOf journal) {
+  site_.tell(id_, GroupId(0),
+             journal == JournalOf::kGroups ? "loses the groups" : "loses the machines");
+  disk(journal).become({});
+  if (site_.audit != nullptr) site_.audit->on_wiped(id_, journal);
+}
+
+// --- Strands and disks ---------------------------------------------------------------------------
+
+std::vector<simulation::Lane*> SimulatedMachine::lanes() {
+  std::vector<simulation::Lane*> all{&lane_};
+  for (simulation::Lane& lane : node_lanes_) all.push_back(&lane);
+  return all;
+}
+
+void SimulatedMachine::stall(std::uint64_t strand) {
+  site_.scheduler.pause(*lanes().at(strand % (1 + life_->nodes.size())));
+}
+
+void SimulatedMachine::pause() {
+  for (simulation::Lane* const lane : lanes()) site_.scheduler.pause(*lane);
+}
+
+void SimulatedMachine::resume() {
+  for (simulation::Lane* const lane : lanes()) site_.scheduler.resume(*lane);
+}
+
+Environment::Post SimulatedMachine::way_to(simulation::Lane& lane) {
+  return [&site = site_, &lane, life = lane.life()](Task task) {
+    if (life == lane.life()) site.after(Duration::zero(), lane, std::move(task));
+  };
+}
+
+std::unique_ptr<Runtime> SimulatedMachine::make_runtime() {
+  return std::make_unique<simulation::SimulatedRuntime>(site_.scheduler, lane_, drift_);
+}
+
+std::unique_ptr<FileSystem> SimulatedMachine::files_on(SimulatedDisk& disk) {
+  return disk.make_file_system([this](Duration delay, simulation::Work work) {
+    site_.after(delay, lane_, std::move(work));
+  });
+}
+
+// Without the lack of space.
+std::uint64_t SimulatedMachine::errors() const {
+  std::uint64_t sum = sync_errors();
+  for (const DiskCounts& each : {machines_disk_.counts(), groups_disk_.counts()}) {
+    sum += each.read_errors + each.write_errors + each.open_errors + each.rename_errors;
+  }
+  return sum;
+}
+
+std::uint64_t SimulatedMachine::sync_errors() const {
+  return machines_disk_.counts().sync_errors + groups_disk_.counts().sync_errors;
+}
+
+// --- Group 0 -------------------------------------------------------------------------------------
+
+NodeStatus SimulatedMachine::status_of_machines() const {
+  ++looks_;
+  return life_->zero->present_status();
+}
+
+void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
+  Bytes bytes;
+  SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
+  auto done = [this,
+               reply = std::move(reply)](const absl::StatusOr<AppendReceipt>& receipt) mutable {
+    absl::Status status = receipt.status();
+    if (receipt.ok()) {
+      const std::optional<Catalog::Outcome> outcome = life_->state->take(receipt->round);
+      status = outcome.has_value() ? outcome->status() : absl::UnknownError("no outcome");
+    }
+    way_back()([status, reply = std::move(reply)]() mutable { reply(status); });
+  };
+  life_->zero->append(Payload::of(std::move(bytes)), site_.tuning.append_timeout, std::move(done));
+}
+
+void SimulatedMachine::read(Reply<absl::Status> reply) {
+  life_->zero->read(site_.tuning.append_timeout,
+                    [this, reply = std::move(reply)](const absl::Status& status) mutable {
+                      way_back()([status, reply = std::move(reply)]() mutable { reply(status); });
+                    });
+}
+
+// --- The other groups ----------------------------------------------------------------------------
+
+absl::Status SimulatedMachine::check_kind(const std::string& kind) const {
+  return site_.states(id_, {GroupId(0), kind, {}, {}, {}, {}}).status();
+}
+
+RunnerOptions SimulatedMachine::options_of(const NodeRecipe& recipe) {
+  RunnerOptions options{.replica = {}, .peers = recipe.peers};
+  ReplicaOptions& replica = options.replica;
+  static_cast<Tuning&>(replica) = site_.tuning;
+  replica.rests = recipe.group != GroupId(0);
+  if (replica.rests) replica.scrub_bytes_per_second = 0;
+  replica.cluster = ClusterId::of(recipe.cluster);
+  replica.cluster_id = recipe.cluster_id;
+  replica.id = id_;
+  replica.founders = recipe.founders;
+  replica.peers = ids_of(recipe.peers);
+  replica.found = Found::kOnCommand;
+  replica.found_alone = recipe.founders.members.size() == 1;
+  replica.founding_delay = Duration::zero();
+  replica.seed = site_.prng.next();
+  replica.limits = site_.limits;
+  return options;
+}
+
+absl::StatusOr<GroupNodePtr> SimulatedMachine::make_node(const NodeRecipe& recipe,
+                                                         std::unique_ptr<Decoration> agent) {
+  made_.push_back(recipe);
+  auto state = site_.states(id_, recipe);
+  if (!state.ok()) return state.status();
+  if (node_lanes_.size() == life_->nodes.size()) node_lanes_.emplace_back();
+  simulation::Lane& lane = node_lanes_.at(life_->nodes.size());
+  const auto made = std::make_shared<RunnerNode>(site_.scheduler, lane, drift_);
+  RunnerParts parts{
+      *std::move(state),
+      life_->station->storage(recipe.group, recipe.cluster_id != ClusterId(), way_to(lane)),
+      std::make_unique<GroupCommunicator>(life_->board, recipe.group, made->runtime(),
+                                          site_.limits),
+      site_.decorations()};
+  parts.decorations.push_back(
+      std::make_unique<BudgetShare>(life_->budget, recipe.group, way_to(lane)));
+  if (agent != nullptr) parts.decorations.push_back(std::move(agent));
+  made->build(options_of(recipe), recipe.group, std::move(parts), site_.audit);
+  life_->nodes.emplace(recipe.group, made);
+  life_->stored.insert(recipe.group);
+  return made;
+}
+
+RunnerNode& SimulatedMachine::make_stray(const NodeRecipe& recipe) {
+  return static_cast<RunnerNode&>(*make_node(recipe, nullptr).value());
+}
+
+void SimulatedMachine::erase(GroupId group, Reply<absl::Status> reply) {
+  site_.tell(id_, group, "erases the storage");
+  if (site_.audit != nullptr) site_.audit->on_erase(id_, group);
+  life_->station->erase(
+      group, [this, group, reply = std::move(reply)](const absl::Status& status) mutable {
+        if (status.ok()) life_->stored.erase(group);
+        if (status.ok() && site_.audit != nullptr) {
+          site_.audit->on_erased(id_, group);
+        }
+        reply(status);
+      });
+}
+
+void SimulatedMachine::report(GroupId group, const absl::Status& failure) {
+  site_.tell(id_, group, "fails: " + failure.ToString());
+  const bool lacks_space = absl::IsResourceExhausted(failure) && site_.has_had_full_disk;
+  life_->has_failed_group = life_->has_failed_group || !lacks_space;
+  if (site_.audit == nullptr) return;
+  site_.audit->on_failure(id_, group, failure, lacks_space || errors() > errors_at_start_);
+}
+
+RunnerNode* SimulatedMachine::node(GroupId group) const {
+  if (!is_up()) return nullptr;
+  const auto [first, end] = life_->nodes.equal_range(group);
+  if (first == end || std::prev(end)->second->has_stopped()) return nullptr;
+  return std::prev(end)->second.get();
+}
+
+}  // namespace synod::groups::simulated

@@ -1,0 +1,68 @@
+// Keeps a ledger with a checker for each group, and checks what holds across groups.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "groups/catalog/catalog.hpp"
+#include "groups/tools/simulate/node_watch.hpp"
+
+namespace synod::groups::simulated {
+
+// A machine has one of each.
+enum class JournalOf : std::uint8_t { kMachines, kGroups };
+
+class SiteAudit {
+ public:
+  // Requires: the site has its founders.
+  explicit SiteAudit(Site& site);
+
+  // --- What the machines do ---
+  void on_start(NodeId machine) { started_at_[machine] = site_.scheduler.now(); }
+  void on_catalog(const Catalog& catalog, std::optional<GroupId> changed);
+  // The shared journal has loaded.
+  void on_listed(NodeId machine, const std::set<GroupId>& stored);
+  // The machine makes a node.
+  [[nodiscard]] std::unique_ptr<NodeWatch> watch(NodeId machine, GroupId group, RunnerParts& parts);
+  void on_erase(NodeId machine, GroupId group);
+  void on_erased(NodeId machine, GroupId group) { ledger(group).erased.insert(machine); }
+  // A node or the shared journal stops. `has_cause`: a disk has reported an error, or is damaged.
+  void on_failure(NodeId machine, GroupId group, const absl::Status& failure, bool has_cause);
+
+  // --- What the faults do ---
+  // Whether each group in that journal has enough other memories.
+  [[nodiscard]] bool may_lose(NodeId machine, JournalOf journal) const;
+  void on_wiped(NodeId machine, JournalOf journal);
+  void on_rot(NodeId machine, JournalOf journal);
+  // Why a group that has lost memories cannot go on; empty if all can.
+  [[nodiscard]] std::string what_is_lost() const;
+
+  [[nodiscard]] GroupLedger& ledger(GroupId group) { return ledgers_.at(group); }
+  [[nodiscard]] std::map<GroupId, GroupLedger>& ledgers() { return ledgers_; }
+  // Without group 0 and the removed ones.
+  [[nodiscard]] std::vector<GroupId> live_groups() const;
+  void violation(GroupId group, const std::string& invariant, const std::string& text) {
+    ledger(group).checker.violation(invariant, text);
+  }
+  [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
+  // Moves that have ended, also those that were given up.
+  [[nodiscard]] std::uint64_t moves() const { return moves_; }
+
+ private:
+  GroupLedger& add(GroupId group, const Cluster& founders);
+  [[nodiscard]] bool can_spare(const GroupLedger& each, NodeId machine) const;
+
+  Site& site_;
+  std::map<GroupId, GroupLedger> ledgers_;
+  RoundNum newest_change_;
+  std::map<NodeId, Timestamp> started_at_;
+  std::set<NodeId> rotten_;  // Their shared journals have damage that no start has looked at.
+  std::uint64_t moves_ = 0;
+  std::vector<std::string> violations_;
+};
+
+}  // namespace synod::groups::simulated

@@ -1,0 +1,346 @@
+#include "groups/tools/simulate/site_nemesis.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "simulation/faults/disk_audit.hpp"
+
+namespace synod::groups::simulated {
+namespace {
+
+using simulation::Fault;
+using std::chrono::milliseconds;
+
+constexpr Duration kHealthyDiskDelay = milliseconds(2);
+// Longer than a host waits for a write, and for a silent machine.
+constexpr Duration kLongFault = milliseconds(7000);
+
+constexpr Fault kSiteFaults[] = {
+    Fault::kLoss,      Fault::kDuplication, Fault::kDelay,       Fault::kStragglers,
+    Fault::kBursts,    Fault::kReplay,      Fault::kBandwidth,   Fault::kCrowdedTurns,
+    Fault::kPartition, Fault::kOneWay,      Fault::kOneWayPair,  Fault::kIsolateOne,
+    Fault::kClog,      Fault::kFalseDeath,  Fault::kCrash,       Fault::kCrashAll,
+    Fault::kKill,      Fault::kCleanStop,   Fault::kCrashMidway, Fault::kPause,
+    Fault::kSlowApply, Fault::kClockDrift,  Fault::kWipe,        Fault::kRot,
+    Fault::kUnsynced,  Fault::kTorn,        Fault::kSlowDisk,    Fault::kSluggishDisk,
+    Fault::kHungDisk,  Fault::kDiskFull,    Fault::kReadError,   Fault::kWriteError,
+    Fault::kOpenError, Fault::kRenameError, Fault::kSyncError,   Fault::kJoin};
+
+// Damage to the last segment may pass for a torn write. No promise covers that.
+std::vector<std::string> files_that_may_rot(const SimulatedDisk::Image& image) {
+  std::vector<std::string> names;
+  std::string last_segment;
+  for (const auto& [name, content] : image) {
+    if (name.ends_with(".new") || simulation::used_bytes(name, content) == 0) continue;
+    if (name.starts_with("group-")) names.push_back(name);
+    if (!name.starts_with("segment-")) continue;
+    if (!last_segment.empty()) names.push_back(last_segment);
+    last_segment = name;
+  }
+  return names;
+}
+
+}  // namespace
+
+// A run lasts a few seconds, so its faults come faster and are shorter than those of one group.
+simulation::FaultPlan draw_site_plan(Prng& prng, const simulation::SimulationOptions& options) {
+  simulation::Faults faults;
+  const std::uint64_t rarity = 2 + prng.below(6);
+  for (const Fault fault : kSiteFaults) {
+    const bool is_drawn = prng.below(rarity) == 0;
+    faults.set(fault, options.faults.has(fault) && (is_drawn || options.exactly));
+  }
+  simulation::FaultPlan plan = simulation::draw_strengths(prng, faults);
+  plan.mean_between /= 3;
+  plan.mean_length /= 3;
+  plan.network.straggler_delay /= 4;
+  plan.network.replay_delay = kLongFault;
+  if (faults.has(Fault::kSlowDisk)) plan.disk_delay_max /= 8;
+  return plan;
+}
+
+SiteNemesis::SiteNemesis(Site& site, SimulatedMachines& machines, const simulation::FaultPlan& plan,
+                         const simulation::SimulationOptions& options, Prng prng)
+    : site_(site), machines_(machines), plan_(plan), options_(options), prng_(prng) {
+  for (const Fault fault : kSiteFaults) {
+    const bool strikes = simulation::strikes_at_moments(fault) && fault != Fault::kJoin;
+    if (strikes && plan.faults.has(fault)) choice_.push_back(fault);
+  }
+}
+
+// --- The course of a run -------------------------------------------------------------------------
+
+void SiteNemesis::begin() {
+  is_active_ = true;
+  site_.network.set_conditions(plan_.network);
+  if (plan_.faults.has(Fault::kCrowdedTurns)) site_.network.gather_for(milliseconds(5));
+  for (SimulatedDisk* const disk : disks()) {
+    disk->faults().delay_max = plan_.disk_delay_max;
+    disk->faults().reorders = plan_.faults.has(Fault::kUnsynced);
+    disk->faults().tears = plan_.faults.has(Fault::kTorn);
+  }
+  strike_again();
+}
+
+void SiteNemesis::strike_again() {
+  site_.after(prng_.between(Duration(1), 2 * plan_.mean_between), lane_, [this] {
+    strike();
+    strike_again();
+  });
+}
+
+void SiteNemesis::strike_soon() {
+  if (!is_active_) return;
+  const Duration within = milliseconds(10 << prng_.below(6));
+  site_.after(prng_.between(Duration(1), within), lane_, [this] { strike(); });
+}
+
+void SiteNemesis::strike() {
+  if (choice_.empty()) return;
+  const Fault fault = choice_[prng_.below(choice_.size())];
+  SimulatedMachine& victim = *machines_[any_machine().value() - 1];
+  ++attempts_;
+  if (options_.strikes.has_value() && std::ranges::count(*options_.strikes, attempts_) == 0) return;
+  site_.tell(victim.id(), GroupId(0),
+             "strike " + std::to_string(attempts_) + ": " + std::string(to_string(fault)));
+  if (strike_links(fault, victim.id()) || strike_process(fault, victim) ||
+      strike_disk(fault, victim)) {
+    strikes_.push_back({attempts_, fault, site_.scheduler.now()});
+  }
+}
+
+void SiteNemesis::heal() {
+  is_active_ = false;
+  site_.tell(NodeId(), GroupId(0), "the faults end");
+  site_.scheduler.end_life(lane_);
+  held_until_.clear();
+  site_.network.set_conditions({});
+  for (const auto& from : machines_) {
+    for (const auto& to : machines_) site_.network.heal(from->id(), to->id());
+  }
+  for (SimulatedDisk* const disk : disks()) {
+    disk->faults() = {.delay_max = kHealthyDiskDelay};
+    disk->set_trap(0, TrapMoment::kBefore, nullptr);
+    disk->wake();
+  }
+}
+
+// Once the faults have ended, the operator restarts a machine on which a group has failed for good.
+void SiteNemesis::look_after_machines() {
+  for (const auto& machine : machines_) {
+    const auto held = held_until_.find(machine->id());
+    if (held != held_until_.end() && site_.scheduler.now() < held->second) continue;
+    machine->is_up() ? machine->resume() : machine->start();
+    if (!is_active_ && machine->is_ready() && machine->has_failed_group()) machine->stop();
+  }
+}
+
+void SiteNemesis::count_into(simulation::Report& report) {
+  const auto count = [&](Fault fault, std::uint64_t times) {
+    if (plan_.faults.has(fault)) report.struck.at(static_cast<std::size_t>(fault)) += times;
+  };
+  for (const simulation::Strike& each : strikes_) count(each.fault, 1);
+  const simulation::NetworkStats& links = site_.network.stats();
+  count(Fault::kLoss, links.lost);
+  count(Fault::kDuplication, links.duplicated);
+  count(Fault::kDelay, links.delivered);
+  count(Fault::kStragglers, links.stragglers);
+  count(Fault::kBursts, links.bursts);
+  count(Fault::kReplay, links.replayed);
+  count(Fault::kBandwidth, links.queued);
+  count(Fault::kCrowdedTurns, links.gathered);
+  count(Fault::kClockDrift, machines_.size());
+  count(Fault::kJoin, 1);
+  for (const SimulatedDisk* const disk : disks()) {
+    count(Fault::kUnsynced, disk->counts().lost_writes);
+    count(Fault::kTorn, disk->counts().torn_writes);
+    count(Fault::kSlowDisk, disk->syncs());
+  }
+  report.strikes = strikes_;
+  report.damage.bytes = rotten_bytes_;
+}
+
+// --- Tools ---------------------------------------------------------------------------------------
+
+Duration SiteNemesis::length() {
+  const Duration longest = prng_.chance(0.2) ? kLongFault : 2 * plan_.mean_length;
+  return prng_.between(Duration(1), longest);
+}
+
+void SiteNemesis::for_a_while(simulation::Work undo) {
+  site_.after(length(), lane_, std::move(undo));
+}
+
+void SiteNemesis::hold_back(const SimulatedMachine& machine) {
+  held_until_[machine.id()] = site_.scheduler.now().after(length());
+}
+
+JournalOf SiteNemesis::any_journal() {
+  return prng_.chance(0.8) ? JournalOf::kGroups : JournalOf::kMachines;
+}
+
+std::vector<SimulatedDisk*> SiteNemesis::disks() {
+  std::vector<SimulatedDisk*> all;
+  for (const auto& machine : machines_) {
+    all.push_back(&machine->disk(JournalOf::kMachines));
+    all.push_back(&machine->disk(JournalOf::kGroups));
+  }
+  return all;
+}
+
+// --- Links ---------------------------------------------------------------------------------------
+
+void SiteNemesis::cut(const std::function<bool(NodeId, NodeId)>& is_cut) {
+  const auto layer = static_cast<std::uint8_t>(attempts_ % 8);
+  for (const auto& from : machines_) {
+    for (const auto& to : machines_) {
+      if (is_cut(from->id(), to->id())) site_.network.cut(from->id(), to->id(), true, layer);
+    }
+  }
+  for_a_while([this, layer] { site_.network.mend_all(layer); });
+}
+
+bool SiteNemesis::strike_links(Fault fault, NodeId victim) {
+  const NodeId other = any_machine();
+  const std::uint64_t sides = prng_.next();
+  const auto side_of = [sides](NodeId machine) { return sides >> machine.value() & 1; };
+  if (fault == Fault::kPartition) {
+    cut([&](NodeId from, NodeId to) { return side_of(from) != side_of(to); });
+  } else if (fault == Fault::kIsolateOne) {
+    cut([&](NodeId from, NodeId to) { return from == victim || to == victim; });
+  } else if (fault == Fault::kOneWay) {
+    cut([&](NodeId from, NodeId to) { return (sides % 2 == 0 ? from : to) == victim; });
+  } else if (fault == Fault::kOneWayPair && other != victim) {
+    cut([&](NodeId from, NodeId to) { return from == victim && to == other; });
+  } else if (fault == Fault::kClog && other != victim) {
+    site_.network.clog(victim, other);
+    for_a_while([this, victim, other] { site_.network.clog(victim, other, false); });
+  } else if (fault == Fault::kFalseDeath && other != victim) {
+    site_.network.report_gone(other, victim);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+// --- Processes -----------------------------------------------------------------------------------
+
+bool SiteNemesis::strike_process(Fault fault, SimulatedMachine& victim) {
+  if (!victim.is_up()) return false;
+  switch (fault) {
+    case Fault::kCrashAll:
+      for (const auto& machine : machines_) {
+        machine->crash();
+        hold_back(*machine);
+      }
+      return true;
+    case Fault::kCrashMidway:
+      crash_midway(victim);
+      return true;
+    case Fault::kWipe:
+      return wipe(victim);
+    case Fault::kCrash:
+      victim.crash();
+      break;
+    case Fault::kKill:
+      victim.kill();
+      break;
+    case Fault::kCleanStop:
+      if (!victim.is_ready()) return false;
+      victim.stop();
+      break;
+    case Fault::kPause:
+      victim.pause();
+      break;
+    case Fault::kSlowApply:
+      victim.stall(prng_.next());
+      break;
+    default:
+      return false;
+  }
+  hold_back(victim);
+  return true;
+}
+
+void SiteNemesis::crash_midway(SimulatedMachine& victim) {
+  const std::uint64_t operations = 1 + prng_.below(12);
+  const auto moment = static_cast<TrapMoment>(prng_.below(3));
+  victim.disk(any_journal()).set_trap(operations, moment, [this, &victim] {
+    // The disk has halted, so the crash must follow: also in a later life, or after heal().
+    site_.after(Duration::zero(), trap_lane_, [this, &victim, life = victim.life()] {
+      if (victim.life() != life) return;
+      victim.crash();
+      hold_back(victim);
+    });
+  });
+}
+
+// --- Disks ---------------------------------------------------------------------------------------
+
+bool SiteNemesis::wipe(SimulatedMachine& victim) {
+  if (!site_.audit->may_lose(victim.id(), JournalOf::kGroups)) return false;
+  victim.crash();
+  victim.lose(JournalOf::kGroups);
+  if (prng_.chance(0.3) && site_.audit->may_lose(victim.id(), JournalOf::kMachines)) {
+    victim.lose(JournalOf::kMachines);
+  }
+  hold_back(victim);
+  return true;
+}
+
+// Either the scrubbing finds the damage, or a start does.
+bool SiteNemesis::rot(SimulatedMachine& victim, JournalOf journal) {
+  if (!victim.is_ready() || !site_.audit->may_lose(victim.id(), journal)) return false;
+  SimulatedDisk& disk = victim.disk(journal);
+  const SimulatedDisk::Image image = disk.image();
+  const std::vector<std::string> names = files_that_may_rot(image);
+  if (names.empty()) return false;
+  const std::string& name = names[prng_.below(names.size())];
+  if (!disk.rot(name, prng_.below(simulation::used_bytes(name, image.at(name))))) return false;
+  site_.tell(victim.id(), GroupId(0), "a byte rots in " + name);
+  site_.audit->on_rot(victim.id(), journal);
+  ++rotten_bytes_;
+  return prng_.chance(0.5) || strike_process(Fault::kKill, victim);
+}
+
+bool SiteNemesis::strike_disk(Fault fault, SimulatedMachine& victim) {
+  const JournalOf journal = any_journal();
+  SimulatedDisk& disk = victim.disk(journal);
+  DiskFaults& faults = disk.faults();
+  switch (fault) {
+    case Fault::kRot:
+      return rot(victim, journal);
+    case Fault::kDiskFull:
+      site_.has_had_full_disk = true;
+      faults.capacity = disk.used() + prng_.below(2 * site_.segment_bytes);
+      site_.after(3 * length(), lane_, [&faults] { faults.capacity.reset(); });
+      return true;
+    case Fault::kHungDisk:
+      faults.hung = true;
+      for_a_while([&disk] {
+        disk.faults().hung = false;
+        disk.wake();
+      });
+      return true;
+    case Fault::kSluggishDisk:
+      faults.delay_max = kHealthyDiskDelay * plan_.sluggishness;
+      for_a_while([this, &faults] { faults.delay_max = plan_.disk_delay_max; });
+      return true;
+    case Fault::kReadError:
+      faults.read_errors = 1;
+      return prng_.chance(0.5) || strike_process(Fault::kKill, victim);
+    case Fault::kWriteError:
+      return std::exchange(faults.write_errors, 1) == 0;
+    case Fault::kOpenError:
+      return std::exchange(faults.open_errors, 1) == 0;
+    case Fault::kRenameError:
+      return std::exchange(faults.rename_errors, 1) == 0;
+    case Fault::kSyncError:
+      return std::exchange(faults.sync_errors, 1) == 0;
+    default:
+      return false;
+  }
+}
+
+}  // namespace synod::groups::simulated

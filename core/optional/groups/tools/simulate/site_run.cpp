@@ -1,0 +1,297 @@
+#include "groups/tools/simulate/site_run.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include <synod/decorations/recommended.hpp>
+#include <synod/hash.hpp>
+
+#include "groups/tools/simulate/calm.hpp"
+#include "groups/tools/simulate/site_workload.hpp"
+
+namespace synod::groups::simulated {
+namespace {
+
+using simulation::Fault;
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+constexpr Duration kSiteStep = milliseconds(20);
+// A member may wait 256 s before it asks for the lead again.
+constexpr Duration kCalmWithin = seconds(300);
+constexpr Duration kServesWithin = seconds(30);
+constexpr Duration kTimePerAppend = milliseconds(50);
+
+std::unique_ptr<StateMachine> make_list(std::uint64_t concurrency, bool can_move) {
+  return std::make_unique<simulation::ListState>(concurrency, [can_move] {
+    std::vector<std::unique_ptr<Component>> components;
+    if (can_move) components.push_back(std::make_unique<Membership>());
+    return components;
+  });
+}
+
+class SiteRun {
+ public:
+  SiteRun(const simulation::SimulationOptions& options, std::uint64_t groups)
+      : options_(options),
+        groups_(groups),
+        prng_(mix(options.seed + 1)),
+        probes_(prng_.next(), options.buggify),
+        plan_(draw_site_plan(prng_, options)),
+        site_(prng_.next()),
+        nemesis_(site_, machines_, plan_, options, prng_.fork()),
+        workload_(site_, machines_, nemesis_, prng_.fork(), loses_memories() ? 3 : 1) {
+    draw_settings();
+    make_machines();
+  }
+  ~SiteRun() {
+    site_.trace = nullptr;
+    nemesis_.heal();
+    workload_.end();
+    for (const auto& machine : machines_) machine->crash();
+    while (site_.scheduler.run_one()) {
+    }
+  }
+  SiteRun(const SiteRun&) = delete;
+  SiteRun& operator=(const SiteRun&) = delete;
+
+  simulation::Report run() {
+    const ProbeScope scope(probes_);
+    for (const auto phase : {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down,
+                             &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states,
+                             &SiteRun::restart, &SiteRun::calm_down, &SiteRun::compare_states}) {
+      if (goes_on()) (this->*phase)();
+    }
+    for (auto& [group, ledger] : audit_->ledgers()) ledger.checker.finish();
+    return report();
+  }
+
+ private:
+  // What is missing; empty once the goal is reached.
+  using Goal = std::function<std::string()>;
+  using MemberCall = void (SiteWorkload::*)(SimulatedMachine&, GroupId, const SiteWorkload::Done&);
+
+  [[nodiscard]] bool loses_memories() const {
+    return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot);
+  }
+  // This site leaves segments nearly empty on purpose.
+  [[nodiscard]] bool wastes_segments() const {
+    return probes_.is_active(probe_internal::buggify("journal.segment-rolls-early"));
+  }
+  [[nodiscard]] bool goes_on() const { return audit_->violations().empty() && lost_.empty(); }
+
+  // Everything is small, so that a short run has snapshots, compactions and full windows.
+  void draw_settings() {
+    if (options_.buggify) site_.limits = simulation::draw_limits(prng_.next(), site_.limits);
+    site_.tuning.snapshot_every_bytes = 2048u << prng_.below(5);
+    site_.tuning.append_timeout = seconds(4);
+    if (!plan_.faults.has(Fault::kRot)) site_.tuning.scrub_bytes_per_second = 0;
+    // An unsure node beside a lost memory leaves no vote to spare, so the operator lets it waive.
+    if (loses_memories()) site_.tuning.doubt_patience = site_.tuning.campaign_timeout;
+    site_.memory_bytes = 8192u << prng_.below(5);
+    site_.segment_bytes = 4096u << prng_.below(2);
+    site_.small_snapshot_bytes_max = 256u << prng_.below(6);
+    site_.links.window_bytes = 1024u << prng_.below(8);
+    site_.links.silence = 2 * site_.tuning.idle_interval;
+    site_.placement.patience = prng_.between(seconds(1), seconds(4));
+    site_.placement.moves_max = static_cast<std::uint32_t>(1 + prng_.below(4));
+    site_.placement.starts_max = static_cast<std::uint32_t>(1 + prng_.below(8));
+    site_.placement.spreads_leaders = choose_decorations({.with = "delegation"}).ok();
+    site_.decorations = recommended_decorations;
+    site_.states = [this](NodeId /*machine*/, const NodeRecipe& recipe) {
+      return make_list(options_.concurrency, recipe.kind == kMovableKind);
+    };
+    site_.trace = options_.trace;
+    site_.network.on_delivery([this](NodeId from, NodeId to, const Received& /*received*/,
+                                     std::span<const std::byte> frame) {
+      site_.stamp(frame.size() + (to.value() << 40) + (from.value() << 50));
+    });
+  }
+
+  void make_machines() {
+    const std::uint64_t founders = options_.nodes + prng_.below(2);
+    for (std::uint64_t id = 1; id <= founders; ++id) site_.founders.push_back({NodeId(id)});
+    audit_ = std::make_unique<SiteAudit>(site_);
+    site_.audit = audit_.get();
+    const std::uint64_t count = founders + (plan_.faults.has(Fault::kJoin) ? 1 : 0);
+    for (std::uint64_t id = 1; id <= count; ++id) {
+      simulation::ClockDrift drift{prng_.between(seconds(1), seconds(1000)), -plan_.drift_ppm_max};
+      drift.drift_ppm += static_cast<std::int64_t>(prng_.below(2 * plan_.drift_ppm_max + 1));
+      machines_.push_back(std::make_unique<SimulatedMachine>(site_, NodeId(id), drift));
+      for (const JournalOf journal : {JournalOf::kMachines, JournalOf::kGroups}) {
+        machines_.back()->disk(journal).set_sector_bytes(128);
+        machines_.back()->disk(journal).faults().delay_max = milliseconds(2);
+      }
+    }
+  }
+
+  // --- Time ---
+  void pass(Duration time) {
+    const Timestamp end = site_.scheduler.now().after(time);
+    while (goes_on() && site_.scheduler.now() < end) {
+      nemesis_.look_after_machines();
+      site_.scheduler.run_until(std::min(end, site_.scheduler.now().after(kSiteStep)));
+    }
+  }
+  void demand(Duration within, const Goal& goal) {
+    const Timestamp end = site_.scheduler.now().after(within);
+    for (std::string missing = goal(); goes_on() && !missing.empty(); missing = goal()) {
+      if (site_.scheduler.now() >= end) return audit_->violation(GroupId(0), "I16", missing);
+      pass(kSiteStep);
+      lost_ = audit_->what_is_lost();
+    }
+  }
+  // Repeats the call until it succeeds: the lead may move, and a tiny limit may refuse it.
+  void demand_success(const std::string& what,
+                      const std::function<void(const SiteWorkload::Done&)>& call) {
+    const auto result = std::make_shared<std::optional<bool>>(false);
+    const SiteWorkload::Done note_result = [result](bool is_ok) { *result = is_ok; };
+    demand(kServesWithin, [&] {
+      if (*result == std::optional(false)) {
+        result->reset();
+        call(note_result);
+      }
+      return *result == std::optional(true) ? "" : what;
+    });
+  }
+  // Each attempt draws a member anew. A group that is removed meanwhile owes no answer.
+  void demand_of_member(GroupId group, const char* complaint, MemberCall call) {
+    demand_success(describe(group) + complaint, [&](const SiteWorkload::Done& done) {
+      SimulatedMachine& machine = draw_member(group);
+      if (audit_->ledger(group).is_removed()) return done(true);
+      if (!machine.is_ready()) return done(false);
+      (workload_.*call)(machine, group, done);
+    });
+  }
+  [[nodiscard]] SimulatedMachine& draw_member(GroupId group) {
+    const std::vector<Member>& members = audit_->ledger(group).record.members;
+    return *machines_[members[prng_.below(members.size())].id.value() - 1];
+  }
+  [[nodiscard]] std::string who_is_not_ready() const {
+    const auto found = std::ranges::find(machines_, false, &SimulatedMachine::is_ready);
+    return found == machines_.end() ? "" : machine_name((*found)->id()) + " does not start";
+  }
+
+  // --- The phases ---
+  void found() {
+    demand(kServesWithin, [this] { return who_is_not_ready(); });
+    if (!goes_on()) return;
+    demand_success("no group can be created",
+                   [this](const auto& done) { workload_.create(*machines_.front(), done); });
+    for (std::uint64_t count = 1; count < groups_; ++count) {
+      workload_.create(*machines_.front(), nullptr);
+    }
+    if (prng_.chance(0.15)) return;  // Faults strike the foundings.
+    demand(kServesWithin, [this] {
+      const std::vector<GroupId> live = audit_->live_groups();
+      const auto is_founded = [this](GroupId group) {
+        return audit_->ledger(group).record.identity != ClusterId();
+      };
+      return std::ranges::all_of(live, is_founded) ? "" : "a group is not founded";
+    });
+  }
+
+  void suffer() {
+    const Duration span = seconds(1) + kTimePerAppend * static_cast<std::int64_t>(options_.entries);
+    nemesis_.begin();
+    workload_.begin(span, options_.entries, 1 + prng_.below(2 * groups_ + options_.entries / 20));
+    pass(span);
+    workload_.count_into(under_faults_);
+    nemesis_.heal();
+  }
+
+  // No client works meanwhile, so nothing wakes a group that rests too early.
+  void calm_down() {
+    demand(kCalmWithin, [this]() -> std::string {
+      const Cluster& voters = audit_->ledger(GroupId(0)).checker.newest_cluster();
+      const Member* const last = voters.find(machines_.back()->id());
+      if (last == nullptr) workload_.admit_last_machine();
+      if (last == nullptr || !last->roles.accept) return "the new machine gets no vote";
+      std::string amiss = what_is_amiss(site_, machines_);
+      if (amiss.empty() && !wastes_segments()) amiss = what_is_too_large(site_, machines_);
+      return amiss.empty() ? workload_.open_call() : amiss;
+    });
+  }
+
+  void serve() {
+    for (const GroupId group : audit_->live_groups()) {
+      demand_of_member(group, " takes no append", &SiteWorkload::append);
+      demand_of_member(group, " answers no read", &SiteWorkload::read);
+    }
+  }
+
+  // The items may have come through snapshots, which the checkers do not read.
+  void compare_states() {
+    for (const auto& machine : machines_) {
+      for (const GroupId group : machine->stored()) {
+        const auto& list = static_cast<const simulation::ListState&>(machine->node(group)->state());
+        if (list.items() == audit_->ledger(group).items) continue;
+        audit_->violation(group, "I28", machine_name(machine->id()) + " has another state");
+      }
+    }
+  }
+
+  // The audit compares what the journals list with what they should hold.
+  void restart() {
+    const bool is_clean = prng_.chance(0.5);
+    std::vector<std::uint64_t> lives;
+    for (const auto& machine : machines_) {
+      lives.push_back(machine->life());
+      is_clean ? machine->stop() : machine->crash();
+    }
+    demand(kServesWithin, [&] {
+      for (const auto& machine : machines_) {
+        if (machine->life() != lives[machine->id().value() - 1]) continue;
+        return machine_name(machine->id()) + " does not shut down";
+      }
+      return who_is_not_ready();
+    });
+  }
+
+  simulation::Report report() {
+    simulation::Report report;
+    report.violations = audit_->violations();
+    report.seed = options_.seed;
+    report.faults = plan_.faults.text();
+    report.trace_hash = site_.hash;
+    report.messages = site_.network.stats().delivered;
+    for (const auto& [group, ledger] : audit_->ledgers()) {
+      report.rounds += ledger.applied.value();
+      report.chosen += ledger.checker.rounds_chosen();
+    }
+    workload_.count_into(report);
+    nemesis_.count_into(report);
+    report.checked = {audit_->ledgers().size(), report.acknowledged + report.reads};
+    report.struck.at(static_cast<std::size_t>(Fault::kSwap)) = audit_->moves();
+    report.acknowledged_under_faults = under_faults_.acknowledged;
+    report.probes = probes_.counts();
+    report.unrecoverable = lost_;
+    report.simulated = site_.scheduler.now().since(Timestamp());
+    return report;
+  }
+
+  const simulation::SimulationOptions& options_;
+  std::uint64_t groups_;
+  Prng prng_;
+  Probes probes_;
+  simulation::FaultPlan plan_;
+  Site site_;
+  std::unique_ptr<SiteAudit> audit_;
+  SimulatedMachines machines_;
+  SiteNemesis nemesis_;
+  SiteWorkload workload_;
+  simulation::Report under_faults_;
+  std::string lost_;  // Why a group is beyond recovery.
+};
+
+}  // namespace
+
+simulation::Report simulate_groups(const simulation::SimulationOptions& options,
+                                   std::uint64_t groups) {
+  return SiteRun(options, groups).run();
+}
+
+}  // namespace synod::groups::simulated
