@@ -175,7 +175,7 @@ step_applications() (
   . core/cmake/install-packages.sh
   synod_install_packages python3-celery ruby-sidekiq && build dev synod-store || exit 1
   export SYNOD_STORE=$PWD/build/dev/examples/store/synod-store
-  folder=tests/programs/store/applications test=$PWD/$folder/store_applications_test.py
+  folder=tests/store/programs/applications test=$PWD/examples/store/tests/programs/applications/store_applications_test.py
   cd "build/dev/$folder" && python3 -B "$test" -v
 )
 

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from typing import Any, NamedTuple
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/programs/store"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "examples/store/tests/programs"))
 from servers import Server, Servers, free_ports, wait_until  # type: ignore[import]  # noqa: E402
 
 KEY = b"key:__rand_int__"  # That of redis-benchmark.

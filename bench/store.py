@@ -19,7 +19,7 @@ import time
 
 sys.dont_write_bytecode = True
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path[:0] = str(ROOT / "tests/programs/store"), str(ROOT / "tests")
+sys.path[:0] = str(ROOT / "examples/store/tests/programs"), str(ROOT / "tests")
 import npm
 from resp import Connection, Error
 from servers import Servers, wait_until
@@ -55,7 +55,7 @@ def speed(requests=200_000, rounds=5, gather=1000):
 
 
 def applications(milliseconds=700, rounds=7):
-    packages = npm.install(ROOT / "tests/programs/store/applications", ROOT / "build/bench-npm")
+    packages = npm.install(ROOT / "examples/store/tests/programs/applications", ROOT / "build/bench-npm")
     with Servers() as servers:
         nodes, leader = servers.start_cluster(), servers.leader()
         redis = servers.start_redis("--appendonly", "yes", "--appendfsync", "always")

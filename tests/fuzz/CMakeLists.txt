@@ -1,10 +1,10 @@
-# Each <name>_fuzz.cpp under tests/unit is a libFuzzer target of that name. Its test replays the corpus, and
+# Each <name>_fuzz.cpp under tests/unit or examples/store/tests is a libFuzzer target of that name. Its test replays the corpus, and
 # then tries a fixed number of new inputs.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 unset(SYNOD_PRECOMPILED)  # The targets do not use GoogleTest, whose namespace `testing` would hide ours.
 set_property(DIRECTORY PROPERTY LINK_OPTIONS ${SYNOD_PROGRAM_FLAGS})  # Not all versions of mold know start-stop-gc.
 if(NOT TARGET store_server)
-  add_subdirectory(${PROJECT_SOURCE_DIR}/examples/store store)
+  add_subdirectory(${PROJECT_SOURCE_DIR}/examples/store store_libraries)
 endif()
 if(NOT TARGET store_server)
   message(FATAL_ERROR "The fuzz targets need the store's libraries: see the message above")
@@ -57,7 +57,8 @@ foreach(name store_frames store_requests store_scripts store_state)
   set(${name}_fuzz_links store_server)
 endforeach()
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/unit/*_fuzz.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/unit/*_fuzz.cpp
+                                            ${PROJECT_SOURCE_DIR}/examples/store/tests/*_fuzz.cpp)
 foreach(source IN LISTS sources)
   get_filename_component(name ${source} NAME_WE)
   if(NOT DEFINED ${name}_links)

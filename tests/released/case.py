@@ -9,7 +9,7 @@ import urllib.error
 import urllib.request
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parent), str(HERE.parent / "programs/store")]
+sys.path += [str(HERE.parent), str(HERE.parents[1] / "examples/store/tests/programs")]
 from resp import Connection  # noqa: E402
 from support.processes import PATIENCE, ProcessCase, free_ports, multicast_group, wait_until  # noqa: E402
 

@@ -13,9 +13,13 @@ from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HA
                    SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
 
 
+def is_shipped(path):
+    return path.startswith(SHIPPED) and not path.startswith("examples/store/tests")
+
+
 def floor_of(path):
     """The floor that a file belongs to; None where floors do not matter. A tool is free as an example."""
-    if path.endswith("_test.cpp") or path.endswith("_fuzz.cpp"):
+    if path.endswith(("_test.cpp", "_fuzz.cpp")) or not is_shipped(path):
         return None
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
@@ -117,7 +121,7 @@ def check_code(path, source, hashed):
         yield 1, "of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     if path.startswith(f"core/src/{floor}/") and floor in FOLDER_ORDER and rank_of(path.removeprefix("core/src/")) is None:
         yield 1, "in no known folder: see FOLDER_ORDER in tests/tidy/rules.py"
-    longest = 600 if path.startswith(SHIPPED) else 800
+    longest = 600 if is_shipped(path) else 800
     if source.count("\n") > longest:
         yield 1, f"{source.count(chr(10))} lines; at most {longest}"
     if path.endswith(".hpp") and "#pragma once" not in source:
@@ -218,7 +222,7 @@ def check(root):
     for folder, folders, files in os.walk(root):
         folders[:] = sorted(name for name in folders if name not in SKIPPED_FOLDERS)
         place, count = os.path.relpath(folder, root), sum(name.endswith((".hpp", ".cpp")) for name in files)
-        if place.startswith(SHIPPED) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
+        if is_shipped(place) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
             yield f"{place}:1: {count} sources in one folder; at most {SOURCES_PER_FOLDER_MAX}"
         for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(files)):
             if not path.endswith(TEXT_ENDINGS) or path.startswith(FROZEN):

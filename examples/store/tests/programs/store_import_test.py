@@ -12,7 +12,7 @@ from resp import Connection, encode
 from servers import Servers
 from support.processes import PATIENCE, free_ports, wait_until
 
-IMPORT = pathlib.Path(__file__).resolve().parents[3] / "examples/store/import"
+IMPORT = pathlib.Path(__file__).resolve().parents[2] / "import"
 BINARY = bytes(range(256))
 
 

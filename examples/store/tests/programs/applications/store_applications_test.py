@@ -12,7 +12,7 @@ import sys
 import unittest
 
 SOURCES = pathlib.Path(__file__).resolve().parent
-sys.path += str(SOURCES.parent), str(SOURCES.parents[2])
+sys.path += str(SOURCES.parent), str(SOURCES.parents[4] / "tests")
 import npm  # noqa: E402
 from resp import Connection  # noqa: E402
 from servers import Servers  # noqa: E402

@@ -7,7 +7,7 @@ import signal
 import sys
 import tempfile
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[4] / "tests"))
 from resp import Connection
 from support.processes import Process, free_ports, wait_until
 

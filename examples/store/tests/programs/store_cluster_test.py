@@ -15,7 +15,7 @@ from resp import Connection, encode
 from store_test import StoreCase, figure
 from support.processes import wait_until
 
-RELEASED = pathlib.Path(__file__).resolve().parents[2] / "released/0.2/data"
+RELEASED = pathlib.Path(__file__).resolve().parents[4] / "tests/released/0.2/data"
 
 
 class ClusterCase(StoreCase):

@@ -10,7 +10,7 @@ import sys
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parent), str(HERE.parents[2])]
+sys.path += [str(HERE.parent), str(HERE.parents[4] / "tests")]
 from drivers import COMMANDS, NoResult, install_ioredis, run
 from resp import encode
 from servers import Servers

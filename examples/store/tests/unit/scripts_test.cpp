@@ -1,4 +1,4 @@
-// What scripts do differently from Redis. tests/programs/store/store_scripts_test.py has the rest.
+// What scripts do differently from Redis. ../programs/store_scripts_test.py has the rest.
 #include <gmock/gmock.h>
 
 #include "local_node.hpp"

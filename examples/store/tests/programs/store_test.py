@@ -14,7 +14,7 @@ from resp import Connection, Error, encode
 from servers import Servers
 from support.processes import Process, free_ports, wait_until
 
-EXAMPLE = pathlib.Path(__file__).resolve().parents[3] / "examples/store"
+EXAMPLE = pathlib.Path(__file__).resolve().parents[2]
 
 
 def figure(node, name):
