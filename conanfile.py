@@ -1,18 +1,18 @@
 """The Conan 2 recipe. docs/how-to/install.md says how to use it, and how far we have tried it."""
 import os
+import re
 
 from conan import ConanFile
 from conan.errors import ConanInvalidConfiguration
 from conan.tools.build import check_min_cppstd
 from conan.tools.cmake import CMake, CMakeDeps, CMakeToolchain, cmake_layout
-from conan.tools.files import copy, rmdir
+from conan.tools.files import copy, load, rmdir
 
 required_conan_version = ">=2"
 
 
 class Synod(ConanFile):
     name = "synod"
-    version = "0.2.0"
     description = "Multi-Paxos for C++20"
     license = "MIT"
     package_type = "static-library"
@@ -20,6 +20,10 @@ class Synod(ConanFile):
     options = {"tls": [True, False], "monitor": [True, False], "command": [True, False], "config": [True, False]}
     default_options = {"tls": False, "monitor": False, "command": False, "config": False}
     exports_sources = "CMakeLists.txt", "LICENSE", "README.md", "CHANGELOG.md", "core/*", "decorations/*", "docs/*"
+
+    def set_version(self):
+        header = load(self, os.path.join(self.recipe_folder, "core/include/synod/release.hpp"))
+        self.version = re.search(r'kRelease = "(.*)"', header)[1]
 
     def requirements(self):
         linked = ["abseil/[>=20220623.1]", "asio/[>=1.22.1 <2]", "cereal/[>=1.3.2 <2]", "isa-l/[>=2.30.0 <3]"]

@@ -209,14 +209,6 @@ def check_good_news(root):
             yield f'{path}:1: no message begins with "{text}"'
 
 
-def check_versions(root):
-    """That the Conan recipe and the vcpkg port have the project's version."""
-    version = re.search(r"project\(synod VERSION ([\d.]+)", read(root, "CMakeLists.txt")).group(1)
-    for path in ("conanfile.py", "core/cmake/vcpkg/vcpkg.json"):
-        if re.findall(r'(?m)^ *(?:version =|"version":) "(.*)"', read(root, path)) != [version]:
-            yield f"{path}:1: the version must be {version}, as in CMakeLists.txt"
-
-
 def check(root):
     """Every complaint about the tree under `root`, as `path:line: what`."""
     for folder, folders, files in os.walk(root):
@@ -240,7 +232,7 @@ def check(root):
 
 if __name__ == "__main__":
     top = sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "..", "..")
-    complaints = [line for each in (check, check_sites, check_good_news, check_versions)
+    complaints = [line for each in (check, check_sites, check_good_news)
                   for line in each(os.path.realpath(top))]
     print("\n".join(complaints + [f"{len(complaints)} complaints"]))
     sys.exit(bool(complaints))

@@ -102,12 +102,6 @@ class TidyTest(unittest.TestCase):
             found = complaints({names: listing, "core/src/node/x.cpp": sites + "\n"}, tidy.check_sites)
             self.assertEqual([line.split(": ")[1] for line in found], expected)
 
-    def test_the_recipe_and_the_port_have_the_version_of_the_project(self):
-        files = {"conanfile.py": '    version = "1.2.3"\n', "core/cmake/vcpkg/vcpkg.json": '  "version": "1.2.3",\n'}
-        for version, count in [("1.2.3", 0), ("1.2.4", 2)]:
-            files["CMakeLists.txt"] = f"project(synod VERSION {version})\n"
-            self.assertEqual(len(complaints(files, tidy.check_versions)), count)
-
     def test_a_folder_has_a_bounded_number_of_sources(self):
         for count, expected in [(32, []), (33, ["core/src/wire:1: 33 sources in one folder; at most 32"])]:
             self.assertEqual(complaints({f"core/src/wire/x{n}.hpp": "#pragma once\n" for n in range(count)}), expected)

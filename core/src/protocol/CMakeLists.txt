@@ -6,7 +6,6 @@ file(GLOB recording CONFIGURE_DEPENDS recording/*.cpp)
 synod_add_library(protocol
   SOURCES ${parts} ${recording}
   DEPENDS synod::protocol_values)
-target_compile_definitions(synod_protocol PRIVATE SYNOD_VERSION="${PROJECT_VERSION}")
 # The parts are one unit, so that the compiler can inline them into each other.
 set_target_properties(synod_protocol PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${parts} PROPERTIES UNITY_GROUP parts)

@@ -8,6 +8,8 @@
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
+#include <synod/release.hpp>
+
 #include "tools/command/command.hpp"
 
 namespace synod::command {
@@ -195,7 +197,7 @@ std::string help_on(const std::string& verb) {
 }
 
 std::string manual() {
-  std::string text = ".TH SYNOD 1 \"\" \"Synod " SYNOD_VERSION
+  std::string text = ".TH SYNOD 1 \"\" \"Synod " + std::string(kRelease) +
                      "\"\n"
                      ".SH NAME\nsynod \\- operate a cluster that is built on Synod\n"
                      ".SH SYNOPSIS\n.B synod\n[OPTION...] COMMAND\n";

@@ -4,6 +4,7 @@
 
 #include <absl/strings/numbers.h>
 
+#include <synod/release.hpp>
 #include <synod/text.hpp>
 
 #include "tools/command/command.hpp"
@@ -80,7 +81,7 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
     return Answer{kError, line.mistake + ": `synod help` lists the options"};
   if (!call.group.empty() && !call.words.empty() && has_own_program(call.words[0]))
     return Answer{kError, "--group before the command names a group of a running host"};
-  if (wants_version) return Answer{kOk, "synod " SYNOD_VERSION};
+  if (wants_version) return Answer{kOk, "synod " + std::string(kRelease)};
   return std::nullopt;
 }
 

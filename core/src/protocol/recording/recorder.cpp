@@ -1,5 +1,7 @@
 #include "protocol/recording/recorder.hpp"
 
+#include <synod/release.hpp>
+
 #include "protocol/recording/taped_application.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
@@ -10,7 +12,7 @@ constexpr std::string_view kRecordingMagic = "Synod recording";
 
 // The sizes tell most builds between two releases apart.
 std::string release_name() {
-  return SYNOD_VERSION "-" + std::to_string(sizeof(Replica::Implementation)) + "." +
+  return std::string(kRelease) + "-" + std::to_string(sizeof(Replica::Implementation)) + "." +
          std::to_string(sizeof(Input));
 }
 
