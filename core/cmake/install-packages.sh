@@ -15,7 +15,7 @@ command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # the linters, Boost, and the tools for packages. The sanitizers get the names of functions from llvm-16.
 SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev llvm-16 libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
   git clang-tidy-16 libclang-16-dev llvm-16-dev flake8 mypy shellcheck doxygen libboost-dev nghttp2-client
-  "${SYNOD_STORE_PACKAGES[@]}")
+  abigail-tools "${SYNOD_STORE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.
