@@ -193,7 +193,7 @@ step_ports() { ./tests/packaging/ports; }
 
 # Each source of the library includes what it needs. Only on request: it takes ten minutes.
 step_sources() {
-  cmake -S . -B build/sources -G Ninja -DCMAKE_UNITY_BUILD=OFF -DSYNOD_WERROR=ON -DSYNOD_TESTS=OFF &&
+  cmake -S . -B build/sources -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_UNITY_BUILD=OFF -DSYNOD_WERROR=ON -DSYNOD_TESTS=OFF &&
     cmake --build build/sources --parallel "$jobs"
 }
 

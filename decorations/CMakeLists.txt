@@ -3,7 +3,7 @@ file(GLOB decorations CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */s
 list(TRANSFORM decorations REPLACE "/src$" "")
 list(REMOVE_ITEM decorations recommended)
 
-# A decoration is built if this list names it and its own option is on.
+# A decoration is built if this list names it and its own option is not OFF.
 set(SYNOD_DECORATIONS all CACHE STRING "The decorations to build: all, none, or a list of names")
 string(REPLACE "," ";" listed "${SYNOD_DECORATIONS}")
 if(listed STREQUAL "all")
@@ -21,8 +21,16 @@ endforeach()
 
 foreach(decoration IN LISTS decorations)
   string(TOUPPER SYNOD_${decoration} option_name)
-  option(${option_name} "Build the decoration ${decoration}" ON)
-  if(${option_name} AND decoration IN_LIST listed)
+  synod_auto_switch(${option_name} "Build the decoration ${decoration}")
+  if(NOT decoration IN_LIST listed)
+    if(${option_name} AND NOT ${option_name} STREQUAL "AUTO")
+      synod_warn_ignored(${option_name} "SYNOD_DECORATIONS does not name ${decoration}. Add it to that list")
+    endif()
+    set(${option_name} OFF)
+  elseif(NOT ${option_name} AND NOT SYNOD_DECORATIONS STREQUAL "all")
+    message(WARNING "SYNOD_DECORATIONS names ${decoration}, which is not built, because ${option_name} is OFF.")
+  endif()
+  if(${option_name})
     file(GLOB sources CONFIGURE_DEPENDS ${decoration}/src/*.cpp)
     synod_add_library(${decoration} INCLUDE ${CMAKE_CURRENT_SOURCE_DIR}/${decoration}/include
                       SOURCES ${sources} DEPENDS synod::node PRIVATE_DEPENDS absl::strings absl::time)

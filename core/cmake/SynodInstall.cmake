@@ -6,7 +6,6 @@ get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 set(destination ${CMAKE_INSTALL_LIBDIR}/cmake/synod)
 
-option(SYNOD_SHARED "Also build the shared library and its pkg-config file" ON)
 if(SYNOD_SHARED)
   include(SynodShared)
   list(APPEND libraries synod_shared)

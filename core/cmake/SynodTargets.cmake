@@ -2,22 +2,6 @@
 # the same language level, warnings and include folders for every target of the project.
 include(GNUInstallDirs)
 
-# An option that is AUTO, ON or OFF. With AUTO, the part is built if all packages after `help` are found.
-macro(synod_optional_part name help)
-  set(${name} AUTO CACHE STRING "${help}: AUTO, ON or OFF")
-  foreach(package ${ARGN})
-    if(${name} STREQUAL "AUTO")
-      find_package(${package} ${SYNOD_VERSION_OF_${package}} QUIET)
-      if(NOT ${package}_FOUND)
-        message(STATUS "${name} is off, because ${package} ${SYNOD_VERSION_OF_${package}} was not found")
-        set(${name} OFF)
-      endif()
-    elseif(${name})
-      find_package(${package} ${SYNOD_VERSION_OF_${package}} REQUIRED)
-    endif()
-  endforeach()
-endmacro()
-
 function(synod_compile_options target)
   target_compile_features(${target} PUBLIC cxx_std_20)
   set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF)

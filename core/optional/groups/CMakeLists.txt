@@ -1,8 +1,7 @@
-if(NOT SYNOD_GROUPS)
-  return()
-endif()
 if(NOT TARGET synod::membership)
-  message(STATUS "SYNOD_GROUPS is off, because the decoration membership is not built")
+  synod_leave_out(SYNOD_GROUPS "the decoration membership is not built")
+endif()
+if(NOT SYNOD_GROUPS)
   return()
 endif()
 
