@@ -1,5 +1,6 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
+include(support/Processes.cmake)
 
 # Part of every test, if there is something to tell the sanitizer.
 if(CMAKE_CXX_FLAGS MATCHES "fsanitize=thread")

@@ -32,7 +32,7 @@ function(synod_compile_options target)
   if(CMAKE_UNITY_BUILD)
     # It names the sources by their full paths; in a __FILE__ these would keep ccache from finding
     # what another clone compiled.
-    target_compile_options(${target} PRIVATE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+    target_compile_options(${target} PRIVATE -fmacro-prefix-map=${synod_SOURCE_DIR}/=)
   endif()
 endfunction()
 

@@ -61,27 +61,6 @@ if(TARGET synod::config)
   target_link_libraries(serve_test PRIVATE synod::config)
 endif()
 
-find_package(Python3 COMPONENTS Interpreter REQUIRED)
-
-# Each case of a Python test file is a CTest test. It drives the real programs, and waits for what it can see,
-# never for a time. tests/support/processes.py gives it ports of its own, so the cases run beside each other.
-# Most of them mostly wait, so they start before the other tests. Of the CASES, the SLOW ones start earlier
-# still, and first of all the HEAVY ones, which keep a processor busy.
-function(synod_add_integration_tests file)
-  cmake_parse_arguments(arg "" "" "CASES;SLOW;HEAVY;ENVIRONMENT" ${ARGN})
-  foreach(case IN LISTS arg_CASES)
-    set(name integration.${file}.${case})
-    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file}.py ${case})
-    set_tests_properties(${name} PROPERTIES
-      LABELS integration TIMEOUT 300 COST 1000 SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
-    if(case IN_LIST arg_HEAVY)
-      set_tests_properties(${name} PROPERTIES COST 3000 PROCESSORS 2)
-    elseif(case IN_LIST arg_SLOW)
-      set_tests_properties(${name} PROPERTIES COST 2000)
-    endif()
-  endforeach()
-endfunction()
-
 add_test(NAME integration.processes_test
          COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/support/processes_test.py)
 set_tests_properties(integration.processes_test PROPERTIES LABELS integration TIMEOUT 300)
@@ -155,7 +134,7 @@ if(TARGET synod-calculator)
       ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   endif()
   if(TARGET synod-store)
-    add_dependencies(integration_programs synod-store)
+    # The tests of this folder do not build the store: `.ci/run` plays its cases beside the store's own.
     synod_add_integration_tests(machines_test
       CASES LongLargeEntries SLOW LongLargeEntries
       ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_STORE=$<TARGET_FILE:synod-store>)

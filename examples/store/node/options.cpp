@@ -1,23 +1,58 @@
 #include "store/node/options.hpp"
 
+#include <sys/resource.h>
+
+#include <charconv>
 #include <random>
 
 #include <absl/strings/str_join.h>
+#include <synod/log.hpp>
 #include <synod/text.hpp>
 
-#include "common/switches.hpp"
 #include "store/limits.hpp"
 #include "store/node/memory_limit.hpp"
 
 namespace store {
 namespace {
 
-synod::SettingValue mebibytes_setting(std::uint64_t& bytes) {
-  const auto read = [&bytes](const std::string& value) {
-    bytes = examples::parse_number(value, 1, 1u << 30).value_or(0) << 20;
-    return bytes == 0 ? "a number of MiB" : "";
+// A whole number of units, from 1 to `max`.
+template <class Amount>
+synod::SettingValue setting_in(Amount unit, std::uint32_t max, const char* wanted, Amount& target) {
+  const auto read = [=, &target](const std::string& value) {
+    std::uint32_t number = 0;
+    const char* const end = value.data() + value.size();
+    if (std::from_chars(value.data(), end, number).ptr != end || number == 0 || number > max)
+      return wanted;
+    target = unit * number;
+    return "";
   };
-  return {synod::SettingType::kNumber, read, [&bytes] { return std::to_string(bytes >> 20); }};
+  return {synod::SettingType::kNumber, read,
+          [=, &target] { return std::to_string(target / unit); }};
+}
+
+synod::SettingValue mebibytes_setting(std::uint64_t& bytes) {
+  return setting_in<std::uint64_t>(1u << 20, 1u << 30, "a number of MiB", bytes);
+}
+
+synod::SettingValue milliseconds_setting(synod::Duration& time) {
+  return setting_in<synod::Duration>(std::chrono::milliseconds(1), 86'400'000,
+                                     "a number of milliseconds from 1 to 86400000", time);
+}
+
+// Raises the limit of descriptors, and returns how many of them the clients may have.
+std::size_t descriptors_for_clients() {
+  constexpr std::size_t kForTheNode = 128;
+  rlimit limit{};
+  if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return 512;
+  const rlimit raised{limit.rlim_max, limit.rlim_max};
+  if (setrlimit(RLIMIT_NOFILE, &raised) == 0) limit = raised;
+  return std::max<std::size_t>(limit.rlim_cur, 2 * kForTheNode) - kForTheNode;
+}
+
+void log_line(const std::string& source, const std::string& line) {
+  constexpr std::string_view kWarning = "warning: ";
+  if (!line.starts_with(kWarning)) return synod::write_log({.text = source + ": " + line});
+  synod::write_log({synod::LogLevel::kWarning, source, line.substr(kWarning.size())});
 }
 
 synod::ServeOptions default_options() {
@@ -86,9 +121,9 @@ void Setup::add_limits() {
             synod::number_setting(settings.clients.count_max, 1, 1'000'000));
   line_.add({"store.timeout_ms", "--timeout", "MS",
              "How long a command waits for a quorum (default 10000)"},
-            examples::milliseconds_setting(options_.timeout));
-  line_.milliseconds({"--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
-                     config_.options().node.tuning.quorum_timeout);
+            milliseconds_setting(options_.timeout));
+  line_.add({"", "--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
+            milliseconds_setting(config_.options().node.tuning.quorum_timeout));
   line_.add({"store.gather_us", "--gather", "MICROSECONDS",
              "How long a write may wait for others (default 1000)"},
             synod::number_setting(options_.gather_microseconds, 0, 100'000));
@@ -137,9 +172,9 @@ std::optional<int> Setup::read(std::vector<std::string> arguments) {
   settings.accounts = accounts();
   std::random_device random;
   settings.process = std::uniform_int_distribution<ProcessId>()(random);
-  settings.clients.count_max = examples::clients_max(settings.clients.count_max);
-  settings.log = [name = "node " + to_string(options_.id) + ": "](const std::string& line) {
-    examples::log_line(name + line);
+  settings.clients.count_max = std::min(settings.clients.count_max, descriptors_for_clients());
+  settings.log = [name = "node " + to_string(options_.id)](const std::string& line) {
+    log_line(name, line);
   };
   return std::nullopt;
 }

@@ -3,7 +3,6 @@
 
 #include <synod/config.hpp>
 
-#include "common/member_switches.hpp"
 #include "store/server/server.hpp"
 
 namespace store {
@@ -36,8 +35,7 @@ class Setup {
 
   Options options_;
   std::set<std::string> admins_;
-  examples::CommandLine line_{"synod-store",
-                              "Runs one node of a replicated store for Redis clients."};
+  synod::Settings line_{"synod-store", "Runs one node of a replicated store for Redis clients."};
   synod::ServerConfig config_;
 };
 

@@ -1,8 +1,13 @@
-if(NOT TARGET synod-store OR NOT TARGET synod-command)
+if(TARGET synod-command)
+  set(command $<TARGET_FILE:synod-command>)
+elseif(STORE_TESTS)
+  find_program(command synod REQUIRED)
+else()
   return()
 endif()
 
-set(programs SYNOD_STORE=$<TARGET_FILE:synod-store> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+add_custom_target(store_programs ALL DEPENDS synod-store $<TARGET_NAME_IF_EXISTS:synod-command>)
+set(programs SYNOD_STORE=$<TARGET_FILE:synod-store> SYNOD_COMMAND=${command})
 synod_add_integration_tests(store_test
   CASES Replication Members Security Sockets RunScript SLOW Replication
   ENVIRONMENT ${programs})

@@ -6,8 +6,12 @@ if(NOT HIREDIS_INCLUDE_DIR OR NOT HIREDIS_LIBRARY)
   return()
 endif()
 
-synod_add_executable(store_history_checker SOURCES history_checker.cpp DEPENDS synod::simulation)
-synod_add_executable(store_hiredis_driver SOURCES hiredis_driver.cpp DEPENDS ${HIREDIS_LIBRARY})
+add_executable(store_history_checker history_checker.cpp)
+target_link_libraries(store_history_checker PRIVATE synod::simulation)
+store_compile_options(store_history_checker)
+add_executable(store_hiredis_driver hiredis_driver.cpp)
+target_link_libraries(store_hiredis_driver PRIVATE ${HIREDIS_LIBRARY})
+store_compile_options(store_hiredis_driver)
 target_include_directories(store_hiredis_driver SYSTEM PRIVATE ${HIREDIS_INCLUDE_DIR})
 
 synod_add_integration_tests(store_clients_test
