@@ -76,6 +76,8 @@ add_subdirectory(core)
 add_subdirectory(decorations)
 add_subdirectory(core/optional)
 add_subdirectory(core/tools)
+synod_runs_seldom(synod_settings synod_decoration_settings synod_config synod_groups_config synod-command
+                  synod_journal_tool synod_migrate synod_migrate_tool synod_replay_tool)
 if(SYNOD_BENCH)
   add_subdirectory(bench)
 endif()
