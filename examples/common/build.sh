@@ -3,24 +3,24 @@
 
 synod_root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd) || exit 1
 
-# synod_build EXAMPLE PROGRAM: installs what is missing, builds, and prints the program's path. It shows
-# the output of the build only if that fails. Several scripts may call it at once.
+# synod_build EXAMPLE PROGRAM: installs what is missing, builds, and prints the program's path. What it installs, and
+# how far the build is, go to standard error. Several scripts may call it at once.
 synod_build() {
-  local folder=$synod_root/build/release output
+  local folder=$synod_root/build/release
   compgen -G "$folder/examples/$1/$2*" >/dev/null || echo "building $2; the first time takes a few minutes" >&2
-  mkdir -p "$folder" || return 1
-  if ! output=$(synod_build_in "$folder" "$2" 9>"$folder/build.lock" </dev/null 2>&1); then
-    printf '%s\nthe build of %s failed\n' "$output" "$2" >&2
+  if ! (synod_build_in "$folder" "$2") </dev/null >&2; then
+    echo "the build of $2 failed" >&2
     return 1
   fi
   echo "$folder/examples/$1/$2"
 }
 
 synod_build_in() {
-  flock 9 || return 1
+  local said
   cd "$synod_root" || return 1
   . core/cmake/install-packages.sh
-  synod_install_packages "${SYNOD_BUILD_PACKAGES[@]}" || return 1
+  . core/cmake/progress.sh
+  synod_lock "$1" && synod_install_packages "${SYNOD_BUILD_PACKAGES[@]}" || return 1
   # The flags of the presets, so that tests/run finds the library in ccache.
   local options=(-S . -B "$1" -G Ninja -Wno-dev -DCMAKE_BUILD_TYPE=Release -DSYNOD_PRECOMPILE=ON
     '-DCMAKE_CXX_FLAGS_RELEASE=-O3 -g1 -DNDEBUG')
@@ -30,5 +30,6 @@ synod_build_in() {
     options+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
     . core/cmake/share-ccache.sh
   fi
-  cmake "${options[@]}" && cmake --build "$1" --parallel "${SYNOD_JOBS:-$(nproc)}" --target "$2"
+  said=$(cmake "${options[@]}" 2>&1) || { echo "$said" && return 1; }
+  synod_compile "$1" "$2"
 }

@@ -88,7 +88,6 @@ int run_store(Setup& setup) {
 
 int main(int count, char** words) {
   store::GentleStop::block_signals();
-  synod::start_log();
   store::Setup setup;
   const std::optional<int> status = setup.read({words + 1, words + count});
   return status.has_value() ? *status : store::run_store(setup);

@@ -1,5 +1,5 @@
 # These tests need no build. `run` has the others.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-
-add_test(NAME packaging.options COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/options_test.py)
-set_tests_properties(packaging.options PROPERTIES LABELS packaging TIMEOUT 300)
+foreach(name options progress)
+  add_test(NAME packaging.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(packaging.${name} PROPERTIES LABELS packaging TIMEOUT 300)
+endforeach()
