@@ -1,0 +1,112 @@
+"""Runs steps in two lanes that share the processors, so that the compiler fills the time in which tests wait.
+
+One lane runs the background steps, at the lowest priority and into their logs. The other runs the rest, and shows
+their output. A step waits for those that it needs. A failure stops only the steps that need the failed one.
+"""
+import concurrent.futures
+import dataclasses
+import enum
+import os
+import pathlib
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable
+
+from plan import Step
+
+LOGS = pathlib.Path("build/ci")
+PROGRESS_SECONDS = 30
+
+
+class End(enum.Enum):
+    OK = "ok"
+    FAILED = "FAILED"
+    LATE = "OUT OF TIME"
+    BLOCKED = "NOT RUN"  # A step that it needs has not passed.
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    name: str
+    end: End
+    log: str = ""
+    seconds: float = 0
+    processor_seconds: float = 0
+
+
+def log_of(name: str) -> pathlib.Path:
+    return LOGS / f"{name}.log"
+
+
+class Lanes:
+    def __init__(self, steps: dict[str, Step], seconds_max: float | None) -> None:
+        """`steps` are in an order in which each follows those that it needs."""
+        self.steps = steps
+        self.deadline = None if seconds_max is None else time.monotonic() + seconds_max
+        self.results = {name: concurrent.futures.Future[Result]() for name in steps}
+        self.running: dict[str, subprocess.Popen[bytes]] = {}
+        self.starting = threading.Lock()
+
+    def run(self, on_end: Callable[[Result], None]) -> None:
+        """Calls `on_end` on this thread, once for each step."""
+        LOGS.mkdir(parents=True, exist_ok=True)
+        for is_background in (False, True):
+            threading.Thread(target=self.run_lane, args=[is_background], daemon=True).start()
+        left = list(self.results.values())
+        try:
+            while left:
+                ended, _ = concurrent.futures.wait(left, PROGRESS_SECONDS, concurrent.futures.FIRST_COMPLETED)
+                for result in [each for each in left if each in ended]:
+                    left.remove(result)
+                    on_end(result.result())
+                if not ended:
+                    self.show_progress()
+        finally:
+            self.starting.acquire()  # For good: after an interruption, no further step may start.
+            for process in list(self.running.values()):
+                process.terminate()
+
+    def show_progress(self) -> None:
+        for name in list(self.running):
+            if self.steps[name].is_background:
+                lines = log_of(name).read_text(errors="replace").splitlines() or ["running"]
+                print(f"{name}: {lines[-1][:120]}", flush=True)
+
+    def run_lane(self, is_background: bool) -> None:
+        for name, step in self.steps.items():
+            if step.is_background == is_background:
+                try:
+                    is_ready = all(self.results[each].result().end is End.OK for each in step.after.split())
+                    result = self.run_step(name) if is_ready else Result(name, End.BLOCKED)
+                except OSError as error:
+                    result = Result(name, End.FAILED, f"error: {error}\n")
+                self.results[name].set_result(result)
+
+    def run_step(self, name: str) -> Result:
+        began, is_background = time.monotonic(), self.steps[name].is_background
+        if self.deadline is not None and began >= self.deadline:
+            return Result(name, End.LATE)
+        # timeout passes a signal on to all the processes of the step. To it, 0 means no limit.
+        limit = ["timeout", "--kill-after=10", str(0 if self.deadline is None else self.deadline - began)]
+        priority = ["nice", "-n", "19", "ionice", "-t", "-c", "3"] if is_background else []
+        command = ["bash", "-uo", "pipefail", "-c", f". .ci/steps.sh && step_{name.replace('-', '_')}"]
+        print(f"\n=== {name}{', into ' + str(log_of(name)) if is_background else ''} ===", flush=True)
+        with log_of(name).open("wb", buffering=0) as log:
+            with self.starting:
+                process = subprocess.Popen([*limit, *priority, *command], stdin=subprocess.DEVNULL,
+                                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+                self.running[name] = process
+            for line in process.stdout or ():
+                log.write(line)
+                if not is_background:
+                    sys.stdout.buffer.write(line)
+                    sys.stdout.buffer.flush()
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        del self.running[name]
+        is_late = self.deadline is not None and time.monotonic() >= self.deadline
+        end = End.OK if process.returncode == 0 else End.LATE if is_late else End.FAILED
+        return Result(name, end, log_of(name).read_text(errors="replace"), time.monotonic() - began,
+                      usage.ru_utime + usage.ru_stime)

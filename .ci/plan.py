@@ -1,0 +1,136 @@
+"""What CI runs, and when. steps.sh has the commands: the step `a-b` is its function `step_a_b`.
+
+Budgets are processor minutes from an empty cache, on the machine of docs/performance.md.
+"""
+import dataclasses
+
+DEFAULT_MINUTES = 55  # For the default run: half an hour on two cores.
+PIECE_MINUTES = 50  # For each piece of `due`, with its builds.
+# Shares of DEFAULT_MINUTES. Without a record, the default run looks back only as far as the changes fit into them.
+PARTS_MINUTES = 4
+LINTED_SOURCES_MAX = 20
+
+
+@dataclasses.dataclass(frozen=True)
+class Step:
+    minutes: float
+    after: str = ""  # The steps that must have passed before it.
+    is_background: bool = False  # It only computes, so it runs beside the others, at the lowest priority.
+
+
+@dataclasses.dataclass(frozen=True)
+class Group:
+    """Steps, and the files and folders whose change calls for them."""
+    steps: str
+    files: str = ""
+
+
+def build(minutes: float, after: str = "") -> Step:
+    return Step(minutes, after, is_background=True)
+
+
+STEPS = {
+    # The preset dev.
+    "build-library": build(11.5),
+    "build-tests": build(11.5, "build-library"),
+    "build-examples": build(4, "build-library"),
+    "build-released": build(5.5, "build-examples"),
+    "format": Step(0.2),
+    "seeds-third": Step(5.5, "build-library"),
+    "tests": Step(5, "build-tests"),
+    "kills": Step(2.5, "build-tests build-examples"),
+    "released": Step(2, "build-released"),
+    "lint-changed": build(3),
+    # The short tests of the optional parts, with what they build.
+    **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
+        "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
+        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 2, "boost": 0.3}.items()},
+    # The long tests.
+    "build-long": build(5, "build-tests build-examples"),
+    "long-core": Step(10, "build-long"),
+    "build-long-examples": build(3, "build-examples"),
+    "long-examples": Step(9, "build-long-examples"),
+    "build-bench": build(4, "build-examples"),
+    "bench": Step(2, "build-bench"),
+    "seeds": Step(16.5, "build-library"),
+    "lint": build(25),
+    # The sanitizers.
+    "build-asan-library": build(11),
+    "build-asan-unit": build(10, "build-asan-library"),
+    "asan-unit": Step(8, "build-asan-unit"),
+    "build-asan-simulation": build(5, "build-asan-library"),
+    "asan-simulation": Step(15, "build-asan-simulation"),
+    "mutants": Step(3.5, "build-asan-simulation"),
+    "histories": Step(0.5, "build-library build-asan-library"),
+    "build-asan-programs": build(8, "build-asan-library"),
+    "asan-programs": Step(10, "build-asan-programs"),
+    "build-fuzz": build(4, "build-asan-library"),
+    "fuzz": Step(8, "build-fuzz"),
+    "build-gcc-asan": build(5.5, "build-library"),
+    "gcc-asan": Step(0.7, "build-gcc-asan"),
+    "build-tsan": build(10),
+    "tsan": Step(5, "build-tsan"),
+    # Packages, and other ways to build.
+    "packaging": Step(20, "build-library"),
+    "headers": build(6),
+    "syntax": build(3),
+    "subsets": Step(12, "build-library"),
+    # Before a release.
+    **{name: Step(0, "build-library") for name in (
+        "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "neighbour", "store-upgrade")},
+    **{name: Step(0) for name in ("long-fuzz", "newest", "sources", "ports")},
+}
+
+# The default run also has the steps of the PARTS that have changed.
+DEFAULT = "format seeds-third tests kills released lint-changed"
+
+# `./tests/run` has the unit tests of most folders of core/optional. These are their tests on real processes.
+PARTS = [
+    Group("short-tls", "core/optional/tls"),
+    Group("short-monitor", "core/optional/monitor"),
+    Group("short-serve", "core/optional/serve"),
+    Group("short-ledger", "core/optional/follow core/optional/sqlite core/optional/database examples/ledger"),
+    Group("short-rocksdb", "core/optional/rocksdb core/optional/database core/include/synod/rocksdb.hpp"
+                           " tests/unit/rocksdb"),
+    Group("short-groups", "core/optional/groups core/include/synod/groups examples/shards tests/programs/shards"),
+    Group("short-entries", "core/include/synod/value_format.hpp core/include/synod/detail/protobuf_message.hpp"
+                           " tests/unit/entries"),
+    Group("short-store", "examples/store"),
+    Group("short-chat", "examples/chat examples/common tests/unit/chat tests/programs/chat"),
+    Group("short-console", "examples/console examples/common tests/programs/console"),
+    Group("short-broadcast", "examples/broadcast examples/common tests/unit/broadcast tests/programs/broadcast"),
+    Group("short-models", "tests/models"),
+    Group("short-boost", "examples/boost_asio"),
+]
+
+# The pieces of `due`.
+PIECES = {
+    "package": Group("packaging", "CMakeLists.txt core/cmake core/include/synod/release.hpp tests/packaging"
+                                  " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
+    "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
+                                                " tests/toolchains"),
+    "long-core": Group("long-core", "tests/docs"),
+    "long-examples": Group("long-examples short-boost bench", "bench"),
+    "seeds": Group("seeds", "tests/simulation/play_seeds.py"),
+    "lint": Group("lint", ".clang-tidy tests/lint"),
+    "asan-unit": Group("asan-unit", "core/src/wire core/src/journal"),
+    "asan-simulation": Group("asan-simulation mutants histories", "tests/mutants"),
+    "asan-programs": Group("asan-programs gcc-asan", "core/include/synod/detail/awaited_temporary.hpp"),
+    "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
+                          " examples/store/resp"),
+    "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
+                          " core/optional/groups/client"),
+}
+
+# What `release` runs after the default run and all pieces.
+RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest aarch64 sources ports applications neighbour"
+           " store-upgrade")
+
+
+def with_needs(names: list[str]) -> list[str]:
+    """These steps and all that they need, each once, and after those that it needs."""
+    return list(dict.fromkeys(each for name in names for each in [*with_needs(STEPS[name].after.split()), name]))
+
+
+def minutes_of(names: list[str]) -> float:
+    return sum(STEPS[name].minutes for name in names)
