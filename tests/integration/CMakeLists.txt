@@ -134,7 +134,7 @@ if(TARGET synod-calculator)
       ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   endif()
   if(TARGET synod-store)
-    # The tests of this folder do not build the store: `.ci/run` plays its cases beside the store's own.
+    # The tests of this folder do not build the store: `.ci/run long-examples` runs their cases for it.
     synod_add_integration_tests(machines_test
       CASES LongLargeEntries SLOW LongLargeEntries
       ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_STORE=$<TARGET_FILE:synod-store>)
