@@ -18,11 +18,13 @@ __all__ = ["Connection", "PATIENCE", "free_ports", "multicast_group", "wait_unti
 ROOT = HERE.parents[1]
 RELEASE = HERE / "0.2"
 COMMIT = "10fef325"
+LATEST = HERE / "ec18c245"
 PREFIX, BUILD = (pathlib.Path(os.environ[name]) for name in ("SYNOD_PREFIX", "SYNOD_BUILD"))
 WORK = pathlib.Path(os.environ.get("SYNOD_RELEASED_WORK", BUILD / "released")).resolve()
 EXAMPLES = {"synod-calculator": "calculator", "synod-store": "store", "synod-abcast": "broadcast",
             "synod-console": "console", "synod-chat-server": "chat", "synod-chat-client": "chat",
-            "synod-chat-harness": "chat"}
+            "synod-chat-harness": "chat", "synod-ledger": "ledger", "synod-shards-server": "shards",
+            "synod-shards-client": "shards"}
 
 
 def path_of(program):
@@ -49,6 +51,7 @@ def fetch(port, route, method="GET"):
 
 class Case(ProcessCase):
     maxDiff = None
+    built = set()
 
     def attempt(self, program, *words, given="", patience=2 * PATIENCE, **options):
         """The exit status and both outputs."""
@@ -84,10 +87,13 @@ class Case(ProcessCase):
                   lambda: self.attempt("synod", "--admin", admin, "--timeout", 1, "wait")[0] == 0, *servers)
 
     def build(self, source, folder, *options, targets=()):
-        """Configures and builds a CMake project as cheaply as possible."""
+        """Configures and builds a CMake project as cheaply as possible, once in each run."""
+        if (folder, options, *targets) in Case.built:
+            return
         cache = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
         flags = f'-O0 -g0 "-fmacro-prefix-map={ROOT}/="'  # So that ccache finds what another clone compiled.
         self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-dev", f"-DCMAKE_CXX_FLAGS={flags}", *cache,
                   *options)
         self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",
                   *targets, patience=1800, group=True)
+        Case.built.add((folder, options, *targets))

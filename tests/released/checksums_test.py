@@ -2,12 +2,17 @@
 import hashlib
 import unittest
 
-from case import RELEASE
+from case import LATEST, RELEASE
 
 
 class Checksums(unittest.TestCase):
     def test_no_frozen_file_is_changed_added_or_removed(self):
-        found = {f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.relative_to(RELEASE)}"
-                 for each in RELEASE.rglob("*") if each.is_file() and each.name != "SHA256SUMS"}
-        self.assertEqual(found, set((RELEASE / "SHA256SUMS").read_text().splitlines()),
+        for release in (RELEASE, LATEST):
+            with self.subTest(release.name):
+                self.compare(release)
+
+    def compare(self, release):
+        found = {f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.relative_to(release)}"
+                 for each in release.rglob("*") if each.is_file() and each.name != "SHA256SUMS"}
+        self.assertEqual(found, set((release / "SHA256SUMS").read_text().splitlines()),
                          "these files stand for what users have: change the product instead")

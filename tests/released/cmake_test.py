@@ -35,7 +35,7 @@ class CMake(SurfaceCase):
 
     def test_cmake(self):
         (self.folder / "CMakeLists.txt").write_text(CONSUMER.format(source=self.source))
-        everything = self.targets_with("EXAMPLES=ON", "INSTALL=ON")
+        everything = self.targets_with("EXAMPLES=ON", "INSTALL=ON") - {"synod-boost-counter"}  # It needs Boost.
         self.facts |= {f"target {name}" for name in everything}
         declared = re.findall(r"(?m)^(SYNOD_\w+):(?:BOOL|STRING)=", (self.folder / "build/CMakeCache.txt").read_text())
         self.facts |= {f"option {name}" for name in declared}
@@ -45,6 +45,7 @@ class CMake(SurfaceCase):
         self.facts |= {f"target {name} can be left out" for name in everything - left}
         chosen = self.targets_with("LEASES=ON", "WINDOW=ON", "HEARTBEATS=ON", "DECORATIONS=leases,window")
         self.assertEqual(chosen - left, {"synod::leases", "synod::window"})
-        for pattern in ("bin/*", "**/pkgconfig/*", "share/man/*/*", "share/bash-completion/*/*", "lib/sys*/**/*.*"):
+        for pattern in ("bin/*", "**/pkgconfig/*", "share/man/*/*", "share/bash-completion/*/*", "lib/sys*/**/*.*",
+                        "etc/*/*", "**/libsynod*.a", "**/libsynod.so", "**/synodConfig*.cmake"):
             self.facts |= {f"installed {each.name}" for each in PREFIX.glob(pattern)}
         self.compare()

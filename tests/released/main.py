@@ -1,11 +1,15 @@
-"""Runs the named tests of this folder, or all of them, and counts the results."""
+"""Runs the named tests of this folder, or all of them, and counts the results. With --compile, it only builds."""
 import sys
 import unittest
 
 from case import HERE
 
-loader = unittest.defaultTestLoader
-suite = loader.loadTestsFromNames(sys.argv[1:] or sorted(each.stem for each in HERE.glob("*_test.py")))
+BUILDS = ["api_test.Programs.build_0_2", "api_test.WithProgram.build_program",
+          "programs_0_1_test.Samples.build_samples", "programs_0_1_test.Shipped.build_shipped",
+          "mixed_test.OldCalculator.build_calculator"]
+
+names = BUILDS if sys.argv[1:] == ["--compile"] else sys.argv[1:]
+suite = unittest.defaultTestLoader.loadTestsFromNames(names or sorted(each.stem for each in HERE.glob("*_test.py")))
 result = unittest.TextTestRunner(sys.stdout, verbosity=2).run(suite)
 failed = {getattr(test, "test_case", test).id() for test, _ in result.failures + result.errors}
 print(f"{max(0, result.testsRun - len(failed))} passed, {len(failed)} failed")

@@ -28,8 +28,11 @@ class Frozen(Case):
 
 
 class Samples(Case):
-    def program(self, name):
+    def build_samples(self):
         self.build(FROZEN, WORK / "programs-0.1", *PACKAGE)
+
+    def program(self, name):
+        self.build_samples()
         return WORK / "programs-0.1" / name
 
     def test_readme_goes_on_from_its_journal(self):
@@ -101,9 +104,9 @@ class Messages(Case):
 class Shipped(Case):
     """The examples, documents and names of 0.1, and the tests in from_0_1/."""
 
-    def setUp(self):
-        super().setUp()
-        self.work = WORK / COMMIT
+    work = WORK / COMMIT
+
+    def build_shipped(self):
         source, made = self.work / "source", self.work / "made"
         if not source.exists():
             status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", COMMIT)
@@ -130,10 +133,12 @@ class Shipped(Case):
             write_if_changed(folder / name, (FROZEN / "names" / name).read_text())
 
     def test_they_pass(self):
+        self.build_shipped()
         self.call("ctest", "--test-dir", self.work / "build", "--output-on-failure", "--no-tests=error",
                   "--timeout", 300, patience=1800, group=True)
 
     def test_the_calculator_answers_a_repeat_with_the_first_result(self):
+        self.build_shipped()
         program, ports = self.work / "build/calculator", free_ports(6)
         cluster = ",".join(f"{node}={local(ports[2 + node])}" for node in (1, 2, 3))
         nodes = [self.start(program, "node", "--id", node, "--cluster", cluster, "--data", f"data-{node}",

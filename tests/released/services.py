@@ -1,7 +1,9 @@
-"""The calculator, the chat and the store, each as a cluster of one node with its data in the folder `data`."""
+"""The example servers, each as a cluster of one node with its data in the folder `data`."""
 import socket
 
 from case import PATIENCE, Connection, free_ports, local
+
+FOUND = ("--found-alone", "--set", "founding_delay=0s")
 
 
 class Calculator:
@@ -59,3 +61,23 @@ class Chat(Calculator):
     def ask(self, question):
         return self.case.call("synod-chat-client", "--connect", self.port, "--timeout", 60_000, "--exec",
                               " ".join(question)).splitlines()[-1]
+
+
+class Ledger(Calculator):
+    name = "ledger"
+
+    def ask_as_client(self, question):
+        return self.case.call("synod-ledger", "--connect", local(self.port), "--timeout", "60s", *question)
+
+
+class Shards(Calculator):
+    """A host of groups. A question that begins with `groups` goes to its admin port."""
+    name = "shards-server"
+
+    def words(self):
+        return ()
+
+    def ask_as_client(self, question):
+        if question[0] == "groups":
+            return [[each["id"], each["kind"]] for each in self.admin(*question)["list"]]
+        return self.case.call("synod-shards-client", "--connect", local(self.port), "--timeout", "60s", *question)

@@ -1,4 +1,4 @@
-"""Notes what the programs accept and answer, and compares it with the release's lists.
+"""Notes what the programs accept and answer, and compares it with the releases' lists.
 
 A line of a list is a fact, such as `flag synod-store --gather`. A test passes if it has seen all facts of its list;
 it may see more.
@@ -6,7 +6,7 @@ it may see more.
 import json
 import re
 
-from case import RELEASE, Case, fetch
+from case import LATEST, RELEASE, Case, fetch
 
 WITH_VERBS = ("synod-calculator", "synod-abcast", "synod-journal")
 # What all example programs take, with values that do little harm.
@@ -29,15 +29,20 @@ def fields_of(value, path=""):
 
 
 class SurfaceCase(Case):
-    """The list of test_NAME is lists/NAME.txt. A test must check that each server that it starts works."""
+    """The lists of test_NAME are the files lists/NAME.txt of the releases.
+
+    A test must check that each server that it starts works.
+    """
 
     def setUp(self):
         super().setUp()
         self.facts = set()
-        self.list = RELEASE / "lists" / (self.id().split(".test_")[-1] + ".txt")
+        self.lists = [each / "lists" / (self.id().split(".test_")[-1] + ".txt") for each in (RELEASE, LATEST)]
 
     def compare(self):
-        missing = sorted(set(self.list.read_text().splitlines()) - self.facts)
+        frozen = {line for each in self.lists if each.exists() for line in each.read_text().splitlines()}
+        self.assertTrue(frozen, "this test has no list")
+        missing = sorted(frozen - self.facts)
         self.assertFalse(missing, "\n".join(["the release had these, and they are gone or changed:", *missing]))
 
     def note_command(self, program, words, environment):
@@ -81,5 +86,5 @@ class SurfaceCase(Case):
         self.facts |= {f"metric {name} {kind}" for name, kind in re.findall(r"(?m)^# TYPE (\S+) (\S+)", text)}
         for name, labels in re.findall(r"(?m)^(\w+)\{(.*)\} ", text):
             for label, value in re.findall(r'(\w+)="([^"]*)"', labels):
-                has_fixed_values = label in ("outcome", "port", "reason")
+                has_fixed_values = label in ("outcome", "port", "reason", "condition", "phase")
                 self.facts.add(f"label {name} {label}={value}" if has_fixed_values else f"label {name} {label}")

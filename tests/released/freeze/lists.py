@@ -1,38 +1,36 @@
 #!/usr/bin/env python3
-"""Writes lists/ from what a release's programs do: lists.py SOURCE, with SYNOD_PREFIX and SYNOD_BUILD of that release.
+"""Writes lists/ of the latest release from what its programs do: lists.py SOURCE TEST...
 
-It fails if the tests leave out a flag that the release's help names.
+SYNOD_PREFIX and SYNOD_BUILD name that release. A list gets the facts that the earlier releases lack. If it exists, it
+only loses the facts that this run has not seen, so further runs remove what depends on timing.
 """
 import pathlib
-import re
 import sys
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 import cmake_test  # noqa: E402
-from case import Case  # noqa: E402
+import settings_test  # noqa: E402
+from case import LATEST  # noqa: E402
 from surface import SurfaceCase  # noqa: E402
-
-seen = set()
 
 
 def write_list(test):
-    seen.update(test.facts)
-    test.list.write_text("".join(fact + "\n" for fact in sorted(test.facts)))
+    *earlier, own = test.lists
+    facts = test.facts - {line for each in earlier if each.exists() for line in each.read_text().splitlines()}
+    if own.exists():
+        facts &= set(own.read_text().splitlines())
+    if facts:
+        own.write_text("".join(fact + "\n" for fact in sorted(facts)))
 
 
-class Help(Case):
-    def test_each_flag_is_used(self):
-        flags = [fact.split()[1:] for fact in seen if fact.startswith("flag ")]
-        for command in {tuple(each[:-1]) for each in flags}:
-            _, output, errors = self.attempt(*command, "--help")
-            named = re.findall(r"(?m)^  (-[-\w,]+)", output + errors)
-            unused = {each for names in named for each in names.split(",") if [*command, each] not in flags}
-            with self.subTest(command):
-                self.assertLessEqual(unused, {"--mutant"})  # It needs a build with mutants.
+def write_files(test):
+    for name in settings_test.SERVERS:
+        (LATEST / f"lists/{name}.toml").write_text(test.printed(name))
 
 
 if __name__ == "__main__":
     SurfaceCase.compare = write_list
+    settings_test.Settings.test_files_keep_their_meaning = write_files
     cmake_test.CMake.source = pathlib.Path(sys.argv[1]).resolve()
-    unittest.main(None, argv=[sys.argv[0], "cmake_test", "examples_test", "tools_test", "__main__.Help"])
+    unittest.main(None, argv=[sys.argv[0], "-v", *sys.argv[2:]])

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
-"""Writes names.inc from the headers of a release: names.py PREFIX API_FOLDER. Needs python3-clang-16.
+"""Writes names.inc from the headers of a release: names.py PREFIX API_FOLDER [EARLIER...].
 
+It needs python3-clang-16. EARLIER are the files names.inc of earlier releases, whose lines are not repeated.
 Each declaration gives some lines that use it. The lines that the release itself does not compile are left
 out, and printed unless they only asked whether a type has a property.
 """
@@ -224,7 +225,13 @@ def refused_lines(unit):
     return refused
 
 
-def main(include, folder):
+def only_new(lines, earlier):
+    """Also without the functions that become empty."""
+    text = "\n".join(line for line in lines if line.replace("?static_", "static_") not in earlier)
+    return re.sub(r"\n\nvoid use_\w+\(\) \{\n\}", "", text).splitlines()
+
+
+def main(include, folder, earlier):
     headers = sorted(str(each.relative_to(include)) for each in include.glob("synod/**/*.hpp"))
     lines = ["// Written by tests/released/freeze/names.py."]
     lines += [f"#include <{each}>" for each in headers if "/detail/" not in each]
@@ -234,12 +241,14 @@ def main(include, folder):
             walk.visit(cursor, top, True)
     for header, own in sorted(walk.lines.items()):
         lines += ["", f"void use_{re.sub(r'[/.]', '_', header)}() {{", *(f"  {each}" for each in own), "}"]
+    lines = only_new(lines, {line for line in earlier if not line.startswith("  static_")})  # is_implied needs these.
     while refused := refused_lines(parse(folder, include, lines)):
         for number, why in sorted(refused.items(), reverse=True):
             if not (line := lines.pop(number - 1)).startswith("  ?"):
                 print("left out:", line.strip(), why)
-    write(folder, [line for line in lines if not is_implied(line, lines)])
+    write(folder, only_new([line for line in lines if not is_implied(line, lines)], earlier))
 
 
 if __name__ == "__main__":
-    main(pathlib.Path(sys.argv[1]).resolve() / "include", pathlib.Path(sys.argv[2]))
+    main(pathlib.Path(sys.argv[1]).resolve() / "include", pathlib.Path(sys.argv[2]),
+         {line for each in sys.argv[3:] for line in pathlib.Path(each).read_text().splitlines() if line[:2] == "  "})
