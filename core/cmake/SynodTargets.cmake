@@ -75,7 +75,8 @@ function(synod_only_compile target)
 endfunction()
 
 # The library synod::NAME. Public headers come from the folder given by INCLUDE (default:
-# core/include), private ones from core/src. Without SOURCES, it takes all sources in its folder.
+# core/include), private ones from core/src and, for the libraries there, core/optional. Without SOURCES, it takes
+# all sources in its folder.
 function(synod_add_library name)
   cmake_parse_arguments(arg "" "INCLUDE" "SOURCES;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
   if(NOT arg_INCLUDE)

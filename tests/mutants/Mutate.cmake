@@ -22,7 +22,7 @@ endfunction()
 # Every target must see the same headers. Neither Ninja nor ccache notices that a new copy hides a
 # header, so the list of the copies is part of each command.
 function(synod_use_mutated_headers)
-  include_directories(BEFORE ${SYNOD_MUTATED}/core/src)
+  include_directories(BEFORE ${SYNOD_MUTATED}/core/src ${SYNOD_MUTATED}/core/optional)
   set(headers ${SYNOD_MUTATED_FILES})
   list(FILTER headers INCLUDE REGEX "\\.hpp$")
   string(MD5 digest "${headers}")

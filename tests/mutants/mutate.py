@@ -66,8 +66,8 @@ def locate(root, substitution):
     path = root / substitution.file
     if not path.is_file():
         raise substitution.refusal(f"there is no file {substitution.file}")
-    if path.suffix == ".hpp" and not substitution.file.startswith("core/src/"):
-        raise substitution.refusal("only headers in core/src can be changed")
+    if path.suffix == ".hpp" and not substitution.file.startswith(("core/src/", "core/optional/")):
+        raise substitution.refusal("only headers in core/src and core/optional can be changed")
     if "//" in substitution.new:
         raise substitution.refusal("the new text becomes one line, so it can have no // comment")
     text = path.read_text(encoding="utf-8")
