@@ -31,12 +31,12 @@ class Options(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
 
-    def configure(self, options="", source=ROOT):
+    def configure(self, options="", source=ROOT, *words):
         """The warnings, and the rules of the build."""
         build = self.folder / source.name
         # One folder for all, so that CMake examines the compiler only once.
         command = ["cmake", "-S", source, "-B", build, "-G", "Ninja", "-Wno-dev", "-USYNOD_*", "-DCMAKE_BUILD_TYPE=",
-                   "-DCMAKE_CXX_FLAGS=", "-DSYNOD_TESTS=OFF", "-DSYNOD_EXAMPLES=OFF"]
+                   "-DCMAKE_CXX_FLAGS=", "-DSYNOD_TESTS=OFF", "-DSYNOD_EXAMPLES=OFF", *words]
         done = subprocess.run([*command, *(f"-D{each}" for each in options.split())], capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stderr)
         warnings = re.findall(r"(?m)^CMake Warning.*\n((?:  .*\n)+)", done.stderr)
@@ -52,6 +52,13 @@ class Options(unittest.TestCase):
         self.assertEqual((warnings, " -O3" in rules), ([], True))
         self.assertEqual([f"libsynod_{name}.a" in rules for name in ("delegation", "leases", "window", "groups")],
                          [True, True, False, False])
+
+    def test_the_default_in_an_older_build_folder_is_no_request(self):
+        cache = self.folder / "older.cmake"
+        cache.write_text('set(SYNOD_LEASES ON CACHE BOOL "Build the decoration leases")\n'
+                         'set(SYNOD_WINDOW ON CACHE BOOL "Build the decoration window")\n')
+        warnings = self.configure("SYNOD_DECORATIONS=none SYNOD_WINDOW=ON", ROOT, "-C", cache)[0]
+        self.assertEqual([each.split()[0] for each in warnings], ["SYNOD_WINDOW=ON"])
 
     def test_the_optimisation_that_a_user_chooses_stays(self):
         for options in ("CMAKE_BUILD_TYPE=Debug", "CMAKE_CXX_FLAGS=-O0"):
