@@ -6,8 +6,7 @@
 repeats='^integration\.(.*\.Long|refused|run_script_test)'
 # The folders with the tests of the store, the chat, the console, the broadcast and the shards.
 example_tests=(tests/store tests/programs tests/unit/{chat,broadcast})
-# Their cases in tests/integration.
-example_cases='(config|service)_test.Long(Store|Chat)|LongLargeEntries'
+# These take too long for the default run and for the sanitizers.
 long_store_cases='Stays?Equal(OnAllNodes|ThroughFaults)|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
 long_store_cases+='|store_import_test|store_applications_test|EndlessScripts|store_cluster_test.LongRequests'
 
@@ -46,7 +45,7 @@ step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/ch
 
 step_short_tls() { run_ctest build/dev/tests/integration -R 'tls_test|certificates_test'; }
 step_short_monitor() { run_ctest build/dev/tests/integration -R live_page_test; }
-step_short_serve() { run_ctest build/dev/tests/integration -R '(config|service)_test.Long'; }
+step_short_serve() { run_ctest build/dev/tests/programs/servers -R '(config|service)_test'; }
 step_short_ledger() { run_ctest build/dev/tests/integration -R ledger_test.LongScript; }
 step_short_rocksdb() { short_tests tests/unit/rocksdb; }
 step_short_groups() { short_tests tests/programs/shards; }
@@ -75,11 +74,12 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|console|chat|broadcast|kit_test|checker_test)'
-  run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|$example_cases"
+  examples+='|_test.Long(Store|Chat|LargeEntries)$'
+  run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples"
 }
 
 step_build_long_examples() { build dev "${example_tests[@]/%//all}"; }
-step_long_examples() { test_folders dev "${example_tests[*]}" && run_ctest build/dev -R "$example_cases"; }
+step_long_examples() { test_folders dev "${example_tests[*]}"; }
 
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 

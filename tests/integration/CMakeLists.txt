@@ -106,11 +106,6 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(command_test CASES LongCommand LongOperation ENVIRONMENT ${programs})
     synod_add_integration_tests(config_test CASES Calculator ENVIRONMENT ${programs})
     synod_add_integration_tests(service_test CASES Logs Life Users Backups ENVIRONMENT ${programs})
-    if(TARGET synod-store AND TARGET synod-chat-server)
-      set(servers ${programs} SYNOD_STORE=$<TARGET_FILE:synod-store> SYNOD_CHAT_SERVER=$<TARGET_FILE:synod-chat-server>)
-      synod_add_integration_tests(config_test CASES LongStore LongChat ENVIRONMENT ${servers})
-      synod_add_integration_tests(service_test CASES LongStore ENVIRONMENT ${servers})
-    endif()
     synod_add_integration_tests(disks_test CASES LongUnsure Founding Scrubbing ENVIRONMENT ${programs})
     synod_add_integration_tests(live_page_test CASES LongLivePage ENVIRONMENT ${programs})
     synod_add_integration_tests(names_test CASES LongNames ENVIRONMENT ${programs})
@@ -132,12 +127,6 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(machines_test
       CASES Descriptors Listening LongCauses LongNames SLOW LongCauses LongNames
       ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
-  endif()
-  if(TARGET synod-store)
-    # The tests of this folder do not build the store: `.ci/run long-examples` runs their cases for it.
-    synod_add_integration_tests(machines_test
-      CASES LongLargeEntries SLOW LongLargeEntries
-      ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_STORE=$<TARGET_FILE:synod-store>)
   endif()
   synod_add_integration_tests(run_script_test
     CASES RunScript SLOW RunScript
