@@ -1,6 +1,6 @@
 # How the steps build, and run ctest. Sourced at the top of the tree.
 # shellcheck shell=bash
-. core/cmake/progress.sh
+. core/cmake/compile.sh
 . core/cmake/share-ccache.sh
 
 jobs=${SYNOD_JOBS:-$(nproc)}
@@ -13,22 +13,17 @@ build() { build_in "build/$1" "$@"; }
 # build_in FOLDER PRESET [TARGET…]
 build_in() (
   synod_lock "$1" || exit 1
-  # Tests may be running in this folder, so it is configured again only if the command or the presets differ.
   configure=(cmake --preset "$2" -B "$1" -Wno-dev -DCMAKE_CXX_COMPILER_LAUNCHER=ccache "${options[@]}")
-  wanted="${configure[*]} $(cksum <CMakePresets.json)"
-  if [ "$(cat "$1/configured" 2>/dev/null)" != "$wanted" ]; then
+  settings() { echo "${configure[*]}" && cat CMakePresets.json "$1/CMakeCache.txt"; }
+  # Tests may be running in this folder, so it is configured again only if its settings have changed.
+  if ! settings "$1" 2>/dev/null | cmp -s - "$1/configured"; then
     rm -f "$1/configured" && "${configure[@]}" || exit 1
     # If the folder had another compiler, CMake has dropped the rest of the preset, sanitizers and all.
     grep -q '^SYNOD_WERROR:BOOL=ON' "$1/CMakeCache.txt" || "${configure[@]}" || exit 1
-    echo "$wanted" >"$1/configured"
+    settings "$1" >"$1/configured"
   fi
-  without_aslr cmake --build "$1" --parallel "$jobs" -- "${@:3}" 2>&1 | tee "$1/build.log" | synod_show_progress || exit 1
-  # The cache may have an object from a build without -Werror. It then repeats the warnings.
-  if grep -qE ':[0-9]+: warning: ' "$1/build.log"; then
-    sed -n 's/.*:[0-9]*: warning: /error: a warning from the cache: /p' "$1/build.log"
-    ninja -C "$1" -t clean >/dev/null  # Otherwise the next run would not see them.
-    exit 1
-  fi
+  export -f synod_compile synod_show_progress
+  without_aslr bash -c 'synod_compile "$@"' - "$1" "${@:3}" && synod_refuse_warnings "$1"
 )
 
 # test_folders PRESET FOLDERS [ARGUMENT…]: runs the tests of each folder of that list, also after a failure.

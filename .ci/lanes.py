@@ -4,12 +4,14 @@ One lane runs the background steps, at the lowest priority and into their logs. 
 their output. A step waits for those that it needs. A failure stops only the steps that need the failed one.
 """
 import concurrent.futures
+import contextlib
 import dataclasses
 import enum
+import math
 import os
 import pathlib
+import signal
 import subprocess
-import sys
 import threading
 import time
 from collections.abc import Callable
@@ -18,6 +20,7 @@ from plan import Step
 
 LOGS = pathlib.Path("build/ci")
 PROGRESS_SECONDS = 30
+STEP_SECONDS_MAX = 87 * 60  # For each step that has a budget.
 
 
 class End(enum.Enum):
@@ -40,11 +43,21 @@ def log_of(name: str) -> pathlib.Path:
     return LOGS / f"{name}.log"
 
 
+def wait_for(process: subprocess.Popen[bytes]) -> float:
+    """Also ends the processes that it leaves behind in its group. Returns its processor time."""
+    os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOWAIT)  # So far, no other process can get its id.
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    return float(usage.ru_utime + usage.ru_stime)
+
+
 class Lanes:
-    def __init__(self, steps: dict[str, Step], seconds_max: float | None) -> None:
+    def __init__(self, steps: dict[str, Step], seconds_max: float) -> None:
         """`steps` are in an order in which each follows those that it needs."""
         self.steps = steps
-        self.deadline = None if seconds_max is None else time.monotonic() + seconds_max
+        self.deadline = time.monotonic() + seconds_max
         self.results = {name: concurrent.futures.Future[Result]() for name in steps}
         self.running: dict[str, subprocess.Popen[bytes]] = {}
         self.starting = threading.Lock()
@@ -66,7 +79,8 @@ class Lanes:
         finally:
             self.starting.acquire()  # For good: after an interruption, no further step may start.
             for process in list(self.running.values()):
-                process.terminate()
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(process.pid, signal.SIGTERM)
 
     def show_progress(self) -> None:
         for name in list(self.running):
@@ -85,28 +99,24 @@ class Lanes:
                 self.results[name].set_result(result)
 
     def run_step(self, name: str) -> Result:
-        began, is_background = time.monotonic(), self.steps[name].is_background
-        if self.deadline is not None and began >= self.deadline:
+        step, began = self.steps[name], time.monotonic()
+        seconds_max = min(self.deadline - began, STEP_SECONDS_MAX if step.minutes else math.inf)
+        if seconds_max <= 0:
             return Result(name, End.LATE)
-        # timeout passes a signal on to all the processes of the step. To it, 0 means no limit.
-        limit = ["timeout", "--kill-after=10", str(0 if self.deadline is None else self.deadline - began)]
-        priority = ["nice", "-n", "19", "ionice", "-t", "-c", "3"] if is_background else []
+        # timeout gives the step a group of processes, and passes a signal on to all of them.
+        limit = ["timeout", "--kill-after=10", str(seconds_max)]
+        priority = ["nice", "-n", "19", "ionice", "-t", "-c", "3"] if step.is_background else []
         command = ["bash", "-uo", "pipefail", "-c", f". .ci/steps.sh && step_{name.replace('-', '_')}"]
-        print(f"\n=== {name}{', into ' + str(log_of(name)) if is_background else ''} ===", flush=True)
-        with log_of(name).open("wb", buffering=0) as log:
-            with self.starting:
-                process = subprocess.Popen([*limit, *priority, *command], stdin=subprocess.DEVNULL,
-                                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-                self.running[name] = process
-            for line in process.stdout or ():
-                log.write(line)
-                if not is_background:
-                    sys.stdout.buffer.write(line)
-                    sys.stdout.buffer.flush()
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-        del self.running[name]
-        is_late = self.deadline is not None and time.monotonic() >= self.deadline
-        end = End.OK if process.returncode == 0 else End.LATE if is_late else End.FAILED
-        return Result(name, end, log_of(name).read_text(errors="replace"), time.monotonic() - began,
-                      usage.ru_utime + usage.ru_stime)
+        print(f"\n=== {name}{', into ' + str(log_of(name)) if step.is_background else ''} ===", flush=True)
+        with log_of(name).open("wb") as log, self.starting:
+            process = subprocess.Popen([*limit, *priority, *command], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            self.running[name] = process
+        follow = ["tail", "-n", "+1", "-f", "-s", "0.05", f"--pid={process.pid}", str(log_of(name))]
+        with contextlib.ExitStack() as shown:
+            if not step.is_background:
+                shown.enter_context(subprocess.Popen(follow))
+            processor_seconds = wait_for(process)
+            del self.running[name]
+        seconds = time.monotonic() - began
+        end = End.OK if process.returncode == 0 else End.LATE if seconds >= seconds_max else End.FAILED
+        return Result(name, end, log_of(name).read_text(errors="replace"), seconds, processor_seconds)

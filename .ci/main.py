@@ -6,6 +6,7 @@
   .ci/run NAME...   these pieces or steps; .ci/plan.py has their names
 """
 import argparse
+import math
 import os
 import signal
 import subprocess
@@ -36,7 +37,7 @@ def due_pieces() -> dict[str, str]:
 
 
 def checks_for(names: list[str], base: str) -> dict[str, list[str]]:
-    """The steps of each check that has a record, and of the default run."""
+    """The steps of each piece, and of the default run if `names` ask for it."""
     checks = {name: piece.steps.split() for name, piece in plan.PIECES.items()}
     if names in ([], ["release"]):
         # Before the steps that wait for the most compiling.
@@ -56,15 +57,22 @@ def steps_for(names: list[str], checks: dict[str, list[str]]) -> list[str]:
     return plan.with_needs([step for name in names for step in checks.get(name, [name])])
 
 
-def run(steps: list[str], checks: dict[str, list[str]], seconds_max: float | None) -> list[Result]:
-    """Records a check as soon as all its steps have passed, if the tree is still the commit that it was."""
+def run(steps: list[str], checks: dict[str, list[str]], seconds_max: float) -> list[Result]:
+    """Records a check as soon as all its steps have passed, if the tree is still the commit that it was.
+
+    A piece with a step that has not passed loses its record.
+    """
     commit, results = records.clean_commit(), dict[str, Result]()
 
     def on_end(result: Result) -> None:
         results[result.name] = result
         print(report.row(result, plan.STEPS[result.name].minutes), flush=True)
         passed = {name for name, each in results.items() if each.end is End.OK}
-        for name in (name for name, needed in checks.items() if result.name in needed and passed.issuperset(needed)):
+        for name, needed in checks.items():
+            if result.name in needed and result.end is not End.OK and name != DEFAULT:
+                records.forget(name)
+            if result.name not in needed or not passed.issuperset(needed):
+                continue
             if commit and commit == records.clean_commit():
                 records.write(name, commit)
             else:
@@ -100,10 +108,12 @@ def main() -> int:
         print("\n".join(steps) or "no piece is due")
         return 0
     if "lint-changed" in steps:
-        print(f"changed: the {len(records.changed(base))} files that differ from {base[:8]}")
+        print(f"files changed since {base[:8]}: {len(records.changed(base))}")
+    if DEFAULT in checks:
+        records.write(DEFAULT, base)  # If this run fails, the next one must not look back less far.
     LOGS.mkdir(parents=True, exist_ok=True)
     (LOGS / "changed").write_text("".join(f"{path}\0" for path in records.changed(base) if os.path.isfile(path)))
-    results = run(steps, checks, None if given.names else DEFAULT_SECONDS_MAX)
+    results = run(steps, checks, math.inf if given.names else DEFAULT_SECONDS_MAX)
     print(report.summary(results, {name: plan.STEPS[name].minutes for name in steps}, time.monotonic() - began))
     print(f"due on this machine: {' '.join(due_pieces()) or 'nothing'}")
     print(report.closing_line(results))
@@ -117,4 +127,4 @@ if __name__ == "__main__":
     except KeyboardInterrupt:
         sys.exit("interrupted")
     except subprocess.CalledProcessError as error:
-        sys.exit(f"CI needs a clone with its history: {error.stderr.strip()}\n0 passed, 1 failed")
+        sys.exit(f"git failed: {error.stderr.strip()}\n0 passed, 1 failed")

@@ -6,9 +6,9 @@ import dataclasses
 
 DEFAULT_MINUTES = 55  # For the default run: half an hour on two cores.
 PIECE_MINUTES = 50  # For each piece of `due`, with its builds.
-# Shares of DEFAULT_MINUTES. Without a record, the default run looks back only as far as the changes fit into them.
-PARTS_MINUTES = 4
-LINTED_SOURCES_MAX = 20
+# Without a record, the default run looks back only as far as the changes fit into these two.
+PARTS_MINUTES = 4  # The share of the optional parts in DEFAULT_MINUTES.
+LINTED_SOURCES_MAX = 20  # About what fits into the budget of lint-changed.
 
 
 @dataclasses.dataclass(frozen=True)
@@ -27,6 +27,14 @@ class Group:
 
 def build(minutes: float, after: str = "") -> Step:
     return Step(minutes, after, is_background=True)
+
+
+def headers(names: str) -> str:
+    return " ".join(f"core/include/synod/{name}.hpp" for name in names.split())
+
+
+def cases(names: str) -> str:
+    return " ".join(f"tests/integration/{name}_test.py" for name in names.split())
 
 
 STEPS = {
@@ -86,15 +94,15 @@ DEFAULT = "format seeds-third tests kills released lint-changed"
 
 # `./tests/run` has the unit tests of most folders of core/optional. These are their tests on real processes.
 PARTS = [
-    Group("short-tls", "core/optional/tls"),
-    Group("short-monitor", "core/optional/monitor"),
-    Group("short-serve", "core/optional/serve"),
-    Group("short-ledger", "core/optional/follow core/optional/sqlite core/optional/database examples/ledger"),
-    Group("short-rocksdb", "core/optional/rocksdb core/optional/database core/include/synod/rocksdb.hpp"
-                           " tests/unit/rocksdb"),
+    Group("short-tls", f"core/optional/tls {headers('tls authority users')} {cases('tls certificates')}"),
+    Group("short-monitor", f"core/optional/monitor {headers('monitor')} {cases('live_page')}"),
+    Group("short-serve", f"core/optional/serve {headers('serve config settings')} {cases('config service')}"),
+    Group("short-ledger", "core/optional/follow core/optional/sqlite core/optional/database examples/ledger"
+                          f" examples/common/*.sh {headers('feed sql sqlite database')} {cases('ledger')}"),
+    Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
+                           f" {headers('rocksdb database')}"),
     Group("short-groups", "core/optional/groups core/include/synod/groups examples/shards tests/programs/shards"),
-    Group("short-entries", "core/include/synod/value_format.hpp core/include/synod/detail/protobuf_message.hpp"
-                           " tests/unit/entries"),
+    Group("short-entries", f"{headers('value_format detail/protobuf_message')} tests/unit/entries"),
     Group("short-store", "examples/store"),
     Group("short-chat", "examples/chat examples/common tests/unit/chat tests/programs/chat"),
     Group("short-console", "examples/console examples/common tests/programs/console"),
@@ -109,17 +117,18 @@ PIECES = {
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
     "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
                                                 " tests/toolchains"),
-    "long-core": Group("long-core", "tests/docs"),
-    "long-examples": Group("long-examples short-boost bench", "bench"),
+    "long-core": Group("long-core", "tests/docs tests/integration/*.py tests/support"),
+    "long-examples": Group("long-examples short-boost bench",
+                           "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
     "seeds": Group("seeds", "tests/simulation/play_seeds.py"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
-    "asan-unit": Group("asan-unit", "core/src/wire core/src/journal"),
+    "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
     "asan-simulation": Group("asan-simulation mutants histories", "tests/mutants"),
     "asan-programs": Group("asan-programs gcc-asan", "core/include/synod/detail/awaited_temporary.hpp"),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
                           " examples/store/resp"),
     "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
-                          " core/optional/groups/client"),
+                          " core/optional/groups/client CMakePresets.json"),
 }
 
 # What `release` runs after the default run and all pieces.

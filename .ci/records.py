@@ -32,6 +32,10 @@ def write(name: str, commit: str) -> None:
     path.write_text(commit + "\n")
 
 
+def forget(name: str) -> None:
+    path_of(name).unlink(missing_ok=True)
+
+
 def read(name: str) -> str | None:
     """None also if this clone lacks the commit."""
     try:
@@ -50,7 +54,7 @@ def changed(commit: str, places: str = ".") -> list[str]:
 def why_due(name: str, places: str) -> str | None:
     commit = read(name)
     if commit is None:
-        return "it has not passed on this machine"
+        return "it has not passed on this machine, or has failed since"
     if files := changed(commit, places):
         return f"{files[0]} has changed since {commit[:8]}"
     distance = len(git("rev-list", f"{commit}...HEAD"))

@@ -19,7 +19,7 @@ synod_build_in() {
   local said
   cd "$synod_root" || return 1
   . core/cmake/install-packages.sh
-  . core/cmake/progress.sh
+  . core/cmake/compile.sh
   synod_lock "$1" && synod_install_packages "${SYNOD_BUILD_PACKAGES[@]}" || return 1
   # The flags of the presets, so that tests/run finds the library in ccache.
   local options=(-S . -B "$1" -G Ninja -Wno-dev -DCMAKE_BUILD_TYPE=Release -DSYNOD_PRECOMPILE=ON

@@ -11,7 +11,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests"))
-from support.processes import ProcessCase, wait_until  # noqa: E402
+from support.processes import PATIENCE, ProcessCase, wait_until  # noqa: E402
 
 PLAN = """
 STEPS = {"compile": build(2), "tests": Step(1, "compile"), "released": Step(1), "lint-changed": build(1),
@@ -113,6 +113,12 @@ class Pieces(Case):
         self.assertIn("gets no record", self.ci("second"))
         self.assertEqual(self.due(), ["first", "second"])
 
+    def test_a_failure_takes_the_record_away(self):
+        self.ci("due")
+        self.write({"build/compile": "false"})
+        self.ci("first", status=1)
+        self.assertEqual(self.due(), ["first"])
+
     def test_a_record_that_names_no_commit_counts_as_none(self):
         self.ci("due")
         for content in (b"", b"1" * 40, b"\xff\0", b"--all"):
@@ -144,6 +150,12 @@ class DefaultRun(Case):
         self.expect_steps([*ALWAYS, "short-b"])
         self.assertEqual(self.linted(), ["b/x", "first.cpp", "second.cpp"])
 
+    def test_without_a_record_it_does_not_forget_a_part_that_has_failed(self):
+        self.commit({"a/x": "", "build/short-a": "false"})
+        self.expect_steps([*ALWAYS, "short-a"], status=1)
+        self.commit({"b/x": ""})
+        self.expect_steps([*ALWAYS, "short-a", "short-b"], status=1)
+
     def test_a_failure_stops_only_the_steps_that_need_it(self):
         self.write({"build/compile": "echo 'x.cpp:1: error: no such name'; false",
                     "build/released": "echo '80% tests passed, 2 tests failed out of 10'; false"})
@@ -151,20 +163,36 @@ class DefaultRun(Case):
         self.assertRegex(output, r"(?s)x.cpp:1: error: no such name.*\ntests +NOT RUN.*\n9 passed, 4 failed\n$")
         self.assertRegex(output, r"\nreleased +FAILED +8 +2 +\d+:\d\d +\d+:\d\d +1:00\n")
 
-    def test_a_signal_ends_the_steps(self):
+    def start_with_child(self, rest):
+        """The run, and a path that exists while the child of a step lives."""
         os.mkfifo(self.tree / "build/never")
-        self.write({"build/compile": "cat build/never & echo $! >build/new && mv build/new build/pid; wait"})
+        self.write({"build/tests": f"cat build/never & echo $! >build/new && mv build/new build/pid; {rest}"})
         process = self.start()
         wait_until((self.tree / "build/pid").exists, "the step runs")
-        command = pathlib.Path("/proc", (self.tree / "build/pid").read_text().strip(), "cwd")
-        self.assertEqual((command.exists(), process.stop(signal.SIGTERM)), (True, 1))
-        wait_until(lambda: not command.exists(), "the step's child ends")
+        return process, pathlib.Path("/proc", (self.tree / "build/pid").read_text().strip(), "cwd")
+
+    def test_a_signal_ends_the_steps(self):
+        process, child = self.start_with_child("wait")
+        self.assertEqual((child.exists(), process.stop(signal.SIGTERM)), (True, 1))
+        wait_until(lambda: not child.exists(), "the child ends")
+
+    def test_a_child_that_a_step_leaves_behind_is_ended(self):
+        process, child = self.start_with_child("true")
+        self.assertEqual(process.wait(PATIENCE), 0)
+        wait_until(lambda: not child.exists(), "the child ends")
+
+    def test_a_step_that_hangs_is_ended(self):
+        lanes = self.tree / ".ci/lanes.py"
+        lanes.write_text(lanes.read_text() + "STEP_SECONDS_MAX = 0.1\n")
+        os.mkfifo(self.tree / "build/never")
+        self.write({"build/two": "cat build/never"})
+        self.assertRegex(self.ci("second", status=1), "\ntwo +OUT OF TIME")
 
 
 @unittest.skipUnless(shutil.which("ccache"), "needs ccache")
 class Warnings(Case):
     def test_a_warning_fails_the_build_also_if_the_cache_has_the_object(self):
-        for name in ("progress.sh", "share-ccache.sh"):
+        for name in ("compile.sh", "share-ccache.sh"):
             shutil.copy(ROOT / "core/cmake" / name, self.tree / "core/cmake")
         self.write({
             "CMakePresets.json": '{"version": 6, "configurePresets": [{"name": "dev", "generator": "Ninja"}]}',

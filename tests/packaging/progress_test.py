@@ -26,7 +26,7 @@ add_custom_target(small DEPENDS last)
 class Script(ProcessCase):
     def setUp(self):
         super().setUp()
-        for path in ("examples/common/build.sh", "core/cmake/progress.sh", "core/cmake/share-ccache.sh"):
+        for path in ("examples/common/build.sh", "core/cmake/compile.sh", "core/cmake/share-ccache.sh"):
             (self.folder / path).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(ROOT / path, self.folder / path)
         (self.folder / "core/cmake/install-packages.sh").write_text(

@@ -1,4 +1,4 @@
-# Sourced, never run: shows how far a build is.
+# Sourced, never run: how the scripts build, and show how far they are.
 # shellcheck shell=bash
 
 export NINJA_STATUS='[%f/%t] '
@@ -33,10 +33,20 @@ synod_show_progress() {
   printf '%s' "$clear"
 }
 
-# synod_compile FOLDER [TARGET…]: builds in a configured folder, and shows the progress.
+# synod_compile FOLDER [TARGET…]: builds in a configured folder, and shows the progress. It leaves build.log there.
 synod_compile() {
-  cmake --build "$1" --parallel "${SYNOD_JOBS:-$(nproc)}" -- "${@:2}" </dev/null 2>&1 | synod_show_progress
+  cmake --build "$1" --parallel "${SYNOD_JOBS:-$(nproc)}" -- "${@:2}" </dev/null 2>&1 | tee "$1/build.log" |
+    synod_show_progress
   return "${PIPESTATUS[0]}"
+}
+
+# synod_refuse_warnings FOLDER: fails if its build.log has a warning. ccache may have an object from a build without
+# -Werror, and then only repeats the warnings.
+synod_refuse_warnings() {
+  grep -qE ':[0-9]+: warning: ' "$1/build.log" || return 0
+  sed -n 's/.*:[0-9]*: warning: /error: a warning from the cache: /p' "$1/build.log"
+  ninja -C "$1" -t clean >/dev/null  # Otherwise the next build would not see them.
+  return 1
 }
 
 # synod_lock FOLDER: waits until no other script builds there. Close descriptor 9 to let the next one in.
