@@ -43,6 +43,11 @@ def log_of(name: str) -> pathlib.Path:
     return LOGS / f"{name}.log"
 
 
+def say(line: str) -> None:
+    """In one write, so that the line of another thread cannot get into it."""
+    print(line + "\n", end="", flush=True)
+
+
 def wait_for(process: subprocess.Popen[bytes]) -> float:
     """Also ends the processes that it leaves behind in its group. Returns its processor time."""
     os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOWAIT)  # So far, no other process can get its id.
@@ -86,7 +91,7 @@ class Lanes:
         for name in list(self.running):
             if self.steps[name].is_background:
                 lines = log_of(name).read_text(errors="replace").splitlines() or ["running"]
-                print(f"{name}: {lines[-1][:120]}", flush=True)
+                say(f"{name}: {lines[-1][:120]}")
 
     def run_lane(self, is_background: bool) -> None:
         for name, step in self.steps.items():
@@ -107,7 +112,7 @@ class Lanes:
         limit = ["timeout", "--kill-after=10", str(seconds_max)]
         priority = ["nice", "-n", "19", "ionice", "-t", "-c", "3"] if step.is_background else []
         command = ["bash", "-uo", "pipefail", "-c", f". .ci/steps.sh && step_{name.replace('-', '_')}"]
-        print(f"\n=== {name}{', into ' + str(log_of(name)) if step.is_background else ''} ===", flush=True)
+        say(f"\n=== {name}{', into ' + str(log_of(name)) if step.is_background else ''} ===")
         with log_of(name).open("wb") as log, self.starting:
             process = subprocess.Popen([*limit, *priority, *command], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
             self.running[name] = process

@@ -16,7 +16,7 @@ import time
 import plan
 import records
 import report
-from lanes import LOGS, End, Lanes, Result
+from lanes import LOGS, End, Lanes, Result, say
 
 DEFAULT = "default"  # The name of the default run's record.
 DEFAULT_SECONDS_MAX = 87 * 60
@@ -66,7 +66,7 @@ def run(steps: list[str], checks: dict[str, list[str]], seconds_max: float) -> l
 
     def on_end(result: Result) -> None:
         results[result.name] = result
-        print(report.row(result, plan.STEPS[result.name].minutes), flush=True)
+        say(report.row(result, plan.STEPS[result.name].minutes))
         passed = {name for name, each in results.items() if each.end is End.OK}
         for name, needed in checks.items():
             if result.name in needed and result.end is not End.OK and name != DEFAULT:
@@ -76,7 +76,7 @@ def run(steps: list[str], checks: dict[str, list[str]], seconds_max: float) -> l
             if commit and commit == records.clean_commit():
                 records.write(name, commit)
             else:
-                print(f"{name} has passed, but gets no record: the tree has uncommitted changes, or has changed")
+                say(f"{name} has passed, but gets no record: the tree has uncommitted changes, or has changed")
 
     Lanes({name: plan.STEPS[name] for name in steps}, seconds_max).run(on_end)
     return [results[name] for name in steps]
@@ -108,7 +108,7 @@ def main() -> int:
         print("\n".join(steps) or "no piece is due")
         return 0
     if "lint-changed" in steps:
-        print(f"files changed since {base[:8]}: {len(records.changed(base))}")
+        say(f"files changed since {base[:8]}: {len(records.changed(base))}")
     if DEFAULT in checks:
         records.write(DEFAULT, base)  # If this run fails, the next one must not look back less far.
     LOGS.mkdir(parents=True, exist_ok=True)

@@ -40,14 +40,14 @@ def cases(names: str) -> str:
 STEPS = {
     # The preset dev.
     "build-library": build(11.5),
-    "build-tests": build(11.5, "build-library"),
+    "build-tests": build(12, "build-library"),
     "build-examples": build(4, "build-library"),
-    "build-released": build(5.5, "build-examples"),
+    "build-released": build(8, "build-examples"),
     "format": Step(0.2),
-    "seeds-third": Step(5.5, "build-library"),
-    "tests": Step(5, "build-tests"),
-    "kills": Step(2.5, "build-tests build-examples"),
-    "released": Step(2, "build-released"),
+    "seeds-third": Step(5, "build-library"),
+    "tests": Step(5.5, "build-tests"),
+    "kills": Step(0.5, "build-tests build-examples"),
+    "released": Step(1, "build-released"),
     "lint-changed": build(3),
     # The short tests of the optional parts, with what they build.
     **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
@@ -60,6 +60,7 @@ STEPS = {
     "long-examples": Step(9, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
     "bench": Step(2, "build-bench"),
+    "mixed": Step(5, "build-examples"),
     "seeds": Step(16.5, "build-library"),
     "lint": build(25),
     # The sanitizers.
@@ -120,6 +121,8 @@ PIECES = {
     "long-core": Group("long-core", "tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
+    "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
+                            f" {headers('message version')} tests/released/mixed_test.py"),
     "seeds": Group("seeds", "tests/simulation/play_seeds.py"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),

@@ -36,7 +36,9 @@ step_kills() { run_ctest build/dev -R 'forgetting_test.LongPowerCuts|(ledger|sha
 
 # Programs, scripts and data of the releases work with the installed package.
 step_build_released() { tests/released/run build/released-prefix build/dev --compile; }
-step_released() { tests/released/run build/released-prefix build/dev; }
+step_released() {
+  basename -s .py tests/released/*_test.py | grep -vx mixed_test | xargs tests/released/run build/released-prefix build/dev
+}
 
 # main.py lists the files.
 step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/changed; }
@@ -80,6 +82,9 @@ step_long_core() {
 
 step_build_long_examples() { build dev "${example_tests[@]/%//all}"; }
 step_long_examples() { test_folders dev "${example_tests[*]}"; }
+
+# Nodes of 0.2 and of today in one cluster. It builds that release.
+step_mixed() { tests/released/run build/released-prefix build/dev mixed_test; }
 
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 

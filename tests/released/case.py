@@ -91,7 +91,8 @@ class Case(ProcessCase):
         if (folder, options, *targets) in Case.built:
             return
         cache = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-        flags = f'-O0 -g0 "-fmacro-prefix-map={ROOT}/="'  # So that ccache finds what another clone compiled.
+        # With the map, ccache finds what another clone compiled. With the parameter, g++ collects less garbage.
+        flags = f'-O0 -g0 "-fmacro-prefix-map={ROOT}/=" --param=ggc-min-heapsize=1000000'
         self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-dev", f"-DCMAKE_CXX_FLAGS={flags}", *cache,
                   *options)
         self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",

@@ -1,12 +1,11 @@
-"""Runs the named tests of this folder, or all of them, and counts the results. With --compile, it only builds."""
+"""Runs the named tests of this folder, or all of them, and counts the results. --compile only builds the programs."""
 import sys
 import unittest
 
 from case import HERE
 
 BUILDS = ["api_test.Programs.build_0_2", "api_test.WithProgram.build_program",
-          "programs_0_1_test.Samples.build_samples", "programs_0_1_test.Shipped.build_shipped",
-          "mixed_test.OldCalculator.build_calculator"]
+          "programs_0_1_test.Samples.build_samples", "programs_0_1_test.Shipped.build_shipped"]
 
 names = BUILDS if sys.argv[1:] == ["--compile"] else sys.argv[1:]
 suite = unittest.defaultTestLoader.loadTestsFromNames(names or sorted(each.stem for each in HERE.glob("*_test.py")))

@@ -23,7 +23,7 @@ def crc32c(body):
 class OldCalculator(Case):
     path = os.environ.get("SYNOD_RELEASED_CALCULATOR")
 
-    def build_calculator(self):
+    def old_calculator(self):
         if not OldCalculator.path:
             folder = WORK / COMMIT
             if not (folder / "source").exists():
@@ -31,9 +31,6 @@ class OldCalculator(Case):
             self.build(folder / "source", folder / "build", "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF",
                        "-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON", targets=["synod-calculator"])
             OldCalculator.path = folder / "build/examples/calculator/synod-calculator"
-
-    def old_calculator(self):
-        self.build_calculator()
         return pathlib.Path(OldCalculator.path).resolve()
 
     def unpack_the_release(self, source):
