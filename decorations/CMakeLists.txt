@@ -5,8 +5,10 @@ list(REMOVE_ITEM decorations recommended)
 
 # A decoration is built if this list names it and its own option is not OFF.
 set(SYNOD_DECORATIONS all CACHE STRING "The decorations to build: all, none, or a list of names")
-string(REPLACE "," ";" listed "${SYNOD_DECORATIONS}")
-if(listed STREQUAL "all")
+string(REGEX MATCHALL "[^,; ]+" listed "${SYNOD_DECORATIONS}")
+if(listed STREQUAL "")
+  message(WARNING "SYNOD_DECORATIONS is empty, which counts as none. Give all, none, or a list of names.")
+elseif(listed STREQUAL "all")
   set(listed ${decorations})
 elseif(listed STREQUAL "none")
   set(listed "")

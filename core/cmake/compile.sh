@@ -9,6 +9,7 @@ export NINJA_STATUS='[%f/%t] '
 # shellcheck disable=SC2120  # Other scripts give the flag.
 synod_show_progress() {
   local line status begun='' progress='' began=$SECONDS patience=30 clear='' format='%s\n'
+  [ "${1:-}" = --only ] || progress='the first sources'  # Ninja reports only what has ended.
   [ -t 1 ] && patience=1 clear=$'\r\033[K' format=$'\r\033[K\033[?7l%s\033[?7h'
   while true; do
     IFS= read -r -t "$patience" line
@@ -52,5 +53,5 @@ synod_refuse_warnings() {
 # synod_lock FOLDER: waits until no other script builds there. Close descriptor 9 to let the next one in.
 synod_lock() {
   mkdir -p "$1" && exec 9>"$1/build.lock" || return 1
-  flock --nonblock 9 || { echo "waiting for another build in $1" && flock 9; }
+  flock --nonblock 9 || { echo "waiting for another build in $1" && flock 9 && echo 'it has ended'; }
 }

@@ -23,6 +23,12 @@ IGNORED = {
         "SYNOD_UNOPTIMISED names synod_hots, which is no target of this build.",
         "SYNOD_TLS=flase counts as ON. Give AUTO, ON or OFF.",
         "SYNOD_WERROR=of counts as ON. Give ON or OFF."],
+    "SYNOD_TLS= SYNOD_DECORATIONS= SYNOD_SQLITE=auto CMAKE_BUILD_TYPE=Relase STORE_TESTS=ON SYNOD_EXAMPLES=ON": [
+        "SYNOD_TLS is empty, which counts as OFF. Give AUTO, ON or OFF.",
+        "SYNOD_DECORATIONS is empty, which counts as none. Give all, none, or a list of names.",
+        "STORE_TESTS has no effect in Synod's build. SYNOD_TESTS builds the store's tests.",
+        "CMAKE_BUILD_TYPE=Relase has no flags, so the build is not optimised. "
+        "Give Release, RelWithDebInfo, Debug, MinSizeRel or None."],
 }
 
 
@@ -35,8 +41,9 @@ class Options(unittest.TestCase):
         """The warnings, and the rules of the build."""
         build = self.folder / source.name
         # One folder for all, so that CMake examines the compiler only once.
-        command = ["cmake", "-S", source, "-B", build, "-G", "Ninja", "-Wno-dev", "-USYNOD_*", "-DCMAKE_BUILD_TYPE=",
-                   "-DCMAKE_CXX_FLAGS=", "-DSYNOD_TESTS=OFF", "-DSYNOD_EXAMPLES=OFF", *words]
+        command = ["cmake", "-S", source, "-B", build, "-G", "Ninja", "-Wno-dev", "-USYNOD_*", "-USTORE_*",
+                   "-DCMAKE_BUILD_TYPE=", "-DCMAKE_CXX_FLAGS=", "-DSYNOD_TESTS=OFF",
+                   "-DSYNOD_EXAMPLES=OFF", *words]
         done = subprocess.run([*command, *(f"-D{each}" for each in options.split())], capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stderr)
         warnings = re.findall(r"(?m)^CMake Warning.*\n((?:  .*\n)+)", done.stderr)
@@ -48,7 +55,7 @@ class Options(unittest.TestCase):
                 self.assertCountEqual(self.configure(options)[0], expected)
 
     def test_a_list_of_decorations_is_optimised_and_causes_none(self):
-        warnings, rules = self.configure("SYNOD_DECORATIONS=delegation,leases SYNOD_LEASES=ON SYNOD_WINDOW=OFF")
+        warnings, rules = self.configure("SYNOD_DECORATIONS=delegation,leases, SYNOD_LEASES=ON SYNOD_WINDOW=OFF")
         self.assertEqual((warnings, " -O3" in rules), ([], True))
         self.assertEqual([f"libsynod_{name}.a" in rules for name in ("delegation", "leases", "window", "groups")],
                          [True, True, False, False])

@@ -50,7 +50,7 @@ class Script(ProcessCase):
 
     def test_a_log_gets_lines_and_a_second_run_is_silent(self):
         script, log = self.start_with_log()
-        self.assertRegex(log.read_text(), r"Installing: some\nbuilding, \d+:\d\d \[1/2\] first\n")
+        self.assertRegex(log.read_text(), r"Installing: some\n(building.*\n)*building, \d+:\d\d \[1/2\] first\n")
         self.assertEqual(self.finish(script, "true"), (f"{self.folder}/build/release/examples/small/small\n", 0))
         self.assertNotRegex(log.read_text(), "[\r\033]")
         self.assertEqual(self.start(subprocess.PIPE).communicate()[1], "")
