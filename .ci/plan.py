@@ -54,17 +54,17 @@ STEPS = {
         "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
         "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 2, "boost": 0.3}.items()},
     # The long tests.
-    "build-long": build(5, "build-tests build-examples"),
-    "long-core": Step(10, "build-long"),
-    "build-long-examples": build(3, "build-examples"),
-    "long-examples": Step(9, "build-long-examples"),
+    "build-long": build(4, "build-tests build-examples"),
+    "long-core": Step(7, "build-long"),
+    "build-long-examples": build(1.5, "build-examples"),
+    "long-examples": Step(6, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
     "bench": Step(2, "build-bench"),
     "mixed": Step(5, "build-examples"),
     "seeds": Step(16.5, "build-library"),
     "lint": build(25),
     # The sanitizers.
-    "build-asan-library": build(11),
+    "build-asan-library": build(16.5),
     "build-asan-unit": build(10, "build-asan-library"),
     "asan-unit": Step(8, "build-asan-unit"),
     "build-asan-simulation": build(5, "build-asan-library"),
@@ -123,11 +123,12 @@ PIECES = {
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
                             f" {headers('message version')} tests/released/mixed_test.py"),
-    "seeds": Group("seeds", "tests/simulation/play_seeds.py"),
+    "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
-    "asan-simulation": Group("asan-simulation mutants histories", "tests/mutants"),
-    "asan-programs": Group("asan-programs gcc-asan", "core/include/synod/detail/awaited_temporary.hpp"),
+    "asan-simulation": Group("asan-simulation mutants", "tests/mutants"),
+    "asan-programs": Group("asan-programs", "core/src/host core/src/client CMakePresets.json"),
+    "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
                           " examples/store/resp"),
     "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
