@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The command `synod`, and the page docs/how-to/operate.md."""
+"""The command `synod`, and the commands that the operator's pages run on the cluster for practice."""
 import os
 import pathlib
 import re
@@ -120,12 +120,13 @@ class LongCommand(unittest.TestCase):
 
 
 class LongOperation(unittest.TestCase):
-    def test_the_page_works_as_printed(self):
-        script = re.sub(r"^(.*)  # prints (.*)$", r'said=$(\1); test "$said" = "\2"', "".join(blocks_of("operate.md")), flags=re.M)
+    def test_the_pages_work_as_printed(self):
+        blocks = [block for page in ("deploy.md", "members.md", "upgrade.md", "recover.md") for block in blocks_of(page)]
+        script = re.sub(r"^(.*)  # prints (.*)$", r'said=$(\1); test "$said" = "\2"', "".join(blocks), flags=re.M)
         script = "break() { exit 1; }\n" + script
-        host = "127.{}.{}.{}".format(*(os.getpid() + 2**16).to_bytes(3, "big"))  # The page has fixed ports.
+        ip = "127.{}.{}.{}".format(*(os.getpid() + 2**16).to_bytes(3, "big"))  # The pages have fixed ports.
         with tempfile.TemporaryDirectory() as folder:
-            with Process("bash", "-exo", "pipefail", "-c", script, cwd=folder, env=ENVIRONMENT | {"host": host},
+            with Process("bash", "-exo", "pipefail", "-c", script, cwd=folder, env=ENVIRONMENT | {"ip": ip},
                          group=True) as shell:
                 status = shell.wait(280)
             self.assertEqual(status, 0, "".join(log.read_text() for log in pathlib.Path(folder).glob("*.log")))

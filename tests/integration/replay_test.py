@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Recordings of real nodes, and the page docs/how-to/replay.md."""
+"""Recordings of real nodes, and the page docs/how-to/symptoms.md."""
 import pathlib
 import re
 import unittest
@@ -17,7 +17,7 @@ class LongReplay(unittest.TestCase):
         with RecordedCluster() as cluster:
             cluster.settle(f"add 5 as={cluster.operation()}")
             cluster.shell("export SYNOD_ADMIN=1.sock; for id in 2 3; do synod wait; synod leader transfer $id; done")
-            said = cluster.shell("".join(blocks_of("replay.md")))
+            said = cluster.shell("".join(blocks_of("symptoms.md")))
             self.assertEqual(re.findall(r"node=(\d) .* output=same", said), ["1", "2", "3"] * 2)
             self.assertRegex(said, "hand-over .* to 3")
             self.assertIn("hand-over", (cluster.folder / "cluster.html").read_text())

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Installs the Debian packages on machines of its own, and plays docs/how-to/install.md there.
+"""Installs the Debian packages on machines of its own, and plays docs/how-to/deploy.md there.
 
 usage: install_test.py FOLDER-WITH-PACKAGES
 
@@ -43,7 +43,7 @@ class Debian(machines.Machine):
         self.shell(shlex.join(["dpkg", "--install", "--no-triggers", "--force-unsafe-io", *map(str, packages)]))
 
     def set_up(self, number):
-        commands = block_with("install.md", "systemctl enable")
+        commands = block_with("deploy.md", "systemctl enable")
         commands = re.sub(r"(node-|--id |\bid = )1\b", rf"\g<1>{number}", commands)
         asked = self.shell('systemctl() { echo "systemctl $*"; }\n' + commands)
         self.case.assertIn(f"systemctl enable --now {UNIT}\n", asked)
@@ -75,7 +75,8 @@ class Install(machines.MachinesCase):
         desk.shell(block_with("tls.md", "synod cert init"))
         for number, server in enumerate(servers, 1):
             server.set_up(number)
-        a.shell(block_with("install.md", "admin.sock found"))
+        export = re.search(r"^export SYNOD_ADMIN=.*\n", block_with("deploy.md", "systemctl enable"), re.M).group()
+        a.shell(export + block_with("members.md", "synod found"))
         for server in servers:
             self.assertRegex(server.node.output(), r"listening for nodes at (\[::\]|0\.0\.0\.0):7101")
             self.assertRegex(server.shell("ss -Hltn sport = 7101"), r" (\*|0\.0\.0\.0):7101 ")
