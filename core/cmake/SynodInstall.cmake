@@ -89,7 +89,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
         DESTINATION ${destination})
 install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools
-        FILES_MATCHING REGEX "\\.(md|webp|yml|json)$")
+        FILES_MATCHING REGEX "\\.(md|webp|svg|yml|json)$" PATTERN site EXCLUDE)
 
 if(PROJECT_IS_TOP_LEVEL AND SYNOD_SHARED)
   include(SynodPackages)

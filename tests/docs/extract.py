@@ -1,19 +1,20 @@
 #!/usr/bin/env python3
 """Turns the C++ blocks of the documents into translation units: extract.py OUTPUT INCLUDES DOCUMENT…
 
-A block is marked ```cpp and is compiled
-  as it is       where it has includes of its own,
-  as statements  otherwise: inside a function of its own, a coroutine if it waits for something,
-  ```cpp global      at namespace scope, behind the includes of INCLUDES (a comma-separated list),
-  ```cpp continued   behind the block before it, in the same scope,
-  ```cpp no-compile  not at all: for declarations quoted from a header.
+A block is marked ```cpp. It is compiled as it is if it has includes of its own, and otherwise as the statements of a
+function, or of a coroutine if it waits for something. After one of these lines, directly above the fence, it is compiled
+  <!-- global -->      at namespace scope, behind the includes of INCLUDES (a comma-separated list),
+  <!-- continued -->   behind the block before it, in the same scope,
+  <!-- no-compile -->  not at all: for declarations quoted from a header.
 Prints the names of the units that it wrote, one a line; leaves unchanged ones alone.
 """
 import os
 import re
 import sys
 
-FENCE = re.compile(r"^```cpp *([a-z-]*) *\n(.*?)^```", re.M | re.S)
+FENCE = re.compile(r"^(?: *<!-- ([a-z-]+) -->\n)?( *)```cpp\n(.*?)^ *```", re.M | re.S)
+# MkDocs garbles a fence with a tag, and a kind that is not directly above its fence would be overlooked.
+MISPLACED = re.compile(r"^ *(```cpp.+|<!-- (global|continued|no-compile) -->$(?!\n *```cpp))", re.M)
 KINDS = ("", "global", "continued", "no-compile")
 STATE = re.compile(r"^struct (\w+) (?:final )?\{[^}]*?^  using Entry = ", re.M | re.S)
 
@@ -21,14 +22,17 @@ STATE = re.compile(r"^struct (\w+) (?:final )?\{[^}]*?^  using Entry = ", re.M |
 def blocks(document, text):
     """(kind, first line, code) of each block, the continued ones joined to those before."""
     found = []
+    if wrong := MISPLACED.search(text):
+        line = text.count("\n", 0, wrong.start()) + 1
+        raise SystemExit(f"{document}:{line}: write the kind as a comment, directly above a plain ```cpp")
     for match in FENCE.finditer(text):
-        kind, line = match.group(1), text.count("\n", 0, match.start(2)) + 1
-        code = f'#line {line} "{document}"\n{match.group(2)}'
+        kind, line = match.group(1) or "", text.count("\n", 0, match.start(3)) + 1
+        code = f'#line {line} "{document}"\n' + re.sub(f"(?m)^{match.group(2)}", "", match.group(3))
         if kind not in KINDS:
-            raise SystemExit(f"{document}:{line - 1}: no such kind of block: {kind}")
+            raise SystemExit(f"{document}:{line - 2}: no such kind of block: {kind}")
         if kind == "continued":
             if not found:
-                raise SystemExit(f"{document}:{line - 1}: continues nothing")
+                raise SystemExit(f"{document}:{line - 2}: continues nothing")
             before = found.pop()
             found.append((before[0], before[1], before[2] + code))
         elif kind != "no-compile":

@@ -1,23 +1,27 @@
 #!/usr/bin/env python3
-"""Fails where a document links to a file, or to a heading, or names a test, that is not there: links.py ROOT."""
+"""Fails where a text links to, or names, a file, heading, test or design decision that is not there: links.py ROOT."""
 import fnmatch
 import os
 import re
 import sys
 
-SKIPPED = {".git", "build", ".cache"}
+import mentions
+
+# As in core/cmake/SynodInstall.cmake. An installed page may link only to these.
+INSTALLED = re.compile(r"LICENSE|README\.md|CHANGELOG\.md|docs/(?!site/).*\.(md|webp|svg|yml|json)")
+LINK = re.compile(r'`[^`\n]*`|\]\(([^)\s]+)\)|<img [^>]*?src="([^"]+)"')
 
 
 def anchors(path):
     """The anchors of a document's headings, as the usual renderers make them."""
     with open(path, encoding="utf-8") as text:
-        headings = re.findall(r"(?m)^#+ +(.*?) *$", text.read())
+        headings = re.findall(r"(?m)^#+ +(.*?) *$", mentions.without_fences(text.read()))
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 def tests_in(root):
     """The names of the tests, as documents give them: Suite.Name, script.Class, and stories."""
-    for folder, _, files in os.walk(os.path.join(root, "tests")):
+    for folder, _, files in (each for top in ("tests", "examples/store/tests") for each in os.walk(f"{root}/{top}")):
         for name in files:
             stem, kind = os.path.splitext(name)
             if kind == ".trace":
@@ -32,37 +36,32 @@ def tests_in(root):
 def unknown_tests(root):
     """Documents that say which test shows something name those that there are."""
     known = set(tests_in(root))
-    for document in ("docs/hazards.md", "docs/regressions.md"):
-        path = os.path.join(root, document)
-        if not os.path.exists(path):
-            continue
-        with open(path, encoding="utf-8") as text:
-            for number, line in enumerate(text, 1):
-                for name in re.findall(r"`([A-Z]\w+\.[A-Z]\w+|\w+_test\.[A-Z]\w+|[\w*]+\.trace)`", line):
-                    if not fnmatch.filter(known, name):
-                        yield f"{document}:{number}: no such test: {name}"
+    with open(os.path.join(root, "docs/hazards.md"), encoding="utf-8") as text:
+        for number, line in enumerate(text, 1):
+            for name in re.findall(r"`([A-Z]\w+\.[A-Z]\w+|\w+_test\.[A-Z]\w+|[\w*]+\.trace)`", line):
+                if not fnmatch.filter(known, name):
+                    yield f"docs/hazards.md:{number}: no such test: {name}"
 
 
 def broken(root):
-    for folder, folders, files in os.walk(root):
-        folders[:] = [name for name in folders if name not in SKIPPED]
-        for document in (os.path.join(folder, name) for name in sorted(files) if name.endswith(".md")):
-            with open(document, encoding="utf-8") as text:
-                prose = re.sub(r"```.*?```", lambda m: "\n" * m.group().count("\n"), text.read(), flags=re.S)
-            for match in re.finditer(r"\]\(([^)\s]+)\)", prose):
-                place = f"{os.path.relpath(document, root)}:{prose.count(chr(10), 0, match.start()) + 1}"
-                target, _, anchor = match.group(1).partition("#")
-                if re.match(r"\w+:", target):
-                    continue
-                path = os.path.normpath(os.path.join(folder, target)) if target else document
-                if not os.path.exists(path):
-                    yield f"{place}: no such file: {target}"
-                elif anchor and path.endswith(".md") and anchor not in anchors(path):
-                    yield f"{place}: no such heading: {match.group(1)}"
+    for document, text in mentions.texts_in(root):
+        for match in LINK.finditer(mentions.without_fences(text) if document.endswith(".md") else ""):
+            link = match[1] or match[2]
+            if not link or re.match(r"\w+:", link):
+                continue
+            target, _, anchor = link.partition("#")
+            name = os.path.normpath(os.path.join(os.path.dirname(document), target)) if target else document
+            path, place = os.path.join(root, name), mentions.place(document, match)
+            if not os.path.exists(path):
+                yield f"{place}: no such file: {target}"
+            elif INSTALLED.fullmatch(document) and not INSTALLED.fullmatch(name):
+                yield f"{place}: not installed, so name it in a code span: {name}"
+            elif anchor and path.endswith(".md") and anchor not in anchors(path):
+                yield f"{place}: no such heading: {link}"
 
 
 if __name__ == "__main__":
     top = os.path.realpath(sys.argv[1])
-    complaints = [*broken(top), *unknown_tests(top)]
+    complaints = [*broken(top), *unknown_tests(top), *mentions.missing_files(top), *mentions.unknown_decisions(top)]
     print("\n".join(complaints + [f"{len(complaints)} broken links"]))
     sys.exit(1 if complaints else 0)
