@@ -44,6 +44,7 @@ STEPS = {
     "build-examples": build(4, "build-library"),
     "build-released": build(8, "build-examples"),
     "format": Step(0.2),
+    "site": Step(0.3),
     "seeds-third": Step(5, "build-library"),
     "tests": Step(5.5, "build-tests"),
     "kills": Step(0.5, "build-tests build-examples"),
@@ -91,7 +92,7 @@ STEPS = {
 }
 
 # The default run also has the steps of the PARTS that have changed.
-DEFAULT = "format seeds-third tests kills released lint-changed"
+DEFAULT = "format site seeds-third tests kills released lint-changed"
 
 # `./tests/run` has the unit tests of most folders of core/optional. These are their tests on real processes.
 PARTS = [

@@ -26,6 +26,9 @@ step_format() {
     xargs -0 -P "$jobs" -n 100 clang-format-14 --dry-run --Werror
 }
 
+# The manual builds as a site, without a warning or a dead link.
+step_site() { docs/build; }
+
 # A third of the fixed seeds, and all that once found a bug. Each failure prints how to replay it.
 step_seeds_third() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" --third; }
 

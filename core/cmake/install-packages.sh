@@ -11,11 +11,13 @@ SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openss
 # Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis python3-rq libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
+# To build the manual as a site.
+SYNOD_SITE_PACKAGES=(mkdocs mkdocs-material doxygen doxygen-awesome-css)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
 # the linters, Boost, and the tools for packages. The sanitizers get the names of functions from llvm-16.
 SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev llvm-16 libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
-  git clang-tidy-16 libclang-16-dev llvm-16-dev flake8 mypy shellcheck doxygen libboost-dev nghttp2-client
-  abigail-tools "${SYNOD_STORE_PACKAGES[@]}")
+  git clang-tidy-16 libclang-16-dev llvm-16-dev flake8 mypy shellcheck libboost-dev nghttp2-client
+  abigail-tools "${SYNOD_STORE_PACKAGES[@]}" "${SYNOD_SITE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.

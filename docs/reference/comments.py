@@ -2,6 +2,7 @@
 """Doxygen's input filter: prints a header with its plain // comments as documentation. comments.py HEADER
 
 The comments are plain text, so whatever Doxygen would take for markup is escaped. Every line keeps its number.
+Deprecated and ignored declarations are left out, so that the reference shows only what a new program should use.
 """
 import dataclasses
 import itertools
@@ -17,6 +18,9 @@ LIST_MARK = re.compile(r"^ *(?=([-+*]|\d+\.) )")
 # A trailing comment on one of these lines describes no name.
 NO_DECLARATION = re.compile(r"\s*(#|}\s*$|namespace\b|(public|protected|private):|(class|struct) \w+;)")
 TYPE = re.compile(r"\s*(?:class|struct|enum class|enum) (?:\[\[\w+\]\] )?(\w+)[^;]*$")
+OLD = re.compile(r"\bSYNOD_(OLD|GONE)\(|\bcompat::Ignored")
+# The line after one of these begins a declaration.
+COMPLETE = re.compile(r"^\s*(#.*|SYNOD_OLD_NAMES_\w+)?\s*$|[;{}:,]\s*$")
 
 
 @dataclasses.dataclass
@@ -35,6 +39,31 @@ def split(source: str) -> list[Line]:
             line = lines[source.count("\n", 0, token.start())]
             line.code, line.comment = line.code[:-len(token.group())], token.group()[2:]
     return lines
+
+
+def end_of_declaration(lines: list[Line], first: int) -> int:
+    """The number of the line after the declaration that begins at `first`."""
+    endings = (",",) if re.match(r"\s*k[A-Z]\w* ", lines[first].code) else (";", "}")
+    depth = 0
+    for number in range(first, len(lines)):
+        code = TOKEN.sub("", lines[number].code).rstrip()
+        depth += len(re.findall(r"[({]", code)) - len(re.findall(r"[)}]", code))
+        if depth == 0 and code.endswith(endings):
+            return number + 1
+    raise ValueError(f"the declaration in line {first + 1} does not end")
+
+
+def drop_old_names(lines: list[Line]) -> None:
+    """Empties the lines of each deprecated declaration, and of the comment above it."""
+    for number in range(len(lines)):
+        if OLD.search(lines[number].code) and not lines[number].code.startswith("#"):
+            first = number
+            while not COMPLETE.search(lines[first - 1].code):
+                first -= 1
+            end = end_of_declaration(lines, first)
+            while lines[first - 1].is_comment():
+                first -= 1
+            lines[first:end] = [Line("") for _ in range(first, end)]
 
 
 def escaped(text: str) -> str:
@@ -84,6 +113,7 @@ def main_type(lines: list[Line], path: pathlib.Path) -> int | None:
 
 def documented(source: str, path: pathlib.Path) -> str:
     lines = split(source)
+    drop_old_names(lines)
     head = [line.comment or "" for line in itertools.takewhile(Line.is_comment, lines)]
     output = [f"///{text}" for text in prose(head)]
     has_head = len(head) > 2 and head[0].startswith(" File:")

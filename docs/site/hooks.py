@@ -1,0 +1,59 @@
+"""What MkDocs needs to show pages from outside docs/, and to link to the API reference.
+
+A page that the navigation names as top/PATH is the file PATH of the repository.
+"""
+import os
+import pathlib
+import re
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import File, Files
+from mkdocs.structure.nav import Link, Navigation
+from mkdocs.structure.pages import Page
+
+DOCS = pathlib.Path(__file__).resolve().parents[1]
+OUTSIDE = "top/"
+SHOWN = (".md", ".svg", ".webp", ".yml", ".json", ".css")
+FENCE_OR_LINK = re.compile(r'(?ms)^ *```.*?^ *```|(?P<text>!?\[[^\]]*\])\((?P<link>[^)\s]+)\)|src="(?P<src>[^"]+)"')
+
+
+def on_files(files: Files, config: MkDocsConfig) -> Files:
+    shown = [file for file in files
+             if file.src_uri.endswith(SHOWN) or not pathlib.Path(file.abs_src_path).is_relative_to(DOCS)]
+    for name in re.findall(rf"'({OUTSIDE}[^']+)'", str(config.nav)):
+        file = File(name, str(DOCS), config.site_dir, config.use_directory_urls)
+        file.abs_src_path = str(DOCS.parent / name.removeprefix(OUTSIDE))
+        shown.append(file)
+    return Files([file for file in shown if file.src_uri != "site/mkdocs.yml"])
+
+
+def on_nav(nav: Navigation, config: MkDocsConfig, files: Files) -> Navigation:
+    """MkDocs accepts a link to a file that it does not make only if it is absolute. The site may be in any folder."""
+    for section in nav.items:
+        for item in section.children or []:
+            if isinstance(item, Link):
+                item.url = item.url.removeprefix("/")
+    return nav
+
+
+def in_site(target: str, page: Page, files: Files) -> str | None:
+    """Where a link of a page from outside docs/ leads in the site; None if the site lacks that file."""
+    name, mark, anchor = target.partition("#")
+    if not name or re.match(r"\w+:", name):
+        return target
+    path = os.path.normpath(os.path.join(os.path.dirname(page.file.abs_src_path), name))
+    found = (file.src_uri for file in files if file.abs_src_path == path)
+    return next((os.path.relpath(uri, os.path.dirname(page.file.src_uri)) + mark + anchor for uri in found), None)
+
+
+def on_page_markdown(markdown: str, page: Page, config: MkDocsConfig, files: Files) -> str:
+    """A link to a source file becomes plain text."""
+    def moved(match: re.Match[str]) -> str:
+        if match["src"]:
+            return f'src="{in_site(match["src"], page, files) or match["src"]}"'
+        if not match["link"]:
+            return match.group()
+        target = in_site(match["link"], page, files)
+        return f"{match['text']}({target})" if target else match["text"].lstrip("!")[1:-1]
+
+    return FENCE_OR_LINK.sub(moved, markdown) if page.file.src_uri.startswith(OUTSIDE) else markdown
