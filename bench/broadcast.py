@@ -6,6 +6,9 @@ broadcast.py SYNOD-ABCAST SYNOD-BENCH-MULTICAST [TIMES]
 
 Takes turns with a bare multicast sender and receiver of the same values. Prints medians and ranges.
 """
+# The processes use multicast on the loopback interface, without journals. The script times a million values of 100
+# bytes until both learners have printed all. The control runs with one value in a datagram, and with 32 KiB of values,
+# as the clients pack them. It also times the example's scripts, and the pause in delivery after the leader is killed.
 import os
 import pathlib
 import statistics

@@ -1,5 +1,26 @@
 #!/usr/bin/env -S python3 -B
-"""Measures three nodes whose state is in SQLite or RocksDB. bench/README.md explains the figures."""
+"""Measures three nodes of a bank whose state is in SQLite or RocksDB."""
+# A transfer inserts a row, and changes two random accounts. The load is 64 clients in a fourth process, each with its
+# own connection to the leader and one transfer outstanding. A run fails unless each node ends with all accounts, the
+# same sum, and one row for each acknowledged transfer. A figure that misses its aim is marked MISSED.
+#
+# `size` fills a database of each size, in MB, with incompressible accounts of 1000 bytes, and needs six times that much
+# disk space. It does not empty the page cache.
+#   restart      from the start of a process that was killed with SIGKILL until it has answered a linearizable read;
+#                twice a follower, and once the leader
+#   arrival      the same for a follower whose journal and database were deleted, until it also votes; the control is
+#                cp and fsync of the filled database, without load
+#   peak memory  the highest VmHWM of a node's processes, including those of the filling; without the page cache
+#
+# `writes` makes transfers between 10,000 small accounts: first of 256 bytes, then of 64, like those of the ledger.
+#   beside the database  written_bytes of the node that writes most, in the second half of the run
+#   from the start       the same for the whole run, with the zeros that the journal writes ahead at first
+#   with the database    write_bytes of the process
+#   largest journal      the space of its directory, including what is reserved, sampled every 50 ms
+#
+# `rate` takes turns with a control: the same transfers through one connection to SQLite, with a write-ahead log,
+# synchronous = FULL, and a commit for each. Its rate depends on the time of a sync, and that of the cluster on the
+# processors that all four processes share.
 import argparse
 import os
 import pathlib

@@ -1,5 +1,7 @@
 #!/usr/bin/env -S python3 -B
 """Compares the writes of three nodes of the store with those of three nodes of etcd, in turns."""
+# The load is SET of 256 bytes to one key, from 1 and 50 connections to the leader, and the same as Put through gRPC.
+# It needs Debian's etcd-server and nghttp2-client.
 import argparse
 import csv
 import http.client

@@ -13,6 +13,9 @@ Prints the longest append of each time: median and worst. HOW is one of:
   full-disk         its writes fail with ENOSPC; needs root, to mount a tmpfs for each node
 idle counts the changes of leader and the writes of a cluster without clients.
 """
+# The nodes have journals and the recommended decorations. With deaf and mute, all messages pass a proxy.
+# With full-disk, syncs cost nothing. The script also takes the journal's reserved space away, because a leader that
+# keeps it goes on appending.
 import contextlib
 import os
 import pathlib

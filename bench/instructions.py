@@ -6,6 +6,14 @@ instructions.py SYNOD-BENCH-STEP [PROFILES]
 It also runs synod-bench-counted, from the same directory. The directory PROFILES gets the profile of each node.
 Unlike a time, a count hardly depends on the machine's load. The budgets are for the preset release with g++ 12 on x86-64.
 """
+# synod-bench-counted runs three nodes without decorations, one process each, with entries of 256 bytes:
+#   lone     one append outstanding, with journals
+#   batched  512 outstanding, in memory
+#   joint    the same as four calls of async_append_all, with 128 entries each
+# The instructions are those of all threads of the leader, with the load and without the kernel. The allocations are the
+# calls of operator new at all nodes; Asio's handlers do not use it. A node's clock advances only when it is read, so
+# timers expire equally often on any machine. The order of the votes still changes a lone append by a few percent.
+# `callgrind_annotate PROFILES/lone.1` shows where node 1 spends its instructions.
 import pathlib
 import re
 import shutil

@@ -7,6 +7,16 @@
   store.py PROGRAM applications [MILLISECONDS [ROUNDS]] locks and jobs of BullMQ, at three nodes and at Redis, in turns
   store.py PROGRAM against OTHER [REQUESTS [ROUNDS]]    SET at the leaders of two programs, in turns
 """
+# All nodes, Redis and the client share one machine and one disk. Three nodes sync each value where Redis does so once,
+# so the result says little about nodes on separate machines.
+#
+# speed         runs redis-benchmark -c 50 -d 256 -r 100000 at one Redis with appendfsync always, at the leader and at a
+#               follower. With -P 16, a run has five times as many requests. GATHER is the nodes' --gather.
+# applications  runs 50 clients in one process of Node.js, in short windows.
+# memory        divides the resident memory of a store of one node, and of a Redis without persistence, by the number of
+#               keys, which have 16 bytes. The store's memory includes recent entries, which weigh more with few keys.
+# large         uses values of 100 bytes. The restarted follower's files are probably still in the page cache. A start
+#               also replays the entries since the last snapshot, which can have half its size, and then takes longer.
 import concurrent.futures
 import csv
 import json

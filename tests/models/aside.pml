@@ -1,4 +1,4 @@
-/* The store sets an element aside for a waiter (docs/adr/0062-the-store-sets-an-element-aside-until-it-is-claimed.md).
+/* The store sets an element aside for a waiter (ADR 62).
  *
  * There is one log. An entry that was sent enters it at any later time, or never. Two elements are
  * pushed to one list, and each of two nodes has one client in BLPOP. At any moment a client may leave,
@@ -16,7 +16,7 @@
  *   REPLIES_ANYWAY    a node replies after it has reported that the client has left.
  *   RETURN_UNSERVED   an element that returns is not offered to the next waiter.
  *
- * Shortened without loss: the order of the list is left out. */
+ * Shortened without loss: the order of the list is left out. BLMOVE is not covered. */
 
 #define NONE 0
 #define QUEUED 1

@@ -15,6 +15,10 @@
  *   WIPES=3           no founder needs to have its memory.
  *   COMMAND_LINGERS   with ON_COMMAND, a founder that has voted may bid as if it had the command.
  *
+ * Checked: there is only one map. MAJORITY shows why a majority does not found a cluster by default:
+ * one lost disk is enough for two clusters. WIPES=3 is the limit of any rule by which nodes found a
+ * cluster by themselves.
+ *
  * Shortened without loss: what promises report is kept only until the bidder proposes; no founder is
  * told of a map that is complete. A founder that knows it promises nothing more, so this leaves out
  * orders that do no harm, and adds some that could. */

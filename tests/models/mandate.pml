@@ -12,7 +12,8 @@
  * Ways to break it: MANDATE_CARRIED_OVER (a quorum of the old cluster is enough in round 2),
  * LATE_REPORTS_IGNORED (missing promises are asked for, what they report is not looked at).
  * ADDED_ONLY makes the change an addition, {0,1,2,3}: every quorum of it meets every one of the old
- * cluster, so a mandate carried over does no harm there. That is why the change here is a swap.
+ * cluster, so a mandate carried over does no harm there. That is why the change here is a swap,
+ * and why a test that only adds a node proves nothing about H2.
  *
  * Shortened without loss: all acceptors promised number 1 before anything else, since such a
  * promise reports nothing. An acceptor that accepts at a number has promised it, since no campaign

@@ -30,6 +30,12 @@
  *   ALWAYS_ANEW        the node appends its entries anew though it did not see how its row went.
  *   GONE_MEANS_NO      the client takes the end of its session for "it did not happen".
  *
+ * The last two show what follows when a row is gone. A node that applied every round until then
+ * knows which entries took effect, and that the others never will, so it may append these again. A
+ * node that received a snapshot, or a client, does not know this, and must report an unknown fate.
+ *
+ * The log may have any length. The search still ends, because a row contains only numbers.
+ *
  * Shortened without loss: rows do not look at each other, so one origin is enough. The request for
  * a row is no message: it may be chosen at any time. Late copies of earlier requests open rows
  * that no process uses, and are left out. */

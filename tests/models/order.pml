@@ -1,5 +1,5 @@
 /* The entries of an ordered stream take effect in the order of their calls, and none after one that
- * did not happen (docs/adr/0059-an-ordered-row-skips-what-comes-early.md).
+ * did not happen (ADR 59). What a caller was told remains true.
  *
  * Consensus is taken for granted, as in once.pml: what the origin sent once may be in any later
  * round, in several rounds, or in none. The origin has three entries, and sends them without

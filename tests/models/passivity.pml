@@ -23,6 +23,19 @@
  *   BINDS_TOO_EARLY        two rounds are open at a time, and a readmission binds in the next one:
  *                          of the nodes that vote or count in round 2 some know of it, some do not.
  *
+ * What the variants show:
+ * - SEEN_A_COMMIT fails even if P promised nothing before the crash. It is enough that P had
+ *   accepted in round 2, and sees the commit of round 1 again with an empty disk.
+ * - If P1 is really gone, only promises pass from one incarnation to the next, so VOTES_UNCHECKED
+ *   is safe. With TWO_MEMORIES it breaks.
+ * - A readmission chosen in round e must not bind before e + concurrency. Otherwise two quorums of
+ *   one round could count different incarnations of P.
+ * `tests/models/run --steps passivity "seen a commit, as in H1"` prints the story of H1: a promise
+ * of P1 and acceptances of P2 are counted as if one acceptor had given them all.
+ *
+ * Not covered: two losses, the field `expected` of a Readmit, and a concurrency above 1 but in
+ * BINDS_TOO_EARLY. The simulator tests these.
+ *
  * Shortened without loss: all nodes (P2 later than the others) promised B's number before anything
  * else, since such a promise reports nothing. A node that accepts at a number has promised it,
  * since no campaign need read that promise. A node that promised to Z accepts nothing from B any

@@ -14,13 +14,31 @@
  * anything else, since such a promise reports nothing. An acceptor that accepts at a number has
  * promised it, since no campaign need read that promise.
  *
+ * Checked: agreement (I3). With GHOSTS also that an acceptor does not vote below a promise that did
+ * not report the vote (I5), and that no campaign proposes another entry at a number above the one
+ * at which an entry was chosen. I4 holds because a campaign has one entry for each round.
+ *
+ * With VALUES=2 PREPARES STRICT ATOMIC NO_LEARNING and one round, this is Lamport's specification.
+ * Two numbers then give 3,921 states, as many as TLC finds for MCPaxosTiny of the TLA+ examples.
+ * NUMBERS=3 ROUNDS=2 GHOSTS ATOMIC SORTED has some twenty million states, too many for each run.
+ *
  * Settings: NUMBERS, ROUNDS; VALUES=2 instead of each campaign's own entry; PREPARES; STRICT (an
  * acceptor promises no number again that it holds already); ATOMIC (writing takes no time);
  * NO_LEARNING; SORTED; GHOSTS (checks more than agreement, for models that are meant to be safe).
  *
- * Ways to break it: AMNESIA, INSTALL_FORGETS, NUMBER_REUSED, HIGHEST_IGNORED, LOWEST_BINDS,
- * EMPTY_BEATS_ENTRY, VOTE_BEFORE_DURABLE, PROMISE_BEFORE_DURABLE, SPEAKS_FOR_ROUNDS_GONE. States
- * that it must be able to reach: REACH_…. See runs.py and docs/models.md. */
+ * Ways to break it:
+ *   AMNESIA                 an acceptor forgets everything, and continues to vote (H1).
+ *   INSTALL_FORGETS         applying a round drops the acceptances above it too (H4).
+ *   NUMBER_REUSED           a restarted node campaigns at its old number, and acceptors promise it
+ *                           again (H3, H7).
+ *   HIGHEST_IGNORED         phase 1 does not look at what is reported.
+ *   LOWEST_BINDS            the reported entry at the lowest number binds.
+ *   EMPTY_BEATS_ENTRY       one empty report in the quorum frees the round (H5).
+ *   VOTE_BEFORE_DURABLE     an acceptance leaves while its record is being written (H11).
+ *   PROMISE_BEFORE_DURABLE  the same for a promise (H11).
+ *   SPEAKS_FOR_ROUNDS_GONE  a promise covers rounds that its acceptor applied and dropped (H17).
+ *
+ * States that it must be able to reach: REACH_…. See runs.py. */
 
 #ifndef NUMBERS
 #define NUMBERS 2

@@ -4,6 +4,11 @@
 The catalog and the group's log are linearizable. Each machine sees some earlier state of the catalog, and a crash may
 set that back. Entries and reports arrive at any later time. Each variant removes one rule, and must break a claim.
 """
+# life   Two founders crash twice, and may lose a disk each time; the group is removed. Only one founding may serve, and
+#        a machine that has carried out the removal never runs the group again.
+# moves  The only replica moves away and back; each move may be given up, and any old order may be obeyed. No voting
+#        member's storage may be erased, and some machine must hold the log durably.
+# Not covered: quorums of several members, and that a move ends. tests/unit/groups/machine/placement_test.cpp has both.
 import sys
 from typing import Any, Callable, Iterator, NamedTuple
 

@@ -7,6 +7,9 @@ random order gets there. A beat and its echoes are one step, unless a fault lose
 replica, a node rests as soon as it may. The leader's roll may come at any time of its rest, or never, so it does not
 count among the own steps. Values and safety are left out: a promise is the highest one, or not.
 """
+# That is weaker than "in every order". A cut takes one direction of a link. A node hangs if it is dead while its
+# machine is heard. Not covered: clocks, reads, master leases, snapshots, changes of members, more than three faults,
+# and a host that reports a change late. `synod-simulate --rest` plays the code under all faults.
 import collections
 import itertools
 import sys

@@ -5,6 +5,9 @@ Sector 0 holds the segment's header, and a batch takes one or two of the others.
 has only this file. A power cut leaves each sector of a write old, new or ruined. The disk may also, once, ruin a
 sector of the acknowledged batches, or give some of them their old content. A start that doubts leaves the file.
 """
+# Checked: a crash alone loses no batch, a start finds no batch that is stale or forged, and a kill raises no doubt.
+# Each damage raises one, unless it restores all old bytes from some batch on.
+# Not covered: the mark, checksums, and a second file.
 import collections
 import itertools
 import sys

@@ -27,8 +27,10 @@
  *   ENDED_BY_ENTRY     an entry ends the session, and may come after a renewal.
  * What these rules cannot do:
  *   WRONG=2            two of three clocks run as they like.
- *   NO_RENEWAL_PASSES  outage follows outage, and no renewal gets through between them.
- *   ONE_DOWN           one node is down, and the clock of another one stands.
+ *   NO_RENEWAL_PASSES  outage follows outage, and no renewal gets through between them. Each outage
+ *                      adds a step.
+ *   ONE_DOWN           one node is down, and the clock of another one stands. Time then stands
+ *                      too, and sessions end late, but never early.
  *
  * Shortened without loss: all nodes apply a step at once, because a node that applies it later
  * measures less. Clocks stop at the longest step. */

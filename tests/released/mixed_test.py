@@ -1,4 +1,7 @@
 """Calculators of the release and of today's tree form one cluster, and serve each other's clients."""
+# They talk over TCP, TLS and multicast, and each leads. Over TCP, each installs the other's snapshot, and takes over
+# the other's directory in place. `synod upgrade` waits for the last old program, which cannot return after it.
+# SYNOD_RELEASED_CALCULATOR names a calculator of the release; without it, the test builds one from the Git history.
 import os
 import pathlib
 import re
