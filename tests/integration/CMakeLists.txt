@@ -96,7 +96,7 @@ if(TARGET synod-calculator)
     CASES LongSwitches Multicast
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   synod_add_integration_tests(forgetting_test
-    CASES LongBadTail LongRollback LongPowerCuts SLOW LongPowerCuts
+    CASES LongBadTail LongRollback LongHoleBesideARollback LongPowerCuts SLOW LongPowerCuts
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   if(SYNOD_TLS AND SYNOD_MONITOR AND SYNOD_COMMAND AND NOT left_out)
     add_dependencies(integration_programs synod-command)

@@ -8,6 +8,7 @@ import collections
 import os
 import random
 import signal
+import struct
 import unittest
 
 from cluster import Cluster, Load, wait_until
@@ -121,6 +122,52 @@ class LongRollback(ForgettingTest):
             self.assertEqual(victim.status()["damage_found"], "1")
             other.stop()
             self.assertEqual(add(cluster, 1000), "1101")
+
+
+class LongHoleBesideARollback(ForgettingTest):
+    @staticmethod
+    def found(cluster):
+        """The leader, a follower, and the volume of the other follower as it is now."""
+        add(cluster, 0)
+        leader = wait_until(cluster.leader, "a leader")
+        follower, forgetful = (node for node in cluster.nodes if node is not leader)
+        return leader, follower, take_snapshot(Directory(forgetful))
+
+    def lose(self, amount, leader, follower, volume):
+        """The leader gets a hole at that entry, and the volume is rolled back. All nodes start again."""
+        volume.node.stop()
+        leader.stop()
+        volume.roll_back()
+        path, batches = last_batches(leader.directory)
+        flip_bit(path, path.read_bytes().index(struct.pack("<d", amount), batches[0][0], batches[-1][1]))
+        leader.start()
+        volume.node.start(*STRICT)
+        follower.start()
+
+    def test_each_entry_has_a_copy_and_no_person_is_needed(self):
+        with Cluster() as cluster:
+            leader, follower, volume = self.found(cluster)
+            volume.node.stop()
+            add(cluster, 3.25)
+            follower.kill()  # Before it records the commit, unless the machine is slow.
+            volume.node.start()
+            self.assertEqual(add(cluster, 100), "103.25")
+            self.lose(3.25, leader, follower, volume)
+            self.assertRegex(cluster.settle("value"), "^ok 103.25 ")
+            leader.wait_to_say("has all entries again")
+
+    def test_the_cluster_stops_if_an_entry_has_no_copy(self):
+        with Cluster() as cluster:
+            leader, follower, volume = self.found(cluster)
+            follower.stop()
+            add(cluster, 3.25)
+            self.lose(3.25, leader, follower, volume)
+            follower.wait_to_say(f"the journal of node {leader.number} has lost it")
+            for node in cluster.nodes:
+                self.assertRegex(node.ask("value within=300ms"), "^failed ")
+            volume.node.stop()
+            volume.node.start("--doubt", "never")
+            self.assertRegex(cluster.settle("value"), "^ok 0 ")
 
 
 class ClusterOnVolumes(Cluster):

@@ -472,8 +472,8 @@ struct Waiver {
   static auto fields(auto& /*m*/) { return std::tie("waiver"); }
 };
 
-// From a node that lacks votes up to `floor` (ADR 49), and sees unsure ones. It is the node that
-// has forgotten, so these need not wait for it.
+// From a node that lacks votes up to `floor` (ADR 49), and sees unsure ones. A receiver that has
+// accepted a proposal in that round passes it on, as a Propose without trust.
 struct FloorReport {
   RoundNum floor;
   friend bool operator==(const FloorReport&, const FloorReport&) = default;

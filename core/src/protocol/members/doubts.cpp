@@ -134,18 +134,26 @@ bool Doubts::answers(const Peers::Row& row) const {
 
 // The loss must be present: a node that was admitted again, or is further than this one, has
 // something to say about the open rounds. A late message proves nothing, but an echo does.
+//
+// A floor is no such loss: 1. A and C choose y. 2. A loses another round. 3. C forgets y. 4. B and
+// C would find y's round free, although A has y.
 void Doubts::find_lost_memories() {
   std::vector<NodeMemory>& lost = shared_.assurances.lost;
   for (const auto& [node, row] : peers_.rows()) {
     const bool knows_nothing = row.is_passive() && row.report->applied <= learner_.applied();
-    if (!answers(row) || !knows_nothing) continue;
-    const auto floor = floors_.find(node);
-    const bool has_floor = floor != floors_.end() && floor->second > learner_.applied();
-    lost.push_back({node, has_floor ? Incarnation() : row.memory});
+    if (answers(row) && knows_nothing) lost.push_back({node, row.memory});
   }
-  if (participant_.may_vote()) return;
-  lost.push_back({shared_.options.id,
-                  learner_.is_below_floor() ? Incarnation() : shared_.options.incarnation});
+  if (participant_.may_vote() || learner_.is_below_floor()) return;
+  lost.push_back({shared_.options.id, shared_.options.incarnation});
+}
+
+RoundNum Doubts::open_floor_of(NodeId node) const {
+  if (node == shared_.options.id) return learner_.is_below_floor() ? shared_.floor : RoundNum(0);
+  const auto floor = floors_.find(node);
+  const auto row = peers_.rows().find(node);
+  if (floor == floors_.end() || row == peers_.rows().end()) return RoundNum(0);
+  const bool repairs = answers(row->second) && row->second.is_passive();
+  return repairs && floor->second > learner_.applied() ? floor->second : RoundNum(0);
 }
 
 std::optional<Votes> Doubts::find_quorum(const Electorate& electorate) const {
@@ -170,6 +178,22 @@ std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,
               electorate.ids(electorate.silent_beside(quorum, assurances))};
 }
 
+std::string Doubts::explain(const Wait& wait) const {
+  const std::string unsure = list_of_nodes(wait.unsure, " and ");
+  const auto repairs = [this](NodeId node) { return open_floor_of(node) != RoundNum(0); };
+  if (!wait.absent.empty() && std::ranges::all_of(wait.absent, repairs)) {
+    return "the cluster waits for the entry of round " + to_string(open_floor_of(wait.absent[0])) +
+           ": the journal of node " + to_string(wait.absent[0]) + " has lost it, and " + unsure +
+           " may have lost votes before starting. If this lasts, no node has a copy that is "
+           "certain to be the last one. Delete nothing. To go on, restart " +
+           unsure + " with `--doubt never`: that can lose acknowledged entries";
+  }
+  return "the cluster waits for " + list_of_nodes(wait.absent, " or ") + ", because " + unsure +
+         " may have lost votes before starting. Start the missing node. Only if its disk is gone "
+         "for good, start it with an empty directory, or restart " +
+         unsure + " with `--doubt never`: either can lose acknowledged entries";
+}
+
 void Doubts::follow(const std::optional<Wait>& wait) {
   if (!wait.has_value()) {
     waits_since_.reset();
@@ -178,12 +202,7 @@ void Doubts::follow(const std::optional<Wait>& wait) {
     return;
   }
   if (!waits_since_.has_value()) waits_since_ = shared_.now;
-  const std::string unsure = list_of_nodes(wait->unsure, " and ");
-  detail_ =
-      "the cluster waits for " + list_of_nodes(wait->absent, " or ") + ", because " + unsure +
-      " may have lost votes before starting. Start the missing node. Only if its disk is gone "
-      "for good, start it with an empty directory, or restart " +
-      unsure + " with `--doubt never`: either can lose acknowledged entries";
+  detail_ = explain(*wait);
   const bool lasts = shared_.now.since(*waits_since_) >= 2 * shared_.options.quorum_timeout;
   if (lasts && !std::exchange(has_warned_, true)) shared_.outbox.event(Warning{detail_});
 }

@@ -64,11 +64,14 @@ class Doubts {
   [[gnu::cold]] void weigh(const Electorate& electorate);
   [[nodiscard]] bool answers(const Peers::Row& row) const;
   void find_lost_memories();
+  // The floor of a node that answers, if this node has not applied that round; otherwise 0.
+  [[nodiscard]] RoundNum open_floor_of(NodeId node) const;
   // The votes of the nodes that answer; empty unless they are a quorum in both phases.
   [[nodiscard]] std::optional<Votes> find_quorum(const Electorate& electorate) const;
   // Set if the quorum has no vote to spare.
   [[nodiscard]] std::optional<Wait> find_wait(const Electorate& electorate,
                                               const Votes& quorum) const;
+  [[nodiscard]] std::string explain(const Wait& wait) const;
   void follow(const std::optional<Wait>& wait);
   void waive_if_due(bool has_quorum);
   // Repeats its Waiver or FloorReport with each beat.

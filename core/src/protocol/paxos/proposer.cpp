@@ -124,7 +124,8 @@ bool Proposer::covers(const ElectoratePtr& electorate, RoundNum round) {
   if (covered_ == electorate) return true;
   const Votes promises = mandate_->promises(*electorate, round);
   if (electorate->elects(promises, shared_.assurances)) {
-    covered_ = electorate;
+    // An assurance can lapse: a node that seemed lost comes back with its journal, and its votes.
+    if (electorate->elects(promises, {})) covered_ = electorate;
     lacks_promises_ = false;
     return true;
   }

@@ -191,7 +191,7 @@ class Proposer {
   std::uint64_t queue_bytes_ = 0;
   Allowance allowance_{0};
   std::optional<Mandate> mandate_;
-  ElectoratePtr covered_;        // The last electorate that the promisers were checked against.
+  ElectoratePtr covered_;        // The last electorate that the promises alone are enough for.
   bool lacks_promises_ = false;  // The next round's electorate has not promised enough.
   Timestamp ask_promises_at_;    // When to ask for them again.
   RoundNum next_ = RoundNum(1);  // The lowest round that was not proposed under this mandate.

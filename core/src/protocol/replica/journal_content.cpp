@@ -37,15 +37,19 @@ void JournalContent::expect(const KnownLoss& loss) {
 
 void JournalContent::end_replay() {
   check_founding();
-  if (loss_.has_value()) shared_.floor = find_floor();
+  if (loss_.has_value()) shared_.floor = find_floor(std::max(loss_->last_round, replayed_mark_));
 }
 
-// An acceptance that is still here comes after the last hole, so it is the round's last one.
-RoundNum JournalContent::find_floor() const {
+// An acceptance that is here comes after the last hole, so it is the round's last one.
+bool JournalContent::lacks(RoundNum round) const {
+  return round > std::max(learner_.applied(), loss_->snapshot) &&
+         learner_.settled(round) == nullptr && acceptor_.accepted(round) == nullptr;
+}
+
+RoundNum JournalContent::find_floor(RoundNum highest) const {
   const RoundNum bottom = std::max(learner_.applied(), loss_->snapshot);
-  RoundNum round = std::max(loss_->last_round, replayed_mark_);
-  for (; round > bottom; round = round.previous()) {
-    if (learner_.settled(round) == nullptr && acceptor_.accepted(round) == nullptr) return round;
+  for (RoundNum round = highest; round > bottom; round = round.previous()) {
+    if (lacks(round)) return round;
   }
   return loss_->snapshot;
 }

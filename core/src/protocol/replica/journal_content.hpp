@@ -46,6 +46,12 @@ class JournalContent {
   // The highest commit mark among them.
   [[nodiscard]] RoundNum replayed_mark() const { return replayed_mark_; }
 
+  // These two require that the storage has reported a loss. Whether the node has neither an
+  // acceptance nor the committed entry of `round`, which lies above its snapshot.
+  [[nodiscard]] bool lacks(RoundNum round) const;
+  // The highest such round up to `highest`; otherwise that of a lost snapshot, or 0.
+  [[nodiscard]] RoundNum find_floor(RoundNum highest) const;
+
   // H19: everything that the node needs beside its snapshot of `round`, before older records may
   // go.
   void write_checkpoint(RoundNum round);
@@ -66,7 +72,6 @@ class JournalContent {
   void restore(const PeerVoteRecord& vote) { alarm_.restore(vote); }
 
   void check_founding();
-  [[nodiscard]] RoundNum find_floor() const;
 
   Shared& shared_;
   Founding& founding_;

@@ -1,5 +1,10 @@
 #include "protocol/replica/repair.hpp"
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
@@ -8,6 +13,48 @@ void Repair::fetch() {
   fetcher_.gap_below(shared_.floor);
   // Only this node may have accepted the last round. In an idle cluster it would stay open.
   settle_requests_.want(shared_.floor);
+}
+
+void Repair::pass_on(NodeId node, Incarnation memory, RoundNum floor) {
+  const auto counts_in = [&](RoundNum round) {
+    const ElectoratePtr& known = electorates_.at(round);
+    const ElectoratePtr& electorate = known != nullptr ? known : electorates_.newest();
+    return electorate != nullptr && electorate->bit_of(node, memory) != 0;
+  };
+  const Limits& limits = shared_.options.limits;
+  const HeldRun* const top = acceptor_.accepted(floor);
+  std::vector<Entry> entries;
+  std::size_t bytes = 0;
+  RoundNum below = floor;
+  for (; top != nullptr && entries.size() < limits.batch_entries_max; below = below.previous()) {
+    const HeldRun* const held = acceptor_.accepted(below);
+    if (held == nullptr || held->coord != top->coord || !counts_in(below)) break;
+    bytes += room_of(held->at(below));
+    if (bytes > limits.batch_bytes_max && !entries.empty()) break;
+    entries.push_back(held->at(below));
+  }
+  if (entries.empty()) return;
+  std::ranges::reverse(entries);
+  Propose propose;
+  propose.coord = top->coord;
+  propose.first = below.next();
+  propose.bound = static_cast<std::uint32_t>(entries.size());
+  propose.entries = std::move(entries);
+  shared_.outbox.send(node, std::move(propose));
+}
+
+// The journal has kept the promise, and no lost acceptance had a higher number. The acceptor takes
+// nothing below its promise, so the new acceptance is the round's last one, as if the proposal had
+// come late. With a lower number, the node could hide the entry that was chosen.
+void Repair::take(const Propose& propose) {
+  const PlacedRun run(propose.first, propose.coord, propose.entries);
+  const RoundNum floor = shared_.floor;
+  for (RoundNum round = run.first; round < run.end() && round <= floor; round = round.next()) {
+    if (!journal_.lacks(round)) continue;
+    (void)acceptor_.accept(run.coord, round, part_to_keep(run, round, round.next()).entries, 1);
+  }
+  shared_.floor = journal_.find_floor(floor);
+  SYNOD_CHECK(shared_.floor <= floor, "a floor never rises");
 }
 
 void Repair::finish() {

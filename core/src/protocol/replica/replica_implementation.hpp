@@ -273,7 +273,7 @@ class Replica::Implementation {
   void on(From from, const VoteReminder& reminder);
   void on(From from, const VoteReport& report) { note_vote(from, report.last); }
   void on(From from, const Waiver& waiver) { doubts_.on(from.first, from.second, waiver); }
-  void on(From from, const FloorReport& report) { doubts_.on(from.first, report); }
+  void on(From from, const FloorReport& report);
   void note_vote(From from, const VoteMark& vote);
   void begin_doubts();
   void look_for_a_forgotten_start();
@@ -331,7 +331,8 @@ class Replica::Implementation {
   CampaignPlanner campaign_planner_;
   VoteServer vote_server_;
   ReadServer read_server_;
-  Repair repair_{shared_, learner_, fetcher_, settle_requests_, snapshots_};
+  Repair repair_{shared_,  electorates_, learner_,         acceptor_,
+                 journal_, fetcher_,     settle_requests_, snapshots_};
   Witness witness_{shared_.options.limits, electorates_, shared_.assurances};
   VersionSurvey survey_{shared_, electorates_};
 

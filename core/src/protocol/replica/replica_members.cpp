@@ -141,6 +141,11 @@ void Replica::Implementation::on(From from, const VoteReminder& reminder) {
   }
 }
 
+void Replica::Implementation::on(From from, const FloorReport& report) {
+  doubts_.on(from.first, report);
+  repair_.pass_on(from.first, from.second, report.floor);
+}
+
 void Replica::Implementation::look_for_a_forgotten_start() {
   if (!doubts_.has_forgotten_a_start()) return;
   take_proof_of_rollback("the log names a later start of this node than its journal does");

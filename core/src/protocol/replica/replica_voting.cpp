@@ -47,7 +47,9 @@ void Replica::Implementation::on(From from, const SettleRequest& request) {
 }
 
 void Replica::Implementation::on(From from, const Propose& propose) {
-  if (!is_own_number(from, propose.coord) || propose.first == RoundNum(0)) return;
+  if (propose.first == RoundNum(0)) return;
+  if (repair_.is_passed_on(propose)) return repair_.take(propose);
+  if (!is_own_number(from, propose.coord)) return;
   // A leader whose proposal is not accepted repeats it. A node that lacks the rounds below, and
   // whose vote the leader may need, must go on asking for them.
   if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();

@@ -5,6 +5,7 @@
 
 #include <synod/detail/check.hpp>
 
+#include "protocol/shared/turnout.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
@@ -64,9 +65,6 @@ AcceptorSet Electorate::silent_beside(const Votes& votes, const Assurances& assu
   return silent;
 }
 
-// At most one acceptor has really forgotten votes. If a quorum remains without any one unsure vote,
-// then two such quorums share an acceptor that forgot nothing. If no acceptor is silent, either one
-// has lost its journal and is the one, or the votes include all of any other quorum.
 bool Electorate::has_spare(const Votes& votes, const Assurances& assurances,
                            std::uint64_t needed) const {
   if (votes.all == votes.sure) return true;
@@ -75,7 +73,8 @@ bool Electorate::has_spare(const Votes& votes, const Assurances& assurances,
   for (std::size_t i = 0; i < weights_.size(); ++i) {
     if ((unsure >> i & 1) != 0) heaviest = std::max<std::uint64_t>(heaviest, weights_[i]);
   }
-  return weight(votes.all) - heaviest >= needed || silent_beside(votes, assurances) == 0;
+  const Turnout turnout{weight(votes.all), heaviest, silent_beside(votes, assurances) == 0};
+  return turnout.reaches(needed);
 }
 
 std::vector<NodeId> Electorate::non_acceptors() const {

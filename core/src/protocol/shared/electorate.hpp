@@ -34,7 +34,7 @@ struct NodeMemory {
 
 // What lets unsure votes count without a vote to spare.
 struct Assurances {
-  // These run, but do not vote, and know no more than this node. Incarnation 0: it has a floor.
+  // These run, but do not vote, and know no more than this node.
   std::vector<NodeMemory> lost;
   std::vector<NodeMemory> waived;  // These have sent a Waiver.
 };
