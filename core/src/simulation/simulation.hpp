@@ -95,6 +95,10 @@ class Simulation {
   // Lets the nodes fetch what their journals have lost. Returns why the cluster cannot go on if too
   // many of them lack entries that no node has; otherwise nothing.
   [[nodiscard]] std::string await_repairs();
+  // Whether an unsure node that does not waive needs the vote of a node with a floor.
+  [[nodiscard]] bool waits_for_a_floor() const;
+  // Why the cluster rightly waits for good in that case; empty if the floor can be repaired.
+  [[nodiscard]] std::string lost_entry() const;
   // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
   [[nodiscard]] bool grow_core(Awaits awaits = Awaits::kNothing);
   // Whether the `intact` memories of `nodes` can carry on.

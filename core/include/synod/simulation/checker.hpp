@@ -120,6 +120,10 @@ class Checker {
   [[nodiscard]] bool form_quorums(const Cluster& cluster, const Memories& memories) const;
   // Why these memories cannot carry on; empty if they can.
   [[nodiscard]] std::string what_stops(const Memories& memories) const;
+  // Whether `memory` of `node` counts in `round`, and one of `others` has durably accepted an entry
+  // there at `promised` or above.
+  [[nodiscard]] bool can_copy_vote(NodeId node, Incarnation memory, RoundNum round,
+                                   const CoordNum& promised, const Memories& others) const;
   // Whether the founding named `node` without a memory, as a member that does not accept (ADR 42).
   [[nodiscard]] bool needs_no_memory(NodeId node) const;
 

@@ -175,6 +175,18 @@ void Checker::accept(NodeId node, Incarnation incarnation, const PlacedEntry& pl
   round.chosen = print;
 }
 
+bool Checker::can_copy_vote(NodeId node, Incarnation memory, RoundNum round,
+                            const CoordNum& promised, const Memories& others) const {
+  const auto counts = [&](NodeId id, Incarnation its) {
+    return journal_at(id, round) == protocol::lineage_of(its);
+  };
+  if (!counts(node, memory) || round.value() >= rounds_.size()) return false;
+  const auto has_it = [&](NodeId id) { return others.contains(id) && counts(id, others.at(id)); };
+  return std::ranges::any_of(rounds_[round.value()].accepted, [&](const Accepted& each) {
+    return each.coord >= promised && std::ranges::any_of(each.by, has_it);
+  });
+}
+
 bool Checker::is_quorum(const Cluster& cluster, std::uint64_t stated, Has has) const {
   std::uint64_t whole = 0;
   std::uint64_t yes = 0;

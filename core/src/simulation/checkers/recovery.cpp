@@ -137,9 +137,11 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
     if (grow_core(awaits)) {
       time = TimeLimit(limit, world_.checker.last_change());
-    } else if (unrecoverable_.empty()) {
-      world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
+      continue;
     }
+    if (unrecoverable_.empty()) unrecoverable_ = lost_entry();
+    if (unrecoverable_.empty())
+      world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
   }
   return false;
 }

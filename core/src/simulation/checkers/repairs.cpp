@@ -11,7 +11,47 @@ namespace {
 // As long as it may take to get a snapshot.
 constexpr std::int64_t kRepairTimeouts = 200;
 
+bool runs(const SimulatedNode& node) { return node.in_service() && node.ready(); }
+
 }  // namespace
+
+bool Simulation::waits_for_a_floor() const {
+  Checker::Memories sure;
+  bool has_floor = false;
+  bool has_doubt = false;
+  for (const auto& node : nodes_) {
+    if (!runs(*node)) continue;
+    const ReplicaView view = node->view();
+    const bool doubts = view.is_unsure && (world_.is_patient || node->needs_doubt());
+    has_doubt = has_doubt || doubts;
+    has_floor = has_floor || view.floor != RoundNum(0);
+    if (!doubts && view.floor == RoundNum(0)) sure[node->id()] = node->memory();
+  }
+  return has_floor && has_doubt && !world_.checker.can_carry_on(sure);
+}
+
+std::string Simulation::lost_entry() const {
+  if (!waits_for_a_floor()) return {};
+  Checker::Memories unharmed;
+  RoundNum furthest;
+  for (const auto& node : nodes_) {
+    if (!runs(*node)) continue;
+    if (node->has_state()) furthest = std::max(furthest, node->applied());
+    if (node->view().floor == RoundNum(0) && !node->needs_doubt())
+      unharmed[node->id()] = node->memory();
+  }
+  for (const auto& node : nodes_) {
+    if (!runs(*node) || node->view().floor <= furthest) continue;
+    const ReplicaView view = node->view();
+    // No proposal makes up for a lost snapshot.
+    if (node->has_state() && world_.checker.can_copy_vote(node->id(), node->memory(), view.floor,
+                                                          view.promised, unharmed)) {
+      continue;
+    }
+    return "the entry of round " + to_string(view.floor) + " may have lost all its copies";
+  }
+  return {};
+}
 
 std::string Simulation::await_repairs() {
   const auto is_whole = [](const auto& node) {
@@ -37,7 +77,13 @@ std::string Simulation::await_repairs() {
   const auto has_source = [&](const auto& node) {
     return node->in_service() && !is_whole(node) && node->view().floor <= furthest;
   };
-  if (world_.checker.can_carry_on(memories)) return {};
+  if (world_.checker.can_carry_on(memories)) {
+    if (!waits_for_a_floor()) return {};
+    std::string why = lost_entry();
+    if (why.empty())
+      world_.checker.violation("I16", "a node takes no copy of what it has lost: " + standings());
+    return why;
+  }
   if (std::ranges::any_of(nodes_, has_source)) {
     world_.checker.violation("I16", "a node does not fetch what it has lost: " + standings());
   }

@@ -221,8 +221,8 @@ class DiskFaultFamily final : public FaultFamily {
     // unchanged.
     const bool loading = node.up() && !node.ready();
     if (loading || node.disk().will_misread()) return false;
-    // It could erase the reason to doubt.
-    if (stage_.atlas.has_forgotten(node)) return false;
+    // It could erase the reason to doubt, or turn a hole into a second forgetful node.
+    if (stage_.atlas.must_keep_its_journal(node)) return false;
     SimulatedDisk::Image after = before;
     for (const Damage& each : damages) apply(each, after);
     const std::uint64_t changed = changed_bytes(before, after);
@@ -302,7 +302,7 @@ class DiskFaultFamily final : public FaultFamily {
   }
 
   void misread(SimulatedNode& node) {
-    if (++damages_ > kDamagesMax || stage_.atlas.has_forgotten(node)) return;
+    if (++damages_ > kDamagesMax || stage_.atlas.must_keep_its_journal(node)) return;
     if (node.up()) stage_.crash(node);
     stage_.settle_disk(node);
     const SimulatedDisk::Image image = node.disk().image();

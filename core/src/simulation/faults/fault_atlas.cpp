@@ -28,9 +28,8 @@ void FaultAtlas::forget(SimulatedNode& node, Doubt needed) {
   world_.checker.on_rolled_back(node.id());
 }
 
-bool FaultAtlas::has_forgotten(const SimulatedNode& node) {
-  look_again();
-  return node.needs_doubt();
+bool FaultAtlas::must_keep_its_journal(const SimulatedNode& node) {
+  return is_at_risk(node) && std::ranges::any_of(nodes_, &SimulatedNode::needs_doubt);
 }
 
 void FaultAtlas::doubt(const SimulatedNode& node) {

@@ -33,11 +33,13 @@ class FaultAtlas {
   // risk until the node has a state again.
   void lose_state(const SimulatedNode& node);
   // Whether the node may lose votes without noticing. Synod survives that at one node at a time,
-  // and only while no other memory is lost.
+  // and only while no other memory is lost. Other journals may get holes afterwards.
   [[nodiscard]] bool may_forget(const SimulatedNode& node);
   // It has lost votes. Until it is sure again, it starts with `needed`, and does not waive.
   void forget(SimulatedNode& node, Doubt needed);
-  [[nodiscard]] bool has_forgotten(const SimulatedNode& node);
+  // Whether further damage to the node could exceed that limit: it has forgotten votes, or its
+  // journal has a hole while another node has.
+  [[nodiscard]] bool must_keep_its_journal(const SimulatedNode& node);
   // Another memory may replace the node's until trust() is called.
   void doubt(const SimulatedNode& node);
   void trust(NodeId node) { in_doubt_.erase(node); }

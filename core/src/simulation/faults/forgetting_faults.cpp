@@ -37,6 +37,7 @@ class ForgettingFaults final : public FaultFamily {
     stage_.count(Fault::kVolumeRollback);
     node.roll_back(volume->second);
     if (stage_.prng.chance(0.5)) volumes_.erase(volume);
+    make_hole_beside(node);
   }
 
   // Flips a bit near the end of the journal, or replaces its last bytes with zeros.
@@ -61,6 +62,36 @@ class ForgettingFaults final : public FaultFamily {
     stage_.count(Fault::kBadTail);
     stage_.world.tell(Happening::kDiskFault, node.id(), "loses the end of " + damage.name);
     node.disk().overwrite(damage.name, damage.offset, damage.bytes);
+    make_hole_beside(node);
+  }
+
+  // Flips a bit in a late batch of another node, which then knows what it has lost (ADR 49). The
+  // two may have lost the same round.
+  void make_hole_beside(const SimulatedNode& forgetful) {
+    constexpr int kTries = 8;
+    if (!stage_.plan.faults.has(Fault::kRot) || stage_.spared != 0) return;
+    SimulatedNode& node = stage_.any_node();
+    if (&node == &forgetful || node.up() || !node.has_its_own_disk()) return;
+    if (node.disk().will_misread()) return;
+    node.lose_power();
+    const SimulatedDisk::Image before = node.disk().image();
+    const DiskVerdict was = audit(before, node.id());
+    if (!was.whole) return;
+    const std::string name = journal_format::segment_name(was.segment);
+    const std::uint64_t used = used_bytes(name, before.at(name));
+    for (int draw = 0; draw < kTries; ++draw) {
+      const std::uint64_t offset = used - 1 - stage_.prng.below(std::min(used, 256UL << draw));
+      const Damage damage{name, offset, {before.at(name)[offset] ^ std::byte{1}}};
+      SimulatedDisk::Image after = before;
+      simulation::apply(damage, after);
+      const DiskVerdict found = audit_damaged(was, after, node.id());
+      if (!found.repairs || found.last != was.last) continue;
+      stage_.atlas.lose(node);
+      stage_.count(Fault::kRot);
+      stage_.world.tell(Happening::kDiskFault, node.id(), "gets a hole in " + name);
+      node.disk().overwrite(name, offset, damage.bytes);
+      return node.note_damage(1);
+    }
   }
 
   // A lost vote matters most if the other voters fail too, and come back later than this one.
