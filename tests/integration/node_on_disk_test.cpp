@@ -107,6 +107,17 @@ class StateOnDisk : public ::testing::Test {
   void remove_database(std::size_t i) const {
     for (const char* suffix : {"", "-wal", "-shm"}) std::filesystem::remove(file_of(i) + suffix);
   }
+  // In the address of the node itself, which its head lists among the members.
+  void flip_bit_in_head(std::size_t i) const {
+    std::fstream file(file_of(i), std::ios::in | std::ios::out | std::ios::binary);
+    const std::string content(std::istreambuf_iterator<char>(file), {});
+    const std::string& address = members_[i].address;
+    std::size_t at = content.find(address);
+    ASSERT_NE(at, std::string::npos);
+    // Free space of the page may hold earlier heads.
+    for (; at != std::string::npos; at = content.find(address, at + 1))
+      file.seekp(static_cast<std::streamoff>(at)).put(static_cast<char>(address[0] ^ 2));
+  }
   std::int64_t deposit(std::size_t i, std::int64_t amount, const AppendOptions& how = {}) {
     return nodes_.at(i)->async_append(Deposit{amount}, how, asio::use_future).get().value();
   }
@@ -174,6 +185,41 @@ TEST_F(StateOnDisk, FetchesASnapshotIfItsStubHasNoDatabase) {
   installed.get();
   EXPECT_EQ(deposit(2, 1), 7);
   EXPECT_EQ(total(2), 7);
+}
+
+TEST_F(StateOnDisk, RebuildsADatabaseWithDamagedRowsFromItsJournal) {
+  found(1);
+  EXPECT_EQ(deposit(0, 5), 5);
+  stop(0);
+  flip_bit_in_head(0);
+  make(0);
+  std::future<void> warned = event<Warning>(0, "do not match their checksum");
+  ASSERT_EQ(nodes_[0]->async_start(asio::use_future).get(), absl::OkStatus());
+  EXPECT_EQ(total(0), 5);
+  ASSERT_EQ(spies_[0].applies, 2);
+  warned.get();
+}
+
+TEST_F(StateOnDisk, KeepsADatabaseWithDamagedRowsUntilAnotherNodeReplacesIt) {
+  found(3);
+  EXPECT_EQ(deposit(2, 5), 5);
+  EXPECT_TRUE(nodes_[2]->async_take_snapshot(asio::use_future).get().value().is_stub);
+  stop(2);
+  EXPECT_EQ(deposit(0, 1), 6);
+  stop(0);
+  stop(1);
+  flip_bit_in_head(2);
+
+  make(2);
+  std::future<void> installed = event<Installed>(2);
+  ASSERT_EQ(nodes_[2]->async_start(asio::use_future).get(), absl::OkStatus());
+  ASSERT_EQ(nodes_[2]->async_status(asio::use_future).get().standing, Standing::kNoState);
+  std::ifstream file(file_of(2), std::ios::binary);
+  EXPECT_THAT(std::string(std::istreambuf_iterator<char>(file), {}),
+              HasSubstr("CREATE TABLE book"));
+  ASSERT_EQ(start(0), absl::OkStatus());
+  installed.get();
+  EXPECT_EQ(total(2), 6);
 }
 
 TEST_F(StateOnDisk, RefusesTheDatabaseOfAnotherCluster) {

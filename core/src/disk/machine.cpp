@@ -44,8 +44,8 @@ void Machine::open(std::function<void()> on_progress) {
 
 void Machine::try_to_open(int failures) {
   const auto rows = std::make_shared<absl::StatusOr<std::vector<HeadRow>>>();
-  const auto job = [rows, database = database_.get()] {
-    *rows = without_exception([database] { return database->open(); });
+  const auto job = [rows, writer = &*writer_] {
+    *rows = without_exception([writer] { return writer->open(); });
   };
   is_writing_ = true;
   work_.run(Lane::kWrite, pause_after(failures), job, [this, rows, failures] {
@@ -57,6 +57,12 @@ void Machine::try_to_open(int failures) {
       return;
     }
     rows_ = std::move(**rows);
+    if (writer_->has_damaged_rows()) {
+      warning_ =
+          "Synod's rows in this node's database do not match their checksum, so the database "
+          "counts as lost. The node rebuilds it from its journal, or fetches it from another "
+          "node: make sure that one runs, and check the disk";
+    }
     // After a kill, the last commits may be only in the page cache (H11).
     waits_for_sync_ = true;
     exports_.sync();

@@ -17,6 +17,15 @@ absl::Status cannot_read_memory_state() {
 
 }  // namespace
 
+absl::StatusOr<std::vector<HeadRow>> Writer::open() {
+  absl::StatusOr<std::vector<HeadRow>> rows = database_.open();
+  if (!rows.ok()) return rows;
+  has_damaged_rows_ = has_broken_seal(*rows);
+  if (has_damaged_rows_) rows->clear();
+  seal_ = RowSeal(*rows);
+  return rows;
+}
+
 void Writer::run(Job& job) {
   while (!job.tasks.empty() && job.trouble.ok()) {
     Task& task = job.tasks.front();
@@ -73,9 +82,15 @@ absl::Status Writer::begin_transaction() {
 }
 
 absl::Status Writer::commit_transaction(std::span<const HeadRow> rows) {
+  return commit_sealed(rows, seal_);
+}
+
+absl::Status Writer::commit_sealed(std::span<const HeadRow> rows, RowSeal& seal) {
+  const RowSeal::Change change = seal.prepare(rows);
   absl::Status status = begin_transaction();
-  if (status.ok()) status = database_.commit(rows);
+  if (status.ok()) status = database_.commit(change.rows);
   if (!status.ok()) return status;
+  seal.commit(change);
   is_in_transaction_ = false;
   uncommitted_.clear();
   return status;
@@ -84,8 +99,12 @@ absl::Status Writer::commit_transaction(std::span<const HeadRow> rows) {
 absl::Status Writer::commit_empty(std::span<const HeadRow> rows) {
   absl::Status status = begin_transaction();
   if (status.ok()) status = database_.clear();
-  if (status.ok()) status = commit_transaction(rows);
-  if (status.ok()) committed_fields_ = {};
+  RowSeal fresh;
+  if (status.ok()) status = commit_sealed(rows, fresh);
+  if (!status.ok()) return status;
+  seal_ = std::move(fresh);
+  committed_fields_ = {};
+  has_damaged_rows_ = false;
   return status;
 }
 
@@ -118,7 +137,8 @@ absl::Status Writer::make_initial_state(StateVersion version) {
 }
 
 absl::Status Writer::on(const Begin& begin, Job& /*job*/) {
-  return make_initial_state(begin.version);
+  const absl::Status emptied = has_damaged_rows_ ? commit_empty({}) : absl::OkStatus();
+  return emptied.ok() ? make_initial_state(begin.version) : emptied;
 }
 
 absl::Status Writer::on(const Resume& resume, Job& /*job*/) {

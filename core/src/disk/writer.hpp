@@ -7,6 +7,7 @@
 
 #include <synod/detail/disk_machine.hpp>
 
+#include "disk/row_seal.hpp"
 #include "disk/tasks.hpp"
 
 namespace synod::disk {
@@ -17,6 +18,11 @@ namespace synod::disk {
 class Writer {
  public:
   Writer(const DiskStateType& type, Database& database) : type_(type), database_(database) {}
+
+  // Opens the database. If its rows are damaged, it returns none: the database is lost, but stays
+  // as it is until the node has something to replace it with.
+  [[nodiscard]] absl::StatusOr<std::vector<HeadRow>> open();
+  [[nodiscard]] bool has_damaged_rows() const { return has_damaged_rows_; }
 
   void run(Job& job);
 
@@ -38,6 +44,7 @@ class Writer {
 
   absl::Status begin_transaction();
   absl::Status commit_transaction(std::span<const HeadRow> rows);
+  absl::Status commit_sealed(std::span<const HeadRow> rows, RowSeal& seal);
   // Leaves only these rows.
   absl::Status commit_empty(std::span<const HeadRow> rows);
   void roll_back();
@@ -53,6 +60,8 @@ class Writer {
   Database& database_;
   std::unique_ptr<StateMachine> state_;  // Null: it is that of the last commit, if there is one.
   Payload committed_fields_;
+  RowSeal seal_;
+  bool has_damaged_rows_ = false;           // Until the database is emptied.
   std::shared_ptr<const Cluster> cluster_;  // A copy of the state's last answer.
   std::vector<Task> uncommitted_;
   bool is_in_transaction_ = false;

@@ -5,6 +5,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/detail/state_store.hpp>
 
+#include "disk/row_seal.hpp"
+
 namespace synod::simulation {
 
 class WatchedDatabase::View final : public DatabaseView {
@@ -95,7 +97,12 @@ absl::StatusOr<std::vector<HeadRow>> WatchedDatabase::open() {
   if (absl::Status status = files_.attempt(DatabaseCall::kOpen); !status.ok()) return status;
   absl::StatusOr<std::vector<HeadRow>> rows = database_->open();
   if (!rows.ok()) return rows;
-  for (const auto& [key, value] : *rows) rows_[key] = value;
+  // Damage that the seal misses shows in the comparison.
+  if (!disk::has_broken_seal(*rows)) {
+    for (const auto& [key, value] : *rows) rows_[key] = value;
+  } else if (!files_.may_not_fit) {
+    report("finds its rows damaged, and no fault has touched them");
+  }
   compare(ReferenceCopy::After::kOpen);
   on_open_(rows_);
   return rows;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "disk/row_seal.hpp"
 #include "protocol/snapshots/head_rows.hpp"
 #include "simulation/database/reference_copy.hpp"
 #include "simulation/faults/fault_family.hpp"
@@ -73,6 +74,7 @@ class DatabaseFaultFamily final : public FaultFamily {
 
   void swap(SimulatedNode& node) {
     const std::uint64_t kind = stage_.prng.below(4);
+    if (kind == 0 && stage_.prng.chance(0.6)) return flip_bit_in_a_row(node);
     SimulatedNode& other = stage_.any_node();
     SimulatedDatabase::Content content;
     if (kind == 1) content = std::exchange(backups_.at(node.id()), node.database().copy());
@@ -84,6 +86,33 @@ class DatabaseFaultFamily final : public FaultFamily {
     stage_.count(Fault::kSwappedDatabase);
     stage_.atlas.lose_state(node);
     node.database().become(content);
+  }
+
+  void flip_bit_in_a_row(SimulatedNode& node) {
+    SimulatedDatabase::Content content = node.database().copy();
+    const std::unique_ptr<DatabaseFiles> files = stage_.world.reference->state().make_files();
+    files->become(content.files);
+    if (!flip_bit(*files->connect())) return;
+    content.files = files->copy();
+    stage_.world.tell(Happening::kDiskFault, node.id(), "a bit flips in a row of its database");
+    stage_.count(Fault::kSwappedDatabase);
+    stage_.atlas.lose_state(node);
+    node.database().become(content);
+  }
+
+  bool flip_bit(Database& database) {
+    const absl::StatusOr<std::vector<HeadRow>> rows = database.open();
+    if (!rows.ok() || rows->empty() || disk::has_broken_seal(*rows)) return false;
+    HeadRow row = (*rows)[stage_.prng.below(rows->size())];
+    Bytes bytes(row.value.bytes().begin(), row.value.bytes().end());
+    const std::uint64_t bit = stage_.prng.below(8 * bytes.size());
+    bytes[bit / 8] ^= std::byte{1} << bit % 8;
+    row.value = Payload::of(std::move(bytes));
+    return commit(database, {&row, 1});
+  }
+
+  static bool commit(Database& database, std::span<const HeadRow> rows) {
+    return database.begin().ok() && database.commit(rows).ok() && database.sync().ok();
   }
 
   // It is the node's own but for one row, so nothing else can be why the node refuses it.
@@ -106,7 +135,7 @@ class DatabaseFaultFamily final : public FaultFamily {
   bool estrange(Database& database, bool may_keep_the_name) {
     const absl::StatusOr<std::vector<HeadRow>> rows = database.open();
     auto stored = rows.ok() ? protocol::decode_rows(*rows) : std::nullopt;
-    if (!stored.has_value()) return false;
+    if (!stored.has_value() || disk::has_broken_seal(*rows)) return false;
     HeadRow row = protocol::name_row(ClusterId::of("another name"));
     if (stage_.prng.chance(0.3)) row.key = kOriginRows - 1;
     if (may_keep_the_name && stage_.prng.chance(0.6)) {
@@ -115,7 +144,7 @@ class DatabaseFaultFamily final : public FaultFamily {
       head.membership.genesis.members.front().incarnation = Incarnation(stage_.prng.next());
       row = protocol::head_row(head.round, protocol::encode_head(head));
     }
-    return database.begin().ok() && database.commit({&row, 1}).ok() && database.sync().ok();
+    return commit(database, disk::RowSeal(*rows).prepare({&row, 1}).rows);
   }
 
   // As verification does.
