@@ -1,8 +1,8 @@
-add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp shared_journal.cpp survivors.cpp
-                                      synod_journal.cpp)
+add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp roll_call.cpp shared_journal.cpp
+                                      survivors.cpp synod_journal.cpp)
 target_link_libraries(synod_journal_tool
   PUBLIC synod_tools_shared
-  PRIVATE synod::journal synod::posix synod::protocol_values synod::checksum absl::strings)
+  PRIVATE synod_migrate synod::journal synod::posix synod::protocol_values synod::checksum absl::strings)
 synod_compile_options(synod_journal_tool)
 
 if(NOT TARGET synod::groups)

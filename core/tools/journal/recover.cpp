@@ -73,6 +73,10 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
   protocol::Salvage::Result result = survivors.finish(survivors.first().node);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked(), output);
+  const bool has_quorum = survivors.roll_call().has_quorums(output);
+  if (!has_quorum)
+    output.print_line("- The directories are no quorum. Add those of other members, if any exist.");
+  output.set({{"quorum", has_quorum ? "present" : "missing"}});
   output.flush();
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {

@@ -1,17 +1,39 @@
 // Decides whether some directories of a stopped cluster hold all that it has acknowledged.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
-#include <absl/status/status.h>
-
+#include "compat/migrate/attendance.hpp"
+#include "journal/image.hpp"
+#include "protocol/snapshots/snapshot_codec.hpp"
 #include "tools/shared/output.hpp"
 
 namespace synod::tools {
 
-// Ok if they are a quorum of every set of members that they know of since the newest snapshot. It
-// says which nodes do not count. Requires: Survivors has accepted these sources.
-[[nodiscard]] absl::Status check_quorum(const std::vector<std::string>& sources, Output& output);
+// It takes every proposal about members as if it was chosen, which can only demand more.
+class RollCall {
+ public:
+  void add(const Snapshot& snapshot);
+  // `scan` is that of the image's files in place.
+  void add(const std::string& directory, const journal_format::Image& image,
+           const journal_format::Scan& scan);
+
+  // Whether they are a quorum of every set of members that they know of since the newest snapshot.
+  // If not, it says which nodes do not count. Requires: some source names the founders.
+  [[nodiscard]] bool has_quorums(Output& output) const;
+  // The directories whose files are not those that their node wrote.
+  [[nodiscard]] const std::vector<std::string>& copies() const { return copies_; }
+
+ private:
+  void note(const PlacedEntry& placed);
+  void note(const Record& record);
+
+  migrate::Attendance attendance_;
+  protocol::SnapshotHead head_;  // The newest one.
+  std::multimap<RoundNum, Entry> proposals_;
+  std::vector<std::string> copies_;
+};
 
 }  // namespace synod::tools

@@ -106,6 +106,7 @@ absl::Status Survivors::add_backup(const std::string& path) {
 
 absl::Status Survivors::add_snapshot(const Owner& owner, const SnapshotPtr& snapshot) {
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
+  if (snapshot != nullptr) roll_call_.add(*snapshot);
   const std::string refusal = salvage_->add(protocol::Salvage::Memory{{}, snapshot}).refusal;
   return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
 }
@@ -129,17 +130,18 @@ absl::Status Survivors::add_directory(const std::string& directory) {
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
   if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
   output_.print_line(directory + ": node " + to_string(owner.node));
-  absl::Status status = add(*image, image->in_place, "journal");
+  Scan scan = image->scan(image->in_place);
+  if (scan.status().ok()) roll_call_.add(directory, *image, scan);
+  absl::Status status = add(*image, image->in_place, std::move(scan), "journal");
   for (const auto& [set, places] : image->copies) {
-    if (status.ok()) status = add(*image, places, set + "-*");
+    if (status.ok()) status = add(*image, places, image->scan(places), set + "-*");
   }
   return status;
 }
 
-absl::Status Survivors::add(const Image& image, const Image::Places& places,
+absl::Status Survivors::add(const Image& image, const Image::Places& places, Scan scan,
                             const std::string& label) {
   if (places.empty()) return absl::OkStatus();
-  Scan scan = image.scan(places);
   if (!scan.status().ok()) return scan.status();
   const bool is_damaged = scan.damaged() || !scan.problems().empty();
   const protocol::Salvage::Memory memory{std::move(scan.records()),

@@ -9,6 +9,7 @@
 
 #include "journal/image.hpp"
 #include "protocol/members/salvage.hpp"
+#include "tools/journal/roll_call.hpp"
 #include "tools/shared/output.hpp"
 
 namespace synod::tools {
@@ -33,6 +34,7 @@ class Survivors {
   // Owner() until something is added.
   [[nodiscard]] const journal_format::Owner& first() const { return first_; }
   [[nodiscard]] RoundNum marked() const { return marked_; }
+  [[nodiscard]] const RollCall& roll_call() const { return roll_call_; }
   // Requires: something was added. Each call draws another identity.
   [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor) const;
 
@@ -41,12 +43,13 @@ class Survivors {
   absl::Status add_backup(const std::string& path);
   absl::Status add_owner(const journal_format::Owner& owner);
   absl::Status add(const journal_format::Image& image, const journal_format::Image::Places& places,
-                   const std::string& label);
+                   journal_format::Scan scan, const std::string& label);
 
   Output& output_;
   journal_format::Owner first_;
   RoundNum marked_;  // The highest commit mark of a damaged journal.
   std::optional<protocol::Salvage> salvage_;
+  RollCall roll_call_;
 };
 
 }  // namespace synod::tools

@@ -23,6 +23,7 @@ TEST(OldJournal, ABadLastBatchIsTornUnlessAMarkOrALaterBatchProvesIt) {
     writer.files.at("segment-0000000000000001")[body] ^= std::byte{1};
     const OldJournal journal = *writer.read();
     EXPECT_EQ(journal.is_damaged, proof > 0) << proof;
+    EXPECT_TRUE(journal.is_doubtful) << proof;
     EXPECT_EQ(journal.records.size(), 1U);
     EXPECT_THAT(journal.flaws, Contains(StartsWith("segment-0000000000000001, offset")));
   }
@@ -38,6 +39,7 @@ TEST(OldJournal, AMarkOfTheFirstCopyHoldsForABatchThatWasWrittenAgain) {
     writer.append(OldBody().accepted(round, {}));
     const OldJournal journal = *writer.read();
     EXPECT_EQ(journal.is_damaged, round != 1);
+    EXPECT_FALSE(journal.is_doubtful);
     EXPECT_EQ(journal.records.size(), 2U);
   }
 }

@@ -8,7 +8,7 @@ endif()
 
 file(GLOB sources CONFIGURE_DEPENDS journal/*.cpp)
 target_sources(synod_journal_tool PRIVATE ${sources})
-target_link_libraries(synod_journal_tool PRIVATE synod::groups synod_migrate)
+target_link_libraries(synod_journal_tool PRIVATE synod::groups)
 
 # Machines with many groups, on simulated time, links and disks. Not installed.
 file(GLOB sources CONFIGURE_DEPENDS simulate/*.cpp)

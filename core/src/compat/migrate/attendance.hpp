@@ -1,4 +1,4 @@
-// Decides whether some journals of a cluster of Synod 0.1 hold all that it has chosen (ADR 55).
+// Decides whether some journals of a stopped cluster hold all that it has chosen (ADR 55).
 #pragma once
 
 #include <cstdint>
@@ -25,8 +25,9 @@ enum class Quorum : std::uint8_t {
 // Requires: the calls come in the order of their declarations.
 class Attendance {
  public:
-  // An intact journal.
-  void add(NodeId node, Incarnation incarnation, std::span<const Record> records);
+  // An intact journal, with its first incarnation. `is_doubtful`: it may have lost its end.
+  void add(NodeId node, Incarnation incarnation, std::span<const Record> records,
+           bool is_doubtful = false);
   // `changes` are those of the newest snapshot.
   void found(const GenesisMap& genesis, std::span<const protocol::IncarnationChange> changes);
   // Each one in the log after that snapshot.
@@ -38,8 +39,8 @@ class Attendance {
   };
   struct Result {
     Quorum quorum = Quorum::kMissing;
-    std::vector<NodeId> nodes;  // All that may be members, in ascending order.
-    std::vector<Absence> absences;
+    std::vector<NodeId> nodes;      // All that may be members, in ascending order.
+    std::vector<Absence> absences;  // If the quorum is missing, the unsure nodes too.
   };
   // `members` are the last ones that the state named, if the operator knows them.
   [[nodiscard]] Result result(const std::optional<Cluster>& members) const;
@@ -48,21 +49,29 @@ class Attendance {
   using MemoryName = std::pair<NodeId, Incarnation>;
   struct Memory {
     CoordNum promised;
-    bool has_admission = false;
+    std::vector<Incarnation> earlier;  // Of the same journal.
+    bool has_admission = false;        // Of the last incarnation.
+    bool had_admission = false;        // Of any.
+    bool is_doubtful = false;
+  };
+  enum class Presence : std::uint8_t { kAbsent, kUnsure, kSure };
+  struct Standing {
+    Presence presence = Presence::kSure;
+    std::string reason = {};  // Why the votes of the node may not all be there.
   };
   struct Admitted {
     Incarnation incarnation;
     bool replaces_another = false;
   };
 
-  // Why the votes of `node` are not all there; empty if they are.
-  [[nodiscard]] std::string absence_of(NodeId node) const;
+  [[nodiscard]] Standing standing_of(NodeId node) const;
+  [[nodiscard]] Standing standing_of(const MemoryName& name, const Admitted& admitted) const;
   // The founders, and each later node as an acceptor like the heaviest of them.
   [[nodiscard]] Cluster everybody() const;
 
   std::map<MemoryName, Memory> memories_;
   std::map<MemoryName, CoordNum> campaigns_;  // The highest that any journal knows of.
-  Cluster founders_;
+  GenesisMap genesis_;
   std::map<NodeId, Admitted> admitted_;  // The last incarnation of each node.
 };
 

@@ -54,7 +54,7 @@ absl::StatusOr<Salvage::Holding> Migration::add(OldJournal journal, Place place)
                                            to_string(journal.owner.node) +
                                            " as an earlier directory: name only the latest copy");
     }
-    attendance_.add(journal.owner.node, journal.incarnation, journal.records);
+    attendance_.add(journal.owner.node, journal.incarnation, journal.records, journal.is_doubtful);
   }
   return merge(std::move(journal));
 }

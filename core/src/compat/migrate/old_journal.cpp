@@ -146,6 +146,7 @@ void OldJournalReader::take(const Sighting& found, std::uint64_t offset) {
     }
     if (what.empty()) {
       cursor_.expected = offset + aligned(kHeaderBytes + found.body.size());
+      journal_.is_doubtful = false;
       return chain_.append(std::move(batch));
     }
     std::ranges::move(batch.records, std::back_inserter(journal_.strays));
@@ -167,6 +168,7 @@ std::string OldJournalReader::place(const OldBatch& batch) {
 
 // Reports only the first flaw of a segment.
 void OldJournalReader::break_chain(std::uint64_t offset, std::string what) {
+  journal_.is_doubtful = true;
   if (std::exchange(cursor_.is_broken, true)) return;
   if (offset != cursor_.expected) what = "no sound header";
   flaw(cursor_.name + ", offset " + std::to_string(cursor_.expected), what);

@@ -31,6 +31,7 @@ struct OldJournal {
 
   // Something that the node may have acknowledged is lost. Then there is a flaw.
   bool is_damaged = false;
+  bool is_doubtful = false;        // Something bad follows the chain: a torn write, or damage.
   std::vector<Record> strays;      // If damaged: from the sound batches outside the chain.
   std::vector<std::string> flaws;  // Each begins with the name of a file.
 };

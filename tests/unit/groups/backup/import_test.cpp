@@ -1,5 +1,6 @@
 // A cluster of one group becomes a group of three hosts.
 #include <cstdlib>
+#include <fstream>
 
 #include "groups/catalog/catalog.hpp"
 #include "support/paths.hpp"
@@ -80,6 +81,20 @@ TEST_F(HostImport, AQuorumOfDirectoriesBecomesAGroupAndIsRetired) {
   start(1);
   await([&] { return !fs::exists(file); });
   EXPECT_EQ(add(1, 5, "!"), 7u);
+}
+
+TEST_F(HostImport, AJournalThatMayHaveLostItsEndNeedsAVoteToSpare) {
+  run_old_cluster();
+  stop(1);
+  const std::string first = path(7, "old");
+  EXPECT_FALSE(tool_says({"recover", first, path(8, "old")}, 0, "no quorum"));
+  fs::remove(path(8, "old/mark"));
+  const std::ofstream sign_of_an_earlier_start(path(9, "old/doubt"));
+  for (const std::string& doubtful : {path(8, "old"), path(9, "old")}) {
+    EXPECT_TRUE(tool_says(import_of({first, doubtful}, "5"), 1, "may have lost votes"));
+    EXPECT_TRUE(tool_says({"recover", first, doubtful}, 0, "no quorum"));
+  }
+  EXPECT_TRUE(tool_says(import_of({first, path(8, "old"), path(9, "old")}, "5"), 0, "group 5"));
 }
 
 TEST_F(HostImport, AnIdThatIsTakenMeanwhileCostsNeitherGroupItsData) {

@@ -6,7 +6,6 @@
 #include "groups/backup/import_file.hpp"
 #include "groups/backup/offline_catalog.hpp"
 #include "groups/tools/journal/group_salvage.hpp"
-#include "groups/tools/journal/roll_call.hpp"
 #include "tools/journal/disk.hpp"
 #include "tools/journal/group_commands.hpp"
 #include "tools/journal/shared_journal.hpp"
@@ -118,9 +117,15 @@ absl::StatusOr<protocol::Salvage::Result> ClusterImport::read_cluster(Output& ou
   }
   protocol::Salvage::Result result = survivors.finish(host_.node);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
-  const absl::Status quorum = check_quorum(call_.sources, output);
-  if (!quorum.ok() && !call_.is_forced) return quorum;
-  return result;
+  for (const std::string& copy : survivors.roll_call().copies()) {
+    output.print_line("- " + copy +
+                      " is a copy. It must be made after the node's stop. Delete its original, "
+                      "which could run again.");
+  }
+  if (survivors.roll_call().has_quorums(output) || call_.is_forced) return result;
+  return absl::DataLossError(
+      "the directories are no quorum, so acknowledged entries may be missing. Add those of other "
+      "members. If these nodes were removed, add a new backup. Or accept the loss with --force");
 }
 
 // A state without a Membership can never have other members, so they are chosen now.
