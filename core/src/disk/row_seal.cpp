@@ -17,9 +17,10 @@ constexpr std::size_t kNameBytes = sizeof(std::uint64_t);
 
 std::uint64_t first_number(const HeadRow& row) { return ByteReader(row.value.bytes()).u64(); }
 
-// 0 for a row that is erased.
+// 0 for a row that is erased, and for the mark of distrust, which an operator may delete.
 std::uint64_t print_of(const HeadRow& row) {
-  return row.value.size() == 0 ? 0 : mix(fingerprint(row.value.bytes()) ^ mix(row.key));
+  const bool counts = row.value.size() > 0 && row.key != kDistrustRow;
+  return !counts ? 0 : mix(fingerprint(row.value.bytes()) ^ mix(row.key));
 }
 
 HeadRow row_of(const RowSeal::Content& content) {

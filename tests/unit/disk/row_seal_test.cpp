@@ -83,6 +83,13 @@ TEST_F(RowSealTest, FollowsChangesAndIgnoresACommitThatFailed) {
   EXPECT_FALSE(has_broken_seal(rows()));
 }
 
+TEST_F(RowSealTest, AnOperatorMayDeleteTheMarkOfDistrust) {
+  commit({text_row(kDistrustRow, "\1")});
+  EXPECT_FALSE(has_broken_seal(rows()));
+  write({text_row(kDistrustRow, "")});
+  EXPECT_FALSE(has_broken_seal(rows()));
+}
+
 TEST_F(RowSealTest, AReleaseWithoutSealsMayRunInBetween) {
   ASSERT_EQ(protocol::decode_rows(rows()).value().name, ClusterId::of("name"));
   write({head_at(9), text_row(kFieldsRow, "later")});
