@@ -23,7 +23,7 @@ endif()
 # tests_quick has what tests/run needs without arguments.
 add_custom_target(tests_quick DEPENDS $<TARGET_NAME_IF_EXISTS:checked_example_test>)
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
-               unit/disk unit/groups unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger
+               unit/disk unit/groups unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger unit/printing
                unit/tls unit/migrate unit/tools unit/calculator unit/common unit/console unit/chat unit/broadcast
                traces models simulation decorations mutants integration programs docs packaging ci tidy)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

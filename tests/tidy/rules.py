@@ -50,7 +50,7 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " head_row release stored text tuning types",
+            " head_row printing release silence stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
@@ -87,6 +87,11 @@ THIRD_PARTY = [
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
 ]
+# What need not print: options, secrets, holders of functions, traits, and the calls of a replica.
+NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"
+             r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
+             r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot")
+WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
 SEEDED = "follow base protocol node wire requests journal state disk simulation decorations"
 QUIET = "follow base protocol node wire requests journal decorations"
 BANNED = [  # pattern, floors that may not hold it, what is wrong

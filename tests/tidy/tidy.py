@@ -9,8 +9,8 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, SEEDED, SHIPPED,
-                   SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY)
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, SEEDED, SHIPPED,
+                   SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY, WITHOUT_VALUES)
 
 
 def is_shipped(path):
@@ -115,6 +115,17 @@ def unrecorded_members(code):
                 yield code.count("\n", 0, found.end()), name
 
 
+def unprinted_fields(code):
+    """(line, name) of each public field that the SYNOD_PRINTED of its struct omits."""
+    for found in re.finditer(r"(?m)^( *)  SYNOD_PRINTED\w*\(([^)]*)\)", code):
+        body = re.split(rf"(?m)^{found[1]}struct ", code[:found.start()])[-1]
+        body = re.sub(r"SYNOD_(OLD|GONE)\([^)]*\)[^;]*;", "", body)
+        field = rf"(?m)^{found[1]}  (?!using|static|enum|struct|friend|template)\w[^(=\n]* (\w+)(?: =|;|\{{)"
+        for name in re.findall(field, body):
+            if name not in re.findall(r"\w+", found[2]):
+                yield code.count("\n", 0, found.start()) + 1, name
+
+
 def check_code(path, source, hashed):
     floor, code = floor_of(path), without_text(source)
     if path.startswith("core/include/") and floor is None:
@@ -130,6 +141,8 @@ def check_code(path, source, hashed):
         yield 1, "a file name that says nothing"
     for line, name in unrecorded_members(code):
         yield line, f"SYNOD_RECORDED omits {name}"
+    for line, name in unprinted_fields(code):
+        yield line, f"SYNOD_PRINTED omits {name}"
     for line, length in long_functions(code):
         yield line, f"a function of {length} lines; at most 70"
     for number, line in enumerate(code.split("\n"), 1):
@@ -209,6 +222,18 @@ def check_good_news(root):
             yield f'{path}:1: no message begins with "{text}"'
 
 
+def check_values(root):
+    """That the tests of printing list each public struct and enumeration that is a value."""
+    top = pathlib.Path(root)
+    listed = re.findall(r"\w+", "".join(read(path) for path in top.glob("tests/unit/printing/*values_test.cpp")))
+    for header in sorted([*top.glob("core/include/**/*.hpp"), *top.glob("decorations/*/include/**/*.hpp")]):
+        path = header.relative_to(top).as_posix()
+        names = re.findall(r"(?m)^(?:struct|enum class) (\w+)[^;\n]*\{", read(header))
+        for name in [] if re.search(WITHOUT_VALUES, path) else names:
+            if name not in listed and not re.fullmatch(NO_VALUES, name):
+                yield f"{path}:1: tests/unit/printing does not list {name}: see synod/detail/printing.hpp"
+
+
 def check(root):
     """Every complaint about the tree under `root`, as `path:line: what`."""
     for folder, folders, files in os.walk(root):
@@ -232,7 +257,7 @@ def check(root):
 
 if __name__ == "__main__":
     top = sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "..", "..")
-    complaints = [line for each in (check, check_sites, check_good_news)
+    complaints = [line for each in (check, check_sites, check_good_news, check_values)
                   for line in each(os.path.realpath(top))]
     print("\n".join(complaints + [f"{len(complaints)} complaints"]))
     sys.exit(bool(complaints))

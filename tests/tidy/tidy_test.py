@@ -51,6 +51,8 @@ BAD = {
     "friend function": ("core/src/node/x.hpp", "#pragma once\nclass A {\n  friend void f();\n};\n", "a friend"),
     "unrecorded": ("core/src/protocol/x.hpp",
                    "#pragma once\nclass A {\n  int a_;\n  std::map<int, int> b_ = {};\n  SYNOD_RECORDED(a_);\n};\n", "omits b_"),
+    "unprinted": ("core/include/synod/x.hpp",
+                  "#pragma once\nstruct A {\n  int a;\n  const B& b = c;\n  SYNOD_PRINTED(a);\n};\n", "omits b"),
     "unlisted": ("core/src/node/forgotten.cpp", "\n", "in no CMakeLists.txt"),
     "white space": ("docs/x.md", "word \n", "trailing white space"),
     "tab": ("docs/x.md", "a\tb\n", "a tab"),
@@ -105,6 +107,12 @@ class TidyTest(unittest.TestCase):
     def test_a_folder_has_a_bounded_number_of_sources(self):
         for count, expected in [(32, []), (33, ["core/src/wire:1: 33 sources in one folder; at most 32"])]:
             self.assertEqual(complaints({f"core/src/wire/x{n}.hpp": "#pragma once\n" for n in range(count)}), expected)
+
+    def test_a_public_value_is_listed_in_the_tests_of_printing(self):
+        header = "struct Old {\n};\nenum class New : int { kA };\nstruct NewOptions {\n};\n"
+        found = complaints({"core/include/synod/x.hpp": header, "tests/unit/printing/values_test.cpp": "Old"},
+                           tidy.check_values)
+        self.assertEqual([line.split(": ")[1] for line in found], ["tests/unit/printing does not list New"])
 
     def test_good_samples_pass(self):
         self.assertEqual(complaints(GOOD), [])

@@ -31,6 +31,7 @@ struct RoundRange {
 
   [[nodiscard]] bool contains(RoundNum round) const { return first <= round && round <= last; }
   friend bool operator==(const RoundRange&, const RoundRange&) = default;
+  SYNOD_PRINTED(first, last);
 };
 
 enum class AppendErrorKind : std::uint8_t {
@@ -77,6 +78,7 @@ struct Refusal {
   VoteSections sections;
 
   static auto fields(auto& m) { return std::tie(m.node, m.sections); }
+  SYNOD_PRINTED(node, sections);
 };
 
 // Set only the fields that you know: AppendError{.kind = …, .fate = …, .detail = …}.
@@ -93,6 +95,7 @@ struct AppendError {
   static auto fields(auto& m) {
     return std::tie(m.id, m.kind, m.fate, m.abstentions, m.rejections, m.detail);
   }
+  SYNOD_PRINTED(id, kind, fate, abstentions, rejections, detail);
 };
 
 // The entry of an append took effect.
@@ -103,11 +106,16 @@ struct AppendReceipt {
   bool repeat = false;  // It had taken effect before this append.
   // The outcome that the table of origins keeps for a session.
   std::optional<Payload> kept_outcome = {};
+  SYNOD_PRINTED(id, round, coord, repeat, kept_outcome);
 };
 
 [[nodiscard]] std::string_view to_string(AppendErrorKind kind);
 // For a person: what happened, with the detail if there is one.
 [[nodiscard]] std::string reason_of(const AppendError& error);
 [[nodiscard]] std::string_view to_string(Fate fate);
+
+SYNOD_PRINTS_NAMES(Importance);
+SYNOD_PRINTS_AS(AppendErrorKind, to_string);
+SYNOD_PRINTS_AS(Fate, to_string);
 
 }  // namespace synod

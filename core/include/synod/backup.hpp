@@ -24,6 +24,7 @@ struct Backup {
   std::string path;
   RoundNum round;           // The last round whose entry it contains.
   std::uint64_t bytes = 0;  // The file's size.
+  SYNOD_PRINTED(path, round, bytes);
 };
 
 }  // namespace synod

@@ -14,6 +14,8 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod {
 
 using Bytes = std::vector<std::byte>;
@@ -154,5 +156,10 @@ class ByteReader {
   std::span<const std::byte> rest_;
   bool ok_ = true;
 };
+
+template <std::same_as<Payload> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.add(value.bytes());
+}
 
 }  // namespace synod

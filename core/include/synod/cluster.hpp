@@ -23,6 +23,7 @@ struct Roles {
 
   friend bool operator==(const Roles&, const Roles&) = default;
   static auto fields(auto& m) { return std::tie(m.propose, m.accept, m.learn); }
+  SYNOD_PRINTED(propose, accept, learn);
 };
 
 struct Member {
@@ -33,6 +34,7 @@ struct Member {
 
   friend bool operator==(const Member&, const Member&) = default;
   static auto fields(auto& m) { return std::tie(m.id, m.roles, m.weight, m.address); }
+  SYNOD_PRINTED(id, roles, weight, address);
 };
 
 // How much weight of a round's acceptors a phase needs. Majority (the default) is more than half of
@@ -51,6 +53,7 @@ struct QuorumPolicy {
 
   friend bool operator==(const QuorumPolicy&, const QuorumPolicy&) = default;
   static auto fields(auto& m) { return std::tie(m.phase1, m.phase2); }
+  SYNOD_PRINTED(phase1, phase2);
 };
 
 struct Cluster {
@@ -62,6 +65,7 @@ struct Cluster {
   [[nodiscard]] bool has_quorums(const std::vector<NodeId>& ids) const;
   friend bool operator==(const Cluster&, const Cluster&) = default;
   static auto fields(auto& m) { return std::tie(m.members, m.policy); }
+  SYNOD_PRINTED(members, policy);
 };
 
 // Why `cluster` is invalid, as a sentence; empty if it is valid.
@@ -77,6 +81,7 @@ struct GenesisMember {
 
   friend bool operator==(const GenesisMember&, const GenesisMember&) = default;
   static auto fields(auto& m) { return std::tie(m.member, m.incarnation); }
+  SYNOD_PRINTED(member, incarnation);
 };
 struct GenesisMap {
   std::vector<GenesisMember> members;  // By ascending id.
@@ -104,6 +109,7 @@ struct GenesisMap {
   }
   SYNOD_GONE("use origins_max") static const int remembered_rounds;
   SYNOD_GONE("use NodeOptions::found_by_quorum") static const int founding;
+  SYNOD_PRINTED(members, policy, origins_max, survivor, version);
 };
 
 // The identity of the cluster that was founded with `map` under the name whose id is `name`. It
@@ -118,5 +124,8 @@ enum class Presence : std::uint8_t {
   kUnheard,  // The node may rest although that member lags, and does not wait for it as a leader.
   kAnew,     // Heard, but the machine may have lost the member, for instance with its journal.
 };
+
+SYNOD_PRINTS_NAMES(FoundingRule);
+SYNOD_PRINTS_NAMES(Presence);
 
 }  // namespace synod

@@ -23,6 +23,7 @@ struct LocalIdentity {
   ClusterId cluster;  // Until belong() names another.
   NodeId id;
   Incarnation incarnation;
+  SYNOD_PRINTED(cluster, id, incarnation);
 };
 
 // An incoming message of a supported format. The node checks the sender's cluster. The
@@ -35,6 +36,7 @@ struct Received {
   // Whether this node itself connected to `from` at the address that reach() gave. An incoming
   // connection does not prove which cluster the caller belongs to.
   bool reached = false;
+  SYNOD_PRINTED(from, incarnation, message, cluster, reached);
 };
 
 // The node's side. Pass all available messages in one call: the node then handles them in one turn,

@@ -32,6 +32,7 @@ struct Countdown {
 
   friend bool operator==(const Countdown&, const Countdown&) = default;
   static auto fields(auto& m) { return std::tie(m.timeout, m.used, m.silent); }
+  SYNOD_PRINTED(timeout, used, silent);
 };
 
 // Must be deterministic, like the state that holds it. A derived class has a constant `kTag`, which

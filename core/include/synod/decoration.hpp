@@ -201,6 +201,9 @@ class Decoration : public compat::OldAppendHook {
 };
 SYNOD_OLD_NAMES_END
 
+SYNOD_PRINTS_NAMES(AppendVerdict);
+SYNOD_PRINTS_NAMES(ReadVerdict);
+
 }  // namespace synod
 
 SYNOD_BINDABLE(synod::AppendRequest);

@@ -8,6 +8,8 @@
 #include <optional>
 #include <string_view>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod {
 
 // A node in doubt is *unsure*: it keeps its data and votes, but a quorum that includes it needs a
@@ -25,5 +27,7 @@ constexpr Doubt last_of(Doubt /*any*/) { return Doubt::kEveryStart; }
 [[nodiscard]] std::string_view to_string(Doubt doubt);
 // Empty if `name` is none of these.
 [[nodiscard]] std::optional<Doubt> parse_doubt(std::string_view name);
+
+SYNOD_PRINTS_AS(Doubt, to_string);
 
 }  // namespace synod

@@ -64,6 +64,7 @@ struct PlacedEntry {
 
   friend bool operator==(const PlacedEntry&, const PlacedEntry&) = default;
   static auto fields(auto& m) { return std::tie(m.round, m.coord, m.entry); }
+  SYNOD_PRINTED(round, coord, entry);
 };
 
 // Immutable entries with shared ownership. The proposal, the acceptor, the record and the learner
@@ -112,6 +113,7 @@ struct PlacedRun {
     return {from, coord, entries.slice(from.above(first), to.above(from))};
   }
   friend bool operator==(const PlacedRun&, const PlacedRun&) = default;
+  SYNOD_PRINTED(first, coord, entries);
 };
 
 // Convert between the two forms. Both copy the entries, and keep their order.
@@ -128,6 +130,7 @@ struct Readmit {
 
   friend bool operator==(const Readmit&, const Readmit&) = default;
   static auto fields(auto& m) { return std::tie(m.node, m.expected, "->{}", m.incarnation); }
+  SYNOD_PRINTED(node, expected, incarnation);
 };
 
 // The payload of a kMembers entry. `cluster` takes over at the first round whose members are not
@@ -140,6 +143,7 @@ struct MembersChange {
 
     friend bool operator==(const Admission&, const Admission&) = default;
     static auto fields(auto& m) { return std::tie(m.node, m.incarnation); }
+    SYNOD_PRINTED(node, incarnation);
   };
   Cluster cluster;
   std::vector<Admission> admitted;
@@ -147,6 +151,7 @@ struct MembersChange {
 
   friend bool operator==(const MembersChange&, const MembersChange&) = default;
   static auto fields(auto& m) { return std::tie(m.cluster, m.admitted, m.wish); }
+  SYNOD_PRINTED(cluster, admitted, wish);
 };
 
 [[nodiscard]] Payload encode(const MembersChange& change);
@@ -163,9 +168,21 @@ struct TimeStep {
 
   friend bool operator==(const TimeStep&, const TimeStep&) = default;
   static auto fields(auto& m) { return std::tie(m.after, m.passed); }
+  SYNOD_PRINTED(after, passed);
 };
 
 [[nodiscard]] Payload encode(const TimeStep& step);
 [[nodiscard]] bool decode(const Payload& payload, TimeStep& step);
+
+namespace printing {
+[[nodiscard]] std::string described(const Entry& entry);
+}
+SYNOD_PRINTS_AS(Entry, printing::described);
+SYNOD_PRINTS_NAMES(EntryKind);
+
+template <std::same_as<EntryRun> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.add_each(value);
+}
 
 }  // namespace synod

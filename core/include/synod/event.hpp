@@ -99,6 +99,7 @@ struct GapRange {
   RoundNum first;
   RoundNum last;
   friend bool operator==(const GapRange&, const GapRange&) = default;
+  SYNOD_PRINTED(since, first, last);
 };
 // All current gaps, lowest first; empty once they are closed.
 struct Gaps {
@@ -231,5 +232,15 @@ using Event = OneOf<EventKinds>;
 [[nodiscard]] std::string_view to_string(Standing standing);
 [[nodiscard]] std::string_view to_string(Participation participation);
 [[nodiscard]] std::string_view to_string(PassiveReason reason);
+
+SYNOD_PRINTS_AS(Standing, to_string);
+SYNOD_PRINTS_AS(Participation, to_string);
+SYNOD_PRINTS_AS(PassiveReason, to_string);
+SYNOD_PRINTS_NAMES(DirectiveKind);
+
+template <KindOrOneOf<EventKinds> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.put(describe(Event(value)));
+}
 
 }  // namespace synod

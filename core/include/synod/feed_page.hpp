@@ -22,6 +22,7 @@ struct Followed {
 
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.round, m.id, m.entry); }
+  SYNOD_PRINTED(round, id, entry);
 };
 
 // All entries that took effect after the round that was asked for, up to `through`. If there are
@@ -33,6 +34,7 @@ struct FeedPage {
 
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.entries, m.through); }
+  SYNOD_PRINTED(entries, through);
 };
 
 // A longer FollowOptions::wait counts as this one.
@@ -59,6 +61,7 @@ struct WithRound {
 
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.round, m.value); }
+  SYNOD_PRINTED(round, value);
 };
 
 }  // namespace synod

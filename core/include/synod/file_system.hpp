@@ -33,6 +33,7 @@ struct FileIdentity {
   bool has_other_name = false;
   friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
   static auto fields(auto& f) { return std::tie(f.number, f.born); }
+  SYNOD_PRINTED(number, born, has_lost_birth, has_other_name);
 };
 
 // Operations run one after the other, in the order in which they were asked for, each as a whole.

@@ -15,6 +15,7 @@ struct HeadRow {
   Payload value;          // In a commit, an empty value erases the row.
 
   friend bool operator==(const HeadRow&, const HeadRow&) = default;
+  SYNOD_PRINTED(key, value);
 };
 
 }  // namespace synod

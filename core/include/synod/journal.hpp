@@ -101,4 +101,6 @@ class Journal : public Storage {
   std::shared_ptr<Implementation> implementation_;
 };
 
+SYNOD_PRINTS_NAMES(Copies);
+
 }  // namespace synod

@@ -23,6 +23,7 @@ struct Leader {
   [[nodiscard]] bool is_known() const { return id() != NodeId(); }
   [[nodiscard]] bool is_self() const { return is_known() && hops == 0; }
   [[nodiscard]] bool is_another() const { return hops > 0; }
+  SYNOD_PRINTED(coord, since, via, hops);
 };
 
 }  // namespace synod

@@ -37,6 +37,7 @@ enum class LogLevel : std::uint8_t {
 struct LogField {
   std::string name;                                // In snake_case.
   std::variant<std::uint64_t, std::string> value;  // Text may contain any bytes.
+  SYNOD_PRINTED(name, value);
 };
 
 // One line of a log.
@@ -47,6 +48,7 @@ struct LogRecord {
   std::vector<LogField> fields = {};  // Each name once.
   // By the machine's clock.
   std::chrono::system_clock::time_point time = std::chrono::system_clock::now();
+  SYNOD_PRINTED(level, source, text, fields, time);
 };
 
 // The record of an event at `node`. A Warning that reports the end of a problem is kInfo.
@@ -75,5 +77,7 @@ void set_log_writer(LogWriter writer);
 // For a LogWriter: writes `line`, which ends in a newline. It may block. After a failure in the
 // middle of a line, the next call begins a new one.
 [[nodiscard]] bool write_to_standard_error(std::string_view line);
+
+SYNOD_PRINTS_AS(LogLevel, to_string);
 
 }  // namespace synod

@@ -91,6 +91,7 @@ struct CommitRun {
   std::vector<EntryId> ids;
   friend bool operator==(const CommitRun&, const CommitRun&) = default;
   static auto fields(auto& m) { return std::tie(m.first, m.coord, m.ids); }
+  SYNOD_PRINTED(first, coord, ids);
 };
 
 // Asks to accept entries in consecutive rounds, from `first` on. Commits by id ride along.
@@ -275,6 +276,8 @@ struct PeerReport {
                     m.trust, ", via {}", m.via, m.hops, m.may_vote, m.may_campaign, m.rate_max,
                     m.could_win, m.write_time, m.released);
   }
+  SYNOD_PRINTED(applied, promised, leader, trust, via, hops, may_vote, may_campaign, rate_max,
+                could_win, write_time, released);
 };
 
 // Every member sends it to all others, at regular intervals and when its leader changes.
@@ -513,6 +516,7 @@ using Message = OneOf<protocol::MessageKinds>;
 struct Outgoing {
   std::vector<NodeId> to;
   Message message;
+  SYNOD_PRINTED(to, message);
 };
 
 // The kind of a message as one word, as in traces: "prepare", "promise", …
@@ -522,5 +526,16 @@ struct Outgoing {
   const auto* const note = std::get_if<protocol::Note>(&message);
   return note != nullptr ? note->name : kind_of(message);
 }
+
+namespace printing {
+[[nodiscard]] std::string described(const Message& message);
+}
+namespace protocol {
+using synod::operator<<;
+template <KindOrOneOf<MessageKinds> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.put(printing::described(Message(value)));
+}
+}  // namespace protocol
 
 }  // namespace synod

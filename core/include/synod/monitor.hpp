@@ -25,6 +25,7 @@ struct Metric {
   std::string name;
   std::string help;
   double value = 0;
+  SYNOD_PRINTED(name, help, value);
 };
 // The monitor calls it on the node's strand, five times a second. It must be quick, and not throw.
 using MetricSource = std::function<std::vector<Metric>()>;

@@ -43,6 +43,8 @@ struct MulticastStats {
   std::uint64_t damaged = 0;             // Not in this format, or with a wrong checksum.
   std::uint64_t strangers = 0;           // From a cluster with another name, or of another version.
   std::uint64_t frames_refused = 0;      // Longer than frame_bytes_max, sent or received.
+  SYNOD_PRINTED(datagrams_sent, datagrams_unsent, datagrams_received, damaged, strangers,
+                frames_refused);
 };
 
 // Call all functions on the strand. The constructor and listen() may also be called before anything

@@ -34,6 +34,7 @@ struct RefusalCounts {
   std::uint64_t operator[](RefusalReason why) const {
     return counts[static_cast<std::size_t>(why)];
   }
+  SYNOD_PRINTED(counts);
 };
 
 // A certificate names either a node or a user of one cluster.
@@ -42,6 +43,7 @@ struct CertificateName {
   NodeId node = {};          // 0 for a user.
   std::string user = {};     // Empty for a node.
   friend bool operator==(const CertificateName&, const CertificateName&) = default;
+  SYNOD_PRINTED(cluster, node, user);
 };
 
 struct TlsStatus {
@@ -50,6 +52,7 @@ struct TlsStatus {
   std::chrono::sys_seconds expires;
   // Why the process cannot use the present files, and keeps the earlier ones. Empty if it can.
   std::string problem;
+  SYNOD_PRINTED(name, expires, problem);
 };
 
 // In bytes of frames, without the overhead of TLS.
@@ -58,6 +61,7 @@ struct PeerTraffic {
   std::uint64_t sent = 0;
   std::uint64_t received = 0;
   std::uint64_t queued = 0;
+  SYNOD_PRINTED(id, sent, received, queued);
 };
 
 struct NetworkStatus {
@@ -66,6 +70,9 @@ struct NetworkStatus {
   std::uint64_t messages_dropped = 0;  // The queue to their receiver was full.
   std::optional<TlsStatus> tls;        // Empty without TLS.
   std::string listens_at = {};         // The address that is bound; empty if there is none.
+  SYNOD_PRINTED(peers, refusals, messages_dropped, tls, listens_at);
 };
+
+SYNOD_PRINTS_NAMES(RefusalReason);
 
 }  // namespace synod

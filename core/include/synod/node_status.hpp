@@ -32,6 +32,7 @@ struct TimeHistogram {
     ++counts[std::min<std::size_t>(std::bit_width(units), counts.size() - 1)];
     sum += time;
   }
+  SYNOD_PRINTED(counts, sum);
 };
 
 // Counters since the start; they only grow.
@@ -44,11 +45,14 @@ struct RunnerStats {
   std::uint64_t appends = 0;
   std::uint64_t reads = 0;
   TimeHistogram write_times;  // Of records.
+  SYNOD_PRINTED(turns, messages_sent, messages_received, writes, records_written, appends, reads,
+                write_times);
 };
 
 struct PastEvent {
   std::chrono::system_clock::time_point time;
   std::string text;
+  SYNOD_PRINTED(time, text);
 };
 
 // What has happened since the start.
@@ -67,6 +71,9 @@ struct NodeActivity {
   RefusalCounts client_refusals;
   // The last hundred notable events, the oldest first. Not null in a node's status.
   std::shared_ptr<const std::vector<PastEvent>> history;
+  SYNOD_PRINTED(appends_ok, appends_failed, appends_unknown, append_times, leader_changes,
+                snapshots_taken, snapshots_failed, snapshots_installed, ejections, warnings,
+                client_refusals, history);
 };
 
 // The running node's check of its storage, since the start (Tuning::scrub_bytes_per_second).
@@ -77,6 +84,7 @@ struct ScrubStatus {
   std::uint64_t damage_repaired = 0;
 
   [[nodiscard]] bool has_damage() const { return damage_found > damage_repaired; }
+  SYNOD_PRINTED(bytes, passes, damage_found, damage_repaired);
 };
 
 // How long writes to the storage take, each with its sync. A part of a snapshot is one write.
@@ -87,6 +95,7 @@ struct DiskStatus {
   std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
   ScrubStatus scrub = {};
   WriteStatus writes = {};
+  SYNOD_PRINTED(current_write, last_write, longest_write, space_left, scrub, writes);
 };
 
 // The node's backups, on request and automatic ones.
@@ -96,6 +105,7 @@ struct BackupStatus {
   // When the newest backup was complete. With an `interval`, those of earlier starts count too.
   std::optional<std::chrono::system_clock::time_point> newest = {};
   Duration interval = Duration::zero();  // NodeOptions::backup_interval.
+  SYNOD_PRINTED(made, failed, newest, interval);
 };
 
 // The state of a node at one moment.
@@ -112,6 +122,8 @@ struct NodeStatus : ReplicaStatus {
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.
   BackupStatus backups;
+  SYNOD_PRINTED_AFTER(ReplicaStatus, time, cluster_name, state_digest, storage_bytes, disk, peers,
+                      stats, network, activity, running, stopped, backups);
 };
 
 }  // namespace synod

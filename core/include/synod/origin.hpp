@@ -44,6 +44,7 @@ struct OpenOrigin {
 
   friend bool operator==(const OpenOrigin&, const OpenOrigin&) = default;
   static auto fields(auto& m) { return std::tie(m.nonce, m.timeout); }
+  SYNOD_PRINTED(nonce, timeout);
 };
 // Closes entries: those that have not taken effect by now never will. So their fates are certain.
 struct CloseEntries {
@@ -51,6 +52,7 @@ struct CloseEntries {
 
   friend bool operator==(const CloseEntries&, const CloseEntries&) = default;
   static auto fields(auto& m) { return std::tie(m.ids); }
+  SYNOD_PRINTED(ids);
 };
 // Ends a session: removes its row.
 struct EndOrigin {
@@ -58,6 +60,7 @@ struct EndOrigin {
 
   friend bool operator==(const EndOrigin&, const EndOrigin&) = default;
   static auto fields(auto& m) { return std::tie(m.origin); }
+  SYNOD_PRINTED(origin);
 };
 // As OpenOrigin, but each entry of the row takes effect only after the one before it (ADR 59).
 // EndOrigin also removes such a row of a process. Requires: the cluster has kOrderFormat.
@@ -124,5 +127,7 @@ class Origin {
   std::uint64_t low_ = 1;      // The lowest number that is not released.
   std::deque<bool> released_;  // From `low_` on.
 };
+
+SYNOD_PRINTS_NAMES(EntryFate);
 
 }  // namespace synod

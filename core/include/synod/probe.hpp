@@ -21,6 +21,7 @@
 #include <string>
 #include <string_view>
 
+#include <synod/detail/printing.hpp>
 #include <synod/detail/probe_names.hpp>
 
 namespace synod {
@@ -101,6 +102,8 @@ inline void reach(std::size_t mark) {
 }
 
 }  // namespace probe_internal
+SYNOD_PRINTS_TEXT(ProbeCounts);
+
 }  // namespace synod
 
 #define SYNOD_MARK(name) ::synod::probe_internal::reach(::synod::probe_internal::mark(name))

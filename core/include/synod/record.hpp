@@ -133,6 +133,7 @@ struct RecordPart {
   std::vector<Record> records;
   bool follows_hole = false;  // Records before these are lost. Requires: there is a KnownLoss.
   bool is_last = false;
+  SYNOD_PRINTED(records, follows_hole, is_last);
 };
 
 // What a damaged memory has lost: only entries, which the node can fetch again (ADR 49). The
@@ -140,9 +141,18 @@ struct RecordPart {
 struct KnownLoss {
   RoundNum snapshot;    // The records need a snapshot of this round, and it is gone. 0: it is not.
   RoundNum last_round;  // No record in a hole concerns a higher round.
+  SYNOD_PRINTED(snapshot, last_round);
 };
 
 // How many bytes the record takes in a journal.
 [[nodiscard]] std::size_t size_of(const Record& record);
+
+namespace printing {
+[[nodiscard]] std::string described(const Record& record);
+}
+template <KindOrOneOf<RecordKinds> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.put(printing::described(Record(value)));
+}
 
 }  // namespace synod

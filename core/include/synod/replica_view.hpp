@@ -44,6 +44,8 @@ struct PeerStatus {
   // Time since a large note moved to the peer, or a large proposal from it (synod/transit.hpp).
   // Beats overtake these, so `reached_ago` does not cover them.
   std::optional<Duration> transit_ago = std::nullopt;
+  SYNOD_PRINTED(id, link, heard_ago, reached_ago, applied, retained_from, round_trip, votes,
+                has_caught_up, could_lead, write_time, is_unsure, transit_ago);
 };
 
 enum class SnapshotWork : std::uint8_t { kNone, kSaving, kFetching, kLoading };
@@ -57,6 +59,7 @@ struct SnapshotStatus {
   std::vector<NodeId> receivers;  // They fetch a snapshot, or the entries above it, from this node.
   // The bytes a second to which a transfer slows the cluster's appends; 0: it does not.
   std::uint64_t rate_max = 0;
+  SYNOD_PRINTED(saved, work, bytes_done, bytes_total, receivers, rate_max);
 };
 
 // The status that a node reports to callers and decorations.
@@ -99,6 +102,11 @@ struct ReplicaStatus {
   bool is_state_stuck = false;
   // See Tuning::rests. `leader` and `silent` are then as they were when the rest began.
   bool is_resting = false;
+  SYNOD_PRINTED(id, incarnation, standing, participation, passive_reason, participation_detail,
+                cluster_id, version, supported, applied, durably_applied, highest_seen, leader,
+                promised, mandate, has_lease, concurrency, queued_appends, rounds_in_flight,
+                write_time, cluster, members_detail, silent, further_losses, sessions, log_digest,
+                snapshots, is_unsure, floor, is_state_stuck, is_resting);
 };
 
 // Valid until the next step() of the replica.
@@ -110,6 +118,10 @@ struct ReplicaView : ReplicaStatus {
   bool is_on_disk = false;  // The state is in a database.
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);
+  SYNOD_PRINTED_AFTER(ReplicaStatus, mandate_from, genesis, wanted, is_on_disk, settled_to);
 };
+
+SYNOD_PRINTS_AS(PeerLink, to_string);
+SYNOD_PRINTS_AS(SnapshotWork, to_string);
 
 }  // namespace synod

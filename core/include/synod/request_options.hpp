@@ -37,6 +37,7 @@ struct SessionEntry {
   static auto fields(auto& m) {
     return std::tie(m.session, m.number, m.released_below, m.is_first);
   }
+  SYNOD_PRINTED(session, number, released_below, is_first);
 };
 
 // Options of a new session.
@@ -122,6 +123,8 @@ struct ReadOptions {
   // has an earlier one, the read is linearizable, whatever `consistency` says.
   StateVersion needs_version = 0;
 };
+
+SYNOD_PRINTS_NAMES(Consistency);
 
 }  // namespace synod
 

@@ -76,6 +76,7 @@ struct Setting {
 struct Reloaded {
   std::vector<std::string> changed;       // The new values apply.
   std::vector<std::string> need_restart;  // The file differs from what applies.
+  SYNOD_PRINTED(changed, need_restart);
 };
 
 // A flag or its environment variable overrides --set, which overrides the file, which overrides the
@@ -178,5 +179,8 @@ template <class Enum>
 void start_log();
 // Adds `log.level` and `log.format`, with their flags. They take effect as soon as they are read.
 void add_log_settings(Settings& settings);
+
+SYNOD_PRINTS_NAMES(SettingType);
+SYNOD_PRINTS_NAMES(Reload);
 
 }  // namespace synod

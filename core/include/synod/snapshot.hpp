@@ -23,6 +23,7 @@ namespace synod {
 struct Snapshot {
   RoundNum round;
   Bytes bytes;
+  SYNOD_PRINTED(round, bytes);
 };
 
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
@@ -55,6 +56,7 @@ struct SavedSnapshot {
     return bytes_or_abort<T>();
   }
   SYNOD_BINDS(round, size);
+  SYNOD_PRINTED(round, size, whole, is_stub);
 
  private:
   template <class T>
@@ -72,6 +74,7 @@ struct SnapshotPart {
   Payload bytes;
   std::uint64_t size_min = 0;  // The whole snapshot is at least this long.
   bool is_last = false;
+  SYNOD_PRINTED(round, offset, bytes, size_min, is_last);
 };
 
 // Some bytes of a saved snapshot.
@@ -79,6 +82,7 @@ struct SnapshotRange {
   RoundNum round;
   std::uint64_t offset = 0;
   std::uint64_t size = 0;
+  SYNOD_PRINTED(round, offset, size);
 };
 
 // All of `snapshot` as one part.

@@ -54,6 +54,7 @@ struct SqlLimits {
 struct SqlTable {
   std::vector<std::string> columns;         // Their names.
   std::vector<std::vector<SqlValue>> rows;  // Each has a value for each column.
+  SYNOD_PRINTED(columns, rows);
 };
 
 // A transaction holds many entries, and nodes group them differently. So statements are refused

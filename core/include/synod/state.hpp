@@ -69,6 +69,7 @@ struct ApplyContext {
   RoundNum round;
   EntryId id;                // Of the process or session that appended it, and its number there.
   StateVersion version = 0;  // The cluster's, in this round.
+  SYNOD_PRINTED(round, id, version);
 };
 
 // apply() may also return synod::Eject{reason} if the state has become unusable. The node then runs

@@ -29,6 +29,7 @@ class StateStore;  // synod/detail/state_store.hpp
 struct ApplyResult {
   bool ejected = false;  // The state could not apply the entry and is of no use any more.
   std::string reason;    // Set if `ejected`.
+  SYNOD_PRINTED(ejected, reason);
 };
 
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.
@@ -37,6 +38,7 @@ struct Eject {
   // For decorations: the nodes whose states are known to be right, while this one is wrong. If
   // there are any, the node fetches its next state from one of them, and serves no snapshot before.
   std::vector<NodeId> sources = {};
+  SYNOD_PRINTED(reason, sources);
 };
 
 enum class SkipReason : std::uint8_t {
@@ -122,5 +124,8 @@ class StateMachine {
   // Not for applications. Null unless the state is on disk; the answer never changes.
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
 };
+
+SYNOD_PRINTS_NAMES(SkipReason);
+SYNOD_PRINTS_NAMES(FrozenState::Next);
 
 }  // namespace synod

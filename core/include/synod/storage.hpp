@@ -33,6 +33,7 @@ struct WriteBatch {
   // before them as well: the snapshot may be saved later, or never.
   bool checkpoint = false;
   RoundNum checkpoint_round;
+  SYNOD_PRINTED(records, checkpoint, checkpoint_round);
 };
 
 enum class MemoryKind : std::uint8_t {
@@ -93,6 +94,8 @@ struct Loaded {
   // With `has_more_records`: the storage has lost entries, and knows which. Every load says so
   // again, until a checkpoint or a snapshot has replaced them.
   std::optional<KnownLoss> loss = std::nullopt;
+  SYNOD_PRINTED(memory, records, snapshot, detail, wants_checkpoint, is_doubtful, was_closed,
+                has_more_records, loss);
 };
 
 enum class WriteStart : std::uint8_t {
@@ -113,6 +116,7 @@ struct Scrubbed {
   std::uint64_t bytes = 0;  // That it read.
   bool is_last = false;     // It has been through everything; the next call begins again.
   std::string damage = {};  // For the operator. Empty if the storage knows of none.
+  SYNOD_PRINTED(bytes, is_last, damage);
 };
 using ScrubDone = absl::AnyInvocable<void(Scrubbed)>;
 
@@ -221,5 +225,8 @@ inline void compat::OldSave::save(SnapshotPtr snapshot, WriteDone done) {
   static_cast<Storage&>(*this).save(as_part(snapshot), std::move(done));
 }
 SYNOD_OLD_NAMES_END
+
+SYNOD_PRINTS_NAMES(MemoryKind);
+SYNOD_PRINTS_NAMES(WriteStart);
 
 }  // namespace synod

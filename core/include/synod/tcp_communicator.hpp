@@ -96,6 +96,11 @@ struct TcpStats {
   std::uint64_t receivers_unknown = 0;
   SYNOD_GONE("use refusals[RefusalReason::kStranger]") static const int strangers;
   SYNOD_GONE("use refusals[RefusalReason::kByPeer]") static const int refused;
+  SYNOD_PRINTED(dialled, accepted, handshakes_completed, closed, handshakes_timed_out,
+                handshakes_dropped, guests_refused, guests_dropped, refusals, other_versions,
+                frames_too_long, frames_damaged, frames_sent, bytes_sent, writes, frames_received,
+                bytes_received, reads, frames_dropped, frames_refused, frames_unknown,
+                receivers_unknown);
 };
 
 // Call all functions on the strand. The constructor and listen() may also run before the strand

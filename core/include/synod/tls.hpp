@@ -69,4 +69,6 @@ class Tls {
 // For ClientOptions::tls. The cluster, the user and the password must each have 1 to 256 bytes.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login);
 
+SYNOD_PRINTS_NAMES(TlsRole);
+
 }  // namespace synod

@@ -18,6 +18,7 @@ namespace synod {
 struct RefusedConnection {
   RefusalReason reason;
   std::string text;  // What is wrong and what to do. "It" is the peer.
+  SYNOD_PRINTED(reason, text);
 };
 
 class TlsSession {
@@ -43,5 +44,7 @@ class TlsSession {
   // Such a caller speaks to AdminPort::serve(), not the port's own protocol.
   [[nodiscard]] virtual bool is_for_admin() const { return false; }
 };
+
+SYNOD_PRINTS_NAMES(TlsSession::Phase);
 
 }  // namespace synod

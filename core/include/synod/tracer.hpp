@@ -36,4 +36,6 @@ using Tracer = std::function<void(const Traffic&)>;
 [[nodiscard]] std::unique_ptr<Communicator> with_tracer(std::unique_ptr<Communicator> inner,
                                                         Tracer tracer);
 
+SYNOD_PRINTS_AS(Traffic, describe);
+
 }  // namespace synod

@@ -29,6 +29,9 @@ struct Transit {
   RoundNum round = {};
 
   friend bool operator==(const Transit&, const Transit&) = default;
+  SYNOD_PRINTED(node, is_incoming, cargo, round);
 };
+
+SYNOD_PRINTS_NAMES(Cargo);
 
 }  // namespace synod

@@ -70,4 +70,6 @@ struct Tuning {
   bool rests = false;
 };
 
+SYNOD_PRINTS_NAMES(Found);
+
 }  // namespace synod

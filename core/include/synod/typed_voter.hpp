@@ -12,6 +12,7 @@
 #include <synod/append.hpp>
 #include <synod/event.hpp>
 #include <synod/guarded_archive.hpp>
+#include <synod/silence.hpp>
 #include <synod/voter.hpp>
 
 namespace synod {
@@ -38,12 +39,11 @@ class TypedVote {
   Says says_;
 };
 
-// An empty value. Takes no bytes.
-struct Silence {
-  template <class Archive>
-  void serialize(Archive&) {}
-  friend bool operator==(const Silence&, const Silence&) = default;
-};
+template <class Yes, class No>
+void print_value(printing::Printer& printer, const TypedVote<Yes, No>& vote) {
+  printer.put(vote.is_yes() ? "yes: " : "no: ");
+  vote.is_yes() ? printer.add(*vote.why_yes()) : printer.add(*vote.why_no());
+}
 
 // Derive from it and override what you need; every type must be serialisable with cereal. The node
 // that asked receives the value in the section `section` of the vote: a yea with the event

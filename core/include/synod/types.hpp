@@ -16,6 +16,7 @@
 #include <utility>
 
 #include <synod/compat/deprecated.hpp>
+#include <synod/detail/printing.hpp>
 
 namespace synod {
 
@@ -99,6 +100,7 @@ struct OriginId {
   }
   static auto fields(auto& id) { return std::tie(id.round, id.key); }
   SYNOD_BINDS(round, key);
+  SYNOD_PRINTED(round, key);
 
  private:
   friend struct EntryId;
@@ -248,7 +250,20 @@ struct VoteMark {
 
   friend auto operator<=>(const VoteMark&, const VoteMark&) = default;
   static auto fields(auto& m) { return std::tie(m.coord, m.round); }
+  SYNOD_PRINTED(coord, round);
 };
+
+SYNOD_PRINTS_AS(CoordNum, to_string);
+SYNOD_PRINTS_AS(EntryId, to_string);
+SYNOD_PRINTS_AS(SessionId, to_string);
+SYNOD_PRINTS_AS(RoundNum, to_string);
+SYNOD_PRINTS_AS(NodeId, to_string);
+SYNOD_PRINTS_AS(Incarnation, to_string);
+SYNOD_PRINTS_AS(ClusterId, to_string);
+template <std::same_as<Timestamp> Printed>
+void print_value(printing::Printer& printer, const Printed& value) {
+  printer.add_time(Duration(value.microseconds()));
+}
 
 }  // namespace synod
 

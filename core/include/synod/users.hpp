@@ -14,6 +14,8 @@
 
 #include <absl/status/statusor.h>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod {
 
 // kAdmin may read and write, and with a certificate also use `synod --connect`.
@@ -41,5 +43,7 @@ using Users = std::map<std::string, User>;  // By name.
 // computes one hash, even for an unknown name, and compares hashes in constant time.
 [[nodiscard]] std::optional<Access> authenticate(const Users& users, std::string_view name,
                                                  std::string_view password);
+
+SYNOD_PRINTS_NAMES(Access);
 
 }  // namespace synod

@@ -54,6 +54,7 @@ struct VersionRange {
   [[nodiscard]] constexpr bool contains(Version version) const {
     return version.includes(oldest) && newest.includes(version);
   }
+  SYNOD_PRINTED(oldest, newest);
 };
 
 // Whether a node's program copes with the cluster's data.
@@ -71,14 +72,19 @@ struct VersionReport {
     NodeId node;
     std::optional<Version> newest;  // Empty: the node did not answer.
     StateHealth health = StateHealth::kSound;
+    SYNOD_PRINTED(node, newest, health);
   };
   Version cluster;
   std::vector<Program> programs;  // By ascending id.
+  SYNOD_PRINTED(cluster, programs);
 };
 
 // "7/2": the format, and the state's version.
 [[nodiscard]] std::string to_string(Version version);
 // Why a program cannot work at `version`, and what to do; empty if it can.
 [[nodiscard]] std::string refusal(const VersionRange& supported, Version version);
+
+SYNOD_PRINTS_AS(Version, to_string);
+SYNOD_PRINTS_AS(StateHealth, to_string);
 
 }  // namespace synod

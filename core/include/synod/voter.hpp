@@ -28,6 +28,7 @@ struct VoteSection {
 
   friend bool operator==(const VoteSection&, const VoteSection&) = default;
   static auto fields(auto& m) { return std::tie(m.name, ":{}", m.bytes); }
+  SYNOD_PRINTED(name, bytes);
 };
 using VoteSections = std::vector<VoteSection>;
 
@@ -38,21 +39,25 @@ struct Candidacy {
   RoundNum round;  // The candidate asks to lead from here on.
   CoordNum coord;
   Timestamp now;
+  SYNOD_PRINTED(round, coord, now);
 };
 struct Proposal {
   RoundNum round;
   CoordNum coord;
   const Entry& entry;
   Timestamp now;
+  SYNOD_PRINTED(round, coord, entry, now);
 };
 
 struct CandidateVote {
   bool yea = true;  // Otherwise an abstention.
   VoteSections sections = {};
+  SYNOD_PRINTED(yea, sections);
 };
 struct ProposalVote {
   bool yea = true;  // Otherwise a nay.
   VoteSections sections = {};
+  SYNOD_PRINTED(yea, sections);
 };
 
 SYNOD_OLD_NAMES_BEGIN

@@ -39,6 +39,7 @@ struct Envelope {
   std::uint16_t version = kOldestFormat;  // The oldest format that the sender supports.
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
+  SYNOD_PRINTED(cluster, from, incarnation, version);
 };
 
 // The result of peek_frame().
@@ -77,5 +78,7 @@ void encode_record(const Record& record, ByteWriter& out);
 // Only the input's size limits a record, because an acknowledged record must stay readable after
 // the limits change.
 [[nodiscard]] std::optional<Record> decode_record(ByteReader& in);
+
+SYNOD_PRINTS_AS(FrameStatus, to_string);
 
 }  // namespace synod

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod {
 
 // The later paths are the faster ones.
@@ -35,6 +37,9 @@ struct WriteStatus {
   WritePath path = WritePath::kUnknown;  // Of the next batch.
   std::uint32_t sector_bytes = 0;  // Each batch fills whole sectors of this size; 0 if it does not.
   std::uint64_t bytes = 0;         // Of all writes to all files so far; 0 if nobody counts them.
+  SYNOD_PRINTED(path, sector_bytes, bytes);
 };
+
+SYNOD_PRINTS_AS(WritePath, to_string);
 
 }  // namespace synod

@@ -46,4 +46,9 @@ class OneOf : public Kinds::List {
   OneOf(std::size_t place, void* moved);
 };
 
+// A OneOf<Kinds>, or one of its kinds.
+template <class T, class Kinds>
+concept KindOrOneOf = std::same_as<T, OneOf<Kinds>> ||
+    (place_in<T>(static_cast<const typename Kinds::List*>(nullptr)) < OneOf<Kinds>::kKinds);
+
 }  // namespace synod

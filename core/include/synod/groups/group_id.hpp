@@ -16,4 +16,6 @@ using GroupId = Number<struct GroupTag>;
 // "group 7".
 [[nodiscard]] std::string describe(GroupId group);
 
+SYNOD_PRINTS_AS(GroupId, describe);
+
 }  // namespace synod::groups

@@ -27,6 +27,7 @@ struct GroupPlan {
   friend bool operator==(const GroupPlan&, const GroupPlan&) = default;
   // For the codec.
   static auto fields(auto& m) { return std::tie(m.kind, m.members, m.policy, m.copies); }
+  SYNOD_PRINTED(kind, members, policy, copies);
 };
 
 // A cluster that was founded elsewhere, and whose only member is now one machine.
@@ -35,6 +36,7 @@ struct AdoptedGroup {
   std::string cluster = {};  // Its NodeOptions::cluster, on which its identity depends.
   ClusterId identity = {};   // The id that it got at its founding.
   std::uint32_t copies = 1;  // It grows to so many.
+  SYNOD_PRINTED(kind, cluster, identity, copies);
 };
 
 // Where a group runs, as far as one machine knows.
@@ -43,6 +45,7 @@ struct GroupLocation {
   std::vector<NodeId> members;  // Machines, by ascending id.
   NodeId leader;                // The member that should lead. Another one may lead for now.
   GroupId group = {};           // Whose location this is.
+  SYNOD_PRINTED(kind, members, leader, group);
 };
 
 // Give all machines the same values.
@@ -64,6 +67,9 @@ struct PlacementOptions {
 struct Remainder {
   std::uint64_t copies = 0;  // How many stay.
   std::string reason = {};   // Why the first of them cannot move, for a person.
+  SYNOD_PRINTED(copies, reason);
 };
+
+using synod::operator<<;
 
 }  // namespace synod::groups

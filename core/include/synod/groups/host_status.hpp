@@ -36,6 +36,7 @@ struct MoveStatus {
   NodeId from;                // 0: the group grows.
   NodeId to;                  // The machine that gets the copy.
   bool is_abandoned = false;  // It ends with the members that the group has then.
+  SYNOD_PRINTED(group, from, to, is_abandoned);
 };
 
 // From the NodeStatus of a group's node. The counts begin anew with each node.
@@ -55,6 +56,8 @@ struct NodeSummary {
   std::uint64_t reads = 0;            // Reads at this node.
   std::uint64_t leader_changes = 0;   // As this node saw them.
   bool is_behind = false;             // It lags, or has no state.
+  SYNOD_PRINTED(leader, leads, is_resting, votes, applied, lag, held_bytes, storage_bytes,
+                appends_ok, appends_failed, appends_unknown, reads, leader_changes, is_behind);
 };
 
 // One group, as one of its machines sees it.
@@ -71,6 +74,8 @@ struct GroupStatus {
   NodeSummary node = {};
   bool hears_quorums = true;  // Its members on the machines that this one hears are enough.
   bool lacks_copies = false;  // It has fewer members than its plan.
+  SYNOD_PRINTED(id, kind, phase, failure, members, intended_leader, can_move, move, node,
+                hears_quorums, lacks_copies);
 };
 
 // One machine, as the catalog lists it.
@@ -81,6 +86,7 @@ struct MachineStatus {
   bool is_draining = false;          // Its copies shall move away.
   std::uint64_t copies = 0;          // With those that move to it.
   std::uint64_t intended_leads = 0;  // The groups that it should lead.
+  SYNOD_PRINTED(id, is_member, is_heard, is_draining, copies, intended_leads);
 };
 
 // The whole cluster, from this machine's copy of the catalog.
@@ -89,6 +95,7 @@ struct PlacementStatus {
   std::vector<MachineStatus> machines;  // By ascending id.
   std::vector<MoveStatus> moves;        // By ascending group.
   std::uint64_t unheard_groups = 0;     // This machine hears none of their members.
+  SYNOD_PRINTED(groups, machines, moves, unheard_groups);
 };
 
 struct HostStatus {
@@ -98,6 +105,10 @@ struct HostStatus {
   PlacementStatus placement;        // Of the whole cluster.
   MemoryStatus memory;              // Of this machine's budget.
   StorageStatus storage;            // Of this machine's shared journal.
+  SYNOD_PRINTED(machines, groups, links, placement, memory, storage);
 };
+
+using synod::operator<<;
+SYNOD_PRINTS_AS(GroupPhase, to_string);
 
 }  // namespace synod::groups

@@ -35,6 +35,9 @@ struct LinkStatus {
   std::uint64_t for_unknown_groups = 0;
   GroupId last_unknown_group = {};  // The group of the last such message.
   std::uint64_t queued_bytes = 0;   // What waits now, in both directions.
+  SYNOD_PRINTED(dropped, too_long, malformed, for_unknown_groups, last_unknown_group, queued_bytes);
 };
+
+using synod::operator<<;
 
 }  // namespace synod::groups

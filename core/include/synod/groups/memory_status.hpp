@@ -5,6 +5,8 @@
 
 #include <cstdint>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod::groups {
 
 struct MemoryStatus {
@@ -16,6 +18,9 @@ struct MemoryStatus {
   // How often a node was asked to give up applied entries, and to take a snapshot.
   std::uint64_t releases = 0;
   std::uint64_t snapshots = 0;  // See `releases`.
+  SYNOD_PRINTED(budget_bytes, node_bytes, journal_bytes, releases, snapshots);
 };
+
+using synod::operator<<;
 
 }  // namespace synod::groups

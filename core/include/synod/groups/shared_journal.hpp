@@ -57,6 +57,8 @@ struct SharedJournalStatus {
   std::uint64_t batches = 0;
   std::uint64_t compactions = 0;   // Each frees old segments.
   std::uint64_t copied_bytes = 0;  // What the compactions have written again.
+  SYNOD_PRINTED(incarnation, has_lost_groups, groups, live_bytes, log_bytes, batches, compactions,
+                copied_bytes);
 };
 
 // All calls, also those of the groups' storages, are made on one thread: that of the file system's
@@ -121,5 +123,8 @@ class SharedJournal {
   std::shared_ptr<shared_format::SharedLog> log_;
   std::map<std::uint64_t, std::unique_ptr<Storage>> imports_;  // Under way.
 };
+
+using synod::operator<<;
+SYNOD_PRINTS_NAMES(GroupPast);
 
 }  // namespace synod::groups

@@ -45,6 +45,10 @@ struct StorageStatus {
   bool is_nearly_full = false;    // The disk has little space left.
   bool hangs = false;             // As last told to StorageHooks::on_hang.
   DiskStatus disk = {};           // Its writes are the batches.
+  SYNOD_PRINTED(live_bytes, log_bytes, batches, compactions, has_lost_groups, is_nearly_full, hangs,
+                disk);
 };
+
+using synod::operator<<;
 
 }  // namespace synod::groups

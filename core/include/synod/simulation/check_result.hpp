@@ -18,6 +18,7 @@ struct StateCounts {
   std::uint64_t outcomes = 0;   // The same.
   std::uint64_t snapshots = 0;  // Loaded by nodes.
   std::uint64_t copies = 0;     // Restored beside a node and run along with it.
+  SYNOD_PRINTED(states, outcomes, snapshots, copies);
 };
 
 struct CheckResult {
@@ -46,5 +47,7 @@ struct CheckResult {
     return out << result.text();
   }
 };
+
+using synod::operator<<;
 
 }  // namespace synod::simulation

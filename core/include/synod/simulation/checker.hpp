@@ -247,4 +247,7 @@ class Checker {
 // Entries with the same fields give the same number.
 [[nodiscard]] std::uint64_t fingerprint(const Entry& entry);
 
+using synod::operator<<;
+SYNOD_PRINTS_NAMES(ClientView);
+
 }  // namespace synod::simulation

@@ -80,6 +80,7 @@ struct Strike {
   Fault fault = Fault::kCrash;
   Timestamp at;
   friend bool operator==(const Strike&, const Strike&) = default;
+  SYNOD_PRINTED(index, fault, at);
 };
 
 // Counts damage to durable data: bit rot, and lost or misdirected writes (H12).
@@ -87,6 +88,7 @@ struct DamageCounts {
   std::uint64_t bytes = 0;     // Changed on disks without a write.
   std::uint64_t detected = 0;  // Memories that a starting node discarded as damaged.
   std::uint64_t repaired = 0;  // Those of them whose node was admitted anew, and voted again.
+  SYNOD_PRINTED(bytes, detected, repaired);
 };
 
 struct Report {
@@ -131,5 +133,8 @@ struct Report {
 // this core must be live although the other nodes stay broken. In some runs it heals these too, and
 // then all must be live.
 [[nodiscard]] Report simulate(const SimulationOptions& options);
+
+using synod::operator<<;
+SYNOD_PRINTS_TEXT(Report);
 
 }  // namespace synod::simulation

@@ -204,4 +204,8 @@ struct FaultPlan {
 // Everything in `faults` is on, with drawn strengths.
 [[nodiscard]] FaultPlan draw_strengths(Prng& prng, const Faults& faults);
 
+using synod::operator<<;
+SYNOD_PRINTS_AS(Fault, to_string);
+SYNOD_PRINTS_TEXT(Faults);
+
 }  // namespace synod::simulation

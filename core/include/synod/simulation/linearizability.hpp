@@ -30,6 +30,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/printing.hpp>
 #include <synod/hash.hpp>
 
 namespace synod::simulation {
@@ -48,6 +49,7 @@ struct Operation {
   std::uint64_t returned = kNever;
 
   [[nodiscard]] bool indeterminate() const { return returned == kNever; }
+  SYNOD_PRINTED(client, input, output, invoked, returned);
 };
 
 template <class M>
@@ -112,6 +114,7 @@ struct LinearizabilityResult {
   std::optional<std::size_t> misfit;
 
   [[nodiscard]] bool ok() const { return verdict == Verdict::kLinearizable; }
+  SYNOD_PRINTED(verdict, steps, parts, part, order, misfit);
 };
 
 inline constexpr std::uint64_t kStepsMax = 500'000;
@@ -345,5 +348,8 @@ template <SequentialModel M>
   }
   return whole;
 }
+
+using synod::operator<<;
+SYNOD_PRINTS_AS(Verdict, to_string);
 
 }  // namespace synod::simulation

@@ -37,4 +37,7 @@ struct Minimized {
     const SimulationOptions& options, const Player& play,
     const std::function<void(std::string_view)>& say = nullptr);
 
+using synod::operator<<;
+SYNOD_PRINTS_TEXT(Minimized);
+
 }  // namespace synod::simulation

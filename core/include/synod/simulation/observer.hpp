@@ -30,12 +30,14 @@ struct ClientCall {
   std::uint64_t client = 0;
   NodeId node;
   std::uint64_t number = 0;  // Of the entry that is appended, as make_entry() was told.
+  SYNOD_PRINTED(client, node, number);
 };
 
 // Counts the checks beyond the invariants.
 struct HistoryCounts {
   std::uint64_t histories = 0;   // Checked for linearizability, each by itself.
   std::uint64_t operations = 0;  // In them.
+  SYNOD_PRINTED(histories, operations);
 };
 
 // Outlives the simulation. Everything happens on one thread.
@@ -77,5 +79,7 @@ class Observer {
  private:
   Checker* checker_ = nullptr;
 };
+
+using synod::operator<<;
 
 }  // namespace synod::simulation

@@ -20,6 +20,7 @@ struct RegisterModel {
     Kind kind = Kind::kRead;
     std::uint64_t value = 0;     // Written.
     std::uint64_t expected = 0;  // A kReplace writes only if it finds this value.
+    SYNOD_PRINTED(key, kind, value, expected);
   };
   // A read returns the value. A replacement returns 1 on success, else 0. Unused for a write.
   using Output = std::uint64_t;
@@ -52,5 +53,8 @@ using RegisterHistory = HistoryOf<RegisterModel>;
 // Describes the verdict and the relevant operations, on several lines.
 [[nodiscard]] std::string describe(const LinearizabilityResult& result,
                                    const RegisterHistory& history);
+
+using synod::operator<<;
+SYNOD_PRINTS_NAMES(RegisterModel::Input::Kind);
 
 }  // namespace synod::simulation

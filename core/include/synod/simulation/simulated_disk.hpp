@@ -63,6 +63,8 @@ struct DiskCounts {
   std::uint64_t lost_writes = 0;  // Unsynced writes that a power failure lost.
   std::uint64_t torn_writes = 0;  // Writes that survived in part.
   std::uint64_t changes = 0;      // Of existing files, by rot(), overwrite() and put().
+  SYNOD_PRINTED(operations, read_errors, write_errors, open_errors, rename_errors, sync_errors,
+                refused, misread, lost_writes, torn_writes, changes);
 };
 
 // Where a trap springs: before the operation, in the middle of it, or after it but before its
@@ -201,5 +203,7 @@ class SimulatedDisk {
   std::uint32_t sector_bytes_ = 512;
   std::uint64_t written_bytes_ = 0;
 };
+
+SYNOD_PRINTS_NAMES(TrapMoment);
 
 }  // namespace synod

@@ -62,6 +62,8 @@ struct NetworkStats {
   std::uint64_t mended = 0;  // Mutated frames with valid checksums, to test the decoder.
   std::uint64_t forged = 0;  // Changed frames that would have been taken for messages: a bug.
   SYNOD_GONE("use receiver_down") static const int nobody_there;
+  SYNOD_PRINTED(sent, delivered, lost, duplicated, stragglers, cut, receiver_down, refused,
+                replayed, late_prepares, bursts, held, queued, gathered, mutated, mended, forged);
 };
 
 // The places of nodes whose place differs from their id.
@@ -172,5 +174,7 @@ class SimulatedNetwork {
   Watch watch_;
   NetworkStats stats_;
 };
+
+using synod::operator<<;
 
 }  // namespace synod::simulation

@@ -15,6 +15,7 @@ namespace synod::simulation {
 struct ClockDrift {
   Duration offset = Duration::zero();
   std::int64_t drift_ppm = 0;
+  SYNOD_PRINTED(offset, drift_ppm);
 };
 
 class SimulatedRuntime final : public Runtime {
@@ -50,5 +51,7 @@ class SimulatedRuntime final : public Runtime {
   Timestamp armed_for_ = Timestamp::max();  // Never after `deadline_`.
   std::uint64_t arming_ = 0;
 };
+
+using synod::operator<<;
 
 }  // namespace synod::simulation

@@ -89,6 +89,7 @@ struct Moment {
   RoundNum last = {};
   CoordNum coord = {};  // 0.0: none.
   std::vector<NodeId> nodes = {};
+  SYNOD_PRINTED(happening, node, text, at, peer, number, word, first, last, coord, nodes);
 };
 
 using Timeline = std::function<void(const Moment&)>;
@@ -103,5 +104,8 @@ using Timeline = std::function<void(const Moment&)>;
 
 // One line for a person, with time and node.
 [[nodiscard]] std::string line_of(const Moment& moment);
+
+using synod::operator<<;
+SYNOD_PRINTS_AS(Happening, to_string);
 
 }  // namespace synod::simulation

@@ -89,6 +89,7 @@ struct LineOfEvent {
     return "node " + to_string(e.node) + (e.is_silent ? " is silent" : " is heard again");
   }
   std::string operator()(const ClusterChanged& e) const {
+    if (e.cluster == nullptr) return "no members from " + text::round(e.from);
     return "members from " + text::round(e.from) + ":" +
            text::listed(e.cluster->members, [](const Member& each) { return to_string(each.id); });
   }

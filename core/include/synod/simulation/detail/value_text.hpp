@@ -15,12 +15,26 @@
 #include <synod/bytes.hpp>
 #include <synod/guarded_archive.hpp>
 
-namespace synod::simulation {
+// Within namespace synod, its operator<< would hide the program's global ones.
+namespace synod_streams {
 
 template <class T>
 concept Streamable = requires(std::ostream& out, const T& value) {
   { out << value } -> std::convertible_to<std::ostream&>;
 };
+
+template <Streamable T>
+[[nodiscard]] std::string streamed(const T& value) {
+  std::ostringstream out;
+  out << value;
+  return out.str();
+}
+
+}  // namespace synod_streams
+
+namespace synod::simulation {
+
+using synod_streams::Streamable;
 
 // Whether same_values() can tell two of them apart.
 template <class T>
@@ -53,9 +67,7 @@ template <class T>
 template <class T>
 [[nodiscard]] std::string text_of(const T& value) {
   if constexpr (Streamable<T>) {
-    std::ostringstream out;
-    out << value;
-    return out.str();
+    return synod_streams::streamed(value);
   } else if constexpr (Serializable<T>) {
     Bytes bytes;
     return encode_value(value, bytes) ? hexadecimal(bytes) : "(does not serialise)";

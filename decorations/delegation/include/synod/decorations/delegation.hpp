@@ -51,6 +51,7 @@ class Delegation final : public Decoration {
     std::uint64_t served = 0;     // Entries appended here for others.
     SYNOD_OLD("always 0: use `forwarded`") static constexpr std::uint64_t relayed = 0;
     SYNOD_OLD("always 0: use the event MandateWon") static constexpr std::uint64_t led_itself = 0;
+    SYNOD_PRINTED(forwarded, served);
   };
 
   Delegation() : Delegation(Options{}) {}

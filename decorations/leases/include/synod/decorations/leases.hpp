@@ -35,6 +35,7 @@ struct LeaseChange {
   RoundNum round;  // Of this change.
 
   friend bool operator==(const LeaseChange&, const LeaseChange&) = default;
+  SYNOD_PRINTED(kind, name, token, round);
 };
 
 // The component: the holder and the queue of waiters for each name.
@@ -54,12 +55,14 @@ class Leases final : public Component {
     Countdown countdown;
 
     static auto fields(auto& m) { return std::tie(m.id, m.node, m.countdown); }
+    SYNOD_PRINTED(id, node, countdown);
   };
   struct Line {
     std::uint64_t token = 0;    // The round in which the first claim became the holder.
     std::vector<Claim> claims;  // Never empty.
 
     static auto fields(auto& m) { return std::tie(m.token, m.claims); }
+    SYNOD_PRINTED(token, claims);
   };
   using Lines = std::map<std::string, Line, std::less<>>;
 
@@ -218,5 +221,7 @@ auto async_release_lease(AnyNode& node, Lease& lease, Token&& token) {
   };
   return node.template async_call<absl::Status>(start, std::forward<Token>(token));
 }
+
+SYNOD_PRINTS_NAMES(LeaseChange::Kind);
 
 }  // namespace synod

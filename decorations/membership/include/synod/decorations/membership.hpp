@@ -32,6 +32,7 @@ struct Promotion {
 
   friend bool operator==(const Promotion&, const Promotion&) = default;
   static auto fields(auto& m) { return std::tie(m.node, m.replaces); }
+  SYNOD_PRINTED(node, replaces);
 };
 
 // A promotion that is in the roster, and has not taken effect. If `node` is removed meanwhile,
@@ -42,6 +43,7 @@ struct Swap {
 
   friend bool operator==(const Swap&, const Swap&) = default;
   static auto fields(auto& m) { return std::tie(m.node, m.replaced); }
+  SYNOD_PRINTED(node, replaced);
 };
 
 // The members that the state wants. NodeStatus::cluster has those that take part.
@@ -52,6 +54,7 @@ struct Roster {
 
   friend bool operator==(const Roster&, const Roster&) = default;
   static auto fields(auto& m) { return std::tie(m.cluster, m.promotions, m.swaps); }
+  SYNOD_PRINTED(cluster, promotions, swaps);
 };
 
 // The component. Until its first change, the state's cluster() or the founders are the members.

@@ -27,6 +27,7 @@ class TrackLeadership final : public Decoration {
     Timestamp since = {};  // When it became the leader or the candidate, by this node's clock.
     // Time since its last message to this node: zero if it is this node, empty if none has come.
     std::optional<Duration> heard_ago = {};
+    SYNOD_PRINTED(coord, rounds, since, heard_ago);
   };
 
   // Release 0.1 had these two. The options are ignored: Tuning::quorum_timeout replaces both.

@@ -52,6 +52,7 @@ class Verification final : public Decoration {
     std::size_t acceptors = 0;
     std::size_t agreed = 0;         // Acceptors with this node's digest, perhaps itself included.
     std::vector<NodeId> differing;  // Acceptors with another one.
+    SYNOD_PRINTED(round, verdict, acceptors, agreed, differing);
   };
 
   Verification();
@@ -124,5 +125,7 @@ class Verification final : public Decoration {
   bool warned_of_difference_ = false;  // Since the last agreement.
   bool warned_of_no_digest_ = false;
 };
+
+SYNOD_PRINTS_NAMES(Verification::Verdict);
 
 }  // namespace synod

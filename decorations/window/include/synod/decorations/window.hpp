@@ -35,6 +35,7 @@ struct WindowBounds {
 
   [[nodiscard]] bool is_valid() const { return 1 <= min && min <= max && max <= kMax; }
   static auto fields(auto& m) { return std::tie(m.min, m.max); }
+  SYNOD_PRINTED(min, max);
 };
 
 // The component. Until its first change, the state's concurrency() or the default applies.
