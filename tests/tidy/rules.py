@@ -50,7 +50,7 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " head_row printing release silence stored text tuning types",
+            " head_row or_silence printing release silence stored text tuning types",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"

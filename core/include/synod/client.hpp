@@ -17,6 +17,7 @@
 //
 // As with a Node, every async_* call takes an Asio completion token and completes once. All calls
 // may come from any thread, and can be cancelled: docs/how-to/cancel.md.
+// Where an outcome, a result or an answer is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 
 #include <chrono>
@@ -100,6 +101,16 @@ absl::StatusOr<Value> decoded(absl::StatusOr<Payload> bytes) {
 }
 
 template <class Value>
+StatusOrValue<Value> decoded_answer(absl::StatusOr<Payload> bytes) {
+  absl::StatusOr<OrSilence<Value>> answer = decoded<OrSilence<Value>>(std::move(bytes));
+  if constexpr (std::is_void_v<Value>) {
+    return std::move(answer).status();
+  } else {
+    return answer;
+  }
+}
+
+template <class Value>
 absl::StatusOr<WithRound<Value>> decoded_with_round(absl::StatusOr<Payload> bytes) {
   absl::StatusOr<WithRound<Payload>> answer = round_in(std::move(bytes));
   if (!answer.ok()) return std::move(answer).status();
@@ -147,7 +158,7 @@ class Client {
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
     using What = std::remove_cvref_t<Request>;
-    using Result = absl::StatusOr<AppendResult<What, S>>;
+    using Result = AppendEnding<What, S>;
     refuse_freed_twice<Request, Token, Result>();
     Entry entry;
     const std::string wrong = append_request::encode<What, S>(request, entry);
@@ -171,7 +182,7 @@ class Client {
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
-    refuse_freed_twice<Request, Token, absl::StatusOr<typename S::Outcome>>();
+    refuse_freed_twice<Request, Token, StatusOrValue<typename S::Outcome>>();
     const typename S::Entry entry(std::forward<Request>(request));
     return async_append(entry, options, std::forward<Token>(token));
   }
@@ -220,9 +231,9 @@ class Client {
   typename State::Query >
       auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = typename AnswerOf<S>::Type;
-    refuse_freed_twice<Query, Token, absl::StatusOr<Value>>();
-    return ask<Value, client_calls::ask, client_calls::decoded<Value>, Token>(query, options,
-                                                                              token);
+    refuse_freed_twice<Query, Token, StatusOrValue<Value>>();
+    return ask<Value, client_calls::ask, client_calls::decoded_answer<Value>, Token>(query, options,
+                                                                                     token);
   }
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
@@ -232,12 +243,12 @@ class Client {
   }
 
   // As async_ask(), and tells which round the answer has seen:
-  // void(absl::StatusOr<WithRound<the answer>>).
+  // void(absl::StatusOr<WithRound<the answer, or Silence for void>>).
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
   typename State::Query >
       auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
-    using Value = typename AnswerOf<S>::Type;
+    using Value = OrSilence<typename AnswerOf<S>::Type>;
     refuse_freed_twice<Query, Token, absl::StatusOr<WithRound<Value>>>();
     return ask<WithRound<Value>, client_calls::ask_with_round,
                client_calls::decoded_with_round<Value>, Token>(query, options, token);
@@ -282,7 +293,7 @@ class Client {
  private:
   template <class Value, auto kAsk, auto kDecode, class Token, class Query>
   auto ask(const Query& query, const ClientRequestOptions& options, Token& token) {
-    using Result = absl::StatusOr<Value>;
+    using Result = StatusOrValue<Value>;
     Bytes bytes;
     StateVersion version = 0;
     const std::string wrong =
@@ -317,8 +328,8 @@ class Client {
   }
 
   template <class What>
-  static absl::StatusOr<AppendResult<What, S>> project(absl::StatusOr<Payload> bytes) {
-    auto outcome = client_calls::decoded<typename S::Outcome>(std::move(bytes));
+  static AppendEnding<What, S> project(absl::StatusOr<Payload> bytes) {
+    auto outcome = client_calls::decoded<OutcomeValue<S>>(std::move(bytes));
     if (!outcome.ok()) return std::move(outcome).status();
     return append_request::project<What, S>(*std::move(outcome));
   }

@@ -72,8 +72,12 @@ class NodeService final : public ClientService {
     }
     auto pending = prepare_append<S, typename S::Entry>(
         core_, *adapter_, std::move(options),
-        [done = std::move(done)](absl::StatusOr<typename S::Outcome> outcome) mutable {
-          done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
+        [done = std::move(done)](StatusOrValue<typename S::Outcome> outcome) mutable {
+          if constexpr (std::is_void_v<typename S::Outcome>) {
+            done(outcome.ok() ? encoded(Silence()) : std::move(outcome));
+          } else {
+            done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
+          }
         });
     // The client's own bytes: this program may write an older version, which has fewer fields.
     pending->entry.kind = EntryKind::kState;
@@ -121,12 +125,15 @@ class NodeService final : public ClientService {
     };
     if constexpr (AnswersFromDatabase<S>) {
       return [own = std::move(query), finish](const S& state, typename S::Database::View& view) {
-        return finish(encoded(state.answer(own, view)), view.round());
+        const auto answer = [&]() -> decltype(auto) { return state.answer(own, view); };
+        return finish(encoded(call_or_silence(answer)), view.round());
       };
     } else {
       // The core calls the function, so it lives.
       return [own = std::move(query), finish, with_round, core = core_.get()](const S& state) {
-        return finish(encoded(state.answer(own)), with_round ? core->view().applied : RoundNum());
+        const auto answer = [&]() -> decltype(auto) { return state.answer(own); };
+        return finish(encoded(call_or_silence(answer)),
+                      with_round ? core->view().applied : RoundNum());
       };
     }
   }

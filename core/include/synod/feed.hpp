@@ -22,6 +22,7 @@
 #include <absl/status/statusor.h>
 
 #include <synod/detail/feed_source.hpp>
+#include <synod/detail/or_silence.hpp>
 #include <synod/detail/typed_page.hpp>
 #include <synod/feed_page.hpp>
 #include <synod/request_options.hpp>
@@ -97,20 +98,23 @@ auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
 [[nodiscard]] RoundNum round_before_gap(const absl::Status& gone);
 
 // As Node::async_read(), and tells which round the function has seen:
-// void(absl::StatusOr<WithRound<its result>>).
+// void(absl::StatusOr<WithRound<its result, or Silence for void>>).
 template <template <class> class AnyNode, class S, class Function, class Token>
 auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function& function,
                            Token&& token) {
   if constexpr (OnDisk<S>) {
     auto read = [own = function](const S& state, typename S::Database::View& view) mutable {
-      return WithRound<std::decay_t<decltype(own(state, view))>>{view.round(), own(state, view)};
+      const auto call = [&]() -> decltype(auto) { return own(state, view); };
+      return WithRound<OrSilence<std::decay_t<decltype(call())>>>{view.round(),
+                                                                  call_or_silence(call)};
     };
     return node.async_read(options, read, std::forward<Token>(token));
   } else {
-    using Value = std::decay_t<std::invoke_result_t<Function&, const S&>>;
+    using Value = OrSilence<std::decay_t<std::invoke_result_t<Function&, const S&>>>;
     // The core calls the function, so it lives.
     auto read = [function, core = node.core().get()](const S& state) mutable {
-      return WithRound<Value>{core->view().applied, function(state)};
+      const auto call = [&]() -> decltype(auto) { return function(state); };
+      return WithRound<Value>{core->view().applied, call_or_silence(call)};
     };
     return node.async_read(options, read, std::forward<Token>(token));
   }

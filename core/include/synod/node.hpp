@@ -14,6 +14,7 @@
 // once, on the executor of its handler, never inside the call, and counts as work of that executor
 // until then. All calls may come from any thread, unless their comments say otherwise. A call that
 // is cancelled through its handler's slot ends with the code kCancelled: docs/how-to/cancel.md.
+// Where an outcome, a result or a read is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 
 #include <concepts>
@@ -230,14 +231,14 @@ class Node {
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    using Result = absl::StatusOr<AppendResult<std::remove_cvref_t<Request>, S>>;
+    using Result = AppendEnding<std::remove_cvref_t<Request>, S>;
     refuse_freed_twice<Request, Token, Result>();
     return append<Token>(std::forward<Request>(request), std::move(options), token);
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    refuse_freed_twice<Request, Token, absl::StatusOr<Outcome>>();
+    refuse_freed_twice<Request, Token, StatusOrValue<Outcome>>();
     const typename S::Entry entry(std::forward<Request>(request));
     return async_append(entry, std::move(options), std::forward<Token>(token));
   }
@@ -302,7 +303,7 @@ class Node {
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
-    refuse_freed_twice<Function, Token, absl::StatusOr<ReadValue<std::decay_t<Function>, S>>>();
+    refuse_freed_twice<Function, Token, ReadEnding<std::decay_t<Function>, S>>();
     return read<Token>(options, std::forward<Function>(function), token);
   }
   template <class Function, class Token>
@@ -490,7 +491,7 @@ class Node {
     using What = std::remove_cvref_t<Request>;
     // Only a token that begins the call later makes a copy.
     using Passed = std::conditional_t<std::is_lvalue_reference_v<Request>, const What&, Request&&>;
-    return initiate<absl::StatusOr<AppendResult<What, S>>, Token>(
+    return initiate<AppendEnding<What, S>, Token>(
         token,
         at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
                    const What& what, AppendOptions how) {
@@ -505,7 +506,7 @@ class Node {
   template <class Token, class Function>
   auto read(ReadOptions options, Function&& function, Token& token) {
     using What = std::decay_t<Function>;
-    return initiate<absl::StatusOr<ReadValue<What, S>>, Token>(
+    return initiate<ReadEnding<What, S>, Token>(
         token,
         at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter, ReadOptions how,
                    What what) {

@@ -7,7 +7,8 @@
 //     using Entry = Operation;       // For cereal, a Protobuf message, or a Payload of bytes.
 //     using Outcome = Result;        // For the caller; a refusal is an outcome, too.
 //     Outcome apply(const synod::ApplyContext&, const Operation&);
-//                                    // Or std::variant<Outcome, synod::Eject>.
+//                                    // Or std::variant<Outcome, synod::Eject>. If Outcome is
+//                                    // void: void, or std::optional<synod::Eject>.
 //     template <class Archive> void serialize(Archive&, std::uint32_t version);  // Snapshots.
 //   };
 //
@@ -54,6 +55,7 @@
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
+#include <synod/detail/or_silence.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
 #include <synod/state_machine.hpp>
@@ -88,6 +90,9 @@ template <class S>
 concept NamesOutcomeType = requires {
   typename S::Outcome;
 };
+// The value of an outcome: Silence for `void`.
+template <class S>
+using OutcomeValue = OrSilence<typename S::Outcome>;
 template <class S>
 concept HasLocal = requires {
   typename S::Local;
@@ -162,8 +167,10 @@ concept AppliesEntries = requires {
   typename ApplyReturn<S>;
 };
 template <class S>
-concept ApplyCanEject =
-    AppliesEntries<S> && std::same_as<ApplyReturn<S>, std::variant<typename S::Outcome, Eject>>;
+concept ApplyCanEject = AppliesEntries<S> &&
+    std::same_as<ApplyReturn<S>,
+                 std::conditional_t<std::is_void_v<typename S::Outcome>, std::optional<Eject>,
+                                    std::variant<OutcomeValue<S>, Eject>>>;
 template <class S>
 concept AppliesToOutcome = AppliesEntries<S> &&
     (ApplyCanEject<S> || std::convertible_to<ApplyReturn<S>, typename S::Outcome>);
@@ -256,7 +263,7 @@ concept HasClusterAt = requires(const S& state, RoundNum round) {
 };
 template <class S>
 concept HasRepeat = requires(const S& state, const EntryId& id) {
-  { state.repeat(id) } -> std::convertible_to<std::optional<typename S::Outcome>>;
+  { state.repeat(id) } -> std::convertible_to<std::optional<OutcomeValue<S>>>;
 };
 template <class S>
 concept MentionsRepeat = requires {
@@ -308,13 +315,13 @@ concept MentionsOnLoaded = HasLocal<S> && requires {
 
 template <class S>
 concept State = NamesEntryType<S> && NamesOutcomeType<S> && Serializable<typename S::Entry> &&
-    std::default_initializable<typename S::Entry> && std::copyable<typename S::Outcome> &&
+    std::default_initializable<typename S::Entry> && std::copyable<OutcomeValue<S>> &&
     AppliesToOutcome<S> &&(Serializable<S> || OnDisk<S>);
 
 // Sessions need it: the cluster keeps outcomes for retries, and sends them to other processes.
 template <class S>
 concept KeepsOutcomes =
-    Serializable<typename S::Outcome> && std::default_initializable<typename S::Outcome>;
+    Serializable<OutcomeValue<S>> && std::default_initializable<OutcomeValue<S>>;
 template <class S>
 consteval bool check_kept_outcomes() {
   static_assert(KeepsOutcomes<S>,
@@ -391,7 +398,7 @@ consteval bool check_state() {
         "Protobuf message, a synod::Payload or has a synod::ValueFormat. For cereal, include "
         "<cereal/types/…> for its members. Shared, weak and raw pointers, polymorphic types "
         "and long double are not supported");
-    static_assert(std::copyable<typename S::Outcome>, "synod::State: Outcome must be copyable");
+    static_assert(std::copyable<OutcomeValue<S>>, "synod::State: Outcome must be copyable");
     static_assert(
         HasLocal<S> || OnDisk<S> || AppliesEntries<S>,
         "synod::State: `Outcome apply(const synod::ApplyContext&, const Entry&)` is missing");
@@ -439,7 +446,7 @@ consteval bool check_state() {
 //   struct Add { using Result = double; Operation entry() const; static Result project(const
 //   Outcome&); };
 template <class C, class S>
-concept CommandFor = requires(const C& command, const typename S::Outcome& outcome) {
+concept CommandFor = requires(const C& command, const OutcomeValue<S>& outcome) {
   typename C::Result;
   { command.entry() } -> std::convertible_to<typename S::Entry>;
   { C::project(outcome) } -> std::convertible_to<typename C::Result>;

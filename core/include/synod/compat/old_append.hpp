@@ -19,7 +19,7 @@ SYNOD_OLD_NAMES_BEGIN
 template <class S, class R, class Done>
 class OldAppend final : public PendingAppend {
  public:
-  using Result = absl::StatusOr<AppendResult<R, S>>;
+  using Result = AppendEnding<R, S>;
 
   // `id` is nil unless it belongs in a label.
   OldAppend(StateAdapter<S>& adapter, Done done, const OldId& id)
@@ -49,7 +49,7 @@ class OldAppend final : public PendingAppend {
 
   // The node does not know that the state's adapter skips repeats and expired entries.
   [[nodiscard]] Result result(const AppendReceipt& receipt) {
-    std::optional<typename S::Outcome> outcome = adapter_->take(receipt.round);
+    std::optional<OutcomeValue<S>> outcome = adapter_->take(receipt.round);
     if (receipt.kept_outcome.has_value()) {
       outcome = StateAdapter<S>::decode_outcome(*receipt.kept_outcome);
     }
@@ -82,7 +82,7 @@ class OldAppend final : public PendingAppend {
   }
   // For an entry that is in the log.
   [[nodiscard]] Result earlier_outcome(const EntryId& given, bool may_have_had_no_effect) {
-    std::optional<typename S::Outcome> outcome;
+    std::optional<OutcomeValue<S>> outcome;
     if (is_as_in_0_1())
       outcome = adapter_->repeat(entry_id_of(has_id() ? label_.id : halves_of(given)));
     if (outcome.has_value()) return append_request::project<R, S>(*std::move(outcome));

@@ -44,11 +44,11 @@ template <class Argument, class Token, class Result>
 concept MayBeFreedTwice =
     !TakesSomethingElse<Token, Result> && may_be_freed_twice<Argument, Token, Result>;
 template <class S, class Request, class Token>
-concept AppendsTemporary = MayBeOld<S> &&
-    MayBeFreedTwice<Request, Token, absl::StatusOr<AppendResult<std::remove_cvref_t<Request>, S>>>;
+concept AppendsTemporary =
+    MayBeOld<S> && MayBeFreedTwice<Request, Token, AppendEnding<std::remove_cvref_t<Request>, S>>;
 template <class S, class Function, class Token>
-concept ReadsByTemporary = MayBeOld<S> &&
-    MayBeFreedTwice<Function, Token, absl::StatusOr<ReadValue<std::decay_t<Function>, S>>>;
+concept ReadsByTemporary =
+    MayBeOld<S> && MayBeFreedTwice<Function, Token, ReadEnding<std::decay_t<Function>, S>>;
 
 SYNOD_OLD_NAMES_BEGIN
 // Gives the adapter its option.

@@ -33,7 +33,7 @@ template <class S>
 struct AppliedEffect {
   ApplyContext context;
   const typename S::Entry& entry;
-  const typename S::Outcome& outcome;
+  const OutcomeValue<S>& outcome;
   const S& state;
 };
 
@@ -43,6 +43,10 @@ namespace adapter {
 [[nodiscard]] std::string thrown_by(const char* where);
 // Why a state of version `has` does not apply an entry that needs a later one.
 [[nodiscard]] std::string came_too_early(StateVersion needs, StateVersion has);
+
+[[nodiscard]] inline ApplyResult ejected_by(Eject& eject) {
+  return {true, eject.reason.empty() ? "apply() returned synod::Eject" : std::move(eject.reason)};
+}
 
 // Calls `function`, and describes any exception that it throws; empty if there is none.
 template <class Function>
@@ -109,7 +113,7 @@ class FrozenPieces final : public FrozenState {
 template <class S>
 class StateAdapter final : public StateMachine, public compat::Labeller {
  public:
-  using Outcome = typename S::Outcome;
+  using Outcome = OutcomeValue<S>;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
 
   explicit StateAdapter(std::unique_ptr<S> state) : make_(arguments().template maker<S>()) {
@@ -507,7 +511,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);
-    return settle(shown, is_own, entry, call_apply(*state_, shown, entry, local_));
+    const auto apply = [&]() -> decltype(auto) {
+      return call_apply(*state_, shown, entry, local_);
+    };
+    return settle(shown, is_own, entry, call_or_silence(apply));
   }
   [[nodiscard]] bool owns(const OriginId& origin) const {
     return (origin == own_ && !own_.is_nil()) || streams_.contains(origin);
@@ -515,11 +522,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   template <class Returned>
   ApplyResult settle(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
                      Returned&& returned) {
-    if constexpr (ApplyCanEject<S>) {
-      if (auto* eject = std::get_if<Eject>(&returned)) {
-        return {true,
-                eject->reason.empty() ? "apply() returned synod::Eject" : std::move(eject->reason)};
-      }
+    if constexpr (ApplyCanEject<S> && std::is_void_v<typename S::Outcome>) {
+      if (returned.has_value()) return adapter::ejected_by(*returned);
+      keep(context, is_own, entry, {});
+    } else if constexpr (ApplyCanEject<S>) {
+      if (auto* eject = std::get_if<Eject>(&returned)) return adapter::ejected_by(*eject);
       keep(context, is_own, entry, std::get<0>(std::forward<Returned>(returned)));
     } else {
       keep(context, is_own, entry, std::forward<Returned>(returned));

@@ -22,6 +22,11 @@
 
 namespace synod {
 
+// What a call completes with.
+template <class Value>
+using StatusOrValue =
+    std::conditional_t<std::is_void_v<Value>, absl::Status, absl::StatusOr<Value>>;
+
 namespace append_request {
 
 template <class R, class S>
@@ -84,15 +89,23 @@ template <class R, class S>
 // The result type of appending an R.
 template <class R, class S>
 using AppendResult = typename append_request::ResultOf<R, S>::Type;
+// What appending an R completes with.
+template <class R, class S>
+using AppendEnding = StatusOrValue<AppendResult<R, S>>;
 
 namespace append_request {
 
 // Converts the state's outcome to the command's result.
 template <class R, class S>
-[[nodiscard]] absl::StatusOr<AppendResult<R, S>> project(typename S::Outcome outcome) {
-  using Result = absl::StatusOr<AppendResult<R, S>>;
-  if constexpr (std::same_as<R, typename S::Entry>) {
+[[nodiscard]] AppendEnding<R, S> project([[maybe_unused]] OutcomeValue<S> outcome) {
+  using Result = AppendEnding<R, S>;
+  if constexpr (std::same_as<R, typename S::Entry> && std::is_void_v<AppendResult<R, S>>) {
+    return absl::OkStatus();
+  } else if constexpr (std::same_as<R, typename S::Entry>) {
     return Result(std::move(outcome));
+  } else if constexpr (std::is_void_v<typename R::Result>) {
+    std::string failure = adapter::caught("project()", [&] { R::project(outcome); });
+    return failure.empty() ? absl::OkStatus() : happened(std::move(failure));
   } else {
     std::optional<typename R::Result> projected;
     std::string failure =
@@ -104,13 +117,13 @@ template <class R, class S>
 
 // The result of an append that has ended with `receipt`. On the node's strand.
 template <class R, class S>
-[[nodiscard]] absl::StatusOr<AppendResult<R, S>> result_of(
-    StateAdapter<S>& adapter, const absl::StatusOr<AppendReceipt>& receipt) {
-  using Result = absl::StatusOr<AppendResult<R, S>>;
+[[nodiscard]] AppendEnding<R, S> result_of(StateAdapter<S>& adapter,
+                                           const absl::StatusOr<AppendReceipt>& receipt) {
+  using Result = AppendEnding<R, S>;
   if (!receipt.ok()) {
     return Result(receipt.status());
   }
-  std::optional<typename S::Outcome> outcome = adapter.take(receipt->round);
+  std::optional<OutcomeValue<S>> outcome = adapter.take(receipt->round);
   if (receipt->kept_outcome.has_value()) {
     outcome = StateAdapter<S>::decode_outcome(*receipt->kept_outcome);
   }
@@ -133,7 +146,7 @@ template <class Result, class Handler>
 template <class S, class R, class Done>
 class TypedAppend final : public PendingAppend {
  public:
-  using Result = absl::StatusOr<AppendResult<R, S>>;
+  using Result = AppendEnding<R, S>;
 
   TypedAppend(StateAdapter<S>& adapter, Done done) : adapter_(&adapter), done_(std::move(done)) {}
 
@@ -154,7 +167,7 @@ template <class S, class R, template <class, class, class> class Pending = Typed
 std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
                                               AppendOptions&& options, Handler handler,
                                               More... more) {
-  using Result = absl::StatusOr<AppendResult<R, S>>;
+  using Result = AppendEnding<R, S>;
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = append_request::done_for<Result>(core, std::move(handler));
   auto pending = std::make_unique<Pending<S, R, decltype(done)>>(adapter, std::move(done), more...);
@@ -185,9 +198,17 @@ struct ReadResultOf<Function, S>
 };
 template <class Function, class S>
 using ReadValue = std::decay_t<typename ReadResultOf<Function, S>::type>;
+// What a read completes with.
+template <class Function, class S>
+using ReadEnding = StatusOrValue<ReadValue<Function, S>>;
 
+template <std::same_as<void> Value, class Call>
+absl::Status result_of_reading(Call call) {
+  const std::string failure = adapter::caught("the reading function", std::move(call));
+  return failure.empty() ? absl::OkStatus() : absl::InternalError(failure);
+}
 template <class Value, class Call>
-absl::StatusOr<Value> result_of_reading(Call call) {
+requires(!std::is_void_v<Value>) absl::StatusOr<Value> result_of_reading(Call call) {
   std::optional<Value> value;
   const std::string failure =
       adapter::caught("the reading function", [&] { value.emplace(call()); });
@@ -208,10 +229,10 @@ template <class S>
 
 // On the node's strand, when a read has ended with `ready`.
 template <class S, class Function>
-absl::StatusOr<ReadValue<Function, S>> read_state(const StateAdapter<S>& adapter,
-                                                  absl::Status ready, Function& function) {
+ReadEnding<Function, S> read_state(const StateAdapter<S>& adapter, absl::Status ready,
+                                   Function& function) {
   ready = with_state(adapter, std::move(ready));
-  if (!ready.ok()) return absl::StatusOr<ReadValue<Function, S>>(std::move(ready));
+  if (!ready.ok()) return ReadEnding<Function, S>(std::move(ready));
   return result_of_reading<ReadValue<Function, S>>(
       [&]() -> decltype(auto) { return function(*adapter.state()); });
 }
@@ -222,7 +243,7 @@ template <class S, class Function, class Done>
 void read_database(const StateAdapter<S>& adapter, absl::Status ready, Duration timeout,
                    Function function, Done done) {
   using Value = ReadValue<Function, S>;
-  using Result = absl::StatusOr<Value>;
+  using Result = StatusOrValue<Value>;
   ready = with_state(adapter, std::move(ready));
   if (!ready.ok()) return done(Result(std::move(ready)));
   auto result = std::make_unique<Result>();
@@ -252,7 +273,7 @@ void finish_read(const StateAdapter<S>& adapter, absl::Status ready, Duration ti
 template <class S, class Function, class Handler>
 void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions options,
                 Function function, Handler handler) {
-  using Result = absl::StatusOr<ReadValue<Function, S>>;
+  using Result = ReadEnding<Function, S>;
   const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation,
                                            Fate::kDidNotHappen);

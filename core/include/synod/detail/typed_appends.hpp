@@ -24,8 +24,7 @@ concept AllAppendable =
 
 // The results of appending such a range, in its order.
 template <class Requests, class S>
-using AppendResults =
-    std::vector<absl::StatusOr<AppendResult<std::ranges::range_value_t<Requests>, S>>>;
+using AppendResults = std::vector<AppendEnding<std::ranges::range_value_t<Requests>, S>>;
 
 namespace append_request {
 
@@ -60,6 +59,7 @@ void set_result(absl::StatusOr<Value>& place, absl::StatusOr<Value>&& result) {
     place = std::move(result).status();
   }
 }
+inline void set_result(absl::Status& place, absl::Status&& result) { place = std::move(result); }
 
 }  // namespace append_request
 
@@ -84,7 +84,7 @@ class TypedAppends final : public PendingAppends {
   void deliver() override { done_.deliver(); }
 
  private:
-  using Result = absl::StatusOr<AppendResult<R, S>>;
+  using Result = AppendEnding<R, S>;
 
   StateAdapter<S>* adapter_;
   Done done_;
@@ -95,7 +95,7 @@ class TypedAppends final : public PendingAppends {
 template <class R, class S, class Handler>
 void begin_appends(const NodeCorePtr& core, StateAdapter<S>& adapter,
                    std::vector<EncodedEntry> encoded, AppendOptions&& options, Handler handler) {
-  using Results = std::vector<absl::StatusOr<AppendResult<R, S>>>;
+  using Results = std::vector<AppendEnding<R, S>>;
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = append_request::done_for<Results>(core, std::move(handler));
   auto pending = std::make_unique<TypedAppends<S, R, decltype(done)>>(adapter, std::move(done),

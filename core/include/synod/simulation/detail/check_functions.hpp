@@ -140,11 +140,13 @@ class StateReading {
  private:
   template <class F>
   void keep(F reading) {
-    using Value = std::decay_t<std::invoke_result_t<F&, const S&, Prng&>>;
+    using Value = OrSilence<std::decay_t<std::invoke_result_t<F&, const S&, Prng&>>>;
     static_assert(
         Streamable<Value> || Serializable<Value>,
         "synod::simulation::check: the result of .read must have operator<< or serialize()");
-    reading_ = [reading](const S& state, Prng& prng) { return text_of(reading(state, prng)); };
+    reading_ = [reading](const S& state, Prng& prng) {
+      return text_of(call_or_silence([&] { return reading(state, prng); }));
+    };
   }
 
   std::function<std::string(const S&, Prng&)> reading_;
@@ -191,9 +193,10 @@ class StateReading<S> {
                   "`(const State&, State::Database::View&)`, and may also take a `synod::Prng&`");
     reading_ = [reading](const S& state, View& view, [[maybe_unused]] Prng& prng) {
       if constexpr (kDraws) {
-        return shown(reading(state, view, prng));
+        return shown(
+            call_or_silence([&]() -> decltype(auto) { return reading(state, view, prng); }));
       } else {
-        return shown(reading(state, view));
+        return shown(call_or_silence([&]() -> decltype(auto) { return reading(state, view); }));
       }
     };
   }

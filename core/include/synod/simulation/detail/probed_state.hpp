@@ -32,7 +32,7 @@ template <class S>
 template <class S>
 class ProbedState final : public StateMachine {
  public:
-  using Outcome = typename S::Outcome;
+  using Outcome = OutcomeValue<S>;
 
   // The state notifies its watcher after each operation.
   class Watcher {

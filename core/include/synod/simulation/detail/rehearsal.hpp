@@ -32,7 +32,7 @@ namespace synod::simulation {
 template <class S>
 class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
  public:
-  using Outcome = typename S::Outcome;
+  using Outcome = OutcomeValue<S>;
 
   // `options` must outlive this object.
   Rehearsal(const CheckOptions<S>& options, std::uint64_t seed)

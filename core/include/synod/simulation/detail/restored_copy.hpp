@@ -38,7 +38,7 @@ struct CopyDifference {
 template <class S>
 class RestoredCopy {
  public:
-  using Outcome = typename S::Outcome;
+  using Outcome = OutcomeValue<S>;
 
   // The copy follows the original for this many rounds.
   static constexpr std::uint64_t kRounds = 24;
