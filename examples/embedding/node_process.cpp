@@ -65,11 +65,10 @@ std::string reasons_of(const absl::Status& status) {
   const synod::AppendError error = synod::append_error(status).value_or(synod::AppendError{});
   std::map<synod::NodeId, std::string> reasons;
   for (const auto& [voter, why] : PolicyVoter::abstentions(error)) {
-    reasons[voter] = "abstains: node " + std::to_string(why.candidate) + " has no licence";
+    reasons[voter] = "abstains: node " + to_string(why.candidate) + " has no licence";
   }
   for (const auto& [voter, why] : PolicyVoter::nays(error)) {
-    reasons[voter] = "refuses: " + std::to_string(why.bytes) + " bytes exceed the quota of " +
-                     std::to_string(why.quota);
+    reasons[voter] = "refuses: " + why.reason;
   }
   std::string text;
   for (const auto& [voter, reason] : reasons) text += "; node " + to_string(voter) + " " + reason;

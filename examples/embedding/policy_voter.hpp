@@ -1,12 +1,14 @@
-// A voter that refuses notices over a quota, and abstains from candidates without a licence. Its
-// reasons travel with its votes to the node that asked.
+// A voter that refuses notices that exceed a quota or are on the board, and abstains from
+// candidates without a licence. Its reasons travel with its votes to the node that asked.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
+#include <string>
 #include <utility>
 
-#include <synod/typed_voter.hpp>
+#include <synod/state_voter.hpp>
 
 #include "board.hpp"
 
@@ -17,18 +19,17 @@ struct Policy {
   std::set<synod::NodeId> licensed;
 };
 
-struct OverQuota {
-  std::uint64_t bytes = 0;
-  std::uint64_t quota = 0;
+struct Objection {
+  std::string reason;
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(bytes, quota);
+    archive(reason);
   }
 };
 
 struct NoLicence {
-  std::uint64_t candidate = 0;
+  synod::NodeId candidate;
 
   template <class Archive>
   void serialize(Archive& archive) {
@@ -36,25 +37,26 @@ struct NoLicence {
   }
 };
 
-class PolicyVoter final : public synod::TypedVoter<synod::Silence, OverQuota, NoLicence> {
+class PolicyVoter final : public synod::StateVoter<Board, synod::Silence, Objection, NoLicence> {
  public:
   explicit PolicyVoter(Policy policy) : policy_(std::move(policy)) {}
 
-  CandidateAnswer consider_candidate(const synod::Candidacy& candidacy) override {
+  CandidateAnswer judge_candidate(const synod::Candidacy& candidacy,
+                                  const Board* /*board*/) override {
     const synod::NodeId candidate = candidacy.coord.proposer;
     if (policy_.licensed.contains(candidate)) return CandidateAnswer::yes();
-    return CandidateAnswer::no({candidate.value()});
+    return CandidateAnswer::no({candidate});
   }
 
-  ProposalAnswer consider_proposal(const synod::Proposal& proposal) override {
-    // The log also holds entries of the library, such as no-ops.
-    if (proposal.entry.kind != synod::EntryKind::kState) return ProposalAnswer::yes();
-    Notice notice;  // If the payload does not decode, its raw size counts.
-    const std::string failure = synod::decode_value(proposal.entry.payload.bytes(), notice);
-    const std::uint64_t bytes =
-        failure.empty() ? notice.text.size() : proposal.entry.payload.size();
-    if (bytes <= policy_.quota) return ProposalAnswer::yes();
-    return ProposalAnswer::no({bytes, policy_.quota});
+  // `board` is null while this node has no state.
+  ProposalAnswer judge_entry(const synod::Proposal& /*proposal*/, const Notice& notice,
+                             const Board* board) override {
+    if (notice.text.size() > policy_.quota) {
+      return ProposalAnswer::no({std::to_string(notice.text.size()) +
+                                 " bytes exceed the quota of " + std::to_string(policy_.quota)});
+    }
+    const bool is_shown = board != nullptr && std::ranges::count(board->shown, notice.text) > 0;
+    return is_shown ? ProposalAnswer::no({"the board shows it already"}) : ProposalAnswer::yes();
   }
 
  private:

@@ -55,7 +55,7 @@ if(TARGET synod::delegation)
 endif()
 
 # A program of its own, because it handles signals.
-synod_add_test(serve_test LABEL integration SOURCES serve_test.cpp void_test.cpp
+synod_add_test(serve_test LABEL integration SOURCES serve_test.cpp state_voter_test.cpp void_test.cpp
                DEPENDS synod::serve synod::follow)
 if(TARGET synod::config)
   target_sources(serve_test PRIVATE configured_server_test.cpp)

@@ -1,6 +1,7 @@
 synod_add_test(simulation_test LABEL simulation
   SOURCES
     check_test.cpp
+    check_voter_test.cpp
     checker_test.cpp
     fault_classes_test.cpp
     faults_test.cpp

@@ -3,11 +3,14 @@
 #include <gmock/gmock.h>
 #include <sqlite3.h>
 
+#include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 
 #include <synod/simulation/check.hpp>
 #include <synod/sqlite.hpp>
+#include <synod/state_voter.hpp>
 
 namespace synod::simulation::check_on_disk_test {
 namespace {
@@ -119,6 +122,42 @@ TEST(CheckOnDisk, ARightStatePasses) {
   }
   EXPECT_GT(result.compared.snapshots, 0u) << result;
   EXPECT_GT(result.checked.operations, 0u) << result;
+}
+
+struct Counting {
+  using Entry = Transfer;
+  using Outcome = void;
+  using Database = Sqlite;
+
+  void create(Sqlite& db) const { db.execute_script(kSchema); }
+  void apply(const ApplyContext&, const Transfer&, Sqlite& db) {
+    db.execute("INSERT INTO receipts (code) VALUES (?)", ++transfers);
+  }
+  void serialize(auto& archive) { archive(transfers); }
+
+  std::int64_t transfers = 0;
+};
+
+struct CountingVoter final : StateVoter<Counting> {
+  explicit CountingVoter(std::int64_t& most) : seen(most) {}
+  ProposalAnswer judge_entry(const Proposal&, const Transfer&, const Counting* state) override {
+    if (state != nullptr) seen = std::max(seen, state->transfers);
+    return ProposalAnswer::yes();
+  }
+  std::int64_t& seen;
+};
+
+TEST(CheckOnDisk, AVoterSeesTheFieldsOfAStateWithoutOutcomes) {
+  std::map<NodeId, std::int64_t> seen;
+  const CheckResult result = check<Counting>({
+      .seeds = 2,
+      .entries = any_transfer,
+      .read = [](const Counting&, Sqlite::View&) {},
+      .voter = [&seen](NodeId node) { return std::make_unique<CountingVoter>(seen[node]); },
+      .database = bank(Bug::kNone).database,
+  });
+  EXPECT_TRUE(result) << result;
+  for (std::uint64_t node = 1; node <= 3; ++node) EXPECT_GT(seen[NodeId(node)], 0) << node;
 }
 
 TEST(CheckOnDisk, FindsAWriteOutsideTheTransaction) {

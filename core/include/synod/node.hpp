@@ -42,6 +42,7 @@
 #include <synod/detail/typed_appends.hpp>
 #include <synod/state.hpp>
 #include <synod/state_arguments.hpp>
+#include <synod/state_source.hpp>
 
 namespace synod {
 
@@ -476,8 +477,14 @@ class Node {
   Node(Made, MadeState<S> state, const asio::any_io_executor& executor, NodeOptions&& options,
        CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(state.adapter),
-        owner_(executor, compat::for_state(std::move(options), *adapter_), std::move(communicator),
-               std::move(storage), std::move(state.machine)) {}
+        owner_(executor, compat::for_state(with_state_source(std::move(options)), *adapter_),
+               std::move(communicator), std::move(storage), std::move(state.machine)) {}
+
+  NodeOptions&& with_state_source(NodeOptions&& options) const {
+    if (options.voter != nullptr)
+      options.voter->use_state_source(StateSource::held_by<S>(*adapter_));
+    return std::move(options);
+  }
 
   template <class Token>
   auto begin_start(Token&& token) {

@@ -3,7 +3,8 @@
 // A voter lets the application refuse promises and acceptances. The node asks it only if "yes"
 // would be safe, so a refusal costs progress, never safety. Only a new entry
 // for the state or for a decoration can be refused. The node accepts all others whatever the voter
-// answers, because no later round can be applied before them.
+// answers, because no later round can be applied before them. Most voters derive from
+// StateVoter (synod/state_voter.hpp), which decodes the entries and shows the state.
 #pragma once
 
 #include <span>
@@ -18,6 +19,8 @@
 #include <synod/types.hpp>
 
 namespace synod {
+
+class StateSource;  // synod/state_source.hpp
 
 // Named bytes that travel with a vote. The names keep the sections of the user's voter and of
 // decorations apart. All sections of a vote together have at most Limits::vote_bytes_max; the node
@@ -84,6 +87,10 @@ class Voter {
   virtual ProposalVote contemplate_proposal(const Proposal& proposal) {
     return ask_twin(&Voter::vote_on_proposal, proposal);
   }
+
+  // The node calls this when it is made, for the voter in its options. A voter that wraps a
+  // StateVoter must pass the call on, or that one never sees a state.
+  virtual void use_state_source(const StateSource& /*source*/) {}
 
  private:
   // A voter may override either name of a question, and its caller may use either.

@@ -26,6 +26,7 @@
 #include <synod/simulation/detail/check_seeds.hpp>
 #include <synod/simulation/detail/disk_rehearsal.hpp>
 #include <synod/simulation/detail/rehearsal.hpp>
+#include <synod/state_source.hpp>
 
 namespace synod::simulation {
 
@@ -42,7 +43,14 @@ template <class S>
   each.policy = options.policy;
   each.replica = options.replica;
   each.decorations = options.decorations;
-  each.voter = options.voter;
+  StateSource newest;  // The simulator makes a node's voter right after its state.
+  if (options.voter) {
+    each.voter = [&options, &newest](NodeId node) {
+      std::unique_ptr<Voter> voter = options.voter(node);
+      if (voter != nullptr) voter->use_state_source(newest);
+      return voter;
+    };
+  }
   each.trace = options.trace;
   each.on_disk = OnDisk<S>;
   if (!std::is_default_constructible_v<S> && !options.state) {
@@ -54,11 +62,11 @@ template <class S>
       return refused_check("CheckOptions::across_nodes is not for a state on disk");
     }
   }
-  const auto rehearse = [&options](std::uint64_t seed) {
+  const auto rehearse = [&options, &newest](std::uint64_t seed) {
     if constexpr (OnDisk<S>) {
-      return make_disk_rehearsal(disk_check_of(options), seed);
+      return make_disk_rehearsal(disk_check_of(options, newest), seed);
     } else {
-      return std::make_unique<Rehearsal<S>>(options, seed);
+      return std::make_unique<Rehearsal<S>>(options, seed, &newest);
     }
   };
   return check_seeds(std::move(each), options.seeds, rehearse, where);

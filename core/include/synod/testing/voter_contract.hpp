@@ -26,6 +26,7 @@
 namespace synod::testing {
 
 struct VoterFactory {
+  // A StateVoter sees no state, unless this gives it one: use_state_source(StateSource::of(state)).
   std::function<std::unique_ptr<Voter>()> make;
   // Encoded entries of your state: at least one that the voter accepts, and one for each reason to
   // refuse. The suite adds entries of the other kinds, and bytes that do not decode.

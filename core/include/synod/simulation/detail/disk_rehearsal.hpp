@@ -13,6 +13,7 @@
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/detail/check_seeds.hpp>
 #include <synod/simulation/detail/checked_entries.hpp>
+#include <synod/state_source.hpp>
 
 namespace synod::simulation {
 
@@ -30,9 +31,9 @@ struct DiskCheck {
 [[nodiscard]] std::unique_ptr<StateObserver> make_disk_rehearsal(DiskCheck check,
                                                                  std::uint64_t seed);
 
-// `options` must outlive the result.
+// `options` must outlive the result. So must `newest`, which gets the mirror of each state.
 template <OnDisk S>
-[[nodiscard]] DiskCheck disk_check_of(const CheckOptions<S>& options) {
+[[nodiscard]] DiskCheck disk_check_of(const CheckOptions<S>& options, StateSource& newest) {
   using View = typename S::Database::View;
   constexpr auto kStateOf = [](const DiskReading& at) -> const S& {
     return *static_cast<const StateAdapter<S>&>(at.state).state();
@@ -42,7 +43,12 @@ template <OnDisk S>
     if (!make) make = arguments().maker<S>();
   }
   DiskCheck check{
-      .type = [make] { return std::make_unique<DiskState<S>>(make); },
+      .type =
+          [make, &newest] {
+            auto type = std::make_unique<DiskState<S>>(make);
+            newest = StateSource::held_by<S>(type->mirror());
+            return type;
+          },
       .database = options.database,
       .entry = [&options](Prng& prng,
                           Checker& checker) { return next_entry(options.entries, prng, checker); },

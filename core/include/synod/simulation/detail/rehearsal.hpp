@@ -26,6 +26,7 @@
 #include <synod/simulation/detail/restored_copy.hpp>
 #include <synod/simulation/detail/round_order.hpp>
 #include <synod/simulation/detail/state_ledger.hpp>
+#include <synod/state_source.hpp>
 
 namespace synod::simulation {
 
@@ -34,9 +35,13 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
  public:
   using Outcome = OutcomeValue<S>;
 
-  // `options` must outlive this object.
-  Rehearsal(const CheckOptions<S>& options, std::uint64_t seed)
-      : options_(options), prng_(mix(seed)), entries_prng_(prng_.fork()), reads_(prng_.fork()) {}
+  // `options` must outlive this object. So must `newest`, which gets each state of a node.
+  Rehearsal(const CheckOptions<S>& options, std::uint64_t seed, StateSource* newest = nullptr)
+      : options_(options),
+        newest_(newest),
+        prng_(mix(seed)),
+        entries_prng_(prng_.fork()),
+        reads_(prng_.fork()) {}
 
   // --- Observer ---
   std::unique_ptr<StateMachine> make_state(NodeId node) override {
@@ -44,6 +49,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     auto state = std::make_unique<ProbedState<S>>(node, fresh_state(), options_.state, watcher,
                                                   prng_.fork());
     probes_[node] = {.state = state.get()};
+    if (newest_ != nullptr) *newest_ = StateSource::held_by<S>(state->adapter());
     return state;
   }
   Entry make_entry(std::uint64_t /*number*/) override {
@@ -294,6 +300,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
                                         const std::vector<const ClientHistory::Read*>& reads) const;
 
   const CheckOptions<S>& options_;
+  StateSource* newest_;
   Prng prng_;
   Prng entries_prng_;
   Prng reads_;
