@@ -22,3 +22,13 @@ target_link_libraries(board_test PRIVATE parts synod::simulation GTest::gtest_ma
 
 enable_testing()
 add_test(NAME board_test COMMAND board_test)
+
+find_package(cppzmq QUIET)
+if(NOT cppzmq_FOUND)
+  message(STATUS "cppzmq is missing: zeromq_test is not built")
+  return()
+endif()
+
+add_executable(zeromq_test zeromq_test.cpp)
+target_link_libraries(zeromq_test PRIVATE synod::host cppzmq GTest::gtest_main)
+add_test(NAME zeromq_test COMMAND zeromq_test)

@@ -6,43 +6,34 @@
 
 #include <array>
 #include <memory>
+#include <span>
 #include <string>
-#include <vector>
 
 #include <asio/posix/stream_descriptor.hpp>
-#include <synod/communicator.hpp>
 #include <synod/node_options.hpp>
+#include <synod/packet_communicator.hpp>
 
 namespace board {
 
 // The system writes up to PIPE_BUF bytes whole or not at all, so the packets of several senders
 // never mix. A longer message is lost: give the node pipe_limits().
-class PipeCommunicator final : public synod::Communicator {
+class PipeCommunicator final : public synod::PacketCommunicator {
  public:
   // Creates the pipe if necessary.
   [[nodiscard]] static absl::StatusOr<std::unique_ptr<synod::Communicator>> open(
       const synod::Strand& strand, const std::string& path);
 
-  void start(const synod::LocalIdentity& self, synod::Receiver& receiver) override;
-  void belong(synod::ClusterId cluster) override { self_.cluster = cluster; }
-  void reach(const std::vector<synod::Member>& members) override { members_ = members; }
-  void send(std::span<const synod::Outgoing> turn) override;
-  void stop() override;
-
  private:
-  PipeCommunicator(const synod::Strand& strand, std::string path, int descriptor)
-      : path_(std::move(path)), pipe_(strand, descriptor) {}
+  PipeCommunicator(const synod::Strand& strand, const std::string& path, int descriptor)
+      : PacketCommunicator(strand, path), pipe_(strand, descriptor) {
+    listen();
+  }
 
+  void send_packet(const std::string& path, std::span<const std::byte> packet) override;
   void listen();
-  void take(std::span<const std::byte> packets);
 
-  std::string path_;
   asio::posix::stream_descriptor pipe_;
-  synod::LocalIdentity self_;
-  synod::Receiver* receiver_ = nullptr;  // Null unless the communicator runs.
-  std::vector<synod::Member> members_;
   std::array<std::byte, 65'536> buffer_;  // As large as the pipe, so a read splits no packet.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
 
 // Entries of up to 1 KiB, and messages that fit into a packet.

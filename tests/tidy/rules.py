@@ -60,7 +60,8 @@ PUBLIC = {
     "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
              " state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
-            " destinations listener log multicast_communicator node node_core node_options posix_file_system"
+            " destinations listener log multicast_communicator node node_core node_options packet_communicator"
+            " posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
@@ -83,7 +84,7 @@ THIRD_PARTY = [
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|spdlog/|toml\+\+/", "config"),
-    (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/", "examples"),
+    (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/|zmq\.hpp", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
 ]

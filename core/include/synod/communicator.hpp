@@ -2,8 +2,9 @@
 //
 // Carries messages between nodes, like datagrams: a communicator may lose, repeat, reorder and
 // delay messages, but must never change or invent one. The node retransmits if necessary, so a
-// communicator can be simple. docs/how-to/communicator.md shows how to write one; the contract test
-// is synod/testing/communicator_contract.hpp.
+// communicator can be simple. One that derives from PacketCommunicator
+// (synod/packet_communicator.hpp) only sends and receives bytes. docs/how-to/communicator.md shows
+// how to write one; the contract test is synod/testing/communicator_contract.hpp.
 #pragma once
 
 #include <span>
@@ -34,7 +35,8 @@ struct Received {
   Message message;
   ClusterId cluster = {};  // As the sender says.
   // Whether this node itself connected to `from` at the address that reach() gave. An incoming
-  // connection does not prove which cluster the caller belongs to.
+  // connection does not prove which cluster the caller belongs to. No cluster is founded unless the
+  // communicator sets this.
   bool reached = false;
   SYNOD_PRINTED(from, incarnation, message, cluster, reached);
 };

@@ -7,6 +7,7 @@ synod_add_test(host_test LABEL unit
   DEPENDS synod::host)
 # By itself, because a program has the contract test in one source file.
 synod_add_test(own_communicator_test LABEL unit SOURCES own_communicator_test.cpp DEPENDS synod::host)
+synod_add_test(packet_communicator_test LABEL unit SOURCES packet_communicator_test.cpp DEPENDS synod::host)
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/posix/CMakeLists.txt)
   add_subdirectory(posix)
 endif()

@@ -1,5 +1,4 @@
-// A communicator of one's own, as docs/how-to/communicator.md quotes it, and the contract test on
-// it.
+// A communicator of one's own that implements the whole interface, and the contract test on it.
 #include <synod/asio_runtime.hpp>
 #include <synod/communicator.hpp>
 #include <synod/testing/communicator_contract.hpp>
@@ -17,7 +16,6 @@ namespace {
 
 using synod::testing::CommunicatorContract;
 
-// [communicator]
 // One datagram per message and receiver, at "127.0.0.1:port".
 class UdpCommunicator final : public synod::Communicator {
  public:
@@ -94,9 +92,7 @@ class UdpCommunicator final : public synod::Communicator {
   std::array<std::byte, 65'536> datagram_ = {};
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
 };
-// [communicator]
 
-// [world]
 class UdpWorld final : public synod::testing::CommunicatorWorld {
  public:
   std::unique_ptr<synod::Communicator> make(synod::NodeId id) override {
@@ -127,6 +123,5 @@ class UdpWorld final : public synod::testing::CommunicatorWorld {
 
 INSTANTIATE_TEST_SUITE_P(Udp, CommunicatorContract,
                          ::testing::Values([] { return std::make_unique<UdpWorld>(); }));
-// [world]
 
 }  // namespace

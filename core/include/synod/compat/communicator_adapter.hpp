@@ -13,7 +13,8 @@ namespace synod::compat {
 
 // If `inner` turns out to have no belong(), each message travels inside a note that names the
 // cluster's identity. A sender counts as reached if it is among the listed members. Around a later
-// communicator, it only unpacks such notes from other nodes.
+// communicator, it only unpacks such notes from other nodes, and warns if no sender is ever
+// reached.
 [[nodiscard]] std::unique_ptr<Communicator> adapted(std::unique_ptr<Communicator> inner,
                                                     const Limits& limits);
 

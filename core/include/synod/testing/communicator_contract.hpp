@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -39,6 +40,8 @@ class CommunicatorWorld {
   virtual void run() = 0;
   // The largest payload that a message may have there.
   virtual std::size_t payload_bytes_max() { return 900'000; }
+  // Whether the communicators call Receiver::gone(). If so, the suite tests it.
+  virtual bool reports_gone() { return false; }
 };
 
 // One message of each kind, in the order of MessageKinds::List.
@@ -85,7 +88,9 @@ class CommunicatorEnd final : public Receiver {
     EXPECT_FALSE(stopped_) << "receive() was called after stop()";
     for (Received& message : received) received_.push_back(std::move(message));
   }
+  void gone(NodeId node) override { gone_.insert(node); }
 
+  [[nodiscard]] bool is_gone(NodeId node) const { return gone_.contains(node); }
   [[nodiscard]] bool has(NodeId from, Incarnation incarnation, const Message& message) const {
     for (const Received& one : received_) {
       const bool same_sender = one.from == from && one.incarnation == incarnation;
@@ -102,6 +107,7 @@ class CommunicatorEnd final : public Receiver {
   Incarnation incarnation_;
   std::unique_ptr<Communicator> communicator_;
   std::vector<Received> received_;
+  std::set<NodeId> gone_;
   bool sending_ = false;
   bool stopped_ = false;
 };
@@ -169,8 +175,10 @@ TEST_P(CommunicatorContract, a_member_is_reached_as_long_as_there_is_no_cluster)
       do {
         ASSERT_TRUE(arrives(*from, *to, protocol::ReadQuery{++nonce}));
       } while (!to->received().back().reached && nonce % 1000 < 500);
-      EXPECT_TRUE(to->received().back().reached)
-          << from->id().value() << " at " << to->id().value();
+      ASSERT_TRUE(to->received().back().reached)
+          << "Node " << to->id() << " never gets Received::reached for node " << from->id()
+          << ", so no cluster would be founded. Set it if the sender listens at the address that "
+             "reach() gave, or derive from synod::PacketCommunicator.";
     }
   }
 }
@@ -279,6 +287,24 @@ TEST_P(CommunicatorContract, a_node_that_becomes_another_incarnation_is_heard_wi
   EXPECT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{2}));
   EXPECT_TRUE(arrives(end(2), end(1), protocol::ReadQuery{3}));
   EXPECT_NE(end(2).has(NodeId(1), Incarnation(1), protocol::ReadQuery{2}), has_changed);
+}
+
+TEST_P(CommunicatorContract, the_end_of_a_process_is_reported) {
+  if (!world_->reports_gone()) {
+    GTEST_SKIP() << "Receiver::gone() is optional. Without it, the nodes replace a killed leader "
+                    "only after Tuning::quorum_timeout. If your communicator calls it, override "
+                    "CommunicatorWorld::reports_gone().";
+  }
+  ASSERT_TRUE(arrives(end(1), end(2), protocol::ReadQuery{1}));
+  ASSERT_TRUE(arrives(end(2), end(1), protocol::ReadQuery{2}));
+  end(1).stop();
+  ends_[0] = nullptr;
+  for (int attempt = 0; attempt < kAttempts && !end(2).is_gone(NodeId(1)); ++attempt) {
+    end(2).send({NodeId(1)}, {protocol::ReadQuery{3}});
+    world_->run();
+  }
+  EXPECT_TRUE(end(2).is_gone(NodeId(1))) << "Receiver::gone() was not called.";
+  EXPECT_FALSE(end(2).is_gone(NodeId(3))) << "Receiver::gone() was called for a node that runs.";
 }
 
 TEST_P(CommunicatorContract, members_may_be_told_again) {

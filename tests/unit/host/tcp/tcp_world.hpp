@@ -26,6 +26,7 @@ class TcpWorld : public testing::CommunicatorWorld {
     io_.run_one_for(std::chrono::milliseconds(10));
     io_.poll();
   }
+  bool reports_gone() override { return true; }
 
  private:
   virtual TcpOptions options_for(NodeId /*id*/) { return {}; }

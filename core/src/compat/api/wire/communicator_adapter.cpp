@@ -13,6 +13,8 @@ namespace synod::compat {
 namespace {
 
 constexpr std::string_view kCarrierName = "synod.frame";
+// The first messages of a node may come before this one has called it.
+constexpr int kUnreachedMax = 8;
 
 class CommunicatorAdapter final : public CommunicatorWrapper {
  public:
@@ -30,6 +32,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
     CommunicatorWrapper::belong(cluster);
     self_.cluster = cluster;
     uses_notes_ = has_ignored_belong();
+    may_lack_reached_ = false;
   }
   void reach(const std::vector<Member>& members) override {
     listed_.clear();
@@ -53,10 +56,26 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
     std::size_t kept = 0;
     for (Received& each : received) {
       if (!complete(each)) continue;
+      if (may_lack_reached_) watch_reached(each);
       if (&each != &received[kept]) received[kept] = std::move(each);
       ++kept;
     }
     CommunicatorWrapper::receive(received.first(kept));
+  }
+  // The founding can only say that it waits for these nodes. A communicator that reports where it
+  // listens, as the one for TCP does, explains by itself why it does not reach them.
+  void watch_reached(const Received& received) {
+    if (received.reached) may_lack_reached_ = false;
+    if (received.reached || !listed_.contains(received.from) || ++unreached_ < kUnreachedMax)
+      return;
+    may_lack_reached_ = false;
+    if (!status().listens_at.empty()) return;
+    warn(
+        "the messages of node " + to_string(received.from) +
+        " arrive, but this node's communicator has set Received::reached for none, and no cluster "
+        "is founded without it. In a communicator of your own, set it if the sender listens at the "
+        "address that reach() gave, or derive from synod::PacketCommunicator: "
+        "docs/how-to/communicator.md");
   }
   // False for a note whose frame is damaged.
   [[nodiscard]] bool complete(Received& received) const {
@@ -79,6 +98,8 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   Envelope self_;
   std::set<NodeId> listed_;
   bool uses_notes_ = false;
+  bool may_lack_reached_ = true;
+  int unreached_ = 0;  // Messages of listed nodes.
 };
 
 }  // namespace

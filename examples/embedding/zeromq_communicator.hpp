@@ -1,0 +1,62 @@
+// A communicator over ZeroMQ. An address is an endpoint, such as "tcp://10.0.0.1:7101".
+#pragma once
+
+#include <map>
+#include <string>
+#include <thread>
+
+#include <synod/node_options.hpp>
+#include <synod/packet_communicator.hpp>
+#include <zmq.hpp>
+
+namespace board {
+
+// The node pulls from one socket, and pushes into one for each other node.
+class ZeroMqCommunicator final : public synod::PacketCommunicator {
+ public:
+  // Throws if it cannot listen; the node's start then fails with that reason.
+  ZeroMqCommunicator(const synod::Strand& strand, const std::string& address,
+                     const synod::Limits& limits = {})
+      : PacketCommunicator(strand, address, limits) {
+    incoming_.set(zmq::sockopt::maxmsgsize, 2 * static_cast<std::int64_t>(limits.frame_bytes_max));
+    incoming_.bind(address);
+    receiver_ = std::jthread([this] { receive_packets(); });
+  }
+  ~ZeroMqCommunicator() override { context_.shutdown(); }  // This ends the thread.
+
+ private:
+  void send_packet(const std::string& address, std::span<const std::byte> packet) override {
+    const auto [place, is_new] = outgoing_.try_emplace(address, context_, zmq::socket_type::push);
+    zmq::socket_t& socket = place->second;
+    if (is_new) {
+      socket.set(zmq::sockopt::linger, 0);
+      socket.set(zmq::sockopt::immediate, true);  // Keeps nothing for a node that is down.
+      socket.connect(address);
+    }
+    (void)socket.send(zmq::buffer(packet.data(), packet.size()), zmq::send_flags::dontwait);
+  }
+
+  void receive_packets() {
+    for (zmq::message_t packet;;) {
+      if (zmq_msg_recv(packet.handle(), incoming_.handle(), 0) >= 0) {
+        deliver({packet.data<std::byte>(), packet.size()});
+      } else if (zmq_errno() != EINTR) {
+        return;
+      }
+    }
+  }
+
+  zmq::context_t context_;
+  zmq::socket_t incoming_{context_, zmq::socket_type::pull};
+  std::map<std::string, zmq::socket_t> outgoing_;
+  std::jthread receiver_;  // Last, so it is joined before the sockets close.
+};
+
+// Give this to a node in place of synod::tcp(address).
+inline synod::CommunicatorFactory zeromq(const std::string& address) {
+  return [address](const synod::HostContext& host) -> std::unique_ptr<synod::Communicator> {
+    return std::make_unique<ZeroMqCommunicator>(host.strand, address, host.limits);
+  };
+}
+
+}  // namespace board
