@@ -69,7 +69,7 @@ template <class S>
       return std::make_unique<Rehearsal<S>>(options, seed, &newest);
     }
   };
-  return check_seeds(std::move(each), options.seeds, rehearse, where);
+  return check_seeds(std::move(each), options.seeds, rehearse, where, options.shows_progress);
 }
 
 }  // namespace synod::simulation

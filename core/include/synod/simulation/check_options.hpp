@@ -46,6 +46,9 @@ struct CheckOptions {
   std::function<void(std::string_view)> trace = nullptr;
   // Required for a state on disk: makes its database, with all files in the given directory.
   typename DatabaseSourceOf<S>::Type database = nullptr;
+  // Counts the seeds on standard error, unless there is a trace: in a terminal on one line, and
+  // otherwise with a line for each tenth of them.
+  bool shows_progress = true;
 };
 
 }  // namespace synod::simulation

@@ -11,6 +11,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/simulation/diagram.hpp>
 
+#include "simulation/check/check_progress.hpp"
+
 namespace synod::simulation {
 namespace {
 
@@ -49,6 +51,11 @@ std::string replay_command(std::uint64_t seed, const std::source_location& where
   return command;
 }
 
+std::string name_of_check(const std::source_location& where) {
+  const std::string test = test_name_of(where.function_name());
+  return test.empty() ? std::string(where.file_name()) + ":" + std::to_string(where.line()) : test;
+}
+
 // The replay command to print if a failed check in the library aborts the process.
 std::string g_replay;
 
@@ -74,15 +81,17 @@ class SeedLoop {
            const std::source_location& where)
       : options_(std::move(options)), make_observer_(make_observer), where_(where) {}
 
-  CheckResult run(std::uint64_t seeds) {
+  CheckResult run(std::uint64_t seeds, CheckProgress& progress) {
     const std::uint64_t first = options_.seed;
     std::unique_ptr<StateObserver> oldest;
     for (std::uint64_t i = 0; i < seeds && result_.ok(); ++i) {
       options_.seed = first + i;
+      progress.show(i, options_.seed);
       std::unique_ptr<StateObserver> observer = make_observer_(options_.seed);
       play(*observer);
       if (oldest == nullptr) oldest = std::move(observer);
     }
+    progress.end();
     draw_if_asked(result_.ok() ? first : result_.failed_seed);
     if (result_.ok()) replay_much_later(first, oldest.get());
     if (result_.ok() && result_.acknowledged == 0) {
@@ -177,7 +186,8 @@ class SeedLoop {
 }  // namespace
 
 CheckResult check_seeds(SimulationOptions options, std::uint64_t seeds,
-                        const MakeStateObserver& make_observer, const std::source_location& where) {
+                        const MakeStateObserver& make_observer, const std::source_location& where,
+                        bool shows_progress) {
   seeds = number_in("SYNOD_SEEDS").value_or(seeds);
   if (const std::optional<std::uint64_t> only = number_in("SYNOD_SEED")) {
     options.seed = *only;
@@ -189,7 +199,10 @@ CheckResult check_seeds(SimulationOptions options, std::uint64_t seeds,
     }
   }
   const CheckFailuresNameTheSeed names_the_seed;
-  return SeedLoop(std::move(options), make_observer, where).run(seeds);
+  // A trace may go to standard error too.
+  CheckProgress progress(shows_progress && !options.trace ? stderr : nullptr,
+                         is_standard_error_a_terminal(), name_of_check(where), seeds);
+  return SeedLoop(std::move(options), make_observer, where).run(seeds, progress);
 }
 
 CheckResult refused_check(const char* why) {

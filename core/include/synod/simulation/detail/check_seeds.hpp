@@ -33,7 +33,8 @@ using MakeStateObserver = std::function<std::unique_ptr<StateObserver>(std::uint
 // that seed and traces it to standard error; SYNOD_SEEDS=10000 sets the number of seeds.
 [[nodiscard]] CheckResult check_seeds(SimulationOptions options, std::uint64_t seeds,
                                       const MakeStateObserver& make_observer,
-                                      const std::source_location& where);
+                                      const std::source_location& where,
+                                      bool shows_progress = false);
 
 // The result of a check whose options are wrong.
 [[nodiscard]] CheckResult refused_check(const char* why);
