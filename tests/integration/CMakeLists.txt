@@ -34,23 +34,21 @@ if(TARGET synod::delegation)
   add_dependencies(backup_test synod-journal)
 
   # A program that cannot be right does not compile, and the message names the remedy.
-  function(synod_add_refused file messages)
+  function(synod_add_refused file)
     string(REPLACE ".cpp" "" name ${file})
     add_test(NAME integration.${name}
-             COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only
+             COMMAND ${Python3_EXECUTABLE} -B refused_test.py ${file} ${CMAKE_CXX_COMPILER}
                      "-I$<JOIN:$<TARGET_PROPERTY:node_test,INCLUDE_DIRECTORIES>,;-I>"
-                     ${file}
              WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} COMMAND_EXPAND_LISTS)
-    set_tests_properties(integration.${name} PROPERTIES LABELS integration TIMEOUT 300
-      PASS_REGULAR_EXPRESSION "${messages}")
+    set_tests_properties(integration.${name} PROPERTIES LABELS integration TIMEOUT 300)
   endfunction()
-  synod_add_refused(refused.cpp "wrong parameter type.*wrong parameter type")
+  synod_add_refused(refused.cpp)
+  synod_add_refused(refused_states.cpp)
 
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     # It takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
     target_compile_options(node_test PRIVATE -Wno-mismatched-new-delete)
-    synod_add_refused(refused_by_gcc12.cpp
-      "make it a variable first.*make it a variable first.*make it a variable first.*get the executor in a statement.*get the executor in a statement")
+    synod_add_refused(refused_by_gcc12.cpp)
   endif()
 endif()
 

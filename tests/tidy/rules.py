@@ -58,7 +58,7 @@ PUBLIC = {
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
-             " state_source state_voter protobuf_message value_format id_memory old_component own_ids",
+             " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options packet_communicator"
             " posix_file_system"

@@ -182,8 +182,8 @@ class Client {
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
-    refuse_freed_twice<Request, Token, StatusOrValue<typename S::Outcome>>();
-    const typename S::Entry entry(std::forward<Request>(request));
+    refuse_freed_twice<Request, Token, StatusOrValue<OutcomeOf<S>>>();
+    const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, options, std::forward<Token>(token));
   }
   template <class Request, class Token>

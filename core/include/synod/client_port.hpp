@@ -65,15 +65,15 @@ class NodeService final : public ClientService {
     ask(bytes, options, true, std::move(done));
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
-    typename S::Entry entry{};
+    DecodedEntryOf<S> entry{};
     if (std::string wrong = read(bytes, options.needs_version, entry); !wrong.empty()) {
       // Another node may understand it: during an upgrade, for instance.
       return done(append_request::invalid("the entry: " + wrong, options.fate_if_refused()));
     }
-    auto pending = prepare_append<S, typename S::Entry>(
+    auto pending = prepare_append<S, EntryOf<S>>(
         core_, *adapter_, std::move(options),
-        [done = std::move(done)](StatusOrValue<typename S::Outcome> outcome) mutable {
-          if constexpr (std::is_void_v<typename S::Outcome>) {
+        [done = std::move(done)](StatusOrValue<OutcomeOf<S>> outcome) mutable {
+          if constexpr (std::is_void_v<OutcomeOf<S>>) {
             done(outcome.ok() ? encoded(Silence()) : std::move(outcome));
           } else {
             done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
@@ -144,9 +144,12 @@ class NodeService final : public ClientService {
     return needs > versions_of<S>().newest.state ? "" : decode_value(bytes.bytes(), value);
   }
   template <class Value>
-  static absl::StatusOr<Payload> encoded(const Value& value) {
-    Bytes bytes;
-    if (encode_value(value, bytes)) return Payload::copy_of(bytes);
+  static absl::StatusOr<Payload> encoded([[maybe_unused]] const Value& value) {
+    // An Outcome that is not serialisable has got its message already.
+    if constexpr (Serializable<Value> || !std::same_as<Value, OutcomeValue<S>>) {
+      Bytes bytes;
+      if (encode_value(value, bytes)) return Payload::copy_of(bytes);
+    }
     return append_request::happened("the outcome cannot be serialised");
   }
 

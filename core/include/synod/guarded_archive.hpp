@@ -94,6 +94,30 @@ void write_formatted(const T& value, Bytes& out) {
   ValueFormat<T>::read(std::span<const std::byte>(out).subspan(before), copy);
 }
 
+// cereal needs no function for an empty class, or for its own wrappers of a base and a deferred
+// value.
+template <class T>
+concept NeedsNoFunction =
+    std::is_empty_v<T> || std::is_base_of_v<cereal::traits::detail::BaseCastBase, T> ||
+    std::is_base_of_v<cereal::detail::DeferredDataCore, T>;
+template <class T>
+concept CannotBeWritten =
+    !NeedsNoFunction<T> &&
+    cereal::traits::detail::count_output_serializers<T, GuardedOutputArchive>::value == 0;
+template <class T>
+concept CannotBeRead =
+    !NeedsNoFunction<T> &&
+    cereal::traits::detail::count_input_serializers<T, GuardedInputArchive>::value == 0;
+
+// One message for both archives, in place of cereal's.
+template <class T>
+void refuse_value() {
+  static_assert(sizeof(T) == 0,
+                "synod: this type cannot be serialised. For one of the standard's, include its "
+                "header of cereal, such as <cereal/types/string.hpp>; give one of your own a "
+                "serialize(). Shared and weak pointers and long double are not supported");
+}
+
 }  // namespace guarded
 
 // For serialize() of a state, its members and its pieces: the version of the snapshot that
@@ -159,6 +183,8 @@ inline void cereal::OutputArchive<synod::GuardedOutputArchive,
     synod::Bytes bytes;
     synod::guarded::write_formatted(head, bytes);
     self->bytes(bytes);
+  } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
+    synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
     self->processImpl(head);
   }
@@ -261,6 +287,8 @@ inline void cereal::InputArchive<synod::GuardedInputArchive,
   prologue(*self, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
     synod::ValueFormat<std::remove_cvref_t<T>>::read(self->bytes(), head);
+  } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
+    synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
     self->processImpl(head);
   }

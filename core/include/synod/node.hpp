@@ -70,8 +70,8 @@ class Node {
   static_assert(check_state<S>());
 
  public:
-  using Entry = typename S::Entry;
-  using Outcome = typename S::Outcome;
+  using Entry = EntryOf<S>;
+  using Outcome = OutcomeOf<S>;
 
   // The node runs on a strand of its own on `executor`. Before the first entry the state is S().
   template <class Executor>
@@ -240,7 +240,7 @@ class Node {
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
     refuse_freed_twice<Request, Token, StatusOrValue<Outcome>>();
-    const typename S::Entry entry(std::forward<Request>(request));
+    const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, std::move(options), std::forward<Token>(token));
   }
   template <class Request, class Token>

@@ -56,6 +56,7 @@
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
 #include <synod/detail/or_silence.hpp>
+#include <synod/detail/stand_in.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
 #include <synod/state_machine.hpp>
@@ -90,9 +91,6 @@ template <class S>
 concept NamesOutcomeType = requires {
   typename S::Outcome;
 };
-// The value of an outcome: Silence for `void`.
-template <class S>
-using OutcomeValue = OrSilence<typename S::Outcome>;
 template <class S>
 concept HasLocal = requires {
   typename S::Local;
@@ -166,6 +164,26 @@ template <class S>
 concept AppliesEntries = requires {
   typename ApplyReturn<S>;
 };
+
+// A client only writes entries, while a node also reads them.
+template <class S>
+concept HasWritableEntry = Serializable<typename S::Entry> ||
+    cereal::traits::is_output_serializable<typename S::Entry, GuardedOutputArchive>::value;
+template <class S>
+concept HasSoundEntry =
+    Serializable<typename S::Entry> && std::default_initializable<typename S::Entry>;
+
+// The state's Entry and Outcome. A stand-in takes the place of one that check_state() refuses.
+template <class S>
+using EntryOf = typename stand_in::Entry<S, HasWritableEntry<S>>::Type;
+template <class S>
+using DecodedEntryOf = typename stand_in::Entry<S, HasSoundEntry<S>>::Type;
+template <class S>
+using OutcomeOf = typename stand_in::Outcome<S, NamesOutcomeType<S>>::Type;
+// What the library keeps of an outcome: Silence for `void`.
+template <class S>
+using OutcomeValue = OrSilence<OutcomeOf<S>>;
+
 template <class S>
 concept ApplyCanEject = AppliesEntries<S> &&
     std::same_as<ApplyReturn<S>,
@@ -236,8 +254,8 @@ consteval VersionRange versions_of() {
 
 // The value for Entry::tag.
 template <class S>
-[[nodiscard]] StateVersion version_needed_by([[maybe_unused]] const typename S::Entry& entry) {
-  if constexpr (HasVersionOf<S>) return S::version_of(entry);
+[[nodiscard]] StateVersion version_needed_by([[maybe_unused]] const EntryOf<S>& entry) {
+  if constexpr (HasVersionOf<S> && HasWritableEntry<S>) return S::version_of(entry);
   return 0;
 }
 
@@ -314,20 +332,44 @@ concept MentionsOnLoaded = HasLocal<S> && requires {
 };
 
 template <class S>
-concept State = NamesEntryType<S> && NamesOutcomeType<S> && Serializable<typename S::Entry> &&
-    std::default_initializable<typename S::Entry> && std::copyable<OutcomeValue<S>> &&
-    AppliesToOutcome<S> &&(Serializable<S> || OnDisk<S>);
+concept State = NamesEntryType<S> && NamesOutcomeType<S> && HasSoundEntry<S> &&
+    std::copyable<OutcomeValue<S>> && AppliesToOutcome<S> &&(Serializable<S> || OnDisk<S>);
+
+// These two parts of check_state() also concern a client.
+template <class S>
+consteval bool check_entry() {
+  static_assert(NamesEntryType<S>,
+                "synod::State: the type of the entries is missing, `using Entry = …;`");
+  if constexpr (NamesEntryType<S>) {
+    static_assert(std::default_initializable<typename S::Entry>,
+                  "synod::State: Entry needs a default constructor");
+    static_assert(
+        Serializable<typename S::Entry>,
+        "synod::State: Entry needs cereal's serialize(), or save() and load(), unless it is a "
+        "Protobuf message, a synod::Payload or has a synod::ValueFormat. For cereal, include "
+        "<cereal/types/…> for its members. Shared, weak and raw pointers, polymorphic types "
+        "and long double are not supported");
+  }
+  return true;
+}
+template <class S>
+consteval bool check_outcome() {
+  static_assert(NamesOutcomeType<S>,
+                "synod::State: the result type of apply() is missing, `using Outcome = …;`. It may "
+                "be void");
+  return true;
+}
 
 // Sessions need it: the cluster keeps outcomes for retries, and sends them to other processes.
 template <class S>
-concept KeepsOutcomes =
-    Serializable<OutcomeValue<S>> && std::default_initializable<OutcomeValue<S>>;
+concept KeepsOutcomes = NamesOutcomeType<S> && Serializable<OutcomeValue<S>> &&
+    std::default_initializable<OutcomeValue<S>>;
 template <class S>
 consteval bool check_kept_outcomes() {
-  static_assert(KeepsOutcomes<S>,
-                "synod::State: sessions and clients need an Outcome that is serialisable and has a "
-                "default constructor");
-  return KeepsOutcomes<S>;
+  static_assert(KeepsOutcomes<S> || !NamesOutcomeType<S>,
+                "synod::State: sessions, clients and a state on disk need an Outcome that is "
+                "serialisable and has a default constructor");
+  return check_outcome<S>();
 }
 
 // Whether clients in other processes can ask the state (synod/client.hpp).
@@ -344,7 +386,7 @@ concept MentionsQuery = requires {
 template <class S>
 consteval bool check_versions() {
   static_assert(
-      HasVersion<S> == HasVersionOf<S>,
+      HasVersion<S> == HasVersionOf<S> || !NamesEntryType<S>,
       "synod::State: a state with versions needs both `static constexpr synod::StateVersion "
       "kVersion` and `static synod::StateVersion version_of(const Entry&)`");
   static_assert(versions_of<S>().newest.includes(versions_of<S>().oldest),
@@ -361,12 +403,10 @@ consteval bool check_versions() {
 template <class S>
 consteval bool check_disk_state() {
   if constexpr (OnDisk<S>) {
-    static_assert(AppliesEntries<S> && !HasLocal<S>,
+    static_assert((AppliesEntries<S> || !NamesEntryType<S>)&&!HasLocal<S>,
                   "synod::State: a state on disk has no Local, and needs "
                   "`Outcome apply(const synod::ApplyContext&, const Entry&, Database&)`");
-    static_assert(KeepsOutcomes<S>,
-                  "synod::State: a state on disk needs an Outcome that is serialisable and has a "
-                  "default constructor");
+    static_assert(check_kept_outcomes<S>());
     static_assert(!MentionsPieces<S>,
                   "synod::State: the database gives the pieces of a state on disk");
     static_assert(
@@ -385,29 +425,18 @@ consteval bool check_disk_state() {
 // Returns true, or makes the compiler name the missing member.
 template <class S>
 consteval bool check_state() {
-  static_assert(NamesEntryType<S>,
-                "synod::State: the type of the entries is missing, `using Entry = …;`");
-  static_assert(NamesOutcomeType<S>,
-                "synod::State: the result type of apply() is missing, `using Outcome = …;`");
-  if constexpr (NamesEntryType<S> && NamesOutcomeType<S>) {
-    static_assert(std::default_initializable<typename S::Entry>,
-                  "synod::State: Entry needs a default constructor");
-    static_assert(
-        Serializable<typename S::Entry>,
-        "synod::State: Entry needs cereal's serialize(), or save() and load(), unless it is a "
-        "Protobuf message, a synod::Payload or has a synod::ValueFormat. For cereal, include "
-        "<cereal/types/…> for its members. Shared, weak and raw pointers, polymorphic types "
-        "and long double are not supported");
+  if constexpr (check_entry<S>() && check_outcome<S>() && NamesEntryType<S> &&
+                NamesOutcomeType<S>) {
     static_assert(std::copyable<OutcomeValue<S>>, "synod::State: Outcome must be copyable");
     static_assert(
         HasLocal<S> || OnDisk<S> || AppliesEntries<S>,
         "synod::State: `Outcome apply(const synod::ApplyContext&, const Entry&)` is missing");
-    static_assert(!HasLocal<S> || AppliesEntries<S>,
+    static_assert(!HasLocal<S> || OnDisk<S> || AppliesEntries<S>,
                   "synod::State: a state with a Local needs "
                   "`Outcome apply(const synod::ApplyContext&, const Entry&, Local&)`");
-    static_assert(
-        !AppliesEntries<S> || AppliesToOutcome<S>,
-        "synod::State: apply() must return Outcome or std::variant<Outcome, synod::Eject>");
+    static_assert(!AppliesEntries<S> || AppliesToOutcome<S>,
+                  "synod::State: apply() must return Outcome or std::variant<Outcome, "
+                  "synod::Eject>. If it returns nothing, write `using Outcome = void;`");
   }
   static_assert(
       Serializable<S> || OnDisk<S>,
@@ -426,7 +455,7 @@ consteval bool check_state() {
   static_assert(!MentionsSkip<S> || HasSkip<S>,
                 "synod::State: skip() must have the signature `void skip(synod::RoundNum)`");
   static_assert(
-      !MentionsPieces<S> || HasPieces<S>,
+      !MentionsPieces<S> || HasPieces<S> || OnDisk<S>,
       "synod::State: a state in pieces needs a serialisable `Piece`, `void restore(Piece)`, and a "
       "`freeze()` that returns a function like `std::optional<Piece>()`");
   static_assert(!MentionsDigest<S> || HasDigest<S> || DigestsDatabase<S>,
@@ -448,14 +477,14 @@ consteval bool check_state() {
 template <class C, class S>
 concept CommandFor = requires(const C& command, const OutcomeValue<S>& outcome) {
   typename C::Result;
-  { command.entry() } -> std::convertible_to<typename S::Entry>;
+  { command.entry() } -> std::convertible_to<EntryOf<S>>;
   { C::project(outcome) } -> std::convertible_to<typename C::Result>;
 };
 template <class R, class S>
-concept Appendable = std::same_as<R, typename S::Entry> || CommandFor<R, S>;
+concept Appendable = std::same_as<R, EntryOf<S>> || CommandFor<R, S>;
 // Such as one alternative of an entry that is a std::variant.
 template <class R, class S>
 concept ConvertsToEntry =
-    !Appendable<std::remove_cvref_t<R>, S> && std::convertible_to<R, typename S::Entry>;
+    !Appendable<std::remove_cvref_t<R>, S> && std::convertible_to<R, EntryOf<S>>;
 
 }  // namespace synod

@@ -29,9 +29,13 @@ struct StateArguments {
     static_assert(std::is_constructible_v<S, const Values&...>,
                   "synod::State: the state needs a default constructor, or one that takes the "
                   "values of synod::arguments(…) as constants");
-    return [kept = std::make_shared<const std::tuple<Values...>>(std::move(values))] {
-      return std::apply([](const Values&... each) { return std::make_unique<S>(each...); }, *kept);
-    };
+    if constexpr (std::is_constructible_v<S, const Values&...>) {
+      return [kept = std::make_shared<const std::tuple<Values...>>(std::move(values))] {
+        return std::apply([](const Values&... each) { return std::make_unique<S>(each...); },
+                          *kept);
+      };
+    }
+    return nullptr;
   }
 };
 

@@ -55,7 +55,7 @@ SYNOD_OLD_NAMES_END
 template <class S>
 [[nodiscard]] bool needs_label(const EntryId& id,
                                [[maybe_unused]] std::span<const std::byte> bytes) {
-  if (id.is_nil() || !TakesLabels<typename S::Entry>) return false;
+  if (id.is_nil() || !TakesLabels<EntryOf<S>>) return false;
   if (id.goes_by_halves() || is_old<S>()) return true;
   if constexpr (MayBeOld<S>) return serialises_halves<typename S::Entry>(id, bytes);
   return false;

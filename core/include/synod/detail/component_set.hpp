@@ -25,9 +25,11 @@ class ComponentSet {
   explicit ComponentSet(std::tuple<Cs&...> components) {
     static_assert((std::derived_from<Cs, Component> && ...),
                   "synod::State: components() contains something that is not a synod::Component");
-    static_assert(((count_of<Cs...>(Cs::kTag) == 1 && Cs::kTag != 0) && ...),
-                  "synod::State: each component needs a unique kTag other than 0");
-    std::apply([this](auto&... each) { components_ = {&each...}; }, components);
+    if constexpr ((std::derived_from<Cs, Component> && ...)) {
+      static_assert(((count_of<Cs...>(Cs::kTag) == 1 && Cs::kTag != 0) && ...),
+                    "synod::State: each component needs a unique kTag other than 0");
+      std::apply([this](auto&... each) { components_ = {&each...}; }, components);
+    }
   }
 
   // For the adapters of components of release 0.1, which no state owns.

@@ -32,7 +32,7 @@ class DiskMachine;  // synod/detail/disk_machine.hpp
 template <class S>
 struct AppliedEffect {
   ApplyContext context;
-  const typename S::Entry& entry;
+  const DecodedEntryOf<S>& entry;
   const OutcomeValue<S>& outcome;
   const S& state;
 };
@@ -321,7 +321,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     const bool is_own = owns(entry.id.origin);
     if (!is_own && observers_.empty()) return;
     std::optional<Outcome> outcome = decode_outcome(bytes);
-    typename S::Entry typed{};
+    DecodedEntryOf<S> typed{};
     if (!outcome.has_value() || !usable()) return;
     if (!observers_.empty() && !decode_value(entry.payload.bytes(), typed).empty()) return;
     keep({round, entry.id, version_}, is_own, typed, *std::move(outcome));
@@ -343,7 +343,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
 
   // --- For programs of release 0.1 (ADR 56) ---
   const compat::Labeller* old_labeller() const override {
-    return compat::TakesLabels<typename S::Entry> ? this : nullptr;
+    return compat::TakesLabels<DecodedEntryOf<S>> ? this : nullptr;
   }
   bool may_be_old() const override { return compat::MayBeOld<S>; }
   bool needs_label(const Entry& entry) const override {
@@ -361,7 +361,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   std::optional<compat::Unlabelled> unlabelled(const Entry& entry) const override {
     if (entry.kind != EntryKind::kState) return compat::unlabelled_for_component(entry);
-    const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
+    const auto split = compat::labelled<DecodedEntryOf<S>>(entry.payload.bytes());
     if (!split.has_value()) return std::nullopt;
     compat::Unlabelled plain{entry, split->label};
     plain.entry.payload = entry.payload.slice(0, split->payload.size());
@@ -476,7 +476,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return result;
   }
   ApplyResult apply_to_state(const ApplyContext& context, const Entry& entry) {
-    typename S::Entry typed{};
+    DecodedEntryOf<S> typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
     return run(context, typed, {});
@@ -486,10 +486,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
                                            std::string failure) {
     const std::optional<compat::Labelled> split = compat::split_label(entry.payload.bytes());
-    if (!split.has_value() || !compat::TakesLabels<typename S::Entry>) {
+    if (!split.has_value() || !compat::TakesLabels<DecodedEntryOf<S>>) {
       return {true, std::move(failure)};
     }
-    typename S::Entry typed{};
+    DecodedEntryOf<S> typed{};
     failure = decode_value(split->payload, typed);
     if (!failure.empty()) return {true, std::move(failure)};
     if (ids_.admit(context.round, split->label)) return run(context, typed, split->label.id);
@@ -502,7 +502,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return {};
   }
   // `own_id` is nil unless the entry has brought one.
-  ApplyResult run(const ApplyContext& context, const typename S::Entry& entry,
+  ApplyResult run(const ApplyContext& context, const DecodedEntryOf<S>& entry,
                   const compat::OldId& own_id) {
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
@@ -511,18 +511,23 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);
-    const auto apply = [&]() -> decltype(auto) {
-      return call_apply(*state_, shown, entry, local_);
-    };
-    return settle(shown, is_own, entry, call_or_silence(apply));
+    if constexpr (HasSoundEntry<S> && AppliesToOutcome<S>) {
+      const auto apply = [&]() -> decltype(auto) {
+        return call_apply(*state_, shown, entry, local_);
+      };
+      return settle(shown, is_own, entry, call_or_silence(apply));
+    } else {
+      static_assert(check_state<S>());
+      return {};
+    }
   }
   [[nodiscard]] bool owns(const OriginId& origin) const {
     return (origin == own_ && !own_.is_nil()) || streams_.contains(origin);
   }
   template <class Returned>
-  ApplyResult settle(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
+  ApplyResult settle(const ApplyContext& context, bool is_own, const DecodedEntryOf<S>& entry,
                      Returned&& returned) {
-    if constexpr (ApplyCanEject<S> && std::is_void_v<typename S::Outcome>) {
+    if constexpr (ApplyCanEject<S> && std::is_void_v<OutcomeOf<S>>) {
       if (returned.has_value()) return adapter::ejected_by(*returned);
       keep(context, is_own, entry, {});
     } else if constexpr (ApplyCanEject<S>) {
@@ -533,7 +538,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
     return {};
   }
-  void keep(const ApplyContext& context, bool is_own, const typename S::Entry& entry,
+  void keep(const ApplyContext& context, bool is_own, const DecodedEntryOf<S>& entry,
             Outcome outcome) {
     for (const Observer& observer : observers_) {
       // An exception from an observer does not invalidate the state.

@@ -34,9 +34,9 @@ struct ResultOf {
   using Type = typename R::Result;
 };
 template <class R, class S>
-requires std::same_as<R, typename S::Entry>
+requires std::same_as<R, EntryOf<S>>
 struct ResultOf<R, S> {
-  using Type = typename S::Outcome;
+  using Type = OutcomeOf<S>;
 };
 
 [[nodiscard]] inline absl::Status happened(std::string detail) {
@@ -53,20 +53,21 @@ struct ResultOf<R, S> {
 template <class R, class S>
 [[nodiscard]] std::string encode(const R& request, Entry& out,
                                  [[maybe_unused]] EntryId* own_id = nullptr) {
+  if constexpr (!HasWritableEntry<S>) static_assert(check_entry<S>());
   // Appends reuse this buffer. Take it out during use, because the entry's functions may append.
   thread_local Bytes kept;
   constexpr std::size_t kKeptMax = 64u << 10;
   Bytes bytes = std::exchange(kept, {});
   bytes.clear();
-  const auto write = [&](const typename S::Entry& entry) {
+  const auto write = [&](const EntryOf<S>& entry) {
     write_value(entry, bytes);
     out.tag = version_needed_by<S>(entry);
-    if constexpr (HasEntryId<typename S::Entry>) {
+    if constexpr (HasEntryId<EntryOf<S>>) {
       if (own_id != nullptr) *own_id = entry.id();
     }
   };
   std::string failure = adapter::caught("making the entry", [&] {
-    if constexpr (std::same_as<R, typename S::Entry>) {
+    if constexpr (std::same_as<R, EntryOf<S>>) {
       write(request);
     } else {
       write(request.entry());
@@ -99,9 +100,9 @@ namespace append_request {
 template <class R, class S>
 [[nodiscard]] AppendEnding<R, S> project([[maybe_unused]] OutcomeValue<S> outcome) {
   using Result = AppendEnding<R, S>;
-  if constexpr (std::same_as<R, typename S::Entry> && std::is_void_v<AppendResult<R, S>>) {
+  if constexpr (std::same_as<R, EntryOf<S>> && std::is_void_v<AppendResult<R, S>>) {
     return absl::OkStatus();
-  } else if constexpr (std::same_as<R, typename S::Entry>) {
+  } else if constexpr (std::same_as<R, EntryOf<S>>) {
     return Result(std::move(outcome));
   } else if constexpr (std::is_void_v<typename R::Result>) {
     std::string failure = adapter::caught("project()", [&] { R::project(outcome); });

@@ -62,8 +62,10 @@ template <class S>
       return refused_check("CheckOptions::across_nodes is not for a state on disk");
     }
   }
-  const auto rehearse = [&options, &newest](std::uint64_t seed) {
-    if constexpr (OnDisk<S>) {
+  const auto rehearse = [&]([[maybe_unused]] std::uint64_t seed) {
+    if constexpr (!State<S>) {
+      return nullptr;  // CheckOptions has named the mistake.
+    } else if constexpr (OnDisk<S>) {
       return make_disk_rehearsal(disk_check_of(options, newest), seed);
     } else {
       return std::make_unique<Rehearsal<S>>(options, seed, &newest);

@@ -48,7 +48,7 @@ class EntrySource {
   EntrySource() = default;
   template <class F>
   requires(!std::same_as<std::decay_t<F>, EntrySource>) EntrySource(F source) {
-    constexpr bool kFits = std::is_invocable_r_v<typename S::Entry, F&, Prng&>;
+    constexpr bool kFits = std::is_invocable_r_v<EntryOf<S>, F&, Prng&>;
     static_assert(
         kFits,
         "synod::simulation::check: .entries must be callable with `synod::Prng&` and return "
@@ -56,10 +56,10 @@ class EntrySource {
     if constexpr (kFits) source_ = std::move(source);
   }
   explicit operator bool() const { return source_ != nullptr; }
-  [[nodiscard]] typename S::Entry operator()(Prng& prng) const { return source_(prng); }
+  [[nodiscard]] EntryOf<S> operator()(Prng& prng) const { return source_(prng); }
 
  private:
-  std::function<typename S::Entry(Prng&)> source_;
+  std::function<EntryOf<S>(Prng&)> source_;
 };
 
 // An invariant that a state must satisfy after every round: `bool(const S&)`, or a function that

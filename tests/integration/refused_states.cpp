@@ -1,0 +1,121 @@
+// Does not compile: each mistake in a state gives one message, however the state is used.
+#include <memory>
+#include <string>
+
+#include <asio/use_future.hpp>
+
+#include <synod/client.hpp>
+#include <synod/serve.hpp>
+#include <synod/simulation/check.hpp>
+
+using synod::ApplyContext;
+
+struct Sound {
+  using Entry = int;
+  using Outcome = int;
+  int apply(const ApplyContext&, const int&);
+  void serialize(auto& archive) { archive(value); }
+  int value = 0;
+};
+struct Opaque {
+  int value = 0;
+};
+
+struct NoEntry {  // error: the type of the entries is missing
+  using Outcome = int;
+  int apply(const ApplyContext&, const int&);
+  void serialize(auto&) {}
+};
+struct NoOutcome {  // error: the result type of apply() is missing
+  using Entry = int;
+  void apply(const ApplyContext&, const int&);
+  void serialize(auto&) {}
+};
+struct OpaqueEntry : Sound {  // error: Entry needs cereal's serialize()
+  using Entry = Opaque;
+  int apply(const ApplyContext&, const Opaque&);
+};
+struct EntryWithoutDefault : Sound {  // error: Entry needs a default constructor
+  struct Entry {
+    Entry(int);
+    void serialize(auto&) {}
+  };
+  int apply(const ApplyContext&, const Entry&);
+};
+struct NoContext : Sound {  // error: const Entry&)` is missing
+  int apply(const int&);
+};
+struct ReturnsNothing : Sound {  // error: If it returns nothing, write
+  void apply(const ApplyContext&, const int&);
+};
+struct NoSnapshots {  // error: the state needs cereal's serialize()
+  using Entry = int;
+  using Outcome = int;
+  int apply(const ApplyContext&, const int&);
+};
+struct NoHeaderOfCereal : Sound {  // error: such as <cereal/types/string.hpp>
+  void serialize(auto& archive) { archive(text); }
+  std::u32string text;
+};
+struct NoDefault : Sound {  // error: the state needs a default constructor
+  explicit NoDefault(int);
+};
+struct OpaqueOutcome : Sound {  // error: need an Outcome that is serialisable
+  using Outcome = Opaque;
+  Opaque apply(const ApplyContext&, const int&);
+};
+struct NoAnswer : Sound {  // error: a state with a Query needs
+  using Query = int;
+};
+struct OpaqueAnswer : Sound {  // error: this type cannot be serialised
+  using Query = int;
+  Opaque answer(const int&) const;
+};
+struct LocalIsUnused : Sound {  // error: a state with a Local needs
+  using Local = int;
+};
+struct WrongDigest : Sound {  // error: digest() must have the signature
+  std::uint64_t digest();
+};
+struct HalfVersioned : Sound {  // error: a state with versions needs both
+  static constexpr synod::StateVersion kVersion = 1;
+};
+
+// As a program would use it.
+template <class S, class Entry = int>
+void use(const Entry& entry = 1) {
+  asio::io_context io;
+  synod::Node<S> node(io, {}, nullptr, nullptr);
+  synod::Client<S> client(io, {});
+  (void)node.async_append(entry, asio::use_future).get().ok();
+  node.async_read([](const S&) { return 1; }, [](absl::StatusOr<int>) {});
+  client.async_append(entry, [](const auto&) {});
+  (void)synod::serve<S>({});
+}
+template <class S, class Entry = int>
+void simulate(const Entry& entry = 1) {
+  (void)synod::simulation::check<S>({.entries = [entry](synod::Prng&) { return entry; }});
+}
+
+void use_all() {
+  use<NoEntry>();
+  use<NoOutcome>();
+  use<EntryWithoutDefault>();
+  use<NoContext>();
+  use<ReturnsNothing>();
+  use<NoSnapshots>();
+  use<NoHeaderOfCereal>();
+  use<NoDefault>();
+  use<OpaqueOutcome>();
+  use<NoAnswer>();
+  use<OpaqueAnswer>();
+  use<LocalIsUnused>();
+  use<WrongDigest>();
+  use<HalfVersioned>();
+  use<OpaqueEntry>(Opaque());
+  simulate<NoEntry>();
+  simulate<NoOutcome>();
+  simulate<NoContext>();
+  simulate<NoSnapshots>();
+  simulate<OpaqueEntry>(Opaque());
+}
