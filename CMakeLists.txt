@@ -79,6 +79,11 @@ add_subdirectory(core)
 add_subdirectory(decorations)
 add_subdirectory(core/optional)
 add_subdirectory(core/tools)
+# The one target that most programs need. A program takes only the objects that it uses.
+add_library(synod_synod INTERFACE)
+add_library(synod::synod ALIAS synod_synod)
+set_target_properties(synod_synod PROPERTIES EXPORT_NAME synod)
+target_link_libraries(synod_synod INTERFACE synod::serve synod::simulation)
 synod_runs_seldom(synod_settings synod_decoration_settings synod_config synod_groups_config synod-command
                   synod_journal_tool synod_migrate synod_migrate_tool synod_replay_tool)
 if(SYNOD_BENCH)

@@ -19,6 +19,7 @@ if(TARGET synod-calculator)
   list(APPEND installed synod-calculator)
 endif()
 add_custom_target(synod_installed DEPENDS ${installed})
+list(APPEND libraries synod_synod)
 
 # The project's scripts build only what they run, so an installation first builds the rest.
 if(PROJECT_IS_TOP_LEVEL)

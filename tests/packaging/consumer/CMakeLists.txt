@@ -32,6 +32,10 @@ file(CONFIGURE OUTPUT empty.cpp CONTENT "")
 add_executable(consumer-own empty.cpp)
 target_link_libraries(consumer-own PRIVATE own)
 
+add_executable(consumer-one $<TARGET_OBJECTS:parts>)
+target_link_libraries(consumer-one PRIVATE synod::synod $<TARGET_NAME_IF_EXISTS:synod::tls>
+                                           $<TARGET_NAME_IF_EXISTS:synod::monitor>)
+
 if(TARGET synod::shared)
   add_executable(consumer-shared $<TARGET_OBJECTS:parts>)
   target_link_libraries(consumer-shared PRIVATE synod::shared)
@@ -53,4 +57,4 @@ if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
 endif()
 
 add_executable(check check.cpp)
-target_link_libraries(check PRIVATE synod::simulation)
+target_link_libraries(check PRIVATE synod::synod)
