@@ -3,6 +3,9 @@
 
 The comments are plain text, so whatever Doxygen would take for markup is escaped. Every line keeps its number.
 Deprecated and ignored declarations are left out, so that the reference shows only what a new program should use.
+
+The comment at the top, after `// File: name.hpp`, describes the header, and the type of that name unless it has its
+own. One above a declaration or on its line describes that declaration. One before an empty line is a heading.
 """
 import dataclasses
 import itertools

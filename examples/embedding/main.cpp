@@ -95,6 +95,7 @@ void tell_story(const Settings& settings) {
     nodes.post(3, "I am the boss");
     nodes.post(1, "Lunch is at noon");
     nodes.post(1, "Lunch is at noon, and there will be cake");
+    nodes.post(1, "Lunch is at noon");
   }
   std::cout << "all three processes are killed, and start again" << std::endl;
   const Processes nodes(settings);
