@@ -1,81 +1,62 @@
-"""Finds where docs/reference omits a public header, an option or a kind of error, or misstates a default."""
+#!/usr/bin/env python3
+"""Generates headers.md and options.md in docs/reference from the public headers: reference.py
+
+reference_test.py fails if these pages are stale, or if errors.md omits a kind of error.
+"""
+import pathlib
 import re
+import sys
+from typing import Collection, Iterator
 
-OPTIONS = re.compile(r"(?ms)^( *)struct (\w*(?:Options|Limits|Hooks)|Tuning|QuorumPolicy)\b[^;{]*\{$(.*?)^\1\};")
-FIELD = r"(?m)^{}  (?!static |using |friend |return )\w(?:[^=;{{}}(]|\([^=;{{}})]*\))*? (\w+)(?: =\s([^;]*))?;"
-# The enumerators and members that only programs for release 0.1 use. Their page is the one about upgrading.
-DEPRECATED = (r'(?m)^ *(?:k\w+ SYNOD_OLD\("[^"]*"\)[^,]*,'
-              r'|SYNOD_OLD\(\s*"[^"]*"\)[^;{}]*(?:\{\})?;|compat::Ignored.*)')
-# The largest unit in which a value is whole is the one that the page uses.
-TIMES = {"min": 60_000, "s": 1000, "ms": 1}
-SIZES = {"MiB": 1 << 20, "KiB": 1 << 10}
-MILLISECONDS = {"minutes": 60_000, "seconds": 1000, "milliseconds": 1}
+from reference_headers import Header, public_headers
+from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
+from reference_pages import headers_page, options_page, with_targets
+
+PAGES = {"headers.md": headers_page, "options.md": options_page}
 
 
-def public_headers(root):
-    """(name to include, code without comments) of each."""
-    for path in sorted([*root.glob("core/include/**/*.hpp"), *root.glob("decorations/*/include/**/*.hpp")]):
-        name = path.as_posix().rpartition("/include/synod/")[2]
-        if "detail/" not in name and "compat/" not in name:
-            yield name, re.sub(DEPRECATED, "", re.sub(r" *//.*", "", path.read_text(encoding="utf-8")))
-
-
-def in_units(value, units):
-    whole = (f"{value // size} {unit}" for unit, size in units.items() if value and value % size == 0)
-    return next(whole, f"{value:,}")
-
-
-def default_of(name, initializer):
-    """A default as the page gives it; None unless it is a plain number, duration or truth value."""
-    if time := re.fullmatch(r"std::chrono::(minutes|seconds|milliseconds)\((\d+)\)", initializer):
-        return in_units(int(time[2]) * MILLISECONDS[time[1]], TIMES)
-    if number := re.fullmatch(r"([\d']+)[ul]*(?: << (\d+))?", initializer):
-        return in_units(int(number[1].replace("'", "")) << int(number[2] or 0), SIZES if "bytes" in name else {})
-    return {"true": "true", "false": "false", "Duration::zero()": "0"}.get(initializer)
-
-
-def options_in(code):
-    """(name of the struct, {field: default}) of each struct of options. A nested one is named with its class."""
-    for struct in OPTIONS.finditer(code):
-        indent, name, body = struct.groups()
-        outer = re.findall(r"(?m)^(?:class|struct) (\w+)[^;]*?\{", code[:struct.start()])[-1:] if indent else []
-        fields = re.findall(FIELD.format(indent), body)
-        yield "::".join([*outer, name]), {field: default_of(field, initializer) for field, initializer in fields}
-
-
-def rows_in(text):
-    """The second cell of each row of a table, by the name in its first cell."""
-    return dict(re.findall(r"(?m)^\| `([\w./]+)` \| *(.*?) *\|", text))
-
-
-def differences(page, names, rows):
+def differences(page: str, names: Collection[str], rows: Collection[str]) -> Iterator[str]:
     yield from (f"{page} omits {name}" for name in names if name not in rows)
     yield from (f"{page} names {name}, which does not exist" for name in rows if name not in names)
 
 
-def option_complaints(headers, page):
-    sections = dict(re.findall(r"(?ms)^### `([\w:]+)`$(.*?)(?=^#|\Z)", page))
-    structs = dict(struct for code in headers.values() for struct in options_in(code))
-    yield from differences("options.md", structs, sections)
-    for struct in sorted(structs.keys() & sections.keys()):
-        rows = rows_in(sections[struct])
-        yield from differences(f"options.md: {struct}", structs[struct], rows)
-        for field, default in structs[struct].items():
-            if default and rows.get(field, default) != default:
-                yield f"options.md: the default of {struct}::{field} is {default}, not {rows[field]}"
+def obstacles(headers: dict[str, Header]) -> Iterator[str]:
+    """Why the pages cannot be generated."""
+    structs = {struct.name: struct for header in headers.values() for struct in header.structs_of_options()}
+    placed = [name for words in HEADERS.values() for name, _ in with_targets(words)]
+    yield from differences("reference_layout.py", headers, placed)
+    yield from differences("reference_layout.py", structs, " ".join(OPTIONS.values()).split() + DEPRECATED_OPTIONS)
+    yield from (f"{name} has no comment at its top" for name, header in headers.items() if not header.summary())
+    for name in sorted(structs.keys() - DEPRECATED_OPTIONS):
+        fields = structs[name].fields
+        yield from (f"{name}::{field.name} has no comment" for field in fields if not field.comment + field.advice)
 
 
-def complaints(root):
-    def page(name):
+def complaints(root: pathlib.Path) -> Iterator[str]:
+    def page(name: str) -> str:
         return (root / "docs/reference" / name).read_text(encoding="utf-8")
 
-    headers = dict(public_headers(root))
-    yield from differences("headers.md", headers, rows_in(page("headers.md")))
-    yield from option_complaints(headers, page("options.md"))
-    enums = re.findall(r"enum class (?:AppendErrorKind|Fate)\b.*?\}", headers["append.hpp"], re.S)
-    errors = re.findall(r"\bk[A-Z]\w+", "".join(enums)) + re.findall(r"int (kServer\w+) =", headers["serve.hpp"])
-    yield from differences("errors.md", errors, [name for name in rows_in(page("errors.md")) if name[0] == "k"])
+    headers = public_headers(root)
+    yield from list(obstacles(headers)) or (
+        f"{name} is stale: run tests/docs/reference.py" for name, make in PAGES.items() if make(headers) != page(name))
+    enums = "".join(re.findall(r"enum class (?:AppendErrorKind|Fate)\b.*?\}", headers["append.hpp"].code, re.S))
+    errors = re.findall(r"\bk[A-Z]\w+\b(?! SYNOD_OLD)", re.sub(r'"[^"]*"|=\s*k\w+', "", enums))
+    errors += re.findall(r"int (kServer\w+|kWrongSettings) =", "".join(header.code for header in headers.values()))
+    yield from differences("errors.md", errors, re.findall(r"(?m)^\| `(k\w+)` \|", page("errors.md")))
     # Otherwise the generated pages show an absolute path in their #include lines.
     for folder in (path.relative_to(root).as_posix() for path in sorted(root.glob("decorations/*/include"))):
         if folder not in page("Doxyfile").split():
             yield f"Doxyfile: STRIP_FROM_INC_PATH omits {folder}"
+
+
+def generate(root: pathlib.Path) -> list[str]:
+    """Writes the pages, or returns why it cannot."""
+    headers = public_headers(root)
+    found = list(obstacles(headers))
+    for name, make in [] if found else PAGES.items():
+        (root / "docs/reference" / name).write_text(make(headers), encoding="utf-8")
+    return found
+
+
+if __name__ == "__main__":
+    sys.exit("\n".join(generate(pathlib.Path(__file__).resolve().parents[2])) or None)

@@ -14,8 +14,8 @@ namespace synod {
 struct BackupOptions {
   static constexpr std::uint32_t kKeepAll = UINT32_MAX;
 
-  // How many backups of this cluster stay in the directory: those of the highest rounds. At
-  // least 1.
+  // How many backups of this cluster stay in the directory: those of the highest rounds. At least
+  // 1. kKeepAll keeps all.
   std::uint32_t keep = 3;
 };
 

@@ -161,7 +161,7 @@ struct ClientPortOptions {
   // Beyond this, the port closes the connection that has been idle for longest. The port takes at
   // most half of the file descriptors that the process may open: the journal needs some too.
   std::size_t clients_max = 4096;
-  std::uint32_t request_bytes_max = 2u << 20;
+  std::uint32_t request_bytes_max = 2u << 20;  // One request; a longer one fails with kTooLarge.
   // How many requests of one client the node works on at once; it reads no more until one is done.
   std::size_t requests_max = 1024;
   // The size of the requests of all clients that the node works on. Beyond it, the port refuses
@@ -176,6 +176,7 @@ struct ClientPortOptions {
   // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.
   std::size_t large_requests_max = 8;
+  // The time-out of `large_requests_max`.
   Duration large_request_timeout = std::chrono::seconds(5);
 
   // Not null: the node's certificates. The port then serves only users of this cluster, over TLS.

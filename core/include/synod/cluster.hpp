@@ -42,8 +42,8 @@ struct Member {
 // two; they are refused unless together they exceed the whole weight, so that the two phases of one
 // round always share an acceptor.
 struct QuorumPolicy {
-  std::uint64_t phase1 = 0;  // 0: a majority.
-  std::uint64_t phase2 = 0;  // 0: a majority.
+  std::uint64_t phase1 = 0;  // The quorum for promises. 0: a majority.
+  std::uint64_t phase2 = 0;  // The quorum for acceptances. 0: a majority.
 
   // The two sizes, without zeros, if the acceptors weigh `total` together.
   [[nodiscard]] QuorumPolicy sizes(std::uint64_t total) const {

@@ -29,15 +29,15 @@ struct TypeLoss {
 
 // Probabilities are in [0, 1], and apply to each received message.
 struct FaultOptions {
-  double loss = 0;
-  std::vector<TypeLoss> type_losses = {};
-  double duplication = 0;
+  double loss = 0;                         // The probability that a message is lost.
+  std::vector<TypeLoss> type_losses = {};  // Losses that affect only one type of message.
+  double duplication = 0;                  // The probability that a message arrives twice.
   // A reordered message waits up to ten milliseconds longer, so later ones can overtake it.
   double reordering = 0;
   // Each message waits for a time between the two. While 65,536 messages wait, further ones are
   // lost.
   Duration delay_min = Duration::zero();
-  Duration delay_max = Duration::zero();
+  Duration delay_max = Duration::zero();  // The longest delay.
   // Whether the link from node `from` is cut now. Called on the node's strand. Null: none is cut.
   std::function<bool(NodeId from)> is_cut = nullptr;
   // Gets each message that a loss or a cut link drops, on the node's strand. May be null.

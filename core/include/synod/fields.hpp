@@ -184,9 +184,9 @@ class PayloadSource {
 
 // The reader enforces these limits even if the input is long enough.
 struct FieldLimits {
-  std::size_t text_bytes = 256;
-  std::size_t founders = 1024;
-  std::size_t vote_bytes = std::numeric_limits<std::size_t>::max();
+  std::size_t text_bytes = 256;                                         // Of one text.
+  std::size_t founders = 1024;                                          // In one list.
+  std::size_t vote_bytes = std::numeric_limits<std::size_t>::max();     // Of one vote.
   std::size_t vote_sections = std::numeric_limits<std::size_t>::max();  // Of all votes together.
 };
 

@@ -38,12 +38,13 @@ enum class Copies : std::uint8_t {
 };
 
 struct JournalOptions {
-  // The journal's owner: the digest of the cluster's name, and the node. The journal refuses any
-  // other owner's directory.
+  // Required. The journal's owner: the digest of the cluster's name, and the node. The journal
+  // refuses any other owner's directory.
   ClusterId cluster = {};
-  NodeId node = {};
+  NodeId node = {};  // Required. The owner's id.
   // Space reserved at a time; a batch that is larger gets a segment of its own size. At least 4096.
   std::uint64_t segment_bytes = 16u << 20;
+  // By default a copied journal is not trusted, and the node starts with a new memory.
   Copies copies = Copies::kMayBeOld;
   // So many replaced segments may wait to be used again. With 0, the journal deletes them all.
   std::uint32_t spare_segments_max = 8;

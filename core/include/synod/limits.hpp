@@ -29,15 +29,15 @@ struct Limits {
   // Bytes of entries that this node holds but cannot apply yet. The limit applies separately to
   // accepted entries, to those that fill the first gaps below them, and to learned ones.
   std::uint64_t ahead_bytes_max = 128u << 20;
-  // The maximum size of one Propose.
+  // The entries of one proposal.
   std::uint32_t batch_entries_max = 1024;
-  std::uint32_t batch_bytes_max = 256u << 10;
+  std::uint32_t batch_bytes_max = 256u << 10;  // The bytes of one proposal.
   // All pending appends of this node. Further ones fail with kOverloaded.
   std::uint64_t appends_max = 262'144;
-  std::uint64_t appends_bytes_max = 256u << 20;
+  std::uint64_t appends_bytes_max = 256u << 20;  // The bytes of the pending appends.
   // Appends that wait for a round, at the leader. Past it: kOverloaded.
   std::uint64_t queue_entries_max = 65'536;
-  std::uint64_t queue_bytes_max = 64u << 20;
+  std::uint64_t queue_bytes_max = 64u << 20;  // The bytes of the appends that wait for a round.
   // Reads that wait. Past it: kOverloaded.
   std::uint64_t reads_max = 65'536;
   // The node ignores coordination numbers that exceed its own by more than this. Otherwise a single
@@ -47,15 +47,16 @@ struct Limits {
   // Applied entries kept in memory to serve nodes that fetch; a node further behind gets a
   // snapshot.
   std::uint64_t retained_entries_max = 65'536;
-  std::uint64_t retained_bytes_max = 64u << 20;
-  // One answer to a fetch.
+  std::uint64_t retained_bytes_max = 64u << 20;  // The bytes of the retained entries.
+  // The entries of one answer to a fetch.
   std::uint32_t fetch_entries_max = 4096;
-  std::uint32_t fetch_bytes_max = 1u << 20;
-  // One page of a promise.
+  std::uint32_t fetch_bytes_max = 1u << 20;  // The bytes of one answer to a fetch.
+  // The entries of one page of a promise.
   std::uint32_t promise_page_entries_max = 4096;
-  std::uint32_t promise_page_bytes_max = 256u << 10;
-  // The bytes of a snapshot in one message, and in one write to the storage.
+  std::uint32_t promise_page_bytes_max = 256u << 10;  // The bytes of one page of a promise.
+  // The bytes of a snapshot in one message.
   std::uint32_t snapshot_chunk_bytes = 256u << 10;
+  // The part of a snapshot in one write to the storage.
   std::uint32_t snapshot_part_bytes = 2u << 20;
   // The bytes of snapshots that this node sends in a second, to all nodes together. 0: no limit.
   std::uint64_t snapshot_rate_max = 0;
@@ -73,7 +74,7 @@ struct Limits {
 
   // One vote's sections, all together.
   std::uint32_t vote_bytes_max = 4096;
-  std::uint32_t members_max = 64;
+  std::uint32_t members_max = 64;  // The members of a cluster.
 
   SYNOD_OLD("ignored, as snapshots have no limit: remove it")
   std::uint64_t snapshot_bytes_max = 1ull << 30;

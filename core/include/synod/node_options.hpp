@@ -36,7 +36,7 @@ class Tls;           // synod/tls.hpp
 
 SYNOD_OLD_NAMES_BEGIN
 struct NodeOptions {
-  NodeId id = {};            // Not 0.
+  NodeId id = {};            // Required, and not 0.
   std::string cluster = {};  // The cluster's name: not empty, the same on every node.
   // The identity that the cluster got at its founding (NodeStatus::cluster_id). Set it for every
   // later start: the node then joins this cluster or none, even with an empty directory. Without
@@ -46,7 +46,7 @@ struct NodeOptions {
   // replicated state determines the members. The list then gives addresses, and tells a node with
   // an empty directory which cluster is its own. Leave it empty on a node that joins.
   std::vector<Member> members = {};
-  QuorumPolicy policy = {};
+  QuorumPolicy policy = {};  // The quorums at the founding.
   // Set this to found a cluster of one node. Without it, a node whose list names only itself,
   // perhaps by mistake, founds nothing. Remove it once the cluster has grown: if the node then
   // loses its directory, it could found a second cluster.
@@ -63,25 +63,27 @@ struct NodeOptions {
   Duration founding_delay = kDefaultFoundingDelay;
   // Other nodes, with their addresses, that a node with an empty directory asks for its cluster.
   std::vector<Member> peers = {};
-  Limits limits = {};
-  Tuning tuning = {};
+  Limits limits = {};  // On sizes and queues.
+  Tuning tuning = {};  // Time-outs and intervals.
   // Can refuse promises and acceptances. Null: the node gives every vote that is safe.
   std::unique_ptr<Voter> voter = nullptr;
 
   // Not empty: the node copies each snapshot that it takes into this directory, as a backup. It
   // warns if that fails. See docs/how-to/backups.md.
   std::string backup_directory = {};
-  BackupOptions backup = {};
+  BackupOptions backup = {};  // For the backups in `backup_directory`.
 
   // Not empty: the node keeps its latest inputs in memory, at least `recording_bytes` of them. It
   // saves them in this directory on request, and if an error stops it. See docs/how-to/replay.md.
   std::string recording_directory = {};
-  std::uint64_t recording_bytes = 8u << 20;
+  std::uint64_t recording_bytes = 8u << 20;  // See `recording_directory`.
 
   // When the node assumes at its start that its disk may have lost votes.
   Doubt doubt = Doubt::kBadTail;
-  // Use kOnCommand for every start of a cluster that matters: nodes whose volumes are missing then
-  // wait, and do not found a second cluster. Nothing needs to change after the founding.
+  // With kOnCommand, the node takes part in a founding only after `synod found` or async_found() at
+  // a founder. Use kOnCommand for every start of a cluster that matters: nodes whose volumes are
+  // missing then wait, and do not found a second cluster. Nothing needs to change after the
+  // founding.
   Found found = Found::kAutomatically;
 
   // Gets the records that the node writes by itself: of backups, and of warnings while it has no

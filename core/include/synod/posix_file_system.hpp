@@ -21,7 +21,8 @@ struct PosixOptions {
 
   // The file system takes this path if it works, and otherwise the next slower one.
   WritePath fastest = WritePath::kIoUring;
-  Watch watch = nullptr;  // Without it, the file system does not use io_uring.
+  // Tells the file system when a descriptor is readable. Without it, there is no io_uring.
+  Watch watch = nullptr;
 };
 
 // Call it on the node's thread. It calls `post` on its own thread, and `post` must pass the work to

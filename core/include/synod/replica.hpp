@@ -37,11 +37,12 @@
 
 namespace synod {
 
+// A Node fills it in from its own options.
 struct ReplicaOptions : Tuning {
-  // Of the cluster's name: ClusterId::of().
+  // Required. Of the cluster's name: ClusterId::of().
   ClusterId cluster;
-  NodeId id;
-  Incarnation incarnation;
+  NodeId id;                // Required.
+  Incarnation incarnation;  // Required. The identity of the node's durable state.
   // The initial members and their policy: for the founding, and to find peers before that. Empty
   // for a node that joins.
   Cluster founders;
@@ -49,14 +50,14 @@ struct ReplicaOptions : Tuning {
   std::vector<NodeId> peers;
   // NodeOptions describes these four.
   ClusterId cluster_id;
-  bool found_alone = false;
-  bool found_by_quorum = false;
-  Duration founding_delay = kDefaultFoundingDelay;
+  bool found_alone = false;                         // As in NodeOptions.
+  bool found_by_quorum = false;                     // As in NodeOptions.
+  Duration founding_delay = kDefaultFoundingDelay;  // As in NodeOptions.
   // For jitter, ids and nonces. Requires: a different seed at each node, and at each start.
   std::uint64_t seed = 1;
-  Limits limits = {};
+  Limits limits = {};                 // As in NodeOptions.
   std::uint64_t recording_bytes = 0;  // As in NodeOptions; 0: the replica records nothing.
-  Doubt doubt = Doubt::kBadTail;
+  Doubt doubt = Doubt::kBadTail;      // As in NodeOptions.
   // By `doubt`, and by what the storage found. The replica then starts with a new incarnation.
   bool may_have_forgotten = false;
   // Whether the host follows Replica::incarnation() if it changes later. If not, a replica that
@@ -174,11 +175,11 @@ struct Demand {
 // Replaces these members of the replica's Limits. What it holds beyond them it keeps until it may
 // let it go.
 struct MemoryLimits {
-  std::uint64_t retained_bytes_max = 0;
-  std::uint64_t ahead_bytes_max = 0;
-  std::uint64_t window_bytes_max = 0;
-  std::uint64_t queue_bytes_max = 0;
-  std::uint64_t backlog_bytes_max = 0;
+  std::uint64_t retained_bytes_max = 0;  // For applied entries.
+  std::uint64_t ahead_bytes_max = 0;     // For acceptances behind a gap.
+  std::uint64_t window_bytes_max = 0;    // For proposals in flight.
+  std::uint64_t queue_bytes_max = 0;     // For entries that wait for a round.
+  std::uint64_t backlog_bytes_max = 0;   // For the entries that a lagging member still needs.
 };
 
 struct InputKinds {

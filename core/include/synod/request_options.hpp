@@ -72,6 +72,7 @@ struct AppendOptions {
 
   // The rounds in which the entry may be placed. A range of one round asks for exactly this one.
   RoundRange rounds = {};
+  // Whether the node may take the lead for the entry: see Importance.
   Importance importance = Importance::kGainLeadership;
   // Counted from when the node begins with the append. Zero: Tuning::append_timeout.
   Duration timeout = Duration::zero();
@@ -117,6 +118,7 @@ inline constexpr Consistency kByLease = Consistency::kByLease;
 struct ReadOptions {
   ReadOptions(Consistency how = kLinearizable) : consistency(how) {}  // NOLINT: meant to convert.
 
+  // By default the read sees everything that was acknowledged before it began: see Consistency.
   Consistency consistency;
   Duration timeout = Duration::zero();  // Zero: Tuning::append_timeout.
   // The read fails with kInvalid unless the cluster has this version of the state. While this node

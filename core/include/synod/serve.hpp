@@ -39,8 +39,8 @@ inline constexpr int kServerFailed = 1;   // An error stopped the node, or its s
 inline constexpr int kServerCannotStart = 3;
 
 struct ServeOptions {
-  NodeOptions node = {};
-  // The "host:port" for clients. It opens when the node has loaded its storage.
+  NodeOptions node = {};  // Required.
+  // Required. The "host:port" for clients. It opens when the node has loaded its storage.
   std::string clients = {};
   // For the journal. Required unless `storage` is set.
   std::string directory = {};
@@ -54,10 +54,10 @@ struct ServeOptions {
   CommunicatorFactory communicator = nullptr;
   // Null: a journal in `directory`.
   StorageFactory storage = nullptr;
-  DecorationList decorations = recommended_decorations();
-  ClientPortOptions client_port = {};
+  DecorationList decorations = recommended_decorations();  // The node's decorations.
+  ClientPortOptions client_port = {};                      // For the port at `clients`.
   // Gets each line of the log, on the node's thread, so it must not block. Null: the lines go to
-  // the log of the process (synod/log.hpp).
+  // the log of the process (synod/log.hpp). It does not get the lines about backups.
   std::function<void(const std::string& line)> log = nullptr;
   // False: the log has neither the node's events nor the error that stopped it. For a program that
   // words these itself, with Node::on_event() and ServeHooks::before_stop.

@@ -39,7 +39,8 @@ struct SqliteOptions {
   std::function<void(sqlite3*)> configure = nullptr;
 };
 
-// Bounds for a query that the program did not write. They stop mistakes, not attacks.
+// Bounds for View::table(), for a query that the program did not write. They stop mistakes, not
+// attacks.
 struct SqlLimits {
   // Beyond this, the query throws SQLITE_INTERRUPT. SQLite looks at the clock only between rows.
   std::chrono::milliseconds time_max = std::chrono::seconds(1);

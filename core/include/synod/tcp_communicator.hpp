@@ -31,7 +31,7 @@ struct TcpOptions {
   // The size of each peer's send queue. Past either limit the node drops the oldest frames. A
   // single frame that is larger may still wait alone.
   std::uint64_t queue_bytes_max = 32u << 20;
-  std::uint32_t queue_frames_max = 65'536;
+  std::uint32_t queue_frames_max = 65'536;  // The same, in frames.
   // Accepted connections whose handshake is not complete. Past this limit the node closes the
   // oldest one from the host with the most unfinished handshakes.
   std::uint32_t handshakes_max = 64;
@@ -41,27 +41,29 @@ struct TcpOptions {
   // The total memory for guests' read buffers and unsent answers. Past it the node closes the
   // connection that holds most. Values below twice frame_bytes_max are raised to that.
   std::uint64_t guest_bytes_max = 16u << 20;
-  // A machine that is off does not answer. The node then tries the next address.
+  // A machine that is off does not answer. The node then tries the next address. It waits as long
+  // for the lookup of its own name.
   Duration connect_timeout = std::chrono::seconds(1);
   // From the connection to the end of the handshake.
   Duration handshake_timeout = std::chrono::seconds(5);
   // The pause before dialling again is random, up to a bound that doubles with each failure from
   // `redial_min` to `redial_max`. A completed handshake resets the bound.
   Duration redial_min = std::chrono::milliseconds(50);
-  Duration redial_max = std::chrono::seconds(1);
+  Duration redial_max = std::chrono::seconds(1);  // The highest bound of that pause.
   // If two processes run with one memory, neither is connected until one of them has not called for
   // twice this time.
   Duration stranger_redial = std::chrono::seconds(10);
   // The node closes a connection if sent data stays unacknowledged for this long.
   Duration unacknowledged_max = std::chrono::seconds(10);
-  // The size of one read, unless a longer frame is arriving.
+  // The size of one read, unless a longer frame is arriving. A flood of notes raises it up to 16
+  // times.
   std::uint32_t read_bytes = 64u << 10;
   // Seeds the random pauses before dialling; 0: the system supplies a seed.
   std::uint64_t seed = 0;
   // Not null: all connections use TLS. The certificate must name this node.
   std::shared_ptr<Tls> tls = nullptr;
-  // Where the node listens, if that is not the address at which the others dial it: "host:port",
-  // or ":port" for all interfaces.
+  // Where the node listens, if that is not the address at which the others dial it: "host:port", or
+  // ":port" for all IPv4 interfaces.
   std::string listen = {};
 };
 

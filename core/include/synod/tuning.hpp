@@ -22,7 +22,8 @@ enum class Found : std::uint8_t {
 
 // Nodes may have different values, except that all founders need the same `origins_max`.
 struct Tuning {
-  // The time-out of an append or a read whose own options have none.
+  // The time-out of an append or a read whose own options have none, and of a command to found the
+  // cluster.
   Duration append_timeout = std::chrono::seconds(10);
   // The node takes and saves a snapshot after this many appended bytes, or after half the size of
   // its last snapshot if that is more. 0: only when another node or the caller asks for one.
@@ -52,7 +53,9 @@ struct Tuning {
   // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
   // they do not hear it for about this long. The leader sends four beats in this time.
   Duration quorum_timeout = std::chrono::milliseconds(1000);
-  // How long the node may delay writing records that no vote depends on, such as commits.
+  // How long the node may delay writing records that no vote depends on, such as commits. The stub
+  // of a state on disk waits three times as long. With `rests`, the commit of ordinary entries
+  // waits 50 times as long.
   Duration lazy_after = std::chrono::milliseconds(100);
   // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
   // be more than 10% off in speed (docs/decorations/master_leases.md).

@@ -13,9 +13,9 @@
 namespace synod::groups {
 
 struct HostOptions {
-  // Those of group 0: this machine's id, the cluster's name, and the founders or peers with their
-  // addresses. The other groups start from its `limits`, `tuning`, `doubt`, `write_path` and `log`,
-  // so `log` may run on several threads at once. `tuning.rests` is ignored.
+  // Required. Those of group 0: this machine's id, the cluster's name, and the founders or peers
+  // with their addresses. The other groups start from its `limits`, `tuning`, `doubt`, `write_path`
+  // and `log`, so `log` may run on several threads at once. `tuning.rests` is ignored.
   NodeOptions machines = {};
   // No creation or move through this host gives a machine more groups.
   std::uint64_t groups_max = 16'384;

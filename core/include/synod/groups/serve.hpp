@@ -57,10 +57,11 @@ template <class S>
 
 // What groups::serve() is given.
 struct GroupServeOptions {
-  // The same on all machines, with each name once.
+  // The kinds of groups that this program runs, from groups::kind(): the same on all machines, with
+  // each name once.
   std::vector<GroupKind> kinds = {};
-  // As for synod::serve(). `node` and `decorations` are those of group 0, whose members are the
-  // machines. `directory` holds all groups. Instead of `storage`, set `storages`.
+  // Required. As for synod::serve(). `node` and `decorations` are those of group 0, whose members
+  // are the machines. `directory` holds all groups. Instead of `storage`, set `storages`.
   ServeOptions server = {};
   // Leave its `machines` as it is: `server.node` takes its place.
   HostOptions host = {};
@@ -68,11 +69,12 @@ struct GroupServeOptions {
   std::uint32_t threads = 0;
   // As in GroupPortOptions.
   std::string advertise = {};
-  // Likewise.
+  // As in GroupPortOptions.
   bool clients_change_groups = false;
   // Null: shared_journal(server.directory).
   std::unique_ptr<GroupStorages> storages = nullptr;
-  // Takes the place of `server.shutdown_max` while that has its default, which is for one node.
+  // Takes the place of `server.shutdown_max` while that has its default, which is for one node. The
+  // setting `shutdown_max` overrides both.
   std::chrono::seconds shutdown_max = std::chrono::seconds(60);
 
   // The limit that applies.

@@ -28,9 +28,11 @@ class SharedLog;
 
 // Where a SharedJournal lies, and how it stores.
 struct SharedJournalOptions {
-  // The owner is the machine. A one-group journal and a shared one refuse each other's directory.
+  // Required. The owner is the machine. A one-group journal and a shared one refuse each other's
+  // directory.
   JournalOptions journal = {};
-  // Names the journal if load() finds none that is intact. Draw it at random for each start; not 0.
+  // Required. Names the journal if load() finds none that is intact. Draw it at random for each
+  // start; not 0.
   Incarnation incarnation = {};
   // A snapshot up to this size lies among the records, and in memory. A larger one gets a file.
   std::uint64_t small_snapshot_bytes_max = 16u << 10;

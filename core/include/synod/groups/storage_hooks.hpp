@@ -18,6 +18,7 @@ struct LogRecord;  // synod/log.hpp
 
 namespace synod::groups {
 
+// A host gives them to its GroupStorages; only a class of your own needs them.
 // The storages call these functions on the strand of group 0. Each may be null. Only `on_failure`
 // may destroy the storages.
 struct StorageHooks {

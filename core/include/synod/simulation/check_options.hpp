@@ -21,26 +21,28 @@ template <class S>
 struct CheckOptions {
   static_assert(check_state<S>());
 
-  std::uint64_t nodes = 3;
-  std::uint64_t seeds = 100;     // first_seed, first_seed + 1, …
+  std::uint64_t nodes = 3;       // Of each cluster.
+  std::uint64_t seeds = 100;     // How many seeds to play: first_seed, first_seed + 1, …
   std::uint64_t appends = 200;   // In each seed.
-  Faults faults = everything();  // Each seed draws some of them …
-  bool exactly = false;          // … or takes them all.
-  std::uint64_t first_seed = 1;
+  Faults faults = everything();  // The classes of faults. Each seed draws some of them.
+  bool exactly = false;          // Each seed takes all of `faults`.
+  std::uint64_t first_seed = 1;  // The first of the consecutive seeds.
 
-  EntrySource<S> entries = {};       // Entry(Prng&): what clients append.
-  StateRule<S> invariant = {};       // Of one state, after every round.
-  ClusterRule<S> across_nodes = {};  // Of the states of all nodes.
+  EntrySource<S> entries = {};       // Required. Entry(Prng&): what clients append.
+  StateRule<S> invariant = {};       // A rule for one state, after every round.
+  ClusterRule<S> across_nodes = {};  // A rule for the states of all nodes.
   StateReading<S> read = {};         // What clients read, at every node.
 
-  // Called at each start of a node. Null: a default state, no decorations, a voter that agrees.
-  // Voters must not refuse an entry for ever: appends must complete once the faults end.
-  // A state without a default constructor needs `state`, which then also runs for each snapshot.
+  // Called at each start of a node. Null: a default state. A state without a default constructor
+  // needs it; it then also runs for each snapshot.
   std::function<std::unique_ptr<S>()> state = nullptr;
+  // Called at each start of a node. Null: none.
   std::function<std::vector<std::unique_ptr<Decoration>>(NodeId)> decorations = nullptr;
+  // Called at each start of a node. Null: a voter that agrees. Voters must not refuse an entry for
+  // ever: appends must complete once the faults end.
   std::function<std::unique_ptr<Voter>(NodeId)> voter = nullptr;
 
-  QuorumPolicy policy = {};
+  QuorumPolicy policy = {};     // The quorums.
   ReplicaOptions replica = {};  // As in SimulationOptions.
   // Gets the events of every seed, line by line.
   std::function<void(std::string_view)> trace = nullptr;

@@ -31,14 +31,14 @@
 namespace synod::simulation {
 
 struct SimulationOptions {
-  std::uint64_t seed = 1;
+  std::uint64_t seed = 1;         // Determines the whole run.
   std::uint64_t nodes = 3;        // Their ids are 1, 2, …; at most 60.
   std::uint64_t entries = 500;    // Appends before the cluster is healed.
   std::uint64_t concurrency = 8;  // Of the built-in state machine.
   // Which fault classes may strike; without `exactly`, the seed draws some of them.
   Faults faults = Faults::everything();
-  bool exactly = false;
-  QuorumPolicy policy = {};
+  bool exactly = false;      // The run takes all of `faults`.
+  QuorumPolicy policy = {};  // The quorums.
   // The settings of every node; id, founders and seed are filled in. With `found_by_quorum`, the
   // `nodes` only accept, two more nodes only propose, and another one only learns.
   ReplicaOptions replica = {};
@@ -46,9 +46,11 @@ struct SimulationOptions {
   // in `replica`.
   std::uint64_t snapshot_every_bytes = 16u << 10;
 
-  // Called for each start of each node; null: a ListState, no decoration, a voter that agrees.
+  // Called for each start of each node. Null: a ListState.
   std::function<std::unique_ptr<StateMachine>()> state;
+  // Called for each start of each node. Null: none.
   std::function<std::vector<std::unique_ptr<Decoration>>(NodeId)> decorations;
+  // Called for each start of each node. Null: a voter that agrees.
   std::function<std::unique_ptr<Voter>(NodeId)> voter;
   // Those of the built-in state machine; null: none.
   std::function<std::vector<std::unique_ptr<Component>>()> components;

@@ -20,7 +20,7 @@
 namespace synod::simulation {
 
 struct DiagramOptions {
-  std::string title;
+  std::string title;          // Of the page.
   std::string subtitle = {};  // For example, the command that plays the run again.
   // The lanes, from left to right. A node that is not listed gets its lane when it starts.
   std::vector<NodeId> nodes;
@@ -28,7 +28,7 @@ struct DiagramOptions {
   std::function<std::string(NodeId)> name = nullptr;
   // The period to draw. Earlier moments only determine each node's initial condition.
   Timestamp from = Timestamp();
-  Timestamp until = Timestamp::max();
+  Timestamp until = Timestamp::max();  // The end of the period to draw.
   // If there are more moments than this, only the last ones are drawn, and the page says so.
   std::size_t moments_max = 200'000;
 };

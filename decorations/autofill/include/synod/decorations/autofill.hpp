@@ -18,7 +18,7 @@ class Autofill final : public Decoration {
   struct Options {
     // The decoration ignores younger gaps, because messages in flight may close them.
     Duration delay = std::chrono::milliseconds(50);
-    std::uint64_t batch_rounds = 64;
+    std::uint64_t batch_rounds = 64;  // The missing rounds that the decoration works on at once.
     // The pause before the first repeat of a batch. It doubles with each repeat, up to 32 times
     // this.
     Duration retry_after = std::chrono::milliseconds(200);

@@ -21,8 +21,10 @@ class CatchUp final : public Decoration {
     // The maximum size of one fetch. Keep both at about half of Limits::fetch_entries_max and
     // fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
     std::uint64_t range_rounds = 2048;
-    std::uint64_t range_bytes = 512u << 10;  // Estimated from the latest entries.
-    std::uint32_t in_flight_max = 4;         // Fetches without an answer; one for each peer.
+    // The bytes of one fetch, as estimated from the latest entries. Keep it at about half of
+    // Limits::fetch_bytes_max.
+    std::uint64_t range_bytes = 512u << 10;
+    std::uint32_t in_flight_max = 4;  // Fetches without an answer; one for each peer.
     // After this time without an answer, the decoration asks another peer.
     Duration timeout = std::chrono::milliseconds(500);
 

@@ -1,0 +1,118 @@
+"""Makes the text of docs/reference/headers.md and options.md."""
+import re
+from typing import Iterable, Iterator
+
+from reference_headers import Field, Header, Struct
+from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
+
+GENERATED = "<!-- Generated from the headers' comments. Edit these, and run tests/docs/reference.py. -->"
+HEADERS_INTRODUCTION = """\
+Include a header as `<synod/NAME>`, and link its target. A target brings those that it needs: `synod::serve` is
+enough for a server with the recommended decorations, `synod::client` for a client, and `synod::synod` for both and
+the simulator. `synod::shared` is the same as one shared library, with all other parts but the databases. The
+headers in `testing/` also need `GTest::gtest`. Headers in folders called `detail` or `compat` are not part of the
+API."""
+OLD_NAMES_INTRODUCTION = """\
+New programs need none of these. The compiler warns at each use, or refuses those that are marked as removed. Where a
+function has several overloads, only the one that warns is meant. The
+[deprecated options](options.md#deprecated-and-ignored-options) have a table of their own."""
+OPTIONS_INTRODUCTION = """\
+Every field of every struct of options, with its default. A server can take them from
+[flags and a file](../how-to/deploy.md)."""
+# The largest unit in which a value is whole is the one that the page uses.
+TIMES = {"min": 60_000, "s": 1000, "ms": 1}
+SIZES = {"MiB": 1 << 20, "KiB": 1 << 10}
+MILLISECONDS = {"minutes": 60_000, "seconds": 1000, "milliseconds": 1}
+WORDS = {"true": "true", "false": "false", "nullptr": "null", "std::nullopt": "none", "Duration::zero()": "0",
+         "Duration::max()": "no limit", "Timestamp::max()": "no limit",
+         "std::numeric_limits<std::size_t>::max()": "no limit"}
+
+
+def markdown(comment: str) -> str:
+    """A comment as it reads in a table. Only the users' pages that it names become links."""
+    def plain(text: str) -> str:
+        text = re.sub(r"[*\\]", r"\\\g<0>", text).replace("<", "&lt;")
+        text = re.sub(r"\bdocs/((?:how-to|reference)/[\w.-]+\.md)", r"[\1](../\1)", text)
+        return re.sub(r"\bdocs/[\w/.-]+\.md", r"`\g<0>`", text)
+
+    parts = re.split(r"(`[^`]*`)", comment)
+    return "".join(part if number % 2 else plain(part) for number, part in enumerate(parts)).replace("|", r"\|")
+
+
+def table(columns: str, rows: Iterable[Iterable[str]]) -> str:
+    names = columns.split(", ")
+    lines = [f"| {' | '.join(names)} |", "|---" * len(names) + "|"]
+    return "\n".join(lines + [f"| {' | '.join(row)} |" for row in rows])
+
+
+def page(title: str, parts: Iterable[str]) -> str:
+    return "\n\n".join([f"# {title}", GENERATED, *parts]) + "\n"
+
+
+def with_targets(words: str) -> Iterator[tuple[str, str]]:
+    """(header, target) for a section of HEADERS."""
+    target = ""
+    for word in words.split():
+        if word.endswith(":"):
+            target = "synod::" + word[:-1]
+        else:
+            yield word + ".hpp", target
+
+
+def headers_page(headers: dict[str, Header]) -> str:
+    parts = [HEADERS_INTRODUCTION]
+    for title, words in HEADERS.items():
+        rows = ((f"`{name}`", f"`{target}`", markdown(headers[name].summary())) for name, target in with_targets(words))
+        parts += [f"## {title}", table("header, target, content", rows)]
+    options = {struct.name for header in headers.values() for struct in header.structs_of_options()}
+    old = ((f"`{old.name}`", f"`{old.header}`", ("" if old.compiles else "Removed: ") + markdown(old.advice))
+           for header in headers.values() for old in header.old_names()
+           if old.name.rpartition("::")[0] not in options or old.name.endswith(")") or not old.compiles)
+    parts += ["## Deprecated names", OLD_NAMES_INTRODUCTION, table("name, header, advice", dict.fromkeys(old))]
+    return page("The public headers", parts)
+
+
+def in_units(value: int, units: dict[str, int]) -> str:
+    whole = (f"{value // size:,} {unit}" for unit, size in units.items() if value and value % size == 0)
+    return next(whole, f"{value:,}")
+
+
+def link_to(struct: str) -> str:
+    return f"[`{struct}`](#{struct.replace(':', '').lower()})"
+
+
+def default_of(field: Field, structs: dict[str, Struct], constants: dict[str, str]) -> str:
+    value = constants.get(field.initializer, field.initializer)
+    if time := re.fullmatch(r"std::chrono::(minutes|seconds|milliseconds)\((\d+)\)", value):
+        return in_units(int(time[2]) * MILLISECONDS[time[1]], TIMES)
+    if number := re.fullmatch(r"(?:std::\w+\{)?([\d']+)[ul]*\}?(?: << (\d+))?", value):
+        return in_units(int(number[1].replace("'", "")) << int(number[2] or 0), SIZES if "bytes" in field.name else {})
+    if value not in ("", "{}"):
+        return WORDS.get(value, f"`{value}`")
+    if field.type in structs:
+        return link_to(field.type)
+    if field.type.startswith(("std::function", "std::shared_ptr", "std::unique_ptr")):
+        return "null"
+    return "empty" if field.type.startswith(("std::string", "std::vector", "std::map")) else "none"
+
+
+def options_page(headers: dict[str, Header]) -> str:
+    structs = {struct.name: struct for header in headers.values() for struct in header.structs_of_options()}
+    code = "".join(header.code for header in headers.values())
+    constants = dict(re.findall(r"(?m)^inline constexpr \w+ (k\w+) = ([^;]*);", code))
+    parts = [OPTIONS_INTRODUCTION]
+    for title, names in OPTIONS.items():
+        parts.append(f"## {title}")
+        for struct in map(structs.__getitem__, names.split()):
+            inherits = f"It also has the fields of {link_to(struct.base)}." if struct.base else ""
+            about = filter(None, [f"In `<synod/{struct.header}>`.", markdown(struct.comment), inherits])
+            rows = ((f"`{field.name}`", default_of(field, structs, constants), markdown(field.comment))
+                    for field in struct.fields if not field.advice)
+            parts += [f"### `{struct.name}`", " ".join(about), table("field, default, meaning", rows)]
+    old = [(f"`{struct.name}::{field.name}`", markdown(field.advice))
+           for struct in structs.values() for field in struct.fields if field.advice]
+    old += [(f"`{name}`", markdown(structs[name].comment)) for name in DEPRECATED_OPTIONS]
+    parts += ["## Deprecated and ignored options",
+              "New programs need none of these. One that is not ignored, and differs from its default, overrides its "
+              "replacement.", table("option, advice", old)]
+    return page("Options", parts)
