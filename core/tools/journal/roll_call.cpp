@@ -54,6 +54,10 @@ bool RollCall::has_quorums(Output& output) const {
     genesis.members = {*genesis.survivor};
     genesis.policy = {};
   }
+  if (genesis.members.empty()) {
+    output.print_line("- No intact journal, snapshot or backup names the members.");
+    return false;
+  }
   std::vector<Cluster> clusters;
   for (const auto& change : head_.membership.clusters) add_once(clusters, change.cluster);
   if (clusters.empty()) clusters.push_back(genesis.cluster());

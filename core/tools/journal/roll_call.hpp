@@ -21,7 +21,7 @@ class RollCall {
            const journal_format::Scan& scan);
 
   // Whether they are a quorum of every set of members that they know of since the newest snapshot.
-  // If not, it says which nodes do not count. Requires: some source names the founders.
+  // If not, it says which nodes do not count.
   [[nodiscard]] bool has_quorums(Output& output) const;
   // The directories whose files are not those that their node wrote.
   [[nodiscard]] const std::vector<std::string>& copies() const { return copies_; }

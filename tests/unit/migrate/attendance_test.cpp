@@ -96,6 +96,7 @@ TEST(Attendance, ASuccessorIsUnsureUntilItHasRecordedItsOwnAdmission) {
   EXPECT_EQ(quorum({successor}, false, true), Quorum::kAll);
   EXPECT_EQ(quorum({successor}, true, true), Quorum::kAll);
   EXPECT_EQ(quorum({admission, successor}, true, false), Quorum::kMissing);
+  EXPECT_EQ(quorum({admission, successor, admission, successor}, true, false), Quorum::kMissing);
   EXPECT_EQ(quorum({successor, admission}, true, false), Quorum::kAssumed);
   EXPECT_EQ(quorum({}, true, true), Quorum::kAssumed);  // An earlier copy counts for nothing.
 }

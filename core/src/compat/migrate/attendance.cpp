@@ -33,10 +33,11 @@ void Attendance::add(NodeId node, Incarnation incarnation, std::span<const Recor
     if (std::holds_alternative<AdmissionRecord>(record))
       memory.has_admission = memory.had_admission = true;
     const auto* const successor = std::get_if<SuccessorRecord>(&record);
-    if (successor != nullptr && successor->incarnation != incarnation) {
+    if (successor == nullptr) continue;
+    // A checkpoint repeats this record, after the admission of the incarnation before.
+    memory.has_admission = false;
+    if (successor->incarnation != incarnation)
       memory.earlier.push_back(std::exchange(incarnation, successor->incarnation));
-      memory.has_admission = false;
-    }
   }
   // Of two copies of one journal, the one with the higher promise is the later one.
   const auto [known, is_new] = memories_.try_emplace({node, incarnation}, memory);

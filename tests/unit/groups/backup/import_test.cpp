@@ -97,6 +97,13 @@ TEST_F(HostImport, AJournalThatMayHaveLostItsEndNeedsAVoteToSpare) {
   EXPECT_TRUE(tool_says(import_of({first, path(8, "old"), path(9, "old")}, "5"), 0, "group 5"));
 }
 
+TEST_F(HostImport, ADamagedJournalAloneIsNoQuorum) {
+  run_old_cluster();
+  stop(1);
+  std::fstream(path(7, "old/segment-0000000000000001")).seekp(200) << "some damage";
+  EXPECT_TRUE(tool_says(import_of({path(7, "old")}, "5"), 1, "no quorum"));
+}
+
 TEST_F(HostImport, AnIdThatIsTakenMeanwhileCostsNeitherGroupItsData) {
   run_old_cluster();
   stop(1);
