@@ -165,9 +165,6 @@ class LongHoleBesideARollback(ForgettingTest):
             follower.wait_to_say(f"the journal of node {leader.number} has lost it")
             for node in cluster.nodes:
                 self.assertRegex(node.ask("value within=300ms"), "^failed ")
-            volume.node.stop()
-            volume.node.start("--doubt", "never")
-            self.assertRegex(cluster.settle("value"), "^ok 0 ")
 
 
 class ClusterOnVolumes(Cluster):

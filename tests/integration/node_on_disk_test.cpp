@@ -107,10 +107,14 @@ class StateOnDisk : public ::testing::Test {
   void remove_database(std::size_t i) const {
     for (const char* suffix : {"", "-wal", "-shm"}) std::filesystem::remove(file_of(i) + suffix);
   }
+  [[nodiscard]] std::string content_of(std::size_t i) const {
+    std::ifstream file(file_of(i), std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), {}};
+  }
   // In the address of the node itself, which its head lists among the members.
   void flip_bit_in_head(std::size_t i) const {
     std::fstream file(file_of(i), std::ios::in | std::ios::out | std::ios::binary);
-    const std::string content(std::istreambuf_iterator<char>(file), {});
+    const std::string content = content_of(i);
     const std::string& address = members_[i].address;
     std::size_t at = content.find(address);
     ASSERT_NE(at, std::string::npos);
@@ -214,12 +218,26 @@ TEST_F(StateOnDisk, KeepsADatabaseWithDamagedRowsUntilAnotherNodeReplacesIt) {
   std::future<void> installed = event<Installed>(2);
   ASSERT_EQ(nodes_[2]->async_start(asio::use_future).get(), absl::OkStatus());
   ASSERT_EQ(nodes_[2]->async_status(asio::use_future).get().standing, Standing::kNoState);
-  std::ifstream file(file_of(2), std::ios::binary);
-  EXPECT_THAT(std::string(std::istreambuf_iterator<char>(file), {}),
-              HasSubstr("CREATE TABLE book"));
+  EXPECT_THAT(content_of(2), HasSubstr("CREATE TABLE book"));
   ASSERT_EQ(start(0), absl::OkStatus());
   installed.get();
   EXPECT_EQ(total(2), 6);
+}
+
+TEST_F(StateOnDisk, KeepsADatabaseWithDamagedRowsIfItsJournalCannotRebuildIt) {
+  found(1);
+  EXPECT_EQ(deposit(0, 5), 5);
+  stop(0);
+  flip_bit_in_head(0);
+  std::filesystem::remove_all(journal_of(0));
+  const std::string before = content_of(0);
+
+  ASSERT_EQ(start(0), absl::OkStatus());
+  AppendOptions briefly;
+  briefly.timeout = std::chrono::milliseconds(300);
+  EXPECT_FALSE(nodes_[0]->async_append(Deposit{1}, briefly, asio::use_future).get().ok());
+  stop(0);
+  EXPECT_TRUE(content_of(0) == before);
 }
 
 TEST_F(StateOnDisk, RefusesTheDatabaseOfAnotherCluster) {

@@ -57,7 +57,7 @@ void Machine::try_to_open(int failures) {
       return;
     }
     rows_ = std::move(**rows);
-    if (writer_->has_damaged_rows()) {
+    if (has_damaged_rows()) {
       warning_ =
           "Synod's rows in this node's database do not match their checksum, so the database "
           "counts as lost. The node rebuilds it from its journal, or fetches it from another "

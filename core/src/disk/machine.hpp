@@ -86,7 +86,9 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   StoreLife* life() override { return this; }
 
   // --- StoreLife ---
+  void set_name(ClusterId name) override { writer_->set_name(name); }
   void open(std::function<void()> on_progress) override;
+  [[nodiscard]] bool has_damaged_rows() const override { return writer_->has_damaged_rows(); }
   std::vector<HeadRow> take_rows() override;
   bool resume(RoundNum round, Payload fields) override;
   [[nodiscard]] const std::string& failure() const override {

@@ -1,11 +1,14 @@
 #include "disk/writer.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
 #include <utility>
 
 #include <synod/detail/state_adapter.hpp>
 #include <synod/probe.hpp>
+
+#include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
 namespace {
@@ -240,7 +243,7 @@ absl::Status Writer::on(const Mark& mark, Job& job) {
 absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
   version_ = clear.version;
   is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
-  return commit_empty({&clear.head, 1});
+  return commit_empty(std::array{clear.head, protocol::name_row(name_)});
 }
 
 absl::Status Writer::on(const Restore& restore, Job& /*job*/) {

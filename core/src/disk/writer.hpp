@@ -19,6 +19,8 @@ class Writer {
  public:
   Writer(const DiskStateType& type, Database& database) : type_(type), database_(database) {}
 
+  // Of the cluster. Call it before the first job.
+  void set_name(ClusterId name) { name_ = name; }
   // Opens the database. If its rows are damaged, it returns none: the database is lost, but stays
   // as it is until the node has something to replace it with.
   [[nodiscard]] absl::StatusOr<std::vector<HeadRow>> open();
@@ -60,6 +62,7 @@ class Writer {
   Database& database_;
   std::unique_ptr<StateMachine> state_;  // Null: it is that of the last commit, if there is one.
   Payload committed_fields_;
+  ClusterId name_;
   RowSeal seal_;
   bool has_damaged_rows_ = false;           // Until the database is emptied.
   std::shared_ptr<const Cluster> cluster_;  // A copy of the state's last answer.

@@ -1,12 +1,25 @@
 // The start of a node whose state is on disk, and the news of its store (ADR 57).
+#include <algorithm>
 #include <utility>
 
 #include "node/runner.hpp"
 #include "protocol/snapshots/store_start.hpp"
 
 namespace synod {
+namespace {
+
+// A database with damaged rows may hold the only copy of the data, and the initial state would
+// replace it. So the node founds no cluster, and begins anew only with a journal that has no hole.
+void keep_database(Loaded& loaded) {
+  if (loaded.memory == MemoryKind::kAbsent) loaded.memory = MemoryKind::kDamaged;
+  if (loaded.loss.has_value() && !loaded.snapshot.has_value())
+    loaded.loss->snapshot = std::max(loaded.loss->snapshot, RoundNum(1));
+}
+
+}  // namespace
 
 void Runner::open_store(Loaded loaded) {
+  store_->life()->set_name(options_.replica.cluster);
   store_->life()->open([this, alive = std::weak_ptr<bool>(alive_)] {
     if (!alive.expired()) on_store_progress();
   });
@@ -32,6 +45,7 @@ void Runner::read_head(protocol::SnapshotPeek peek, Loaded loaded) {
 
 void Runner::choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot) {
   StoreLife& life = *store_->life();
+  if (life.has_damaged_rows()) keep_database(loaded);
   protocol::StoreStart start = protocol::plan_start(options_.replica, state_.versions(),
                                                     loaded.records, snapshot, life.take_rows());
   if (!start.refusal.empty()) return start_failed(absl::FailedPreconditionError(start.refusal));

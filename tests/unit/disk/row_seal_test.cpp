@@ -111,13 +111,8 @@ TEST_F(RowSealTest, RowsWithoutASealGetOneWithTheNextCommit) {
   EXPECT_TRUE(has_broken_seal(rows()));
 }
 
-TEST_F(RowSealTest, CoversTheHeadWhileASnapshotIsLoaded) {
-  table_.clear();
-  seal_ = RowSeal();
-  commit({head_at(8)});
-  EXPECT_FALSE(has_broken_seal(rows()));
-  EXPECT_EQ(protocol::decode_rows(rows()).value().name, std::nullopt);
-  write({head_at(7)});
+TEST_F(RowSealTest, AnEarlierHeadBreaksIt) {
+  write({head_at(4)});
   EXPECT_TRUE(has_broken_seal(rows()));
 }
 

@@ -43,10 +43,14 @@ class StoreLife {
  public:
   virtual ~StoreLife() = default;
 
+  // Of the cluster. Call it before open().
+  virtual void set_name(ClusterId /*name*/) {}
   // Opens and syncs the database. From now on, `on_progress` is called after each piece of work,
   // never inside a call.
   virtual void open(std::function<void()> on_progress) = 0;
-  // What open() has found. Requires: the store is not busy.
+  // If so, take_rows() is empty. Requires, as does the next: the store is not busy.
+  [[nodiscard]] virtual bool has_damaged_rows() const { return false; }
+  // What open() has found.
   [[nodiscard]] virtual std::vector<HeadRow> take_rows() = 0;
   // Continues with the database as it is. False: see StateMachine::snapshot_failure().
   [[nodiscard]] virtual bool resume(RoundNum round, Payload fields) = 0;

@@ -48,13 +48,19 @@ void Repair::pass_on(NodeId node, Incarnation memory, RoundNum floor) {
 // come late. With a lower number, the node could hide the entry that was chosen.
 void Repair::take(const Propose& propose) {
   const PlacedRun run(propose.first, propose.coord, propose.entries);
-  const RoundNum floor = shared_.floor;
-  for (RoundNum round = run.first; round < run.end() && round <= floor; round = round.next()) {
+  const RoundNum end = std::min(run.end(), shared_.floor.next());
+  for (RoundNum round = run.first; round < end; round = round.next()) {
     if (!journal_.lacks(round)) continue;
     (void)acceptor_.accept(run.coord, round, part_to_keep(run, round, round.next()).entries, 1);
   }
-  shared_.floor = journal_.find_floor(floor);
-  SYNOD_CHECK(shared_.floor <= floor, "a floor never rises");
+  lower_floor();
+}
+
+void Repair::lower_floor() {
+  if (!learner_.is_below_floor()) return;
+  const RoundNum lower = journal_.find_floor(shared_.floor);
+  SYNOD_CHECK(lower <= shared_.floor, "a floor never rises");
+  shared_.floor = lower;
 }
 
 void Repair::finish() {

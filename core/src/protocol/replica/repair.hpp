@@ -47,6 +47,8 @@ class Repair {
   // Accepts it in the rounds that the journal has lost, and lowers the floor. It answers no node.
   // Requires: is_passed_on(propose).
   void take(const Propose& propose);
+  // Call it when the node may have learned the entry at its floor.
+  void lower_floor();
 
  private:
   void fetch();

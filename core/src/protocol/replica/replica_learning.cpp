@@ -108,6 +108,7 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
 
 void Replica::Implementation::on(From from, const Entries& entries) {
   for (const PlacedRun& run : runs_of(entries.entries)) commits_.commit(run, from.first);
+  repair_.lower_floor();
   if (from.first == snapshots_.receiver().sender() && !entries.entries.empty()) {
     snapshots_.receiver().made_progress(learner_.applied());
   }

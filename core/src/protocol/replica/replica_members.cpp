@@ -143,6 +143,10 @@ void Replica::Implementation::on(From from, const VoteReminder& reminder) {
 
 void Replica::Implementation::on(From from, const FloorReport& report) {
   doubts_.on(from.first, report);
+  // The node's own fetches end at the first open round.
+  const RoundNum floor = report.floor;
+  if (floor > learner_.settled_to() && learner_.settled(floor) != nullptr)
+    return on(from, Fetch{0, floor, floor});
   repair_.pass_on(from.first, from.second, report.floor);
 }
 

@@ -31,8 +31,7 @@ std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
     } else if (row.key == kDistrustRow) {
       stored.is_distrusted = true;
     } else if (row.key == kNameRow) {
-      const ClusterId name(ByteReader(row.value.bytes()).u64());
-      if (name != ClusterId()) stored.name = name;
+      stored.name = ClusterId(ByteReader(row.value.bytes()).u64());
     } else if (row.key < kOriginRows || !stored.head.origins.add_row(row.value)) {
       return std::nullopt;
     }

@@ -19,8 +19,8 @@ namespace synod::protocol {
 
 struct StoredHead {
   SnapshotHead head;
-  std::optional<ClusterId> name = {};  // Absent while a snapshot is loaded, like `fields`.
-  Payload fields = {};
+  std::optional<ClusterId> name = {};  // Earlier releases write none while a snapshot is loaded.
+  Payload fields = {};                 // Absent while a snapshot is loaded.
   bool is_distrusted = false;
 };
 
