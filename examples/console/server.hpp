@@ -3,6 +3,9 @@
 //
 // A replica wants to elect a leader and keep it. Here it campaigns only for an attempt, and steps
 // down after one round, so each attempt is one run of single-decree Paxos.
+//
+// A server sends no heartbeats. A later attempt uses a later round, and proposes the value that the
+// server has learned. A slow disk cannot cause a time-out: cluster.hpp says when the clock runs.
 #pragma once
 
 #include <cstdint>

@@ -24,7 +24,7 @@ class Store {
  public:
   using Entry = std::variant<Batch, Sweep, BatchV1, Report, Forget, Claim, Part>;
   using Outcome = Answer;
-  // See docs/how-to/upgrade.md. Version 0 is the store of Synod 0.2.
+  // See docs/how-to/change-state.md. Version 0 is the store of Synod 0.2.
   static constexpr synod::StateVersion kVersion = 1;
   [[nodiscard]] static synod::StateVersion version_of(const Entry& entry);
   void upgrade(synod::StateVersion to) { version_ = to; }
@@ -53,7 +53,7 @@ class Store {
   // With this, operators can change the members.
   auto components() { return std::tie(members_); }
 
-  // Snapshots: see docs/how-to/large-state.md.
+  // Snapshots: see docs/how-to/databases.md.
   using Piece = store::Piece;
   [[nodiscard]] std::function<std::optional<Piece>()> freeze(std::size_t piece_bytes = 128u << 10);
   void restore(const Piece& piece);

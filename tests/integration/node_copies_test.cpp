@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Without birth times no copy is noticed, as docs/how-to/storage.md says.
+// Without birth times no copy is noticed, as docs/how-to/disks.md says.
 bool tells_birth_times(const std::string& path) {
   struct statx status = {};
   return ::statx(AT_FDCWD, path.c_str(), 0, STATX_BTIME, &status) == 0 &&

@@ -1,4 +1,4 @@
-/* The founders decide the genesis map (docs/protocol.md, Founding; H21).
+/* The founders decide the genesis map (docs/protocol/founding.md; H21).
  *
  * Three founders; founder f may bid once, at number f+1, with a map of its own, f+1. It needs all
  * founders for both phases. A founder may lose its disk at any moment, and then promises and accepts

@@ -1,4 +1,4 @@
-/* A node that lost its memory comes back (docs/hazards.md, H1; docs/protocol.md, Identity).
+/* A node that lost its memory comes back (docs/hazards.md, H1; docs/protocol/identity.md).
  *
  * Five nodes B, S, Z, T, P; two campaigns, of B at the lower number and of Z at the higher one; two
  * rounds, one open at a time (concurrency 1). P may lose its memory once, at any moment; then it

@@ -1,8 +1,8 @@
 """What is run: each model as it is meant, its broken variants, and states that it must reach.
 
 The states of safe models are pinned: an exact search of the same model finds the same number of
-them, so a change of a model shows by how much it grew or shrank. docs/models.md explains the
-variants.
+them, so a change of a model shows by how much it grew or shrank. The head of each model
+explains its variants.
 """
 from typing import NamedTuple, Optional, Tuple
 
@@ -27,6 +27,8 @@ _LAMPORT = "ROUNDS=1 VALUES=2 PREPARES STRICT ATOMIC NO_LEARNING"
 _SMALL = "NUMBERS=2 ROUNDS=1 ATOMIC NO_LEARNING"
 _FEW = "NUMBERS=2 NO_TEARS"
 
+# Broken and reached runs search breadth first, so they find a shortest counterexample. With
+# DEPTH_FIRST they need less memory.
 RUNS = (
     # The first two are Lamport's own specification; TLC finds these numbers of states as well.
     _run("paxos", "Lamport's, 2 numbers", SAFE, "NUMBERS=2 " + _LAMPORT, 3921),
@@ -86,6 +88,7 @@ RUNS = (
     _run("doubt", "the lightest is spared", BROKEN, "N=4 HEAVY=0 Q1=3 Q2=3 LIGHTEST " + _FEW),
     _run("doubt", "an earlier incarnation counts", BROKEN, "READMITTED EARLIER_COUNTS " + _FEW),
     _run("doubt", "a stale loss", BROKEN, "STALE_LOSS " + _FEW),
+    # These five show the limits of the rule, not that a part of it is necessary.
     _run("doubt", "forgets in silence", BROKEN, "SILENT " + _FEW),
     _run("doubt", "two forget", BROKEN, "FAULTS=2 " + _FEW),
     _run("doubt", "a quorum of one", BROKEN, "Q1=3 Q2=1 " + _FEW),

@@ -1,5 +1,5 @@
 /* Two clusters of one name, whose lists have a place in common (docs/hazards.md, H21;
- * docs/protocol.md, Founding and An empty node finds its cluster).
+ * docs/protocol/founding.md).
  *
  * Two operators start clusters of three nodes, with the ids 1, 2 and 3. List 1 has them at the
  * addresses 0, 1 and 2; list 2 at any three of 0 to 5. At each address runs one node at most, which

@@ -11,7 +11,7 @@
 
 namespace synod::testing {
 
-// A target that needs more must say why, there and in docs/testing.md.
+// A target that needs more must say why.
 struct Allowance {
   std::size_t factor = 16;      // For each byte of input.
   std::size_t constant = 1024;  // For the text of an error, and for objects of a fixed size.

@@ -1,4 +1,4 @@
-// Three releases of one application, as in docs/how-to/upgrade.md. The first knows nothing of
+// Three releases of one application, as in docs/how-to/change-state.md. The first knows nothing of
 // versions.
 #pragma once
 

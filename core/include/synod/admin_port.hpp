@@ -7,7 +7,7 @@
 //
 //   $ echo 'member add 4=10.0.0.4:7101' | nc -NU data/admin.sock
 //
-// It works for any state. Decorations bring commands of their own: docs/how-to/admin-port.md.
+// It works for any state. Decorations bring commands of their own: docs/reference/command.md.
 // A ClientPort with TLS offers the same commands to users with Access::kAdmin.
 #pragma once
 

@@ -1,7 +1,7 @@
 // File: backup.hpp
 //
 // A backup is one file with a snapshot, outside the journal. `synod-journal recover` makes a new
-// cluster from it (docs/how-to/backups.md).
+// cluster from it (docs/how-to/recover.md).
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // File: cancellation.hpp
 //
 // Tells an operation that its caller has cancelled it, through Asio's cancellation slot. For the
-// authors of decorations: see Node::async_call(). Applications read docs/how-to/cancel.md.
+// authors of decorations: see Node::async_call(). Applications read docs/how-to/append.md.
 #pragma once
 
 #include <atomic>

@@ -16,7 +16,7 @@
 // it when necessary. The nodes serve clients through synod::ClientPort (synod/client_port.hpp).
 //
 // As with a Node, every async_* call takes an Asio completion token and completes once. All calls
-// may come from any thread, and can be cancelled: docs/how-to/cancel.md.
+// may come from any thread, and can be cancelled: docs/how-to/append.md.
 // Where an outcome, a result or an answer is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 

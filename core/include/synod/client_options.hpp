@@ -42,14 +42,14 @@ struct ClientOptions {
   // Not null: the client uses TLS, with this certificate of a user.
   std::shared_ptr<Tls> tls = nullptr;
   // The client's appends take effect in the order of their calls. Once one has failed, so do all
-  // later ones: make a new client. The cluster needs format 8. See docs/how-to/ordered.md.
+  // later ones: make a new client. The cluster needs format 8. See docs/how-to/append.md.
   bool ordered = false;
 
   SYNOD_BINDS(nodes, cluster, cluster_id, timeout, patience, session_timeout, requests_max, trace,
               tls);
 };
 
-// Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/state.md).
+// Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/append.md).
 struct ClientRequestOptions {
   ClientRequestOptions() {}
 

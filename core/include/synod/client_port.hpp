@@ -6,6 +6,10 @@
 //   const absl::Status listening = clients.listen("127.0.0.1:7201");
 //
 // Without ClientPortOptions::tls, any program that reaches the port may use it.
+//
+// Besides the limits of its options, the port answers kOverloaded if 16 repeats of one entry wait,
+// or 4,096 requests to open or end sessions. In a burst of large queries, unsent_bytes_max can make
+// the node compute an answer several times. No metric shows this.
 #pragma once
 
 #include <algorithm>

@@ -74,7 +74,7 @@ struct Cluster {
 // For NodeOptions::founding.
 enum class FoundingRule : std::uint8_t { kAll, kQuorum };
 
-// What the founders decide durably before any node votes on entries: docs/protocol.md, "Founding".
+// What the founders decide durably before any node votes on entries: docs/protocol/founding.md.
 struct GenesisMember {
   Member member;
   Incarnation incarnation;

@@ -1,7 +1,7 @@
 // File: component.hpp
 //
 // The replicated part of a decoration, such as synod::Leases. A state holds it as a member, and
-// lists it in components(). docs/how-to/decoration.md writes one.
+// lists it in components(). docs/how-to/decoration.md says when you need one.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // File: component_access.hpp
 //
-// How a decoration reads its component and appends to it. docs/how-to/decoration.md has an example.
+// How a decoration reads its component and appends to it. decorations/window is an example.
 #pragma once
 
 #include <string>

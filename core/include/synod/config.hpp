@@ -6,7 +6,7 @@
 //     return synod::serve<Chat>(count, words, {.node = {.cluster = "chat"}});
 //   }
 //
-// See docs/how-to/configure.md.
+// See docs/how-to/deploy.md.
 #pragma once
 
 #include <functional>
@@ -42,7 +42,8 @@ class ServerConfig {
   ServerConfig& operator=(const ServerConfig&) = delete;
 
   // Reads and checks the settings, loads the certificates, and answers --check-config. Returns the
-  // exit status if the program is to end now: 0, kWrongSettings or kServerCannotStart.
+  // exit status if the program is to end now: 0, kWrongSettings or kServerCannotStart. Call
+  // set_log_writer() only after it. A reload that changes log.format replaces your writer.
   [[nodiscard]] std::optional<int> read(std::vector<std::string> arguments);
   // They are complete after read(). The program may change them before it calls serve().
   [[nodiscard]] ServeOptions& options();

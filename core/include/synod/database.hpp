@@ -1,6 +1,6 @@
 // File: database.hpp
 //
-// The database of a state on disk: docs/how-to/state-on-disk.md. synod/sqlite.hpp and
+// The database of a state on disk: docs/how-to/databases.md. synod/sqlite.hpp and
 // synod/rocksdb.hpp implement it. For another database, run synod/testing/database_contract.hpp.
 #pragma once
 

@@ -1,6 +1,6 @@
 // File: doubt.hpp
 //
-// When a starting node assumes that its disk may have lost votes. docs/how-to/storage.md compares
+// When a starting node assumes that its disk may have lost votes. docs/how-to/disks.md compares
 // the settings, and ADR 48 explains the design.
 #pragma once
 

@@ -10,6 +10,9 @@
 //     for (const auto& each : page->entries) publish(each.round, each.entry);
 //     after = page->through;
 //   }
+//
+// The node describes each snapshot in a small file. If it cannot write that file before the next
+// snapshot, all earlier entries go, whatever Feed::Options::keep_bytes allows.
 #pragma once
 
 #include <cstddef>

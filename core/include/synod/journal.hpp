@@ -14,7 +14,7 @@
 //
 // From format 8 on, a batch fills whole sectors, and the journal reuses its segments (ADR 60).
 //
-// docs/formats/journal.md shows the files byte by byte; docs/how-to/storage.md says how to use it.
+// docs/formats/journal.md shows the files byte by byte; docs/how-to/disks.md says how to use it.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,18 @@
 //
 // Every limit of a node in one place. The node refuses what exceeds one, with an error that names
 // the limit. Limits are local settings, so the nodes of a cluster may have different ones.
+//
+// Acceptors that have filled ahead_bytes_max close a gap in steps of at most that many bytes, one
+// for each repeat of the leader. A node that restarts meanwhile can exceed the limit by the same
+// amount again.
+//
+// The node makes about snapshot_part_bytes of a state's pieces in one turn, so lower that limit if
+// they are slow to make.
+//
+// In the backlog of a member that fetches a snapshot, each entry counts with 128 bytes more. As the
+// backlog grows, the rate of appends falls in steps from 32 times slowed_bytes_min to that value.
+// After a restarted transfer, or backlog_bytes_max / slowed_bytes_min seconds in total, the sender
+// does not slow the cluster for that member for 600 idle intervals: ten minutes by default.
 #pragma once
 
 #include <cstdint>

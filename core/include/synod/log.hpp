@@ -7,7 +7,7 @@
 //     if (synod::is_notable(event)) synod::write_log(synod::log_record(id, event));
 //   });
 //
-// See docs/how-to/logs.md.
+// See docs/how-to/monitoring.md.
 #pragma once
 
 #include <chrono>

@@ -13,7 +13,7 @@
 // Every async_* call takes an Asio completion token (callback, future, coroutine). It completes
 // once, on the executor of its handler, never inside the call, and counts as work of that executor
 // until then. All calls may come from any thread, unless their comments say otherwise. A call that
-// is cancelled through its handler's slot ends with the code kCancelled: docs/how-to/cancel.md.
+// is cancelled through its handler's slot ends with the code kCancelled: docs/how-to/append.md.
 // Where an outcome, a result or a read is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 
@@ -103,7 +103,7 @@ class Node {
        StateArguments<Values...> values)
       : Node(Made{}, in_memory(std::move(values)), compat::executor_from(where), std::move(options),
              std::move(communicator), std::move(storage)) {}
-  // The same for a state on disk (docs/how-to/state-on-disk.md). The node opens the database at its
+  // The same for a state on disk (docs/how-to/databases.md). The node opens the database at its
   // start, and has closed it when async_shut_down() completes.
   template <compat::ExecutorOrContext Where, std::derived_from<Database> D, class... Values>
   Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
@@ -162,7 +162,7 @@ class Node {
   // The node calls `observer(const AppliedEffect<S>&)` on its strand for every entry that the state
   // applies, also for those that it replays from the journal at its start. It must be quick. If it
   // throws, the exception leaves the io_context's run(), and the node calls it again with the next
-  // entry.
+  // entry. A state on disk shows its fields as they are after the whole transaction.
   template <class Observer>
   void on_applied(Observer observer) {
     owner_.core()->run([adapter = adapter_, call = guarded(std::move(observer))]() mutable {
@@ -173,7 +173,8 @@ class Node {
   // first result of `select(const S&)`, and whenever an entry or a snapshot changes that result.
   // `select` runs after every round, so it should return a number or a reference; never a pointer
   // or a view, because the node keeps a copy. If either throws, the exception leaves the
-  // io_context's run(), and the node tries again in the next round.
+  // io_context's run(), and the node tries again in the next round. A state on disk shows its
+  // fields as they are after the whole transaction.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
@@ -252,7 +253,7 @@ class Node {
 
   // Appends each entry or typed command of a range, and completes when all have ended:
   // void(std::vector<absl::StatusOr<Outcome or Result>>), in the range's order. Each is an append
-  // of its own, so some may fail while others take effect: docs/how-to/append-many.md. With
+  // of its own, so some may fail while others take effect: docs/how-to/append.md. With
   // AppendOptions::session, their numbers count up from the given one. The call encodes the range
   // before it returns.
   template <AllAppendable<S> Requests, class Token>
@@ -419,7 +420,7 @@ class Node {
   }
   // Takes a snapshot, and copies it into a file in `directory` while the node works:
   // void(absl::StatusOr<Backup>). The backup contains what this node has applied, so it needs no
-  // quorum. The node creates the directory if necessary. See docs/how-to/backups.md.
+  // quorum. The node creates the directory if necessary. See docs/how-to/recover.md.
   template <class Token>
   auto async_back_up(std::string directory, BackupOptions options, Token&& token) {
     return post<absl::StatusOr<Backup>>(std::forward<Token>(token), &NodeCore::back_up,

@@ -1,6 +1,10 @@
 // File: node_options.hpp
 //
 // What a Node needs: its options, a communicator for its messages, and a storage for its memory.
+//
+// If the disk of `backup_directory` hangs, up to 16 further backups wait, and the journal retains
+// the snapshot meanwhile. For a state of more than 16 MiB without pieces, the recording for
+// `recording_directory` pauses during a snapshot, and then begins anew.
 #pragma once
 
 #include <cstdint>
@@ -55,7 +59,7 @@ struct NodeOptions {
   // other members join when they start, and those that do not accept need no durable storage. The
   // risk: if a quorum of the acceptors has empty directories and hears no other member during
   // `founding_delay`, it founds a second cluster. The state must not change the members. See
-  // docs/how-to/roles.md.
+  // docs/how-to/members.md.
   bool found_by_quorum = false;
   // How long a node with `members` and an empty directory listens before it takes part in a
   // founding. Its cluster may exist already: then members call the node, or its `peers` answer.
@@ -69,12 +73,12 @@ struct NodeOptions {
   std::unique_ptr<Voter> voter = nullptr;
 
   // Not empty: the node copies each snapshot that it takes into this directory, as a backup. It
-  // warns if that fails. See docs/how-to/backups.md.
+  // warns if that fails. See docs/how-to/recover.md.
   std::string backup_directory = {};
   BackupOptions backup = {};  // For the backups in `backup_directory`.
 
   // Not empty: the node keeps its latest inputs in memory, at least `recording_bytes` of them. It
-  // saves them in this directory on request, and if an error stops it. See docs/how-to/replay.md.
+  // saves them in this directory on request, and if an error stops it. See docs/how-to/symptoms.md.
   std::string recording_directory = {};
   std::uint64_t recording_bytes = 8u << 20;  // See `recording_directory`.
 
@@ -124,7 +128,7 @@ struct NodeOptions {
 
   // The threads that read the database of a state on disk; from 1 to 32.
   std::uint32_t database_readers = 2;
-  // The fastest path to the disk that synod::journal() may take. See docs/how-to/storage.md.
+  // The fastest path to the disk that synod::journal() may take. See docs/how-to/disks.md.
   WritePath write_path = WritePath::kIoUring;
 };
 SYNOD_OLD_NAMES_END
@@ -154,7 +158,7 @@ using StorageFactory =
 [[nodiscard]] CommunicatorFactory tls(std::string address, std::shared_ptr<Tls> certificates);
 // Keeps a journal in `directory`, and creates the directory if necessary. Only one process can use
 // it at a time. The node does not trust a copied journal, which may be old, unless `copies` says
-// so: docs/how-to/storage.md.
+// so: docs/how-to/disks.md.
 [[nodiscard]] StorageFactory journal(std::string directory, Copies copies = Copies::kMayBeOld);
 // Keeps everything in memory: the node forgets it when the process ends.
 [[nodiscard]] StorageFactory memory();

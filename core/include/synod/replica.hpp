@@ -282,7 +282,7 @@ class Replica {
   [[nodiscard]] bool knows(NodeId id) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.
   [[nodiscard]] std::vector<Payload> recording();
-  // Aborts if an invariant of docs/protocol.md does not hold. For tests; costs time.
+  // Aborts if an invariant of docs/protocol/invariants.md does not hold. For tests; costs time.
   void check_invariants() const;
 
  private:

@@ -53,14 +53,14 @@ struct SessionOptions {
   // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();
   // Entry n takes effect only after entry n - 1 has. The session needs format 8, and its numbers
-  // must have no gap. See docs/how-to/ordered.md.
+  // must have no gap. See docs/how-to/append.md.
   bool ordered = false;
 
   SYNOD_BINDS(timeout, nonce, within);
 };
 
 // The appends that name one stream take effect in the order of their calls, and none after one that
-// has failed: docs/how-to/ordered.md. A stream belongs to the first node that it is used with.
+// has failed: docs/how-to/append.md. A stream belongs to the first node that it is used with.
 class OrderedStream;
 using OrderedStreamPtr = std::shared_ptr<OrderedStream>;
 [[nodiscard]] OrderedStreamPtr make_ordered_stream();
@@ -87,14 +87,14 @@ struct AppendOptions {
   // With until_certain: how long after the time-out the node asks the log. Zero: without limit.
   Duration certain_within = Duration::zero();
   // The entry needs at least this version of the state, whatever this program's version_of() says.
-  // For an entry that another program made: docs/how-to/upgrade.md.
+  // For an entry that another program made: docs/how-to/change-state.md.
   StateVersion needs_version = 0;
 
   [[nodiscard]] Fate fate_if_refused() const {
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
   }
 
-  // For an entry with its own id(): docs/how-to/upgrade-from-0.1.md.
+  // For an entry with its own id(): docs/reference/older-releases.md.
   SYNOD_OLD("use `rounds`, or `session` for a client that retries")
   RoundNum last_round = RoundNum::max();
   SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};

@@ -108,7 +108,8 @@ class RocksDb final : public Database, public RocksDbReads {
 };
 
 // Undoes all changes since its construction when it is destroyed, unless keep() was called.
-// Savepoints nest, and must end within their entry.
+// Savepoints nest, and must end within their entry. Undoing takes time for each write in the
+// transaction, so check before you write where you can.
 class RocksDb::Savepoint {
  public:
   explicit Savepoint(RocksDb& database);
@@ -147,6 +148,10 @@ class RocksDb::View final : public DatabaseView, public RocksDbReads {
 };
 
 // A database in the directory `path`, for a node to open. Nothing else may be in that directory.
+//
+// The data is in `path`/synod-N, and N rises whenever the database is replaced. Whenever a table in
+// memory is full, one commit waits for a sync, so that a power cut cannot take commits from the
+// middle.
 [[nodiscard]] std::unique_ptr<RocksDb> rocksdb(std::string path, RocksDbOptions options = {});
 
 }  // namespace synod

@@ -9,7 +9,7 @@
 //   settings.allow_file();
 //   if (const std::optional<int> status = settings.parse(arguments)) return *status;
 //
-// A server gets its table from synod/config.hpp. See docs/how-to/configure.md.
+// A server gets its table from synod/config.hpp. See docs/how-to/deploy.md.
 #pragma once
 
 #include <algorithm>

@@ -34,7 +34,7 @@ struct SavedSnapshot {
   std::uint64_t size = 0;
   // Only for programs of release 0.1: from their storages, and from Node::async_take_snapshot().
   SnapshotPtr whole = nullptr;
-  // It holds no state, which is in the node's database: docs/how-to/state-on-disk.md.
+  // It holds no state, which is in the node's database: docs/how-to/databases.md.
   bool is_stub = false;
 
   friend bool operator==(const SavedSnapshot& a, const SavedSnapshot& b) {

@@ -1,6 +1,9 @@
 // File: sqlite.hpp
 //
 // SQLite as the database of a state on disk: docs/how-to/databases.md. Link synod::sqlite.
+//
+// If an old view or reader still needs the write-ahead log, the writer waits 100 ms for it, once in
+// each half of SqliteOptions::wal_bytes_max.
 #pragma once
 
 #include <chrono>
@@ -122,6 +125,11 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
 
   // Runs one statement of a person whom you trust with all data, and with the time and memory of
   // the process: a query that is made for it can exceed the limits by far. Throws SqlError.
+  //
+  // Besides `limits`, a query may have 64 KiB of text, or less if it uses WITH tables many times;
+  // 200 columns; expressions 200 deep; 50 parts of a compound SELECT; patterns of 256 bytes; and
+  // about 25,000 instructions. Nothing bounds the sum of its values or its temporary files, and
+  // SQLite before 3.41 does not look at the clock while it prepares a query.
   [[nodiscard]] SqlTable table(std::string_view sql, const SqlLimits& limits = {},
                                std::span<const SqlValue> parameters = {});
 
@@ -139,6 +147,11 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
 };
 
 // A database in the file `path`, for a node to open. Other files get that name and a suffix.
+//
+// PATH-lock keeps a second node out. PATH-empty, PATH-incoming and PATH-ready are about to replace
+// PATH; after a crash, the next start removes them or finishes the replacement. If the rename or a
+// later step fails, the node needs a restart. A reader outside the node must open the file again
+// after a replacement.
 [[nodiscard]] std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options = {});
 
 }  // namespace synod

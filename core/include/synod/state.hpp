@@ -24,15 +24,15 @@
 //   using Local = …;                 // Not replicated: one for each node, kept across snapshots.
 //                                    // apply() gets it as a third argument, `Local&`.
 //   void on_loaded(Local&) const;    // The state came from a snapshot.
-//   using Piece = …;                 // For a large state: docs/how-to/large-state.md.
+//   using Piece = …;                 // For a large state: docs/how-to/databases.md.
 //   auto freeze() const;             // A function that returns each piece, then std::nullopt.
 //   void restore(Piece);
 //   static constexpr synod::StateVersion kVersion = …, kOldestVersion = …;
-//                                    // For later releases: docs/how-to/upgrade.md.
+//                                    // For later releases: docs/how-to/change-state.md.
 //   static synod::StateVersion version_of(const Entry&);  // Required with kVersion.
 //   static synod::StateVersion version_of_query(const Query&);
 //   void upgrade(synod::StateVersion to);
-//   using Database = …;              // For a state on disk: docs/how-to/state-on-disk.md.
+//   using Database = …;              // For a state on disk: docs/how-to/databases.md.
 //
 // Its constructor may take arguments: synod/state_arguments.hpp.
 //
@@ -104,7 +104,7 @@ struct LocalOf<S> {
   using Type = typename S::Local;
 };
 
-// A state on disk: docs/how-to/state-on-disk.md.
+// A state on disk: docs/how-to/databases.md.
 template <class S>
 concept OnDisk = requires {
   typename S::Database::View;
@@ -270,7 +270,7 @@ template <class S>
   return 0;
 }
 
-// What states for release 0.1 have: docs/how-to/upgrade-from-0.1.md.
+// What states for release 0.1 have: docs/reference/older-releases.md.
 template <class E>
 concept HasEntryId = requires(const E& entry) {
   { entry.id() } -> std::convertible_to<EntryId>;

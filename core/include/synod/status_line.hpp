@@ -1,7 +1,7 @@
 // File: status_line.hpp
 //
 // Formats a node's status as lines of key=value for people and scripts. None contains a newline.
-// docs/how-to/admin-port.md lists the keys. quote_text() (synod/text.hpp) writes the quoted values.
+// docs/reference/command.md lists the keys. quote_text() (synod/text.hpp) writes the quoted values.
 #pragma once
 
 #include <chrono>

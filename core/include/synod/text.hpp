@@ -1,7 +1,7 @@
 // File: text.hpp
 //
 // Text from people and for people: lists as they are typed, files as editors save them, and names
-// that must pass through a line of output unchanged. See docs/formats/text.md.
+// that must pass through a line of output unchanged. See docs/reference/command.md.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 // File: text_file.hpp
 //
-// Reads a small file that a person may have edited. See docs/formats/text.md.
+// Reads a small file that a person may have edited. See docs/reference/command.md.
 #pragma once
 
 #include <cstddef>

@@ -3,6 +3,10 @@
 // A node's time-outs, intervals and other adjustments. The defaults suit a local network.
 //
 //   options.tuning.quorum_timeout = std::chrono::seconds(3);
+//
+// A snapshot's transfer resumes after a break of up to twelve times retransmit_after, plus once for
+// each MiB received, up to 100 MiB. The factor twelve doubles, at most four times, with each
+// transfer in a row that the node gives up.
 #pragma once
 
 #include <chrono>
@@ -58,7 +62,7 @@ struct Tuning {
   // waits 50 times as long.
   Duration lazy_after = std::chrono::milliseconds(100);
   // The longest master lease that this node grants. 0: none. Set 0 if its clock may stand still, or
-  // be more than 10% off in speed (docs/decorations/master_leases.md).
+  // be more than 10% off in speed (docs/how-to/decorations.md).
   Duration lease_max = std::chrono::seconds(10);
   // While this node leads, acceptances also go to the members that learn but do not accept.
   bool acceptances_to_learners = false;

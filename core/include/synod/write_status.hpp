@@ -1,6 +1,6 @@
 // File: write_status.hpp
 //
-// How the records of a journal reach the disk. docs/how-to/storage.md explains the paths.
+// How the records of a journal reach the disk. docs/how-to/disks.md explains the paths.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,7 @@
 // The name in a certificate, and the check of its chain (ADR 44).
+//
+// Connections have no session resumption, no early data and no fallback to plain TCP. Neither end
+// sends close_notify, because frames show their own length.
 #pragma once
 
 #include <chrono>

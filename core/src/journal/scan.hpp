@@ -54,6 +54,9 @@ struct ScanOptions {
 //   its checksum. If the chain lacks such a batch, acknowledged records may be lost. Otherwise the
 //   scan treats damage after the chain as a torn write that the node never acknowledged.
 // - With holes, the chain goes on behind damage that the mark's summary covers (ADR 49).
+//
+// At a hole the replay forgets every acceptance that is not committed yet, because the hole may
+// have held a later one.
 class Scan {
  public:
   explicit Scan(Owner owner, ScanOptions options = {}) : owner_(owner), options_(options) {}

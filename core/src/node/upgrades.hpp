@@ -1,4 +1,8 @@
 // Raises the cluster's version, and keeps the entries of a later version out of the log (ADR 45).
+//
+// A client names the version in bits of its request's number, because a new field would make a node
+// of 0.2 close the connection. If an entry enters the log without its version, a program that knows
+// the version drops its state instead of applying the entry.
 #pragma once
 
 #include <vector>

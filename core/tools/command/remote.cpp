@@ -1,4 +1,7 @@
 // Reaches a node on another machine: at its port for clients, over mutual TLS (ADR 54).
+//
+// The node speaks first, because in TLS 1.3 the caller's handshake ends before its certificate is
+// checked. The node refuses a remote `backup`, because that could write to any path of its account.
 #include "tools/command/command.hpp"
 
 #ifdef SYNOD_HAS_TLS

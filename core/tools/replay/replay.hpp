@@ -1,4 +1,4 @@
-// Runs the protocol on the recordings of real nodes (docs/how-to/replay.md).
+// Runs the protocol on the recordings of real nodes (docs/how-to/symptoms.md).
 #pragma once
 
 #include "tools/shared/flags.hpp"

@@ -10,6 +10,9 @@ namespace synod::membership {
 
 // The entry. It takes effect only if its version is the next one, so each
 // roster was checked against the one that it replaces.
+//
+// Membership remembers the `author` of each of its last 64 changes, so a node knows whether its own
+// took effect, even after it has installed a snapshot.
 struct Versioned {
   std::uint64_t version = 0;
   std::uint64_t author = 0;  // Random: tells a node whether its own entry took effect.

@@ -1,4 +1,8 @@
 // What one node knows of the digests at one marker.
+//
+// A state from a snapshot counts against a node only if it has since agreed with that node, or with
+// all acceptors. Otherwise a wrong node and one that caught up from it could outvote a right one. A
+// verdict is not durable.
 #pragma once
 
 #include <cstdint>

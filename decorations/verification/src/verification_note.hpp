@@ -38,6 +38,8 @@ struct Wish {
   static auto fields(auto& m) { return std::tie(m.after); }
 };
 
+// On the wire, a note is a u8 kind (0: Report, 1: Wish), followed by its fields in the notation of
+// docs/formats/wire.md.
 using Note = std::variant<Report, Wish>;
 
 }  // namespace synod::verification

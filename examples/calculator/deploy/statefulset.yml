@@ -1,4 +1,4 @@
-# docs/how-to/install.md says how far this file is tested. It needs Kubernetes 1.28, and your own image with the
+# docs/how-to/deploy.md says how far this file is tested. It needs Kubernetes 1.28, and your own image with the
 # packages synod-calculator and synod-tools. It uses no TLS, so restrict the ports with a NetworkPolicy.
 apiVersion: v1
 kind: Service

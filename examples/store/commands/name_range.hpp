@@ -1,8 +1,8 @@
 // The members of a sorted set between two names, for BYLEX.
 //
 // The set is in the order of its scores. If that is also the order of the names, the result is the
-// obvious one. Otherwise Redis walks through a small set, and so does the store. In a large set the
-// result of Redis is random, and the store's is that of a binary search.
+// obvious one. Otherwise Redis walks through a small set, and so does the store. In a set of more
+// than 128 members, the result of Redis is random, and the store's is that of a binary search.
 #pragma once
 
 #include "store/commands/shared.hpp"

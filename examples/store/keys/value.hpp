@@ -1,5 +1,8 @@
 // A key's value, and its packed form: the elements one after the other. Small values are kept
 // packed, because a tree costs several times their size. Snapshots hold all values in that form.
+//
+// A collection of up to 128 elements and 4 KiB is packed. Most commands unpack all of it, so their
+// cost grows with its size.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // A decoration that tells the time of day that the clocks of a quorum have reached. So one clock
-// that runs ahead cannot expire any key. See docs/adr/0047-the-store-asks-a-quorum-for-the-time.md.
+// that runs ahead cannot expire any key. See ADR 47.
 #pragma once
 
 #include <functional>
@@ -17,6 +17,8 @@ Time milliseconds_of() {
   return Clock::now().time_since_epoch() / std::chrono::milliseconds(1);
 }
 
+// A machine that was paused together with its clocks stamps entries with an old time for up to a
+// second. If the log was idle, a key from such an entry can expire early.
 class AgreedClock final : public synod::Decoration {
  public:
   // This machine's clocks, in milliseconds. The second never jumps.

@@ -1,6 +1,5 @@
 // The log entries through which the state learns about the clients of each node: who subscribes,
-// who waits, and who sends a long request. All need version 1. The reasons are in
-// docs/adr/0062-the-store-sets-an-element-aside-until-it-is-claimed.md.
+// who waits, and who sends a long request. All need version 1. The reasons are in ADR 62.
 #pragma once
 
 #include <compare>
@@ -31,7 +30,8 @@ struct Subscribers {
   void serialize(auto& archive) { archive(topic, name, count); }
 };
 
-// What has changed at a process. It also shows that the process is alive.
+// What has changed at a process. It also shows that the process is alive. A node appends one a
+// second while it has subscribers, or clients in a blocking command other than XREAD.
 struct Report {
   ProcessId process = 0;
   std::uint64_t number = 0;

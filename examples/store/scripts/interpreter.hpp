@@ -1,5 +1,8 @@
 // Compiles and runs scripts. The result depends only on the script, its arguments and the state:
-// see docs/adr/0063-a-script-runs-in-a-copy-of-a-heap.md.
+// see ADR 63.
+//
+// Any change to the libraries moves addresses and counts of work, and so needs a new version of the
+// state. The count is an estimate, which a script can defeat.
 #pragma once
 
 #include "store/commands/command.hpp"

@@ -2,6 +2,8 @@
 //
 // Lets a node use a communicator for release 0.1, which has no belong() and knows only the name of
 // the cluster (ADR 56). Not for applications.
+//
+// Until a communicator sets Received::reached, give each cluster on a network a name of its own.
 #pragma once
 
 #include <memory>

@@ -15,6 +15,9 @@ namespace synod::compat {
 
 // A part of the replicated state: it depends only on the log. Until the first label it is unused,
 // and takes no memory.
+//
+// A fresh id expires after half the remembered rounds, so a late first append cannot follow a
+// forgotten repeat.
 class IdMemory {
  public:
   IdMemory();

@@ -1,7 +1,7 @@
 // File: disk_machine.hpp
 //
 // The part of a state on disk that does not depend on its type (ADR 57). Not for applications: see
-// docs/how-to/state-on-disk.md.
+// docs/how-to/databases.md.
 #pragma once
 
 #include <cstdint>

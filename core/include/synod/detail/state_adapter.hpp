@@ -389,6 +389,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
 
   // The type alone decides, so that all programs with this state want the same members.
+  //
+  // A state with cluster_at() requests cluster_at(applied + concurrency). These members take over
+  // once they have answered: never earlier than the state said, and usually a few rounds later.
   [[nodiscard]] static constexpr bool follows_cluster_at() {
     return kHasOnlyClusterAt && (MentionsClusterAt<S> || compat::HasOldComponents<S>);
   }

@@ -6,10 +6,16 @@
 //   client.group<Counter>(groups::GroupId(7)).async_append(Add{1}, [](absl::StatusOr<int> sum) {});
 //
 // The client has one connection to each machine that it uses, and sends each request to the leader
-// of its group. The machines serve it through a GroupPort. See docs/how-to/groups-client.md.
+// of its group. The machines serve it through a GroupPort. See docs/how-to/groups.md.
 //
 // Calls take completion tokens, may come from any thread, and can be cancelled, as those of a
 // Client.
+//
+// The client ends a session that has been idle for a third of session_timeout, if it has other
+// requests then.
+//
+// An ordinary Client reaches one group under a cluster name like "shop/7", at the ports of that
+// group's members.
 #pragma once
 
 #include <cstddef>

@@ -15,6 +15,9 @@
 // Nothing may block the strand of group 0: the messages, writes and clients of all groups pass it.
 // It runs the functions of define(), the host's decorations, and each completion that has no
 // executor of its own.
+//
+// A replica that has had a violation is not erased when its group moves away. It stays until the
+// group is removed.
 #pragma once
 
 #include <chrono>

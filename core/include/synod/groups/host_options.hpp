@@ -1,6 +1,10 @@
 // File: host_options.hpp
 //
 // What a host of groups is given.
+//
+// HostOptions::memory_bytes does not cover states and their databases, tables of sessions,
+// snapshots in transit, waiting messages, or the log of groups::memories(). Nor does it cover a
+// start, which reads the whole shared journal.
 #pragma once
 
 #include <cstdint>

@@ -16,6 +16,10 @@
 // In addition to the simulator's checks, it compares all nodes' states and outcomes after each
 // round, runs restored snapshots beside the originals, and replays the clients' histories. For a
 // state on disk, it compares each commit of each node with a copy that never crashes.
+//
+// Snapshots above 4 KiB are compared only in every second round, every fourth, and so on. A
+// restored state runs beside its original for 24 rounds. The check does not reliably find a state
+// that confuses two frozen views.
 #pragma once
 
 #include <source_location>

@@ -1,8 +1,8 @@
 // File: checker.hpp
 //
-// Watches a cluster from outside and reports each broken invariant of docs/protocol.md. It trusts
-// only what disks hold durably and what clients were told, never what a node believes. Its own
-// tests call it directly, to show that every check can fail.
+// Watches a cluster from outside and reports each broken invariant of docs/protocol/invariants.md.
+// It trusts only what disks hold durably and what clients were told, never what a node believes.
+// Its own tests call it directly, to show that every check can fail.
 #pragma once
 
 #include <cstdint>

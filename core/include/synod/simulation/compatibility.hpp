@@ -1,6 +1,6 @@
 // File: compatibility.hpp
 //
-// Tests whether two releases of a state can share a cluster: docs/how-to/upgrade.md.
+// Tests whether two releases of a state can share a cluster: docs/how-to/change-state.md.
 #pragma once
 
 #include <functional>

@@ -2,6 +2,11 @@
 //
 // The faults of a simulated cluster. Each seed draws which classes are on and how strong they are
 // ("swarm"): a run in which everything fails at once finds less than many that differ.
+//
+// With a state of your own, the classes that change the members are off, and so are kTwin,
+// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject and kFailingState. kUpgrade needs the
+// built-in state, or a typed state under check<State>(). No class makes the wall clock jump,
+// because Synod reads it only for timestamps.
 #pragma once
 
 #include <array>

@@ -7,7 +7,9 @@
 //
 // after `using synod::testing::DecorationContract;`, in one source file. The suite checks what the
 // node relies on, not whether the decoration does its job. docs/how-to/decoration.md explains the
-// rules.
+// rules. Besides those, a decoration must call resume() and fail() only for appends that it held or
+// took, and answer each command once. It must end a read once if it takes it, and otherwise never.
+// It must pass on the refusals, reasons and commits of a voter that it wraps.
 //
 // It does not check that a decoration ever resumes an append that it holds, or settles one that it
 // takes. The node does not rely on that: such an append fails at its deadline, if it has one.

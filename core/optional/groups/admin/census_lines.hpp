@@ -1,4 +1,4 @@
-// A census as the admin port's pairs of key=value. docs/how-to/admin-port.md lists the keys.
+// A census as the admin port's pairs of key=value. docs/reference/command.md lists the keys.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,7 @@
 // A cluster that waits in a machine's directory to become a group (ADR 71).
+//
+// `synod journal import` retires each old directory with the file `violation`, because release 0.2
+// also refuses to start beside that file.
 #pragma once
 
 #include <optional>

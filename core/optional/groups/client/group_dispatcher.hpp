@@ -19,6 +19,9 @@ namespace synod::groups {
 // so it never uses a node that the host has replaced.
 //
 // Invariant: it has at most one question about each group open at the host.
+//
+// It answers "no such group" only after a linearizable read of the catalog that began after the
+// request came. Of each limit of the port, a group may hold half of what the others leave.
 class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatcher> {
  public:
   GroupDispatcher(Host& host, const GroupPortOptions& options);

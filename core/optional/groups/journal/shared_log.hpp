@@ -25,6 +25,12 @@ namespace synod::groups::shared_format {
 // A compaction begins an epoch with a checkpoint of the underlying journal, copies the live items
 // behind it, and then saves that checkpoint's snapshot, the *seal*. Only the seal lets the journal
 // remove the earlier epoch, so no crash leaves a part of a group.
+//
+// Only a whole beginning of the log is ever removed, and a removed group's items are never copied.
+// So a start that finds a creation also finds its removal, which need not be kept.
+//
+// Work that frees space may use the reserve: first a compaction that is due, and then removals,
+// small snapshots and checkpoints.
 class SharedLog : public std::enable_shared_from_this<SharedLog> {
  public:
   using Work = absl::AnyInvocable<void()>;

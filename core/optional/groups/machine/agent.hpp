@@ -24,7 +24,8 @@ struct AgentLink {
   std::atomic<bool> has_stirred = true;
 };
 
-// It sends no message, and has no timer while the members and the leader are as ordered.
+// It sends no message, and has no timer while the members and the leader are as ordered. While a
+// move is open, the members read once a second, so that a resting group replaces a dead leader.
 class Agent final : public Decoration {
  public:
   // It calls `tell` on the node's thread, whenever the news change.

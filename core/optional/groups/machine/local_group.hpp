@@ -18,6 +18,9 @@ namespace synod::groups {
 //
 // Invariant: it hands out the node only once the catalog has the group's identity, and the node has
 // the same. So whatever a caller appends belongs to the one founding that counts.
+//
+// If a founder dies for good before the founding, the group never serves. The caller must remove
+// it, and create another.
 class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
  public:
   // It calls `touch` when it needs advance(), or is kWaiting again.

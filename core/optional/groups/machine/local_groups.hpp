@@ -1,4 +1,8 @@
 // The groups of this machine, in step with the catalog.
+//
+// At most PlacementOptions::starts_max groups start at once: with too many, answers come after
+// their time-outs, and repeats crowd out the work. New groups start in the order of their creation,
+// which all machines share.
 #pragma once
 
 #include <cstddef>

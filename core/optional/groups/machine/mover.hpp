@@ -18,6 +18,9 @@ namespace synod::groups {
 //
 // Invariant: each list names its move, and replaces only the list that the writer has seen. So
 // nothing of an earlier move, and nothing of this move, follows a seal.
+//
+// A move is given up if its target is unheard, drained or removed, or cannot run the group. The
+// leader then seals the members that take part at that moment, old or new.
 class Mover {
  public:
   // Returns when it must look again, even without an event.

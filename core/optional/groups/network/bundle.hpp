@@ -1,4 +1,4 @@
-// The content of a note that carries the frames of groups. ADR 66 shows the bytes.
+// The content of a note that carries the frames of groups. docs/formats/wire.md shows the bytes.
 #pragma once
 
 #include <cstddef>

@@ -16,6 +16,9 @@ namespace synod::groups {
 //
 // Invariant: if the window is full, a mark has left whose echo opens it. If either is lost, nudge()
 // repeats the mark.
+//
+// Frames are not cut, so a large one delays the others, and its own group's beats. A link that
+// works in only one direction carries one window, and then nothing.
 class Link {
  public:
   // A bundle has frames of at most this cost, or a single longer one.

@@ -1,4 +1,8 @@
 // Decides whether some journals of a stopped cluster hold all that it has chosen (ADR 55).
+//
+// A directory counts if it is intact, holds the node's last admitted incarnation, and has reached
+// the round from which that incarnation votes. A copy counts too, unless another journal shows that
+// the node campaigned after the copy was made.
 #pragma once
 
 #include <cstdint>

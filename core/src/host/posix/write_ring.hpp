@@ -1,4 +1,7 @@
 // One write at a time through io_uring (ADR 60).
+//
+// The writer locks the segment, and the kernel keeps that lock until the write has ended. A start
+// waits for it, so a killed process's write cannot land after those of the next process.
 #pragma once
 
 #include <cstddef>

@@ -12,6 +12,9 @@
 
 namespace synod::tcp_detail {
 
+// A replaced connection is shut down for sending, but read to its end, so no message on its way is
+// lost. While either node does not know its cluster, both dial, because only a dialled node counts
+// as reached.
 class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
  public:
   // What all peers of a node share; it outlives close().

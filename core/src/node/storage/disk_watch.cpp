@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::chrono::seconds kLateWrite(2);
 constexpr std::uint64_t kSpaceMin = 8u << 20;
-// The advice of docs/how-to/large-state.md.
+// The advice of docs/how-to/disks.md.
 constexpr std::uint64_t kPlannedSnapshots = 4;
 constexpr std::uint64_t kPlannedBytes = 200u << 20;
 

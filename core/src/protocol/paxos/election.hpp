@@ -15,6 +15,9 @@ namespace synod::protocol {
 
 // Runs at most one campaign at a time (H7). The campaign ends when a quorum has promised, none can
 // any more, or it times out. One conflict is not a veto.
+//
+// With five or more nodes on slow links, a node that has sent its promise can disturb a campaign
+// that still waits for other promises.
 class Election {
  public:
   explicit Election(Shared& shared) : shared_(shared) {}

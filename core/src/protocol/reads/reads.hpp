@@ -17,8 +17,8 @@ namespace synod::protocol {
 // A read asks the acceptors, after it began, from which round on they have neither accepted nor
 // settled anything. The first round h for which a phase-1 quorum of cluster(h) says so bounds what
 // could have been acknowledged before the read: it is served once h - 1 is applied (H23; the
-// argument is in docs/protocol.md). Reads that begin while a question is under way share the next
-// one.
+// argument is in docs/protocol/reads.md). Reads that begin while a question is under way share the
+// next one.
 class Reads {
  public:
   Reads(Shared& shared, const Electorates& electorates)

@@ -17,6 +17,10 @@ namespace synod::protocol {
 //
 // Beside an unsure node, no leader can settle a round without this node's vote. So the node reports
 // its floor, and its peers pass on the proposals that they have accepted there.
+//
+// Below its floor a node writes no checkpoint and installs no snapshot, because no record names the
+// floor (H19). If no node can apply the log up to the lowest floor, and the others form no quorum,
+// the cluster waits for an operator.
 class Repair {
  public:
   Repair(Shared& shared, const Electorates& electorates, const Learner& learner, Acceptor& acceptor,

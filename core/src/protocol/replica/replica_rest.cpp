@@ -1,5 +1,11 @@
 // Rest: a replica with nothing to do sends no beats, polls no peer and holds no election. It
 // answers every message as usual. All of this runs only with Tuning::rests (ADR 64).
+//
+// A new part with lasting work needs a deadline in task_deadline(), or a condition in has_work().
+//
+// At rest, members do not call former founders (H26), and a leader that shuts down names no
+// successor. ReplicaStatus::leader and `silent` stay as they were. A node that was removed while it
+// was cut off learns of that only when it has work.
 #include <algorithm>
 #include <utility>
 #include <vector>

@@ -10,6 +10,9 @@ namespace synod::protocol {
 // One for each member, across its transfers. The member may slow the cluster for as long as the
 // lowest rate takes to fill the backlog. It gets that time again after a long pause, so one that
 // never arrives does not slow the cluster for ever.
+//
+// The rate does not rise as the backlog shrinks: otherwise the receiver could stay the same
+// distance behind for ever.
 class Brake {
  public:
   // The bytes a second that the leader may append, given the bytes that it has appended since the

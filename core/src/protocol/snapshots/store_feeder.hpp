@@ -1,4 +1,7 @@
 // Hands committed entries to a state on disk, and commits them with Synod's rows (ADR 57).
+//
+// A stub waits three times `lazy_after`: if all nodes died right after their stubs, one that is a
+// few entries behind would need the whole database.
 #pragma once
 
 #include <cstdint>

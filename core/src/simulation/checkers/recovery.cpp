@@ -110,7 +110,7 @@ NodeSet Simulation::awaited_by_clients() const {
 
 bool Simulation::grow_core(Awaits awaits) {
   NodeSet core = choose_core();
-  // A limitation that docs/limitations.md names: the leader must reach the wanted members directly.
+  // A limitation that docs/guarantees.md names: the leader must reach the wanted members directly.
   for (const auto& node : nodes_) {
     if (awaits != Awaits::kMembers || core != core_ || !in_core(*node) || !node->ready()) continue;
     const ReplicaView view = node->view();

@@ -55,7 +55,9 @@ class FoundingFaults final : public FaultFamily {
   }
 
  private:
-  // A founding by quorum is plain Paxos, in which no acceptor may forget (ADR 42).
+  // A founding by quorum is plain Paxos, in which no acceptor may forget (ADR 42). One that forgets
+  // its vote can found a second cluster. So with --roles, founder-wiped wipes only a founder that
+  // does not accept.
   [[nodiscard]] bool may_found_twice_without(const SimulatedNode& node) const {
     return stage_.world.options.replica.found_by_quorum &&
            stage_.world.cluster.find(node.id())->roles.accept;

@@ -1,5 +1,9 @@
 // Other reachable clusters with the same name. No cluster may mistake another's messages or files
 // for its own.
+//
+// Other clusters never take half of the founders' machines, because a node that lost its disk joins
+// the cluster that has more than half of the addresses in its list. Each cluster has its own
+// checker.
 #include <map>
 #include <memory>
 #include <set>

@@ -1,5 +1,9 @@
 // A careless operator restarts nodes with the new program or the old one, and asks for the upgrade
 // at any moment. The old program is the present one, limited to an earlier version.
+//
+// The run fails if the old program gets an entry or a snapshot of a later version to decode. It
+// also fails if the upgrade happens while a member has run only the old program, or a failed state,
+// since the operator asked. A node that became a member after the question is exempt.
 #include <synod/status.hpp>
 
 #include "simulation/faults/fault_family.hpp"

@@ -152,7 +152,7 @@ TEST(StoreState, RefusesACommandOfALaterReleaseRatherThanSkipIt) {
 }
 
 // The log holds commands, so what they do is part of its format. If this test fails, the new
-// program would replay an old log differently: see docs/how-to/upgrade.md.
+// program would replay an old log differently: see docs/how-to/change-state.md.
 TEST(StoreState, RepliesWorkAndSnapshotsAreThoseOfTheLastRelease) {
   LocalNode node({}, 0);
   synod::Prng prng(4);

@@ -1,4 +1,4 @@
-// A few seeds of the simulator for groups (docs/testing/groups.md).
+// A few seeds of the simulator for groups (docs/testing/simulator.md).
 #include "groups/tools/simulate/site_run.hpp"
 
 #include <gtest/gtest.h>

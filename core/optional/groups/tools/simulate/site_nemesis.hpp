@@ -1,4 +1,7 @@
 // Strikes what the groups share: machines, disks and links.
+//
+// `wipe` and `rot` strike only while each group has enough other durable states. Classes of faults
+// that strike nothing shared have no effect.
 #pragma once
 
 #include <cstdint>

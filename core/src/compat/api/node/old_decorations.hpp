@@ -11,7 +11,8 @@
 
 namespace synod::compat {
 
-// One for all decorations of a node. It must outlive their appends.
+// One for all decorations of a node. It must outlive their appends. Every entry of the state that
+// passes a hook of 0.1 gets a label, because the hook may forward it.
 class OldDecorations {
  public:
   // Without a labeller, no entry gets a label.

@@ -14,6 +14,9 @@ namespace synod {
 // The node itself fetches the rounds that it lacks from the lowest one upwards, or a snapshot if
 // they are gone. This decoration fetches higher ones downwards, from several peers at once. So the
 // two seldom ask for the same round, and a fetch that fails here never holds the node up.
+//
+// Fetched entries wait in memory for the rounds below them, and take about 8 * in_flight_max *
+// range_bytes. A peer that answers late is skipped for 60 times `timeout`.
 class CatchUp final : public Decoration {
  public:
   SYNOD_OLD_NAMES_BEGIN

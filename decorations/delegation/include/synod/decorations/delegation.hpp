@@ -21,6 +21,9 @@ class TrackLeadership;
 // the voters' reasons. The follower resends the entry under the same id until it applies it, so
 // copies have no second effect. Forwards follow the node's route to the leader (synod/leader.hpp),
 // and wait while there is none.
+//
+// A problem at the leader itself, such as a full disk, reaches the caller as kLost, because another
+// leader may succeed. A node dissents at most once in ten seconds.
 class Delegation final : public Decoration {
  public:
   SYNOD_OLD_NAMES_BEGIN

@@ -5,6 +5,10 @@
 //   struct Shop { synod::Leases leases; auto components() { return std::tie(leases); } … };
 //   absl::StatusOr<synod::Lease> till = co_await synod::async_take_lease(node, "till", 5s, token);
 //   if (till.ok() && till->is_held()) use(till->token());
+//
+// The node extends a lease after each third of its duration. Lease::is_held() stays true for 80% of
+// the duration, measured from just before the node sent its last confirmed extension. A waiter
+// whose node is silent for one duration loses its place.
 #pragma once
 
 #include <chrono>

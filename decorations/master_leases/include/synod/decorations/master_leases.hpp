@@ -1,7 +1,7 @@
 // File: decorations/master_leases.hpp
 //
 // Lets the leader answer linearizable reads without asking other nodes. This relies on clocks: read
-// docs/decorations/master_leases.md first.
+// docs/how-to/decorations.md first.
 #pragma once
 
 #include <synod/decoration.hpp>

@@ -191,7 +191,7 @@ class MemberControl final : public Decoration {
 };
 
 // Each call completes with void(absl::Status): Ok when the change has taken effect at this node. It
-// may be made at any member. docs/decorations/membership.md lists the errors.
+// may be made at any member. docs/how-to/decorations.md lists the errors.
 template <class AnyNode, class Token>
 auto async_change_members(AnyNode& node, const MemberChange& change, Token&& token) {
   const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done,

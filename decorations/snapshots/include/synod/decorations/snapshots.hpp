@@ -15,6 +15,10 @@ namespace synod {
 // the period `notice`, and begins if no other node was saving or had priority in that period. The
 // node whose last snapshot is the oldest goes first. No node waits for an answer, so a node that
 // dies delays the others by at most `notice`.
+//
+// No snapshot is due while the state does not change: no-ops do not count, but entries of
+// components do. Every snapshot resets the rules `entries`, `bytes` and `interval`, whatever caused
+// it.
 class Snapshots final : public Decoration {
  public:
   struct Options {

@@ -24,6 +24,10 @@ struct Report;
 // The leader appends markers, and the nodes tell each other the digests that their states had
 // there. A node judges only itself: it ejects its state if more than half of the acceptors agree on
 // another digest for the same round, and if no snapshot has replaced the state since.
+//
+// Weights are ignored. A node without digest(), or whose digest() throws, warns once and counts as
+// silent. A leader without this decoration appends no markers. A node that lags by more than eight
+// markers gets no verdict.
 class Verification final : public Decoration {
  public:
   struct Options {

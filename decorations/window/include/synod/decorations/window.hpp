@@ -5,6 +5,10 @@
 //   struct Shop { synod::Window window; auto components() { return std::tie(window); } … };
 //   co_await synod::async_set_window(node, 64, asio::use_awaitable);
 //   co_await synod::async_set_window(node, synod::WindowBounds(16, 4096), asio::use_awaitable);
+//
+// A larger window applies at once. A smaller one shrinks by one for each applied round, so that a
+// round that has begun keeps its acceptors. An adaptive window starts at its upper bound, and then
+// stays at twice the peak of rounds under way or waiting, rounded up to a power of two.
 #pragma once
 
 #include <chrono>
