@@ -57,6 +57,7 @@ STEPS = {
     # The long tests.
     "build-long": build(4, "build-tests build-examples"),
     "long-core": Step(7, "build-long"),
+    "tutorial": Step(0.8, "build-examples"),
     "build-long-examples": build(1.5, "build-examples"),
     "long-examples": Step(6, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
@@ -119,7 +120,7 @@ PIECES = {
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
     "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
                                                 " tests/toolchains"),
-    "long-core": Group("long-core", "tests/docs tests/integration/*.py tests/support"),
+    "long-core": Group("long-core tutorial", "docs/tutorial.md tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"

@@ -83,6 +83,8 @@ step_long_core() {
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples"
 }
 
+step_tutorial() { python3 -B tests/docs/tutorial_test.py "$PWD/build/released-prefix"; }
+
 step_build_long_examples() { build dev "${example_tests[@]/%//all}"; }
 step_long_examples() { test_folders dev "${example_tests[*]}"; }
 

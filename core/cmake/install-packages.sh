@@ -14,10 +14,10 @@ command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # To build the manual as a site.
 SYNOD_SITE_PACKAGES=(mkdocs mkdocs-material doxygen doxygen-awesome-css)
 # What .ci/run needs besides: the second compiler, its run-time libraries, the benchmarks, the formatter,
-# the linters, Boost, and the tools for packages. The sanitizers get the names of functions from llvm-16.
+# the linters, Boost, ZeroMQ, and the tools for packages. The sanitizers get the names of functions from llvm-16.
 SYNOD_CI_PACKAGES=(clang-16 libclang-rt-16-dev llvm-16 libbenchmark-dev valgrind clang-format-14 dpkg-dev file pkgconf
   git clang-tidy-16 libclang-16-dev llvm-16-dev flake8 mypy shellcheck libboost-dev nghttp2-client
-  abigail-tools "${SYNOD_STORE_PACKAGES[@]}" "${SYNOD_SITE_PACKAGES[@]}")
+  abigail-tools cppzmq-dev libzmq3-dev "${SYNOD_STORE_PACKAGES[@]}" "${SYNOD_SITE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or
 # sudo only where something is missing. Everything it says goes to standard error.
