@@ -107,7 +107,7 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
     (r"unordered_(map|set)|(flat|node)_hash_(map|set)", "base protocol", "uses a hash container"),
     (r"\bthrow\b(?! *\()", QUIET, "throws"),
     (r"(?<![\w_])assert\(", " ".join(BELOW), "uses assert: SYNOD_CHECK is always on"),
-    (r"\bco_(await|return|yield)\b", SEEDED + " host groups groups_client client", "uses a coroutine (docs/adr/0007)"),
+    (r"\bco_(await|return|yield)\b", SEEDED + " host groups groups_client client", "uses a coroutine (ADR 7)"),
     (r"SYNOD_(HAS_|\w+_LEADERSHIP|DELEGATION|HEARTBEATS|CATCH_UP|AUTOFILL|MASTER_LEASES|VERIFICATION|"
      r"SNAPSHOTS)",
      QUIET + " state host",
