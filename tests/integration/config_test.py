@@ -11,7 +11,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests"))
-from docs import reference  # noqa: E402
+from docs.reference_headers import public_headers  # noqa: E402
 from support.processes import PATIENCE, ProcessCase  # noqa: E402
 
 CALCULATOR = (os.environ["SYNOD_CALCULATOR"], "node")
@@ -108,10 +108,11 @@ class Calculator(Case):
         others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
                           "recording_directory recording_bytes",
                   "client_port": "tls users allow_plain current_users", "decorations.heartbeats": "make_entry"}
-        for header, code in reference.public_headers(ROOT):
-            for struct, fields in reference.options_in(code):
+        for header, parsed in public_headers(ROOT).items():
+            for options in parsed.structs_of_options():
+                struct, fields = options.name, [field.name for field in options.fields if not field.advice]
                 is_decoration = header.startswith("decorations/") and struct.endswith("::Options")
-                is_decoration = is_decoration and "using AreIgnored" not in code  # Options of release 0.1.
+                is_decoration = is_decoration and "using AreIgnored" not in parsed.code  # Options of release 0.1.
                 if section := sections.get(struct, is_decoration and header.removesuffix(".hpp").replace("/", ".")):
                     self.assertEqual(set(fields) - keys[section], set(others.get(section, "").split()), struct)
 
