@@ -48,6 +48,13 @@ void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Outpu
     print({{result.last.next(), marked}}, "were committed, and are missing", ".", output);
 }
 
+void print_quorum(const tools::RollCall& roll_call, Output& output) {
+  const bool has_quorum = roll_call.has_quorums(output);
+  if (!has_quorum)
+    output.print_line("- The directories are no quorum. Add those of other members, if any exist.");
+  output.set({{"quorum", has_quorum ? "present" : "missing"}});
+}
+
 absl::Status write_journal(const std::string& directory, const Owner& owner,
                            protocol::Salvage::Memory memory) {
   Disk disk(directory);
@@ -73,10 +80,8 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
   protocol::Salvage::Result result = survivors.finish(survivors.first().node);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked(), output);
-  const bool has_quorum = survivors.roll_call().has_quorums(output);
-  if (!has_quorum)
-    output.print_line("- The directories are no quorum. Add those of other members, if any exist.");
-  output.set({{"quorum", has_quorum ? "present" : "missing"}});
+  // A backup alone is meant to take the cluster back.
+  if (survivors.roll_call().has_directories()) print_quorum(survivors.roll_call(), output);
   output.flush();
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {

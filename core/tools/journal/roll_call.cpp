@@ -32,6 +32,7 @@ void RollCall::note(const Record& record) {
 
 void RollCall::add(const std::string& directory, const journal_format::Image& image,
                    const journal_format::Scan& scan) {
+  has_directories_ = true;
   if (scan.empty()) return;
   for (const Record& record : scan.records()) note(record);
   for (const auto& [name, stored] : image.in_place) {

@@ -23,6 +23,7 @@ class RollCall {
   // Whether they are a quorum of every set of members that they know of since the newest snapshot.
   // If not, it says which nodes do not count.
   [[nodiscard]] bool has_quorums(Output& output) const;
+  [[nodiscard]] bool has_directories() const { return has_directories_; }
   // The directories whose files are not those that their node wrote.
   [[nodiscard]] const std::vector<std::string>& copies() const { return copies_; }
 
@@ -34,6 +35,7 @@ class RollCall {
   protocol::SnapshotHead head_;  // The newest one.
   std::multimap<RoundNum, Entry> proposals_;
   std::vector<std::string> copies_;
+  bool has_directories_ = false;
 };
 
 }  // namespace synod::tools

@@ -130,6 +130,8 @@ TEST_F(HostImport, ADatabaseComesWithABackup) {
   ASSERT_TRUE(old.async_shut_down(asio::use_future).get().ok());
   stop(1);
   EXPECT_TRUE(tool_says(import_of({backup.path}, "5", "stored"), 1, "no quorum"));
+  ASSERT_TRUE(tool_says({"recover", backup.path}, 0, "Nothing was changed"));
+  EXPECT_EQ(printed_.find("no quorum"), std::string::npos);
   ASSERT_TRUE(tool_says(import_of({path(1, "old"), backup.path}, "5", "stored"), 0, "group 5"));
   start(1);
   await_member<StoredText>(3, 5, 3);
