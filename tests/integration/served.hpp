@@ -31,6 +31,13 @@ void while_serving(NodeOptions node, const std::function<void(Node<S>&, Client<S
   Node<S>* served = nullptr;
   std::optional<ClientPort> port;
   std::jthread user;
+  const auto use_and_stop = [&](const std::string& address) {
+    asio::thread_pool pool(1);
+    Client<S> client(pool, {.nodes = {address}, .cluster = "served"});
+    use(*served, client);
+    (void)client.async_close(asio::use_future).get();
+    served->async_shut_down([](const absl::Status& /*status*/) {});
+  };
   ServeHooks<S> hooks;
   hooks.before_start = [&](Node<S>& made) {
     served = &made;
@@ -39,13 +46,7 @@ void while_serving(NodeOptions node, const std::function<void(Node<S>&, Client<S
   };
   hooks.open_port = [&](const std::string& address) -> absl::StatusOr<std::string> {
     if (absl::Status listening = port->listen(address); !listening.ok()) return listening;
-    user = std::jthread([&, bound = port->address()] {
-      asio::thread_pool pool(1);
-      Client<S> client(pool, {.nodes = {bound}, .cluster = "served"});
-      use(*served, client);
-      (void)client.async_close(asio::use_future).get();
-      served->async_shut_down([](const absl::Status& /*status*/) {});
-    });
+    user = std::jthread(use_and_stop, port->address());
     return port->address();
   };
   hooks.after_stop = [&] {

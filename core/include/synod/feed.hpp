@@ -107,17 +107,15 @@ auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function
                            Token&& token) {
   if constexpr (OnDisk<S>) {
     auto read = [own = function](const S& state, typename S::Database::View& view) mutable {
-      const auto call = [&]() -> decltype(auto) { return own(state, view); };
-      return WithRound<OrSilence<std::decay_t<decltype(call())>>>{view.round(),
-                                                                  call_or_silence(call)};
+      using Value = OrSilence<std::decay_t<decltype(own(state, view))>>;
+      return WithRound<Value>{view.round(), call_or_silence(own, state, view)};
     };
     return node.async_read(options, read, std::forward<Token>(token));
   } else {
     using Value = OrSilence<std::decay_t<std::invoke_result_t<Function&, const S&>>>;
     // The core calls the function, so it lives.
     auto read = [function, core = node.core().get()](const S& state) mutable {
-      const auto call = [&]() -> decltype(auto) { return function(state); };
-      return WithRound<Value>{core->view().applied, call_or_silence(call)};
+      return WithRound<Value>{core->view().applied, call_or_silence(function, state)};
     };
     return node.async_read(options, read, std::forward<Token>(token));
   }

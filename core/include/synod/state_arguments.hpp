@@ -31,11 +31,16 @@ struct StateArguments {
                   "values of synod::arguments(…) as constants");
     if constexpr (std::is_constructible_v<S, const Values&...>) {
       return [kept = std::make_shared<const std::tuple<Values...>>(std::move(values))] {
-        return std::apply([](const Values&... each) { return std::make_unique<S>(each...); },
-                          *kept);
+        return std::apply(&make<S>, *kept);
       };
     }
     return nullptr;
+  }
+
+ private:
+  template <class S>
+  static std::unique_ptr<S> make(const Values&... each) {
+    return std::make_unique<S>(each...);
   }
 };
 

@@ -40,6 +40,7 @@ class RowSealTest : public ::testing::Test {
   }
   [[nodiscard]] std::vector<HeadRow> rows() const {
     std::vector<HeadRow> all;
+    all.reserve(table_.size());
     for (const auto& [key, value] : table_) all.push_back({.key = key, .value = value});
     return all;
   }

@@ -12,14 +12,14 @@ namespace synod {
 template <class T>
 using OrSilence = std::conditional_t<std::is_void_v<T>, Silence, T>;
 
-// The result of `call()`, or Silence if it has none.
-template <class Call>
-decltype(auto) call_or_silence(Call&& call) {
-  if constexpr (std::is_void_v<decltype(call())>) {
-    call();
+// The result of the call, or Silence if it has none.
+template <class Call, class... Arguments>
+decltype(auto) call_or_silence(Call&& call, Arguments&... arguments) {
+  if constexpr (std::is_void_v<decltype(call(arguments...))>) {
+    call(arguments...);
     return Silence();
   } else {
-    return call();
+    return call(arguments...);
   }
 }
 
