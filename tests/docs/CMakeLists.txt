@@ -73,4 +73,6 @@ if(units AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   set_source_files_properties(${units} PROPERTIES UNITY_GROUP wrapped)
   set_target_properties(synod_docs PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   target_compile_options(synod_docs PRIVATE -Wno-unused-variable -Wno-unused-but-set-variable)
+  # Behind a #line, g++ takes a block for a header, where a coroutine should hold no lambda.
+  target_compile_options(synod_docs PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
