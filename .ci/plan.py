@@ -53,10 +53,10 @@ STEPS = {
     # The short tests of the optional parts, with what they build.
     **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
         "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
-        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 2, "boost": 0.3}.items()},
+        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3}.items()},
     # The long tests.
     "build-long": build(4, "build-tests build-examples"),
-    "long-core": Step(7, "build-long"),
+    "long-core": Step(8, "build-long"),
     "tutorial": Step(0.8, "build-examples"),
     "build-long-examples": build(1.5, "build-examples"),
     "long-examples": Step(6, "build-long-examples"),
