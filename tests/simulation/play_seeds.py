@@ -47,6 +47,9 @@ FIXED = (
     # Rolling upgrades and downgrades, beside the faults that they depend on most.
     (60, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,partition,crash,wipe,join,snapshot-cut", "--exactly"]),
     (30, ["--nodes", "3", "--entries", "200", "--faults", "upgrade,failing-state,grow,leave", "--exactly"]),
+    # A hole at one node while another has forgotten votes.
+    (150, ["--nodes", "3", "--entries", "200", "--exactly", "--faults",
+           "loss,crash,slow-disk,rot,volume-rollback,bad-tail,doubt"]),
     # States on disk.
     (50, ["--nodes", "3", "--entries", "100", "--on-disk"]),
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
