@@ -12,7 +12,7 @@ import struct
 import unittest
 
 from cluster import Cluster, Load, wait_until
-from volumes import Directory, Ext4, flip_bit, last_batches, overwrite
+from volumes import Directory, Ext4, batches_in, flip_bit, last_batches, overwrite, segments_in
 
 STRICT = ("--doubt", "every-start")
 
@@ -138,8 +138,11 @@ class LongHoleBesideARollback(ForgettingTest):
         volume.node.stop()
         leader.stop()
         volume.roll_back()
-        path, batches = last_batches(leader.directory)
-        flip_bit(path, path.read_bytes().index(struct.pack("<d", amount), batches[0][0], batches[-1][1]))
+        for path in segments_in(leader.directory):
+            content = path.read_bytes()
+            for begin, end in batches_in(path):
+                if struct.pack("<d", amount) in content[begin:end]:
+                    flip_bit(path, end - 1)
         leader.start()
         volume.node.start(*STRICT)
         follower.start()
