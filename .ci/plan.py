@@ -70,7 +70,7 @@ STEPS = {
     "build-asan-unit": build(10, "build-asan-library"),
     "asan-unit": Step(8, "build-asan-unit"),
     "build-asan-simulation": build(5, "build-asan-library"),
-    "asan-simulation": Step(15, "build-asan-simulation"),
+    "asan-simulation": Step(28, "build-asan-simulation"),
     "mutants": Step(3.5, "build-asan-simulation"),
     "histories": Step(0.5, "build-library build-asan-library"),
     "build-asan-programs": build(8, "build-asan-library"),
@@ -83,7 +83,7 @@ STEPS = {
     "tsan": Step(5, "build-tsan"),
     # Packages, and other ways to build.
     "packaging": Step(20, "build-library"),
-    "headers": build(6),
+    "headers": build(8),
     "syntax": build(3),
     "subsets": Step(12, "build-library"),
     # Before a release.
@@ -128,7 +128,8 @@ PIECES = {
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
-    "asan-simulation": Group("asan-simulation mutants", "tests/mutants"),
+    "asan-simulation": Group("asan-simulation", "CMakePresets.json"),
+    "mutants": Group("mutants", "tests/mutants"),
     "asan-programs": Group("asan-programs", "core/src/host core/src/client CMakePresets.json"),
     "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
