@@ -163,8 +163,8 @@ class MixedCluster(OldCalculator):
 
     def upgrade(self):
         """After it the old program stops at a node's directory, and the new one continues there."""
-        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], "8/0")
-        self.expect_version("8/0")
+        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], "9/0")
+        self.expect_version("9/0")
         self.synod("--admin", "3.sock", "snapshot")
         self.nodes[3].close()
         self.start_node(3, self.old)
@@ -172,7 +172,7 @@ class MixedCluster(OldCalculator):
         self.assertRegex(self.nodes[3].output(),
                          "of another version of Synod|a record that this version cannot read|has another format")
         self.replace(3, NEW)
-        self.expect_version("8/0")
+        self.expect_version("9/0")
 
     def answer_to_a_query_of_version_1(self, number):
         """The calculator has no such query, so these are the bytes of docs/formats/client.md."""

@@ -8,7 +8,7 @@ FOUND = ("--found-alone", "--set", "founding_delay=0s")
 
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
-    version = "8/0"
+    version = "9/0"
 
     def __init__(self, case):
         self.case, self.process = case, None
@@ -40,7 +40,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name, version = "store", "8/1"
+    name, version = "store", "9/1"
 
     def words(self):
         return ("--timeout", 60_000)
