@@ -24,7 +24,9 @@
 
 namespace synod {
 
-// Runs on the node's strand, and closes when the node stops. Its calls may come from any thread.
+// Closes when the node stops. Its calls may come from any thread. The commands run on the node's
+// strand, but the watchdog's thread serves the socket: while the node's thread is stuck, `status`
+// and `skip` still work there, and other commands fail with the cause.
 class AdminPort {
  public:
   template <class S>
@@ -60,7 +62,7 @@ class AdminPort {
   // Not for applications.
   static void ask(const NodeCorePtr& core, std::string line,
                   absl::AnyInvocable<void(std::string)> done);
-  // Likewise: listen() and serve() run `commands`, which must answer on the strand of `core`.
+  // Likewise: listen() and serve() run `commands` on the strand of `core`, where they must answer.
   using Commands =
       std::function<void(const std::string& line, absl::AnyInvocable<void(std::string)> done)>;
   AdminPort(NodeCorePtr core, Commands commands);

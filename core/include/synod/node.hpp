@@ -360,6 +360,17 @@ class Node {
     return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found);
   }
 
+  // Voids the entry of `round`, which no node can apply, for the whole cluster: void(absl::Status).
+  // The entry has no effect, and the nodes go on with the next one. It is refused if any node has
+  // applied the entry. If this node hangs in that round, the call fails, and the node's next start
+  // holds before the round: repeat the call then. A repeat is harmless. It ignores cancellations.
+  template <class Token>
+  auto async_skip(RoundNum round, Token&& token) {
+    return begin_to_the_end<absl::Status>(
+        std::forward<Token>(token),
+        [round](const NodeCorePtr& core, auto done) { core->skip(round, std::move(done)); });
+  }
+
   // --- Upgrades (docs/how-to/upgrade.md) ---------------------------------------------------------
 
   // Asks each member for the newest version that its program supports:
@@ -454,6 +465,9 @@ class Node {
         std::forward<Token>(token),
         [](const NodeCorePtr& core, auto done) { core->post(&NodeCore::status, std::move(done)); });
   }
+  // The code that keeps the node's thread or its database's writer for too long, if any. Unlike
+  // async_status(), it answers while the node's thread is stuck.
+  [[nodiscard]] std::optional<Stall> stall() const { return core()->stall(); }
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
 

@@ -26,6 +26,7 @@
 #include <synod/limits.hpp>
 #include <synod/node_status.hpp>
 #include <synod/runtime.hpp>
+#include <synod/stall.hpp>
 #include <synod/tuning.hpp>
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
@@ -37,6 +38,30 @@ class Communicator;  // synod/communicator.hpp
 struct LogRecord;    // synod/log.hpp
 class Storage;       // synod/storage.hpp
 class Tls;           // synod/tls.hpp
+
+// The watchdog reports code of the program that keeps a thread of the node for too long. All nodes
+// of a process share its one thread. It also notes if the process dies in apply(), by a fatal
+// signal or while it hangs there. After two such deaths at one entry the node starts without
+// applying it, and goes on voting. The next start, or a start of another program file, tries the
+// entry again.
+struct WatchOptions {
+  // How long one apply(), hook or handler may take. Zero: there is no watchdog, and no note.
+  Duration stall_after = std::chrono::seconds(5);
+  // Where the node notes its deaths. Empty: in the directory of synod::journal(), and with another
+  // storage nowhere. The file exists only after a death or during a hang.
+  std::string notes_directory = {};
+  // False: the node notes no deaths, and so installs no handlers for SIGABRT, SIGSEGV, SIGBUS,
+  // SIGFPE and SIGILL. Those pass each signal on to the handler that was there before.
+  bool notes_deaths = true;
+  // True: the watchdog posts to the node's strand now and then. So it also finds handlers that the
+  // node has not called itself, and an executor that no thread runs.
+  bool probes_executor = true;
+  // Set by a host of groups. It names the file of notes, and appears in the messages' commands.
+  std::optional<std::uint64_t> group = {};
+  // Runs on the watchdog's thread when a stall begins, and with null when it ends. It must be
+  // quick, and must neither throw, nor start or destroy a node.
+  std::function<void(const Stall*)> on_stall = nullptr;
+};
 
 SYNOD_OLD_NAMES_BEGIN
 struct NodeOptions {
@@ -130,6 +155,7 @@ struct NodeOptions {
   std::uint32_t database_readers = 2;
   // The fastest path to the disk that synod::journal() may take. See docs/how-to/disks.md.
   WritePath write_path = WritePath::kIoUring;
+  WatchOptions watch = {};  // For hangs and crashes of the program's own code.
 };
 SYNOD_OLD_NAMES_END
 

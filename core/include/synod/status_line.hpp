@@ -19,6 +19,7 @@ namespace synod {
 // Parts of that line.
 [[nodiscard]] std::string participation_line(const NodeStatus& status);
 [[nodiscard]] std::string leader_line(const Leader& leader);
+[[nodiscard]] std::string stall_line(const Stall& stall);
 // Whether a node of the cluster with this name and identity (0: any) gave this status line.
 [[nodiscard]] bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id);
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -27,6 +28,7 @@
 #include <synod/replica_view.hpp>
 #include <synod/request_options.hpp>
 #include <synod/snapshot.hpp>
+#include <synod/stall.hpp>
 #include <synod/state_machine.hpp>
 
 namespace synod {
@@ -80,6 +82,14 @@ class NodeCore {
   [[nodiscard]] virtual asio::any_io_executor executor() const = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
   [[nodiscard]] virtual bool uses_tls() const = 0;  // False before the start.
+  [[nodiscard]] virtual NodeId id() const { return {}; }
+  // What the watchdog reports at present. It needs no turn of the node.
+  [[nodiscard]] virtual std::optional<Stall> stall() const { return std::nullopt; }
+  // Voids the entry of `round`, as Node::async_skip() describes. If the node's thread or its writer
+  // hangs in that round, it calls `done` inside this call, and otherwise on the strand.
+  virtual void skip(RoundNum /*round*/, Done<absl::Status> done) {
+    done(absl::UnimplementedError("this node cannot skip an entry"));
+  }
   // Requires: start() has not been called.
   virtual void add(std::unique_ptr<Decoration> decoration) = 0;
   // These four share one inbox, so they reach the strand in the order of their calls.
