@@ -130,6 +130,9 @@ class ServerLife {
   ServerLife(asio::io_context& io, ServeOptions& options);
   ~ServerLife();
 
+  // False, after a line in the log: the process lacks the descriptors or the thread that every
+  // server needs. Make nothing on the context then, and return kServerCannotStart.
+  [[nodiscard]] bool prepare();
   void log(const Event& event) const;
   void set_before_stop(std::function<void(const absl::Status&)> hook);
   [[nodiscard]] int run(const NodeCorePtr& node, OpenPort open_port, AdminPort& admin,
@@ -144,12 +147,14 @@ class ServerLife {
 
 // Runs the server on this thread, and returns the exit status. SIGINT or SIGTERM stops it, and a
 // second one ends the process at once. So does a shutdown that takes more than
-// ServeOptions::shutdown_max, with kServerFailed. SIGHUP runs ServeOptions::reload, and SIGPIPE is
-// ignored. `for_state` goes to the node's constructor: a database, synod::arguments(…), or both.
+// ServeOptions::shutdown_max, with kServerFailed, also if the node's thread is stuck. SIGHUP runs
+// ServeOptions::reload, and SIGPIPE is ignored. `for_state` goes to the node's constructor: a
+// database, synod::arguments(…), or both.
 template <class S, class... ForState>
 [[nodiscard]] int serve(ServeOptions options, ServeHooks<S> hooks = {}, ForState... for_state) {
   asio::io_context io(1);
   ServerLife life(io, options);
+  if (!life.prepare()) return kServerCannotStart;
   Node<S> node(io, std::move(options.node), std::move(options.communicator),
                std::move(options.storage), std::move(for_state)...);
   decorate_with(node, std::move(options.decorations));

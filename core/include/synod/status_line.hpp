@@ -20,6 +20,8 @@ namespace synod {
 [[nodiscard]] std::string participation_line(const NodeStatus& status);
 [[nodiscard]] std::string leader_line(const Leader& leader);
 [[nodiscard]] std::string stall_line(const Stall& stall);
+// The entry at which the node's state has failed or holds, with its first bytes.
+[[nodiscard]] std::string failed_entry_line(const NodeStatus& status);
 // Whether a node of the cluster with this name and identity (0: any) gave this status line.
 [[nodiscard]] bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id);
 

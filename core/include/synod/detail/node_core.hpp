@@ -82,9 +82,11 @@ class NodeCore {
   [[nodiscard]] virtual asio::any_io_executor executor() const = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
   [[nodiscard]] virtual bool uses_tls() const = 0;  // False before the start.
-  [[nodiscard]] virtual NodeId id() const { return {}; }
   // What the watchdog reports at present. It needs no turn of the node.
   [[nodiscard]] virtual std::optional<Stall> stall() const { return std::nullopt; }
+  // For the time of a stall: the status at the watchdog's last probe, or else only the node's
+  // names.
+  [[nodiscard]] virtual NodeStatus last_status() const { return {}; }
   // Voids the entry of `round`, as Node::async_skip() describes. If the node's thread or its writer
   // hangs in that round, it calls `done` inside this call, and otherwise on the strand.
   virtual void skip(RoundNum /*round*/, Done<absl::Status> done) {
