@@ -25,6 +25,7 @@
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include <asio/async_result.hpp>
 #include <asio/execution_context.hpp>
@@ -366,9 +367,17 @@ class Node {
   // holds before the round: repeat the call then. A repeat is harmless. It ignores cancellations.
   template <class Token>
   auto async_skip(RoundNum round, Token&& token) {
-    return begin_to_the_end<absl::Status>(
-        std::forward<Token>(token),
-        [round](const NodeCorePtr& core, auto done) { core->skip(round, std::move(done)); });
+    return async_skip(round, {}, std::forward<Token>(token));
+  }
+  // The same if the members in `vouched` cannot show that they have not applied the entry, because
+  // they are down or have lost their disks. If one has, its callers have seen an effect that is
+  // gone.
+  template <class Token>
+  auto async_skip(RoundNum round, const std::vector<NodeId>& vouched, Token&& token) {
+    return begin_to_the_end<absl::Status>(std::forward<Token>(token),
+                                          [round, vouched](const NodeCorePtr& core, auto done) {
+                                            core->skip(round, vouched, std::move(done));
+                                          });
   }
 
   // --- Upgrades (docs/how-to/upgrade.md) ---------------------------------------------------------

@@ -11,6 +11,7 @@
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
@@ -89,7 +90,7 @@ class NodeCore {
   [[nodiscard]] virtual NodeStatus last_status() const { return {}; }
   // Voids the entry of `round`, as Node::async_skip() describes. If the node's thread or its writer
   // hangs in that round, it calls `done` inside this call, and otherwise on the strand.
-  virtual void skip(RoundNum /*round*/, Done<absl::Status> done) {
+  virtual void skip(RoundNum /*round*/, std::vector<NodeId> /*vouched*/, Done<absl::Status> done) {
     done(absl::UnimplementedError("this node cannot skip an entry"));
   }
   // Requires: start() has not been called.
