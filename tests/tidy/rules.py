@@ -42,7 +42,7 @@ BELOW = {
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
     "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
-                 "replica recording"],
+                 "replica recording skipping"],
     "node": ["shared", "appends", "storage", ""],
     "host": ["posix", "log", "shared", "tcp", "multicast", ""],
 }
@@ -57,7 +57,7 @@ PUBLIC = {
             " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter"
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
+    "state": "typed_page component_set guarded_archive state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options packet_communicator"

@@ -134,6 +134,8 @@ class DecorationContext {
   // Lowers the node's Limits on such memory to about `bytes`, but never so far that an entry finds
   // no room. A later call replaces this one.
   virtual void limit_memory(std::uint64_t /*bytes*/) {}
+  // Puts it into the node's status, in the place of an earlier one. Null takes that away.
+  virtual void show_divergence(const std::shared_ptr<const Divergence>& /*divergence*/) {}
 };
 
 // A random number that also differs between two starts with one seed.
@@ -198,6 +200,8 @@ class Decoration : public compat::OldAppendHook {
   virtual void on_command(Command /*command*/) {}
   // The node stops, and ends its appends itself.
   virtual void on_shut_down(DecorationContext& /*context*/) {}
+  // Whether it needs Applied::outcome_hash. The node asks once, before its start.
+  [[nodiscard]] virtual bool wants_outcomes() const { return false; }
 };
 SYNOD_OLD_NAMES_END
 

@@ -174,6 +174,28 @@ struct TimeStep {
 [[nodiscard]] Payload encode(const TimeStep& step);
 [[nodiscard]] bool decode(const Payload& payload, TimeStep& step);
 
+// An attempt to void the entry of `round` (docs/protocol/skipping.md). It has succeeded once all
+// its parties have durably pledged not to apply that entry.
+struct SkipAttempt {
+  struct Party {
+    NodeId node;
+    Incarnation incarnation;
+    std::uint64_t ticket = 0;  // The party has drawn it, and pledges only while it has this one.
+
+    friend bool operator==(const Party&, const Party&) = default;
+    static auto fields(auto& m) { return std::tie(m.node, m.incarnation, m.ticket); }
+    SYNOD_PRINTED(node, incarnation, ticket);
+  };
+  std::uint64_t id = 0;
+  RoundNum round;
+  RoundNum window_end;         // Only a node that has applied `round` proposes above this one.
+  std::vector<Party> parties;  // Empty while the members are only being asked.
+
+  friend bool operator==(const SkipAttempt&, const SkipAttempt&) = default;
+  static auto fields(auto& m) { return std::tie(m.id, m.round, m.window_end, m.parties); }
+  SYNOD_PRINTED(id, round, window_end, parties);
+};
+
 namespace printing {
 [[nodiscard]] std::string described(const Entry& entry);
 }

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
@@ -46,6 +47,35 @@ enum class PassiveReason : std::uint8_t {
   kOtherGenesis [[maybe_unused]] SYNOD_OLD("no node has this reason: use kGenesis"),
 };
 
+// Why a node does not get past an entry.
+enum class FailureKind : std::uint8_t {
+  kThrew,  // apply() threw or returned Eject, or the entry did not decode.
+  kDied,   // An earlier process died in apply(), so this one does not try.
+  kHangs,  // An earlier process hung in apply(), so this one does not try.
+};
+
+// The node has applied all rounds before `round`, and cannot apply that one. It votes, but has the
+// standing kNoState, until it gets a later state from another node or the round is void.
+struct StateFailure {
+  RoundNum round;
+  FailureKind kind = FailureKind::kThrew;
+  std::string cause = {};  // What was thrown, or what the host has said. It may be any text.
+  Timestamp since = {};    // By the node's clock.
+  Entry entry = {};
+  // The node has the state of the round before, for stale reads and snapshots.
+  bool keeps_state = false;
+  std::string detail = {};  // For a person: the round, the cause, and the ways out.
+  SYNOD_PRINTED(round, kind, cause, since, entry, keeps_state, detail);
+};
+
+// An entry had another outcome at other nodes than at this one, so their states may differ.
+struct Divergence {
+  RoundNum round;                  // The first such round that the node has found.
+  std::vector<NodeId> nodes = {};  // Ascending.
+  std::string detail = {};         // For a person.
+  SYNOD_PRINTED(round, nodes, detail);
+};
+
 struct Started {
   Standing standing;
   RoundNum applied;
@@ -62,8 +92,10 @@ struct ParticipationChanged {
   RoundNum votes_from;  // From kPartiallyActive on.
   std::string detail;   // For a person: which nodes a founding waits for, or the storage's error.
 };
+// The node has a state again, or another one.
 struct Installed {
   RoundNum round;
+  bool is_resumed = false;  // No snapshot: it is the state from before an entry that is void now.
 };
 // From this round on other members, roles, weights or quorums hold.
 struct ClusterChanged {
@@ -91,6 +123,9 @@ struct Applied {
   std::optional<Payload> outcome = {};
   // The state's digest after this round, if the entry is a marker and the state gives one.
   std::optional<std::uint64_t> digest = {};
+  // A hash of the outcome that ignores the order of its bytes, if a decoration wants_outcomes().
+  // Under load only some rounds have one.
+  std::optional<std::uint32_t> outcome_hash = {};
   SYNOD_OLD("always 0: use `skipped`") static constexpr RoundNum repeat_of = RoundNum(0);
 };
 // Rounds first..last are missing below a committed one, since `since`.
@@ -162,9 +197,18 @@ struct FoundingEnded {
   std::string failure = {};    // For a person.
   bool has_timed_out = false;  // Otherwise the node has refused.
 };
+// An attempt to skip an entry has ended. Every node reports that a round is void; only the node
+// that got the command reports a failure.
+struct SkipEnded {
+  RoundNum round;
+  std::string failure = {};       // For a person. Empty: the round is void.
+  bool may_still_happen = false;  // Otherwise a failure means that nothing has changed.
+};
+// The node no longer applies entries. The event Installed ends that.
 struct Ejected {
   RoundNum round;
   std::string reason;
+  std::shared_ptr<const StateFailure> failure = {};  // Null unless an entry is the cause.
 };
 // An attempt to append ended without its entry being applied here.
 struct AppendFailed {
@@ -216,12 +260,12 @@ struct Violation {
 };
 
 struct EventKinds {
-  using List =
-      std::variant<Started, StandingChanged, ParticipationChanged, Installed, ClusterChanged,
-                   MemoryChanged, Committed, Applied, Gaps, Directive, VoteReceived, MandateWon,
-                   MandateLost, LeaderChanged, Ejected, AppendFailed, ReadReady, ReadFailed,
-                   SnapshotTaken, SnapshotFetched, PeerProgress, RemovalComplete, SilenceChanged,
-                   TransferEnded, Warning, Violation, Upgraded, VersionsHeard, FoundingEnded>;
+  using List = std::variant<Started, StandingChanged, ParticipationChanged, Installed,
+                            ClusterChanged, MemoryChanged, Committed, Applied, Gaps, Directive,
+                            VoteReceived, MandateWon, MandateLost, LeaderChanged, Ejected,
+                            AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched,
+                            PeerProgress, RemovalComplete, SilenceChanged, TransferEnded, Warning,
+                            Violation, Upgraded, VersionsHeard, FoundingEnded, SkipEnded>;
 };
 using Event = OneOf<EventKinds>;
 
@@ -232,10 +276,13 @@ using Event = OneOf<EventKinds>;
 [[nodiscard]] std::string_view to_string(Standing standing);
 [[nodiscard]] std::string_view to_string(Participation participation);
 [[nodiscard]] std::string_view to_string(PassiveReason reason);
+// "threw", "died" or "hangs".
+[[nodiscard]] std::string_view to_string(FailureKind kind);
 
 SYNOD_PRINTS_AS(Standing, to_string);
 SYNOD_PRINTS_AS(Participation, to_string);
 SYNOD_PRINTS_AS(PassiveReason, to_string);
+SYNOD_PRINTS_AS(FailureKind, to_string);
 SYNOD_PRINTS_NAMES(DirectiveKind);
 
 template <KindOrOneOf<EventKinds> Printed>

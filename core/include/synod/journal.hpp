@@ -87,6 +87,7 @@ class Journal : public Storage {
   // For a class that derives from Journal this calls load(), which that class may have overridden.
   void load_in_parts(LoadDone done) override;
   void read_records(RecordPartDone done) override;
+  [[nodiscard]] bool rewind_records() override;
   void allow_format(std::uint8_t format) override;
   [[nodiscard]] WriteStatus write_status() const override;
   // Not for applications: they use synod/feed.hpp. Requires: the journal is not loaded yet.

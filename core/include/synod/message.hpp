@@ -484,6 +484,40 @@ struct FloorReport {
   static auto fields(auto& m) { return std::tie("floor-report", m.floor); }
 };
 
+// --- Skipping an entry (ADR 72) ------------------------------------------------------------------
+
+// Without parties, it asks what the receiver has done with the attempt's round. With them, it asks
+// for the receiver's pledge.
+struct SkipQuery {
+  SkipAttempt attempt;
+  friend bool operator==(const SkipQuery&, const SkipQuery&) = default;
+  static auto fields(auto& m) { return std::tie("skip-query", m.attempt); }
+};
+// What a node says to a SkipQuery.
+enum class SkipStance : std::uint8_t {
+  kFailed,   // It cannot apply the entry.
+  kBehind,   // It has not tried yet.
+  kApplied,  // It has applied the entry, or has proof that another node has.
+  kPledged,  // It does not apply the entry, unless the attempt fails.
+  kNever,    // It will never pledge, so the attempt has failed.
+};
+constexpr SkipStance last_of(SkipStance) { return SkipStance::kNever; }
+struct SkipAnswer {
+  std::uint64_t attempt = 0;
+  SkipStance stance = SkipStance::kFailed;
+  std::uint64_t ticket = 0;
+  friend bool operator==(const SkipAnswer&, const SkipAnswer&) = default;
+  static auto fields(auto& m) { return std::tie("skip-answer", m.attempt, m.stance, m.ticket); }
+};
+// All rounds that the sender durably knows to be void. It ignores the other messages of a node
+// until that one has sent it the same rounds.
+struct VoidNote {
+  std::vector<RoundNum> rounds;
+  bool answer_wanted = false;
+  friend bool operator==(const VoidNote&, const VoidNote&) = default;
+  static auto fields(auto& m) { return std::tie("void-note", m.rounds, "?", m.answer_wanted); }
+};
+
 // --- Decorations ---------------------------------------------------------------------------------
 
 // A decoration's own datagram; `name` is the decoration's.
@@ -503,7 +537,7 @@ struct MessageKinds {
                    GenesisPromise, GenesisPropose, GenesisAcceptance, GenesisConflict, Vouch,
                    TimeQuery, TimeAnswer, Beat, Echo, Retain, TransferRequest, HandOver,
                    LeaseRequest, LeaseGrant, VersionQuery, VersionAnswer, VoteQuery, VoteReminder,
-                   VoteReport, Waiver, FloorReport>;
+                   VoteReport, Waiver, FloorReport, SkipQuery, SkipAnswer, VoidNote>;
 };
 
 }  // namespace synod::protocol
@@ -533,6 +567,7 @@ namespace printing {
 }
 namespace protocol {
 using synod::operator<<;
+SYNOD_PRINTS_NAMES(SkipStance);
 template <KindOrOneOf<MessageKinds> Printed>
 void print_value(printing::Printer& printer, const Printed& value) {
   printer.put(printing::described(Message(value)));

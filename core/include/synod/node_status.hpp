@@ -15,6 +15,7 @@
 
 #include <synod/network_status.hpp>
 #include <synod/replica_view.hpp>
+#include <synod/stall.hpp>
 #include <synod/write_status.hpp>
 
 namespace synod {
@@ -95,7 +96,8 @@ struct DiskStatus {
   std::optional<std::uint64_t> space_left = {};  // In bytes, about a second ago; empty if unknown.
   ScrubStatus scrub = {};
   WriteStatus writes = {};
-  SYNOD_PRINTED(current_write, last_write, longest_write, space_left, scrub, writes);
+  std::string database = {};  // Of a state on disk: its kind and version, for a person.
+  SYNOD_PRINTED(current_write, last_write, longest_write, space_left, scrub, writes, database);
 };
 
 // The node's backups, on request and automatic ones.
@@ -122,8 +124,9 @@ struct NodeStatus : ReplicaStatus {
   bool running = false;
   std::string stopped;  // The reason, if an error stopped the node.
   BackupStatus backups;
+  std::optional<Stall> stall = {};  // What the watchdog reports.
   SYNOD_PRINTED_AFTER(ReplicaStatus, time, cluster_name, state_digest, storage_bytes, disk, peers,
-                      stats, network, activity, running, stopped, backups);
+                      stats, network, activity, running, stopped, backups, stall);
 };
 
 }  // namespace synod

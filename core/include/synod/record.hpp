@@ -121,10 +121,22 @@ struct PeerVoteRecord {
   }
 };
 
+// The void rounds that the node knows of, ascending, and the attempts to which it has pledged not
+// to apply an entry. A round stays void; of the pledges, those of the last record count.
+struct SkipRecord {
+  std::vector<RoundNum> voids;
+  std::vector<SkipAttempt> pledges;
+  friend bool operator==(const SkipRecord&, const SkipRecord&) = default;
+  static auto fields(auto& r) {
+    return std::tie("skips", " void {}", r.voids, " pledged {}", r.pledges);
+  }
+};
+
 struct RecordKinds {
-  using List = std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord,
-                            CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,
-                            ReplacementRecord, LeaseRecord, SuccessorRecord, PeerVoteRecord>;
+  using List =
+      std::variant<IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord, CommittedRecord,
+                   CommitMarkRecord, AdmissionRecord, GenesisVoteRecord, ReplacementRecord,
+                   LeaseRecord, SuccessorRecord, PeerVoteRecord, SkipRecord>;
 };
 using Record = OneOf<RecordKinds>;
 

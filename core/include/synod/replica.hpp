@@ -37,6 +37,14 @@
 
 namespace synod {
 
+// Makes a node stop before an entry without trying it, as if it had failed there (StateFailure).
+// It has no effect on a void round, or on one that a snapshot covers.
+struct EntryHold {
+  RoundNum round;  // 0: every round.
+  FailureKind kind = FailureKind::kDied;
+  std::string cause = {};  // For a person.
+};
+
 // A Node fills it in from its own options.
 struct ReplicaOptions : Tuning {
   // Required. Of the cluster's name: ClusterId::of().
@@ -63,7 +71,10 @@ struct ReplicaOptions : Tuning {
   // Whether the host follows Replica::incarnation() if it changes later. If not, a replica that
   // needs a new one stops voting until its next start.
   bool may_change_incarnation = false;
-  Found found = Found::kAutomatically;  // As in NodeOptions.
+  Found found = Found::kAutomatically;           // As in NodeOptions.
+  std::optional<EntryHold> hold = std::nullopt;  // For an entry that has killed earlier processes.
+  bool hashes_outcomes = false;                  // Whether to set Applied::outcome_hash.
+  std::string command = "synod";  // In messages, what comes before an admin command's words.
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
@@ -182,11 +193,20 @@ struct MemoryLimits {
   std::uint64_t backlog_bytes_max = 0;   // For the entries that a lagging member still needs.
 };
 
+// Voids the entry of `round`, at which this node has failed. Answered by SkipEnded.
+struct Skip {
+  RoundNum round;
+  // The operator vouches that these members have not applied it, so they need not show that.
+  std::vector<NodeId> vouched = {};
+};
+// The driver has brought the state machine back to the round before StateFailure::round.
+struct StateRebuilt {};
+
 struct InputKinds {
   using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
                             TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
                             Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit,
-                            SnapshotLent, PeerSeen, Demand, MemoryLimits>;
+                            SnapshotLent, PeerSeen, Demand, MemoryLimits, Skip, StateRebuilt>;
 };
 using Input = OneOf<InputKinds>;
 
@@ -264,6 +284,10 @@ class Replica {
   [[nodiscard]] std::uint64_t held_bytes() const;
   // The error for an append that has waited for a leader in vain.
   [[nodiscard]] AppendError why_no_leader() const;
+  // For a person: why the node serves no caller, if its program is the cause. Otherwise empty.
+  [[nodiscard]] std::string why_stuck() const;
+  // The committed entry of `round`, unless the node lacks it or no longer retains it.
+  [[nodiscard]] std::optional<PlacedEntry> committed(RoundNum round) const;
   // Whether a master lease of length `lease` allows a linearizable read of the state as it is. If
   // not, step a Read. Requires: `now` is after the read began (H10), and no step since
   // take_output().

@@ -102,11 +102,19 @@ struct ReplicaStatus {
   bool is_state_stuck = false;
   // See Tuning::rests. `leader` and `silent` are then as they were when the rest began.
   bool is_resting = false;
+  // The entry that the node cannot apply; null if there is none.
+  std::shared_ptr<const StateFailure> failure = {};
+  // Null unless a decoration has found that the states differ.
+  std::shared_ptr<const Divergence> divergence = {};
+  std::vector<RoundNum> void_rounds = {};  // Their entries were skipped on command. Ascending.
+  // The node takes part in nothing else until it knows whether this round is void. 0: none.
+  RoundNum pledged = RoundNum(0);
   SYNOD_PRINTED(id, incarnation, standing, participation, passive_reason, participation_detail,
                 cluster_id, version, supported, applied, durably_applied, highest_seen, leader,
                 promised, mandate, has_lease, concurrency, queued_appends, rounds_in_flight,
                 write_time, cluster, members_detail, silent, further_losses, sessions, log_digest,
-                snapshots, is_unsure, floor, is_state_stuck, is_resting);
+                snapshots, is_unsure, floor, is_state_stuck, is_resting, failure, divergence,
+                void_rounds, pledged);
 };
 
 // Valid until the next step() of the replica.

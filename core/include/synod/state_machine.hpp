@@ -24,12 +24,14 @@ namespace compat {
 class Labeller;  // synod/compat/labeller.hpp
 }
 
-class StateStore;  // synod/detail/state_store.hpp
+class StateStore;   // synod/detail/state_store.hpp
+class WatchedNode;  // synod/detail/whereabouts.hpp
 
 struct ApplyResult {
-  bool ejected = false;  // The state could not apply the entry and is of no use any more.
-  std::string reason;    // Set if `ejected`.
-  SYNOD_PRINTED(ejected, reason);
+  bool ejected = false;    // The state could not apply the entry and is of no use any more.
+  std::string reason;      // Set if `ejected`.
+  bool is_undone = false;  // With `ejected`: the state is as it was before the entry, and of use.
+  SYNOD_PRINTED(ejected, reason, is_undone);
 };
 
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.
@@ -49,6 +51,7 @@ enum class SkipReason : std::uint8_t {
   kNoOrigin,  // The row of its origin is gone.
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
   kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
+  kVoid,      // No node could apply it, so an operator has skipped it. Its number is closed.
   kExpired SYNOD_OLD("use kClosed") = kClosed,
 };
 
@@ -118,7 +121,12 @@ class StateMachine {
   virtual void drop() = 0;
   // The node names the round of a snapshot before it loads it.
   virtual void set_snapshot_round(RoundNum /*round*/) {}
+  // Replaces the state by an initial one, so that the node can apply its log again up to an entry
+  // that has failed. False if that is impossible: the node then needs a restart after a skip.
+  virtual bool reset() { return false; }
 
+  // Not for applications. For the marks of the threads that apply entries; called before the start.
+  virtual void set_watched(WatchedNode* /*node*/) {}
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
   // Not for applications. Null unless the state is on disk; the answer never changes.

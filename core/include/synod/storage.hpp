@@ -203,6 +203,11 @@ class Storage : public compat::OldSave {
   // For the node's status. The node calls it after each write, too, so it must be cheap.
   [[nodiscard]] virtual WriteStatus write_status() const { return {}; }
 
+  // A running node needs its records once more, to rebuild a state that has failed. If true,
+  // read_records() begins anew, and returns at least all that is durable now; an error there stops
+  // nothing. Writes may be under way. If false, the node may need a restart after a skip.
+  [[nodiscard]] virtual bool rewind_records() { return false; }
+
   // A new function of this class must be passed on by compat::StorageAdapter, which calls these
   // two.
   template <std::convertible_to<SnapshotPtr> Pointer>

@@ -22,6 +22,8 @@ inline constexpr std::uint8_t kNewestFormat = 9;
 inline constexpr std::uint8_t kDoubtFormat = 8;
 // From this format on, an origin can be ordered (synod/origin.hpp).
 inline constexpr std::uint8_t kOrderFormat = 8;
+// From this format on, an entry that no node can apply can be skipped (docs/protocol/skipping.md).
+inline constexpr std::uint8_t kSkipFormat = 9;
 
 using StateVersion = std::uint16_t;
 

@@ -95,7 +95,9 @@ void Feed::Implementation::attach(Storage& storage) {
 
 void Feed::Implementation::start(DecorationContext& context) {
   context_ = &context;
-  recent_ = follow::EntryWindow(context.replica().applied);
+  const ReplicaView view = context.replica();
+  recent_ = follow::EntryWindow(view.applied);
+  if (kept_ != nullptr) kept_->applied() = {view.applied, view.void_rounds};
 }
 
 void Feed::Implementation::stop() {
@@ -139,9 +141,12 @@ void Feed::Implementation::on(const Event& event) {
     recent_.shrink_to(options_.memory_bytes);
   } else if (const auto* const installed = std::get_if<Installed>(&event)) {
     if (recent_.through() != installed->round) recent_ = follow::EntryWindow(installed->round);
+  } else if (std::holds_alternative<SkipEnded>(event) && context_ != nullptr) {
+    if (kept_ != nullptr) kept_->applied().voids = context_->replica().void_rounds;
   } else {
     return;
   }
+  if (kept_ != nullptr) kept_->applied().last = recent_.through();
   if (!calls_.empty()) serve_at_ = Timestamp();
 }
 

@@ -15,7 +15,7 @@ JournalReader::JournalReader(const KeptFiles& kept, ReplayStart start)
       batch_(kept.catalog().segments.at(start.segment).first_batch) {
   protocol::SnapshotHead empty;
   empty.round = start.round;
-  replay_.emplace(std::move(empty), kept.catalog().digests);
+  replay_.emplace(std::move(empty), kept.catalog().digests, kept.applied());
 }
 
 bool JournalReader::may_read() const {
@@ -31,7 +31,7 @@ void JournalReader::read_head(Done done) {
         auto head = file.ok() ? head_in(*file, round) : std::nullopt;
         has_head_ = head.has_value();
         if (has_head_) {
-          replay_.emplace(*std::move(head), kept_.catalog().digests);
+          replay_.emplace(*std::move(head), kept_.catalog().digests, kept_.applied());
         } else {
           failure_ =
               file.ok() ? absl::DataLossError(head_name(round) + " is damaged") : file.status();

@@ -31,6 +31,9 @@ class KeptFiles final : public journal_format::Custodian,
   // False while the catalog lacks the newest head, and while the journal is not open.
   [[nodiscard]] bool is_ready() const { return parts_.has_value() && !is_copying_; }
   [[nodiscard]] const Catalog& catalog() const { return catalog_; }
+  // The feed keeps it up to date, for the readers.
+  [[nodiscard]] AppliedLog& applied() { return applied_; }
+  [[nodiscard]] const AppliedLog& applied() const { return applied_; }
   // Requires: the journal is open.
   [[nodiscard]] FileSystem& files() const { return parts_->files; }
 
@@ -73,6 +76,7 @@ class KeptFiles final : public journal_format::Custodian,
   }
 
   const std::uint64_t bytes_max_;
+  AppliedLog applied_;
   std::function<void()> listener_;
   std::optional<journal_format::JournalParts> parts_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;

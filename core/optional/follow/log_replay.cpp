@@ -1,5 +1,6 @@
 #include "follow/log_replay.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
@@ -7,8 +8,9 @@
 
 namespace synod::follow {
 
-LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests)
+LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests, const AppliedLog& applied)
     : digests_(digests),
+      applied_(applied),
       window_(head.round),
       origins_(std::move(head.origins)),
       time_step_(head.time_step),
@@ -28,7 +30,9 @@ void LogReplay::add(const Record& record) {
   } else if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) {
     if (!std::exchange(is_founded_, true)) origins_ = protocol::Origins(genesis->map.origins_max);
   }
-  while (next() != nullptr && next()->is_committed) apply_next();
+  while (window_.through() < applied_.last && next() != nullptr && next()->is_committed) {
+    apply_next();
+  }
 }
 
 void LogReplay::hold(RoundNum round, const Entry& entry, bool is_committed) {
@@ -70,8 +74,9 @@ const LogReplay::Held* LogReplay::next() const {
 
 void LogReplay::apply_next() {
   const auto& [round, held] = *held_.begin();
+  const bool is_void = std::ranges::binary_search(applied_.voids, round);
   window_.add(held.entry,
-              protocol::skip_reason(origins_, time_step_, round, held.entry).has_value());
+              protocol::skip_reason(origins_, time_step_, round, held.entry, is_void).has_value());
   digest_ = protocol::Learner::digest_after(digest_, round, held.entry);
   held_.erase(held_.begin());
 }

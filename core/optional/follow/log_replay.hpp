@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <vector>
 
 #include <synod/record.hpp>
 
@@ -14,13 +15,22 @@ namespace synod::follow {
 // For each snapshot that the journal has had, the digest of the log at its round.
 using Digests = std::map<RoundNum, std::uint64_t>;
 
+// What only the node knows: a committed entry may become void until the node has applied it.
+struct AppliedLog {
+  RoundNum last = RoundNum::max();
+  std::vector<RoundNum> voids = {};  // Ascending.
+};
+
 // Skips the entries that the Learner has skipped. It takes no entry that may not be the chosen one:
 // it stops at a gap instead.
 class LogReplay {
  public:
-  // `digests` must outlive it. The records must begin with a checkpoint at or below the head's
-  // round. For round 0 they begin with the journal's first batch, and the head is empty.
-  LogReplay(protocol::SnapshotHead head, const Digests& digests);
+  static inline const AppliedLog kAllApplied;
+
+  // Both references must outlive it. The records must begin with a checkpoint at or below the
+  // head's round. For round 0 they begin with the journal's first batch, and the head is empty.
+  LogReplay(protocol::SnapshotHead head, const Digests& digests,
+            const AppliedLog& applied = kAllApplied);
 
   void add(const Record& record);
   // The next records are those of a checkpoint.
@@ -45,6 +55,7 @@ class LogReplay {
   [[nodiscard]] const Held* next() const;
 
   const Digests& digests_;
+  const AppliedLog& applied_;
   EntryWindow window_;
   protocol::Origins origins_;
   RoundNum time_step_;

@@ -209,6 +209,10 @@ const Answers& Machine::take_answers(RoundNum round) {
 }
 
 ApplyResult Machine::apply(RoundNum round, const Entry& entry) {
+  if (!answers_.empty() && answers_.front().result.is_undone) {
+    prepared_to_ = round.previous();
+    return std::exchange(answers_, {}).front().result;
+  }
   const Answers& answers = take_answers(round);
   if (answers.outcome.has_value()) type_->echo(round, entry, *answers.outcome);
   return answers.result;

@@ -34,7 +34,11 @@ void Writer::run(Job& job) {
     Task& task = job.tasks.front();
     if (std::holds_alternative<Discard>(task)) must_redo_ = false;
     if (must_redo_) job.trouble = redo();
+    const bool was_lost = is_lost_;
     if (job.trouble.ok()) job.trouble = perform(task, job);
+    if (job.trouble.ok() && is_lost_ && !was_lost && std::holds_alternative<Apply>(task)) {
+      job.trouble = undo_failed_entry(std::get<Apply>(task), job);
+    }
     if (!job.trouble.ok()) return give_up(job.trouble);
     if (is_in_transaction_ && !std::holds_alternative<Mark>(task)) {
       uncommitted_.push_back(std::move(task));
@@ -63,6 +67,25 @@ absl::Status Writer::redo() {
     if (is_lost_) return absl::InternalError("an entry failed when it was applied again");
   }
   must_redo_ = false;
+  return absl::OkStatus();
+}
+
+// The batch is rolled back. Applying its earlier steps again leaves the state as it was before the
+// entry, so the node can take a snapshot, and can go on if the round becomes void.
+absl::Status Writer::undo_failed_entry(Apply& apply, Job& job) {
+  if (job.answers.empty()) return absl::OkStatus();
+  const std::size_t failed = job.answers.size() - 1;
+  if (apply.steps[failed].skipped.has_value()) return absl::OkStatus();
+  Answers failure = std::move(std::exchange(job.answers, {}).back());
+  Apply earlier = apply;
+  earlier.steps.resize(failed);
+  is_lost_ = false;
+  if (failed > 0) {
+    if (absl::Status status = perform(earlier, job); !status.ok() || is_lost_) return status;
+  }
+  failure.result.is_undone = true;
+  job.answers.push_back(std::move(failure));
+  apply = std::move(earlier);
   return absl::OkStatus();
 }
 

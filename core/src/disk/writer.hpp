@@ -31,6 +31,7 @@ class Writer {
  private:
   absl::Status perform(const Task& task, Job& job);
   absl::Status redo();
+  absl::Status undo_failed_entry(Apply& apply, Job& job);
   void give_up(const absl::Status& status);
 
   absl::Status on(const Begin& begin, Job& job);

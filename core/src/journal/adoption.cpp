@@ -29,6 +29,7 @@ struct IsVote {
   bool operator()(const LeaseRecord&) const { return true; }
   bool operator()(const SuccessorRecord&) const { return false; }
   bool operator()(const PeerVoteRecord&) const { return false; }
+  bool operator()(const SkipRecord& skips) const { return !skips.pledges.empty(); }
 };
 
 bool replaces(const Record& record) { return std::holds_alternative<ReplacementRecord>(record); }

@@ -16,6 +16,7 @@ using journal_format::Opened;
 using journal_format::WrittenCheckpoint;
 
 void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
+  is_read_in_parts_ = loading == journal_format::Loading::kInParts;
   journal_format::open_journal(
       parts(), copies_, loading,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
@@ -48,7 +49,16 @@ void Journal::Implementation::open_custody(Opened opened, LoadDone done) {
                  });
 }
 
+// A derived class that overrides load() may change the records on their way.
+bool Journal::Implementation::rewind_records() {
+  if (!is_read_in_parts_) return false;
+  second_reading_ =
+      std::make_shared<journal_format::SecondReading>(files_, owner_, snapshots_->newest());
+  return true;
+}
+
 void Journal::Implementation::read_records(RecordPartDone done) {
+  if (second_reading_ != nullptr) return second_reading_->read(guarded(std::move(done)));
   SYNOD_CHECK(reader_ != nullptr, "a load has announced more records");
   reader_->read(guarded([this, done = std::move(done)](absl::StatusOr<RecordPart> part) mutable {
     if (!part.ok()) fail(part.status());
@@ -268,6 +278,8 @@ void Journal::open_for_parts(LoadDone done) {
 }
 
 void Journal::read_records(RecordPartDone done) { implementation_->read_records(std::move(done)); }
+
+bool Journal::rewind_records() { return implementation_->rewind_records(); }
 
 void Journal::entrust(std::shared_ptr<journal_format::Custodian> custodian) {
   implementation_->entrust(std::move(custodian));

@@ -78,6 +78,9 @@ class HookContext final : public DecorationContext {
   // Half of `bytes` is for applied entries. A call from outside a hook changes only that limit, so
   // it frees memory without refusing an append or ending a transfer.
   void limit_memory(std::uint64_t bytes) override;
+  void show_divergence(const std::shared_ptr<const Divergence>& divergence) override {
+    node_.shared.divergence = divergence;
+  }
 
  private:
   void want_turn() {

@@ -43,6 +43,7 @@ Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
   const HookContext::Surroundings node{shared_, *this,    runtime_, communicator_,
                                        state_,  appends_, leaving_};
   for (std::unique_ptr<Decoration>& decoration : decorations) {
+    if (decoration->wants_outcomes()) options_.replica.hashes_outcomes = true;
     auto context = std::make_unique<HookContext>(node, *decoration, hooks_.size());
     hooks_.add(std::move(decoration), std::move(context));
   }

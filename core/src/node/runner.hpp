@@ -4,9 +4,9 @@
 // turns. In each turn it steps every waiting input, takes one output, sends its messages and writes
 // its records. Messages that wait for the records leave when these are durable.
 //
-// It routes requests and events to its parts: Appends, StorageWork and Hooks. runner.cpp holds its
-// life, runner_turn.cpp its turns, runner_events.cpp the routes of events, runner_reads.cpp the
-// reads, runner_store.cpp what a state on disk needs.
+// It routes requests and events to its parts: Appends, StorageWork, StateRebuild and Hooks.
+// runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
+// runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
 
 #include <memory>
@@ -33,6 +33,8 @@
 #include "node/read_waiters.hpp"
 #include "node/shared/hooks.hpp"
 #include "node/shared/runner_shared.hpp"
+#include "node/skip_callers.hpp"
+#include "node/state_rebuild.hpp"
 #include "node/storage/storage_driver.hpp"
 #include "node/storage/storage_work.hpp"
 
@@ -65,7 +67,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // Takes a snapshot and saves it in the storage. FailedPrecondition: there is no state,
   // or it cannot be saved. ResourceExhausted: the storage has no space.
-  // Unless it `needs_state`, a state on disk saves a stub.
+  // Unless it `needs_state`, a state on disk saves a stub. With `needs_state`, a node that has
+  // failed at an entry saves the state from before that entry.
   void take_snapshot(SnapshotDone done, bool needs_state = false) {
     ask_for_snapshot(std::move(done), needs_state);
   }
@@ -89,6 +92,13 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void ask_versions() { queue(protocol::AskVersions{}); }
   // The event FoundingEnded follows.
   void found() { queue(protocol::FoundCluster{}); }
+  // Voids the entry of `round`, at which this node has failed (docs/protocol/skipping.md). The
+  // operator vouches that the members in `vouched` have not applied it. `done` runs after a turn.
+  // Ok: the round is void. FailedPrecondition: nothing has changed. Unknown: it may become void.
+  void skip(RoundNum round, std::vector<NodeId> vouched, SkipCallers::Done done) {
+    skip_callers_.add(round, std::move(done));
+    queue(protocol::Skip{round, std::move(vouched)});
+  }
 
   // Sees every event after the decorations did.
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {
@@ -158,6 +168,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void end_waiters() {
     appends_.end_all(refusal());
     end_reads();
+    skip_callers_.stop();
   }
   [[nodiscard]] AppendError refusal() const;
   void stop_communicator();
@@ -225,7 +236,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Communicator& communicator_;
   StateMachine& state_;
   StateStore* const store_ = state_.state_store();  // Null for a state in memory.
-  Hooks hooks_{state_.old_labeller()};  // Outlives the voter that the decorations have wrapped.
+  // Outlives the voter that the decorations have wrapped.
+  Hooks hooks_{state_.old_labeller(), options_.watched};
 
   // Life.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
@@ -271,6 +283,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
   ReadWaiters read_waiters_;
+  SkipCallers skip_callers_{runtime_};
+  StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};
   Appends appends_{shared_, hooks_, state_, stats_};
 };
 

@@ -26,9 +26,14 @@ void Runner::obey(const Event& event) {
     on(*read_failed);
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
     storage_work_.on(*taken);
-  } else if (std::holds_alternative<Installed>(event)) {
+  } else if (const auto* installed = std::get_if<Installed>(&event)) {
     membership_may_have_changed_ = true;
-    appends_.on_installed();
+    if (!installed->is_resumed) appends_.on_installed();
+  } else if (const auto* ended = std::get_if<SkipEnded>(&event)) {
+    skip_callers_.on(*ended);
+    rebuild_.review();
+  } else if (std::holds_alternative<Ejected>(event)) {
+    rebuild_.review();
   } else if (std::holds_alternative<ParticipationChanged>(event) ||
              std::holds_alternative<ClusterChanged>(event) ||
              std::holds_alternative<Started>(event)) {

@@ -20,6 +20,12 @@ bool brings_entries(const Message& message) {
          (commit != nullptr && !commit->entries.empty());
 }
 
+// Among thousands of groups, none may keep the buffer of its busiest turn.
+template <class Item>
+void release_if_oversized(std::vector<Item>& items) {
+  if (items.capacity() > 64 && items.size() < items.capacity() / 16) items = std::vector<Item>();
+}
+
 }  // namespace
 
 // --- Requests from outside, which wait for a turn ------------------------------------------------
@@ -69,7 +75,9 @@ void Runner::queue(protocol::Input input) {
 
 void Runner::ask_for_snapshot(SnapshotCallers::Done done, bool needs_state) {
   storage_work_.snapshot_callers().add(view().applied, std::move(done), needs_state);
-  queue(protocol::TakeSnapshot{needs_state});
+  // The tick only causes a turn.
+  const bool waits = needs_state && rebuild_.defers_snapshot();
+  waits ? queue(protocol::Tick{}) : queue(protocol::TakeSnapshot{needs_state});
 }
 
 // The replica must know at once: its next turn might replace the snapshot by a stub.
@@ -200,6 +208,7 @@ void Runner::run_pass() {
   if (active()) {
     storage_work_.start_write();
   }
+  if (active()) rebuild_.settle();
 }
 
 void Runner::run_timers() {
@@ -262,6 +271,11 @@ void Runner::take_output() {
     show(event);
   }
   appends_.after_events();
+  if (options_.replica.rests) {
+    release_if_oversized(output_.events);
+    release_if_oversized(output_.records);
+    release_if_oversized(output_.lazy_records);
+  }
   output_.clear();
 }
 
@@ -334,7 +348,9 @@ void Runner::arm() {
 
 ReplicaView Runner::view() const {
   if (replica_ != nullptr) {
-    return replica_->view();
+    ReplicaView running = replica_->view();
+    running.divergence = shared_.divergence;
+    return running;
   }
   ReplicaView view;
   view.id = options_.replica.id;

@@ -230,4 +230,10 @@ void ListState::drop() {
   components_ = {};
 }
 
+bool ListState::reset() {
+  drop();
+  make_components();
+  return true;
+}
+
 }  // namespace synod::simulation

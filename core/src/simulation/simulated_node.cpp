@@ -27,7 +27,8 @@ bool is_alarm(const Event& event) {
   const auto says = [&](const char* words) {
     return describe(event).find(words) != std::string::npos;
   };
-  return may_be && (says("the digests of round") || says("state never wanted"));
+  return may_be && (says("the digests of round") || says("state never wanted") ||
+                    says("the outcomes differ"));
 }
 
 }  // namespace
@@ -76,6 +77,9 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.doubt_patience =
       needs_doubt() || world_.is_patient ? Duration::max() : options.replica.campaign_timeout;
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
+  if (held_ != RoundNum(0)) {
+    options.replica.hold = {std::exchange(held_, {}), FailureKind::kDied, "simulated death"};
+  }
   return options;
 }
 
@@ -120,6 +124,7 @@ void SimulatedNode::start() {
         on_applied(round, entry, skipped);
       });
   life_->state->set_defect(defect_);
+  life_->state->set_poison(world_.poison);
   if (world_.program)
     life_->state->support(world_.program(id_, life_->state->versions()), world_.versions_needed);
   life_->communicator = std::make_unique<WatchedCommunicator>(

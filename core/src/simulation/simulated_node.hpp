@@ -68,6 +68,7 @@ class SimulatedNode {
   void expect_memory_loss() {
     loss_expected_ = true;
     founds_alone_ = false;
+    world_.poison.take_correction_from(id_);
   }
   // The node has lost votes, which this setting covers. Empty: it has made up for them.
   void need_doubt(std::optional<Doubt> needed) {
@@ -99,6 +100,8 @@ class SimulatedNode {
   // From the next start on.
   void set_limits(const Limits& limits) { limits_ = limits; }
   void set_defect(Defect defect) { defect_ = defect; }
+  // As after two deaths in that round, for one life; 0: none.
+  void hold_at_next_start(RoundNum round) { held_ = round; }
   [[nodiscard]] const Defect& defect() const { return defect_; }
   [[nodiscard]] bool has_shown_defect() const { return up() && life_->state->has_shown_defect(); }
   // Tells the node to join `cluster`, from its next start on.
@@ -180,6 +183,9 @@ class SimulatedNode {
   [[nodiscard]] std::uint64_t member_lists() const { return life_->communicator->lists(); }
   [[nodiscard]] Timestamp deadline() const { return life_->runner->deadline(); }
   void found() { life_->runner->found(); }
+  void skip(RoundNum round, std::vector<NodeId> vouched) {
+    life_->runner->skip(round, std::move(vouched), nullptr);
+  }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }
   void copy_snapshot(SnapshotCopied done);
@@ -249,6 +255,7 @@ class SimulatedNode {
   Lane lane_;
   Limits limits_;
   Defect defect_;
+  RoundNum held_;
   SimulatedDisk disk_;
   std::unique_ptr<SimulatedDatabase> database_;  // Null without SimulationOptions::on_disk.
   bool keeps_state_in_memory_ = false;

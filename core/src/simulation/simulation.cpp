@@ -78,7 +78,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
-    if (fault == Fault::kFailingState) faults.set(fault, false);
+    if (fault == Fault::kFailingState || fault == Fault::kPoison) faults.set(fault, false);
   }
   for (std::size_t i = 0; !options.on_disk && i < kFaultCount; ++i) {
     if (needs_a_database(static_cast<Fault>(i))) faults.set(static_cast<Fault>(i), false);
@@ -325,6 +325,8 @@ std::string Simulation::standings() const {
     }
     const ReplicaView view = node->view();
     if (view.is_resting) text += " resting";
+    if (view.failure != nullptr) text += " failed";
+    if (view.pledged != RoundNum(0)) text += " pledged";
     text += " " + std::string(to_string(view.standing)) + " " +
             std::string(to_string(view.participation)) + " applied r" + to_string(view.applied) +
             " of r" + to_string(view.highest_seen);

@@ -99,6 +99,7 @@ class Simulation {
   [[nodiscard]] bool waits_for_a_floor() const;
   // Why the cluster rightly waits for good in that case; empty if the floor can be repaired.
   [[nodiscard]] std::string lost_entry() const;
+  [[nodiscard]] std::string blocked_skip() const;
   // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
   [[nodiscard]] bool grow_core(Awaits awaits = Awaits::kNothing);
   // Whether the `intact` memories of `nodes` can carry on.

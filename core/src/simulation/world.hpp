@@ -12,6 +12,8 @@
 #include <synod/simulation/scheduler.hpp>
 #include <synod/simulation/simulated_network.hpp>
 
+#include "simulation/poison.hpp"
+
 namespace synod::simulation {
 
 class ReferenceCopy;
@@ -74,6 +76,7 @@ struct World {
   Scheduler& scheduler;
   SimulatedNetwork& network;
   Checker checker;
+  Poison poison{checker};
   bool has_fixed_members = false;  // No entry of this run changes them.
   bool has_delegation = false;     // A node was started with that decoration.
   bool founds_on_command = false;  // Whatever the options say.

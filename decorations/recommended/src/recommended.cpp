@@ -39,6 +39,7 @@ constexpr Row kRows[] = {
     row<class MasterLeases>("master_leases", Advice::kOnRequest),
     row<class Snapshots>("snapshots", Advice::kOnRequest),
     row<class Verification>("verification", Advice::kOnRequest),
+    row<class OutcomeCheck>("outcome_check", Advice::kRecommended),
     row<class Delegation>("delegation", Advice::kRecommended),
     // These do nothing unless the state has their components.
     row<class MemberControl>("membership", Advice::kRecommended),

@@ -63,6 +63,10 @@ bool Replica::is_process(const OriginId&) const { return false; }
 Leader Replica::leader() const { return {}; }
 std::uint64_t Replica::held_bytes() const { return 0; }
 AppendError Replica::why_no_leader() const { return {}; }
+std::string Replica::why_stuck() const {
+  return testing::script().view.failure != nullptr ? testing::script().view.failure->detail : "";
+}
+std::optional<PlacedEntry> Replica::committed(RoundNum) const { return std::nullopt; }
 bool Replica::may_read_at_once(Timestamp now, Duration /*lease*/) const {
   return now < testing::script().lease_until;
 }

@@ -90,7 +90,8 @@ TEST(Printing, ValuesOfANode) {
       TypedVote<Silence, int>, RoundNum, NodeId, Incarnation, ClusterId, Timestamp, CoordNum,
       OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange, VersionReport,
       VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal, CandidateVote,
-      ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath>();
+      ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath, FailureKind, StateFailure,
+      Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord>();
 }
 
 TEST(Printing, Messages) {
@@ -105,7 +106,8 @@ TEST(Printing, Messages) {
       protocol::Challenge, protocol::Vouch, protocol::GenesisPrepare, protocol::GenesisPromise,
       protocol::GenesisPropose, protocol::GenesisAcceptance, protocol::GenesisConflict,
       protocol::VersionQuery, protocol::VersionAnswer, protocol::VoteQuery, protocol::VoteReminder,
-      protocol::VoteReport, protocol::Waiver, protocol::FloorReport, protocol::Note>();
+      protocol::VoteReport, protocol::Waiver, protocol::FloorReport, protocol::SkipQuery,
+      protocol::SkipStance, protocol::SkipAnswer, protocol::VoidNote, protocol::Note>();
 }
 
 TEST(Printing, ValuesOfTheSimulator) {

@@ -41,6 +41,7 @@ class StorageAdapter final : public Storage {
   }
 
   void read_records(RecordPartDone done) override { inner_->read_records(std::move(done)); }
+  [[nodiscard]] bool rewind_records() override { return inner_->rewind_records(); }
   [[nodiscard]] std::uint64_t size() const override { return inner_->size(); }
   [[nodiscard]] std::optional<std::uint64_t> space_left() override { return inner_->space_left(); }
   void keep_free(std::uint64_t bytes) override { inner_->keep_free(bytes); }

@@ -19,6 +19,8 @@
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/own_ids.hpp>
 #include <synod/detail/component_set.hpp>
+#include <synod/detail/state_calls.hpp>
+#include <synod/detail/whereabouts.hpp>
 #include <synod/hash.hpp>
 #include <synod/state.hpp>
 #include <synod/state_arguments.hpp>
@@ -37,77 +39,6 @@ struct AppliedEffect {
   const S& state;
 };
 
-namespace adapter {
-
-// The exception that is being handled, as a sentence.
-[[nodiscard]] std::string thrown_by(const char* where);
-// Why a state of version `has` does not apply an entry that needs a later one.
-[[nodiscard]] std::string came_too_early(StateVersion needs, StateVersion has);
-
-[[nodiscard]] inline ApplyResult ejected_by(Eject& eject) {
-  return {true, eject.reason.empty() ? "apply() returned synod::Eject" : std::move(eject.reason)};
-}
-
-// Calls `function`, and describes any exception that it throws; empty if there is none.
-template <class Function>
-[[nodiscard]] std::string caught(const char* where, Function function) {
-  try {
-    function();
-    return {};
-  } catch (...) {
-    return thrown_by(where);
-  }
-}
-
-template <class S>
-[[nodiscard]] ComponentSet components_of([[maybe_unused]] S* state) {
-  if constexpr (compat::HasOldComponents<S>) {
-    if (state != nullptr) return compat::adapted(state->components());
-  } else if constexpr (HasComponents<S>) {
-    if (state != nullptr) return ComponentSet(state->components());
-  }
-  return {};
-}
-
-// Lets each component that has a function `tell(S&)` report its latest changes to the state.
-template <class S>
-void let_components_tell([[maybe_unused]] S& state) {
-  if constexpr (TiesComponents<S>) {
-    const auto let_tell = [&state](auto& component) {
-      if constexpr (requires { component.tell(state); }) component.tell(state);
-    };
-    std::apply([&](auto&... each) { (let_tell(each), ...); }, state.components());
-  }
-}
-
-template <class S>
-class FrozenPieces final : public FrozenState {
- public:
-  // If freeze() throws, the first piece fails. `failure` gets the reason, and must outlive this.
-  FrozenPieces(S& state, StateVersion version, std::string& failure)
-      : version_(version), failure_(&failure) {
-    failure = caught("freeze()", [&] { next_.emplace(state.freeze()); });
-  }
-
-  Next save_piece(Bytes& out) override {
-    if (!next_.has_value()) return Next::kFailed;
-    Next result = Next::kFailed;
-    *failure_ = caught("saving a piece", [&] {
-      const std::optional<typename S::Piece> piece = (*next_)();
-      if (piece.has_value()) write_value(*piece, out, version_);
-      result = piece.has_value() ? Next::kPiece : Next::kEnd;
-    });
-    return result;
-  }
-
- private:
-  StateVersion version_;  // The state may be upgraded before the last piece is saved.
-  std::string* failure_;
-  std::optional<std::decay_t<decltype(std::declval<S&>().freeze())>> next_;
-};
-
-}  // namespace adapter
-
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
 // may have stopped half-way, so it is not saved, and the node drops it.
 template <class S>
@@ -116,7 +47,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   using Outcome = OutcomeValue<S>;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
 
-  explicit StateAdapter(std::unique_ptr<S> state) : make_(arguments().template maker<S>()) {
+  explicit StateAdapter(std::unique_ptr<S> state)
+      : make_(arguments().template maker<S>()), was_given_state_(true) {
     adopt(std::move(state));
   }
   // A template, so that `nullptr` and `{}` still mean a pointer.
@@ -127,16 +59,20 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
+    const ThreadMark mark(watched_, StallPlace::kApply, round.value());
     applied_ = round;
+    is_last_own_ = false;
     if (entry.tag != 0) upgrade(version_of(entry).state);
     ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
     if (result.ejected) {
       poisoned_ = result.reason;
+      failed_in_ = round;
     }
     tell_watchers();
     return result;
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
+    const ThreadMark mark(watched_, StallPlace::kApply, round.value());
     applied_ = round;
     if (ids_.is_used()) ids_.forget_before(round);
     if (reason == SkipReason::kTime && usable()) {
@@ -180,7 +116,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return concurrency_;
   }
   const Component* component(ComponentTag tag) const override {
-    return usable() ? components_.find(tag) : nullptr;
+    return state() != nullptr ? components_.find(tag) : nullptr;
   }
   Duration shortest_timeout() const override { return components_.shortest_timeout(); }
   std::string_view fault() const override { return poisoned_; }
@@ -247,6 +183,14 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     poisoned_.clear();
   }
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
+  bool reset() override {
+    drop();
+    if (was_given_state_) return false;
+    applied_ = RoundNum(0);
+    version_ = versions_of<S>().oldest.state;
+    return adapter::caught("the state's constructor", [&] { adopt(make_()); }).empty();
+  }
+  void set_watched(WatchedNode* node) override { watched_ = node; }
 
   VersionRange versions() const override { return versions_of<S>(); }
   void set_version(StateVersion version) override {
@@ -262,8 +206,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   bool save_outcome(Bytes& out) override {
     bool saved = false;
     if constexpr (KeepsOutcomes<S>) {
+      const Outcome* last = last_.has_value() ? &*last_ : nullptr;
+      if (is_last_own_) last = outcomes_.empty() ? nullptr : &outcomes_.back().second;
       const std::string failure = adapter::caught(
-          "saving an outcome", [&] { saved = last_.has_value() && encode_value(*last_, out); });
+          "saving an outcome", [&] { saved = last != nullptr && encode_value(*last, out); });
       saved = saved && failure.empty();
     }
     return saved;
@@ -301,8 +247,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
     return outcome;
   }
-  // Null if there is no usable state.
-  [[nodiscard]] const S* state() const { return usable() ? state_.get() : nullptr; }
+  // Null if there is no usable state, or only an earlier one than callers have seen.
+  [[nodiscard]] const S* state() const {
+    return usable() && applied_.next() >= failed_in_ ? state_.get() : nullptr;
+  }
   void on_applied(Observer observer) { observers_.push_back(std::move(observer)); }
   // Calls `watcher` now, after each round, and whenever a snapshot replaces the state. It must not
   // throw.
@@ -443,7 +391,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   void tell_watchers() {
     for (const auto& watcher : watchers_) {
-      if (usable()) watcher(*state_);
+      if (state() != nullptr) watcher(*state_);
     }
   }
   void skip_in_state([[maybe_unused]] RoundNum round) {
@@ -543,6 +491,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   void keep(const ApplyContext& context, bool is_own, const DecodedEntryOf<S>& entry,
             Outcome outcome) {
+    if (context.round < failed_in_) return (void)last_.emplace(std::move(outcome));
+    is_last_own_ = is_own;
     for (const Observer& observer : observers_) {
       // An exception from an observer does not invalidate the state.
       (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
@@ -555,6 +505,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
 
   StateMaker<S> make_;
+  bool was_given_state_ = false;  // The initial one, which make_ cannot make again.
+  WatchedNode* watched_ = nullptr;
   DiskMachine* disk_ = nullptr;
   typename LocalOf<S>::Type local_{};
   std::unique_ptr<S> state_;  // Null after an ejection.
@@ -569,11 +521,13 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   std::set<OriginId> streams_;                         // The rows of its ordered streams.
   std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of their entries, by round.
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
+  bool is_last_own_ = false;
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;
   compat::IdMemory ids_;
   std::uint64_t remembered_rounds_ = compat::kRememberedRounds;
   RoundNum applied_;
+  RoundNum failed_in_;  // If the node applies the rounds before it again, no caller hears of that.
 };
 
 }  // namespace synod

@@ -62,6 +62,7 @@ class ListState final : public StateMachine {
   bool load_piece(std::span<const std::byte> bytes) override;
   bool load(std::span<const std::byte> bytes) override;
   void drop() override;
+  bool reset() override;
 
   [[nodiscard]] RoundNum applied() const { return applied_; }
   [[nodiscard]] const std::vector<Item>& items() const { return items_; }

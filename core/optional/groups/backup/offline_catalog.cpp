@@ -1,5 +1,6 @@
 #include "groups/backup/offline_catalog.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -29,6 +30,7 @@ absl::Status OfflineCatalog::load(const protocol::Salvage::Memory& memory) {
       head_.origins = protocol::Origins(genesis->map.origins_max);
       head_.version = genesis->map.version;
     }
+    if (const auto* const skips = std::get_if<SkipRecord>(&record)) voids_ = skips->voids;
     const auto* const committed = std::get_if<CommittedRecord>(&record);
     if (committed != nullptr && !apply(committed->placed.round, committed->placed.entry)) {
       return unreadable();
@@ -41,7 +43,9 @@ absl::Status OfflineCatalog::load(const protocol::Salvage::Memory& memory) {
 bool OfflineCatalog::apply(RoundNum round, const Entry& entry) {
   head_.round = round;
   head_.digest = protocol::Learner::digest_after(head_.digest, round, entry);
-  if (protocol::skip_reason(head_.origins, head_.time_step, round, entry).has_value()) return true;
+  const bool is_void = std::ranges::binary_search(voids_, round);
+  if (is_void) head_.voided.push_back(round);
+  if (protocol::skip_reason(head_.origins, head_.time_step, round, entry, is_void)) return true;
   if (entry.tag != 0) head_.version = head_.version.raised_to(version_of(entry));
   return !state_.apply(round, entry).ejected;
 }

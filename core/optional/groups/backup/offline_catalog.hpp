@@ -31,6 +31,7 @@ class OfflineCatalog {
 
   StateAdapter<Catalog> state_{std::make_unique<Catalog>()};
   protocol::SnapshotHead head_;
+  std::vector<RoundNum> voids_;
 };
 
 }  // namespace synod::groups

@@ -26,6 +26,7 @@ class GroupStorage final : public Storage {
   void load(LoadDone done) override { begin_load(false, std::move(done)); }
   void load_in_parts(LoadDone done) override { begin_load(true, std::move(done)); }
   void read_records(RecordPartDone done) override;
+  [[nodiscard]] bool rewind_records() override { return true; }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void write(EncodedWrite encoded, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done) override;

@@ -34,6 +34,7 @@ class RemoteStorage final : public SelfMarkingStorage {
   void load(LoadDone done) override { open_and(&Storage::load, std::move(done)); }
   void load_in_parts(LoadDone done) override { open_and(&Storage::load_in_parts, std::move(done)); }
   void read_records(RecordPartDone done) override;
+  [[nodiscard]] bool rewind_records() override { return true; }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   using Storage::save;

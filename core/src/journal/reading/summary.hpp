@@ -43,6 +43,7 @@ class Summary {
   void note(const LeaseRecord& lease) { keep_latest(lease); }
   void note(const SuccessorRecord& successor) { keep_latest(successor); }
   void note(const PeerVoteRecord& /*vote*/) {}  // Its loss can only silence an alarm.
+  void note(const SkipRecord& skips) { keep_latest(skips); }
 
   void reach(RoundNum round);
   void keep_latest(const Record& record);

@@ -15,6 +15,7 @@
 #include "journal/custody/custody.hpp"
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
+#include "journal/reading/second_reading.hpp"
 #include "journal/reuse/spares.hpp"
 #include "journal/scrub/scrub.hpp"
 #include "journal/segments.hpp"
@@ -43,6 +44,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
 
   void load(journal_format::Loading loading, LoadDone done);
   void read_records(RecordPartDone done);
+  [[nodiscard]] bool rewind_records();
   void write(const WriteBatch& batch, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);
@@ -131,11 +133,13 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<journal_format::Sweeper> sweeper_;
   std::shared_ptr<journal_format::Custody> custody_;  // Null without a feed.
   bool loaded_ = false;
+  bool is_read_in_parts_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
   journal_format::Tail tail_;
   std::uint16_t sector_bytes_ = 0;   // For new segments; 0 until they may be padded.
   journal_format::Summary summary_;  // Of the batches up to the tail.
   std::shared_ptr<journal_format::RecordReader> reader_;  // Until the last part is read.
+  std::shared_ptr<journal_format::SecondReading> second_reading_;
   std::vector<RoundNum> unusable_snapshots_;
   // The write under way.
   const WriteBatch* batch_ = nullptr;

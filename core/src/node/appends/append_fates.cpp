@@ -25,6 +25,12 @@ bool is_out(const AppendWaiter& waiter) {
          waiter.state == AppendWaiter::State::kTaken;
 }
 
+// These errors are also what a failed state leads to.
+bool is_symptom(AppendErrorKind kind) {
+  return kind == AppendErrorKind::kDeadline || kind == AppendErrorKind::kNoState ||
+         kind == AppendErrorKind::kLost || kind == AppendErrorKind::kNoQuorum;
+}
+
 }  // namespace
 
 void AppendFates::on(const Applied& applied) {
@@ -41,6 +47,8 @@ void AppendFates::on(const Applied& applied) {
       AppendReceipt receipt{.id = id, .round = applied.placed.round, .coord = applied.placed.coord};
       if (!waiters_[slot].own) receipt.kept_outcome = applied.outcome;
       complete(slot, std::move(receipt));
+    } else if (applied.skipped == SkipReason::kVoid) {
+      end_as_void(slot, applied.placed.round);
     } else if (!lacks_row) {
       end_by_fate(slot);
     }
@@ -49,6 +57,17 @@ void AppendFates::on(const Applied& applied) {
   if (applied.placed.entry.kind == EntryKind::kOrigin) {
     on_origin_change(applied.placed.entry);
   }
+}
+
+// An entry without a row has no number to close, so a copy of it may still take effect.
+void AppendFates::end_as_void(WaiterSlot slot, RoundNum round) {
+  const EntryId id = waiters_[slot].request.entry.id;
+  if (shared_.replica->fate_of(id) == EntryFate::kHappened) return end_by_fate(slot);
+  complete(slot,
+           AppendError{.kind = AppendErrorKind::kClosed,
+                       .fate = id.origin.is_nil() ? Fate::kUnknown : Fate::kDidNotHappen,
+                       .detail = "no node could apply it, so an operator has skipped its round, " +
+                                 to_string(round)});
 }
 
 void AppendFates::on_origin_change(const Entry& entry) {
@@ -109,6 +128,9 @@ void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
 void AppendFates::complete(WaiterSlot slot, AppendError error) {
   AppendWaiter waiter = waiters_.remove(slot);
   error.id = waiter.request.entry.id;
+  if (is_symptom(error.kind) && error.fate != Fate::kHappened) {
+    if (std::string why = shared_.replica->why_stuck(); !why.empty()) error.detail = std::move(why);
+  }
   if (waiter.own) row_.release(error.id);  // No caller needs its outcome any more.
   refuse(std::move(waiter.request.done), error);
 }
@@ -131,8 +153,11 @@ void AppendFates::run_completions() {
 void AppendFates::end(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
   error.fate = fate_of_all(error.fate, waiter.possible);
+  // No retry cures a refusal by the leader's voter, so a client would be left with an unknown fate.
+  const bool is_last_word = waiter.own || (error.kind == AppendErrorKind::kUnacceptable &&
+                                           waiter.request.on_behalf_of == NodeId(0));
   const bool may_ask = (waiter.request.until_certain && shared_.now < certain_by(waiter.request)) ||
-                       (waiter.own && waiter.request.importance == Importance::kGainLeadership &&
+                       (is_last_word && waiter.request.importance == Importance::kGainLeadership &&
                         shared_.now < waiter.request.deadline);
   const bool has_origin = !waiter.request.entry.id.origin.is_nil();
   if (error.fate != Fate::kUnknown || !may_ask || !has_origin || !shared_.active()) {

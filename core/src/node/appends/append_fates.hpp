@@ -61,6 +61,7 @@ class AppendFates {
 
   void complete(WaiterSlot slot, AppendReceipt&& receipt);
   void cancel(AppendWaiter& waiter, Fate fate);
+  void end_as_void(WaiterSlot slot, RoundNum round);
   void on_origin_change(const Entry& entry);
   void on_question_failed(const LogQuestions::Failure& failure);
 

@@ -22,12 +22,12 @@ std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
 
 void Hooks::start() {
   are_running_ = true;
-  for (Hook& hook : hooks_) hook.decoration->on_start(*hook.context);
+  call_each([](Decoration& each, DecorationContext& context) { each.on_start(context); });
 }
 
 void Hooks::shut_down() {
   if (!std::exchange(are_running_, false)) return;
-  for (Hook& hook : hooks_) hook.decoration->on_shut_down(*hook.context);
+  call_each([](Decoration& each, DecorationContext& context) { each.on_shut_down(context); });
 }
 
 void Hooks::show_without_label(const Event& event) {
@@ -36,8 +36,10 @@ void Hooks::show_without_label(const Event& event) {
 }
 
 void Hooks::deliver(NodeId from, const protocol::Note& note) {
-  for (Hook& hook : hooks_) {
+  for (std::size_t place = 0; place < hooks_.size(); ++place) {
+    Hook& hook = hooks_[place];
     if (hook.decoration->name() == note.name) {
+      const ThreadMark mark(watched_, StallPlace::kHook, place);
       hook.decoration->on_message(*hook.context, from, note.bytes.bytes());
       return;
     }
@@ -45,7 +47,9 @@ void Hooks::deliver(NodeId from, const protocol::Note& note) {
 }
 
 Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below, bool may_have_happened) {
+  const ThreadMark mark(watched_, StallPlace::kHook);
   for (std::size_t place = below; place-- > 0;) {
+    mark.move_to(StallPlace::kHook, place);
     Hook& hook = hooks_[place];
     AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
     if (verdict == AppendVerdict::kProceed && hook.decoration->may_have_old_hook()) {
@@ -57,7 +61,9 @@ Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below, bool may_ha
 }
 
 ReadVerdict Hooks::offer(ReadRequest& request) {
+  const ThreadMark mark(watched_, StallPlace::kHook);
   for (std::size_t place = hooks_.size(); place-- > 0;) {
+    mark.move_to(StallPlace::kHook, place);
     Hook& hook = hooks_[place];
     const ReadVerdict verdict = hook.decoration->on_read(*hook.context, request);
     if (verdict != ReadVerdict::kProceed) return verdict;
@@ -72,9 +78,9 @@ Timestamp Hooks::deadline() const {
 }
 
 void Hooks::run_deadlines(Timestamp now) {
-  for (Hook& hook : hooks_) {
-    if (hook.decoration->deadline() <= now) hook.decoration->on_deadline(*hook.context);
-  }
+  call_each([now](Decoration& each, DecorationContext& context) {
+    if (each.deadline() <= now) each.on_deadline(context);
+  });
 }
 
 }  // namespace synod

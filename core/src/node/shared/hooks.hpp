@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/detail/whereabouts.hpp>
 
 #include "compat/api/node/old_decorations.hpp"
 
@@ -21,7 +22,8 @@ class Hooks {
   };
 
   Hooks() : Hooks(nullptr) {}
-  explicit Hooks(const compat::Labeller* labeller) : old_(labeller) {}
+  explicit Hooks(const compat::Labeller* labeller, WatchedNode* watched = nullptr)
+      : old_(labeller), watched_(watched) {}
 
   void add(std::unique_ptr<Decoration> decoration, std::unique_ptr<DecorationContext> context);
   [[nodiscard]] std::size_t size() const { return hooks_.size(); }
@@ -54,12 +56,23 @@ class Hooks {
     std::unique_ptr<DecorationContext> context;
   };
 
+  // Calls `call(decoration, context)` from first to last.
+  template <class Call>
+  void call_each(Call call) {
+    const ThreadMark mark(watched_, StallPlace::kHook);
+    for (std::size_t place = 0; place < hooks_.size(); ++place) {
+      mark.move_to(StallPlace::kHook, place);
+      call(*hooks_[place].decoration, *hooks_[place].context);
+    }
+  }
   void show_as_it_is(const Event& event) {
-    for (Hook& hook : hooks_) hook.decoration->on_event(*hook.context, event);
+    call_each(
+        [&event](Decoration& each, DecorationContext& context) { each.on_event(context, event); });
   }
   void show_without_label(const Event& event);
 
   compat::OldDecorations old_;
+  WatchedNode* watched_;
   std::vector<Hook> hooks_;
   bool are_running_ = false;
 };

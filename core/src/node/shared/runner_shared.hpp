@@ -6,14 +6,16 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/whereabouts.hpp>
 #include <synod/prng.hpp>
 #include <synod/replica.hpp>
 
 namespace synod {
 
 struct RunnerOptions {
-  ReplicaOptions replica;     // `incarnation` is filled in from the storage, or minted.
-  std::vector<Member> peers;  // Those of the replica, with their addresses.
+  ReplicaOptions replica;          // `incarnation` is filled in from the storage, or minted.
+  std::vector<Member> peers;       // Those of the replica, with their addresses.
+  WatchedNode* watched = nullptr;  // For the marks of the hooks; may be null.
 };
 
 enum class RunnerPhase : std::uint8_t {
@@ -47,6 +49,7 @@ struct RunnerShared {
   bool& stepped;  // Since the output was last taken.
   Timestamp& stepped_at;
   mutable RunnerMemory memory = {};
+  mutable std::shared_ptr<const Divergence> divergence = {};  // As a decoration has reported it.
 
   [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
   // If true, the storage may be gone.

@@ -35,6 +35,7 @@ class Witness {
 
   // Call this whenever the applied round rises.
   void forget_applied(RoundNum applied);
+  void trim() { tallies_.trim(); }
 
  private:
   struct Tally {

@@ -24,7 +24,7 @@ Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_ac
   const Limits& limits = shared_.options.limits;
   // An entry that can be applied in this turn always fits: it is how the node catches up.
   const bool is_ready =
-      applies_at_once() ? round == std::max(applied_, ready_to_).next() : has_state_ && ahead == 1;
+      applies_at_once() ? round == std::max(applied_, ready_to_).next() : has_state() && ahead == 1;
   const bool fits = ahead <= limits.accepted_ahead_max &&
                     (is_ready || is_accepted || run.coord.proposer == shared_.options.id ||
                      ahead_.take(cost(run.at(round)), round, applied_, limits));
@@ -72,9 +72,11 @@ Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::u
 }
 
 std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, RoundNum round,
-                                      const Entry& entry) {
+                                      const Entry& entry, bool is_void) {
   if (entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent) {
-    return origins.admit(round, entry);
+    if (!is_void) return origins.admit(round, entry);
+    origins.refuse(round, entry);
+    return SkipReason::kVoid;
   }
   if (entry.kind == EntryKind::kOrigin) {
     if (OriginChange change; decode(entry.payload, change)) origins.obey(round, change);
@@ -88,6 +90,14 @@ std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, Rou
     return SkipReason::kTime;
   }
   return SkipReason::kNoop;
+}
+
+RoundNum first_misapplied(const std::vector<RoundNum>& voids, RoundNum round,
+                          const std::vector<RoundNum>& voided) {
+  for (const RoundNum each : voids) {
+    if (each <= round && !std::ranges::binary_search(voided, each)) return each;
+  }
+  return RoundNum(0);
 }
 
 // Warns once, until the cluster can open a session again.
@@ -119,21 +129,54 @@ std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
   return outcome;
 }
 
+void Learner::hash_outcome(Applied& step) {
+  if (replaying_ || step.placed.entry.kind != EntryKind::kState) return;
+  if (!sampler_.wants(step.placed.round, shared_.now)) return;
+  Bytes bytes;
+  const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
+  // An outcome that cannot be saved costs its budget, too.
+  const std::uint32_t hash = sampler_.hash(
+      step.outcome.has_value() ? step.outcome->bytes() : std::span<const std::byte>(bytes));
+  if (is_saved) step.outcome_hash = hash;
+}
+
+// The table of origins hears of the entry only afterwards: the round may fail, and become void.
+inline ApplyResult Learner::give_to_state(Applied& step) {
+  const auto& [round, coord, entry] = step.placed;
+  ApplyResult result = state_.apply(round, entry);
+  if (result.ejected) return result;
+  (void)origins_.admit(round, entry);
+  if (origins_.is_session(entry.id.origin)) step.outcome = keep_outcome(entry.id);
+  if (shared_.options.hashes_outcomes) hash_outcome(step);
+  return result;
+}
+
+void Learner::pass_over(Applied& step, bool is_void_round) {
+  const auto& [round, coord, entry] = step.placed;
+  step.skipped = skip_reason(origins_, time_step_, round, entry, is_void_round);
+  SYNOD_CHECK(step.skipped.has_value(), "the table of origins judges an entry the same twice");
+  if (is_void_round) voided_.push_back(round);
+  if (entry.kind == EntryKind::kOrigin && !replaying_) warn_of_sessions(entry);
+  state_.skip(round, entry, *step.skipped);
+}
+
 ApplyResult Learner::apply(Applied& step) {
   SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
   const auto& [round, coord, entry] = step.placed;
-  step.skipped = skip_reason(origins_, time_step_, round, entry);
-  if (entry.tag != 0 && !step.skipped.has_value() && !version_.includes(version_of(entry))) {
-    version_ = version_.raised_to(version_of(entry));
-    upgraded_in_ = round;
-    if (!shared_.versions.contains(version_)) return {};
-  }
-  ApplyResult result = step.skipped.has_value() ? ApplyResult() : state_.apply(round, entry);
-  if (step.skipped.has_value()) {
-    if (entry.kind == EntryKind::kOrigin && !replaying_) warn_of_sessions(entry);
-    state_.skip(round, entry, *step.skipped);
-  } else if (!result.ejected && origins_.is_session(entry.id.origin)) {
-    step.outcome = keep_outcome(entry.id);
+  const bool is_void_round = is_void(round);
+  const bool is_for_state = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
+  if (is_for_state && !is_void_round && origins_.admits(entry.id)) {
+    const bool upgrades = entry.tag != 0 && !version_.includes(version_of(entry));
+    const Version raised = upgrades ? version_.raised_to(version_of(entry)) : version_;
+    const bool is_supported = !upgrades || shared_.versions.contains(raised);
+    if (is_supported) {
+      if (ApplyResult result = give_to_state(step); result.ejected) return result;
+    }
+    version_ = raised;
+    if (upgrades) upgraded_in_ = round;
+    if (!is_supported) return {};
+  } else {
+    pass_over(step, is_void_round);
   }
   if (entry.is_marker() && !replaying_) step.digest = state_.digest();
   applied_ = round;
@@ -143,7 +186,27 @@ ApplyResult Learner::apply(Applied& step) {
   retained_bytes_ += cost(entry);
   applied_bytes_ += cost(entry);
   digest_ = digest_after(digest_, round, entry);
-  return result;
+  return {};
+}
+
+RoundNum Learner::held_round() const {
+  const std::optional<EntryHold>& hold = shared_.options.hold;
+  if (!hold.has_value()) return RoundNum::max();
+  if (hold->round != RoundNum(0)) {
+    return hold->round > applied_ && !is_void(hold->round) ? hold->round : RoundNum::max();
+  }
+  RoundNum round = applied_.next();
+  while (is_void(round)) round = round.next();
+  return round;
+}
+
+RoundNum Learner::last_allowed() const {
+  return std::min(replay_limit_,
+                  std::min(held_round(), shared_.first_pledged(applied_)).previous());
+}
+
+bool Learner::is_held() const {
+  return shared_.options.hold.has_value() && next() == held_round() && next() <= replay_limit_;
 }
 
 void Learner::written(std::uint64_t sequence) {
@@ -241,9 +304,19 @@ void Learner::forget_old(RoundNum needed_from) {
 }
 
 void Learner::drop_state() {
-  has_state_ = false;
+  use_ = StateUse::kDropped;
   ready_to_ = settled_to();
   state_.drop();
+}
+
+void Learner::keep_state() {
+  use_ = StateUse::kKept;
+  ready_to_ = settled_to();
+}
+
+void Learner::resume() {
+  use_ = StateUse::kApplies;
+  has_failed_ = false;
 }
 
 void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins) {
@@ -252,7 +325,7 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   digest_ = digest;
   time_step_ = time_step;
   origins_ = std::move(origins);
-  has_state_ = true;
+  use_ = StateUse::kApplies;
   log_.drop_below(round.next());
   retained_from_ = round.next();
   retained_bytes_ = 0;
@@ -273,7 +346,7 @@ void Learner::forget_replayed(RoundNum mark) {
 }
 
 void Learner::lose_snapshot(RoundNum round) {
-  if (has_state_) drop_state();
+  if (keeps_state()) drop_state();
   log_.drop_below(round.next());
 }
 

@@ -14,6 +14,7 @@
 #include <synod/state_machine.hpp>
 
 #include "protocol/log/origins.hpp"
+#include "protocol/log/outcome_sampler.hpp"
 #include "protocol/shared/ahead_budget.hpp"
 #include "protocol/shared/run_table.hpp"
 #include "protocol/shared/shared.hpp"
@@ -23,7 +24,13 @@ namespace synod::protocol {
 // Lets the entry of `round` act on the table of origins, and on the last step of time. Returns why
 // the state does not apply it, if so: built-in entries take effect here.
 [[nodiscard]] std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step,
-                                                    RoundNum round, const Entry& entry);
+                                                    RoundNum round, const Entry& entry,
+                                                    bool is_void = false);
+
+// The first of `voids` that a state of `round` has applied, although it is void; 0 if there is
+// none. `voided` are the rounds that the state has passed as void.
+[[nodiscard]] RoundNum first_misapplied(const std::vector<RoundNum>& voids, RoundNum round,
+                                        const std::vector<RoundNum>& voided);
 
 // Invariants: rounds are applied in order and without a hole (I7); a round never has two committed
 // entries (I1); the commit mark passes a round only when the journal durably holds its committed
@@ -38,7 +45,10 @@ class Learner {
   [[nodiscard]] RoundNum settled_to() const { return applies_at_once() ? applied_ : known_to(); }
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
-  [[nodiscard]] bool has_state() const { return has_state_; }
+  // Whether the node has a state that takes entries.
+  [[nodiscard]] bool has_state() const { return use_ == StateUse::kApplies; }
+  // The same, or it keeps one that cannot take the next entry.
+  [[nodiscard]] bool keeps_state() const { return use_ != StateUse::kDropped; }
   [[nodiscard]] bool is_below_floor() const { return applied_ < shared_.floor; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] static std::uint64_t digest_after(std::uint64_t digest, RoundNum round,
@@ -85,12 +95,30 @@ class Learner {
   // The round to apply next. 0 if its entry is unknown, or if there is no state.
   [[nodiscard]] RoundNum next() const {
     const RoundNum round = applied_.next();
-    return has_state_ && settled(round) != nullptr ? round : RoundNum(0);
+    return has_state() && settled(round) != nullptr ? round : RoundNum(0);
   }
   // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next(). If the
   // entry raises the version beyond this program's, the round stays unapplied, and the node must
-  // stop.
+  // stop. If the state fails, the round stays unapplied too, and has had no effect here.
   [[nodiscard]] ApplyResult apply(Applied& step);
+  // The node must not apply a later round now: it has pledged that, ReplicaOptions::hold says so,
+  // or a later record of the replay may void the round.
+  [[nodiscard]] RoundNum last_allowed() const;
+  // Whether ReplicaOptions::hold names next().
+  [[nodiscard]] bool is_held() const;
+  // Until the next call, last_allowed() is at most `round`.
+  void limit_replay(RoundNum round) { replay_limit_ = round; }
+
+  // The void rounds. They follow Shared::skips, but not while a state on disk works on a batch.
+  [[nodiscard]] bool is_void(RoundNum round) const {
+    return !voids_.empty() && round <= voids_.back() && std::ranges::binary_search(voids_, round);
+  }
+  [[nodiscard]] bool has_all_voids() const { return voids_.size() == shared_.skips.voids.size(); }
+  void take_voids() { voids_ = shared_.skips.voids; }
+  // The applied rounds that were void. They belong to the state, as the table of origins does.
+  [[nodiscard]] const std::vector<RoundNum>& voided() const { return voided_; }
+  void set_voided(std::vector<RoundNum> voided) { voided_ = std::move(voided); }
+  [[nodiscard]] RoundNum misapplied() const { return first_misapplied(voids_, applied_, voided_); }
 
   // Records up to `sequence` are durable; may let the commit mark rise.
   void written(std::uint64_t sequence);
@@ -105,6 +133,7 @@ class Learner {
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
   // Keeps the entries from `needed_from` on, whatever the limits say.
   void forget_old(RoundNum needed_from);
+  void trim() { log_.trim(); }
 
   [[nodiscard]] Version version() const { return version_; }
   // The last round in which this process saw the version rise; 0: none.
@@ -114,11 +143,14 @@ class Learner {
 
   [[nodiscard]] StateHealth health() const {
     if (has_failed_) return StateHealth::kFailed;
-    return has_state_ ? StateHealth::kSound : StateHealth::kMissing;
+    return has_state() ? StateHealth::kSound : StateHealth::kMissing;
   }
   // A snapshot from another node repairs the state, but not the program.
   void note_failure() { has_failed_ = true; }
   void drop_state();
+  // The state machine is as it was after applied(), but must get no entry until resume().
+  void keep_state();
+  void resume();
   // How many origins may have a row, as the genesis map says. Requires: nothing is applied.
   void found(std::uint64_t origins_max) {
     if (applied_ == RoundNum(0)) origins_ = Origins(origins_max);
@@ -147,14 +179,21 @@ class Learner {
   void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
 
  private:
+  enum class StateUse : std::uint8_t { kApplies, kKept, kDropped };
+
   // Whether the node applies the next entries before the turn ends.
-  [[nodiscard]] bool applies_at_once() const { return has_state_ && !shared_.is_on_disk; }
+  [[nodiscard]] bool applies_at_once() const { return has_state() && !shared_.is_on_disk; }
   // The last round before the first gap.
   [[nodiscard]] RoundNum known_to() const;
   // The first round above applied() that the log can hold.
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
+  [[nodiscard]] ApplyResult give_to_state(Applied& step);
+  void pass_over(Applied& step, bool is_void_round);
+  void hash_outcome(Applied& step);
+  // The next round that ReplicaOptions::hold names; max() if there is none.
+  [[nodiscard]] RoundNum held_round() const;
   [[nodiscard]] Duration wait_of_mark(RoundNum mark) const;
 
   Shared& shared_;
@@ -176,12 +215,16 @@ class Learner {
   std::uint64_t applied_bytes_ = 0;
   std::uint64_t unapplied_bytes_ = 0;
   std::uint64_t pending_ = 0;
-  bool has_state_ = true;
+  StateUse use_ = StateUse::kApplies;
   bool has_failed_ = false;
   bool replaying_ = false;
   std::uint64_t digest_ = 0;
   std::vector<GapRange> gaps_;
   bool gaps_stale_ = false;
+  RoundNum replay_limit_ = RoundNum::max();
+  std::vector<RoundNum> voids_;
+  std::vector<RoundNum> voided_;
+  OutcomeSampler sampler_;
 
   // Durability of what was applied.
   std::uint64_t durable_sequence_ = 0;
@@ -195,10 +238,10 @@ class Learner {
 
   SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
                  applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
-                 applied_bytes_, pending_, has_state_, has_failed_, replaying_, digest_, gaps_,
+                 applied_bytes_, pending_, use_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
-                 unapplied_bytes_);
+                 unapplied_bytes_, replay_limit_, voids_, voided_, sampler_);
 };
 
 }  // namespace synod::protocol

@@ -83,6 +83,15 @@ bool Origins::Row::is_cut_off(std::uint64_t number) const {
   return closed != runs.end() && closed->first <= number;
 }
 
+inline std::optional<SkipReason> Origins::Row::judge(std::uint64_t number) const {
+  if (number < low) return SkipReason::kReleased;
+  if (const Run* known = find(number); known != nullptr) {
+    return known->happened ? SkipReason::kRepeat : SkipReason::kClosed;
+  }
+  if (!is_ordered() || number == next()) return std::nullopt;
+  return is_cut_off(number) ? SkipReason::kClosed : SkipReason::kEarly;
+}
+
 // --- The table -----------------------------------------------------------------------------------
 
 const Origins::Row* Origins::row(const OriginId& name) const {
@@ -195,22 +204,25 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
     return SkipReason::kNoOrigin;
   }
   origin->idle.use(round);
-  std::optional<SkipReason> reason;
-  if (id.number < origin->low) {
-    SYNOD_MARK("origins.entry-was-released");
-    reason = SkipReason::kReleased;
-  } else if (const Run* known = origin->find(id.number); known != nullptr) {
-    reason = known->happened ? SkipReason::kRepeat : SkipReason::kClosed;
-  } else if (origin->is_ordered() && id.number != origin->next()) {
-    reason = origin->is_cut_off(id.number) ? SkipReason::kClosed : SkipReason::kEarly;
-  } else {
-    origin->add(id.number, true);
-  }
+  const std::optional<SkipReason> reason = origin->judge(id.number);
+  if (reason == SkipReason::kReleased) SYNOD_MARK("origins.entry-was-released");
+  if (!reason.has_value()) origin->add(id.number, true);
   // An origin also releases an entry that has failed. The next one must not take its place.
   origin->release_below(origin->is_ordered() ? std::min(entry.released_below, origin->next())
                                              : entry.released_below);
   if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
   return reason;
+}
+
+bool Origins::admits(const EntryId& id) const {
+  if (id.origin.is_nil()) return true;
+  const Row* const origin = row(id.origin);
+  return origin != nullptr && !origin->judge(id.number).has_value();
+}
+
+void Origins::refuse(RoundNum round, const Entry& entry) {
+  close(entry.id);
+  (void)admit(round, entry);
 }
 
 bool Origins::is_session(const OriginId& origin) const {

@@ -42,6 +42,10 @@ class Origins {
   void obey(RoundNum round, const OriginChange& change);
   // Returns why `entry` has no effect in `round`. Otherwise records that it took effect.
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
+  // Whether admit() would let the entry take effect.
+  [[nodiscard]] bool admits(const EntryId& id) const;
+  // As admit(), for an entry in a void round: closes its number instead.
+  void refuse(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends
   // the sessions that were not used for their time-out.
   void pass(RoundNum began, Duration passed);
@@ -116,6 +120,9 @@ class Origins {
     [[nodiscard]] std::uint64_t next() const;
     // Whether `number` or an earlier one is closed.
     [[nodiscard]] bool is_cut_off(std::uint64_t number) const;
+
+    // Why the entry of that number has no effect now, if so.
+    [[nodiscard]] std::optional<SkipReason> judge(std::uint64_t number) const;
 
     static auto fields(auto& row) {
       return std::tie(row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);

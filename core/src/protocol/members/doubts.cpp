@@ -106,8 +106,7 @@ void Doubts::on(NodeId from, Incarnation incarnation, const Waiver& /*waiver*/) 
 }
 
 void Doubts::settle() {
-  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
-  const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
+  const ElectoratePtr& electorate = electorates_.at_or_newest(learner_.applied().next());
   shared_.assurances.lost.clear();
   if (electorate != nullptr && knows_an_unsure_voter(*electorate)) return weigh(*electorate);
   if (waits_since_.has_value()) follow(std::nullopt);

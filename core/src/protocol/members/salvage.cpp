@@ -47,7 +47,8 @@ void extend(std::vector<RoundRange>& ranges, RoundNum round) {
 
 // Replays the table of origins as the learner will, so that every entry takes effect or is
 // reported.
-std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint64_t origins_max) {
+std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint64_t origins_max,
+                                       const std::set<RoundNum>& voids) {
   SnapshotHead at;
   at.origins = Origins(origins_max);
   if (memory.snapshot != nullptr) at = *head_of(*memory.snapshot);
@@ -57,12 +58,13 @@ std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint6
     const auto* const committed = std::get_if<CommittedRecord>(&record);
     if (committed == nullptr) continue;
     const auto& [round, coord, entry] = committed->placed;
-    const std::optional<SkipReason> reason = skip_reason(at.origins, at.time_step, round, entry);
+    const std::optional<SkipReason> reason =
+        skip_reason(at.origins, at.time_step, round, entry, voids.contains(round));
     if (entry.kind != EntryKind::kState && entry.kind != EntryKind::kComponent) continue;
     const auto [first, is_first] = first_copies.try_emplace(entry.id, round);
     if (!reason.has_value()) {
       skipped.erase(first->second);  // That copy came early.
-    } else if (is_first && reason != SkipReason::kRepeat) {
+    } else if (is_first && reason != SkipReason::kRepeat && reason != SkipReason::kVoid) {
       skipped.insert(round);
     }
   }
@@ -95,8 +97,11 @@ Salvage::Holding Salvage::add(const Salvage::Memory& memory, RoundNum needed) {
       own[committed->placed.round] = {committed->placed, true};
     } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
       holding.committed = std::max(holding.committed, mark->round);
+    } else if (const auto* const skips = std::get_if<SkipRecord>(&record)) {
+      voids_.insert(skips->voids.begin(), skips->voids.end());
     }
   }
+  marked_ = std::max(marked_, holding.committed);
   if (!own.empty() && genesis == nullptr && memory.snapshot == nullptr) {
     check("it no longer says which cluster it belongs to: move its files away, or leave it out");
   }
@@ -124,6 +129,7 @@ std::string Salvage::add(const SnapshotPtr& snapshot) {
   const std::optional<SnapshotHead> head = head_of(*snapshot);
   if (!head.has_value()) return "the snapshot is of another version: use the release that wrote it";
   if (snapshot->round > base()) snapshot_ = snapshot;
+  voids_.insert(head->voided.begin(), head->voided.end());
   return add(head->membership.genesis);
 }
 
@@ -153,6 +159,13 @@ std::string Salvage::address_of(NodeId node) const {
 std::string Salvage::refusal() const {
   if (!genesis_.has_value()) {
     return "none of these journals says which cluster it belongs to: add another directory";
+  }
+  const std::vector<RoundNum> voided =
+      snapshot_ != nullptr ? head_of(*snapshot_)->voided : std::vector<RoundNum>();
+  if (const RoundNum wrong = first_misapplied({voids_.begin(), voids_.end()}, base(), voided);
+      wrong != RoundNum(0)) {
+    return "the snapshot of round " + to_string(base()) + " has applied round " + to_string(wrong) +
+           ", which an operator has skipped: leave out its directory";
   }
   const std::string remedy =
       ": add a directory that has it. Otherwise move the files of the journal that lacks it "
@@ -223,8 +236,12 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
     const bool says_who_votes = kind == EntryKind::kMembers || kind == EntryKind::kReadmit;
     commit(says_who_votes ? Entry() : found.placed.entry);
   }
-  records.push_back(CommitMarkRecord{result.last});
-  result.without_effect = without_effect(result.memory, genesis.origins_max);
+  // The new cluster uses the rounds above the last one anew.
+  const std::vector<RoundNum> voids(voids_.begin(), voids_.upper_bound(result.last));
+  if (!voids.empty()) records.insert(records.begin() + 2, SkipRecord{voids, {}});
+  // A mark says that the round was applied, which would rule out a skip.
+  records.push_back(CommitMarkRecord{std::min(std::max(marked_, needed_), result.last)});
+  result.without_effect = without_effect(result.memory, genesis.origins_max, voids_);
   return result;
 }
 

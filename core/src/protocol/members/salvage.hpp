@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -67,6 +68,8 @@ class Salvage {
   SnapshotPtr snapshot_;  // The newest one.
   Log log_;
   RoundNum needed_;  // The highest snapshot round that any memory's records depend on.
+  RoundNum marked_;  // The highest round that any memory has applied.
+  std::set<RoundNum> voids_;
 };
 
 // For records with gaps between them: a commit mark may refer to an acceptance in a gap. Raises

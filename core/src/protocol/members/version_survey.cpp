@@ -21,10 +21,7 @@ void VersionSurvey::on(NodeId from, const VersionAnswer& answer) {
 }
 
 std::vector<NodeId> VersionSurvey::members() const {
-  std::vector<NodeId> members = electorates_.members_left();
-  if (const Cluster* const wanted = electorates_.wanted()) {
-    for (const Member& member : wanted->members) add_once(members, member.id);
-  }
+  std::vector<NodeId> members = electorates_.members_and_wanted();
   add_once(members, shared_.options.id);
   std::ranges::sort(members);
   return members;

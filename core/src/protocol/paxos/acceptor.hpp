@@ -86,6 +86,7 @@ class Acceptor {
 
   // Applied rounds are settled, so they need no more votes.
   void drop_applied(RoundNum applied) { accepted_.drop_below(applied.next()); }
+  void trim_table() { accepted_.trim(); }
   // After installing a snapshot of `round`, keeps the promise and all later acceptances (H4).
   void installed(RoundNum round);
   // Reads a record back.

@@ -113,6 +113,11 @@ class Proposer {
   // The rounds are settled, here or elsewhere. Fails the appends that lost their round.
   void settled(const PlacedRun& run);
   void forget_applied();
+  // Gives back the memory that earlier batches needed.
+  void trim() {
+    gathered_.shrink_to_fit();
+    provenances_.shrink_to_fit();
+  }
 
   // --- Sending commits. tell_origins() serves the nodes that delegated the entries.
   void tell_origins();

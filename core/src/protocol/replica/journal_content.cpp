@@ -83,6 +83,7 @@ void JournalContent::write_checkpoint(RoundNum round) {
   founding_.write_anew();
   participant_.write_anew();
   alarm_.write_anew();
+  voids_.write_anew();
   acceptor_.write_anew();
   const auto accepted = [this](RoundNum at) {
     const HeldRun* held = acceptor_.accepted(at);

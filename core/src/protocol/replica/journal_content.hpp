@@ -14,6 +14,7 @@
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"
+#include "protocol/skipping/voids.hpp"
 
 namespace synod::protocol {
 
@@ -22,7 +23,7 @@ namespace synod::protocol {
 class JournalContent {
  public:
   JournalContent(Shared& shared, Founding& founding, Doubts& doubts, RollbackAlarm& alarm,
-                 Participant& participant, Acceptor& acceptor, Learner& learner,
+                 Participant& participant, Acceptor& acceptor, Learner& learner, Voids& voids,
                  Violations& violations)
       : shared_(shared),
         founding_(founding),
@@ -31,6 +32,7 @@ class JournalContent {
         participant_(participant),
         acceptor_(acceptor),
         learner_(learner),
+        voids_(voids),
         violations_(violations) {}
 
   // Call it before the snapshot is installed, which must be of the same cluster.
@@ -70,6 +72,7 @@ class JournalContent {
   void restore(const LeaseRecord& lease) { acceptor_.lessor().restore(lease); }
   void restore(const SuccessorRecord& successor) { doubts_.restore(successor); }
   void restore(const PeerVoteRecord& vote) { alarm_.restore(vote); }
+  void restore(const SkipRecord& skips) { voids_.restore(skips); }
 
   void check_founding();
 
@@ -80,6 +83,7 @@ class JournalContent {
   Participant& participant_;
   Acceptor& acceptor_;
   Learner& learner_;
+  Voids& voids_;
   Violations& violations_;
   RoundNum replayed_mark_;
   std::optional<KnownLoss> loss_;

@@ -17,8 +17,7 @@ void Repair::fetch() {
 
 void Repair::pass_on(NodeId node, Incarnation memory, RoundNum floor) {
   const auto counts_in = [&](RoundNum round) {
-    const ElectoratePtr& known = electorates_.at(round);
-    const ElectoratePtr& electorate = known != nullptr ? known : electorates_.newest();
+    const ElectoratePtr& electorate = electorates_.at_or_newest(round);
     return electorate != nullptr && electorate->bit_of(node, memory) != 0;
   };
   const Limits& limits = shared_.options.limits;

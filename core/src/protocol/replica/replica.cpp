@@ -52,6 +52,11 @@ Incarnation Replica::incarnation() const { return implementation_->incarnation()
 Leader Replica::leader() const { return implementation_->leader(); }
 std::uint64_t Replica::held_bytes() const { return implementation_->held_bytes(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
+std::string Replica::why_stuck() const { return implementation_->why_stuck(); }
+std::optional<PlacedEntry> Replica::committed(RoundNum round) const {
+  const PlacedRun* const run = implementation_->learner().settled(round);
+  return run != nullptr ? std::optional(run->placed(round)) : std::nullopt;
+}
 bool Replica::may_read_at_once(Timestamp now, Duration lease) const {
   return implementation_->may_read_at_once(now, lease);
 }
@@ -98,7 +103,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       removal_(shared_, electorates_, learner_),
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
-      journal_(shared_, founding_, doubts_, alarm_, participant_, acceptor_, learner_, violations_),
+      journal_(shared_, founding_, doubts_, alarm_, participant_, acceptor_, learner_, voids_,
+               violations_),
       sources_(shared_, state, electorates_),
       doorkeeper_(shared_, cluster_id_, electorates_, sources_, strangers_, fetcher_),
       greeter_(shared_, electorates_, peers_, participant_),
@@ -175,6 +181,7 @@ void Replica::Implementation::settle() {
     if (const std::optional<LoadedSnapshot> loaded = snapshots_.go_on_loading()) install(*loaded);
     if (shared_.state_hangs) leave_lead_to_a_quicker_state();
   }
+  if (skip_command_.runs() || !shared_.skips.pledges.empty()) settle_skips();
   apply_ready();
   if (violations_.any()) return;
   if (is_resting_) wake_for_work();
@@ -197,7 +204,7 @@ void Replica::Implementation::settle() {
   }
   if (lacks_state()) {
     const std::vector<NodeId>& right = fetcher_.right_sources();
-    fetcher_.fetch_state(learner_.applied(),
+    fetcher_.fetch_state(failure_ != nullptr ? failure_->round : learner_.applied(),
                          strangers_.with_trusted(right.empty() ? sources_.all() : right));
   }
   learner_.emit_mark();
@@ -231,6 +238,12 @@ void Replica::Implementation::on(const MemoryLimits& lower) {
   limits.window_bytes_max = lower.window_bytes_max;
   limits.queue_bytes_max = lower.queue_bytes_max;
   limits.backlog_bytes_max = lower.backlog_bytes_max;
+  if (lower.retained_bytes_max > 0) return;
+  learner_.forget_old(snapshots_.sender().needed_from());
+  learner_.trim();
+  acceptor_.trim_table();
+  witness_.trim();
+  proposer_.trim();
 }
 
 void Replica::Implementation::on(const Deliver& deliver) {
@@ -242,9 +255,13 @@ void Replica::Implementation::on(const Deliver& deliver) {
   if (founding) return hear_of_founding(speaker, deliver.message);
   if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
   if (!doorkeeper_.is_ours(deliver)) return;
-  if (!knows(deliver.from)) {
-    doubt(deliver.from);
-    if (!doorkeeper_.believes(deliver.from, deliver.message)) return;
+  const bool is_known = knows(deliver.from);
+  if (!is_known) doubt(deliver.from);
+  if (voids_.has_any() && !voids_.admits(deliver.from, deliver.incarnation, deliver.message))
+    return;
+  if (!is_known && !doorkeeper_.believes(deliver.from, deliver.message) &&
+      !hears_of_skips_from(deliver.from, deliver.message)) {
+    return;
   }
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
@@ -262,6 +279,7 @@ void Replica::Implementation::on(const Written& written) {
   learner_.written(written.sequence);
   founding_.written(written.sequence);
   participant_.written(written.sequence);
+  voids_.written(written.sequence);
   count_own_votes(written.sequence);
 }
 
@@ -331,7 +349,8 @@ Timestamp Replica::Implementation::task_deadline() const {
   return std::min({founding_.deadline(), election_.deadline(), reads_.deadline(),
                    readmission_.deadline(), snapshots_.deadline(), settle_requests_.deadline(),
                    promises_.deadline(), backlog_.deadline(), survey_.deadline(),
-                   reconfiguration_.deadline(), removal_.deadline(), succession_.deadline()});
+                   reconfiguration_.deadline(), removal_.deadline(), succession_.deadline(),
+                   pledges_.deadline(), skip_command_.deadline()});
 }
 
 Timestamp Replica::Implementation::deadline_awake() const {

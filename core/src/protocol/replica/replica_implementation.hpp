@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -59,6 +60,9 @@
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/slowdown.hpp"
 #include "protocol/shared/violations.hpp"
+#include "protocol/skipping/pledges.hpp"
+#include "protocol/skipping/skip_command.hpp"
+#include "protocol/skipping/voids.hpp"
 #include "protocol/snapshots/snapshot_keeper.hpp"
 
 namespace synod::protocol {
@@ -101,6 +105,7 @@ class Replica::Implementation {
     return learner_.retained_bytes() + learner_.unapplied_bytes() + proposer_.held_bytes();
   }
   [[nodiscard]] AppendError why_no_leader() const;
+  [[nodiscard]] std::string why_stuck() const;
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   void check_invariants() const;
@@ -203,13 +208,15 @@ class Replica::Implementation {
   void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
-  void apply_ready() { shared_.is_on_disk ? apply_prepared() : apply_up_to(RoundNum::max()); }
+  void apply_ready();
   void apply_up_to(RoundNum last);
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(RoundNum round);
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);
+  // Ends all work that needs a state. `ejected_` says why.
+  void stop_serving();
   [[nodiscard]] bool may_fetch() const {
     return learner_.has_state() && electorates_.genesis().has_value() &&
            !snapshots_.is_installing() && (!shared_.is_on_disk || feeder_.wants_entries());
@@ -224,6 +231,23 @@ class Replica::Implementation {
   void pass_time();
   void begin_replay(const Recovered& recovered);
   void end_replay();
+
+  // In skipping/replica_skipping.cpp: an entry that the state cannot apply.
+  void fail_at_next(FailureKind kind, std::string cause, bool keeps_state);
+  void set_failure(StateFailure failure);
+  void clear_failure();
+  [[nodiscard]] std::string explain(const StateFailure& failure) const;
+  void on(const Skip& skip);
+  void on(const StateRebuilt& rebuilt);
+  void on(From from, const SkipQuery& query);
+  void on(From from, const SkipAnswer& answer);
+  void on(From from, const VoidNote& note);
+  [[nodiscard]] std::string refusal_of(const Skip& skip) const;
+  [[nodiscard]] std::optional<SkipStance> stance_on(const SkipAttempt& attempt) const;
+  [[nodiscard]] bool hears_of_skips_from(NodeId stranger, const Message& message) const;
+  void settle_skips();
+  void obey_voids();
+  void drop_state_if_misapplied();
 
   // replica_snapshots.cpp: taking, sending and installing snapshots.
   void on(const TakeSnapshot& take) { snapshots_.want(take.needs_state); }
@@ -314,6 +338,9 @@ class Replica::Implementation {
   Removal removal_;
   Strangers strangers_;
   Violations violations_;
+  Voids voids_{shared_, electorates_, learner_};
+  Pledges pledges_{shared_, voids_};
+  SkipCommand skip_command_{shared_, electorates_, voids_, pledges_};
   JournalContent journal_;
   Sources sources_;
   Doorkeeper doorkeeper_;
@@ -352,6 +379,7 @@ class Replica::Implementation {
   // Standing.
   Standing standing_ = Standing::kNoState;
   std::string ejected_;  // Why the node has no state; empty if it has one, or never had.
+  std::shared_ptr<const StateFailure> failure_;
 
   // For check_invariants(): these values must never fall.
   mutable CoordNum checked_promise_;
@@ -366,7 +394,7 @@ class Replica::Implementation {
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
                  below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_,
-                 awaited_sequence_, slowdown_);
+                 awaited_sequence_, slowdown_, voids_, pledges_, skip_command_, failure_);
 };
 
 }  // namespace synod::protocol

@@ -31,7 +31,9 @@ inline void Replica::Implementation::apply(RoundNum round) {
   step.placed.round = round;
   step.placed.coord = run.coord;
   step.placed.entry = run.at(round);
-  const ApplyResult result = learner_.apply(step);
+  if (ApplyResult result = learner_.apply(step); result.ejected) {
+    return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
+  }
   if (learner_.upgraded_in() == round) {
     if (learner_.applied() < round) return stop_if_too_old();
     if (!learner_.is_replaying()) shared_.outbox.event(Upgraded{round, learner_.version()});
@@ -48,21 +50,29 @@ inline void Replica::Implementation::apply(RoundNum round) {
       peers_.admitted(readmit.node);
     }
   }
-  if (result.ejected) {
-    learner_.note_failure();
-    return eject("round " + to_string(round) + ": " + result.reason);
-  }
   const std::uint64_t window = window_.concurrency();
   step.concurrency = window;
   if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
   (void)extend_window(window);
 }
 
+// A state on disk takes new void rounds only between two batches, so possibly after this one.
+void Replica::Implementation::apply_ready() {
+  const bool has_voids = !shared_.skips.voids.empty();
+  if (has_voids) obey_voids();
+  shared_.is_on_disk ? apply_prepared() : apply_up_to(RoundNum::max());
+  if (has_voids) obey_voids();
+}
+
 void Replica::Implementation::apply_up_to(RoundNum last) {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
+  last = std::min(last, learner_.last_allowed());
   while (learner_.next() != RoundNum(0) && learner_.applied() < last && !violations_.any()) {
     apply(learner_.next());
+  }
+  if (learner_.is_held()) {
+    fail_at_next(shared_.options.hold->kind, shared_.options.hold->cause, true);
   }
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);
@@ -87,17 +97,22 @@ void Replica::Implementation::leave_old_version() {
 
 void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
+  ejected_ = "the node dropped its state: " + reason;
+  stop_serving();
+  learner_.drop_state();
+  shared_.outbox.event(Ejected{learner_.applied(), reason});
+}
+
+void Replica::Implementation::stop_serving() {
   calm_.reset();
   candidate_.resign({}, AppendErrorKind::kNoState);
-  const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
+  const AppendError error{
+      .kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen, .detail = ejected_};
   proposer_.fail_queue(error);
   reads_.fail_all(error);
   election_.stop();
   snapshots_.saver().abandon();
-  learner_.drop_state();
   fetcher_.lost_state();
-  ejected_ = "the node dropped its state: " + reason;
-  shared_.outbox.event(Ejected{learner_.applied(), reason});
 }
 
 // --- Fetching.
@@ -178,6 +193,8 @@ void Replica::Implementation::replay(Timestamp now, const RecordPart& part) {
     if (part.follows_hole) below_store_->skip_hole();
     for (const Record& record : part.records) below_store_->add(record);
   }
+  // A round that no mark has passed may turn out to be void, or pledged.
+  learner_.limit_replay(part.is_last ? RoundNum::max() : journal_.replayed_mark());
   if (part.is_last) {
     if (!violations_.any()) end_replay();
     return start();

@@ -166,6 +166,7 @@ void Replica::Implementation::take_proof_of_rollback(const std::string& proof) {
 AppendError Replica::Implementation::why_no_leader() const {
   AppendError error = campaign_planner_.why_no_leader();
   if (!doubts_.detail().empty()) error.detail = doubts_.detail();
+  if (std::string why = why_stuck(); !why.empty()) error.detail = std::move(why);
   return error;
 }
 

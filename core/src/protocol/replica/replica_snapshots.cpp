@@ -32,6 +32,7 @@ void Replica::Implementation::load(const SnapshotRead& read) {
     candidate_.resign({}, AppendErrorKind::kLost);
     election_.stop();
     learner_.drop_state();
+    clear_failure();
     ejected_ = "the node is loading the snapshot of round " + to_string(read.range.round);
   }
   if (const std::optional<LoadedSnapshot> loaded = snapshots_.load(read.bytes)) install(*loaded);
@@ -47,7 +48,8 @@ void Replica::Implementation::on(const InstallSnapshot& install) {
   const Snapshot& snapshot = *install.snapshot;
   const auto head =
       is_sealed(snapshot.bytes) && !is_stub(snapshot) ? head_of(snapshot) : std::nullopt;
-  if (const std::string why = snapshots_.saver().refusal(snapshot.round, head); !why.empty()) {
+  if (const std::string why = snapshots_.saver().refusal_of_foreign(snapshot.round, head);
+      !why.empty()) {
     return shared_.outbox.event(Warning{
         why + ": this node does not install it. Copy it again from a node of this cluster"});
   }
@@ -70,6 +72,8 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
     return drop_unusable_state(loaded);
   }
   ejected_.clear();
+  drop_state_if_misapplied();
+  if (!learner_.has_state()) return;
   if (extend_window(window_.concurrency()) && !learner_.is_replaying())
     shared_.outbox.event(Installed{round});
 }
@@ -90,7 +94,11 @@ bool Replica::Implementation::go_on_from(const LoadedSnapshot& loaded) {
   founding_.adopt(head->membership.genesis);
   cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
   learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
+  clear_failure();
   electorates_.restart(round, head->membership);
+  voids_.add(head->voided);
+  learner_.take_voids();
+  learner_.set_voided(std::move(head->voided));
   peers_.all_admitted();
   acceptor_.installed(round);
   fetcher_.installed();

@@ -36,7 +36,9 @@ void Replica::Implementation::update_standing() {
 
 // The most urgent problem comes first.
 std::string Replica::Implementation::participation_detail() const {
+  if (!shared_.skips.pledges.empty()) return why_stuck();
   if (losses_.has_stopped()) return LossWatch::advice();
+  if (failure_ != nullptr) return failure_->detail;
   if (!doubts_.detail().empty()) return doubts_.detail();
   if (ejected_.empty()) return participant_.detail();
   if (snapshots_.is_loading()) return ejected_;
@@ -75,8 +77,7 @@ ReplicaView Replica::Implementation::view() const {
   view.cluster_id = cluster_id_;
   view.version = learner_.version();
   view.supported = shared_.versions;
-  const ElectoratePtr& next = electorates_.at(learner_.applied().next());
-  const ElectoratePtr& electorate = next != nullptr ? next : electorates_.newest();
+  const ElectoratePtr& electorate = electorates_.at_or_newest(learner_.applied().next());
   if (electorate != nullptr) view.cluster = electorate->cluster();
   view.wanted = electorates_.wanted();
   view.members_detail = reconfiguration_.last_objection();
@@ -88,6 +89,9 @@ ReplicaView Replica::Implementation::view() const {
   if (learner_.is_below_floor()) view.floor = shared_.floor;
   view.snapshots = snapshots_.status();
   view.snapshots.rate_max = proposer_.rate_max();
+  view.failure = failure_;
+  view.void_rounds = shared_.skips.voids;
+  if (!shared_.skips.pledges.empty()) view.pledged = shared_.first_pledged();
   return view;
 }
 

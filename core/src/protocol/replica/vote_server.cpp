@@ -19,8 +19,7 @@ void VoteServer::serve(NodeId from, const Prepare& prepare) {
   }
   // A node that left the cluster, or a stranger, may not unseat a leader. A node that is behind
   // cannot tell whether the candidate is one.
-  const ElectoratePtr& in_window = electorates_.at(prepare.round);
-  const ElectoratePtr& electorate = in_window != nullptr ? in_window : electorates_.newest();
+  const ElectoratePtr& electorate = electorates_.at_or_newest(prepare.round);
   const bool stranger = electorate != nullptr && !electorate->has_member(from);
   if (stranger && !fetcher_.is_behind(learner_.applied())) {
     SYNOD_MARK("replica.stranger-prepares");

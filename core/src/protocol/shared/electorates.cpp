@@ -221,6 +221,15 @@ std::vector<NodeId> Electorates::members_left() const {
   return members_of(std::span(epochs_).subspan(is_first_epoch_applied_ ? 1 : 0));
 }
 
+std::vector<NodeId> Electorates::members_and_wanted() const {
+  std::vector<NodeId> members = members_left();
+  if (const Cluster* const cluster = wanted()) {
+    for (const Member& member : cluster->members) add_once(members, member.id);
+  }
+  std::ranges::sort(members);
+  return members;
+}
+
 std::vector<NodeId> Electorates::members_of(std::span<const Epoch> epochs) {
   std::vector<NodeId> members;
   for (const Epoch& epoch : epochs) {

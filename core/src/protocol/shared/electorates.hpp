@@ -115,6 +115,11 @@ class Electorates {
   [[nodiscard]] const ElectoratePtr& newest() const {
     return epochs_.empty() ? kNone : epochs_.back().electorate;
   }
+  // That of `round` if it is known, and otherwise newest().
+  [[nodiscard]] const ElectoratePtr& at_or_newest(RoundNum round) const {
+    const ElectoratePtr& known = at(round);
+    return known != nullptr ? known : newest();
+  }
 
   // Every acceptor of any known round from `round` on.
   [[nodiscard]] std::vector<NodeId> acceptors_from(RoundNum round) const;
@@ -125,6 +130,8 @@ class Electorates {
   // The same without those that have no round above the last applied one. A quiet cluster rests
   // right before a change, so it must not call or wait for all of members_known().
   [[nodiscard]] std::vector<NodeId> members_left() const;
+  // The same, and the nodes that the state wants as members; by ascending id.
+  [[nodiscard]] std::vector<NodeId> members_and_wanted() const;
   // The rounds above `round` at which the electorate changes, as far as is known.
   [[nodiscard]] std::vector<RoundNum> starts_above(RoundNum round) const;
 

@@ -61,6 +61,11 @@ class RoundRing {
     if (end < end_) end_ = end < first_ ? first_ : end;
   }
 
+  // Gives back the memory that earlier rounds needed.
+  void trim() {
+    if (cells_.size() > 16 && end_.above(first_) < cells_.size() / 4) resize(end_.above(first_));
+  }
+
   // As SYNOD_RECORDED, with `pass(cell)` for each cell in turn.
   template <class Tape, class Pass>
   void record_on(Tape& tape, Pass pass) {

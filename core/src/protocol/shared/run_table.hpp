@@ -36,6 +36,7 @@ class RunTable {
   [[nodiscard]] std::size_t count() const { return rounds_.count(); }
   void drop_below(RoundNum first) { rounds_.drop_below(first); }
   void drop_from(RoundNum end) { rounds_.drop_from(end); }
+  void trim() { rounds_.trim(); }
 
   // The run with the entry of `round`, or null. Its other rounds may have been replaced or dropped.
   [[nodiscard]] const HeldRun* find(RoundNum round) const {

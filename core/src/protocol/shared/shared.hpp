@@ -176,6 +176,18 @@ struct Shared {
     return now.since(began) > 5 * options.quorum_timeout;
   }
 
+  [[nodiscard]] bool is_void(RoundNum round) const {
+    return std::ranges::binary_search(skips.voids, round);
+  }
+  // The lowest round above `applied` that the node has pledged not to apply; max() if none.
+  [[nodiscard]] RoundNum first_pledged(RoundNum applied = RoundNum(0)) const {
+    RoundNum first = RoundNum::max();
+    for (const SkipAttempt& pledge : skips.pledges) {
+      if (pledge.round > applied) first = std::min(first, pledge.round);
+    }
+    return first;
+  }
+
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
     outbox.event(Directive{kind, coord.proposer, round, coord, now});
@@ -193,9 +205,10 @@ struct Shared {
   RoundNum floor;
   bool is_on_disk = false;   // The state has a StateStore.
   bool state_hangs = false;  // It has worked on one batch for too long.
+  SkipRecord skips;          // Only Voids changes it.
 
   SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor,
-                 is_on_disk, state_hangs);
+                 is_on_disk, state_hangs, skips);
 };
 
 }  // namespace synod::protocol

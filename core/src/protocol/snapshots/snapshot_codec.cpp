@@ -28,6 +28,7 @@ Bytes encode_head(const SnapshotHead& head) {
   ByteWriter writer(section);
   encode(head, writer);
   if (head.version != kUnnamedVersion) encode(head.version, writer);
+  if (!head.voided.empty()) FieldWriter(writer).put(head.voided);
   return section;
 }
 
@@ -48,6 +49,12 @@ std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byt
   if (reader.left() > 0) {
     decode(reader, head.version);
     if (head.version == kUnnamedVersion) reader.fail();
+  }
+  if (reader.left() > 0) {
+    FieldReader(reader).get(head.voided);
+    const bool ascends =
+        std::ranges::adjacent_find(head.voided, std::greater_equal()) == head.voided.end();
+    if (head.voided.empty() || !ascends || head.voided.back() > head.round) reader.fail();
   }
   const bool sound =
       reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);

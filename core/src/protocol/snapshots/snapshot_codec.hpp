@@ -43,6 +43,8 @@ struct SnapshotHead {
   RoundNum time_step;
   Origins origins{0};
   Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
+  // The rounds up to `round` that were void, ascending. They follow the version, if there are any.
+  std::vector<RoundNum> voided = {};
   static auto fields(auto& h) {
     return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
   }

@@ -36,7 +36,7 @@ void SnapshotKeeper::settle() {
 // The checkpoint of an installed snapshot goes first: only it says that the journal needs that one.
 bool SnapshotKeeper::may_take() const {
   if (!saver_.is_idle() || loader_.has_value() || checkpoint_wanted_.has_value()) return false;
-  if (!shared_.is_on_disk || !learner_.has_state() || !electorates_.genesis()) return true;
+  if (!shared_.is_on_disk || !learner_.keeps_state() || !electorates_.genesis()) return true;
   return needs_state_ ? feeder_.is_between_batches() : feeder_.has_committed();
 }
 
@@ -47,7 +47,7 @@ bool SnapshotKeeper::has_whole() const {
 // A whole snapshot has served its peer or its backup, and takes as much space as the database. Its
 // own head makes the stub, because the writer may be waiting for that space.
 void SnapshotKeeper::replace_whole_by_stub() {
-  if (!has_whole() || is_in_use() || !learner_.has_state() || !saver_.is_idle()) {
+  if (!has_whole() || is_in_use() || !learner_.keeps_state() || !saver_.is_idle()) {
     whole_used_at_ = shared_.now;
     return;
   }
@@ -73,7 +73,7 @@ void SnapshotKeeper::installed(const LoadedSnapshot& loaded) {
 void SnapshotKeeper::take() {
   is_wanted_ = false;
   const bool needs_state = std::exchange(needs_state_, false);
-  if (!learner_.has_state() || !electorates_.genesis().has_value()) {
+  if (!learner_.keeps_state() || !electorates_.genesis().has_value()) {
     return shared_.outbox.event(SnapshotTaken{});
   }
   const RoundNum round = learner_.applied();
@@ -92,7 +92,8 @@ void SnapshotKeeper::take() {
                           electorates_.content(round),
                           learner_.time_step(),
                           learner_.origins(),
-                          learner_.version()};
+                          learner_.version(),
+                          learner_.voided()};
   if (shared_.is_on_disk && !needs_state) {
     take_stub(head);
   } else if (!saver_.take(head, state_)) {
@@ -113,8 +114,8 @@ void SnapshotKeeper::on(NodeId from, const SnapshotRequest& request) {
 // An earlier snapshot leaves this node where it is, or takes it back. One below the floor could get
 // no checkpoint, which another node's snapshot needs at once (H19).
 RoundNum SnapshotKeeper::useful_from() const {
-  return std::max(learner_.has_state() ? learner_.applied().next() : learner_.applied(),
-                  shared_.floor);
+  return std::max({learner_.has_state() ? learner_.applied().next() : learner_.applied(),
+                   shared_.floor, failed_round_});
 }
 
 // H18: a snapshot is installed once it is saved. The records above it are of no use without it.

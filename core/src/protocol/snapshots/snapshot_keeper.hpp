@@ -66,6 +66,13 @@ class SnapshotKeeper {
     return is_loading() || (saver_.is_receiving() && !receiver_.is_fetching());
   }
 
+  // No state of an earlier round is of use, because the node cannot apply this one. 0: any is.
+  void set_failed_round(RoundNum round) { failed_round_ = round; }
+  // The highest round of which the node has a snapshot, or is getting one; 0 if none.
+  [[nodiscard]] RoundNum highest_round() const {
+    return std::max(saver_.highest_round(), given_ != nullptr ? given_->round : RoundNum(0));
+  }
+
   void want_checkpoint(RoundNum round) { checkpoint_wanted_ = round; }
   // The round of the snapshot for which the caller must now write a checkpoint.
   [[nodiscard]] std::optional<RoundNum> take_due_checkpoint();
@@ -98,6 +105,7 @@ class SnapshotKeeper {
   std::optional<RoundNum> checkpoint_wanted_;
   RoundNum checkpoint_round_;  // Of the last one.
   bool checkpoint_lacks_snapshot_ = false;
+  RoundNum failed_round_;
   // For a state on disk, of the last whole snapshot.
   Bytes whole_head_;
   Timestamp whole_used_at_;
@@ -105,7 +113,7 @@ class SnapshotKeeper {
 
   SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
                  checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_, needs_state_,
-                 waits_for_store_, whole_head_, whole_used_at_, is_lent_);
+                 waits_for_store_, whole_head_, whole_used_at_, is_lent_, failed_round_);
 };
 
 }  // namespace synod::protocol

@@ -6,6 +6,8 @@
 #include <synod/detail/state_store.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/log/learner.hpp"
+
 namespace synod::protocol {
 
 bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
@@ -141,7 +143,8 @@ std::string SnapshotSaver::check(const SnapshotPart& part) {
   const std::optional<Bytes> head = job_->unchecked_head->next(bytes);
   if (!head.has_value() && !part.is_last && !job_->unchecked_head->is_malformed()) return {};
   job_->unchecked_head.reset();
-  return refusal(part.round, head.has_value() ? decode_head(part.round, *head) : std::nullopt);
+  return refusal_of_foreign(part.round,
+                            head.has_value() ? decode_head(part.round, *head) : std::nullopt);
 }
 
 std::string SnapshotSaver::refusal(RoundNum round, const std::optional<SnapshotHead>& head) const {
@@ -155,6 +158,17 @@ std::string SnapshotSaver::refusal(RoundNum round, const std::optional<SnapshotH
   if (own == ClusterId() || cluster == own) return {};
   return name + " belongs to cluster " + to_string(cluster) +
          ", but this node belongs to cluster " + to_string(own);
+}
+
+std::string SnapshotSaver::refusal_of_foreign(RoundNum round,
+                                              const std::optional<SnapshotHead>& head) const {
+  if (std::string why = refusal(round, head); !why.empty()) return why;
+  std::vector<RoundNum> barred = shared_.skips.voids;
+  for (const SkipAttempt& pledge : shared_.skips.pledges) barred.push_back(pledge.round);
+  const RoundNum wrong = first_misapplied(barred, round, head->voided);
+  if (wrong == RoundNum(0)) return {};
+  return "the snapshot of round " + to_string(round) + " has applied round " + to_string(wrong) +
+         ", which an operator has skipped";
 }
 
 void SnapshotSaver::settle() {

@@ -1,6 +1,7 @@
 // Writes snapshots to the storage, one at a time and part by part (ADR 33).
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <memory>
 #include <optional>
@@ -59,6 +60,14 @@ class SnapshotSaver {
   void set_saved(std::optional<SnapshotName> saved) { saved_ = saved; }
   // Why this node cannot use the snapshot of `round`; empty if it can.
   [[nodiscard]] std::string refusal(RoundNum round, const std::optional<SnapshotHead>& head) const;
+  // The same for another node's snapshot, which may also have applied an entry that is void.
+  [[nodiscard]] std::string refusal_of_foreign(RoundNum round,
+                                               const std::optional<SnapshotHead>& head) const;
+  // The highest round of which the storage has a snapshot, or is getting one; 0 if none.
+  [[nodiscard]] RoundNum highest_round() const {
+    return std::max(saved_.has_value() ? saved_->round : RoundNum(0),
+                    job_.has_value() ? job_->round : RoundNum(0));
+  }
 
  private:
   struct Job {

@@ -83,7 +83,7 @@ bool SnapshotSender::has_room_for(NodeId asker) const {
 }
 
 bool SnapshotSender::may_take_for(NodeId asker, const SnapshotRequest& request) {
-  if (!learner_.has_state() || learner_.applied() < request.round || saver_.is_receiving()) {
+  if (!learner_.keeps_state() || learner_.applied() < request.round || saver_.is_receiving()) {
     return false;
   }
   if (electorates_.welcomes(asker)) return true;

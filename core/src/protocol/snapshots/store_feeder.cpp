@@ -10,10 +10,14 @@
 
 namespace synod::protocol {
 
-void StoreFeeder::restart(bool has_rows) {
+void StoreFeeder::take_back() {
   scout_ = learner_.origins();
   scout_time_step_ = learner_.time_step();
   handed_to_ = learner_.applied();
+}
+
+void StoreFeeder::restart(bool has_rows) {
+  take_back();
   committed_ = has_rows ? std::optional(learner_.applied()) : std::nullopt;
   fingerprints_.clear();
   touched_.clear();
@@ -38,14 +42,15 @@ bool StoreFeeder::wants_entries() const {
 
 void StoreFeeder::commit() {
   const RoundNum round = learner_.applied();
-  const bool is_due = learner_.has_state() && electorates_.genesis().has_value();
+  const bool is_due = learner_.keeps_state() && electorates_.genesis().has_value();
   if (!is_due || round < handed_to_ || committed_ == round) return;
   const SnapshotHead head{round,
                           learner_.digest(),
                           electorates_.content(round),
                           learner_.time_step(),
                           Origins(learner_.origins().rows_max()),
-                          learner_.version()};
+                          learner_.version(),
+                          learner_.voided()};
   std::vector<HeadRow> rows = {head_row(round, encode_head(head))};
   if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
   add_origins(rows);
@@ -82,14 +87,18 @@ void StoreFeeder::hand_out() {
   const std::size_t steps_max = std::max(shared_.options.limits.batch_entries_max, 1u);
   std::vector<StoreStep> steps;
   std::uint64_t bytes = 0;
+  const RoundNum last = learner_.last_allowed();
   for (RoundNum round = learner_.applied().next();
-       steps.size() < steps_max && bytes < kBatchBytesMax && learner_.is_durable(round);
+       round <= last && steps.size() < steps_max && bytes < kBatchBytesMax &&
+       learner_.is_durable(round);
        round = round.next()) {
     const Entry& entry = learner_.settled(round)->at(round);
     // The replica stops at such an entry, and the rounds before it must have their commit.
-    const bool is_too_new = entry.tag != 0 && !shared_.versions.newest.includes(version_of(entry));
+    const bool is_void = learner_.is_void(round);
+    const bool is_too_new =
+        entry.tag != 0 && !is_void && !shared_.versions.newest.includes(version_of(entry));
     if (is_too_new && !steps.empty()) break;
-    steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry),
+    steps.push_back({round, entry, skip_reason(scout_, scout_time_step_, round, entry, is_void),
                      entry.is_marker() && !learner_.is_replaying()});
     if (is_too_new) steps.back().skipped = SkipReason::kNoop;  // The state must not see it.
     bytes += Learner::cost(entry);
@@ -106,8 +115,8 @@ void StoreFeeder::hand_out() {
 
 // The state hangs after ten quorum time-outs, as a write of the journal does.
 void StoreFeeder::watch() {
-  const bool hangs = learner_.has_state() && handed_to_ > learner_.applied() &&
-                     shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;
+  const bool hangs =
+      is_working() && shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;
   if (std::exchange(shared_.state_hangs, hangs) || !hangs || learner_.is_replaying()) return;
   SYNOD_MARK("feeder.state-hangs");
   shared_.outbox.event(Warning{"this node's state has worked on the rounds " +

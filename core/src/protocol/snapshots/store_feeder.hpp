@@ -31,6 +31,13 @@ class StoreFeeder {
 
   // The learner goes on from a snapshot, or else from the rows that the database has.
   void restart(bool has_rows);
+  // The store has undone the batch's rounds above the applied one.
+  void take_back();
+  // The store has rounds that the replica has yet to apply.
+  [[nodiscard]] bool is_working() const {
+    return learner_.has_state() && handed_to_ > learner_.applied();
+  }
+  [[nodiscard]] RoundNum handed_to() const { return handed_to_; }
   [[nodiscard]] StoreProgress progress() const { return state_.state_store()->progress(); }
   // Whether the node should fetch what it lacks, or first work off the entries that it has.
   [[nodiscard]] bool wants_entries() const;

@@ -1,4 +1,6 @@
 // Messages, records and entries as one line each.
+#include <array>
+
 #include <synod/fields.hpp>
 #include <synod/replica.hpp>
 
@@ -75,6 +77,10 @@ class Line {
   static std::string of(RoundNum value) { return text::round(value); }
   static std::string of(Version value) { return to_string(value); }
   static std::string of(StateHealth value) { return to_string(value); }
+  static std::string of(protocol::SkipStance value) {
+    constexpr std::array kNames = {"failed", "behind", "applied", "pledged", "never"};
+    return kNames.at(static_cast<std::size_t>(value));
+  }
   static std::string of(NodeId value) { return to_string(value); }
   static std::string of(Incarnation value) { return to_string(value); }
   static std::string of(const CoordNum& value) { return text::coord(value); }

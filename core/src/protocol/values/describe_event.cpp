@@ -22,6 +22,8 @@ std::string reason_of(SkipReason reason) {
       return "time";
     case SkipReason::kEarly:
       return "early";
+    case SkipReason::kVoid:
+      return "void";
   }
   return "unknown";
 }
@@ -65,7 +67,13 @@ struct LineOfEvent {
     if (!e.detail.empty()) line += ": " + e.detail;
     return line;
   }
-  std::string operator()(const Installed& e) const { return "installed " + text::round(e.round); }
+  std::string operator()(const Installed& e) const {
+    return (e.is_resumed ? "resumed after " : "installed ") + text::round(e.round);
+  }
+  std::string operator()(const SkipEnded& e) const {
+    if (e.failure.empty()) return "the entry of " + text::round(e.round) + " is void";
+    return "did not skip " + text::round(e.round) + ": " + e.failure;
+  }
   std::string operator()(const LeaderChanged& e) const {
     if (!e.leader.is_known()) return "reaches no leader";
     return "node " + to_string(e.leader.id()) + " leads at " + text::coord(e.leader.coord) +
@@ -132,7 +140,8 @@ struct LineOfEvent {
     return line;
   }
   std::string operator()(const Ejected& e) const {
-    return "ejected at " + text::round(e.round) + ": " + e.reason;
+    return "ejected at " + text::round(e.round) + ": " +
+           (e.failure != nullptr ? e.failure->detail : e.reason);
   }
   std::string operator()(const AppendFailed& e) const {
     return "append " + text::id(e.id) + " failed: " + failure(e.error);
@@ -166,7 +175,7 @@ struct LineOfEvent {
 bool is_notable(const Event& event) {
   return is_one_of<Started, ParticipationChanged, Installed, ClusterChanged, LeaderChanged, Ejected,
                    SnapshotTaken, RemovalComplete, SilenceChanged, Upgraded, Warning, Violation,
-                   FoundingEnded>(event);
+                   FoundingEnded, SkipEnded>(event);
 }
 
 std::string describe(const Event& event) { return std::visit(LineOfEvent{}, event); }

@@ -51,6 +51,18 @@ std::string_view to_string(PassiveReason reason) {
   return "unknown";
 }
 
+std::string_view to_string(FailureKind kind) {
+  switch (kind) {
+    case FailureKind::kThrew:
+      return "threw";
+    case FailureKind::kDied:
+      return "died";
+    case FailureKind::kHangs:
+      return "hangs";
+  }
+  return "unknown";
+}
+
 std::string_view to_string(PeerLink link) {
   switch (link) {
     case PeerLink::kDown:

@@ -24,7 +24,7 @@ bool is_healthy(SimulatedNode& node) {
   if (!runs || !has_sound_disk(node) || !node.moods().is_calm()) return false;
   const ReplicaView view = node.view();
   return view.participation == Participation::kActive && view.standing != Standing::kNoState &&
-         !node.defect().exists();
+         view.pledged == RoundNum(0) && !node.defect().exists();
 }
 
 bool is_linked_to(NodeSet some, NodeId node, const World& world, const Workload::Nodes& nodes) {

@@ -140,6 +140,7 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
       continue;
     }
     if (unrecoverable_.empty()) unrecoverable_ = lost_entry();
+    if (unrecoverable_.empty()) unrecoverable_ = blocked_skip();
     if (unrecoverable_.empty())
       world_.checker.violation(what.substr(0, 3), what.substr(5) + ": " + standings());
   }

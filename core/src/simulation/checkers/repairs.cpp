@@ -30,6 +30,23 @@ bool Simulation::waits_for_a_floor() const {
   return has_floor && has_doubt && !world_.checker.can_carry_on(sure);
 }
 
+// Once a node can apply the entry, the operator must not vouch for it. An attempt then ends only if
+// its parties are there.
+std::string Simulation::blocked_skip() const {
+  const bool lacks_a_party =
+      world_.poison.may_have_lost_a_party || std::ranges::any_of(nodes_, [this](const auto& node) {
+        return node->lives() > 0 && !in_core(*node);
+      });
+  for (const auto& node : nodes_) {
+    if (!lacks_a_party || !runs(*node)) continue;
+    const ReplicaView view = node->view();
+    const RoundNum round = view.failure != nullptr ? view.failure->round : view.pledged;
+    if (view.pledged == RoundNum(0) || !world_.poison.was_corrected(round)) continue;
+    return "the attempt to skip round " + to_string(round) + " waits for a party that is gone";
+  }
+  return {};
+}
+
 std::string Simulation::lost_entry() const {
   if (!waits_for_a_floor()) return {};
   Checker::Memories unharmed;

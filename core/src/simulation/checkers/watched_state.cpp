@@ -3,11 +3,18 @@
 namespace synod::simulation {
 
 ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
+  if (round < failed_in_) {
+    follow_version(round, entry);
+    return state_->apply(round, entry);
+  }
+  if (is_lethal(round, entry)) return fail(round, entry);
+  if (poison_ != nullptr) poison_->on_applied(node_, round);
   applied_ = round;
   follow_version(round, entry);
   on_applied_(round, entry, std::nullopt);
   if (++applies_ == defect_.fails_at_apply) {
     has_shown_defect_ = true;
+    failed_in_ = round;
     return {true, "simulated defect"};
   }
   ApplyResult result = state_->apply(round, entry);
@@ -16,6 +23,34 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
   const bool is_saved = state_->save_outcome(bytes);
   on_outcome_(round, is_saved ? std::optional(Payload::of(std::move(bytes))) : std::nullopt);
   return result;
+}
+
+bool WatchedState::is_lethal(RoundNum round, const Entry& entry) {
+  if (store_ != nullptr) return round == lethal_;
+  return poison_ != nullptr && poison_->kills(node_, round, entry);
+}
+
+// A state in memory takes the entry first, so it must not be used again.
+ApplyResult WatchedState::fail(RoundNum round, const Entry& entry) {
+  failed_in_ = round;
+  if (store_ != nullptr) return state_->apply(round, entry);
+  digest_before_failure_ = state_->digest();
+  (void)state_->apply(round, entry);
+  return {true, "simulated poison"};
+}
+
+void WatchedState::poison(std::vector<StoreStep>& steps) {
+  constexpr ComponentTag kUnknownTag = 254;
+  lethal_ = RoundNum(0);
+  for (StoreStep& step : steps) {
+    // The writer stops at the first one, but later rounds must not become poisonous afterwards.
+    const bool kills = !step.skipped.has_value() && poison_ != nullptr &&
+                       poison_->kills(node_, step.round, step.entry);
+    if (!kills || lethal_ != RoundNum(0)) continue;
+    lethal_ = step.round;
+    step.entry.kind = EntryKind::kComponent;
+    step.entry.tag = kUnknownTag;
+  }
 }
 
 void WatchedState::follow_version(RoundNum round, const Entry& entry) {
@@ -30,13 +65,18 @@ void WatchedState::follow_version(RoundNum round, const Entry& entry) {
 }
 
 void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
+  if (round < failed_in_) return state_->skip(round, entry, reason);
+  if (round == failed_in_ && store_ == nullptr && state_->digest() != digest_before_failure_) {
+    checker_.violation("I30", "node " + to_string(node_) + " has another state before r" +
+                                  to_string(round) + " than when it failed there");
+  }
   applied_ = round;
   on_applied_(round, entry, reason);
   state_->skip(round, entry, reason);
 }
 
 bool WatchedState::load(std::span<const std::byte> bytes) {
-  checker_.on_state_loaded(node_);
+  if (snapshot_round_ >= failed_in_) checker_.on_state_loaded(node_);
   if (version_ > versions_.newest.state)
     checker_.violation(
         "I23", "node " + to_string(node_) + " loads a snapshot that its program cannot read");

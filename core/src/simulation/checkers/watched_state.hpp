@@ -7,8 +7,11 @@
 #include <memory>
 #include <utility>
 
+#include <synod/detail/state_store.hpp>
 #include <synod/simulation/checker.hpp>
 #include <synod/state_machine.hpp>
+
+#include "simulation/poison.hpp"
 
 namespace synod::simulation {
 
@@ -59,7 +62,10 @@ class WatchedState final : public StateMachine {
   bool load(std::span<const std::byte> bytes) override;
   std::string_view snapshot_failure() const override { return state_->snapshot_failure(); }
   void drop() override;
-  void set_snapshot_round(RoundNum round) override { state_->set_snapshot_round(round); }
+  void set_snapshot_round(RoundNum round) override {
+    state_->set_snapshot_round(snapshot_round_ = round);
+  }
+  bool reset() override { return state_->reset(); }
   [[nodiscard]] const compat::Labeller* old_labeller() const override {
     return state_->old_labeller();
   }
@@ -86,6 +92,10 @@ class WatchedState final : public StateMachine {
   }
   // Plays a bad release. Requires: the node has not started.
   void set_defect(Defect defect) { defect_ = defect; }
+  // `poison` must outlive this state. Requires: the node has not started.
+  void set_poison(Poison& poison) { poison_ = &poison; }
+  // For a state on disk: replaces the first entry that must fail by one at which its writer does.
+  void poison(std::vector<StoreStep>& steps);
   [[nodiscard]] bool has_shown_defect() const { return has_shown_defect_; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
@@ -94,6 +104,8 @@ class WatchedState final : public StateMachine {
 
  private:
   void follow_version(RoundNum round, const Entry& entry);
+  [[nodiscard]] bool is_lethal(RoundNum round, const Entry& entry);
+  [[nodiscard]] ApplyResult fail(RoundNum round, const Entry& entry);
 
   std::unique_ptr<StateMachine> state_;
   Checker& checker_;
@@ -110,6 +122,12 @@ class WatchedState final : public StateMachine {
   StateStore* store_ = nullptr;
   OnOutcome on_outcome_;
   bool has_resumed_ = false;
+  Poison* poison_ = nullptr;
+  RoundNum lethal_;  // In the last batch of a state on disk.
+  // The node may apply the rounds before this one again, and must then get the same state.
+  RoundNum failed_in_;
+  std::optional<std::uint64_t> digest_before_failure_;
+  RoundNum snapshot_round_;
 };
 
 }  // namespace synod::simulation

@@ -26,6 +26,7 @@ LoadDone WatchedStorage::watched(LoadDone done) {
 }
 
 void WatchedStorage::read_records(RecordPartDone done) {
+  if (is_rewound_) return storage_.read_records(std::move(done));
   storage_.read_records([this, done = std::move(done)](absl::StatusOr<RecordPart> part) mutable {
     if (tell_) end(part.status(), "loading");
     if (!part.ok()) return done(std::move(part));

@@ -49,6 +49,7 @@ class WatchedStorage final : public Storage {
   void load(LoadDone done) override { storage_.load(watched(std::move(done))); }
   void load_in_parts(LoadDone done) override { storage_.load_in_parts(watched(std::move(done))); }
   void read_records(RecordPartDone done) override;
+  [[nodiscard]] bool rewind_records() override { return is_rewound_ = storage_.rewind_records(); }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
   void read(const SnapshotRange& range, SnapshotReadDone done) override {
@@ -85,7 +86,8 @@ class WatchedStorage final : public Storage {
   NodeId node_;
   NodeId process_;
   Incarnation incarnation_;
-  Loaded loading_;  // With the parts so far.
+  Loaded loading_;           // With the parts so far.
+  bool is_rewound_ = false;  // The records are those of a running node.
   Tell tell_;
   OnMemory on_memory_;
   Listener* listener_ = nullptr;

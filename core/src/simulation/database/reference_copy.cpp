@@ -43,7 +43,8 @@ void ReferenceCopy::follow(RoundNum round, const Entry& entry, std::optional<Ski
   if (!begin() || round.value() != rounds_.size()) return;
   Round next{.entry = entry, .skipped = skipped, .time_step = rounds_.back().time_step};
   next.log_digest = protocol::Learner::digest_after(rounds_.back().log_digest, round, entry);
-  if (protocol::skip_reason(origins_, next.time_step, round, entry) != skipped) {
+  if (protocol::skip_reason(origins_, next.time_step, round, entry, skipped == SkipReason::kVoid) !=
+      skipped) {
     checker_.violation("I10", "the first node to apply " + to_string(round) +
                                   " has another table of origins than the log gives");
   }

@@ -113,6 +113,7 @@ void WatchedStore::prepare(std::vector<StoreStep> steps) {
                                           ", which its program does not support");
     }
   }
+  state_->poison(steps);
   store().prepare(std::move(steps));
 }
 

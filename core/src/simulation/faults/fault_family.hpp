@@ -178,6 +178,7 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_neighbour_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_network_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_node_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_poison_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_snapshot_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_state_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage);

@@ -41,7 +41,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
     "stalled-database",
     // Clients and their entries.
-    "ordered-streams"};
+    "ordered-streams", "poison"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {

@@ -29,6 +29,7 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(make_state_faults(stage_));
   families_.push_back(make_forgetting_faults(stage_));
   families_.push_back(make_database_faults(stage_));
+  families_.push_back(make_poison_faults(stage_));
   // Last, because it starts the nodes that the other families have healed.
   families_.push_back(make_node_faults(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -187,6 +188,7 @@ bool Nemesis::may_strike(Fault fault) const {
   const bool changes_quorums = may_cost_a_memory(fault) || changes_members(fault);
   if (stage_.spared == 0) return founded_ || !changes_quorums;
   const bool hits_any_node = fault == Fault::kCrashAll || fault == Fault::kFailingState ||
+                             fault == Fault::kPoison ||
                              (Fault::kSnapshotCut <= fault && fault <= Fault::kSnapshotReceiver);
   return !changes_quorums && !hits_any_node && stage_.has_target();
 }

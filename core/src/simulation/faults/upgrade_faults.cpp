@@ -4,6 +4,8 @@
 // The run fails if the old program gets an entry or a snapshot of a later version to decode. It
 // also fails if the upgrade happens while a member has run only the old program, or a failed state,
 // since the operator asked. A node that became a member after the question is exempt.
+#include <algorithm>
+
 #include <synod/status.hpp>
 
 #include "simulation/faults/fault_family.hpp"
@@ -12,7 +14,11 @@
 namespace synod::simulation {
 namespace {
 
-constexpr std::uint8_t kFormatBefore = kNewestFormat - 1;
+// Half of the runs begin at the last format before the newest, the others at any earlier one.
+std::uint8_t draw_old_format(Prng& prng) {
+  constexpr std::uint64_t kEarlier = kNewestFormat - 1 - kOldestFormat;
+  return static_cast<std::uint8_t>(kOldestFormat + std::min(prng.below(2 * kEarlier), kEarlier));
+}
 
 class UpgradeFaults final : public FaultFamily {
  public:
@@ -24,7 +30,7 @@ class UpgradeFaults final : public FaultFamily {
     // One old founder keeps the cluster at its version, unless a quorum may found it.
     if (!stage_.world.options.replica.found_by_quorum && stage_.prng.chance(0.3))
       new_ = stage_.prng.next() & ~set_of(stage_.any_node().id());
-    old_format_ = stage_.prng.chance(0.75) ? kFormatBefore : kOldestFormat;
+    old_format_ = draw_old_format(stage_.prng);
     stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
   }
 
@@ -74,7 +80,8 @@ class UpgradeFaults final : public FaultFamily {
       return own;
     }
     // Format 6 has no version for the state.
-    return {own.oldest, {own.oldest.state == 0 ? old_format_ : kFormatBefore, own.oldest.state}};
+    const std::uint8_t least = own.oldest.state == 0 ? kOldestFormat : kOldestFormat + 1;
+    return {own.oldest, {std::max(old_format_, least), own.oldest.state}};
   }
 
   void act_later() {

@@ -24,8 +24,9 @@ struct StartedParts : Parts {
   Peers peers{shared, electorates};
   Doubts doubts{shared, electorates, learner, peers, participant};
   RollbackAlarm alarm{shared, electorates, learner, acceptor};
-  JournalContent journal{shared,      founding, doubts,  alarm,
-                         participant, acceptor, learner, violations};
+  Voids voids{shared, electorates, learner};
+  JournalContent journal{shared,   founding, doubts, alarm,     participant,
+                         acceptor, learner,  voids,  violations};
 };
 
 TEST(JournalContent, TheMarkCommitsWhatWasAcceptedUnlessAnotherEntryWasLearned) {

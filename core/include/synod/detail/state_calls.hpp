@@ -1,0 +1,87 @@
+// File: state_calls.hpp
+//
+// Calls of a typed state's functions that the StateAdapter shares with others. No exception leaves
+// caught().
+#pragma once
+
+#include <optional>
+#include <string>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+
+#include <synod/compat/old_component.hpp>
+#include <synod/detail/component_set.hpp>
+#include <synod/state.hpp>
+#include <synod/state_machine.hpp>
+
+namespace synod::adapter {
+
+// The exception that is being handled, as a sentence.
+[[nodiscard]] std::string thrown_by(const char* where);
+// Why a state of version `has` does not apply an entry that needs a later one.
+[[nodiscard]] std::string came_too_early(StateVersion needs, StateVersion has);
+
+[[nodiscard]] inline ApplyResult ejected_by(Eject& eject) {
+  return {true, eject.reason.empty() ? "apply() returned synod::Eject" : std::move(eject.reason)};
+}
+
+// Calls `function`, and describes any exception that it throws; empty if there is none.
+template <class Function>
+[[nodiscard]] std::string caught(const char* where, Function function) {
+  try {
+    function();
+    return {};
+  } catch (...) {
+    return thrown_by(where);
+  }
+}
+
+template <class S>
+[[nodiscard]] ComponentSet components_of([[maybe_unused]] S* state) {
+  if constexpr (compat::HasOldComponents<S>) {
+    if (state != nullptr) return compat::adapted(state->components());
+  } else if constexpr (HasComponents<S>) {
+    if (state != nullptr) return ComponentSet(state->components());
+  }
+  return {};
+}
+
+// Lets each component that has a function `tell(S&)` report its latest changes to the state.
+template <class S>
+void let_components_tell([[maybe_unused]] S& state) {
+  if constexpr (TiesComponents<S>) {
+    const auto let_tell = [&state](auto& component) {
+      if constexpr (requires { component.tell(state); }) component.tell(state);
+    };
+    std::apply([&](auto&... each) { (let_tell(each), ...); }, state.components());
+  }
+}
+
+template <class S>
+class FrozenPieces final : public FrozenState {
+ public:
+  // If freeze() throws, the first piece fails. `failure` gets the reason, and must outlive this.
+  FrozenPieces(S& state, StateVersion version, std::string& failure)
+      : version_(version), failure_(&failure) {
+    failure = caught("freeze()", [&] { next_.emplace(state.freeze()); });
+  }
+
+  Next save_piece(Bytes& out) override {
+    if (!next_.has_value()) return Next::kFailed;
+    Next result = Next::kFailed;
+    *failure_ = caught("saving a piece", [&] {
+      const std::optional<typename S::Piece> piece = (*next_)();
+      if (piece.has_value()) write_value(*piece, out, version_);
+      result = piece.has_value() ? Next::kPiece : Next::kEnd;
+    });
+    return result;
+  }
+
+ private:
+  StateVersion version_;  // The state may be upgraded before the last piece is saved.
+  std::string* failure_;
+  std::optional<std::decay_t<decltype(std::declval<S&>().freeze())>> next_;
+};
+
+}  // namespace synod::adapter

@@ -1,0 +1,49 @@
+#include "simulation/poison.hpp"
+
+namespace synod::simulation {
+
+bool Poison::kills(NodeId node, RoundNum round, const Entry& entry) {
+  if (round > offered_to_) {
+    offered_to_ = round;
+    if (armed_ > 0 && entry.kind == EntryKind::kState) {
+      --armed_;
+      cases_.try_emplace(round);
+    }
+  }
+  const Case* const known = find(round);
+  return known != nullptr && !known->is_applied && !known->corrected.contains(node);
+}
+
+void Poison::on_applied(NodeId node, RoundNum round) {
+  Case* const known = find(round);
+  if (known == nullptr) return;
+  known->is_applied = true;
+  if (!known->is_void) return;
+  checker_.violation(
+      "I30", "node " + to_string(node) + " applies r" + to_string(round) + ", which is void");
+}
+
+void Poison::on_void(RoundNum round) {
+  Case* const known = find(round);
+  if (known == nullptr || known->is_applied) {
+    return checker_.violation("I30",
+                              "r" + to_string(round) + " is void, although a node has applied it");
+  }
+  known->is_void = true;
+}
+
+void Poison::take_correction_from(NodeId node) {
+  for (auto& [round, each] : cases_) each.corrected.erase(node);
+}
+
+Poison::Case* Poison::find(RoundNum round) {
+  const auto found = cases_.find(round);
+  return found != cases_.end() ? &found->second : nullptr;
+}
+
+bool Poison::was_corrected(RoundNum round) const {
+  const auto found = cases_.find(round);
+  return found != cases_.end() && found->second.was_corrected;
+}
+
+}  // namespace synod::simulation

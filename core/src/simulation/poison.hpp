@@ -1,0 +1,49 @@
+// Which entries the simulated program cannot apply, and what has become of them.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+
+#include <synod/entry.hpp>
+#include <synod/simulation/checker.hpp>
+
+namespace synod::simulation {
+
+// Checks I30: an entry is never both void and applied.
+class Poison {
+ public:
+  struct Case {
+    std::set<NodeId> corrected;  // These run a program that can apply the entry.
+    bool was_corrected = false;  // At any node.
+    bool was_vouched = false;    // So no node may get that program any more.
+    bool is_applied = false;     // From then on, all nodes that try have that program.
+    bool is_void = false;
+  };
+
+  explicit Poison(Checker& checker) : checker_(checker) {}
+
+  // So many of the next entries are poisonous.
+  void arm(std::uint64_t entries) { armed_ = entries; }
+  // Whether the program of `node` fails at this entry, which is about to reach its state.
+  [[nodiscard]] bool kills(NodeId node, RoundNum round, const Entry& entry);
+  void on_applied(NodeId node, RoundNum round);
+  void on_void(RoundNum round);
+  // A node that may lose its pledges goes back to the faulty program.
+  void take_correction_from(NodeId node);
+  // Null unless the round's entry is poisonous.
+  [[nodiscard]] Case* find(RoundNum round);
+  [[nodiscard]] bool was_corrected(RoundNum round) const;
+  [[nodiscard]] std::uint64_t count() const { return cases_.size(); }
+
+  // A party to an attempt may have come back as another incarnation, which cannot end that attempt.
+  bool may_have_lost_a_party = false;
+
+ private:
+  Checker& checker_;
+  std::uint64_t armed_ = 0;
+  RoundNum offered_to_;  // No state has got a later round.
+  std::map<RoundNum, Case> cases_;
+};
+
+}  // namespace synod::simulation
