@@ -49,7 +49,7 @@ TEST(RecommendedTest, OneCallGivesANodeTheSetInItsOrder) {
   decorate_recommended(node);
   EXPECT_EQ(node.names,
             those_built({"track_leadership", "heartbeats", "catch_up", "ensure_leadership",
-                         "delegation", "membership", "window", "leases"}));
+                         "outcome_check", "delegation", "membership", "window", "leases"}));
   EXPECT_EQ(node.names, names_chosen_by({}));
 }
 

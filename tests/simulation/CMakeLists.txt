@@ -18,6 +18,7 @@ synod_add_test(simulation_test LABEL simulation
     scheduler_test.cpp
     scrub_test.cpp
     seeds_test.cpp
+    skipping_test.cpp
     snapshot_interruption_test.cpp
     snapshot_rate_test.cpp
     snapshot_transfer_test.cpp

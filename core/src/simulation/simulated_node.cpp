@@ -449,7 +449,7 @@ void SimulatedNode::shut_down(absl::AnyInvocable<void()> done) {
 void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
                                std::optional<SkipReason> skipped) {
   world_.surroundings.stamp(fingerprint(entry) ^ mix(round.value()) ^ site_.place.value());
-  world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency());
+  world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency_before());
   if (world_.reference != nullptr) world_.reference->follow(round, entry, skipped);
   if (!skipped) take_time_to_apply();
 }

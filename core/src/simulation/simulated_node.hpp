@@ -183,8 +183,8 @@ class SimulatedNode {
   [[nodiscard]] std::uint64_t member_lists() const { return life_->communicator->lists(); }
   [[nodiscard]] Timestamp deadline() const { return life_->runner->deadline(); }
   void found() { life_->runner->found(); }
-  void skip(RoundNum round, std::vector<NodeId> vouched) {
-    life_->runner->skip(round, std::move(vouched), nullptr);
+  void skip(RoundNum round, std::vector<NodeId> vouched, SkipCallers::Done done = nullptr) {
+    life_->runner->skip(round, std::move(vouched), std::move(done));
   }
   void take_snapshot() { life_->runner->take_snapshot(nullptr); }
   void transfer_leadership(NodeId successor) { life_->runner->transfer_leadership(successor); }

@@ -8,21 +8,32 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
     return state_->apply(round, entry);
   }
   if (is_lethal(round, entry)) return fail(round, entry);
-  if (poison_ != nullptr) poison_->on_applied(node_, round);
-  applied_ = round;
   follow_version(round, entry);
-  on_applied_(round, entry, std::nullopt);
+  concurrency_before_ = state_->concurrency();
   if (++applies_ == defect_.fails_at_apply) {
+    report(round, entry);
     has_shown_defect_ = true;
     failed_in_ = round;
     return {true, "simulated defect"};
   }
   ApplyResult result = state_->apply(round, entry);
+  if (result.ejected && store_ == nullptr) {
+    failed_in_ = round;
+    digest_before_failure_.reset();
+    return result;
+  }
+  report(round, entry);
   if (!on_outcome_) return result;
   Bytes bytes;
   const bool is_saved = state_->save_outcome(bytes);
   on_outcome_(round, is_saved ? std::optional(Payload::of(std::move(bytes))) : std::nullopt);
   return result;
+}
+
+void WatchedState::report(RoundNum round, const Entry& entry) {
+  if (poison_ != nullptr) poison_->on_applied(node_, round);
+  applied_ = round;
+  on_applied_(round, entry, std::nullopt);
 }
 
 bool WatchedState::is_lethal(RoundNum round, const Entry& entry) {
@@ -54,23 +65,24 @@ void WatchedState::poison(std::vector<StoreStep>& steps) {
 }
 
 void WatchedState::follow_version(RoundNum round, const Entry& entry) {
-  const auto report = [&](const char* what) {
+  const auto complain = [&](const char* what) {
     checker_.violation("I23", "node " + to_string(node_) + " applies r" + to_string(round) + what);
   };
   Version needed = version_of(entry);
   if (needed_ != nullptr && needed_->contains(entry.id)) needed.state = needed_->at(entry.id);
-  if (!versions_.newest.includes(needed)) report(", which its program does not support");
-  if (needed.state > version_ && !entry.is_upgrade()) report(" before the upgrade that it needs");
+  if (!versions_.newest.includes(needed)) complain(", which its program does not support");
+  if (needed.state > version_ && !entry.is_upgrade()) complain(" before the upgrade that it needs");
   version_ = std::max(version_, needed.state);
 }
 
 void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
   if (round < failed_in_) return state_->skip(round, entry, reason);
-  if (round == failed_in_ && store_ == nullptr && state_->digest() != digest_before_failure_) {
+  if (round == failed_in_ && digest_before_failure_ && state_->digest() != digest_before_failure_) {
     checker_.violation("I30", "node " + to_string(node_) + " has another state before r" +
                                   to_string(round) + " than when it failed there");
   }
   applied_ = round;
+  concurrency_before_ = state_->concurrency();
   on_applied_(round, entry, reason);
   state_->skip(round, entry, reason);
 }

@@ -99,10 +99,13 @@ class WatchedState final : public StateMachine {
   [[nodiscard]] bool has_shown_defect() const { return has_shown_defect_; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }
+  // Of the state before that round, if it came from an apply.
+  [[nodiscard]] std::uint64_t concurrency_before() const { return concurrency_before_; }
   // Records that the loaded state includes all rounds up to `round`.
   void loaded_after(RoundNum round) { applied_ = std::max(applied_, round); }
 
  private:
+  void report(RoundNum round, const Entry& entry);
   void follow_version(RoundNum round, const Entry& entry);
   [[nodiscard]] bool is_lethal(RoundNum round, const Entry& entry);
   [[nodiscard]] ApplyResult fail(RoundNum round, const Entry& entry);
@@ -113,6 +116,7 @@ class WatchedState final : public StateMachine {
   bool has_fixed_members_;
   OnApplied on_applied_;
   RoundNum applied_;
+  std::uint64_t concurrency_before_ = 0;
   VersionRange versions_ = state_->versions();
   const std::map<EntryId, StateVersion>* needed_ = nullptr;
   StateVersion version_ = 0;
