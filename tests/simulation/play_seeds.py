@@ -55,6 +55,11 @@ FIXED = (
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
     (80, ["--nodes", "3", "--entries", "300", "--on-disk", "--exactly", "--faults",
           "swapped-database,foreign-database,wrong-database,busy-database,broken-database,stalled-database"]),
+    # Idle nodes rest.
+    (90, ["--nodes", "3", "--entries", "60", "--rest"]),
+    (30, ["--nodes", "5", "--entries", "60", "--rest", "--decorations"]),
+    (30, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--exactly", "--faults",
+          "delay,crowded-turns,mixed-options,acceptances-to-learners"]),
     # Many groups on shared machines.
     (400, ["--groups", "4"]),
     (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),

@@ -182,6 +182,24 @@ TEST(Rest, TimeOutsGrowWithTheQueuesAndShrinkAfterwards) {
   EXPECT_LT(cluster.time_of_append(2), 3s);
 }
 
+// The leader stays awake, because one follower does not answer.
+TEST(Rest, TimeOutsDoNotShrinkUnderALeadersPause) {
+  for (Duration pause = 0ms; pause < 8s; pause += 400ms) {
+    RestingCluster cluster;
+    const CoordNum mandate = cluster.node(1).view().mandate;
+    cluster.world.network.set_conditions({.delay_min = 300ms});
+    cluster.count_later(1, [](bool /*ok*/) {});
+    cluster.run(1200ms);
+    cluster.world.network.set_conditions({.delay_min = 1ms});
+    cluster.run(pause);
+    cluster.world.network.cut(NodeId(3), NodeId(1));
+    ASSERT_TRUE(cluster.count_at(1));
+    cluster.world.network.set_conditions({.delay_min = 20ms});
+    cluster.run(10s);
+    EXPECT_EQ(cluster.node(1).view().mandate, mandate) << pause.count();
+  }
+}
+
 TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
   RestingCluster cluster;
   ASSERT_TRUE(cluster.count_at(1));

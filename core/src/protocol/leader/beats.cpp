@@ -38,6 +38,8 @@ void Beats::send_soon() {
 
 void Beats::begin_pause() {
   woke_at_ = shared_.now;
+  // The time-outs may have shrunk since the last pause was planned.
+  if (!has_news_) beat_at_ = shared_.now;
   extend_pause();
 }
 

@@ -42,7 +42,9 @@ void Replica::Implementation::wake_for_work() {
   // Most such work has ended, and the node rests again, before a beat is due.
   const bool is_routine = has_demand_ || !proposer_.has_finished() || !reads_.empty() ||
                           acceptor_.accepted_end() > learner_.applied().next();
-  if (is_routine) beats_.begin_pause();
+  if (!is_routine) return;
+  beats_.begin_pause();
+  if (proposer_.leads()) slowdown_.note_pause(beats_.deadline(), shared_.beat());
 }
 
 void Replica::Implementation::wake() {

@@ -34,7 +34,7 @@ void Slowdown::begin_step(Timestamp now, Tuning& tuning) {
   // The longer the queues, the rarer the echoes. But without another sign of load, silence must
   // count as a failure.
   if (factor_ > 1 && asked_at_ < now) note_wait(now.since(asked_at_), now, tuning);
-  while (falls_at_ <= now) set((factor_ + 1) / 2, falls_at_, tuning);
+  while (next_fall() <= now) set((factor_ + 1) / 2, next_fall(), tuning);
   const Timestamp due = std::exchange(due_, Timestamp::max());
   // A round trip passes the queue at least twice.
   if (due < now) note_wait(2 * now.since(due), now, tuning);
