@@ -20,6 +20,7 @@ constexpr std::uint64_t kLanes = 3;
 constexpr Duration kLook = milliseconds(10);
 constexpr double kConnectionsLost = 0.02;  // With each request.
 constexpr double kCertain = 0.2;
+constexpr double kHurries = 0.8;
 
 ClientOptions draw_options(Prng& prng, ClusterId name, std::size_t nodes) {
   ClientOptions options;
@@ -99,23 +100,42 @@ PatientClient::PatientClient(World& world, Nodes& nodes, std::uint64_t number, s
       prng_(seed),
       next_number_(std::move(next_number)),
       options_(draw_options(prng_, world.name, nodes.size())),
-      requests_(options_, prng_.next()) {}
+      requests_(std::in_place, options_, prng_.next()) {}
+
+void PatientClient::keep_order() {
+  options_.ordered = true;
+  begin_stream();
+}
+
+// The session of the last stream ends by its time-out, and its copies may still arrive.
+void PatientClient::begin_stream() {
+  ++connection_;
+  streams_.emplace_back();
+  requests_.emplace(options_, prng_.next());
+}
 
 void PatientClient::begin() {
   for (std::uint64_t lane = 0; lane < kLanes; ++lane) append_later(lane);
 }
 
 void PatientClient::end() {
-  requests_.close(world_.scheduler.now(), {});
+  for (const Stream& stream : streams_) check_order(stream);
+  requests_->close(world_.scheduler.now(), {});
   act();
 }
 
 void PatientClient::append_later(std::uint64_t lane) {
-  const Duration pause = prng_.between(Duration::zero(), milliseconds(2000));
+  // Order matters only among entries that travel at the same time.
+  const bool hurries = options_.ordered && prng_.chance(kHurries);
+  const Duration pause = prng_.between(Duration::zero(), milliseconds(hurries ? 3 : 2000));
   world_.scheduler.at(world_.scheduler.now().after(pause), [this, lane] { append(lane); });
 }
 
 void PatientClient::append(std::uint64_t lane) {
+  if (requests_->is_broken() && !requests_->closed()) {
+    if (!waiting_.empty()) return append_later(lane);
+    begin_stream();
+  }
   const std::optional<std::uint64_t> number = next_number_();
   if (!number.has_value()) return;
   Entry entry = world_.observer->make_entry(*number);
@@ -129,9 +149,10 @@ void PatientClient::append(std::uint64_t lane) {
   const std::byte* const place = entry.payload.bytes().data();
   const Payload payload = entry.payload;
   waiting_[place] = {*number, lane, std::move(entry)};
+  if (options_.ordered) streams_.back()[*number] = EntryId();
   ClientRequestOptions how;
   how.until_certain = prng_.chance(kCertain);
-  requests_.append(
+  requests_->append(
       world_.scheduler.now(), payload, how,
       [this, place](const absl::StatusOr<Payload>& result) { ended(place, result); }, needs);
   act();
@@ -146,7 +167,23 @@ void PatientClient::ended(const std::byte* entry, const absl::StatusOr<Payload>&
   } else if (append_error(result.status())->fate == Fate::kDidNotHappen && !id.is_nil()) {
     world_.checker.on_failed(id, ClientView::kNeverHappens);
   }
+  if (options_.ordered) {
+    check_order(streams_.back());
+    if (result.ok()) ++acknowledged_in_order_;
+  }
   append_later(waiting.lane);
+}
+
+void PatientClient::check_order(const Stream& stream) const {
+  RoundNum last;  // Of the entry before; max() if that has not taken effect.
+  for (const auto& [number, id] : stream) {
+    const RoundNum effect = world_.checker.effect_of(id);
+    if (effect != RoundNum() && effect <= last) {
+      return world_.checker.violation(
+          "I10", "append " + to_string(id) + " took effect before an earlier one of its stream");
+    }
+    last = effect == RoundNum() ? RoundNum::max() : effect;
+  }
 }
 
 // --- The connection ------------------------------------------------------------------------------
@@ -154,12 +191,12 @@ void PatientClient::ended(const std::byte* entry, const absl::StatusOr<Payload>&
 Duration PatientClient::delay() { return prng_.between(Duration(1), milliseconds(5)); }
 
 void PatientClient::act() {
-  if (!requests_.complaint().empty()) leave_node(requests_.complaint());
-  if (requests_.idle()) return;
+  if (!requests_->complaint().empty()) leave_node(requests_->complaint());
+  if (requests_->idle()) return;
   if (!std::exchange(will_look_, true)) {
     world_.scheduler.at(world_.scheduler.now().after(kLook), [this] { look(); });
   }
-  while (const Request* request = requests_.next_to_send(world_.scheduler.now())) {
+  while (const Request* request = requests_->next_to_send(world_.scheduler.now())) {
     world_.scheduler.at(
         world_.scheduler.now().after(delay()),
         [this, request = *request, asked = asked_by(*request), connection = connection_] {
@@ -173,19 +210,20 @@ PatientClient::Waiting PatientClient::asked_by(const Request& request) {
   if (append == nullptr) return {};
   Waiting& waiting = waiting_.at(append->payload.bytes().data());
   waiting.entry.id = {append->entry.session.origin, append->entry.number};
+  if (options_.ordered) streams_.back()[waiting.number] = waiting.entry.id;
   waiting.entry.released_below = append->entry.released_below;
   return waiting;
 }
 
 void PatientClient::look() {
   will_look_ = false;
-  requests_.tick(world_.scheduler.now());
+  requests_->tick(world_.scheduler.now());
   act();
 }
 
 void PatientClient::leave_node(const std::string& why) {
   ++connection_;
-  requests_.left_node(why);
+  requests_->left_node(why);
   node_ = prng_.below(nodes_.size());
 }
 
@@ -219,7 +257,7 @@ void PatientClient::answer(std::uint64_t connection, Answer answer) {
   world_.scheduler.at(world_.scheduler.now().after(delay()),
                       [this, connection, answer = std::move(answer)]() mutable {
                         if (connection != connection_) return;
-                        requests_.on(world_.scheduler.now(), std::move(answer));
+                        requests_->on(world_.scheduler.now(), std::move(answer));
                         act();
                       });
 }

@@ -23,6 +23,9 @@ class PatientClient {
   // `number` identifies the client. `world` and `nodes` must outlive it.
   PatientClient(World& world, Nodes& nodes, std::uint64_t number, std::uint64_t seed,
                 NextNumber next_number);
+  // Before begin(): the entries form an ordered stream, and a new one after each failure.
+  void keep_order();
+  [[nodiscard]] std::uint64_t acknowledged_in_order() const { return acknowledged_in_order_; }
   void begin();
   // Closes the client, which ends its session; what was sent may still take effect.
   void end();
@@ -37,6 +40,11 @@ class PatientClient {
     Entry entry;  // With its id once it was sent.
   };
 
+  // The ids of the entries by their numbers, and so in the order of the calls; nil until sent.
+  using Stream = std::map<std::uint64_t, EntryId>;
+
+  void begin_stream();
+  void check_order(const Stream& stream) const;
   void append_later(std::uint64_t lane);
   void append(std::uint64_t lane);
   void ended(const std::byte* entry, const absl::StatusOr<Payload>& result);
@@ -57,7 +65,9 @@ class PatientClient {
   Prng prng_;
   NextNumber next_number_;
   ClientOptions options_;
-  client_detail::ClientRequests requests_;
+  std::optional<client_detail::ClientRequests> requests_;  // Never empty.
+  std::vector<Stream> streams_;
+  std::uint64_t acknowledged_in_order_ = 0;
   std::map<const std::byte*, Waiting> waiting_;  // By the payload's address.
   // Each request holds its node's token until it is answered, or the node crashes.
   std::map<NodeId, std::shared_ptr<bool>> tokens_;

@@ -30,6 +30,11 @@ class Workload {
 
   // Some appends will name the rounds in which they may take effect.
   void reserve_rounds() { reserves_ = true; }
+  // The well-behaved client's entries must take effect in the order of its calls.
+  void keep_order() { patient_.keep_order(); }
+  [[nodiscard]] std::uint64_t acknowledged_in_order() const {
+    return patient_.acknowledged_in_order();
+  }
   // From now on reads ask for master leases, of changing lengths.
   void use_leases() { uses_leases_ = true; }
   // Lets the clients begin.

@@ -143,8 +143,11 @@ enum class Fault : std::uint8_t {
   kBusyDatabase,     // Calls fail for a while, with errors that will pass.
   kBrokenDatabase,   // One call fails with an error that will not.
   kStalledDatabase,  // The writer, or the syncs, stand still.
+
+  // Clients and their entries.
+  kOrderedStreams,  // A client's entries must take effect in the order of its calls.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kStalledDatabase) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kOrderedStreams) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.

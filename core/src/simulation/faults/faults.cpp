@@ -39,7 +39,9 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "learner", "acceptances-to-learners", "eject", "upgrade", "failing-state", "bad-tail", "doubt",
     // Databases.
     "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
-    "stalled-database"};
+    "stalled-database",
+    // Clients and their entries.
+    "ordered-streams"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -88,6 +90,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kAcceptancesToLearners:
     case Fault::kUpgrade:
     case Fault::kDoubt:
+    case Fault::kOrderedStreams:
       return false;
     default:
       return true;

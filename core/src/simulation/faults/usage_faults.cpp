@@ -18,6 +18,7 @@ class UsageFaults final : public FaultFamily {
     stage_.world.is_patient = makes_unsure && mix(stage_.world.options.seed) % 3 == 0;
     if (is_on(Fault::kCrowdedTurns)) stage_.world.network.gather_for(std::chrono::milliseconds(5));
     if (is_on(Fault::kReservations)) stage_.workload.reserve_rounds();
+    if (is_on(Fault::kOrderedStreams)) stage_.workload.keep_order();
   }
 
   bool strike(Fault /*fault*/) override { return false; }
@@ -31,6 +32,7 @@ class UsageFaults final : public FaultFamily {
   void count_up() override {
     stage_.count(Fault::kCrowdedTurns, stage_.world.network.stats().gathered);
     stage_.count(Fault::kReservations, stage_.workload.stats().reserved);
+    stage_.count(Fault::kOrderedStreams, stage_.workload.acknowledged_in_order());
     const std::optional<GenesisMap>& genesis = stage_.world.checker.genesis();
     if (!genesis.has_value()) return;
     if (genesis->policy != stage_.world.options.policy) stage_.count(Fault::kFlexibleQuorums);
