@@ -101,6 +101,7 @@ nav:
           - protocol/founding.md
           - protocol/identity.md
           - protocol/doubt.md
+          - protocol/skipping.md
           - protocol/invariants.md
       - Design:
           - design/core.md

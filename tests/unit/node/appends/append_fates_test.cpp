@@ -60,5 +60,28 @@ TEST_F(AppendFatesTest, AskTheLogForACallerThatWantsCertainty) {
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
 }
 
+TEST_F(AppendFatesTest, AskTheLogAfterARefusalThatNoRetryCures) {
+  AppendRequest request = request_for(id);
+  request.importance = Importance::kGainLeadership;
+  fates.end(add(std::move(request), AppendWaiter::State::kPausing),
+            {.kind = AppendErrorKind::kUnacceptable, .fate = Fate::kUnknown});
+  const AppendRequest question = fates.next_question().value();
+  script().fates[id] = EntryFate::kClosed;
+  fates.on(Applied{{RoundNum(9), {}, question.entry}, SkipReason::kNoop, 1});
+  fates.run_completions();
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kUnacceptable);
+  EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
+}
+
+TEST_F(AppendFatesTest, AVoidEntryDidNotHappenUnlessACopyStillCan) {
+  for (const EntryId each : {id, EntryId{{}, 2}}) {
+    add(request_for(each), AppendWaiter::State::kInReplica);
+    fates.on(Applied{{RoundNum(9), {}, request_for(each).entry}, SkipReason::kVoid, 1});
+  }
+  fates.run_completions();
+  EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
+  EXPECT_EQ(error_of(1).fate, Fate::kUnknown);
+}
+
 }  // namespace
 }  // namespace synod::testing

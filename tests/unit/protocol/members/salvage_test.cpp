@@ -80,6 +80,26 @@ TEST_F(SalvageTest, EntriesWithoutTheirSnapshotNeedTheEarlierOnesFromAnotherMemo
   EXPECT_EQ(log(), "ab");
 }
 
+TEST_F(SalvageTest, ARoundStaysVoidIfAnyMemoryKnowsIt) {
+  add({CommittedRecord{placed(1, c(1), entry(1, "a"))},
+       CommittedRecord{placed(2, c(1), entry(2, "b"))}});
+  add({SkipRecord{{r(1), r(9)}, {}}});
+  EXPECT_EQ(all_of<SkipRecord>(result().memory.records).at(0).voids, std::vector{r(1)});
+  EXPECT_EQ(result().without_effect.size(), 0u);
+  LogState state;
+  SwitchedVoter voter;
+  const Replica replica(options_of(3, {}), state, voter, {result().memory.records, {}},
+                        Timestamp());
+  ASSERT_EQ(state.applied.size(), 1u);
+  EXPECT_EQ(state.applied.begin()->second, "b");
+}
+
+TEST_F(SalvageTest, DoesNotMarkARoundThatNoNodeHasApplied) {
+  add({accepted(1, 1, 'a'), CommitMarkRecord{r(1)}, accepted(2, 1, 'b')});
+  EXPECT_EQ(log(), "ab");
+  EXPECT_EQ(all_of<CommitMarkRecord>(result().memory.records).back().round, r(1));
+}
+
 TEST_F(SalvageTest, RefusesToFillMillionsOfRounds) {
   add({accepted(1'000'000'000, 1, 'a')});
   EXPECT_NE(result().refusal, "");

@@ -44,6 +44,18 @@ TEST(SnapshotCodec, IsTheSameAfterItsBytes) {
   EXPECT_EQ(content->origins.find(42), (OriginId{r(7), 42}));
 }
 
+TEST(SnapshotCodec, ListsTheVoidRoundsThatItIncludesInOrder) {
+  const auto after_its_bytes = [](std::vector<RoundNum> voided) {
+    SnapshotHead head = *head_of(*made(12));
+    head.version = {kSkipFormat, 0};
+    head.voided = std::move(voided);
+    return decode_head(r(12), encode_head(head));
+  };
+  EXPECT_EQ(after_its_bytes({r(3), r(12)}).value().voided, (std::vector{r(3), r(12)}));
+  EXPECT_FALSE(after_its_bytes({r(4), r(3)}).has_value());
+  EXPECT_FALSE(after_its_bytes({r(13)}).has_value());
+}
+
 TEST(SnapshotCodec, RefusesEveryPrefixOfItsHead) {
   const SnapshotPtr snapshot = made(12);
   const std::size_t head = snapshot->bytes.size() - 22 - kSealBytes;
