@@ -129,7 +129,7 @@ void OutcomeCheck::show(DecorationContext& context, bool warns) const {
   for (const auto& [node, difference] : differences_) {
     divergence.round = std::min(divergence.round, difference.round);
     divergence.nodes.push_back(node);
-    nodes += " " + to_string(node);
+    nodes.append(" ").append(to_string(node));
   }
   divergence.detail =
       "the outcomes differ from round " + to_string(divergence.round) +
