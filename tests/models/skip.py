@@ -8,6 +8,8 @@ that was sent can arrive at any later time, and any number of times.
 
 The model leaves out vouching, nodes that are no members, and a wiped node with the corrected program.
 No protocol can keep these from applying the entry; the simulator's tests show that they notice it.
+It also leaves out two cases that break the rule: a node that goes back to the faulty program after
+it has applied the entry without a mark, and a disk that is rolled back to before its pledge.
 Each variant lacks one rule, and must break.
 """
 import sys

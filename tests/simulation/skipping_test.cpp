@@ -292,6 +292,23 @@ TEST_F(Skipping, ItIsRefusedIfAnAbsentNodeHasGoneBeyondTheWindow) {
   EXPECT_THAT(skip(1, failed_round(), {NodeId(3)}).message(), HasSubstr("has applied it"));
 }
 
+TEST_F(Skipping, ItIsRefusedIfAnEarlierProgramAppliedTheEntryEvenAfterABackup) {
+  options.nodes = 1;
+  found();
+  start(1, true);
+  cluster->run(kLong);
+  ASSERT_TRUE(cluster->settle(*ask(1, -1)));
+  cluster->run(kLong);
+  start(1);
+  const RoundNum round = failed_round();
+  EXPECT_THAT(node(1).view().participation_detail, ::testing::Not(HasSubstr("skip")));
+  node(1).copy_snapshot([](const absl::StatusOr<SnapshotPtr>& copy) { EXPECT_TRUE(copy.ok()); });
+  cluster->run(kLong);
+  start(1);
+  ASSERT_EQ(failed_round(), round);
+  EXPECT_THAT(skip(1, round).message(), HasSubstr("has applied it"));
+}
+
 TEST_F(Skipping, ItNeedsItsFormat) {
   found(kSkipFormat - 1);
   ask(1, -1);

@@ -188,7 +188,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (was_given_state_) return false;
     applied_ = RoundNum(0);
     version_ = versions_of<S>().oldest.state;
-    return adapter::caught("the state's constructor", [&] { adopt(make_()); }).empty();
+    const auto make = [&] {
+      adopt(make_());
+      if constexpr (HasOnLoaded<S>) std::as_const(*state_).on_loaded(local_);
+    };
+    return adapter::caught("the state's constructor", make).empty();
   }
   void set_watched(WatchedNode* node) override { watched_ = node; }
 

@@ -135,9 +135,11 @@ void Learner::hash_outcome(Applied& step) {
   Bytes bytes;
   const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
   // An outcome that cannot be saved costs its budget, too.
-  const std::uint32_t hash = sampler_.hash(
-      step.outcome.has_value() ? step.outcome->bytes() : std::span<const std::byte>(bytes));
-  if (is_saved) step.outcome_hash = hash;
+  const std::span<const std::byte> outcome =
+      step.outcome.has_value() ? step.outcome->bytes() : std::span<const std::byte>(bytes);
+  const std::uint32_t hash = sampler_.hash(outcome);
+  // No session keeps a longer outcome, so a state may cut it differently at each node.
+  if (is_saved && outcome.size() < kOutcomeBytesMax) step.outcome_hash = hash;
 }
 
 // The table of origins hears of the entry only afterwards: the round may fail, and become void.

@@ -91,6 +91,9 @@ void JournalContent::write_checkpoint(RoundNum round) {
     return held != nullptr && settled != nullptr && held->at(at) == settled->at(at);
   };
   learner_.write_anew(round, accepted);
+  // An earlier program may have applied what this one cannot, and only the mark shows that (H31).
+  const RoundNum mark = std::min(replayed_mark_, learner_.settled_to());
+  if (mark > std::max(round, learner_.applied())) shared_.outbox.record(CommitMarkRecord{mark});
 }
 
 }  // namespace synod::protocol

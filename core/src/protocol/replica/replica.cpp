@@ -300,6 +300,11 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
 }
 
 void Replica::Implementation::on(const Eject& given) {
+  // A verdict also holds for the state that waits before a failed round.
+  if (failure_ != nullptr && failure_->keeps_state && !given.sources.empty()) {
+    learner_.resume();
+    clear_failure();
+  }
   const bool had_state = learner_.has_state();
   if (had_state) fetcher_.restrict_sources(given.sources);
   eject(given.reason);

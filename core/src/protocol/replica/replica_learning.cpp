@@ -212,12 +212,15 @@ void Replica::Implementation::end_replay() {
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint:
   // later records depend on that snapshot, and the storage has to know (H19).
   const std::optional<SnapshotName>& saved = snapshots_.saver().saved();
-  if (saved.has_value() && journal_.replayed_mark() < saved->round) {
-    snapshots_.want_checkpoint(saved->round);
-  }
+  const bool lacks_checkpoint = saved.has_value() && journal_.replayed_mark() < saved->round;
+  if (lacks_checkpoint) snapshots_.want_checkpoint(saved->round);
   if (below_store_.has_value()) join_journal_to_store();
   found();
   if (!violations_.any()) apply_ready();
+  // Without a mark, a later program could fail at these rounds, and agree to skip them (H31).
+  const bool is_unmarked = learner_.applied() > journal_.replayed_mark() && !lacks_checkpoint;
+  if (is_unmarked && !shared_.is_on_disk && !violations_.any())
+    shared_.outbox.lazy_record(CommitMarkRecord{learner_.applied()}, shared_.now);
   learner_.saw(std::max({learner_.applied(), acceptor_.accepted_end().previous(), shared_.floor}));
   learner_.end_replay();
   acceptor_.end_replay();

@@ -61,7 +61,8 @@ std::string Replica::Implementation::explain(const StateFailure& failure) const 
            ". That entry is void now, and the node rebuilds its state. If this lasts, restart the "
            "node";
   }
-  const bool may_skip = learner_.version().format >= kSkipFormat && may_be_void(failure.entry);
+  const bool may_skip = learner_.version().format >= kSkipFormat && may_be_void(failure.entry) &&
+                        journal_.replayed_mark() < failure.round;
   return what +
          ". It waits for the state of another node. If all nodes fail there, start a corrected "
          "program" +
@@ -103,6 +104,8 @@ std::string Replica::Implementation::refusal_of(const Skip& skip) const {
   if (is_stopped && skip.round != next)
     return "this node has failed at round " + to_string(next) + ", not at that one";
   if (skip.round < next && skip.round > RoundNum(0)) return "this node has applied it";
+  // After a restart, a node with a pledge may no longer know that the entry is committed.
+  if (skip.round == next && shared_.first_pledged() == next) return {};
   if (!is_stopped || run == nullptr)
     return "this node has not failed at that round: ask one that has";
   if (!may_be_void(run->at(next)))

@@ -50,8 +50,13 @@ void SkipCommand::ask(std::optional<SkipStance> own) {
   for (const NodeId node : members_) {
     const auto heard = heard_.find(node);
     if (heard != heard_.end() && heard->second.answer.stance == SkipStance::kApplied) {
+      const std::string way_out =
+          shared_.skips.pledges.empty()
+              ? "The nodes that have failed fetch that state, or need a corrected program"
+              : "If the cluster stays stopped, stop that node, and run `" + words({node}) +
+                    "`. It then loses its state, and its callers may have seen the entry's effect";
       return end("node " + to_string(node) + " has applied it, or knows that another node has. " +
-                 "The nodes that have failed fetch that state, or need a corrected program");
+                 way_out);
     }
     const bool has_failed =
         heard != heard_.end() && heard->second.answer.stance == SkipStance::kFailed;

@@ -14,6 +14,11 @@ bool Voids::admits(NodeId from, Incarnation incarnation, const Message& message)
     tell({from}, true);
     return false;
   }
+  // The sender has restarted, perhaps from an older copy of its journal.
+  if (is_informed && std::holds_alternative<VoteQuery>(message)) {
+    informed_.erase(informed);
+    tell({from}, true);
+  }
   return shared_.skips.pledges.empty() || std::holds_alternative<SkipQuery>(message) ||
          std::holds_alternative<SkipAnswer>(message);
 }

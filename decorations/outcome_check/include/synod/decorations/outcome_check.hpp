@@ -28,7 +28,8 @@ struct Sample;
 // It needs only outcomes that can be serialised. The order of their bytes does not count, so they
 // may come from unordered containers. It compares about the first thousand outcomes of every five
 // seconds, and a falling share of the others, but none that a node applies more than a minute later
-// than another. A state that differs without showing it in an outcome needs Verification.
+// than another, and none of kOutcomeBytesMax or more. A state that differs without showing it in an
+// outcome needs Verification.
 class OutcomeCheck final : public Decoration {
  public:
   struct Options {
