@@ -11,12 +11,14 @@
 namespace synod::protocol {
 
 void SkipCommand::begin(const Skip& skip) {
+  vouched_ = skip.vouched;
+  // Frequent repeats must not keep the survey from ending.
+  if (stage_ == Stage::kAsking && attempt_.round == skip.round) return;
   if (runs() && attempt_.round != skip.round) end("another command has replaced this one", true);
   const auto now = static_cast<std::uint64_t>(shared_.now.microseconds());
   attempt_ = {shared_.prng.next() ^ mix(now), skip.round, electorates_.known_to(), {}};
   members_ = electorates_.members_and_wanted();
   add_once(members_, shared_.options.id);
-  vouched_ = skip.vouched;
   heard_.clear();
   stage_ = Stage::kAsking;
   ask_at_ = shared_.now;

@@ -19,8 +19,13 @@ bool Voids::admits(NodeId from, Incarnation incarnation, const Message& message)
     informed_.erase(informed);
     tell({from}, true);
   }
-  return shared_.skips.pledges.empty() || std::holds_alternative<SkipQuery>(message) ||
-         std::holds_alternative<SkipAnswer>(message);
+  if (shared_.skips.pledges.empty()) return true;
+  // A party that lags must catch up, because it may be the only one that can repeat the command.
+  if (const auto* const chunk = std::get_if<SnapshotChunk>(&message))
+    return chunk->round < shared_.first_pledged();
+  if (std::holds_alternative<Entries>(message))
+    return learner_.applied().next() < shared_.first_pledged();
+  return std::holds_alternative<SkipQuery>(message) || std::holds_alternative<SkipAnswer>(message);
 }
 
 void Voids::on(NodeId from, Incarnation incarnation, const VoidNote& note, bool is_trusted) {

@@ -32,6 +32,7 @@ class PoisonFaults final : public FaultFamily {
   void on_event(NodeId id, const Event& event) override {
     if (const auto* const ended = std::get_if<SkipEnded>(&event)) {
       if (ended->failure.empty()) poison().on_void(ended->round);
+      if (ended->failure.find("are no quorum") != std::string::npos) lacks_quorum_ = ended->round;
     } else if (const auto* const warning = std::get_if<Warning>(&event)) {
       if (warning->text.starts_with("this node cannot rebuild")) on_lost_state(id, warning->text);
     }
@@ -82,6 +83,10 @@ class PoisonFaults final : public FaultFamily {
       }
       return true;
     }
+    if (std::exchange(lacks_quorum_, RoundNum(0)) == round && is_beyond_skipping()) {
+      known->was_vouched = false;
+      known->was_corrected = true;
+    }
     if (view.failure != nullptr && stage_.on && prng_.chance(0.15)) {
       stage_.world.trace(node.id(), "dies in r" + to_string(round));
       restart(node, round);
@@ -91,6 +96,14 @@ class PoisonFaults final : public FaultFamily {
       skip(*known, node, round);
     }
     return true;
+  }
+
+  // The members of the failed round may have lost their disks after later members took over. If all
+  // nodes are there and still no quorum, only a corrected program helps.
+  bool is_beyond_skipping() const {
+    return !stage_.on && std::ranges::all_of(stage_.nodes, [](const auto& node) {
+      return !node->in_service() || (is_reachable(*node) && node->view().pledged == RoundNum(0));
+    });
   }
 
   static bool is_reachable(const SimulatedNode& node) {
@@ -141,6 +154,7 @@ class PoisonFaults final : public FaultFamily {
   }
 
   Prng prng_{0};
+  RoundNum lacks_quorum_;  // The last command for it was refused for that reason.
   bool is_on_call_ = false;
   std::map<NodeId, std::uint64_t> needs_restart_;  // In this life.
   std::map<NodeId, Incarnation> parties_;          // As of the first command.
