@@ -9,6 +9,7 @@
 
 #include "client_command.hpp"
 #include "command_line.hpp"
+#include "common/lack.hpp"
 #include "node_command.hpp"
 
 int main(int count, char** words) {
@@ -18,7 +19,9 @@ int main(int count, char** words) {
     return calculator::run_node(**node);
   }
   if (const auto* client = std::get_if<calculator::ClientCommand>(&command)) {
-    return calculator::run_client(*client, std::cout, std::cerr);
+    return examples::reporting_lack("synod-calculator", [client] {
+      return calculator::run_client(*client, std::cout, std::cerr);
+    });
   }
   return std::get<calculator::Exit>(command).status;
 }

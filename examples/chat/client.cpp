@@ -17,6 +17,7 @@
 #include "chat/connection.hpp"
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
+#include "common/lack.hpp"
 #include "common/prompt.hpp"
 #include "common/switches.hpp"
 
@@ -236,7 +237,9 @@ int main(int count, char** words) {
   if (const std::optional<int> status = line.parse({words + 1, words + count})) return *status;
 
   options.is_traced = verbosity > 0;
-  chat::Session session(std::move(options), is_strict);
-  if (!servers.empty()) session.execute("connect " + servers);
-  return chat::talk(session, commands);
+  return examples::reporting_lack("synod-chat-client", [&] {
+    chat::Session session(std::move(options), is_strict);
+    if (!servers.empty()) session.execute("connect " + servers);
+    return chat::talk(session, commands);
+  });
 }

@@ -13,6 +13,7 @@
 #include <asio/signal_set.hpp>
 
 #include "common/exit_status.hpp"
+#include "common/lack.hpp"
 #include "common/prompt.hpp"
 #include "common/stats_file.hpp"
 #include "console.hpp"
@@ -121,5 +122,6 @@ class Session {
 int main(int argc, char** argv) {
   console::Settings settings;
   if (const auto status = read_settings({argv + 1, argv + argc}, settings)) return *status;
-  return console::Session(settings).run();
+  return examples::reporting_lack("synod-console",
+                                  [&] { return console::Session(settings).run(); });
 }

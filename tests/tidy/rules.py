@@ -60,7 +60,7 @@ PUBLIC = {
     "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
-            " destinations listener log multicast_communicator node node_core node_options packet_communicator"
+            " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
@@ -86,7 +86,7 @@ THIRD_PARTY = [
     (r"CLI/|spdlog/|toml\+\+/", "config"),
     (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/|zmq\.hpp", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
+    (r"[\w/]+\.h$", "host client database tls monitor serve config examples"),
 ]
 # What need not print: options, secrets, holders of functions, traits, and the calls of a replica.
 NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"

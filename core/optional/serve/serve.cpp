@@ -12,6 +12,7 @@
 #include <asio/steady_timer.hpp>
 
 #include <synod/communicator.hpp>
+#include <synod/detail/log_thread.hpp>
 #include <synod/storage.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -262,6 +263,7 @@ class ServerLife::Implementation {
   asio::signal_set hangups_;
   asio::steady_timer patience_;
   asio::steady_timer quiet_;
+  LogThreadHold log_thread_;
   Subject subject_;
   bool is_ready_ = false;
   bool is_stopping_ = false;

@@ -6,20 +6,19 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
 
 #include <asio/any_io_executor.hpp>
-#include <asio/thread_pool.hpp>
 
 #include <synod/detail/disk_machine.hpp>
 
 namespace synod {
 
 // One thread writes, one syncs, and `readers` read. A job counts as work of the node's strand.
+// While the system gives a lane no thread, its jobs run on that strand, as all do in the simulator.
 class DatabaseThreads final : public DatabaseLanes {
  public:
-  DatabaseThreads(asio::any_io_executor strand, std::size_t readers)
-      : strand_(std::move(strand)), readers_(readers) {}
+  DatabaseThreads(asio::any_io_executor strand, std::size_t readers);
+  ~DatabaseThreads() override;
 
   void run(Lane lane, Duration delay, absl::AnyInvocable<void()> job,
            absl::AnyInvocable<void()> done) override;
@@ -27,18 +26,19 @@ class DatabaseThreads final : public DatabaseLanes {
   void halt() override;
 
  private:
+  class Crew;
   using Pending = std::map<std::uint64_t, absl::AnyInvocable<void()>>;
 
   // Returns a function that calls `done`. That stays here, so that halt() can destroy it.
   [[nodiscard]] absl::AnyInvocable<void()> keep(absl::AnyInvocable<void()> done);
-  // A lane's threads begin with its first job.
-  [[nodiscard]] asio::thread_pool& pool(Lane lane);
+  // A lane's threads begin with its first job, and each job tries again for those that lack.
+  void begin(Lane lane, absl::AnyInvocable<void()> work);
 
   asio::any_io_executor strand_;
   std::size_t readers_;
   std::uint64_t last_number_ = 0;
   std::shared_ptr<Pending> pending_ = std::make_shared<Pending>();  // On the strand only.
-  std::array<std::optional<asio::thread_pool>, 3> pools_;
+  std::array<std::unique_ptr<Crew>, 3> crews_;
 };
 
 }  // namespace synod

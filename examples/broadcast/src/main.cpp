@@ -4,6 +4,7 @@
 
 #include "broadcast/src/program.hpp"
 #include "common/exit_status.hpp"
+#include "common/lack.hpp"
 
 namespace {
 
@@ -17,10 +18,7 @@ Usage:
 CONFIG is ./paxos.conf by default. `synod-abcast COMMAND --help` lists the options of a command.
 )";
 
-}  // namespace
-
-int main(int count, char** words) {
-  std::signal(SIGPIPE, SIG_IGN);
+int run_command(int count, char** words) {
   const std::string command = count > 1 ? words[1] : "";
   const broadcast::Arguments arguments(words + std::min(count, 2), words + count);
   if (const std::optional<broadcast::Role> role = broadcast::parse_role(command)) {
@@ -34,4 +32,11 @@ int main(int count, char** words) {
   if (!wants_help && count > 1) std::cerr << "synod-abcast: the first argument is not a command\n";
   (wants_help ? std::cout : std::cerr) << kUsage;
   return wants_help ? examples::kFine : examples::kWrongUsage;
+}
+
+}  // namespace
+
+int main(int count, char** words) {
+  std::signal(SIGPIPE, SIG_IGN);
+  return examples::reporting_lack("synod-abcast", [&] { return run_command(count, words); });
 }

@@ -4,13 +4,23 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <system_error>
 #include <utility>
 
 #include <asio/post.hpp>
 
 namespace broadcast {
+namespace {
 
-StandardInput::StandardInput(asio::io_context& io) : poller_(io, epoll_create1(EPOLL_CLOEXEC)) {
+int open_poller() {
+  const int poller = epoll_create1(EPOLL_CLOEXEC);
+  if (poller < 0) throw std::system_error(errno, std::generic_category(), "epoll");
+  return poller;
+}
+
+}  // namespace
+
+StandardInput::StandardInput(asio::io_context& io) : poller_(io, open_poller()) {
   epoll_event event{.events = EPOLLIN, .data = {}};
   is_always_ready_ = epoll_ctl(poller_.native_handle(), EPOLL_CTL_ADD, STDIN_FILENO, &event) != 0;
 }

@@ -18,6 +18,7 @@
 #include "chat/harness/verdict.hpp"
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
+#include "common/lack.hpp"
 #include "common/switches.hpp"
 
 namespace chat {
@@ -34,7 +35,7 @@ void add_options(examples::CommandLine& line, HarnessArguments& arguments) {
   RunOptions& run = arguments.run;
   line.text({"-s,--server", "BINARY", "A server that takes -i, -p, -c and -v", "", true},
             run.servers.binary);
-  line.text({"-f,--file", "TEST.json", "The scenario", "", true}, arguments.scenario);
+  line.text({"-f,--file", "FILE.json", "The scenario", "", true}, arguments.scenario);
   line.text({"--report", "FILE.jsonl", "Write one line of JSON for each step"}, arguments.report);
   line.milliseconds({"--timeout", "MS", "How long a server may take to answer (default 5000)"},
                     run.timeout);
@@ -122,5 +123,7 @@ int main(int count, char** words) {
                              "Plays a scenario against chat servers, and checks their answers.");
   chat::add_options(line, arguments);
   const std::optional<int> status = line.parse({words + 1, words + count});
-  return status.has_value() ? *status : chat::run_harness(arguments);
+  if (status.has_value()) return *status;
+  return examples::reporting_lack("synod-chat-harness",
+                                  [&] { return chat::run_harness(arguments); });
 }

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <string>
 
+#include <absl/status/statusor.h>
 #include <absl/strings/str_cat.h>
 #include <synod/status_line.hpp>
 
@@ -34,9 +35,11 @@ absl::Status lock_directory(const fs::path& directory) {
 }
 
 // Empty for a new directory.
-std::string owner_of(const fs::path& directory) {
+absl::StatusOr<std::string> owner_of(const fs::path& directory) {
+  std::ifstream file(directory / "owner");
+  if (!file) return cannot_use(directory, std::strerror(errno));
   char line[64] = {};
-  std::ifstream(directory / "owner").getline(line, sizeof(line));
+  file.getline(line, sizeof(line));
   return synod::one_line(line);
 }
 
@@ -51,7 +54,9 @@ absl::Status set_owner(const fs::path& directory, const std::string& owner) {
 absl::Status claim_data_directory(const ServerArguments& arguments) {
   const fs::path directory = arguments.switches.data_dir;
   if (absl::Status locked = lock_directory(directory); !locked.ok()) return locked;
-  const std::string found = owner_of(directory);
+  const absl::StatusOr<std::string> owner = owner_of(directory);
+  if (!owner.ok()) return owner.status();
+  const std::string& found = *owner;
   const std::string self = absl::StrCat("server ", arguments.id, " of ", arguments.count);
   if (arguments.is_fresh) {
     std::error_code error;

@@ -1,11 +1,10 @@
 #include "host/log/log_queue.hpp"
 
 #include <string>
-#include <system_error>
 #include <thread>
 #include <utility>
 
-#include "host/posix/blocked_signals.hpp"
+#include "host/posix/start_thread.hpp"
 
 namespace synod {
 namespace {
@@ -40,23 +39,38 @@ void LogQueue::put(LogRecord record) {
     bytes_ += bytes;
     records_.push_back(std::move(record));
   }
+  has_news_ = true;
+  has_thread_ ? wake_.notify_one() : start_thread();
+}
+
+void LogQueue::hold_thread() {
+  const Lock lock(mutex_);
+  ++holds_;
   if (!has_thread_) start_thread();
 }
 
-// The thread takes no signals: those of the program are not its business, and SIGPIPE or SIGXFSZ
-// from its own write would end the process.
-void LogQueue::start_thread() {
-  const posix::BlockedSignals blocked;
-  try {
-    std::thread(&LogQueue::write_all, shared_from_this()).detach();
-    has_thread_ = true;
-  } catch (const std::system_error&) {
-    has_thread_ = false;  // The records wait for the next call.
-  }
+void LogQueue::release_thread() {
+  const Lock lock(mutex_);
+  --holds_;
+  wake_.notify_one();
 }
 
-void LogQueue::write_all() {
+// The thread takes no signals: those of the program are not its business, and SIGPIPE or SIGXFSZ
+// from its own write would end the process. Without a thread, the records wait for the next call.
+void LogQueue::start_thread() {
+  absl::StatusOr<std::thread> thread =
+      posix::start_thread([self = shared_from_this()] { self->work(); });
+  has_thread_ = thread.ok();
+  if (has_thread_) thread->detach();
+}
+
+void LogQueue::work() {
   Lock lock(mutex_);
+  while (has_news_ || holds_ > 0) has_news_ ? write_all(lock) : wake_.wait(lock);
+  has_thread_ = false;
+}
+
+void LogQueue::write_all(Lock& lock) {
   report_drops(lock);
   while (!records_.empty()) {
     const LogRecord record = std::move(records_.front());
@@ -64,7 +78,7 @@ void LogQueue::write_all() {
     bytes_ -= memory_of(record);
     write(record, lock) ? report_drops(lock) : void(++dropped_);
   }
-  has_thread_ = false;
+  has_news_ = false;
   emptied_.notify_all();
 }
 
@@ -95,9 +109,14 @@ void LogQueue::report_drops(Lock& lock) {
 
 bool LogQueue::flush(Duration patience) {
   Lock lock(mutex_);
-  if (!has_thread_ && !records_.empty()) start_thread();
+  if (!has_thread_ && has_news_) start_thread();
+  if (!has_thread_ && has_news_) {
+    has_thread_ = true;  // This one, so that no other writes meanwhile.
+    write_all(lock);
+    has_thread_ = false;
+  }
   const Duration bounded = std::min<Duration>(patience, std::chrono::years(1));
-  return emptied_.wait_for(lock, bounded, [this] { return !has_thread_ && records_.empty(); });
+  return emptied_.wait_for(lock, bounded, [this] { return !has_news_; });
 }
 
 std::uint64_t LogQueue::dropped() const {

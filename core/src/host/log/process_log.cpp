@@ -8,6 +8,7 @@
 #include <ctime>
 #include <utility>
 
+#include <synod/detail/log_thread.hpp>
 #include <synod/log.hpp>
 
 #include "host/log/log_queue.hpp"
@@ -53,6 +54,9 @@ void write_until_failure(std::string_view& rest) {
 }
 
 }  // namespace
+
+LogThreadHold::LogThreadHold() { process_log().hold_thread(); }
+LogThreadHold::~LogThreadHold() { process_log().release_thread(); }
 
 void write_log(LogRecord record) {
   if (record.level >= lowest_log_level) process_log().put(std::move(record));

@@ -43,10 +43,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     const std::optional<Group> home = multicast_detail::parse_group(group_);
     if (!home.has_value()) return absl::InvalidArgumentError(refusal_of(group_));
     const auto interface = multicast_detail::find_interface(options_.interface);
-    if (!interface.has_value()) {
-      return absl::InvalidArgumentError("this machine has no IPv4 interface \"" +
-                                        options_.interface + "\": `ip address` lists them");
-    }
+    if (!interface.ok()) return interface.status();
     std::uint32_t bytes = options_.datagram_bytes;
     if (bytes == 0) bytes = interface->is_loopback() ? kDatagramBytesMax : 1350;
     if (bytes < 1200 || bytes > kDatagramBytesMax) {
@@ -165,7 +162,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     join_again_at_ = runtime_.now().after(std::chrono::seconds(1));
     const auto interface = multicast_detail::find_interface(options_.interface);
     multicast_detail::UdpSocket fresh(runtime_.strand());
-    if (interface.has_value() && !join(fresh, out_.home, *interface)) std::swap(socket_, fresh);
+    if (interface.ok() && !join(fresh, out_.home, *interface)) std::swap(socket_, fresh);
   }
 
   // --- Receiving.

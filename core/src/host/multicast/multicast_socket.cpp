@@ -3,7 +3,9 @@
 #include <ifaddrs.h>
 #include <netinet/in.h>
 
+#include <cerrno>
 #include <memory>
+#include <system_error>
 
 #include <asio/ip/multicast.hpp>
 
@@ -25,12 +27,15 @@ asio::ip::udp::endpoint endpoint_of(const Group& group) {
   return {asio::ip::address_v4(group.address), group.port};
 }
 
-std::optional<asio::ip::address_v4> find_interface(const std::string& interface) {
+absl::StatusOr<asio::ip::address_v4> find_interface(const std::string& interface) {
   asio::error_code named;
   const asio::ip::address_v4 number = asio::ip::make_address_v4(interface, named);
   if (!named) return number;
   ifaddrs* first = nullptr;
-  if (getifaddrs(&first) != 0) return std::nullopt;
+  if (getifaddrs(&first) != 0) {
+    return absl::UnavailableError("cannot list this machine's interfaces: " +
+                                  std::generic_category().message(errno));
+  }
   const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> list(first, freeifaddrs);
   for (const ifaddrs* each = first; each != nullptr; each = each->ifa_next) {
     if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET) continue;
@@ -38,7 +43,8 @@ std::optional<asio::ip::address_v4> find_interface(const std::string& interface)
     return asio::ip::address_v4(
         ntohl(reinterpret_cast<sockaddr_in*>(each->ifa_addr)->sin_addr.s_addr));
   }
-  return std::nullopt;
+  return absl::InvalidArgumentError("this machine has no IPv4 interface \"" + interface +
+                                    "\": `ip address` lists them");
 }
 
 asio::error_code join(UdpSocket& socket, const Group& group,

@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "base/add_once.hpp"
-#include "host/posix/blocked_signals.hpp"
+#include "host/posix/start_thread.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -56,15 +56,15 @@ absl::Status unanswered_lookup(const HostAndPort& where) {
 NameLookup::NameLookup(const HostAndPort& where) {
   const auto promise = std::make_shared<std::promise<Endpoints>>();
   answer_ = promise->get_future();
-  const posix::BlockedSignals blocked;
-  try {
-    std::thread([promise, where] {
-      asio::error_code error;
-      const auto found = look_up(where, error);
-      promise->set_value(found.empty() ? Endpoints(failed_lookup(where, error.message())) : found);
-    }).detach();
-  } catch (const std::system_error& error) {
-    promise->set_value(failed_lookup(where, "cannot start a thread: " + error.code().message()));
+  absl::StatusOr<std::thread> thread = posix::start_thread([promise, where] {
+    asio::error_code error;
+    const auto found = look_up(where, error);
+    promise->set_value(found.empty() ? Endpoints(failed_lookup(where, error.message())) : found);
+  });
+  if (thread.ok()) {
+    thread->detach();
+  } else {
+    promise->set_value(failed_lookup(where, std::string(thread.status().message())));
   }
 }
 
