@@ -50,10 +50,10 @@ spec:
             - node
             - --id=$(ID)
             - --cluster=1=sums-1.sums:7101,2=sums-2.sums:7101,3=sums-3.sums:7101
-            - --listen=:7101
+            - --listen=:7101  # An empty host means all interfaces, with IPv4 and IPv6.
             - --data=/volume/journal
-            - --clients=0.0.0.0:7201
-            - --monitor=0.0.0.0:7301
+            - --clients=:7201
+            - --monitor=:7301
             - --admin=$(SYNOD_ADMIN)
             - --found=on-command
             - --log-format=json

@@ -18,6 +18,9 @@ struct Destinations::Host {
     if (!name.has_value()) return;
     if (const std::optional<Endpoint> number = tcp_detail::numeric_endpoint(*name)) {
       endpoints = {*number};
+      // A port for both families has this address, even on a machine that has turned IPv6 off.
+      if (number->address() == asio::ip::address_v6::any())
+        endpoints.emplace_back(asio::ip::tcp::v4(), number->port());
       name.reset();
     }
   }

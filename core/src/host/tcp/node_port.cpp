@@ -113,10 +113,8 @@ absl::Status NodePort::listen_at_one_of(const std::vector<asio::ip::tcp::endpoin
   return status;
 }
 
-// The socket for IPv6 takes calls over IPv4 too.
 absl::Status NodePort::listen_everywhere(const std::string& port, std::string why) {
-  absl::Status status = listener_.listen("[::]:" + port);
-  if (is_foreign_address(std::string(status.message()))) status = listener_.listen(":" + port);
+  absl::Status status = listener_.listen(":" + port);
   if (status.ok()) why_wide_ = std::move(why);
   return status;
 }

@@ -180,12 +180,9 @@ void Stream::complete_later(Done done) {
 
 std::string Stream::address(bool with_port) const {
   asio::error_code gone;
-  asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
+  const asio::ip::tcp::endpoint other = socket_.remote_endpoint(gone);
   if (gone) return "an unknown address";
-  if (other.address().is_v6() && other.address().to_v6().is_v4_mapped()) {
-    other.address(asio::ip::make_address_v4(asio::ip::v4_mapped, other.address().to_v6()));
-  }
-  return with_port ? text_of(other) : other.address().to_string();
+  return with_port ? text_of(other) : unmapped(other.address()).to_string();
 }
 
 }  // namespace synod::tcp_detail

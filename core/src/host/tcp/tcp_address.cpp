@@ -5,6 +5,7 @@
 #include <charconv>
 #include <cstdint>
 #include <system_error>
+#include <vector>
 
 #include <asio/error.hpp>
 #include <asio/ip/address.hpp>
@@ -46,6 +47,15 @@ asio::error_code listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Acc
   return error;
 }
 
+// The socket for IPv6 takes calls over IPv4 too, but a kernel may lack IPv6.
+std::vector<asio::ip::tcp::endpoint> places_to_listen(const HostAndPort& where,
+                                                      asio::error_code& error) {
+  if (const auto number = numeric_endpoint(where)) return {*number};
+  if (!where.host.empty()) return look_up(where, error);
+  const auto port = static_cast<std::uint16_t>(std::stoul(where.port));
+  return {{asio::ip::tcp::v6(), port}, {asio::ip::tcp::v4(), port}};
+}
+
 }  // namespace
 
 std::optional<HostAndPort> parse_address(std::string_view address) {
@@ -71,10 +81,15 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
   return asio::ip::tcp::endpoint(number, static_cast<std::uint16_t>(std::stoul(where.port)));
 }
 
+asio::ip::address unmapped(const asio::ip::address& address) {
+  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
+  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
+}
+
 std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
-  const std::string host = endpoint.address().to_string();
-  return (endpoint.address().is_v6() ? '[' + host + ']' : host) + ':' +
-         std::to_string(endpoint.port());
+  const asio::ip::address address = unmapped(endpoint.address());
+  const std::string host = address.to_string();
+  return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
 }
 
 bool is_foreign_address(std::string_view reason) {
@@ -90,10 +105,8 @@ std::string with_advice(const std::string& reason) {
 
 template <class Acceptor>
 asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
-  const auto number = numeric_endpoint({where.host.empty() ? "0.0.0.0" : where.host, where.port});
-  if (number.has_value()) return listen_at_endpoint(*number, acceptor);
   asio::error_code error;
-  for (const asio::ip::tcp::endpoint& endpoint : look_up(where, error)) {
+  for (const asio::ip::tcp::endpoint& endpoint : places_to_listen(where, error)) {
     error = listen_at_endpoint(endpoint, acceptor);
     if (!is_foreign_address(error.message())) break;
   }

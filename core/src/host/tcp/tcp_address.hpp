@@ -12,7 +12,7 @@
 namespace synod::tcp_detail {
 
 struct HostAndPort {
-  std::string host;  // Without brackets; empty: all interfaces.
+  std::string host;  // Without brackets; empty: all interfaces, with IPv4 and IPv6.
   std::string port;  // A number.
 
   friend bool operator==(const HostAndPort&, const HostAndPort&) = default;
@@ -22,7 +22,9 @@ struct HostAndPort {
 [[nodiscard]] std::optional<HostAndPort> parse_address(std::string_view address);
 // Returns nullopt if the host is a name that needs a resolver.
 [[nodiscard]] std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where);
-// The form that parse_address() reads.
+// As IPv4, if it is what a socket for both families shows of an IPv4 address.
+[[nodiscard]] asio::ip::address unmapped(const asio::ip::address& address);
+// The form that parse_address() reads, of the unmapped address.
 [[nodiscard]] std::string text_of(const asio::ip::tcp::endpoint& endpoint);
 
 using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;

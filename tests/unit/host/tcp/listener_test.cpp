@@ -53,6 +53,18 @@ class TcpListenerTest : public ::testing::Test {
   TcpListener listener_{io_.get_executor()};
 };
 
+TEST_F(TcpListenerTest, AnEmptyHostShowsACallerOverIpv4AsSuch) {
+  listener_.close();
+  ASSERT_EQ(listener_.listen(":0"), absl::OkStatus());
+  tcp::socket caller(io_);
+  caller.connect({asio::ip::address_v4::loopback(), listener_.endpoint().port()});
+  std::string seen;
+  listener_.start(
+      [&](const tcp::socket& socket) { seen = address_text(socket.remote_endpoint()); });
+  while (seen.empty()) io_.run_one();
+  EXPECT_EQ(seen, "127.0.0.1:" + std::to_string(caller.local_endpoint().port()));
+}
+
 TEST_F(TcpListenerTest, AcceptsCallersThatCameBeforeAndAfterTheStart) {
   std::vector<tcp::socket> callers;
   std::vector<tcp::socket> accepted;
