@@ -33,7 +33,7 @@ answer_help() {
 # begin DIR N: reads the arguments, removes the files of the last run, and draws N values for each client.
 begin() {
   answer_help "$@"
-  if [ $# -lt 2 ] || ! [[ $2 =~ ^[1-9][0-9]{0,8}$ ]] || [ ! -x "$1/acceptor.sh" ]; then
+  if [ $# -lt 2 ] || [ -z "${*: -1}" ] || ! [[ $2 =~ ^[1-9][0-9]{0,8}$ ]] || [ ! -x "$1/acceptor.sh" ]; then
     usage >&2
     echo 'DIR is the folder with acceptor.sh and the other roles. N is the number of values.' >&2
     exit 2

@@ -1,10 +1,13 @@
 #include "command_line.hpp"
 
+#include <algorithm>
 #include <iostream>
 #include <optional>
 #include <utility>
 
 #include "abbreviations.hpp"
+#include "calculator.hpp"
+#include "common/addresses.hpp"
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
 #include "lines.hpp"
@@ -94,6 +97,19 @@ synod::ServeOptions default_options() {
           .shutdown_max = std::chrono::seconds(4)};
 }
 
+// What only the start of the node would show otherwise.
+std::string foreseen_trouble(const NodeCommand& command) {
+  for (const synod::Member& member : examples::parse_members(command.line.get("members"))) {
+    std::string why = examples::refusal_of_address(member.address, command.switches.transport);
+    if (!why.empty()) return why;
+  }
+  const bool changes_members =
+      std::ranges::any_of(make_components(), &synod::Component::may_change_members);
+  return changes_members && command.line.get("found_by_quorum") == "true"
+             ? "found_by_quorum needs fixed members, but the calculator can change them"
+             : "";
+}
+
 Command node_command(Words arguments) {
   auto command = std::make_unique<NodeCommand>();
   if (const auto status = command->config.read(std::move(arguments))) return Exit{*status};
@@ -153,6 +169,7 @@ NodeCommand::NodeCommand() : config(line, default_options()) {
                ? "--listen needs --transport tcp: for multicast, use --interface"
                : "";
   });
+  line.add_check([this] { return line.only_checks() ? foreseen_trouble(*this) : ""; });
 }
 
 Command parse_command(const std::vector<std::string>& arguments) {

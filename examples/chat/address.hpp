@@ -28,7 +28,8 @@ inline std::vector<Address> parse_addresses(const std::string& list) {
     const auto port = examples::parse_number(has_host ? one.substr(colon + 1) : one, 1, 65'535);
     if (!port.has_value() || colon == 0) return {};
     if (has_host && !examples::parse_host_and_port(one).has_value()) return {};
-    addresses.push_back({has_host ? one.substr(0, colon) : "127.0.0.1", *port});
+    addresses.push_back(
+        {has_host ? examples::parse_host(one.substr(0, colon)) : "127.0.0.1", *port});
   }
   return addresses;
 }

@@ -1,35 +1,28 @@
 #include "common/addresses.hpp"
 
-#include <algorithm>
 #include <cstdint>
 
-#include <absl/strings/ascii.h>
+#include <asio/ip/address_v4.hpp>
 #include <synod/text.hpp>
 
 #include "common/command_line.hpp"
 
 namespace examples {
 
-bool is_host(std::string_view text) {
-  return std::ranges::all_of(text, [](char each) {
-    return absl::ascii_isalnum(static_cast<unsigned char>(each)) ||
-           std::string_view("-._:%").find(each) != std::string_view::npos;
-  });
+std::string parse_host(const std::string& text) {
+  const bool needs_brackets = text.find(':') != std::string::npos && !text.starts_with('[');
+  std::string address;
+  const std::string host = needs_brackets ? '[' + text + ']' : text;
+  if (!synod::address_setting(address).read(host + ":0").empty()) return {};
+  return address.substr(0, address.rfind(':'));
 }
 
 std::optional<HostAndPort> parse_host_and_port(std::string_view text) {
-  const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos) return std::nullopt;
-  std::string_view host = text.substr(0, colon);
-  const std::string_view port = text.substr(colon + 1);
-  if (!parse_number(port, 0, 65'535).has_value()) return std::nullopt;
-  if (host.starts_with('[') && host.ends_with(']')) {
-    host = host.substr(1, host.size() - 2);
-  } else if (host.find(':') != std::string_view::npos) {
-    return std::nullopt;
-  }
-  if (!is_host(host)) return std::nullopt;
-  return HostAndPort{std::string(host), std::string(port)};
+  std::string address;
+  if (!synod::address_setting(address).read(std::string(text)).empty()) return std::nullopt;
+  const std::size_t colon = address.rfind(':');
+  const std::size_t bracket = address.starts_with('[') ? 1 : 0;
+  return HostAndPort{address.substr(bracket, colon - 2 * bracket), address.substr(colon + 1)};
 }
 
 std::vector<HostAndPort> parse_addresses(std::string_view text) {
@@ -57,6 +50,15 @@ std::vector<synod::Member> parse_members(std::string_view text) {
     members.push_back(std::move(member));
   }
   return members;
+}
+
+std::string refusal_of_address(const std::string& address, const std::string& transport) {
+  asio::error_code not_a_number;
+  const bool is_group =
+      asio::ip::make_address_v4(address.substr(0, address.find(':')), not_a_number).is_multicast();
+  if (is_group == (transport == "multicast")) return {};
+  return address + (is_group ? " is a multicast group: add --transport multicast"
+                             : " is not a multicast group: give one like 239.0.0.1:7000");
 }
 
 }  // namespace examples

@@ -15,8 +15,8 @@ struct HostAndPort {
   std::string port;
 };
 
-// False if it has a character that no name or address has, as in "a b" and "http://a".
-[[nodiscard]] bool is_host(std::string_view text);
+// A host without a port, as it stands in an address: IPv6 gets brackets. Empty if it is none.
+[[nodiscard]] std::string parse_host(const std::string& text);
 // "host:port", "[::1]:port" or ":port".
 [[nodiscard]] std::optional<HostAndPort> parse_host_and_port(std::string_view text);
 // Both lists may have blanks around their parts.
@@ -24,5 +24,8 @@ struct HostAndPort {
 [[nodiscard]] std::vector<HostAndPort> parse_addresses(std::string_view text);
 // "1=HOST:PORT,2=HOST:PORT"; empty where one of them is none. Ids are above 0.
 [[nodiscard]] std::vector<synod::Member> parse_members(std::string_view text);
+// Why a member cannot have `address` with that --transport; empty if it can.
+[[nodiscard]] std::string refusal_of_address(const std::string& address,
+                                             const std::string& transport);
 
 }  // namespace examples

@@ -25,7 +25,7 @@ while [ $# -gt 0 ]; do
       exit 0
       ;;
     --nodes | --data | --port)
-      [ $# -ge 2 ] && [ -n "$2" ] || usage "a value is missing after $1"
+      [[ -n ${2:-} && $2 != --* && $2 != -h ]] || usage "a value is missing after $1"
       case $1 in
         --nodes) nodes=$2 ;;
         --data) folder=$2 ;;
@@ -39,6 +39,9 @@ done
 [[ $nodes =~ ^[0-9]{1,2}$ ]] && ((10#$nodes >= 1 && 10#$nodes <= 15)) || usage '--nodes needs a number from 1 to 15'
 [[ $port =~ ^[0-9]{1,5}$ ]] && ((10#$port >= 1 && 10#$port + 2 * 10#$nodes <= 65536)) ||
   usage '--port needs the number of a port'
+# What a shell has left alone, and the nodes would refuse: a ~, quotation marks, blanks, variables.
+stray='^([-~"'"'"'=]|[[:space:]])|[[:space:]]$|\$[({[:alpha:]]'
+[[ $folder =~ $stray && ! -e $folder ]] && usage "--data needs a plain path: create '$folder' if you mean that name"
 nodes=$((10#$nodes)) port=$((10#$port))
 
 # --- The end, however it comes ---------------------------------------------------------------------

@@ -15,13 +15,8 @@ void add_cluster_choice(CommandLine& line, ClusterChoice& cluster) {
            });
 }
 
-// An empty value, as from an unset shell variable, must not turn TLS off.
 void add_tls(CommandLine& line, std::string& directory) {
-  line.add({"--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
-           [&directory](const std::string& value) {
-             directory = value;
-             return value.empty() ? "a directory" : "";
-           });
+  line.text({"--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"}, directory);
 }
 
 std::size_t clients_max(std::size_t wanted) {

@@ -5,13 +5,14 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
-#include <filesystem>
 #include <fstream>
 #include <utility>
 
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <nlohmann/json.hpp>
+
+#include "common/stats_path.hpp"
 
 namespace examples {
 
@@ -34,13 +35,10 @@ class StatsFile::Writer : public std::enable_shared_from_this<Writer> {
         signals_(executor, SIGUSR1) {}
 
   absl::Status start() {
-    // Renaming would replace a device such as /dev/null.
-    std::error_code missing;
-    const std::filesystem::file_status file = std::filesystem::symlink_status(path_, missing);
-    if ((exists(file) && !is_regular_file(file)) || !replace("{}")) {
-      return absl::InvalidArgumentError("cannot write " + path_ +
-                                        ": --stats needs a regular file in a writable directory");
-    }
+    if (const std::string why = refusal_of_stats_file(path_); !why.empty())
+      return absl::InvalidArgumentError(why);
+    if (!replace("{}"))
+      return absl::UnavailableError("cannot write " + path_ + ": " + std::strerror(errno));
     // The signal must not make a blocked write of the program fail.
     struct sigaction action = {};
     sigaction(SIGUSR1, nullptr, &action);

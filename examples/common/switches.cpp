@@ -15,6 +15,8 @@
 #include <synod/message.hpp>
 #include <synod/text.hpp>
 
+#include "common/stats_path.hpp"
+
 namespace examples {
 namespace {
 
@@ -91,7 +93,9 @@ bool holds_journal(const std::string& directory) {
 
 void add_verbosity(CommandLine& line, std::uint64_t& verbosity, const std::string& help) {
   const char* const variable = std::getenv("SYNOD_LOG");
-  if (variable != nullptr && *variable != 0) verbosity = parse_number(variable, 0, 9).value_or(1);
+  const std::string level = absl::AsciiStrToLower(variable != nullptr ? variable : "");
+  const bool is_off = level == "false" || level == "off" || level == "no";
+  if (!level.empty()) verbosity = parse_number(level, 0, 9).value_or(is_off ? 0 : 1);
   line.count("-v,--verbose", help + " (Env:SYNOD_LOG)", verbosity);
 }
 
@@ -120,6 +124,9 @@ void add_testing_switches(CommandLine& line, Switches& switches,
   add_verbosity(line, switches.verbosity, verbosity_help);
   line.text({"--stats", "FILE", "Write counters as JSON: each second, on SIGUSR1, and at the end"},
             switches.stats_file);
+  line.add_check([&line, &file = switches.stats_file] {
+    return line.only_checks() && !file.empty() ? refusal_of_stats_file(file) : "";
+  });
   add_probability(line, {"--loss", "P", "Lose this share of the received messages", "SYNOD_LOSS"},
                   faults.loss);
   line.add({"--loss-types", "TYPE=P[:firstN],...", "Lose messages of type TYPE with probability P"},

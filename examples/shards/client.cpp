@@ -105,9 +105,17 @@ bool parse_groups(const std::string& text, std::uint64_t& first, std::uint64_t& 
          first >= 1 && first <= last && last - first < kGroupsMax;
 }
 
+synod::SettingValue addresses_setting(std::vector<std::string>& addresses) {
+  return {.read = [&addresses](const std::string& list) {
+    addresses = synod::split_list(list);
+    bool is_sound = !addresses.empty();
+    for (std::string& each : addresses) is_sound &= synod::address_setting(each).read(each).empty();
+    return is_sound ? "" : "a list of HOST:PORT";
+  }};
+}
+
 int run_client(std::vector<std::string> arguments) {
   synod::ClientOptions options{.cluster = kClusterName};
-  std::string machines;
   std::vector<std::string> words;
   synod::Settings settings("synod-shards-client", "A client of the counters.",
                            "Commands, for a group such as 7 or a range such as 1-1000:\n"
@@ -116,7 +124,7 @@ int run_client(std::vector<std::string> arguments) {
                            "  work GROUPS  adds until SIGINT or SIGTERM, and checks every answer");
   settings.add({"", "--connect", "HOST:PORT,...", "The client ports of some machines",
                 "SHARDS_CONNECT", true},
-               synod::text_setting(machines));
+               addresses_setting(options.nodes));
   settings.add({"", "--timeout", "TIME", "How long a request may take"},
                synod::time_setting(options.timeout, std::chrono::milliseconds(1)));
 #ifdef SYNOD_HAS_TLS
@@ -138,7 +146,6 @@ int run_client(std::vector<std::string> arguments) {
       !parse_groups(words[1], first, last)) {
     return settings.refuse("give get, add or work, and a group or a range of up to a million");
   }
-  options.nodes = synod::split_list(machines);
 
   asio::thread_pool thread(1);
   GroupClient client(thread.get_executor(), options);

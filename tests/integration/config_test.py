@@ -89,10 +89,14 @@ class Calculator(Case):
                 ("backup.directory = './data/'", "backup.directory is the journal's directory"),
                 (f"admin = '{'s' * 107}'", "at most 106 bytes"),
                 ("decorations.snapshots.entries = 5", "add snapshots to decorations.with"),
-                ("a" + ".a" * 100_000 + " = 1", "too many dots")):
+                ("a" + ".a" * 100_000 + " = 1", "too many dots"),
+                ("x = [\n" + ("{" + "a." * 1900 + "a = [\n") * 120 + "]}\n" * 120 + "]", "nest too deeply"),
+                ("x = [\n" + ("{b = [\n], " + "a." * 1900 + "a = [\n") * 120 + "]}\n" * 120 + "]", "nest too deeply"),
+                ("x = " + "[" * 100_000, "this is not TOML")):
             self.expect_refusal(NODE + content, text)
         self.expect_refusal(NODE, "two members have the address a:1", "--cluster", "1=a:1,2=a:1")
-        self.printed(NODE, "--cluster", "1=239.1.1.1:1,2=239.1.1.1:1", "--admin", "s" * 106, "--backups", "data2")
+        self.printed(NODE, "--cluster", "1=239.1.1.1:1,2=239.1.1.1:1", "--admin", "s" * 106, "--backups", "data2",
+                     "--transport", "multicast")
         self.expect_refusal("", "--id is required, or id in the configuration file")
         self.expect_refusal(NODE, "--set: there is no setting idd", "--set", "idd=1")
         self.assertNotIn("hunter2", self.expect_refusal(NODE + "users = ['ann:hunter2']", "users needs"))

@@ -56,7 +56,8 @@ enum class Reload : std::uint8_t {
   kWhileSet,  // Only setting it for the first time, and removing it, need a restart.
 };
 
-// One row of the table.
+// One row of the table. If `value_name` begins with DIR, FILE, PATH or SOCKET, the value is a path.
+// Unless that exists, it is refused with what only a shell would replace: a ~, quotes, a variable.
 struct Setting {
   std::string key = {};         // In the file, such as "log.level". Empty: it is only a flag.
   std::string flags = {};       // Such as "-i,--id", or "FILE" for a positional one. May be empty.

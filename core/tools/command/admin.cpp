@@ -11,6 +11,7 @@
 #include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_join.h>
 
+#include "serve/config/typed_text.hpp"
 #include "tools/command/command.hpp"
 
 namespace synod::command {
@@ -131,8 +132,11 @@ Answer ask_node(const Call& call) {
   if (words[0] == "ask") words.erase(words.begin());
   if (words.empty()) return {kError, "`synod ask help` lists the node's commands"};
   if (words[0] == "members" && words.size() > 1) words[0] = "member";
-  if (std::error_code ignored; words[0] == "backup" && words.size() > 1)
+  if (std::error_code ignored; words[0] == "backup" && words.size() > 1) {
+    if (const std::string flaw = typed_text::flaw_in_path(words[1]); !flaw.empty())
+      return {kError, "the directory " + flaw};
     words[1] = std::filesystem::absolute(words[1], ignored);
+  }
   for (std::string& word : words) {
     if (!word.empty() && word.find_first_of(" \t\r\n") == word.npos) continue;
     if (words[0] == "backup" && &word == &words[1] && word.find_first_of("\"\t\r\n") == word.npos) {

@@ -1,8 +1,12 @@
 #include "tools/shared/flags.hpp"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include <synod/text.hpp>
+
+#include "serve/config/typed_text.hpp"
 
 namespace synod::tools {
 namespace {
@@ -30,6 +34,25 @@ std::string take(std::span<const std::string>& words) {
   return first;
 }
 
+bool is_flag(const std::string& word, const Syntax& syntax) {
+  return typed_text::is_long_flag(word) || !flags_called(word, syntax).empty();
+}
+
+bool wants_path(const Flag& flag) {
+  return std::ranges::any_of(std::array{"directory", "file", "path"}, [&flag](const char* word) {
+    return flag.wants.find(word) != std::string::npos;
+  });
+}
+
+// Returns the mistake, or an empty text.
+std::string read_value(const Flag& flag, const std::string& value) {
+  if (const std::string flaw = wants_path(flag) ? typed_text::flaw_in_path(value) : "";
+      !flaw.empty())
+    return flag.name + ' ' + flaw;
+  if (!value.empty() && flag.read(value)) return {};
+  return flag.name + " needs " + flag.wants + ", not `" + value + "`";
+}
+
 // Takes the value from `rest`, unless `word` has it. Returns the mistake, or an empty text.
 std::string read_flag(const std::string& word, std::span<const std::string>& rest,
                       const Syntax& syntax) {
@@ -45,8 +68,9 @@ std::string read_flag(const std::string& word, std::span<const std::string>& res
     return flag.read({}) ? "" : flag.name + " cannot be used here";
   }
   if (!has_value && rest.empty()) return flag.name + " needs " + flag.wants;
-  const std::string value = has_value ? word.substr(equals + 1) : take(rest);
-  return flag.read(value) ? "" : flag.name + " needs " + flag.wants + ", not `" + value + "`";
+  if (has_value) return read_value(flag, word.substr(equals + 1));
+  if (is_flag(rest.front(), syntax)) return typed_text::missing_value(flag.name, rest.front());
+  return read_value(flag, take(rest));
 }
 
 }  // namespace
@@ -79,6 +103,8 @@ CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax
       if (line.mistake.empty()) line.mistake = std::move(mistake);
       continue;
     }
+    if (line.mistake.empty() && typed_text::begins_with_dash(word) && !typed_text::is_there(word))
+      line.mistake = quote_text(word) + ' ' + typed_text::flaw_at_the_ends(word);
     line.operands.push_back(std::move(word));
     if (syntax.ends_flags && syntax.ends_flags(line.operands)) break;
   }

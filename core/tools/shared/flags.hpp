@@ -13,9 +13,11 @@ using Words = std::vector<std::string>;
 
 struct Flag {
   std::string name;  // With its dashes.
-  // What its value must be, as in "--seed needs a number". Empty if it takes no value.
+  // What its value must be, as in "--seed needs a number". Empty if it takes no value. If it names
+  // a directory, a file or a path, the parser refuses the slips in paths, such as a leading ~.
   std::string wants;
-  // Called at each use of the flag, in order. Returns false to refuse the value.
+  // Called at each use of the flag, in order. Returns false to refuse the value, which is not
+  // empty.
   std::function<bool(std::string_view value)> read;
 };
 
@@ -37,8 +39,8 @@ struct CommandLine {
   std::string mistake;  // The first one, for a person. Empty if there is none.
 };
 
-// Flags and operands may alternate. A value follows its flag after "=" or as the next word, even if
-// it begins with a dash. "-" is an operand, and so is every word after "--". The flags after a
+// Flags and operands may alternate. A value follows its flag after "=" or as the next word, unless
+// that looks like a flag. "-" is an operand, and so is every word after "--". The flags after a
 // mistake are still read, because they may say how to report it.
 [[nodiscard]] CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax);
 

@@ -146,7 +146,7 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
        [&](std::string_view text) { return parse_strikes(text, options); }},
       {"--founding", "all or quorum",
        [&](std::string_view text) {
-         if (text == "quorum") options.replica.found_by_quorum = true;
+         options.replica.found_by_quorum = text == "quorum";
          return text == "quorum" || text == "all";
        }},
       {"--mutant", "a mutant that this build has (--mutants lists them)", choose_mutant},

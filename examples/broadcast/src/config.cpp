@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include <absl/strings/str_replace.h>
 #include <asio/ip/address_v4.hpp>
 #include <synod/status_line.hpp>
 #include <synod/text.hpp>
@@ -32,12 +31,13 @@ std::string read_role(Role role, const std::vector<std::string>& words, Config& 
   const auto port = examples::parse_number(words[2], 1, 65'535);
   const std::uint64_t count_max = role == Role::kClient ? kClientsMax : kMembersMax;
   const auto count = words.size() == 3 ? 0 : examples::parse_number(words[3], 1, count_max);
-  if (!examples::is_host(absl::StrReplaceAll(words[1], {{"[", ""}, {"]", ""}})))
-    return synod::quote_text(words[1]) + " is no address";
+  const std::string host = examples::parse_host(words[1]);
+  if (host.empty())
+    return synod::quote_text(words[1]) + " is no address: write ROLE ADDRESS PORT [COUNT]";
   if (!port.has_value()) return "the port must be a number from 1 to 65535";
   if (!count.has_value())
     return "the count must be a number from 1 to " + std::to_string(count_max);
-  config.lines_of(role).push_back({words[1], *port, *count});
+  config.lines_of(role).push_back({host, *port, *count});
   return {};
 }
 

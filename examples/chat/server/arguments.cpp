@@ -19,6 +19,14 @@ synod::SettingValue required_number(std::uint64_t& target, std::uint64_t min, st
   return value;
 }
 
+synod::SettingValue host_setting(std::string& host) {
+  const auto read = [&host](const std::string& value) {
+    host = examples::parse_host(value);
+    return host.empty() ? "a host without a port, such as 0.0.0.0" : "";
+  };
+  return {.read = read, .show = [&host] { return host; }};
+}
+
 synod::ServeOptions default_options() {
   // README.md says why this delay is enough here.
   return {.node = {.founding_delay = std::chrono::milliseconds(100)},
@@ -84,7 +92,7 @@ void ServerSetup::add_addresses() {
             synod::number_setting(peer_port_, 1, kPortMax - 63));
   line_.add({"listen", "--listen", "ADDRESS",
              "Listen here for clients (default 127.0.0.1), and with --peers for servers too"},
-            synod::text_setting(listen_));
+            host_setting(listen_));
   examples::add_transport_switches(line_, arguments_.switches, {"tcp", "multicast"});
 }
 
@@ -129,7 +137,12 @@ std::string ServerSetup::finish() {
   derive_settings();
   std::vector<std::string> addresses;
   for (const Address& peer : arguments_.peers) addresses.push_back(peer.text());
+  for (const std::string& address : addresses) {
+    std::string why = examples::refusal_of_address(address, arguments_.switches.transport);
+    if (line_.only_checks() && !why.empty()) return why;
+  }
   synod::ServeOptions& options = config_.options();
+  if (arguments_.switches.is_durable()) options.directory = arguments_.switches.data_dir;
   options.node.id = synod::NodeId(arguments_.id + 1);
   options.node.cluster = arguments_.name;
   options.node.members = synod::members_at(addresses);

@@ -52,6 +52,8 @@ class Usage(CommandCase):
                             (sound + "acceptor 239.0.0.1 70000\n", "the port"),
                             (sound + "acceptor 10.0.0.1 7000\n", "not a multicast group"),
                             (sound + "acceptor 239.0.0.1 7000 64\n", "at most 64"),
+                            (sound + "acceptor 127.0.0.1:7000 3\n", "is no address"),
+                            (sound + "acceptor 10.0.0.010 7000\n", "is no address"),
                             (sound + "voter 239.0.0.1 7000\n", "must begin with"),
                             (sound + "x" * 5000, "longer than"),
                             ("", "no line begins with acceptors"),
@@ -65,6 +67,11 @@ class Usage(CommandCase):
         for encoding in "utf-8-sig", "utf-16":
             (self.folder / "paxos.conf").write_text("# Groups\n" + sound, encoding=encoding, newline="\r\n")
             self.assertEqual(self.command("check-config").stdout, expected)
+
+    def test_an_ipv6_address_needs_no_brackets(self):
+        (self.folder / "paxos.conf").write_text("transport tcp\nacceptor ::1 7\nproposer [::1] 6\nlearner [a] 8\n")
+        addresses = [line.split()[-1] for line in self.command("check-config").stdout.splitlines() if " at " in line]
+        self.assertEqual(addresses, ["[::1]:7", "[::1]:6", "a:8"])
 
     def test_lines_count_the_acceptors(self):
         sound = (self.folder / "paxos.conf").read_text()

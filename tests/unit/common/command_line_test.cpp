@@ -37,6 +37,13 @@ TEST(CommandLineTest, ReadsEachKindOfOption) {
   EXPECT_TRUE(program.is_loud);
 }
 
+TEST(CommandLineTest, TakesEachTextAsItWasTyped) {
+  Program program;
+  ASSERT_EQ(program.complaint({"--tag", "[1,2]", "[]", "-5", "[3]", "--tag=", "--tag=--loud"}), "");
+  EXPECT_EQ(program.tags, (Words{"[1,2]", "[]", "-5", "[3]", "", "--loud"}));
+  EXPECT_FALSE(program.is_loud);
+}
+
 TEST(CommandLineTest, TheLastValueCounts) {
   Program program;
   ASSERT_EQ(program.complaint({"-n", "2", "--number=3"}), "");

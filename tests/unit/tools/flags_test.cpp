@@ -28,8 +28,8 @@ TEST_F(Flags, AlternateWithOperands) {
   EXPECT_FALSE(lists_names);
 }
 
-TEST_F(Flags, TakeAnyValueInBothSpellings) {
-  for (const std::string value : {"ann", "a=b", "", "--quiet", "--"}) {
+TEST_F(Flags, TakeAValueInBothSpellings) {
+  for (const std::string value : {"ann", "a=b", "-", "-5", "~ann"}) {
     for (const Words& words : {Words{"--name", value}, Words{"--name=" + value}}) {
       name = "unread";
       EXPECT_EQ(parse(words).mistake, "");
@@ -37,6 +37,14 @@ TEST_F(Flags, TakeAnyValueInBothSpellings) {
     }
   }
   EXPECT_FALSE(is_quiet);
+}
+
+TEST_F(Flags, AreAValueOnlyAfterAnEqualsSign) {
+  EXPECT_EQ(parse({"--name=--quiet"}).mistake, "");
+  EXPECT_EQ(name, "--quiet");
+  EXPECT_FALSE(is_quiet);
+  EXPECT_TRUE(parse({"--name", "--quiet"}).mistake.starts_with("--name has no value"));
+  EXPECT_TRUE(is_quiet);
 }
 
 TEST_F(Flags, AreReadInOrder) {

@@ -18,9 +18,10 @@ Unsigned positive_number(const std::string& text) {
   return number;
 }
 
+// The others dial it as it is written.
 bool is_address(const std::string& text) {
   std::string address;
-  return address_setting(address).read(text).empty();
+  return address_setting(address).read(text).empty() && address == text;
 }
 
 bool is_weight(const std::string& text) { return positive_number<std::uint32_t>(text) > 0; }

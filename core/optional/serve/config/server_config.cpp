@@ -18,6 +18,8 @@
 namespace synod {
 namespace {
 
+constexpr char kLacksMonitor[] = "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON";
+
 absl::StatusOr<std::shared_ptr<Tls>> load_tls_if_built([[maybe_unused]] const TlsFiles& files) {
 #ifdef SYNOD_HAS_TLS
   return load_tls(files);
@@ -98,10 +100,7 @@ class ServerConfig::Implementation {
 
   absl::Status open_monitor(const MonitorOpener& opener) {
     if (monitor_.empty()) return absl::OkStatus();
-    if (!opener) {
-      return absl::UnimplementedError(
-          "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON");
-    }
+    if (!opener) return absl::UnimplementedError(kLacksMonitor);
     const absl::StatusOr<std::string> address = opener(monitor_, metrics);
     if (address.ok())
       log(LogLevel::kInfo, "monitor", "the live page is at http://" + *address + "/");
@@ -129,9 +128,9 @@ class ServerConfig::Implementation {
     settings_.add(
         {"tls.directory", "--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
         text_setting(tls_directory_));
-    settings_.add({"tls.authority"}, text_setting(tls_files_.authority));
-    settings_.add({"tls.certificate"}, text_setting(tls_files_.certificate));
-    settings_.add({"tls.key"}, text_setting(tls_files_.key));
+    settings_.add({"tls.authority", "", "FILE"}, text_setting(tls_files_.authority));
+    settings_.add({"tls.certificate", "", "FILE"}, text_setting(tls_files_.certificate));
+    settings_.add({"tls.key", "", "FILE"}, text_setting(tls_files_.key));
     settings_.add({"tls.plain_clients", "--plain-clients", "",
                    "With --tls: use it only between the nodes, and let clients in without it"},
                   switch_setting(options.client_port.allow_plain));
@@ -163,8 +162,10 @@ class ServerConfig::Implementation {
     if (parts_.client_port && users != nullptr && (!has_tls() || options.client_port.allow_plain))
       return "--users needs --tls, and excludes --plain-clients";
     own_name_ = {options.node.cluster, options.node.id};
-    const std::string why = refusal_of(options.node);
-    return why.empty() && settings_.only_checks() ? config_detail::foreseen_trouble(options) : why;
+    std::string why = refusal_of(options.node);
+    if (!why.empty() || !settings_.only_checks()) return why;
+    if (!monitor_.empty() && !monitor_if_built(nullptr)) return kLacksMonitor;
+    return config_detail::foreseen_trouble(options, monitor_);
   }
 
   [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_own_certificate() const {

@@ -1,10 +1,14 @@
 // Reads and shows the common types of value.
+#include <arpa/inet.h>
+
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <chrono>
 #include <string_view>
 #include <utility>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/time/time.h>
@@ -49,13 +53,38 @@ std::string text_of_time(Duration time) {
   return time == Duration::zero() ? "0s" : absl::FormatDuration(absl::Microseconds(time.count()));
 }
 
-bool is_host_and_port(std::string_view text) {
+// The system takes 10.0.0.010 for 10.0.0.8, 10.0.5 for 10.0.0.5, and 7201 for 0.0.28.33.
+bool is_plain_ipv4(std::string_view host) {
+  const std::vector<std::string> parts = split_list(host, '.');
+  const auto is_plain = [](const std::string& part) {
+    return whole_number(part).value_or(UINT64_MAX) <= (part.starts_with('0') ? 7 : 255);
+  };
+  const bool is_short_form = host == "0" || (host.starts_with("127.") && parts.size() < 4);
+  return (parts.size() == 4 || is_short_form) && std::ranges::all_of(parts, is_plain);
+}
+
+bool is_name_or_ipv4(std::string_view host) {
+  if (!host.empty() && host.find_first_not_of("0123456789.") == host.npos)
+    return is_plain_ipv4(host);
+  return !host.starts_with('-') && std::ranges::all_of(host, [](unsigned char each) {
+    return absl::ascii_isalnum(each) || each == '-' || each == '.' || each == '_';
+  });
+}
+
+// With brackets only around IPv6, as every port takes it. Empty unless `text` is an address.
+std::string plain_address(std::string_view text) {
   const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || split_words(text).size() != 1) return false;
+  if (colon == text.npos || whole_number(text.substr(colon + 1)).value_or(UINT64_MAX) > 65'535)
+    return {};
   const std::string_view host = text.substr(0, colon);
-  const bool has_brackets = host.starts_with('[') && host.ends_with(']');
-  return whole_number(text.substr(colon + 1)).value_or(UINT64_MAX) <= 65'535 &&
-         host.find_first_of(has_brackets ? ",;=/\"'" : ",;=/\"':[]") == std::string_view::npos;
+  if (host.size() < 3 || !host.starts_with('[') || !host.ends_with(']'))
+    return std::string(is_name_or_ipv4(host) ? text : "");
+  const std::string inner(host.substr(1, host.size() - 2));
+  if (is_name_or_ipv4(inner)) return inner + std::string(text.substr(colon));
+  in6_addr number = {};
+  const std::size_t percent = std::min(inner.find('%'), inner.size());
+  const bool is_ipv6 = ::inet_pton(AF_INET6, inner.substr(0, percent).c_str(), &number) == 1;
+  return std::string(is_ipv6 && inner.find_first_of(" \"',/[]", percent) == inner.npos ? text : "");
 }
 
 }  // namespace
@@ -82,8 +111,8 @@ SettingValue switch_setting(bool& target) {
 SettingValue address_setting(std::string& target) {
   return {.read =
               [&target](const std::string& value) {
-                target = trim_blanks(value);
-                return is_host_and_port(target) ? "" : "HOST:PORT";
+                target = plain_address(trim_blanks(value));
+                return target.empty() ? "HOST:PORT" : "";
               },
           .show = [&target] { return target; }};
 }

@@ -14,6 +14,7 @@
 
 #include "flag_parser.hpp"
 #include "settings_file.hpp"
+#include "typed_text.hpp"
 
 namespace synod {
 namespace settings_detail {
@@ -31,12 +32,49 @@ struct SettingRow {
     return setting.flags.substr(setting.flags.rfind(',') + 1);
   }
 
+  [[nodiscard]] bool is_path() const {
+    return typed_text::begins_with_one_of(setting.value_name, {"DIR", "FILE", "PATH", "SOCKET"});
+  }
+
   // Returns the complaint, which begins with `name`; empty if the value is fine.
   [[nodiscard]] std::string read(const std::string& name, const std::string& text) const {
+    if (const std::string flaw = is_path() ? typed_text::flaw_in_path(text) : ""; !flaw.empty())
+      return absl::StrCat(name, " ", flaw);
     const std::string wanted =
         value.read(value.type == SettingType::kList ? absl::StrJoin(split_list(text), ",") : text);
     if (wanted.empty()) return {};
     return name + " needs " + wanted + (setting.is_secret ? "" : ", not " + quote_text(text));
+  }
+
+  // A shell turns ["a","b"] into [a,b]. The brackets of IPv6 stay.
+  [[nodiscard]] std::string without_brackets(const std::string& text) const {
+    const bool is_array = value.type == SettingType::kList && text.starts_with('[') &&
+                          text.find(']') == text.size() - 1 && text.find("::") == text.npos;
+    return is_array ? text.substr(1, text.size() - 2) : text;
+  }
+
+  // For a value that is not in TOML's quotes, within which any name is meant.
+  [[nodiscard]] std::string read_bare(const std::string& name, const std::string& typed) const {
+    const std::string text = without_brackets(typed);
+    std::vector<std::string> names;
+    if (value.type == SettingType::kList) names = split_list(text);
+    if (setting.value_name == "NAME") names = {text};
+    for (const std::string& each : names) {
+      const std::string flaw = typed_text::flaw_in_name(each);
+      if (flaw.empty() || setting.key.empty()) continue;
+      return absl::StrCat(name, " ", flaw, ". If you mean that, set ", setting.key, " in a file");
+    }
+    return read(name, text);
+  }
+
+  // The value may be written as in the file.
+  [[nodiscard]] std::string read_assigned(const std::string& text) const {
+    const std::string name = "--set " + setting.key;
+    const std::optional<std::string> meant = text_of_toml(text, value.type);
+    if (!meant.has_value()) return read_bare(name, text);
+    if (is_path() && typed_text::is_there(text))
+      return name + ": " + quote_text(text) + " exists, with the quotes in its name: move it";
+    return read(name, *meant);
   }
 
   [[nodiscard]] std::string read_flags() const {
@@ -46,7 +84,7 @@ struct SettingRow {
     for (const std::string& text : joins ? std::vector{absl::StrJoin(flags, ",")} : flags) {
       if (const std::string flaw = flaw_in_argument(text); !flaw.empty())
         return absl::StrCat("the value of ", name, " ", flaw);
-      if (std::string why = read(name, text); !why.empty()) return why;
+      if (std::string why = read_bare(name, text); !why.empty()) return why;
     }
     return {};
   }
@@ -194,8 +232,7 @@ class Settings::Implementation {
     }
     for (const SettingRow& row : rows_) {
       if (!row.assigned.has_value()) continue;
-      if (std::string why = row.read("--set " + row.setting.key, *row.assigned); !why.empty())
-        return why;
+      if (std::string why = row.read_assigned(*row.assigned); !why.empty()) return why;
     }
     return {};
   }

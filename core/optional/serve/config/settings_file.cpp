@@ -8,6 +8,7 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 #include <toml++/toml.h>
 
 #include <synod/text.hpp>
@@ -80,6 +81,23 @@ std::string place_in(const std::string& path, const toml::source_region& source)
   return absl::StrCat(path, ", line ", source.begin.line);
 }
 
+// toml++ follows the parts of a dotted key by recursion, and bounds only the arrays and inline
+// tables. The parts of the keys that open these add up.
+std::string why_too_deep(const std::string& text) {
+  constexpr std::ptrdiff_t kDotsMax = 2000;
+  std::ptrdiff_t nested = 0;
+  int number = 0;
+  for (const std::string_view line : std::vector<std::string>(absl::StrSplit(text, '\n'))) {
+    ++number;
+    const std::ptrdiff_t dots = std::ranges::count(line, '.');
+    if (dots > kDotsMax) return absl::StrCat("line ", number, " has too many dots: break it up");
+    const std::string_view opener = line.substr(0, line.find_last_of("[{") + 1);
+    if (opener.find('=') != opener.npos) nested += std::ranges::count(opener, '.');
+    if (nested > kDotsMax) return absl::StrCat("line ", number, ": the keys nest too deeply");
+  }
+  return {};
+}
+
 struct FileReader {
   absl::Status read(const toml::table& table, const std::string& prefix) {
     for (const auto& [name, node] : table) {
@@ -115,14 +133,10 @@ struct FileReader {
 }  // namespace
 
 absl::StatusOr<FileValues> read_settings_file(const std::string& path, const KeyTypes& keys) {
-  // toml++ follows the parts of a dotted key by recursion, so their number must be bounded.
-  constexpr std::ptrdiff_t kDotsMax = 2000;
   const absl::StatusOr<std::string> text = read_text_file(path);
   if (!text.ok()) return text.status();
-  for (const std::string& line : split_list(*text, '\n')) {
-    if (std::ranges::count(line, '.') > kDotsMax)
-      return absl::InvalidArgumentError(path + ": a line has too many dots: break it up");
-  }
+  if (const std::string why = why_too_deep(*text); !why.empty())
+    return absl::InvalidArgumentError(path + ", " + why);
   try {
     FileReader reader{path, keys};
     const absl::Status status = reader.read(toml::parse(*text), "");
@@ -154,6 +168,17 @@ std::string unknown_key(const std::string& key, const KeyTypes& keys) {
   const bool is_below_section = meant == last_part(key);
   return text + (is_below_section ? ": put " + meant + " above the first [section]"
                                   : ": did you mean " + meant + "?");
+}
+
+std::optional<std::string> text_of_toml(const std::string& text, SettingType type) {
+  if (text.find_first_of("\"'[") != 0 || !why_too_deep(text).empty()) return std::nullopt;
+  try {
+    const toml::table table = toml::parse("value = " + text);
+    const absl::StatusOr<std::string> meant = value_text(*table.get("value"), type);
+    return meant.ok() && table.size() == 1 ? std::optional(*meant) : std::nullopt;
+  } catch (const toml::parse_error&) {
+    return std::nullopt;
+  }
 }
 
 std::string toml_text(SettingType type, const std::string& value) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -24,6 +25,9 @@ using KeyTypes = std::map<std::string, SettingType>;
 // The complaint about a key that is not among `keys`, with the one that may be meant.
 [[nodiscard]] std::string unknown_key(const std::string& key, const KeyTypes& keys);
 
+// What a string or an array, as the file has it, means for a setting of `type`. Nothing if `text`
+// is neither, or does not suit the type.
+[[nodiscard]] std::optional<std::string> text_of_toml(const std::string& text, SettingType type);
 // A value from SettingValue::show, as the file has it.
 [[nodiscard]] std::string toml_text(SettingType type, const std::string& value);
 // A string for both TOML and JSON. Bytes that are not UTF-8 become \xNN.

@@ -1,15 +1,24 @@
 #include "start_check.hpp"
 
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <set>
 #include <system_error>
+#include <vector>
 
 #include <asio/ip/address_v4.hpp>
 
 #include <synod/listener.hpp>
+#include <synod/text.hpp>
 
 namespace synod::config_detail {
 namespace {
+
+namespace fs = std::filesystem;
 
 bool is_multicast_group(const std::string& address) {
   asio::error_code not_a_number;
@@ -26,27 +35,103 @@ std::string shared_address(const std::vector<Member>& members) {
   return {};
 }
 
-// The directories need not exist yet.
-bool is_same_directory(const std::string& one, const std::string& other) {
-  namespace fs = std::filesystem;
-  const auto resolved = [](const std::string& path) {
-    std::error_code error;
-    const fs::path whole = fs::weakly_canonical(fs::absolute(path, error), error);
-    return (error ? fs::path(path) : whole) / "";
-  };
-  return !one.empty() && !other.empty() && resolved(one) == resolved(other);
+// Where one of the server's ports listens.
+struct OwnPort {
+  [[nodiscard]] std::string host() const {
+    const std::string name = address.substr(0, address.rfind(':'));
+    return name == "localhost" ? "127.0.0.1" : name;
+  }
+  [[nodiscard]] std::string port() const {
+    const std::size_t first = address.find_first_not_of('0', address.rfind(':') + 1);
+    return first == std::string::npos ? "" : address.substr(first);
+  }
+  [[nodiscard]] bool covers(const OwnPort& other) const {
+    if (port().empty() || port() != other.port()) return false;
+    return host() == other.host() || host().empty() || host() == "[::]" ||
+           (host() == "0.0.0.0" && !other.host().starts_with('['));
+  }
+
+  std::string key;
+  std::string address;
+};
+
+std::string shared_port(const ServeOptions& options, const std::string& monitor) {
+  std::vector<OwnPort> ports = {{"clients", options.clients}, {"monitor", monitor}};
+  if (!options.listen.empty()) {
+    ports.push_back({"listen", options.listen});
+  } else if (options.communicator == nullptr && !is_multicast_group(own_address(options))) {
+    ports.push_back({"members", own_address(options)});
+  }
+  for (const OwnPort& one : ports) {
+    for (const OwnPort& other : ports) {
+      if (&one != &other && one.covers(other))
+        return one.key + " and " + other.key + " both give this node the port " + one.port();
+    }
+  }
+  return {};
+}
+
+// The directory need not exist yet. The result ends with a separator.
+fs::path resolved(const fs::path& directory) {
+  std::error_code error;
+  const fs::path whole = fs::weakly_canonical(fs::absolute(directory, error), error);
+  return (error ? directory : whole) / "";
+}
+
+std::string why_not_writable(const fs::path& directory) {
+  const std::string name = quote_text(directory.string());
+  std::error_code error;
+  const fs::file_status status = fs::status(directory, error);
+  if (std::error_code ignored; error && fs::is_symlink(directory, ignored))
+    return name + " is a link that leads nowhere";
+  if (error) return name + ": " + error.message();
+  if (!fs::is_directory(status)) return name + " is not a directory";
+  if (::faccessat(AT_FDCWD, directory.c_str(), W_OK | X_OK, AT_EACCESS) == 0) return {};
+  return name + ": " + std::generic_category().message(errno);
+}
+
+// A start creates the missing part of the path.
+std::string trouble_with_directory(const std::string& directory) {
+  std::error_code error;
+  fs::path path = fs::absolute(directory, error);
+  while (path.has_relative_path() &&
+         fs::symlink_status(path, error).type() == fs::file_type::not_found)
+    path = path.parent_path();
+  return why_not_writable(path);
+}
+
+std::string trouble_with_socket(const ServeOptions& options) {
+  if (options.admin.size() > kSocketPathBytesMax)
+    return "the path of a socket has at most " + std::to_string(kSocketPathBytesMax) + " bytes";
+  std::error_code error;
+  const fs::file_status file = fs::symlink_status(options.admin, error);
+  const std::string journal = options.directory.empty() ? "" : resolved(options.directory);
+  if ((fs::exists(file) && !fs::is_socket(file)) ||
+      journal.starts_with(resolved(options.admin).string()))
+    return quote_text(options.admin) + " is not a socket: choose another path";
+  const fs::path parent = fs::absolute(options.admin, error).parent_path();
+  const bool comes_with_journal =
+      !fs::exists(parent, error) && journal.starts_with(resolved(parent).string());
+  return comes_with_journal ? "" : why_not_writable(parent);
 }
 
 }  // namespace
 
-std::string foreseen_trouble(const ServeOptions& options) {
+std::string foreseen_trouble(const ServeOptions& options, const std::string& monitor) {
   const std::string address = shared_address(options.node.members);
   if (!address.empty() && options.communicator == nullptr)
     return "members: two members have the address " + address;
-  if (options.admin.size() > kSocketPathBytesMax)
-    return "admin: the path of a socket has at most " + std::to_string(kSocketPathBytesMax) +
-           " bytes";
-  if (is_same_directory(options.node.backup_directory, options.directory))
+  if (std::string why = shared_port(options, monitor); !why.empty()) return why;
+  const bool has_directory = !options.directory.empty();
+  if (has_directory && options.storage == nullptr) {
+    if (const std::string why = trouble_with_directory(options.directory); !why.empty())
+      return "data_dir: " + why;
+  }
+  if (!options.admin.empty()) {
+    if (const std::string why = trouble_with_socket(options); !why.empty()) return "admin: " + why;
+  }
+  const std::string& backups = options.node.backup_directory;
+  if (has_directory && !backups.empty() && resolved(backups) == resolved(options.directory))
     return "backup.directory is the journal's directory: name another one";
   return {};
 }

@@ -1,6 +1,7 @@
 // File: config/start_check.hpp
 //
-// What --check-config can foresee of a start, without opening a port or a directory.
+// What --check-config can foresee of a start, without opening a port or a directory. It looks at
+// the paths, but not at the network: a check also runs beside the server that has the ports.
 #pragma once
 
 #include <string>
@@ -10,6 +11,6 @@
 namespace synod::config_detail {
 
 // Why a server would not start or not make its backups, as a sentence; empty if nothing shows.
-[[nodiscard]] std::string foreseen_trouble(const ServeOptions& options);
+[[nodiscard]] std::string foreseen_trouble(const ServeOptions& options, const std::string& monitor);
 
 }  // namespace synod::config_detail

@@ -16,6 +16,8 @@
 #include <synod/authority.hpp>
 #include <synod/text.hpp>
 
+#include "serve/config/typed_text.hpp"
+
 namespace synod::command {
 namespace {
 
@@ -23,8 +25,14 @@ constexpr std::chrono::days kYear(365);
 
 Answer failed(const absl::Status& status) { return {kFailed, std::string(status.message())}; }
 
+std::string flaw_in_new_path(const std::string& path) {
+  return path.empty() ? "has an empty name" : typed_text::flaw_in_path(path);
+}
+
 Answer create_authority(const Call& call) {
   const std::string& directory = call.words[2];
+  if (const std::string flaw = flaw_in_new_path(directory); !flaw.empty())
+    return {kError, "the directory " + flaw};
   const auto made = Authority::create(directory, call.words[3], call.days.value_or(10 * kYear));
   if (!made.ok()) return failed(made.status());
   return {kOk,
@@ -63,8 +71,9 @@ Answer issue_certificates(const Call& call) {
       return {kError, "a node id is a number above 0, not \"" + word + '"'};
     if (word.empty() || word.find_first_of("/,") != word.npos)
       return {kError, "a user's name must not be empty or contain a slash or a comma"};
-    if (kind == "user" && trim_blanks(word) != word)
-      return {kError, "the name " + quote_text(word) + " begins or ends with a blank"};
+    if (const std::string flaw = kind == "user" ? typed_text::flaw_in_name(word) : "";
+        !flaw.empty())
+      return {kError, "the name " + quote_text(word) + ' ' + flaw};
     names.push_back({authority->cluster(), NodeId(id), id == 0 ? word : ""});
     directories.push_back(call.words[2] + "/" + kind + "-" + (id == 0 ? word : std::to_string(id)));
   }
@@ -91,6 +100,8 @@ Answer run_cert(const Call& call) {
 Answer run_password(const Call& call) {
   if (call.words.size() != 2) return {kError, "wrong arguments\n\n" + help_on("password")};
   const std::string& path = call.words[1];
+  if (const std::string flaw = flaw_in_new_path(path); !flaw.empty())
+    return {kError, "the file " + flaw};
   const auto password = generate_password();
   if (!password.ok()) return failed(password.status());
   errno = ENOSPC;  // For a short write.
