@@ -1,4 +1,5 @@
-# The cases of tests/integration that need the store or the chat, which that folder does not build.
+# What holds for all programs, and the cases of tests/integration that need the store or the chat, which that folder
+# does not build.
 if(NOT TARGET synod-store OR NOT TARGET synod-calculator)
   return()
 endif()
@@ -16,4 +17,25 @@ if(TARGET synod-command AND NOT left_out)
   list(APPEND programs SYNOD_COMMAND=$<TARGET_FILE:synod-command> SYNOD_CHAT_SERVER=$<TARGET_FILE:synod-chat-server>)
   synod_add_integration_tests(config_test FOLDER ${integration} CASES LongStore LongChat ENVIRONMENT ${programs})
   synod_add_integration_tests(service_test FOLDER ${integration} CASES LongStore ENVIRONMENT ${programs})
+endif()
+
+if(left_out OR NOT SYNOD_MONITOR OR NOT TARGET synod-command OR NOT TARGET synod-ledger OR NOT TARGET synod-shards)
+  return()
+endif()
+add_dependencies(servers_programs synod-abcast synod-chat-client synod-chat-harness synod-console synod-ledger
+                                  synod-shards)
+set(programs SYNOD_EXAMPLES=${PROJECT_BINARY_DIR}/examples SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+synod_add_integration_tests(typed_values_test
+  CASES Calculator Chat Ledger Shards Store Clients Tools Scripts Foresight ENVIRONMENT ${programs})
+synod_add_integration_tests(deployment_test CASES Unit Pods ENVIRONMENT ${programs})
+
+# A sanitizer needs threads and descriptors itself.
+if(NOT CMAKE_CXX_FLAGS MATCHES "fsanitize")
+  add_library(lacking_system MODULE lacking_system.cpp)
+  synod_compile_options(lacking_system)
+  set_target_properties(lacking_system PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  add_dependencies(servers_programs lacking_system)
+  synod_add_integration_tests(lack_test
+    CASES NoThreads Programs LongCalculator LongLedger LongShards SLOW LongCalculator LongLedger LongShards
+    ENVIRONMENT ${programs} SYNOD_LACKING_SYSTEM=$<TARGET_FILE:lacking_system>)
 endif()
