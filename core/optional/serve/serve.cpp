@@ -16,6 +16,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/detail/lifeline.hpp>
+#include <synod/detail/log_thread.hpp>
 #include <synod/storage.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -344,6 +345,7 @@ class ServerLife::Implementation {
   std::shared_ptr<Lifeline> lifeline_;
   absl::Status lack_;  // Not OK: one of those two is missing.
   std::optional<asio::executor_work_guard<asio::io_context::executor_type>> at_work_;
+  LogThreadHold log_thread_;
   Subject subject_;
   bool has_admin_ = false;  // On the lifeline's thread.
   bool is_ready_ = false;
