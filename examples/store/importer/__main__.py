@@ -7,10 +7,12 @@ Stop the programs that write to either side first. An address is one of:
 
   redis://[USER[:PASSWORD]@]HOST:PORT[/DATABASE]
   rediss://...?ssl_ca_certs=FILE[&ssl_certfile=FILE&ssl_keyfile=FILE]      with TLS
-  unix://PATH
+  unix:///PATH
 
 Without a database, it copies all of them. The variables SOURCE_PASSWORD and STORE_PASSWORD keep passwords out of the
 list of processes. TLS checks the host's name, unless you name your own certificate authority.
+
+It reads each key back from the store, and compares it.
 
 The exit status is 0 if the store has everything, 1 if it lacks what the output names, and 2 if the import has stopped.
 """
@@ -27,7 +29,7 @@ from .transfer import copy_all
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser("import", description=__doc__,
+    parser = argparse.ArgumentParser("import", description=__doc__, allow_abbrev=False,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("source", help="an RDB file, or the address of a Redis")
     parser.add_argument("nodes", nargs="+", metavar="node", help="a node's address; the next takes over if it fails")

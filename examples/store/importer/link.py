@@ -6,6 +6,7 @@ from typing import Any, Sequence
 import redis  # type: ignore[import]
 
 Words = tuple[str | bytes | int, ...]
+SWITCHES = "true", "false", "yes", "no", "1", "0"
 
 
 class Stop(Exception):
@@ -35,14 +36,35 @@ def as_map(reply: list[Any]) -> dict[str, Any]:
     return {name.decode(): value for name, value in zip(reply[::2], reply[1::2])}
 
 
+def check_address(parts: urllib.parse.SplitResult) -> None:
+    """Raises ValueError for what redis-py would ignore, or take for something else."""
+    if parts.fragment or "@" in parts.query.partition("=")[0]:
+        raise ValueError("in a password, write # as %23, and ? as %3F")
+    if parts.scheme == "unix":
+        if parts.netloc.rpartition("@")[2] or not parts.path:
+            raise ValueError("a socket needs its whole path, as in unix:///run/redis.sock")
+    elif not (parts.hostname and parts.port):
+        raise ValueError("it needs a host and a port")
+    elif parts.path.strip("/") and not parts.path[1:].isdecimal():
+        raise ValueError("a database is a number")
+    given = {"db"} if parts.scheme != "unix" and parts.path.strip("/") else set()
+    for name, value in urllib.parse.parse_qsl(parts.query, keep_blank_values=True):
+        if not value:
+            raise ValueError("an option after the ? has no value")
+        if name in given:
+            raise ValueError(f"it names {'the database' if name == 'db' else name} twice")
+        if name == "ssl_check_hostname" and value.lower() not in SWITCHES:
+            raise ValueError(f"{name} is true or false")
+        if name == "decode_responses":
+            raise ValueError(f"it takes no {name}")
+        given.add(name)
+
+
 class Link:
     def __init__(self, url: str, password_variable: str, patience: int) -> None:
         try:
             parts = urllib.parse.urlsplit(url)
-            if parts.scheme != "unix" and not (parts.hostname and parts.port):
-                raise ValueError("it needs a host and a port")
-            if parts.scheme != "unix" and parts.path.strip("/") and not parts.path[1:].isdecimal():
-                raise ValueError("a database is a number")
+            check_address(parts)
             options: dict[str, Any] = {"socket_timeout": patience, "password": os.environ.get(password_variable)}
             options |= redis.connection.parse_url(url)
             if parts.scheme == "rediss":  # The certificates of `synod cert` have no host names.
@@ -86,9 +108,6 @@ class Link:
 
     def keyspace(self) -> dict[int, dict[str, int]]:
         """For each database that has keys: `keys`, `expires` and others."""
-        return {int(name[2:]): {field: int(count) for field, count in urllib.parse.parse_qsl(line, separator=",")}
+        return {int(name[2:]): {field: int(count) if count.isdecimal() else 1  # So an odd field is not 0.
+                                for field, count in urllib.parse.parse_qsl(line, separator=",")}
                 for name, line in self.info("keyspace").items() if name.startswith("db")}
-
-    def milliseconds(self) -> int:
-        seconds, microseconds = self.ask("TIME")
-        return 1000 * int(seconds) + int(microseconds) // 1000

@@ -3,7 +3,7 @@ repeated at another node."""
 import contextlib
 import sys
 import time
-from typing import Any, Callable, TypeVar
+from typing import Any, Callable, Sequence, TypeVar
 
 from .link import Link, Lost, Refused, Stop, Words, as_map, checked
 
@@ -13,6 +13,10 @@ Result = TypeVar("Result")
 def size_of(words: Words) -> int:
     """At least its bytes in a request."""
     return 16 + sum(16 + (len(word) if isinstance(word, bytes) else 48) for word in words)
+
+
+def is_passing(reply: Any) -> bool:
+    return isinstance(reply, Refused) and str(reply).startswith(("TRYAGAIN", "UNKNOWN"))
 
 
 def check_room(error: Exception) -> None:
@@ -66,7 +70,7 @@ class Target:
                     self.selected = self.database
                 return action(self.links[0])
             except (Lost, Refused) as error:
-                if isinstance(error, Refused) and not str(error).startswith(("TRYAGAIN", "UNKNOWN")):
+                if isinstance(error, Refused) and not is_passing(error):
                     check_room(error)
                     raise Stop(f"the store refuses: {error}") from None
                 if deadline is None:
@@ -80,6 +84,15 @@ class Target:
     def ask(self, *words: str | bytes | int) -> Any:
         def send(link: Link) -> Any:
             return link.ask(*words)
+        return self.insist(send)
+
+    def read_all(self, requests: Sequence[Words]) -> list[Any]:
+        """As Link.ask_all(), for requests that can be repeated."""
+        def send(link: Link) -> list[Any]:
+            replies = link.ask_all(requests)
+            for reply in filter(is_passing, replies):
+                raise reply
+            return replies
         return self.insist(send)
 
     def counts(self) -> tuple[int, int]:

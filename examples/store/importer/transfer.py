@@ -3,17 +3,36 @@ import array
 import sys
 from typing import Iterator
 
+from .fingerprint import Fingerprint
 from .link import Refused, Stop, Words, quoted
-from .source import LENGTH, PAGE_BYTES, Key, Source
-from .streams import stream_commands
+from .source import EXPIRING_HASHES, LENGTH, PAGE_BYTES, Key, Reader, Source
+from .streams import stream_commands, unknown_fields
 from .target import Target, check_room, size_of
 
 COMMANDS_MAX = 1000  # Of one transaction.
+UNCHECKED_MAX = 500  # Keys that are read back together.
+CLOCK_DIFFERENCE_MAX = 5000  # In milliseconds.
+KNOWN_COUNTS = {"keys", "expires", "avg_ttl", *EXPIRING_HASHES}
 
 
 def is_too_large(words: Words, limit: int) -> bool:
     """A request has some room beside its largest value."""
     return size_of(words) > limit + (512 << 10) or any(isinstance(word, bytes) and len(word) > limit for word in words)
+
+
+def commands_for(reader: Reader, key: Key) -> Iterator[Words]:
+    return stream_commands(reader, key) if key.type == "stream" else reader.commands(key)
+
+
+def fingerprint_in(reader: Reader, key: Key) -> bytes | None:
+    """None if the key has another type."""
+    fingerprint = Fingerprint()
+    try:
+        for words in commands_for(reader, key):
+            fingerprint.add(words)
+    except Refused:
+        return None
+    return fingerprint.value()
 
 
 class DatabaseCopy:
@@ -24,6 +43,10 @@ class DatabaseCopy:
         self.failed: dict[bytes, Key] = {}
         self.lasting = 0  # Keys without an expiry.
         self.expiries = array.array("q")
+        self.unchecked: list[tuple[Key, bytes]] = []  # With the fingerprints of their values.
+        self.asks_fields = source.may_have_expiring_fields(number)
+        self.expiring_hashes = 0
+        self.stream_fields = set[str]()  # Those that it does not know.
 
     def say(self, text: str) -> None:
         into = "" if self.target.database == self.number else f", into {self.target.database}"
@@ -40,10 +63,20 @@ class DatabaseCopy:
             self.add(key, ("DEL", key.name))
 
     def commands(self, key: Key) -> Iterator[Words]:
-        for words in stream_commands(self.source.link, key) if key.type == "stream" else self.source.commands(key):
+        fingerprint, expiring = Fingerprint(), 0
+        for words in commands_for(self.source, key):
+            fingerprint.add(words)
+            if words[0] == "HSET" and self.asks_fields:
+                expiring += self.source.count_expiring(key, words[2::2])
             if words[0] == "SET" and isinstance(words[2], bytes) and words[2].startswith(b"HYLL"):
                 self.say(f"the key {quoted(key.name)} has its bytes, but the store cannot count a HyperLogLog")
             yield words
+        if expiring:
+            self.expiring_hashes += 1
+            self.say(f"in the hash {quoted(key.name)}, {expiring} fields have lost their expiry, and stay for ever")
+        if key.type == "stream":
+            self.stream_fields |= unknown_fields(self.source, key)
+        self.unchecked.append((key, fingerprint.value()))
         yield LENGTH[key.type], key.name
         # Last, because a key that expired half way would come back without its expiry.
         if key.expiry is not None:
@@ -83,6 +116,20 @@ class DatabaseCopy:
             elif words[0] == LENGTH.get(key.type) and reply != key.length:
                 self.fail(key, f"its length was {key.length}, but that of its copy is {reply}")
 
+    def check_copies(self) -> None:
+        """Reads the latest keys back from the store."""
+        while self.batch:
+            self.send()
+        copies, self.unchecked = [each for each in self.unchecked if each[0].name not in self.failed], []
+        store = Reader(self.target.read_all)
+        store.prefetch([key for key, _ in copies])
+        expiries = store.ask_all([("PEXPIRETIME", key.name) for key, _ in copies])
+        for (key, expected), expiry in zip(copies, expiries):
+            if expiry == (-1 if key.expiry is None else key.expiry) and fingerprint_in(store, key) == expected:
+                continue
+            if key.expiry is None or key.expiry > store.milliseconds():
+                self.fail(key, "its copy differs from it")
+
     def run(self) -> bool:
         """Returns whether the store has all keys."""
         for count, key in enumerate(self.source.keys(self.number), 1):
@@ -91,8 +138,11 @@ class DatabaseCopy:
                 self.lasting += 1
             else:
                 self.expiries.append(key.expiry)
+            if len(self.unchecked) >= UNCHECKED_MAX:
+                self.check_copies()
             if count % 100_000 == 0:
                 print(f"import: database {self.number}: {count} keys so far", file=sys.stderr)
+        self.check_copies()
         while self.batch:
             self.send()
         for key in list(self.failed.values()):  # No part of a key remains.
@@ -117,8 +167,12 @@ class DatabaseCopy:
         if lasting != expected or not alive <= expiring <= len(self.expiries) - len(lost):
             problems.append(f"it should have {expected} keys without an expiry, and {max(alive, 0)} or more with one. "
                             "Does another client write to it?")
-        if found.get("subexpiry"):
-            problems.append(f"left out the expiry times of fields, in {found['subexpiry']} hashes")
+        if hashes := max(self.expiring_hashes, *(found.get(name, 0) for name in EXPIRING_HASHES)):
+            problems.append(f"left out the expiry times of fields, in {hashes} hashes")
+        unknown = [f"{name!r} in INFO keyspace" for name in found.keys() - KNOWN_COUNTS if found[name]]
+        unknown += [f"{name!r} in XINFO STREAM" for name in self.stream_fields]
+        problems += [f"the import does not know {name}, and has not copied what that stands for"
+                     for name in sorted(unknown)]
         for problem in problems:
             self.say(problem)
         return not problems
@@ -138,10 +192,21 @@ def plan(source: Source, target: Target) -> dict[int, int]:
     return {number: number if into is None else into for number in numbers}
 
 
+def check_clocks(source: Source, target: Target) -> None:
+    """Expiry times are copied as they are, so by another clock keys would end early, or at once."""
+    store = Reader(target.read_all)
+    before, at_source, after = store.milliseconds(), source.milliseconds(), store.milliseconds()
+    if (difference := max(before - at_source, at_source - after)) > CLOCK_DIFFERENCE_MAX:
+        raise Stop(f"nothing was copied: the clocks of the source and the store differ by {difference // 1000} s, "
+                   "so keys would expire at wrong times. Synchronise them")
+
+
 def copy_all(source: Source, target: Target, flushes: bool) -> bool:
     """Returns whether the store has everything."""
     databases, missing = plan(source, target), []
     target.ask("EVAL_RO", "return 1", 0)  # Before any change: a store of Synod 0.2 needs its upgrade.
+    if any(counts["expires"] for number, counts in source.link.keyspace().items() if number in databases):
+        check_clocks(source, target)
     for number, into in list(databases.items()):
         if into >= target.database_count:
             missing.append(f"left out database {number}: the store has the databases 0 to {target.database_count - 1}")
@@ -150,7 +215,7 @@ def copy_all(source: Source, target: Target, flushes: bool) -> bool:
         target.database = into
         if not flushes and (count := target.ask("DBSIZE")):
             raise Stop(f"nothing was copied: database {into} of the store has {count} keys. --flush removes them")
-    missing += [f"left out the library {quoted(name)}: the store has no functions" for name in source.libraries()]
+    missing += source.left_out()
 
     if not databases and not missing:
         print("The source has no keys.")

@@ -64,9 +64,9 @@ class Servers:
         file.write_text(f"sentinel monitor mymaster 127.0.0.1 {master.port} 1\n")
         return self.start_other([file, "--sentinel"], "+monitor master")
 
-    def start_other(self, options, ready):
+    def start_other(self, options, ready, program=None):
         # Debian's redis-server is a link to this program of redis-tools, which installs no service.
-        program = shutil.which("redis-server") or shutil.which("redis-check-rdb")
+        program = program or shutil.which("redis-server") or shutil.which("redis-check-rdb")
         [port] = free_ports(1)
         command = ["redis-server", *options, "--bind", "127.0.0.1", "--port", port, "--dir", self.folder]
         self.others.append(Server(command, port, self.folder / f"{port}.log", ready, program))

@@ -3,6 +3,8 @@ import contextlib
 import gzip
 import os
 import pathlib
+import re
+import shutil
 import socket
 import subprocess
 import threading
@@ -66,10 +68,10 @@ def fill(server, *commands):
 
 class Relay:
     """Passes connections on to a node. It calls `spoil` for each reply to EXEC, and sends the result instead, unless
-    that is None. Then it closes the connection."""
+    that is None. Then it closes the connection. All other lines from the node pass through `rewrite`."""
 
-    def __init__(self, node, spoil):
-        self.node, self.spoil = node, spoil
+    def __init__(self, node, spoil, rewrite=bytes):
+        self.node, self.spoil, self.rewrite = node, spoil, rewrite
         [self.port] = free_ports(1)
         self.listener = socket.create_server(("127.0.0.1", self.port))
         threading.Thread(target=self.accept, daemon=True).start()
@@ -93,7 +95,7 @@ class Relay:
                     if previous == b"+QUEUED\r\n" != line and (instead := self.spoil()) is not None:
                         client.sendall(instead)
                         return client.shutdown(socket.SHUT_RDWR)
-                    client.sendall(previous := line)
+                    client.sendall(self.rewrite(previous := line))
 
     @staticmethod
     def forward(client, node):
@@ -209,14 +211,47 @@ class Refusals(ImportCase):
         self.run_import(0, url(self.redis, 17), url(node, 3))
         self.assertEqual(contents(node)[3, b"far"], ("1", -1))
 
+    @unittest.skipUnless(shutil.which("valkey-server"), "it needs valkey-server 9 in the PATH")
+    def test_names_the_fields_that_lose_their_expiry(self):
+        node, = self.servers.found_cluster(1)
+        valkey = self.servers.start_other(["--save", ""], "Ready to accept", shutil.which("valkey-server"))
+        fill(valkey, "HSET leases short 1 long 2", "HSET plain a 1", "XADD s 1 a b", "ZADD z 0.1 a -0 b")
+        self.run_import(0, url(valkey), url(node))
+        fill(valkey, "HEXPIRE leases 3600 FIELDS 1 short")
+        output = self.run_import(1, url(valkey), url(node), "--flush")
+        self.assertIn("in the hash 'leases', 1 fields have lost their expiry", output)
+        self.assertNotIn("plain", output)
+
+    def test_names_the_counts_of_a_newer_server(self):
+        node, = self.servers.found_cluster(1)
+        fill(self.redis, "HSET h a 1")
+        for field, status, complaint in [(b"novelty=0", 0, "is complete"), (b"novelty=1", 1, "not know 'novelty'"),
+                                         (b"subexpiry=1", 1, "expiry times of fields")]:
+            def rewrite(line):  # The reply keeps its length.
+                return line.replace(b"avg_ttl=0", field).replace(b"# Keyspace", b"#" * (19 - len(field)))
+            relay = self.enterContext(contextlib.closing(Relay(self.redis, lambda: None, rewrite)))
+            self.assertIn(complaint, self.run_import(status, url(relay), url(node), "--flush"))
+
+    def test_refuses_a_source_whose_clock_would_end_its_keys_early(self):
+        node, = self.servers.found_cluster(1)
+        fill(self.redis, "SET session 1 EX 600")
+
+        def an_hour_earlier(line):
+            return b"%d\r\n" % (int(line) - 3600) if re.fullmatch(rb"\d{10}\r\n", line) else line
+        relay = self.enterContext(contextlib.closing(Relay(self.redis, lambda: None, an_hour_earlier)))
+        self.assertRegex(self.run_import(2, url(relay), url(node)), r"differ by 3[56]\d\d s")
+
     def test_notices_other_writers_and_a_full_store(self):
         node, = self.servers.found_cluster(1, "--max-memory", 2)
         self.redis("SET", "k", 1)
         for server, words, complaint in [(self.redis, ["SET", "k", 2], "source was written to"),
                                          (self.redis, ["SET", "new", 1], "source has 2 keys"),
-                                         (node, ["DEL", "k"], "should have 2 keys")]:
+                                         (node, ["DEL", "k"], "key 'k': its copy differs"),
+                                         (node, ["SET", "k", 3], "key 'k': its copy differs"),
+                                         (node, ["EXPIRE", "k", 999], "key 'k': its copy differs"),
+                                         (node, ["SET", "third", 1], "should have 2 keys")]:
             node("FLUSHALL")
-            relay = self.relay(node, lambda: server(*words) and None)
+            relay = self.relay(node, lambda: [server(*words), None][-1])
             self.assertIn(complaint, self.run_import(1, url(self.redis), url(relay)))
         fill(self.redis, *(f"SETRANGE {n} 1000000 x" for n in range(5)))
         self.assertIn("--max-memory", self.run_import(2, url(self.redis), url(node), "--flush"))
@@ -238,6 +273,12 @@ class Refusals(ImportCase):
                                  ([source, url(node, "x")], "a number"),
                                  ([url(self.redis, 7), url(node, 0)], "no keys in database 7"),
                                  ([source, f"127.0.0.1:{node.port}"], "HOST:PORT"),
+                                 ([source, url(node, "1?db=2")], "the database twice"),
+                                 ([source, url(node, "?db=")], "has no value"),
+                                 ([source, url(node, "#1")], "%23"),
+                                 ([source, url(node, "?ssl_check_hostname=flase")], "true or false"),
+                                 (["unix://run/redis.sock", url(node)], "its whole path"),
+                                 ([source, url(node), "--f"], "unrecognized"),
                                  ([source, f"redis://127.0.0.1:{free_ports(1)[0]}"], "refused")]:
             self.assertIn(complaint, self.run_import(2, *words, "--flush"))
         self.assertEqual(node("KEYS", "*"), ["mine"])
