@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(store LANGUAGES CXX)
 
-set(parts config tls monitor delegation ensure_leadership master_leases membership)
+set(parts config tls monitor delegation ensure_leadership master_leases membership verification)
 if(PROJECT_IS_TOP_LEVEL)
   if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES AND NOT CMAKE_CXX_FLAGS MATCHES "(^| )-O")
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo, Debug, MinSizeRel or None" FORCE)
@@ -72,7 +72,7 @@ target_compile_options(store_state PRIVATE -ffp-contract=off)
 store_compile_options(store_state)
 
 # The conversations with clients, without I/O.
-file(GLOB sources CONFIGURE_DEPENDS server/*.cpp server/jobs/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS server/*.cpp server/jobs/*.cpp server/peers/*.cpp)
 add_library(store_server STATIC ${sources})
 target_link_libraries(store_server PUBLIC store_state)
 store_compile_options(store_server)
@@ -82,7 +82,7 @@ if(NOT PROJECT_IS_TOP_LEVEL AND NOT SYNOD_EXAMPLES)
 endif()
 file(GLOB sources CONFIGURE_DEPENDS node/*.cpp)
 add_executable(synod-store main.cpp ${sources})
-target_link_libraries(synod-store PRIVATE store_server synod::config)
+target_link_libraries(synod-store PRIVATE store_server synod::config synod::verification)
 store_compile_options(synod-store)
 
 # Synod's build adds this folder later, with the flags of its own tests.

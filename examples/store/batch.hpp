@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "store/keys/keyspace.hpp"
+#include "store/limits.hpp"
 #include "store/presence/reports.hpp"
 #include "store/resp/reply.hpp"
 
@@ -55,6 +56,13 @@ struct Sweep {
   void serialize(auto& archive) { archive(time, corrects_time); }
 };
 
+// Changes the settings that all nodes must share. It needs version 2.
+struct Configure {
+  std::uint64_t script_milliseconds = kScriptMilliseconds;
+
+  void serialize(auto& archive) { archive(script_milliseconds); }
+};
+
 // A waiter takes elements out of these types. It only reads a stream.
 [[nodiscard]] inline bool is_popped(Type type) {
   return type == Type::kList || type == Type::kSortedSet;
@@ -83,6 +91,7 @@ enum class Stop : std::uint8_t {
   kPostponed,   // The node has no room for replies at the moment, and ran nothing.
   kCut,         // The batch ran, but the node had no room for its replies.
   kLost,        // The state does not know the ticket, and ran nothing.
+  kDeferred,    // At a script that must wait for `wait.milliseconds`: see ScriptLimit.
 };
 
 inline constexpr std::uint64_t kNoGap = UINT64_MAX;  // The state has answered the request itself.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 
 #include <synod/version.hpp>
 
@@ -21,6 +22,10 @@ inline constexpr std::size_t kReserveBytes = 256u << 20;
 inline constexpr std::size_t kPatternBytesMax = 1024;
 inline constexpr std::size_t kRandomPicksMax = 1'000'000;
 inline constexpr std::size_t kWatchesMax = 16'384;
+// The default and the highest value of script-work-limit. The first lets BullMQ remove 200,000
+// jobs. The default of --leader-timeout depends on the first.
+inline constexpr std::uint64_t kScriptMilliseconds = 2000;
+inline constexpr std::uint64_t kScriptMillisecondsMax = 9000;
 
 // For a string that commands such as APPEND build.
 [[nodiscard]] constexpr std::size_t string_bytes_max(synod::StateVersion version) {

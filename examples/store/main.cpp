@@ -17,9 +17,10 @@ class Front {
   Front(synod::Node<Store>& node, const Options& options, std::shared_ptr<synod::Tls> tls)
       : local_(node.local()),
         clock_(node.decorate<AgreedClock>()),
-        backend_(node, clock_, options),
+        courier_(node.decorate<Courier>()),
+        backend_(node, clock_, courier_, options),
         server_(backend_, options.settings),
-        upkeep_(node, clock_, backend_, server_, options),
+        upkeep_(node, clock_, courier_, backend_, server_, options),
         port_(node.get_executor(), server_, std::move(tls), backend_.admin()),
         gentle_stop_(node.get_executor(), server_, port_, options.timeout / 3) {
     local_.listener = &server_;
@@ -27,8 +28,9 @@ class Front {
   ~Front() { local_.listener = nullptr; }
 
   absl::StatusOr<std::string> open(const std::string& address) {
-    upkeep_.start();
-    return port_.open(address);
+    absl::StatusOr<std::string> opened = port_.open(address);
+    if (opened.ok()) upkeep_.start(*opened);
+    return opened;
   }
   void set_accounts(Accounts accounts) { server_.set_accounts(std::move(accounts)); }
   void stop() {
@@ -50,6 +52,7 @@ class Front {
  private:
   Store::Local& local_;
   AgreedClock& clock_;
+  Courier& courier_;
   NodeBackend backend_;
   Server server_;
   Upkeep upkeep_;

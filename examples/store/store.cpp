@@ -3,6 +3,7 @@
 #include <synod/origin.hpp>
 
 #include "store/commands/run_batch.hpp"
+#include "store/scripts/interpreter.hpp"
 
 namespace store {
 namespace {
@@ -35,7 +36,19 @@ std::vector<Ticket> tickets_of(ProcessId process, const std::vector<std::uint64_
 
 synod::StateVersion Store::version_of(const Entry& entry) {
   if (const Batch* batch = std::get_if<Batch>(&entry)) return newest_version_in(*batch);
+  if (std::holds_alternative<Configure>(entry)) return 2;
   return std::holds_alternative<Sweep>(entry) ? 0 : 1;
+}
+
+void Store::upgrade(synod::StateVersion to) {
+  version_ = to;
+  if (to != 2) return;
+  // Version 1 has left a key for each script that ever exceeded a limit.
+  std::vector<std::string> marks;
+  for (const Record& record : keys_[kScriptDatabase].records()) {
+    if (record.name().size() != scripts::kShaBytes) marks.emplace_back(record.name());
+  }
+  for (const std::string& key : marks) keys_[kScriptDatabase].erase(Name(key));
 }
 
 Answer Store::apply(const Context& context, const Entry& entry, Local& local) {
@@ -48,8 +61,9 @@ Answer Store::run(const Batch& batch, Local& local, const Context& context) {
   time_ = std::max(time_, batch.time);
   erase_expired(batch.requests.size() / 8);  // More keys than the batch can add.
   Usher usher(keys_, time_, presence_, listener_of(local));
-  Answer answer = run_batch(batch, {usher.database(), presence_.audience, &usher, context.version,
-                                    synod::mix(context.round.value()) ^ time_});
+  Answer answer =
+      run_batch(batch, {usher.database(), presence_.audience, &usher, context.version,
+                        synod::mix(context.round.value()) ^ time_, settings_.script_milliseconds});
   local.work += usher.database().work().done;
   if (batch.sender == local.node) fit_into(local.reply_room, answer);
   return answer;
@@ -100,6 +114,11 @@ Answer Store::run(const Part& part, Local& /*local*/, const Context& /*context*/
   return {.stop = presence_.add(part) ? Stop::kDone : Stop::kLost};
 }
 
+Answer Store::run(const Configure& settings, Local& /*local*/, const Context& /*context*/) {
+  settings_.script_milliseconds = std::min(settings.script_milliseconds, kScriptMillisecondsMax);
+  return {};
+}
+
 void Store::erase_expired(std::size_t count_max) {
   for (Keyspace& each : keys_) each.erase_expired(time_, count_max);
 }
@@ -107,13 +126,20 @@ void Store::erase_expired(std::size_t count_max) {
 Answer Store::read(const Batch& batch, bool is_stale, std::uint64_t seed) const {
   const Time now = std::max(time_, batch.time);
   Database database(keys_, is_stale ? now : time_, now);
-  return run_batch(batch, {database, presence_.audience, nullptr, version_, seed});
+  return run_batch(batch, {database, presence_.audience, nullptr, version_, seed,
+                           settings_.script_milliseconds});
 }
 
 std::optional<Type> Store::type_of(std::size_t database, Text key) const {
   const Record* record = keys_[database].find(Name(key));
   return record != nullptr && !record->is_expired(time_) ? std::optional(record->type())
                                                          : std::nullopt;
+}
+
+std::uint64_t Store::digest() const {
+  Digest all = mixed(time_, version_, settings_.script_milliseconds, presence_.digest());
+  for (const Keyspace& each : keys_) all = mixed(all, each.digest());
+  return all;
 }
 
 std::function<std::optional<Piece>()> Store::freeze(std::size_t piece_bytes) {
@@ -129,7 +155,10 @@ void Store::on_loaded(Local& local) const {
 
 void Store::show_to(Local& local) const {
   local.time = time_;
-  local.totals = {.weight = keys_[kScriptDatabase].weight()};
+  const KeyTotals of_scripts = keys_[kScriptDatabase].totals();
+  local.totals = {.weight = of_scripts.weight};
+  local.scripts = of_scripts.keys - of_scripts.expiring;  // The others are those of ScriptLimit.
+  local.script_milliseconds = settings_.script_milliseconds;
   for (std::size_t number = 0; number < kDatabaseCount; ++number) {
     local.databases[number] = keys_[number].totals();
     local.totals.add(local.databases[number]);

@@ -22,12 +22,13 @@ namespace store {
 
 class Store {
  public:
-  using Entry = std::variant<Batch, Sweep, BatchV1, Report, Forget, Claim, Part>;
+  using Entry = std::variant<Batch, Sweep, BatchV1, Report, Forget, Claim, Part, Configure>;
   using Outcome = Answer;
-  // See docs/how-to/change-state.md. Version 0 is the store of Synod 0.2.
-  static constexpr synod::StateVersion kVersion = 1;
+  // See docs/how-to/change-state.md. Version 0 is the store of Synod 0.2. From version 2 on, a
+  // script that reaches a limit is undone.
+  static constexpr synod::StateVersion kVersion = 2;
   [[nodiscard]] static synod::StateVersion version_of(const Entry& entry);
-  void upgrade(synod::StateVersion to) { version_ = to; }
+  void upgrade(synod::StateVersion to);
 
   // Belongs to the node, and is not replicated.
   struct Local {
@@ -39,6 +40,8 @@ class Store {
     std::uint64_t node = 0;
     std::int64_t reply_room = INT64_MAX;
     std::array<KeyTotals, kDatabaseCount> databases = {};
+    std::uint64_t scripts = 0;
+    std::uint64_t script_milliseconds = kScriptMilliseconds;  // From version 2 on.
   };
 
   Answer apply(const synod::ApplyContext& context, const Entry& entry, Local& local);
@@ -49,6 +52,8 @@ class Store {
     return keys_[database].has_changed(watch, time_);
   }
   [[nodiscard]] const Presence& presence() const { return presence_; }
+  // For the decoration verification. Each write updates it, so it reads no key.
+  [[nodiscard]] std::uint64_t digest() const;
 
   // With this, operators can change the members.
   auto components() { return std::tie(members_); }
@@ -62,6 +67,7 @@ class Store {
     if (synod::snapshot_version(archive) == 0) return;
     for (Keyspace& each : std::span(keys_).subspan(1)) archive(each);
     archive(version_, presence_);
+    if (synod::snapshot_version(archive) >= 2) archive(settings_);
   }
   void on_loaded(Local& local) const;
 
@@ -74,6 +80,7 @@ class Store {
   Answer run(const Forget& forget, Local& local, const Context& context);
   Answer run(const Claim& claim, Local& local, const Context& context);
   Answer run(const Part& part, Local& local, const Context& context);
+  Answer run(const Configure& settings, Local& local, const Context& context);
   void erase_expired(std::size_t count_max);
   void show_to(Local& local) const;
 
@@ -81,6 +88,7 @@ class Store {
   Time time_ = 0;  // The highest time of any entry so far, unless a Sweep has set it back.
   synod::Membership members_;
   Presence presence_;
+  Configure settings_;
   synod::StateVersion version_ = 0;  // For reads.
   std::size_t restored_database_ = 0;
 };

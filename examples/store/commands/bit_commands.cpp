@@ -36,9 +36,12 @@ void getbit(Call& call) {
 void setbit(Call& call) {
   const std::size_t at = to_bit_offset(call, call[2]);
   require(call[3] == "0" || call[3] == "1", "ERR bit is not an integer or out of range");
-  const auto bits = call.database.edit<std::string>(call[1]);
+  auto bits = call.database.edit<std::string>(call[1]);
   call.reply.integer(bit_at(*bits, at));
-  if (put_bit(*bits, at, call[3] == "1")) bits.commit();
+  bool has_changed = false;
+  bits.alter(at / 8, at / 8 + 1,
+             [&](std::string& all) { has_changed = put_bit(all, at, call[3] == "1"); });
+  if (has_changed) bits.commit();
 }
 
 Range bit_range(Text bits, std::int64_t first, std::int64_t last, bool counts_bits) {
@@ -107,7 +110,7 @@ void bitop(Call& call) {
   require(name == "and" || name == "or" || name == "xor" || name == "not", kSyntaxError);
   require(name != "not" || call.left() == 1,
           "ERR BITOP NOT must be called with a single source key.");
-  const auto result = call.database.replace<std::string>(target);
+  auto result = call.database.replace<std::string>(target);
   std::size_t longest = 0;
   for (const Text key : call.rest())
     longest = std::max(longest, call.database.string(key).value_or("").size());
@@ -144,6 +147,13 @@ struct BitField {
     Wide value = 0;
     for (int i = 0; i < width; ++i) value = 2 * value + bit_at(bits, offset + i);
     return wrapped(value);
+  }
+  // Returns whether the string has changed.
+  bool write(std::string& bits, std::int64_t value) const {
+    bool has_changed = false;
+    for (int i = 0; i < width; ++i)
+      has_changed |= put_bit(bits, offset + i, value >> (width - 1 - i) & 1);
+    return has_changed;
   }
   // Nothing if it overflows, and should fail.
   std::optional<std::int64_t> next_value(std::int64_t old) const {
@@ -194,16 +204,15 @@ void bitfield(Call& call) {
     return;
   }
   require(kMayWrite, "ERR BITFIELD_RO only supports the GET subcommand");
-  const auto bits = call.database.edit<std::string>(key);
+  auto bits = call.database.edit<std::string>(key);
   bool has_changed = false;
   for (const BitField& field : fields) {
     const std::int64_t old = field.read(*bits);
     const std::optional<std::int64_t> next = field.next_value(old);
     next.has_value() ? call.reply.integer(field.action == "set" ? old : *next) : call.reply.null();
-    for (int i = 0; field.writes() && i < field.width; ++i) {
-      has_changed |=
-          put_bit(*bits, field.offset + i, next.value_or(old) >> (field.width - 1 - i) & 1);
-    }
+    if (!field.writes()) continue;
+    bits.alter(field.offset / 8, (field.offset + field.width + 7) / 8,
+               [&](std::string& all) { has_changed |= field.write(all, next.value_or(old)); });
   }
   if (has_changed) bits.commit();
 }

@@ -9,7 +9,7 @@
 #include <synod/version.hpp>
 
 #include "store/batch.hpp"
-#include "store/keys/database.hpp"
+#include "store/keys/edit.hpp"
 #include "store/presence/presence.hpp"
 #include "store/resp/arguments.hpp"
 
@@ -30,8 +30,9 @@ struct Call : Arguments {
   bool is_nested = false;                         // A script has called it.
   bool is_in_transaction = batch.is_transaction;  // A pipeline may hold transactions too.
   const Audience* audience = nullptr;
-  Taken* taken = nullptr;         // If set, a blocking command notes here what it pops.
-  std::optional<Text> turn = {};  // While the state serves a waiter: the key that has changed.
+  Taken* taken = nullptr;             // If set, a blocking command notes here what it pops.
+  std::optional<Text> turn = {};      // While the state serves a waiter: the key that has changed.
+  std::uint64_t script_work_max = 0;  // From version 2 on.
 
   // Whether a blocking command waits if it finds nothing.
   [[nodiscard]] bool may_wait() const { return !is_in_transaction && !is_nested; }

@@ -31,11 +31,11 @@ void hgetall(Call& call) {
 template <bool kCounts>
 void hset(Call& call) {
   call.check_arity(call.left() % 2 == 1);
-  const auto hash = call.database.edit<Hash>(call.next());
+  auto hash = call.database.edit<Hash>(call.next());
   std::size_t added = 0;
   while (call.left() > 0) {
     const Words pair = call.next(2);
-    added += hash->put(pair[0], pair[1]);
+    added += hash.put(pair[0], pair[1]);
   }
   hash.commit();
   kCounts ? call.reply.integer(added) : call.reply.ok();
@@ -48,10 +48,10 @@ void hsetnx(Call& call) {
 
 void hincrby(Call& call) {
   const std::int64_t step = to_integer(call[3]);
-  const auto hash = call.database.edit<Hash>(call[1]);
+  auto hash = call.database.edit<Hash>(call[1]);
   const Text old = call.database.field(call[1], call[2]).value_or("0");
   const std::int64_t sum = integer_sum(to_integer(old, "ERR hash value is not an integer"), step);
-  hash->put(call[2], std::to_string(sum));
+  hash.put(call[2], std::to_string(sum));
   hash.commit();
   call.reply.integer(sum);
 }
@@ -59,10 +59,10 @@ void hincrby(Call& call) {
 void hincrbyfloat(Call& call) {
   const double step = to_float(call[3]);
   require(std::isfinite(step), "ERR value is NaN or Infinity");
-  const auto hash = call.database.edit<Hash>(call[1]);
+  auto hash = call.database.edit<Hash>(call[1]);
   const Text old = call.database.field(call[1], call[2]).value_or("0");
   const std::string sum = decimal_sum(to_float(old, "ERR hash value is not a float"), step);
-  hash->put(call[2], sum);
+  hash.put(call[2], sum);
   hash.commit();
   call.reply.string(sum);
 }

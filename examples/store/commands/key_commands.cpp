@@ -148,7 +148,14 @@ void watch_keys(Call& call) {
 template <bool kIsSharded>
 void publish(Call& call) {
   check_channel(call[1]);
-  call.listener->on_published(call[1], call[2], kIsSharded);
+  if (Undo* undo = call.database.undo()) {
+    auto send = [to = call.listener, channel = std::string(call[1]), text = std::string(call[2])] {
+      to->on_published(channel, text, kIsSharded);
+    };
+    undo->on(Fate::kKept, call[1].size() + call[2].size(), std::move(send));
+  } else {
+    call.listener->on_published(call[1], call[2], kIsSharded);
+  }
   if (call.version == 0) return;  // Its node counts its own subscribers.
   std::uint64_t count = call.audience->count(kIsSharded ? kShardChannel : kChannel, call[1]);
   if (kIsSharded) return call.reply.integer(count);

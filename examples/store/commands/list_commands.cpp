@@ -6,15 +6,19 @@ namespace {
 
 constexpr bool kLeft = true, kRight = false;
 
-void push_to(List& list, bool is_left, Text element) {
-  list.insert(is_left ? 0 : list.size(), element);
+constexpr std::size_t kShortElementBytes = 128;
+
+void push_to(Edit<List>& list, bool is_left, Text element) {
+  list.insert(is_left ? 0 : list->size(), element);
 }
-std::string pop_from(List& list, bool is_left) { return list.take(is_left ? 0 : list.size() - 1); }
+std::string pop_from(Edit<List>& list, bool is_left) {
+  return list.take(is_left ? 0 : list->size() - 1);
+}
 
 template <bool kSide>
 void push(Call& call) {
-  const auto list = call.database.edit<List>(call.next());
-  for (const Text element : call.rest()) push_to(*list, kSide, element);
+  auto list = call.database.edit<List>(call.next());
+  for (const Text element : call.rest()) push_to(list, kSide, element);
   store_result(call, list);
 }
 
@@ -25,11 +29,11 @@ void pushx(Call& call) {
 
 // With a count, the reply is an array.
 void pop_elements(Call& call, Text key, bool is_left, std::optional<std::size_t> count) {
-  const auto list = call.database.edit<List>(key);
+  auto list = call.database.edit<List>(key);
   if (list->size() == 0) return count.has_value() ? call.reply.null_array() : call.reply.null();
   const std::size_t popped = std::min(count.value_or(1), list->size());
   if (count.has_value()) call.reply.array(popped);
-  for (std::size_t i = 0; i < popped; ++i) call.reply.string(pop_from(*list, is_left));
+  for (std::size_t i = 0; i < popped; ++i) call.reply.string(pop_from(list, is_left));
   if (popped > 0) list.commit();
 }
 
@@ -70,14 +74,21 @@ void lmove(Call& call) {
         .keys = {&from, 1}, .is_front = from_left, .timeout = to_timeout(call, call.next())};
     if (call.may_wait() && !key_to_pop(call, pop, Type::kList).has_value()) return;
   }
-  const auto source = call.database.edit<List>(from);
+  auto source = call.database.edit<List>(from);
   if (source->size() == 0) return call.reply.null();
-  const auto target = from == to ? source : call.database.edit<List>(to);
-  const std::string element = pop_from(*source, from_left);
-  push_to(*target, to_left, element);
-  source.commit();
-  target.commit();
-  call.reply.string(element);
+  const auto move_to = [&](Edit<List>& target) {
+    const std::string element = pop_from(source, from_left);
+    push_to(target, to_left, element);
+    source.commit();
+    target.commit();
+    call.reply.string(element);
+  };
+  if (from == to) {
+    move_to(source);
+  } else {
+    auto target = call.database.edit<List>(to);
+    move_to(target);
+  }
   if (call.taken == nullptr || call.taken->elements.empty()) return;
   call.taken->is_moved = true;
   call.taken->target = to;
@@ -97,14 +108,20 @@ void lindex(Call& call) {
 }
 
 void lset(Call& call) {
-  const auto list = call.database.edit<List>(call[1]);
+  auto list = call.database.edit<List>(call[1]);
   require(list->size() > 0, kNoSuchKey);
   const auto index = index_in(*list, call[2]);
   require(index.has_value(), "ERR index out of range");
-  call.database.work().spend(list->bytes() / 128 +
-                             list->size() / 16);  // For renumbering the chunks.
-  list->take(*index);
-  list->insert(*index, call[3]);
+  // Queues mark each job that they remove from a list in this way.
+  const std::size_t old_size = (*list)[*index].size();
+  if (call.version >= 2 && call[3].size() <= old_size && old_size <= kShortElementBytes) {
+    call.database.work().spend(kStep);
+    list.overwrite(*index, call[3]);
+  } else {
+    call.database.work().spend(list->bytes() / 128 + list->size() / 16);  // To renumber the chunks.
+    list.take(*index);
+    list.insert(*index, call[3]);
+  }
   list.commit();
   call.reply.ok();
 }
@@ -119,13 +136,14 @@ void lrange(Call& call) {
 
 void ltrim(Call& call) {
   const std::int64_t first = to_integer(call[2]), last = to_integer(call[3]);
-  const auto list = call.database.edit<List>(call[1]);
+  auto list = call.database.edit<List>(call[1]);
   const Range kept = index_range(first, last, list->size());
   call.database.work().spend((list->size() - kept.size()) * kStep / 4);
-  while (list->size() > kept.end) pop_from(*list, kRight);
-  while (list->size() > kept.size()) pop_from(*list, kLeft);
-  list.commit();
   call.reply.ok();
+  if (kept.size() == 0) return void(call.database.erase(call[1]));
+  while (list->size() > kept.end) pop_from(list, kRight);
+  while (list->size() > kept.size()) pop_from(list, kLeft);
+  list.commit();
 }
 
 // The indexes of the first `count` copies among the first `steps` elements. 0 means all.
@@ -144,22 +162,22 @@ std::vector<std::size_t> positions_of(Call& call, const List& list, Text element
 void linsert(Call& call) {
   const Text key = call.next();
   const bool is_after = call.either("after", "before");
-  const auto list = call.database.edit<List>(key);
+  auto list = call.database.edit<List>(key);
   const std::vector<std::size_t> pivot = positions_of(call, *list, call[3], kLeft, 1);
   if (pivot.empty()) return call.reply.integer(list->size() == 0 ? 0 : -1);
-  list->insert(pivot[0] + is_after, call[4]);
+  list.insert(pivot[0] + is_after, call[4]);
   store_result(call, list);
 }
 
 void lrem(Call& call) {
   const std::int64_t count = std::max(to_integer(call[2]), -INT64_MAX);
-  const auto list = call.database.edit<List>(call[1]);
+  auto list = call.database.edit<List>(call[1]);
   const std::vector<std::size_t> found =
       positions_of(call, *list, call[3], count >= 0, std::abs(count));
   call.reply.integer(found.size());
   if (found.size() > List::kChunkElementsMax)
     call.database.work().spend(list->bytes() + list->size() * kStep / 2);
-  list->remove(found);
+  list.remove(found);
   if (!found.empty()) list.commit();
 }
 

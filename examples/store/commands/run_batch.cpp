@@ -46,7 +46,8 @@ class BatchRun {
       if (answer_.stop == Stop::kWaits)
         begin_wait(*command, before.substr(0, before.size() - rest.size()));
       if (stage_.usher != nullptr) stage_.usher->serve();
-      if (answer_.stop == Stop::kNeedsRead) answer_.replies.resize(step_begin_);
+      if (answer_.stop == Stop::kNeedsRead || answer_.stop == Stop::kDeferred)
+        answer_.replies.resize(step_begin_);
       if (answer_.stop != Stop::kDone) return;
       answer_.count += count;
       answer_.consumed = batch_.requests.size() - rest.size();
@@ -192,6 +193,7 @@ class BatchRun {
               false,
               is_in_transaction,
               &stage_.audience};
+    call.script_work_max = stage_.script_milliseconds * kMillisecondOfWork;
     Taken taken;
     if (!is_in_transaction && has_ticket() && stage_.usher->has_room()) call.taken = &taken;
     std::optional<Error> error;

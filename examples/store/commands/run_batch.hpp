@@ -12,6 +12,7 @@ struct Stage {
   Usher* usher;  // Null in a read.
   synod::StateVersion version;
   std::uint64_t seed;
+  std::uint64_t script_milliseconds;
 };
 
 // Throws std::runtime_error for a batch that this program cannot have made. The node then drops its

@@ -82,7 +82,7 @@ Formula formula_of(Database& database, Operation operation, Words keys, bool all
 
 template <Operation kOperation, bool kStores>
 void combine_sets(Call& call) {
-  const auto result = call.database.replace<Set>(kStores ? call.next() : "");
+  auto result = call.database.replace<Set>(kStores ? call.next() : "");
   formula_of(call.database, kOperation, call.rest(), false).evaluate([&](Text member, double) {
     result->put(member);
     return true;
@@ -111,7 +111,7 @@ void take_formula_option(Call& call, Formula& formula) {
 
 template <Operation kOperation, bool kStores>
 void combine_sorted(Call& call) {
-  const auto result = call.database.replace<SortedSet>(kStores ? call.next() : "");
+  auto result = call.database.replace<SortedSet>(kStores ? call.next() : "");
   Formula formula = take_sorted_operands(call, kOperation);
   bool with_scores = false;
   while (call.left() > 0) {

@@ -5,9 +5,9 @@ namespace store {
 namespace {
 
 void sadd(Call& call) {
-  const auto members = call.database.edit<Set>(call.next());
+  auto members = call.database.edit<Set>(call.next());
   std::size_t added = 0;
-  for (const Text member : call.rest()) added += members->put(member);
+  for (const Text member : call.rest()) added += members.put(member);
   if (added > 0) members.commit();
   call.reply.integer(added);
 }
@@ -21,13 +21,13 @@ void smismember(Call& call) {
 }
 
 void smove(Call& call) {
-  const auto source = call.database.edit<Set>(call[1]);
+  auto source = call.database.edit<Set>(call[1]);
   const bool is_member = source->contains(call[3]);
   call.reply.integer(is_member);
   if (source->size() == 0 || call[1] == call[2]) return;
-  const auto target = call.database.edit<Set>(call[2]);
-  if (source->erase(call[3])) source.commit();
-  if (is_member && target->put(call[3])) target.commit();
+  auto target = call.database.edit<Set>(call[2]);
+  if (source.erase(call[3])) source.commit();
+  if (is_member && target.put(call[3])) target.commit();
 }
 
 void spop(Call& call) {
@@ -35,7 +35,7 @@ void spop(Call& call) {
   require(call.left() <= 1, kSyntaxError);
   const bool has_count = call.left() == 1;
   const std::int64_t count = has_count ? call.at_least(0, kNotPositive) : 1;
-  const auto members = call.database.edit<Set>(key);
+  auto members = call.database.edit<Set>(key);
   std::vector<std::string> popped;
   for (const auto& member : draw_elements(members->elements(), count, call)) {
     popped.emplace_back(member->name());
@@ -43,7 +43,7 @@ void spop(Call& call) {
   if (has_count) call.reply.set(popped.size());
   if (!has_count && popped.empty()) call.reply.null();
   for (const std::string& member : popped) {
-    members->erase(member);
+    members.erase(member);
     call.reply.string(member);
   }
   if (!popped.empty()) members.commit();

@@ -82,16 +82,16 @@ void count_elements(Call& call) {
 
 template <class T>
 void erase_elements(Call& call) {
-  const Edit<T> collection = call.database.edit<T>(call.next());
+  auto collection = call.database.edit<T>(call.next());
   std::size_t erased = 0;
-  for (const Text name : call.rest()) erased += collection->erase(name);
+  for (const Text name : call.rest()) erased += collection.erase(name);
   if (erased > 0) collection.commit();
   call.reply.integer(erased);
 }
 
 // Replies with the size of a result, and stores it.
 template <class T>
-void store_result(Call& call, const Edit<T>& result) {
+void store_result(Call& call, const BasicEdit<T>& result) {
   call.reply.integer(result->size());
   result.commit();
 }

@@ -100,7 +100,7 @@ void sort_key(Call& call) {
   Words chosen = Words(all).subspan(std::min<std::size_t>(options.offset, all.size()));
   chosen = chosen.first(std::min<std::size_t>(options.count, chosen.size()));
 
-  const auto list = call.database.replace<List>(options.target.value_or(""));
+  auto list = call.database.replace<List>(options.target.value_or(""));
   if (!options.target.has_value()) call.reply.array(chosen.size() * options.gets.size());
   std::size_t bytes = 0;
   for (const Text element : chosen) {

@@ -86,7 +86,7 @@ void query_range(Call& call, RangeQuery query) {
   const Range range = query.limited(ranks(sorted));
   if (!query.stores)
     return reply_ranks(call.reply, sorted, range, query.is_reversed, query.with_scores);
-  const auto result = call.database.replace<SortedSet>(target);
+  auto result = call.database.replace<SortedSet>(target);
   for (auto at = sorted.at_rank(range.begin); result->size() < range.size(); ++at) {
     call.database.work().spend(3 * (kStep + at->second.size()));
     result->put(at->second, at->first);
@@ -111,10 +111,10 @@ void zcount(Call& call) {
 template <By kBy>
 void zremrange(Call& call) {
   const Ranks ranks = ranks_between(call, kBy, call[2], call[3]);
-  const auto sorted = call.database.edit<SortedSet>(call[1]);
+  auto sorted = call.database.edit<SortedSet>(call[1]);
   const Range range = ranks(*sorted);
   call.database.work().spend(2 * kStep * range.size());
-  for (std::size_t i = 0; i < range.size(); ++i) sorted->take(range.begin);
+  for (std::size_t i = 0; i < range.size(); ++i) sorted.take(range.begin);
   if (range.size() > 0) sorted.commit();
   call.reply.integer(range.size());
 }

@@ -44,7 +44,7 @@ void zadd(Call& call) {
   options.take(call);
   std::vector<std::pair<double, Text>> pairs;
   while (call.left() > 0) pairs.push_back({to_float(call.next()), call.next()});
-  const auto sorted = call.database.edit<SortedSet>(key);
+  auto sorted = call.database.edit<SortedSet>(key);
   const std::size_t before = sorted->size();
   std::size_t changes = 0;
   std::optional<double> score;
@@ -52,7 +52,7 @@ void zadd(Call& call) {
     const double* old = sorted->find(member);
     score = options.next_score(old, given);
     if (!score.has_value() || (old != nullptr && *old == *score)) continue;
-    sorted->put(member, *score);
+    sorted.put(member, *score);
     ++changes;
   }
   if (changes > 0) sorted.commit();
@@ -80,10 +80,10 @@ void zrank(Call& call) {
 }
 
 std::vector<SortedSet::Ranked> pop_ranked(Call& call, Text key, bool is_lowest, std::size_t count) {
-  const auto sorted = call.database.edit<SortedSet>(key);
+  auto sorted = call.database.edit<SortedSet>(key);
   std::vector<SortedSet::Ranked> popped;
   while (popped.size() < count && sorted->size() > 0) {
-    popped.push_back(sorted->take(is_lowest ? 0 : sorted->size() - 1));
+    popped.push_back(sorted.take(is_lowest ? 0 : sorted->size() - 1));
   }
   if (!popped.empty()) sorted.commit();
   return popped;

@@ -133,9 +133,9 @@ void string_length(Call& call) {
 }
 
 void append(Call& call) {
-  const auto value = call.database.edit<std::string>(call[1]);
+  auto value = call.database.edit<std::string>(call[1]);
   require(value->size() + call[2].size() <= string_bytes_max(call.version), kStringTooLong);
-  *value += call[2];
+  value.write(value->size(), call[2]);
   store_result(call, value);
 }
 
@@ -151,10 +151,9 @@ void setrange(Call& call) {
   const Text part = call[3];
   require(offset >= 0, "ERR offset is out of range");
   if (part.empty()) return string_length(call);
-  const auto value = call.database.edit<std::string>(call[1]);
+  auto value = call.database.edit<std::string>(call[1]);
   require(offset + part.size() <= string_bytes_max(call.version), kStringTooLong);
-  value->resize(std::max(value->size(), offset + part.size()));
-  value->replace(offset, part.size(), part);
+  value.write(offset, part);
   store_result(call, value);
 }
 

@@ -14,10 +14,4 @@ bool SortedSet::erase(Text member) {
   return scores_.erase(member);
 }
 
-SortedSet::Ranked SortedSet::take(std::size_t rank) {
-  Ranked taken = *at_rank(rank);
-  erase(taken.second);
-  return taken;
-}
-
 }  // namespace store

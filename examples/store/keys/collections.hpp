@@ -76,7 +76,6 @@ class SortedSet {
   // Requires: `score` is not NaN.
   void put(Text member, double score);
   bool erase(Text member);
-  Ranked take(std::size_t rank);
 
  private:
   Dictionary<double> scores_;

@@ -25,6 +25,15 @@ class KeyObserver {
 
 template <class T>
 class Edit;
+template <class T>
+class Fresh;
+
+// A value that a command may change.
+struct Opened {
+  ValuePtr value;
+  Time expires = kNoExpiry;
+  std::optional<Digest> digest = {};  // Set if the value is large, and so still its record's.
+};
 
 class Database {
  public:
@@ -68,32 +77,42 @@ class Database {
     unpacked_weight_ = 0;
   }
 
+  // See edit.hpp.
   template <class T>
   [[nodiscard]] Edit<T> edit(Text key) {
     const Record* record = find(key, kTypeOf<T>);
-    if (record == nullptr) return replace<T>(key);
-    return {*this, key, open(*record), record->expires()};
+    return {*this, key, record != nullptr ? open(*record) : Opened{empty_value(kTypeOf<T>)}};
   }
   // These replace a value of any type.
   template <class T>
-  [[nodiscard]] Edit<T> replace(Text key) {
-    return {*this, key, empty_value(kTypeOf<T>), kNoExpiry};
+  [[nodiscard]] Fresh<T> replace(Text key) {
+    return {*this, key, Opened{empty_value(kTypeOf<T>)}};
   }
-  void put(Text key, ValuePtr value, Time expires);
-  void put(Record record, Time expires);
+  void put(Text key, const Opened& opened);
+  void put(Record record, Time expires, Successor successor = Successor::kOther);
   void put_string(Text key, Text value, Time expires = kNoExpiry);
   // Removes the key if that time has come.
   void expire(const Record& record, Time expires);
-  void persist(const Record& record) { put(record.copy_as(record.key()), kNoExpiry); }
+  void persist(const Record& record) { set_expiry(record, kNoExpiry); }
   bool erase(Text key);
   void clear();
 
+  // Changes from now on can be undone. `bytes_max` bounds the keys and the undo together.
+  void begin_undo(std::uint64_t bytes_max);
+  // Null unless one has begun.
+  [[nodiscard]] Undo* undo() { return undo_.has_value() ? &*undo_ : nullptr; }
+  // Counts its new steps as work. Throws an Error at the limit of work or of memory.
+  void pay_for_undo();
+  // Does nothing unless one has begun.
+  void end_undo(Fate fate);
+
  private:
   [[nodiscard]] const Value& value_of(const Record& record);
-  [[nodiscard]] ValuePtr open(const Record& record);
+  [[nodiscard]] Opened open(const Record& record);
+  void set_expiry(const Record& record, Time expires);
   void remove(Name key);
 
-  [[nodiscard]] Keyspace& writable() { return (*writable_)[selected_]; }
+  [[nodiscard]] Keyspace& writable(std::size_t number);
 
   const Databases& all_;
   Databases* writable_ = nullptr;
@@ -104,25 +123,9 @@ class Database {
   std::map<Change, ValuePtr> unpacked_;
   std::size_t unpacked_weight_ = 0;
   Work work_;
-};
-
-// A value that a command changes. A large one changes in place, so commit() must follow each
-// change, with no error in between. If nothing changed, omit commit(), or WATCH sees a write.
-template <class T>
-class Edit {
- public:
-  Edit(Database& database, Text key, ValuePtr value, Time expires)
-      : database_(database), key_(key), value_(std::move(value)), expires_(expires) {}
-
-  T& operator*() const { return std::get<T>(*value_); }
-  T* operator->() const { return &**this; }
-  void commit() const { database_.put(key_, value_, expires_); }
-
- private:
-  Database& database_;
-  Text key_;
-  ValuePtr value_;
-  Time expires_;
+  std::optional<Undo> undo_;
+  std::uint64_t undo_bytes_max_ = 0;
+  std::size_t paid_steps_ = 0;
 };
 
 }  // namespace store

@@ -62,18 +62,22 @@ std::string List::take(std::size_t index) {
   return element;
 }
 
-void List::remove(std::vector<std::size_t> indexes) {
-  std::ranges::sort(indexes, std::greater());
-  if (indexes.size() <= kChunkElementsMax) {
-    for (const std::size_t index : indexes) take(index);
-    return;
-  }
-  List rest;  // Each take() would renumber the chunks.
+void List::overwrite(std::size_t index, Text element) {
+  const Place place = place_of(index);
+  Chunk& chunk = chunks_[place.chunk];
+  bytes_ += element.size() - chunk.at(place.index).size();
+  chunk.erase(place.index);
+  chunk.insert(place.index, element);
+  split_if_full(place.chunk);
+}
+
+List List::without(std::vector<std::size_t> indexes) const {
+  List rest;
   for (std::size_t index = 0; index < size_; ++index) {
     const bool goes = !indexes.empty() && indexes.back() == index;
     goes ? indexes.pop_back() : rest.insert(rest.size(), (*this)[index]);
   }
-  *this = std::move(rest);
+  return rest;
 }
 
 List::Place List::place_of(std::size_t index) const {

@@ -22,8 +22,10 @@ class List {
 
   void insert(std::size_t index, Text element);
   std::string take(std::size_t index);
-  // For more than kChunkElementsMax indexes, it builds the list anew.
-  void remove(std::vector<std::size_t> indexes);
+  // Unlike take() and insert(), it renumbers no chunks. Requires: both elements are short.
+  void overwrite(std::size_t index, Text element);
+  // Requires: the indexes descend.
+  [[nodiscard]] List without(std::vector<std::size_t> indexes) const;
 
  private:
   struct Chunk {

@@ -1,5 +1,9 @@
 #include "store/keys/record.hpp"
 
+#include <cstring>
+
+#include "store/keys/value_digest.hpp"
+
 namespace store {
 
 Record::Record(Name key, Type type, Text packed) : hash_(key.hash()) {
@@ -9,15 +13,19 @@ Record::Record(Name key, Type type, Text packed) : hash_(key.hash()) {
   std::ranges::copy(packed, std::ranges::copy(key.name(), head_->text()).out);
 }
 
-Record::Record(Name key, ValuePtr value)
-    : Record(key, type_of(*value), is_small(*value) ? packer_of(*value)(Text::npos) : "") {
+Record::Record(Name key, ValuePtr value, std::optional<Digest> known)
+    : Record(key, type_of(*value),
+             is_small(*value) ? packer_of(*value)(Text::npos) : std::string(sizeof(Digest), '0')) {
   if (is_small(*value)) return;
+  const Digest of_value = known.has_value() ? *known : digest_of(*value);
+  std::memcpy(head_->text() + head_->key_bytes, &of_value, sizeof(Digest));
   head_->value_bytes = weight_of(*value);
   head_->large = std::move(value);
 }
 
 Record Record::copy_as(Name key) const {
-  Record copy = large() != nullptr ? Record(key, large()) : Record(key, type(), bytes());
+  Record copy =
+      large() != nullptr ? Record(key, large(), value_digest()) : Record(key, type(), bytes());
   copy.stamp(expires(), written());
   return copy;
 }
@@ -25,6 +33,13 @@ Record Record::copy_as(Name key) const {
 Text Record::bytes() const {
   if (large() != nullptr) return std::get<std::string>(*large());
   return {head_->text() + head_->key_bytes, head_->value_bytes};
+}
+
+Digest Record::value_digest() const {
+  if (large() == nullptr) return text_digest(bytes());
+  Digest kept = 0;
+  std::memcpy(&kept, head_->text() + head_->key_bytes, sizeof(Digest));
+  return kept;
 }
 
 std::optional<Text> Record::field(Text name) const {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 
+#include "store/keys/mixing.hpp"
 #include "store/keys/time.hpp"
 #include "store/keys/value.hpp"
 
@@ -15,8 +16,8 @@ using Change = std::uint64_t;  // The keyspace numbers its writes from 1.
 class Record {
  public:
   Record(Name key, Type type, Text packed);
-  // Packs a small value, and shares a large one.
-  Record(Name key, ValuePtr value);
+  // Packs a small value, and shares a large one. Without `known`, it reads that for its digest.
+  Record(Name key, ValuePtr value, std::optional<Digest> known = {});
   // Shares a large value with this record.
   [[nodiscard]] Record copy_as(Name key) const;
 
@@ -35,6 +36,11 @@ class Record {
   void prefetch() const { __builtin_prefetch(head_.get()); }
   // Its estimated memory, when it was made.
   [[nodiscard]] std::size_t weight() const { return 96 + head_->key_bytes + head_->value_bytes; }
+  // Of a large value: as it was when the record was made.
+  [[nodiscard]] Digest value_digest() const;
+  [[nodiscard]] Digest digest() const {
+    return mixed(hash_ << 8 | static_cast<Digest>(type()), value_digest(), expires(), written());
+  }
 
   [[nodiscard]] Time expires() const { return head_->expires; }
   [[nodiscard]] bool is_expired(Time now) const {
@@ -47,7 +53,7 @@ class Record {
   }
 
  private:
-  // The key and the packed value follow it.
+  // The key follows it, and then the packed value, or the digest of a large one.
   struct Head {
     Type type;
     std::uint32_t key_bytes;

@@ -31,11 +31,13 @@ std::uint64_t copies_in(const synod::Cluster& cluster) {
 
 }  // namespace
 
-NodeBackend::NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, const Options& options)
+NodeBackend::NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, Courier& courier,
+                         const Options& options)
     : node_(node),
       timeout_(options.timeout),
       reply_bytes_max_(options.settings.clients.bytes_max),
       clock_(clock),
+      courier_(courier),
       admin_(node),
       group_(node.get_executor(), std::chrono::microseconds(options.gather_microseconds)),
       seed_(system_clock::now().time_since_epoch().count()) {
@@ -176,7 +178,9 @@ Overview NodeBackend::overview() const {
           .copies = view.cluster != nullptr ? copies_in(*view.cluster) : 1,
           .members = view.cluster != nullptr ? view.cluster->members.size() : 1,
           .is_ready = view.leader.is_known() && has_caught_up &&
-                      view.participation == synod::Participation::kActive};
+                      view.participation == synod::Participation::kActive,
+          .scripts = node_.local().scripts,
+          .script_milliseconds = node_.local().script_milliseconds};
 }
 
 void NodeBackend::release_early_jobs() {

@@ -9,6 +9,7 @@
 #include <synod/node.hpp>
 
 #include "store/node/agreed_clock.hpp"
+#include "store/node/courier.hpp"
 #include "store/node/group_commit.hpp"
 #include "store/node/options.hpp"
 #include "store/server/backend.hpp"
@@ -17,7 +18,8 @@ namespace store {
 
 class NodeBackend final : public Backend {
  public:
-  NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, const Options& options);
+  NodeBackend(synod::Node<Store>& node, const AgreedClock& clock, Courier& courier,
+              const Options& options);
   // Call this regularly.
   void on_tick();
   void stop();
@@ -28,6 +30,9 @@ class NodeBackend final : public Backend {
   void append(Store::Entry entry, Done<absl::StatusOr<Answer>> done) override;
   [[nodiscard]] synod::StateVersion version() override;
   void inspect(std::function<void(const Store&)> look) override;
+  void tell(std::uint64_t node, const Note& note) override {
+    courier_.send(synod::NodeId(node), note);
+  }
   void administer(const std::string& line, Done<std::string> done) override;
   void open_session(Done<absl::StatusOr<synod::SessionId>> done) override;
   void end_session(synod::SessionId session, Done<absl::Status> done) override;
@@ -51,6 +56,7 @@ class NodeBackend final : public Backend {
   synod::Duration timeout_;
   std::uint64_t reply_bytes_max_;
   const AgreedClock& clock_;
+  Courier& courier_;
   synod::AdminPort admin_;
   GroupCommit group_;
   std::deque<EarlyJob> early_jobs_;

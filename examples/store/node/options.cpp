@@ -5,12 +5,16 @@
 #include <charconv>
 #include <random>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
+#include <synod/decorations/verification.hpp>
 #include <synod/log.hpp>
 #include <synod/text.hpp>
 
 #include "store/limits.hpp"
 #include "store/node/memory_limit.hpp"
+#include "store/node/upkeep.hpp"
+#include "store/server/handler.hpp"
 
 namespace store {
 namespace {
@@ -30,13 +34,42 @@ synod::SettingValue setting_in(Amount unit, std::uint32_t max, const char* wante
           [=, &target] { return std::to_string(target / unit); }};
 }
 
+// The bound catches a number of bytes, as Redis takes it.
 synod::SettingValue mebibytes_setting(std::uint64_t& bytes) {
-  return setting_in<std::uint64_t>(1u << 20, 1u << 30, "a number of MiB", bytes);
+  return setting_in<std::uint64_t>(1u << 20, (1u << 24) - 1,
+                                   "a number of MiB (not of bytes) from 1 to 16777215", bytes);
 }
 
 synod::SettingValue milliseconds_setting(synod::Duration& time) {
   return setting_in<synod::Duration>(std::chrono::milliseconds(1), 86'400'000,
                                      "a number of milliseconds from 1 to 86400000", time);
+}
+
+// Clients split the messages of Sentinel at spaces.
+synod::SettingValue sentinel_name_setting(std::string& name) {
+  const auto read = [&name](const std::string& value) {
+    const auto is_odd = [](char each) {
+      return absl::ascii_isspace(each) || absl::ascii_iscntrl(each) || each == '"' || each == '\'';
+    };
+    if (value.empty() || std::ranges::any_of(value, is_odd))
+      return "a name without spaces and quotes";
+    name = value;
+    return "";
+  };
+  return {synod::SettingType::kText, read, [&name] { return name; }};
+}
+
+// A node can listen at any of its addresses, or at any port, but a client needs to know one.
+synod::SettingValue announced_setting(std::string& address) {
+  synod::SettingValue setting = synod::address_setting(address);
+  setting.read = [read = setting.read](const std::string& value) -> std::string {
+    if (std::string wanted = read(value); !wanted.empty()) return wanted;
+    const auto [host, port] = Address::of(value);
+    const bool is_any = host.empty() || host == "0.0.0.0" || host == "::" || host == "*" ||
+                        port.find_first_not_of('0') == Text::npos;
+    return is_any ? "a host and a port at which clients reach this node" : "";
+  };
+  return setting;
 }
 
 // Raises the limit of descriptors, and returns how many of them the clients may have.
@@ -56,8 +89,15 @@ void log_line(const std::string& source, const std::string& line) {
 }
 
 synod::ServeOptions default_options() {
-  synod::ServeOptions options{.node = {.cluster = "synod-store"},
-                              .decorations = *synod::choose_decorations({.with = "master_leases"})};
+  synod::ServeOptions options{
+      .node = {.cluster = "synod-store"},
+      .decorations = *synod::choose_decorations({.with = "master_leases,verification"})};
+  // A digest costs the store next to nothing.
+  synod::set_options<synod::Verification>(options.decorations,
+                                          {.interval = std::chrono::seconds(10)});
+  // The leader hears nothing while it runs a script, and then while the others do. They notice the
+  // end of its process at once, so only a leader that hangs or is cut off takes so long to replace.
+  options.node.tuning.quorum_timeout = std::chrono::milliseconds(2 * kScriptMilliseconds);
   synod::Limits& limits = options.node.limits;
   limits.entry_bytes_max =
       kBatchBytesMax + (256u << 10);        // Small requests may precede a large one.
@@ -122,7 +162,7 @@ void Setup::add_limits() {
   line_.add({"store.timeout_ms", "--timeout", "MS",
              "How long a command waits for a quorum (default 10000)"},
             milliseconds_setting(options_.timeout));
-  line_.add({"", "--leader-timeout", "MS", "How long a leader may be silent (default 1000)"},
+  line_.add({"", "--leader-timeout", "MS", "How long a leader may be silent (default 4000)"},
             milliseconds_setting(config_.options().node.tuning.quorum_timeout));
   line_.add({"store.gather_us", "--gather", "MICROSECONDS",
              "How long a write may wait for others (default 1000)"},
@@ -139,10 +179,10 @@ void Setup::add_sentinel() {
   line_.heading("Sentinel");
   line_.add({"store.sentinel_name", "--sentinel-name", "NAME",
              "The master's name for Sentinel clients (default mymaster)"},
-            synod::text_setting(options_.settings.sentinel_name));
+            sentinel_name_setting(options_.settings.sentinel_name));
   line_.add({"store.announce", "--announce", "HOST:PORT",
-             "This node's address for them (default: the one that they have reached)"},
-            synod::address_setting(options_.settings.announced_address));
+             "This node's address for them (default: where it listens for clients)"},
+            announced_setting(options_.settings.announced_address));
 }
 
 void Setup::leave_out_leases() {
@@ -170,6 +210,10 @@ std::optional<int> Setup::read(std::vector<std::string> arguments) {
   options_.id = config_.options().node.id;
   Settings& settings = options_.settings;
   settings.accounts = accounts();
+  // So the clients have moved when a new leader begins to serve.
+  const synod::Duration silence = std::max<synod::Duration>(
+      config_.options().node.tuning.quorum_timeout * 7 / 8, std::chrono::seconds(1));
+  settings.sentinel_patience_ticks = static_cast<int>(silence / Upkeep::kTick);
   std::random_device random;
   settings.process = std::uniform_int_distribution<ProcessId>()(random);
   settings.clients.count_max = std::min(settings.clients.count_max, descriptors_for_clients());

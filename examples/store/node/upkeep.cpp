@@ -1,17 +1,65 @@
 #include "store/node/upkeep.hpp"
 
+#include <asio/post.hpp>
+
 #include "store/keys/work.hpp"
+#include "store/server/handler.hpp"
 
 namespace store {
 namespace {
 
-constexpr std::chrono::milliseconds kTick(100);
 constexpr Time kLogAheadMax = 5000;
 constexpr Time kLogBehindMax = 250;
 
+bool is_loopback(Text host) {
+  return host.starts_with("127.") || host == "::1" || host == "localhost";
+}
+
+// Where another node can send clients. `member` is this node's address in the cluster.
+Address address_for_clients(Address listening, Address member) {
+  if (listening.host == "0.0.0.0" || listening.host == "::") return {member.host, listening.port};
+  return is_loopback(listening.host) && !is_loopback(member.host) ? Address() : listening;
+}
+
 }  // namespace
 
-void Upkeep::start() {
+void Upkeep::start(std::string address) {
+  address_ = std::move(address);
+  courier_.set_receiver([this](std::uint64_t from, Note note) { on_note(from, std::move(note)); });
+  await_tick();
+}
+
+// A note may end a client's wait, and that must not happen inside a hook of the node.
+void Upkeep::on_note(std::uint64_t from, Note note) {
+  asio::post(timer_.get_executor(), [this, from, kept = std::move(note)]() mutable {
+    if (!is_stopped_) server_.on_note(from, std::move(kept));
+  });
+}
+
+Outlook Upkeep::outlook() const {
+  const synod::ReplicaView view = node_.view();
+  Outlook seen{.node = view.id.value(),
+               .leader = view.leader.id().value(),
+               .is_serving = server_.is_in_service};
+  const synod::Member* member = view.cluster != nullptr ? view.cluster->find(view.id) : nullptr;
+  const std::string& announced = server_.settings.announced_address;
+  Address own;
+  if (member != nullptr)
+    own = address_for_clients(Address::of(address_), Address::of(member->address));
+  if (!announced.empty()) own = Address::of(announced);
+  seen.host = own.host;
+  seen.port = own.port;
+  std::vector<synod::NodeId> heard{view.id};
+  for (const synod::PeerStatus& peer : courier_.peers()) {
+    const bool is_connected = seen.others[peer.id.value()] = peer.link != synod::PeerLink::kDown;
+    if (is_connected && peer.heard_ago < kTick * server_.settings.sentinel_patience_ticks / 2)
+      heard.push_back(peer.id);
+  }
+  seen.hears_quorum = view.cluster != nullptr && view.cluster->has_quorums(heard);
+  return seen;
+}
+
+void Upkeep::await_tick() {
   timer_.expires_after(kTick);
   timer_.async_wait([this](const asio::error_code&) {
     if (is_stopped_) return;
@@ -22,12 +70,15 @@ void Upkeep::start() {
     bound_replay();
     watch_leader();
     watch_memory();
-    start();
+    server_.sentinel.on_tick(outlook());
+    server_.roll_call.on_tick();
+    await_tick();
   });
 }
 
 void Upkeep::stop() {
   is_stopped_ = true;
+  courier_.set_receiver(nullptr);
   timer_.cancel();
 }
 

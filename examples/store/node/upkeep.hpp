@@ -9,19 +9,26 @@ namespace store {
 
 class Upkeep {
  public:
-  Upkeep(synod::Node<Store>& node, const AgreedClock& clock, NodeBackend& backend, Server& server,
-         const Options& options)
+  static constexpr std::chrono::milliseconds kTick{100};
+
+  Upkeep(synod::Node<Store>& node, const AgreedClock& clock, Courier& courier, NodeBackend& backend,
+         Server& server, const Options& options)
       : node_(node),
         clock_(clock),
+        courier_(courier),
         backend_(backend),
         server_(server),
         options_(options),
         timer_(node.get_executor()) {}
 
-  void start();
+  // `address` is where the node listens for clients.
+  void start(std::string address);
   void stop();
 
  private:
+  void await_tick();
+  void on_note(std::uint64_t from, Note note);
+  [[nodiscard]] Outlook outlook() const;
   void sweep();
   void bound_replay();
   void watch_leader();
@@ -29,10 +36,12 @@ class Upkeep {
 
   synod::Node<Store>& node_;
   const AgreedClock& clock_;
+  Courier& courier_;
   NodeBackend& backend_;
   Server& server_;
   const Options& options_;
   asio::steady_timer timer_;
+  std::string address_;
   synod::Duration without_leader_ = {};
   synod::Duration not_ready_ = {};
   std::uint64_t work_at_snapshot_ = 0;

@@ -15,6 +15,23 @@ std::vector<Ticket> Presence::tickets_of(ProcessId process) const {
   return tickets;
 }
 
+Digest Presence::digest() const {
+  Digest all = waiters.held();
+  for (const auto& [id, process] : processes) all = mixed(all, id, process.pulse, process.report);
+  for (const auto& [ticket, bytes] : uploads)
+    all = mixed(all, ticket.process, ticket.number, bytes.size());
+  for (const auto& [ticket, waiter] : waiters.all()) {
+    all = mixed(all, ticket.process, ticket.number, waiter.database, waiter.phase, waiter.place,
+                waiter.request.size());
+  }
+  for (const Topic topic : {kChannel, kPattern, kShardChannel}) {
+    for (const auto& [name, counts] : audience.of(topic)) {
+      for (const auto& [id, count] : counts) all = mixed(all, topic, text_digest(name), id, count);
+    }
+  }
+  return all;
+}
+
 bool Presence::count(const Report& report) {
   Process& process = processes[report.process];
   ++process.pulse;

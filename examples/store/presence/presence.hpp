@@ -15,6 +15,8 @@ struct Presence {
   };
 
   [[nodiscard]] std::vector<Ticket> tickets_of(ProcessId process) const;
+  // Of replies, elements and uploads, it covers only the sizes.
+  [[nodiscard]] Digest digest() const;
   // Returns false if the counts are refused, because the report does not follow the last one.
   [[nodiscard]] bool count(const Report& report);
   // Returns false if the bytes before the part are missing.

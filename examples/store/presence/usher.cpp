@@ -87,7 +87,7 @@ void Usher::run(Ticket ticket, const std::string& key) {
   work.done += 4 * kStep + waiter.request.size() + answer.replies.size();
   if (answer.stop == Stop::kWaits) {
     // Otherwise two waiters could wake each other for ever.
-    for (; touched_.size() > touched; touched_.pop_back()) unserved_.erase(touched_.back());
+    while (touched_.size() > touched) untouch();
     return;
   }
   waiters.serve(ticket, std::move(answer.replies), std::move(taken));
@@ -131,14 +131,14 @@ void Usher::put_back(const Waiter& waiter) {
   if (taken.is_moved && !take_from_target(taken)) return;
   const bool is_new = database_.find(taken.key) == nullptr;
   if (taken.type == Type::kList) {
-    const auto list = database_.edit<List>(taken.key);
+    auto list = database_.edit<List>(taken.key);
     for (auto at = taken.elements.rbegin(); at != taken.elements.rend(); ++at)
-      list->insert(taken.is_front ? 0 : list->size(), at->first);
+      list.insert(taken.is_front ? 0 : list->size(), at->first);
     list.commit();
   } else {
-    const auto set = database_.edit<SortedSet>(taken.key);
+    auto set = database_.edit<SortedSet>(taken.key);
     for (const auto& [member, score] : taken.elements) {
-      if (set->find(member) == nullptr) set->put(member, score);
+      if (set->find(member) == nullptr) set.put(member, score);
     }
     set.commit();
   }
@@ -150,12 +150,12 @@ void Usher::put_back(const Waiter& waiter) {
 bool Usher::take_from_target(const Taken& taken) {
   const Record* record = database_.find(taken.target);
   if (record == nullptr || record->type() != Type::kList) return false;
-  const auto list = database_.edit<List>(taken.target);
+  auto list = database_.edit<List>(taken.target);
   for (std::size_t i = 0; i < list->size(); ++i) {
     const std::size_t index = taken.is_target_front ? i : list->size() - 1 - i;
     database_.work().done += kStep / 4;
     if ((*list)[index] != taken.elements[0].first) continue;
-    list->take(index);
+    list.take(index);
     list.commit();
     return true;
   }
@@ -170,18 +170,30 @@ void Usher::on_changed(std::size_t database, Text key) {
 
 void Usher::on_cleared(std::size_t database) {
   if (database == kScriptDatabase) return;
-  presence_.waiters.on_cleared(database);
+  once_kept([this, database] { presence_.waiters.on_cleared(database); });
   touch_all(database);
 }
 
 void Usher::on_swapped(std::size_t first, std::size_t second) {
-  presence_.waiters.on_swapped(first, second);
+  once_kept([this, first, second] { presence_.waiters.on_swapped(first, second); });
   touch_all(first);
   touch_all(second);
 }
 
+void Usher::once_kept(absl::AnyInvocable<void()> action) {
+  Undo* undo = database_.undo();
+  undo != nullptr ? undo->on(Fate::kKept, 0, std::move(action)) : action();
+}
+
 void Usher::touch(std::size_t database, Text key) {
-  if (unserved_.emplace(database, key).second) touched_.emplace_back(database, key);
+  if (!unserved_.emplace(database, key).second) return;
+  touched_.emplace_back(database, key);
+  if (Undo* undo = database_.undo()) undo->on(Fate::kUndone, 2 * key.size(), [this] { untouch(); });
+}
+
+void Usher::untouch() {
+  unserved_.erase(touched_.back());
+  touched_.pop_back();
 }
 
 void Usher::touch_all(std::size_t database) {

@@ -36,7 +36,9 @@ class Usher final : private KeyObserver {
   void on_changed(std::size_t database, Text key) override;
   void on_cleared(std::size_t database) override;
   void on_swapped(std::size_t first, std::size_t second) override;
+  void once_kept(absl::AnyInvocable<void()> action);
   void touch(std::size_t database, Text key);
+  void untouch();  // Takes back the last one.
   void touch_all(std::size_t database);
   void serve_queue(const std::string& key);
   void run(Ticket ticket, const std::string& key);

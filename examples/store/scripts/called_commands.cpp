@@ -50,8 +50,10 @@ const Command& allowed_command(const Run& run) {
   require(command != nullptr, kUnknownInScript);
   require(run.may_write || command->effect == kReads,
           "ERR Write commands are not allowed from read-only scripts.");
-  require(command->effect != kGrows || !(run.refuses_growth || has_no_reserve(run.call)),
-          kMemoryIsFull);
+  if (command->effect != kGrows) return *command;
+  require(!run.refuses_growth, kMemoryIsFull);
+  // The script may have written by now.
+  if (has_no_reserve(run.call)) throw Error{std::string(kMemoryIsFull), run.call.version >= 2};
   return *command;
 }
 
@@ -95,6 +97,7 @@ void run_command(Run& run) {
     Reply(run.reply, run.protocol).error(as_for_a_script(error.text));
   }
   database.release();
+  database.pay_for_undo();
   spend(run.reply.size() / 2 + (std::max(database.weight(), weight_before) - weight_before));
 }
 

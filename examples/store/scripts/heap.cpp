@@ -21,40 +21,41 @@ char* map_aligned() {
   std::uintptr_t wanted = 0;
   for (std::uintptr_t tries = 0; tries < 1024; ++tries) {
     // NOLINTNEXTLINE(performance-no-int-to-ptr): it is only a hint.
-    void* const found = mmap(reinterpret_cast<void*>(wanted), kHeapBytes, PROT_READ | PROT_WRITE,
-                             MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    void* const found = mmap(reinterpret_cast<void*>(wanted), kHeapBytesMax, PROT_READ | PROT_WRITE,
+                             MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (found == MAP_FAILED) break;
     const auto address = reinterpret_cast<std::uintptr_t>(found);
     if (address % kHeapAlignment == 0) return static_cast<char*>(found);
-    munmap(found, kHeapBytes);
+    munmap(found, kHeapBytesMax);
     wanted = (address / kHeapAlignment - tries) * kHeapAlignment;
   }
-  throw std::runtime_error("cannot map 128 MiB for scripts: raise `ulimit -v`, or LimitAS");
+  throw std::runtime_error("cannot map 512 MiB for scripts: raise `ulimit -v`, or LimitAS");
 }
 
 }  // namespace
 
 Heap::Heap() : begin_(map_aligned()) {}
 
-Heap::~Heap() { munmap(begin_, kHeapBytes); }
+Heap::~Heap() { munmap(begin_, kHeapBytesMax); }
 
 void* Heap::resize(void* block, std::size_t old_bytes, std::size_t bytes) {
   if (bytes <= old_bytes) return bytes > 0 ? block : nullptr;
   const bool is_last = block != nullptr && static_cast<char*>(block) + padded(old_bytes) == end();
   const std::size_t offset = is_last ? used_ - padded(old_bytes) : used_;
-  static_assert(kHeapBytes == 128u << 20);
-  if (bytes > kHeapBytes - offset) {
-    throw Error{
-        "ERR the script needs more than 128 MiB of memory: do less at a time, or join strings with "
-        "table.concat",
-        true};
+  if (bytes > bytes_max_ - offset) {
+    throw Error{"ERR the script needs more than " + std::to_string(bytes_max_ >> 20) +
+                    " MiB of memory: do less at a time, or join strings with table.concat",
+                true};
   }
   used_ = offset + padded(bytes);
   if (!is_last && old_bytes > 0) std::memcpy(begin_ + offset, block, old_bytes);
   return begin_ + offset;
 }
 
-void Heap::restore(Text copy) { used_ = copy.copy(begin_, kHeapBytes); }
+void Heap::restore(Text copy, std::size_t bytes_max) {
+  used_ = copy.copy(begin_, kHeapBytes);
+  bytes_max_ = bytes_max;
+}
 
 void Heap::clear() {
   if (used_ > kResidentBytes) {

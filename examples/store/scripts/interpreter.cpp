@@ -51,6 +51,17 @@ void set_list(lua_State* lua, const char* name, Words words) {
   lua_setglobal(lua, name);
 }
 
+std::size_t heap_bytes_for(const Call& call) {
+  if (call.version < 2) return kHeapBytes;
+  return std::clamp(call.batch.memory_max >> 20 << 20, kHeapBytes, kHeapBytesMax);
+}
+
+// As a transaction, a script that has begun may exceed --max-memory.
+std::uint64_t memory_max_for(const Call& call) {
+  const std::uint64_t usual = std::max(call.batch.memory_max, call.database.weight());
+  return std::min(usual, UINT64_MAX - kReserveBytes) + kReserveBytes;
+}
+
 // Each thread has one. Its only memory of earlier scripts is the cache.
 class Interpreter {
  public:
@@ -108,7 +119,7 @@ class Interpreter {
   // Fills the heap, and starts the meter, for one scope.
   struct Use {
     Use(Heap& heap, Text copy, Work& work, Run* run = nullptr) {
-      heap.restore(copy);
+      heap.restore(copy, run != nullptr ? heap_bytes_for(run->call) : kHeapBytes);
       meter = {.work = &work, .heap = &heap};
       running = run;
     }
@@ -192,13 +203,16 @@ void run(const Script& script, Call& call, Words keys, bool may_write) {
   }
   Run run{call, may_write && !shebang.forbids_writes, is_full};
   const KeepsSelection selection(call.database);
-  ScriptLimit limit(call, script.sha);
+  ScriptLimit limit(call, script.sha, may_write);
+  if (call.version >= 2 && run.may_write) call.database.begin_undo(memory_max_for(call));
   try {
     interpreter().call(script, keys, run);
   } catch (Error& error) {
-    if (error.is_limit) limit.on_exceeded(error, may_write);
+    call.database.end_undo(error.is_limit ? Fate::kUndone : Fate::kKept);
+    if (error.is_limit) limit.on_exceeded(error);
     throw;
   }
+  call.database.end_undo(Fate::kKept);
 }
 
 }  // namespace store::scripts

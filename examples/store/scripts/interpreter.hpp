@@ -12,7 +12,7 @@ namespace store::scripts {
 
 inline constexpr std::size_t kShaBytes = 40;
 inline constexpr std::size_t kSourceBytesMax = 1u << 20;
-// Of one call with its commands, and of one compilation. Well below the leader's timeout.
+// Of one compilation. At version 1, also of one call with its commands.
 inline constexpr std::uint64_t kScriptWorkMax = 250 * kMillisecondOfWork;
 
 struct Script {
@@ -33,6 +33,7 @@ void prepare();
                                     bool is_stored);
 
 // The rest of the call's words become ARGV. Unlike a command, a script may write before it throws.
+// From version 2 on, its writes are undone if that error is a limit.
 void run(const Script& script, Call& call, Words keys, bool may_write);
 
 // Whether the data is so far above --max-memory that even a script that has begun must not add any.

@@ -239,7 +239,7 @@ void* allocate(void* block, std::size_t old_bytes, std::size_t bytes) {
   using internals::Node;
   if (bytes >= 256 * sizeof(Node) && bytes % sizeof(Node) == 0 && meter.changing_table != nullptr) {
     internals::spend_on_rebuilding(*static_cast<const internals::Table*>(meter.changing_table),
-                                   std::min(bytes, kHeapBytes) / sizeof(Node));
+                                   std::min(bytes, meter.heap->bytes_max()) / sizeof(Node));
   }
   void* resized = meter.heap->resize(block, old_bytes, bytes);
   if (bytes > old_bytes) spend(20 + bytes);

@@ -9,6 +9,7 @@
 #include <absl/status/statusor.h>
 #include <synod/request_options.hpp>
 
+#include "store/server/peers/notes.hpp"
 #include "store/store.hpp"
 
 namespace store {
@@ -44,6 +45,8 @@ struct Overview {
   std::uint64_t copies = 1;  // How many nodes have each acknowledged write on disk, at least.
   std::uint64_t members = 1;
   bool is_ready = true;  // As the monitor's /ready.
+  std::uint64_t scripts = 0;
+  std::uint64_t script_milliseconds = 0;
 };
 
 // Each `done` is called once, and never from inside the call.
@@ -62,6 +65,8 @@ class Backend {
   [[nodiscard]] virtual synod::StateVersion version() = 0;
   // Calls `look` soon with this node's state, unless it has none.
   virtual void inspect(std::function<void(const Store&)> look) = 0;
+  // The other node gets the note in Server::on_note(), unless it is lost.
+  virtual void tell(std::uint64_t node, const Note& note) = 0;
   // Runs a command of the admin port.
   virtual void administer(const std::string& line, Done<std::string> done) = 0;
   virtual void open_session(Done<absl::StatusOr<synod::SessionId>> done) = 0;

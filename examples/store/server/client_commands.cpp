@@ -132,12 +132,12 @@ void client_tracking(Request& request) {
 void client_getredir(Request& request) { request.reply.integer(-1); }
 
 // Libraries expect the fields that are always 0 here.
-std::string line_about(const Client& client) {
+std::string line_about(const Client& client, std::uint64_t id_base = 0) {
   const std::string flags =
       absl::StrCat(client.is_subscribed() ? "P" : "", client.transaction.is_open() ? "x" : "",
                    client.ticket != 0 ? "b" : "", client.allows_stale ? "r" : "");
   return absl::StrCat(
-      "id=", client.id, " addr=", client.address, " laddr=", client.local_address,
+      "id=", id_base + client.id, " addr=", client.address, " laddr=", client.local_address,
       " fd=0 name=", client.name, " age=", seconds_since(client.connected),
       " idle=", seconds_since(client.last_input), " flags=", flags.empty() ? "N" : flags,
       " db=", static_cast<int>(client.database), " sub=", client.subscriptions[kChannel].size(),
@@ -156,13 +156,13 @@ void client_info(Request& request) { request.reply.verbatim(line_about(request.c
 
 using Filter = std::function<bool(const Client&)>;
 
+Text type_name_of(const Client& client) { return client.is_subscribed() ? "pubsub" : "normal"; }
+
 Filter type_filter(Text word) {
   const std::string type = lower(word);
   require(std::set<Text>{"normal", "pubsub", "master", "replica", "slave"}.contains(type),
           "ERR Unknown client type '" + excerpt(word) + "'");
-  return [type](const Client& client) {
-    return type == (client.is_subscribed() ? "pubsub" : "normal");
-  };
+  return [type](const Client& client) { return type == type_name_of(client); };
 }
 
 Filter field_filter(std::string Client::*field, Text value) {
@@ -216,15 +216,34 @@ std::vector<Client*> take_clients(Request& request, std::map<std::string, Filter
 }
 
 // RQ's workers look for their own connection. So each user sees theirs, and an administrator all.
+bool is_shown(const Client& client, const ListRequest& request) {
+  return request.sees_all || (client.rights != Rights::kNone && client.user == request.user);
+}
+
 void client_list(Request& request) {
   request.next();
-  const Client& caller = request.client;
+  const bool is_by_type = request.left() == 2 && is(request[2], "type");
+  const bool asks_others = request.may_suspend && (request.left() == 0 || is_by_type);
+  const std::vector<Client*> own = take_clients(request, {}, false);
+  const ListRequest question{.user = request.client.user,
+                             .sees_all = request.client.rights == Rights::kAdmin,
+                             .type = is_by_type ? lower(request[3]) : ""};
   std::string lines;
-  for (const Client* client : take_clients(request, {}, false)) {
-    const bool is_own = client->rights != Rights::kNone && client->user == caller.user;
-    if (is_own || caller.rights == Rights::kAdmin) lines += line_about(*client);
+  for (const Client* client : own) {
+    if (is_shown(*client, question)) lines += line_about(*client);
   }
-  request.reply.verbatim(lines);
+  std::vector<std::uint64_t> nodes;
+  for (const auto& [id, peer] : request.server.sentinel.peers()) {
+    if (asks_others && request.server.sentinel.is_alive(peer)) nodes.push_back(id);
+  }
+  if (nodes.empty()) return request.reply.verbatim(lines);
+  request.client.job_bytes = lines.size();
+  auto done = [&client = request.client, first = std::move(lines),
+               resume = request.conversation.suspend()](const std::string& others) {
+    client.job_bytes = 0;
+    resume([&](Reply reply) { reply.verbatim(first + others); });
+  };
+  request.server.roll_call.ask(nodes, question, std::move(done));
 }
 
 void client_kill(Request& request) {
@@ -246,6 +265,18 @@ void client_kill(Request& request) {
 }
 
 }  // namespace
+
+// The ids differ from those at the node that asks, so that CLIENT KILL there hits no other client.
+std::string list_named_clients(const Server& server, const ListRequest& request) {
+  const std::uint64_t id_base = (server.backend.overview().node % 4096 + 1) << 40;
+  std::string lines;
+  for (const auto& [id, client] : server.clients.by_id()) {
+    const bool has_type = request.type.empty() || request.type == type_name_of(*client);
+    if (has_type && !client->name.empty() && is_shown(*client, request))
+      lines += line_about(*client, id_base);
+  }
+  return lines;
+}
 
 NodeCommands client_commands() {
   return {

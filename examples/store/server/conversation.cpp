@@ -37,6 +37,8 @@ void Conversation::advance() {
     client_.phase = Client::Phase::kEnding;
     end_wait(false);
   }
+  if (has_sent_all() && is_deferred_ && client_.phase == Client::Phase::kOpen)
+    client_.phase = Client::Phase::kEnding;
   try {
     run_requests();
   } catch (const Error& no_request) {
@@ -67,7 +69,7 @@ void Conversation::close() {
 }
 
 bool Conversation::can_advance() const {
-  if (is_busy_ || client_.phase != Client::Phase::kOpen) return false;
+  if (is_busy_ || is_deferred_ || client_.phase != Client::Phase::kOpen) return false;
   return client_.ticket != 0 ? is_woken_ || is_overdue_ : client_.output.size() < kUnsentBytesMax;
 }
 
@@ -112,7 +114,8 @@ std::size_t Conversation::parse(Text input) {
 }
 
 bool Conversation::start_pipeline(std::size_t size) {
-  const bool takes_writes = last_stop_ == Stop::kDone || last_stop_ == Stop::kWaits;
+  const bool takes_writes =
+      last_stop_ == Stop::kDone || last_stop_ == Stop::kWaits || last_stop_ == Stop::kDeferred;
   Draft draft = draft_pipeline(client_, parser_, size,
                                {server_.backend.version(), pipeline_bytes_, takes_writes});
   if (draft.count == 0) return false;
@@ -145,24 +148,27 @@ void Conversation::run_alone(Text request) {
   }
   client_.last_command = handler.name();
   if (is_queued) return client_.reply().status("QUEUED");
-  if (handler.timing() != Timing::kAfterRead) return run_here(handler, words);
+  if (handler.timing() != Timing::kAfterRead) return run_here(handler, words, true);
   Draft draft;
   draft.add(nullptr, request);
   start(std::move(draft));
 }
 
-void Conversation::run_here(const Handler& handler, Words words) {
+void Conversation::run_here(const Handler& handler, Words words, bool is_alone) {
+  const auto began = std::chrono::steady_clock::now();
   const std::size_t begin = client_.output.back().size();
   const std::uint64_t notes = server_.reporter.notes();
   try {
     require(client_.output.size() < kReplyBytesMax, kReplyTooLarge);
-    Request request{Arguments(words), server_, *this, client_, client_.reply()};
+    Request request{Arguments(words), server_, *this, client_, client_.reply(), is_alone};
     handler.at_node->run(request);
   } catch (const Error& error) {
     client_.output.back().resize(begin);
     client_.reply().error(error.text);
     client_.on_failed(words);
   }
+  if (is_alone || handler.in_state == nullptr)
+    server_.counters.count(handler.name(), std::chrono::steady_clock::now() - began);
   // When a client learns that it has subscribed, it counts at all nodes.
   if (server_.reporter.notes() != notes && !client_.allows_stale) server_.reporter.hold(client_);
 }

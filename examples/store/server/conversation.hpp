@@ -25,7 +25,10 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   // The client has sent all. It still gets its replies, unless it would have to wait for a key
   // or for a leader.
   void on_input_ended() { has_input_ended_ = true; }
-  void on_alarm() { is_overdue_ = client_.ticket != 0; }
+  void on_alarm() {
+    is_overdue_ = client_.ticket != 0;
+    is_deferred_ = false;
+  }
   // Runs the requests that can run now. Afterwards, send the output and count the memory.
   void advance();
   void close();
@@ -47,7 +50,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   [[nodiscard]] std::size_t parse(Text input);
   [[nodiscard]] bool start_pipeline(std::size_t size);
   void run_alone(Text request);
-  void run_here(const Handler& handler, Words words);
+  void run_here(const Handler& handler, Words words, bool is_alone);
 
   // These are in jobs/conversation_jobs.cpp.
   void send_job();
@@ -56,6 +59,7 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   void on_answer(Answer answer);
   void on_failure(Text error);
   void write_replies(const Answer& answer);
+  void count_commands(const Answer& answer);
   void go_on_waiting(std::size_t size);
   void begin_wait(Wait wait);
   void end_wait(bool has_reply);
@@ -68,7 +72,9 @@ class Conversation : public std::enable_shared_from_this<Conversation> {
   std::size_t login_requests_ = 0;
 
   bool is_busy_ = false;
-  Draft draft_;  // The job under way.
+  Draft draft_;                                    // The job under way.
+  std::chrono::steady_clock::time_point started_;  // Of that job.
+  bool is_deferred_ = false;  // The first request of the input is sent again at the alarm.
   // Shrinks while jobs stop early, because their other requests enter the log again.
   std::size_t pipeline_bytes_ = kPipelineBytes;
   Stop last_stop_ = Stop::kDone;  // It decides the route of the next job.

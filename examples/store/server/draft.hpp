@@ -17,6 +17,7 @@ struct Draft {
   Job job = {};
   // The requests that this node answers itself, one for each gap in the answer.
   std::vector<std::string> gap_requests = {};
+  std::vector<Text> names = {};  // Of the commands that the state runs, and of brackets.
   std::size_t count = 0;
   std::size_t bytes = 0;
   bool is_pipeline = false;  // Its requests are still the start of the client's input.
@@ -25,14 +26,16 @@ struct Draft {
   void add(const Command* command, Text request) {
     job.batch.requests += command != nullptr ? request : kGap;
     if (has_gap(command)) gap_requests.emplace_back(request);
-    if (command != nullptr)
-      job.version = std::max(job.version, version_needed_by(*command, request));
-    if (command != nullptr && command->effect != kReads) job.route = Route::kLog;
     ++count;
     bytes += request.size();
+    if (command == nullptr) return;
+    names.push_back(command->name);
+    job.version = std::max(job.version, version_needed_by(*command, request));
+    if (command->effect != kReads) job.route = Route::kLog;
   }
   // MULTI or EXEC, within a pipeline.
-  void add_bracket(Text request) {
+  void add_bracket(Text name, Text request) {
+    names.push_back(name);
     job.batch.requests += request;
     ++count;
     bytes += request.size();

@@ -14,6 +14,7 @@ struct Request : Arguments {
   Conversation& conversation;
   Client& client;
   Reply reply;
+  bool may_suspend;  // Otherwise the replies of its transaction wait behind it.
 };
 
 enum class Timing : std::uint8_t {
@@ -58,6 +59,9 @@ struct Address {
 
   Text host, port;
 };
+
+// The lines of CLIENT LIST for another node.
+[[nodiscard]] std::string list_named_clients(const Server& server, const ListRequest& request);
 
 // Forty hexadecimal digits that change with each start of the process.
 [[nodiscard]] const std::string& run_id();

@@ -8,6 +8,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_format.h>
 
+#include "store/scripts/interpreter.hpp"
 #include "store/server/handler.hpp"
 
 namespace store {
@@ -79,6 +80,17 @@ std::string keyspace_lines(const Overview& node) {
   return lines;
 }
 
+std::string command_lines(const Counters& counters) {
+  std::string lines;
+  for (const auto& [name, counted] : counters.by_command) {
+    const std::int64_t microseconds = counted.time / std::chrono::microseconds(1);
+    absl::StrAppendFormat(&lines, "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f\r\n",
+                          std::string(name), counted.calls, microseconds,
+                          static_cast<double>(microseconds) / static_cast<double>(counted.calls));
+  }
+  return lines;
+}
+
 // Each section's title, and its lines that are no Figure.
 std::vector<std::pair<Text, std::string>> info_sections(const Request& request) {
   const Server& server = request.server;
@@ -88,8 +100,11 @@ std::vector<std::pair<Text, std::string>> info_sections(const Request& request) 
   return {
       {"Server", server_lines(request)},
       {"Clients", line("tracking_clients", 0)},
-      {"Memory", memory_lines(server, node.totals.weight, usage)},
+      {"Memory", memory_lines(server, node.totals.weight, usage) +
+                     line("number_of_cached_scripts", node.scripts)},
+      // Each write is on disk before its reply.
       {"Persistence", line("loading", 0) + line("async_loading", 0) +
+                          line("rdb_changes_since_last_save", 0) +
                           line("rdb_bgsave_in_progress", 0) + line("aof_enabled", 1) +
                           line("aof_rewrite_in_progress", 0)},
       {"Stats", line("evicted_keys", 0) +
@@ -100,6 +115,7 @@ std::vector<std::pair<Text, std::string>> info_sections(const Request& request) 
       {"CPU",
        time_line("used_cpu_sys", usage.ru_stime) + time_line("used_cpu_user", usage.ru_utime)},
       {"Modules", ""},
+      {"Commandstats", command_lines(server.counters)},
       {"Cluster", line("cluster_enabled", 0)},
       {"Synod", line("node", node.node) + line("leader", node.leader)},
       {"Keyspace", keyspace_lines(node)},
@@ -110,10 +126,12 @@ void tell_info(Request& request) {
   const std::vector<Figure> figures = request.server.figures();
   std::string text;
   for (const auto& [title, lines] : info_sections(request)) {
-    const auto selects = [section = lower(title)](Text word) {
-      return is(word, section) || is(word, "all") || is(word, "default") || is(word, "everything");
+    const bool is_usual = title != "Commandstats";
+    const auto selects = [is_usual, section = lower(title)](Text word) {
+      return is(word, section) || is(word, "all") || is(word, "everything") ||
+             (is_usual && is(word, "default"));
     };
-    if (request.left() > 0 && std::ranges::none_of(request.rest(), selects)) continue;
+    if (request.left() > 0 ? std::ranges::none_of(request.rest(), selects) : !is_usual) continue;
     text.append(text.empty() ? "# " : "\r\n# ").append(title).append("\r\n").append(lines);
     for (const Figure& figure : figures) {
       if (is(title, figure.section))
@@ -132,6 +150,13 @@ void role(Request& request) {
 
 void cluster(Request& /*request*/) { fail("ERR This instance has cluster support disabled"); }
 
+constexpr Text kScriptLimitName = "script-work-limit";
+
+std::uint64_t script_limit_of(Backend& backend) {
+  return backend.version() >= 2 ? backend.overview().script_milliseconds
+                                : scripts::kScriptWorkMax / kMillisecondOfWork;
+}
+
 std::map<Text, std::string> configuration(const Request& request) {
   const Settings& settings = request.server.settings;
   return {
@@ -148,6 +173,7 @@ std::map<Text, std::string> configuration(const Request& request) {
       {"proto-max-bulk-len", std::to_string(kValueBytesMax)},
       {"replicaof", ""},
       {"save", ""},
+      {kScriptLimitName, std::to_string(script_limit_of(request.server.backend))},
       {"slaveof", ""},
       {"timeout", "0"},
   };
@@ -171,12 +197,28 @@ void config_get(Request& request) {
   }
 }
 
+void set_script_limit(Request& request) {
+  require(request.words().size() == 4 && request.may_suspend,
+          "ERR set script-work-limit by itself, and outside a transaction");
+  require(request.client.rights == Rights::kAdmin,
+          "NOPERM only the users in --admins may change the cluster");
+  static_assert(kScriptMillisecondsMax == 9000);
+  constexpr Text kWanted = "ERR script-work-limit takes a number of milliseconds from 1 to 9000";
+  const std::uint64_t milliseconds = request.at_least(1, kWanted);
+  require(milliseconds <= kScriptMillisecondsMax, kWanted);
+  auto done = [resume = request.conversation.suspend()](const absl::StatusOr<Answer>& set) {
+    resume([&](Reply reply) { set.ok() ? reply.ok() : reply.error(failure_text(set.status())); });
+  };
+  request.server.backend.append(Configure{milliseconds}, std::move(done));
+}
+
 // Some programs set what they need, such as "maxmemory-policy noeviction", without asking first.
 void config_set(Request& request) {
   request.next();
   require(request.left() % 2 == 0, kSyntaxError);
   const std::map<Text, std::string> values = configuration(request);
   while (request.left() > 0) {
+    if (request.accept(kScriptLimitName)) return set_script_limit(request);
     const auto found = values.find(lower(request.next()));
     require(found != values.end() && is(request.next(), found->second),
             "ERR synod-store takes its settings from the command line");

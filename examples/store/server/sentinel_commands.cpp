@@ -1,5 +1,5 @@
-// Lets the Sentinel mode of client libraries find a node that works. Every node takes writes, so
-// each names itself as the master, or none if it is cut off. The client then asks the next one.
+// Lets the Sentinel mode of client libraries find a node that works: see peers/sentinel.hpp. A node
+// that is out of service names none. The client then asks the next one.
 #include <random>
 
 #include "store/server/handler.hpp"
@@ -7,16 +7,29 @@
 namespace store {
 namespace {
 
-// An election does not end the service: commands wait for the next leader.
-bool name_itself(Server& server) {
-  const bool is_master = server.is_in_service || server.backend.overview().is_ready;
-  server.has_named_itself |= is_master;
-  return is_master;
+using Fields = std::vector<std::pair<Text, std::string>>;
+
+void reply_fields(Reply& reply, const Fields& fields) {
+  reply.map(fields.size());
+  for (const auto& [name, value] : fields) {
+    reply.string(name);
+    reply.string(value);
+  }
 }
 
-Address master_address(const Request& request) {
-  const std::string& announced = request.server.settings.announced_address;
-  return Address::of(announced.empty() ? request.client.local_address : announced);
+// An election does not end the service: commands wait for the next leader.
+bool is_serving(const Server& server) {
+  return server.is_in_service || server.backend.overview().is_ready;
+}
+
+// If this node is not serving, it describes itself.
+Hello master_for(const Request& request) {
+  Server& server = request.server;
+  if (const Hello* other = is_serving(server) ? server.sentinel.name_master() : nullptr)
+    return *other;
+  const std::string& announced = server.settings.announced_address;
+  const Address own = Address::of(announced.empty() ? request.client.local_address : announced);
+  return {std::string(own.host), std::string(own.port), run_id()};
 }
 
 bool is_our_name(const Request& request) {
@@ -28,31 +41,27 @@ void check_name(const Request& request) {
 }
 
 void get_master_address(Request& request) {
-  if (!is_our_name(request) || !name_itself(request.server)) return request.reply.null_array();
-  const Address address = master_address(request);
-  request.reply.strings(std::array{address.host, address.port});
+  if (!is_our_name(request) || !is_serving(request.server)) return request.reply.null_array();
+  const Hello chosen = master_for(request);
+  request.reply.strings(std::array{chosen.host, chosen.port});
 }
 
 void describe_master(Request& request) {
-  const Address address = master_address(request);
+  const Hello chosen = master_for(request);
   const std::uint64_t members = request.server.backend.overview().members;
-  const std::vector<std::pair<Text, std::string>> fields{
+  const Fields fields{
       {"name", request.server.settings.sentinel_name},
-      {"ip", std::string(address.host)},
-      {"port", std::string(address.port)},
-      {"runid", run_id()},
-      {"flags", name_itself(request.server) ? "master" : "s_down,o_down,master"},
+      {"ip", chosen.host},
+      {"port", chosen.port},
+      {"runid", chosen.run_id},
+      {"flags", is_serving(request.server) ? "master" : "s_down,o_down,master"},
       {"role-reported", "master"},
       {"config-epoch", "0"},
       {"num-slaves", "0"},
       {"num-other-sentinels", std::to_string(members - 1)},
       {"quorum", std::to_string(members / 2 + 1)},
   };
-  request.reply.map(fields.size());
-  for (const auto& [name, value] : fields) {
-    request.reply.string(name);
-    request.reply.string(value);
-  }
+  reply_fields(request.reply, fields);
 }
 
 void master(Request& request) {
@@ -65,10 +74,28 @@ void masters(Request& request) {
   describe_master(request);
 }
 
-// No node is a replica to its clients, and none knows where the others serve clients.
-void list_others(Request& request) {
+// No node is a replica to its clients.
+void list_replicas(Request& request) {
   check_name(request);
   request.reply.array(0);
+}
+
+void list_sentinels(Request& request) {
+  check_name(request);
+  const Sentinel& sentinel = request.server.sentinel;
+  std::vector<Fields> others;
+  for (const auto& [id, peer] : sentinel.peers()) {
+    const Hello& hello = peer.hello;
+    if (hello.host.empty()) continue;
+    others.push_back(
+        {{"name", hello.run_id},
+         {"ip", hello.host},
+         {"port", hello.port},
+         {"runid", hello.run_id},
+         {"flags", sentinel.serves(peer) ? "sentinel" : "s_down,sentinel,disconnected"}});
+  }
+  request.reply.array(others.size());
+  for (const Fields& fields : others) reply_fields(request.reply, fields);
 }
 
 void my_id(Request& request) { request.reply.string(run_id()); }
@@ -103,9 +130,9 @@ NodeCommands sentinel_commands() {
       {"sentinel|master", 3, master},
       {"sentinel|masters", 2, masters},
       {"sentinel|myid", 2, my_id},
-      {"sentinel|replicas", 3, list_others},
-      {"sentinel|sentinels", 3, list_others},
-      {"sentinel|slaves", 3, list_others},
+      {"sentinel|replicas", 3, list_replicas},
+      {"sentinel|sentinels", 3, list_sentinels},
+      {"sentinel|slaves", 3, list_replicas},
   };
 }
 

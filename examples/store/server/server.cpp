@@ -1,5 +1,7 @@
 #include "store/server/server.hpp"
 
+#include "store/server/handler.hpp"
+
 namespace store {
 
 Rights Accounts::rights_of(const std::string& user) const {
@@ -72,6 +74,13 @@ void Server::on_loaded() {
   waiters.on_loaded();
 }
 
+void Server::on_note(std::uint64_t from, Note note) {
+  if (auto* hello = std::get_if<Hello>(&note)) sentinel.on_hello(from, std::move(*hello));
+  if (const auto* part = std::get_if<ListPart>(&note)) roll_call.on_part(from, *part);
+  if (const auto* request = std::get_if<ListRequest>(&note))
+    roll_call.answer(from, *request, list_named_clients(*this, *request));
+}
+
 void Server::on_cut_off() {
   for (const auto& [id, client] : std::map(clients.by_id())) {
     if (client->is_subscribed() || client->ticket != 0)
@@ -79,13 +88,13 @@ void Server::on_cut_off() {
   }
 }
 
-// A Sentinel client asks for another master only when its connection ends.
+// Some Sentinel clients ask for another master only when their connection ends.
 void Server::on_out_of_service() {
   is_in_service = false;
-  if (!std::exchange(has_named_itself, false)) return;
+  if (!sentinel.take_use()) return;
   for (const auto& [id, client] : std::map(clients.by_id())) {
     if (!client->allows_stale)
-      clients.evict(*client, "Sentinel has sent clients here, but this node is not ready");
+      clients.evict(*client, "Sentinel may have sent clients here, but this node is not ready");
   }
 }
 

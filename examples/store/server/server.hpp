@@ -4,6 +4,8 @@
 #include <synod/users.hpp>
 
 #include "store/server/jobs/reporter.hpp"
+#include "store/server/peers/roll_call.hpp"
+#include "store/server/peers/sentinel.hpp"
 
 namespace store {
 
@@ -26,9 +28,22 @@ struct Settings {
   std::string sentinel_name = "mymaster";
   std::string announced_address = {};  // Empty: the one that each client has reached.
   ProcessId process = 1;
+  int sentinel_patience_ticks = 35;
+};
+
+struct CommandCount {
+  std::uint64_t calls = 0;
+  std::chrono::nanoseconds time = {};  // Until the reply, without a wait for a key.
 };
 
 struct Counters {
+  void count(Text command, std::chrono::nanoseconds time) {
+    CommandCount& counted = by_command[command];
+    ++counted.calls;
+    counted.time += time;
+  }
+
+  std::map<Text, CommandCount> by_command;
   std::uint64_t commands = 0;
   std::uint64_t failed_commands = 0;  // The cluster gave no answer.
   std::uint64_t failed_logins = 0;
@@ -57,6 +72,7 @@ struct Server final : Listener {
     if (ticket.process == settings.process) waiters.on_called(ticket.number);
   }
   void on_loaded() override;
+  void on_note(std::uint64_t from, Note note);
   // The clients that wait would never notice, so they must connect to another node.
   void on_cut_off();
   // The node has not been ready for long: it has no leader or no state, or is no member.
@@ -75,12 +91,14 @@ struct Server final : Listener {
       [this](Topic topic, const std::string& name) { reporter.note_count(topic, name); }};
   Waiters waiters{backend, settings.process};
   Reporter reporter{backend, settings.process, clients, subscriptions, waiters};
+  Sentinel sentinel{backend, subscriptions, settings.sentinel_name,
+                    settings.sentinel_patience_ticks};
+  RollCall roll_call{backend};
   std::uint64_t last_ticket = 0;
   bool is_stopping = false;
   Counters counters;
-  std::uint64_t job_bytes = 0;    // Of all jobs under way, even those whose clients have left.
-  bool is_in_service = false;     // It has been ready, and has not left the service since.
-  bool has_named_itself = false;  // As the master, to a Sentinel client.
+  std::uint64_t job_bytes = 0;  // Of all jobs under way, even those whose clients have left.
+  bool is_in_service = false;   // It has been ready, and has not left the service since.
 };
 
 [[nodiscard]] std::uint64_t seconds_since(std::chrono::steady_clock::time_point then);

@@ -113,8 +113,8 @@ const ConsumerGroup& group_in(const Stream& stream, Text key, Text name) {
 
 void change_group(Call& call, Text key, Text name,
                   const std::function<void(const Stream&, ConsumerGroup&)>& change) {
-  const auto stream = call.database.edit<Stream>(key);
-  stream->groups.change(name, [&](ConsumerGroup& group) { change(*stream, group); });
+  auto stream = call.database.edit<Stream>(key);
+  stream.change_group(name, [&](ConsumerGroup& group) { change(*stream, group); });
   stream.commit();
 }
 

@@ -24,6 +24,20 @@ bool has_valid_words(const StreamEntry& entry) {
   return in.ok() && count == entry.word_count && count > 0 && count % 2 == 0;
 }
 
+Digest entries_digest(std::span<const std::byte> packed) {
+  Digest sum = 0;
+  for (ByteReader in(packed); in.left() > 0;) {
+    const StreamEntry entry = read_entry(in);
+    sum += mixed(entry.id.time, entry.id.sequence, synod::fingerprint(entry.packed_words));
+  }
+  return sum;
+}
+
+// The block without its bytes.
+StreamEntries::Block counts_of(const StreamEntries::Block& block) {
+  return {{}, block.size, block.last_added, block.added, block.added_bytes, block.digest};
+}
+
 // The only block that can hold `id`. If `id` comes before all blocks, the first one.
 auto block_of(auto& blocks, StreamId id) {
   const auto after = blocks.upper_bound(id);
@@ -92,7 +106,8 @@ void StreamEntries::visit_down(StreamId low, StreamId high, const Visit& visit) 
   }
 }
 
-void StreamEntries::append(StreamId id, std::span<const Text> words) {
+void StreamEntries::append(StreamId id, std::span<const Text> words,
+                           Inverses<StreamEntries>* inverses) {
   synod::Bytes packed_words;
   for (const Text word : words) ByteWriter(packed_words).text(word);
   Block* block = blocks_.empty() ? nullptr : &blocks_.rbegin()->second;
@@ -106,6 +121,15 @@ void StreamEntries::append(StreamId id, std::span<const Text> words) {
   id.write(out);
   out.varint(words.size());
   out.bytes(packed_words);
+  if (inverses != nullptr) {
+    inverses->emplace_back([key = blocks_.rbegin()->first, old = counts_of(*block), before,
+                            end = block->packed.size()](StreamEntries& entries) {
+      entries.splice(key, old, before, end);
+    });
+  }
+  const Digest added = entries_digest(std::span(block->packed).subspan(before));
+  block->digest += added;
+  digest_ += added;
   block->last_added = id;
   block->added_bytes += packed_words.size();
   ++block->added;
@@ -114,20 +138,20 @@ void StreamEntries::append(StreamId id, std::span<const Text> words) {
   bytes_ += block->packed.size() - before;
 }
 
-bool StreamEntries::erase(StreamId id) {
+bool StreamEntries::erase(StreamId id, Inverses<StreamEntries>* inverses) {
   if (blocks_.empty()) return false;
   const auto block = block_of(blocks_, id);
   const synod::Bytes& packed = block->second.packed;
   for (ByteReader in(packed); in.left() > 0;) {
     const std::size_t begin = packed.size() - in.left();
     if (read_entry(in).id != id) continue;
-    cut(block, begin, packed.size() - in.left(), 1);
+    cut(block, begin, packed.size() - in.left(), 1, inverses);
     return true;
   }
   return false;
 }
 
-std::size_t StreamEntries::trim(const Trim& trim) {
+std::size_t StreamEntries::trim(const Trim& trim, Inverses<StreamEntries>* inverses) {
   const std::size_t before = size_;
   // Whether the first `count` entries go, of which `id` is the last.
   const auto go = [&](std::size_t count, StreamId id) {
@@ -136,7 +160,7 @@ std::size_t StreamEntries::trim(const Trim& trim) {
   while (!blocks_.empty()) {
     const Block& block = blocks_.begin()->second;
     if (before - size_ + block.size > trim.removed_max || !go(block.size, block.last_added)) break;
-    cut(blocks_.begin(), 0, block.packed.size(), block.size);
+    cut(blocks_.begin(), 0, block.packed.size(), block.size, inverses);
   }
   if (trim.is_approximate || blocks_.empty()) return before - size_;
   const synod::Bytes& packed = blocks_.begin()->second.packed;
@@ -144,19 +168,42 @@ std::size_t StreamEntries::trim(const Trim& trim) {
   for (ByteReader in(packed); in.left() > 0 && go(count + 1, read_entry(in).id); ++count) {
     end = packed.size() - in.left();
   }
-  if (count > 0) cut(blocks_.begin(), 0, end, count);
+  if (count > 0) cut(blocks_.begin(), 0, end, count, inverses);
   return before - size_;
 }
 
 void StreamEntries::cut(Blocks::iterator block, std::size_t begin, std::size_t end,
-                        std::size_t count) {
+                        std::size_t count, Inverses<StreamEntries>* inverses) {
+  synod::Bytes& packed = block->second.packed;
+  const bool is_whole = count == block->second.size;
+  const std::span part = std::span(packed).subspan(begin, end - begin);
+  const Digest removed = is_whole ? block->second.digest : entries_digest(part);
+  if (inverses != nullptr) {
+    Block old = counts_of(block->second);
+    is_whole ? old.packed.swap(packed) : old.packed.assign(part.begin(), part.end());
+    inverses->emplace_back([key = block->first, kept = std::move(old), begin](auto& all) mutable {
+      all.splice(key, std::move(kept), begin, begin);
+    });
+  }
   size_ -= count;
   bytes_ -= end - begin;
+  digest_ -= removed;
+  if (is_whole) return void(blocks_.erase(block));
   block->second.size -= count;
-  if (block->second.size == 0) return void(blocks_.erase(block));
-  synod::Bytes& packed = block->second.packed;
+  block->second.digest -= removed;
   packed.erase(packed.begin() + begin, packed.begin() + end);
   if (packed.capacity() > 4 * packed.size()) packed.shrink_to_fit();
+}
+
+void StreamEntries::splice(StreamId key, Block old, std::size_t begin, std::size_t end) {
+  Block& block = blocks_[key];
+  size_ += old.size - block.size;
+  bytes_ += old.packed.size() - (end - begin);
+  digest_ += old.digest - block.digest;
+  if (old.size == 0) return void(blocks_.erase(key));
+  old.packed.insert(old.packed.begin(), block.packed.begin(), block.packed.begin() + begin);
+  old.packed.insert(old.packed.end(), block.packed.begin() + end, block.packed.end());
+  block = std::move(old);
 }
 
 void StreamEntries::write_block(const Blocks::value_type& block, ByteWriter out) {
@@ -185,6 +232,8 @@ void StreamEntries::read_block(ByteReader& in) {
     return in.fail();
   }
   block.packed.assign(packed.begin(), packed.end());
+  block.digest = entries_digest(packed);
+  digest_ += block.digest;
   size_ += block.size;
   bytes_ += packed.size();
   blocks_.emplace(first_added, std::move(block));

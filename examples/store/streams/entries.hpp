@@ -12,7 +12,8 @@
 #include <absl/container/btree_map.h>
 #include <synod/bytes.hpp>
 
-#include "store/resp/text.hpp"
+#include "store/keys/mixing.hpp"
+#include "store/keys/undo.hpp"
 
 namespace store {
 
@@ -53,6 +54,7 @@ class StreamEntries {
     // These include the entries that it has lost. So it fills up as a node of Redis does.
     StreamId last_added = {};
     std::uint64_t added = 0, added_bytes = 0;
+    Digest digest = 0;  // Of the entries that it has.
   };
   // By the first id that each has had. None is empty.
   using Blocks = absl::btree_map<StreamId, Block>;
@@ -60,6 +62,7 @@ class StreamEntries {
 
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::size_t weight() const { return bytes_ + 160 * blocks_.size(); }
+  [[nodiscard]] Digest digest() const { return digest_ + blocks_.size(); }
   [[nodiscard]] const Blocks& blocks() const { return blocks_; }
   [[nodiscard]] std::optional<StreamEntry> first() const;
   [[nodiscard]] std::optional<StreamEntry> last() const;
@@ -68,11 +71,11 @@ class StreamEntries {
   void visit_up(StreamId low, StreamId high, const Visit& visit) const;
   void visit_down(StreamId low, StreamId high, const Visit& visit) const;
 
-  // Requires: `id` is higher than that of each entry.
-  void append(StreamId id, std::span<const Text> words);
-  bool erase(StreamId id);
+  // These add to `inverses`, unless that is null. Requires: `id` is higher than that of each entry.
+  void append(StreamId id, std::span<const Text> words, Inverses<StreamEntries>* inverses);
+  bool erase(StreamId id, Inverses<StreamEntries>* inverses);
   // Returns the number of removed entries.
-  std::size_t trim(const Trim& trim);
+  std::size_t trim(const Trim& trim, Inverses<StreamEntries>* inverses);
 
   static void write_block(const Blocks::value_type& block, synod::ByteWriter out);
   // Appends a block, or lets `in` fail.
@@ -80,11 +83,15 @@ class StreamEntries {
 
  private:
   // Removes `count` entries, which have the bytes from `begin` up to `end`.
-  void cut(Blocks::iterator block, std::size_t begin, std::size_t end, std::size_t count);
+  void cut(Blocks::iterator block, std::size_t begin, std::size_t end, std::size_t count,
+           Inverses<StreamEntries>* inverses);
+  // Gives a block the counts of `old`, and its bytes in place of those from `begin` up to `end`.
+  void splice(StreamId key, Block old, std::size_t begin, std::size_t end);
 
   Blocks blocks_;
   std::size_t size_ = 0;
   std::size_t bytes_ = 0;
+  Digest digest_ = 0;
 };
 
 }  // namespace store

@@ -48,10 +48,10 @@ class TrimOptions {
 };
 
 // The work counts afterwards, and so is never refused: it is less than that of adding the entries.
-std::size_t trim_entries(Call& call, Stream& stream, const Trim& trim) {
-  const std::size_t blocks = stream.entries.blocks().size();
-  const std::size_t removed = stream.entries.trim(trim);
-  call.database.work().done += kStep * (1 + blocks - stream.entries.blocks().size());
+std::size_t trim_entries(Call& call, Edit<Stream>& stream, const Trim& trim) {
+  const std::size_t blocks = stream->entries.blocks().size();
+  const std::size_t removed = stream.trim(trim);
+  call.database.work().done += kStep * (1 + blocks - stream->entries.blocks().size());
   return removed;
 }
 
@@ -91,12 +91,10 @@ void xadd(Call& call) {
           "ERR The ID specified in XADD must be greater than 0-0");
   if (must_exist && find_stream(call, key) == nullptr) return call.reply.null();
   call.database.work().spend(2 * kStep);
-  const auto stream = call.database.edit<Stream>(key);
+  auto stream = call.database.edit<Stream>(key);
   const StreamId id = wanted.after(stream->last_id, call.database.now());
-  stream->entries.append(id, call.rest());
-  stream->last_id = id;
-  ++stream->entries_added;
-  if (trim.has_value()) trim_entries(call, *stream, *trim);
+  stream.append(id, call.rest());
+  if (trim.has_value()) trim_entries(call, stream, *trim);
   stream.commit();
   call.reply.string(id.text());
 }
@@ -106,8 +104,8 @@ void xtrim(Call& call) {
   TrimOptions options;
   while (call.left() > 0) require(options.take(call), kSyntaxError);
   const Trim trim = *options.finish(true);
-  const auto stream = call.database.edit<Stream>(key);
-  const std::size_t removed = trim_entries(call, *stream, trim);
+  auto stream = call.database.edit<Stream>(key);
+  const std::size_t removed = trim_entries(call, stream, trim);
   if (removed > 0) stream.commit();
   call.reply.integer(removed);
 }
@@ -117,13 +115,9 @@ void xdel(Call& call) {
   if (find_stream(call, key) == nullptr) return call.reply.integer(0);
   const std::vector<StreamId> ids = to_ids(call.rest());
   call.database.work().spend(kIdWork * ids.size());
-  const auto stream = call.database.edit<Stream>(key);
+  auto stream = call.database.edit<Stream>(key);
   std::size_t deleted = 0;
-  for (const StreamId id : ids) {
-    if (!stream->entries.erase(id)) continue;
-    stream->highest_deleted = std::max(stream->highest_deleted, id);
-    ++deleted;
-  }
+  for (const StreamId id : ids) deleted += stream.erase(id);
   if (deleted > 0) stream.commit();
   call.reply.integer(deleted);
 }
@@ -146,14 +140,13 @@ void xsetid(Call& call) {
   }
   require(find_stream(call, key) != nullptr, kNoSuchKey);
   call.database.work().spend(kIdWork);
-  const auto stream = call.database.edit<Stream>(key);
+  auto stream = call.database.edit<Stream>(key);
   require(id >= stream->entries.last().value_or(StreamEntry()).id,
           "ERR The ID specified in XSETID is smaller than the target stream top item");
   require(!added.has_value() || std::cmp_greater_equal(*added, stream->entries.size()),
           "ERR The entries_added specified in XSETID is smaller than the target stream length");
-  stream->last_id = id;
-  if (added.has_value()) stream->entries_added = *added;
-  if (deleted != kLowestId) stream->highest_deleted = deleted;
+  stream.set_history(id, deleted != kLowestId ? deleted : stream->highest_deleted,
+                     added.has_value() ? *added : stream->entries_added);
   stream.commit();
   call.reply.ok();
 }

@@ -46,6 +46,13 @@ class ConsumerGroup {
     return name_bytes_ + 224 * consumers_.size() + 80 * pending_.size();
   }
 
+  [[nodiscard]] Digest digest() const {
+    return mixed(digest_, last_delivered.time, last_delivered.sequence, entries_read.has_value(),
+                 entries_read.value_or(0));
+  }
+
+  // Until the next call, all changes add to `inverses`, unless that is null.
+  void note_changes_in(Inverses<ConsumerGroup>* inverses);
   // Adds the consumer if it is new.
   void see(Text consumer, Time now);
   // Its pending entries go with it.
@@ -56,9 +63,15 @@ class ConsumerGroup {
   bool acknowledge(StreamId id);
 
  private:
+  void on_undone(auto inverse) {
+    if (inverses_ != nullptr) inverses_->emplace_back(std::move(inverse));
+  }
+
   Consumers consumers_;
   Pending pending_;
   std::size_t name_bytes_ = 0;
+  Digest digest_ = 0;  // Of the consumers and the pending entries.
+  Inverses<ConsumerGroup>* inverses_ = nullptr;
 };
 
 }  // namespace store

@@ -57,8 +57,8 @@ void setid(Call& call) {
 void destroy(Call& call) {
   const GroupRequest request(call);
   if (request.stream->groups.find(request.group) == nullptr) return call.reply.integer(0);
-  const auto stream = call.database.edit<Stream>(request.key);
-  stream->groups.erase(request.group);
+  auto stream = call.database.edit<Stream>(request.key);
+  stream.erase_group(request.group);
   stream.commit();
   call.reply.integer(1);
 }

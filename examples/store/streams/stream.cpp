@@ -7,6 +7,10 @@ std::size_t weight_of(Text name, const ConsumerGroup& group) {
   return 256 + name.size() + group.weight();
 }
 
+Digest group_digest(Text name, const ConsumerGroup& group) {
+  return mixed(text_digest(name), group.digest());
+}
+
 bool has_gap_from(const Stream& stream, StreamId id) {
   return stream.entries.size() > 0 && stream.highest_deleted != kLowestId &&
          stream.highest_deleted >= std::max(id, stream.first_id());
@@ -30,16 +34,25 @@ const ConsumerGroup* Stream::Groups::find(Text name) const {
 
 void Stream::Groups::change(Text name, const std::function<void(ConsumerGroup&)>& change) {
   const auto [at, is_new] = all_.try_emplace(std::string(name));
-  if (!is_new) weight_ -= weight_of(name, at->second);
+  if (!is_new) {
+    weight_ -= weight_of(name, at->second);
+    digest_ -= group_digest(name, at->second);
+  }
   change(at->second);
   weight_ += weight_of(name, at->second);
+  digest_ += group_digest(name, at->second);
 }
 
-void Stream::Groups::erase(Text name) {
+ConsumerGroup Stream::Groups::take(Text name) {
   const auto found = all_.find(name);
-  if (found == all_.end()) return;
   weight_ -= weight_of(name, found->second);
-  all_.erase(found);
+  digest_ -= group_digest(name, found->second);
+  return std::move(all_.extract(found).mapped());
+}
+
+Digest Stream::digest() const {
+  return mixed(entries.digest(), groups.digest(), last_id.time, last_id.sequence,
+               highest_deleted.time, highest_deleted.sequence, entries_added);
 }
 
 void Stream::advance(ConsumerGroup& group, StreamId id) const {

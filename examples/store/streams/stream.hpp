@@ -15,14 +15,17 @@ struct Stream {
     // Null if there is none.
     [[nodiscard]] const ConsumerGroup* find(Text name) const;
     [[nodiscard]] std::size_t weight() const { return weight_; }
+    [[nodiscard]] Digest digest() const { return digest_; }
 
     // Adds the group if it is new. `change` must not throw.
     void change(Text name, const std::function<void(ConsumerGroup&)>& change);
-    void erase(Text name);
+    // Removes the group. Requires: it exists.
+    ConsumerGroup take(Text name);
 
    private:
     ByName all_;
     std::size_t weight_ = 0;
+    Digest digest_ = 0;
   };
 
   StreamEntries entries;
@@ -32,6 +35,7 @@ struct Stream {
   std::uint64_t entries_added = 0;
 
   [[nodiscard]] std::size_t weight() const { return 256 + entries.weight() + groups.weight(); }
+  [[nodiscard]] Digest digest() const;
   // 0-0 if it is empty.
   [[nodiscard]] StreamId first_id() const { return entries.first().value_or(StreamEntry()).id; }
   // Moves a group on to the entry that follows its last one.

@@ -19,6 +19,7 @@ void fail_gap(Client& client, Text request) {
 
 void Conversation::start(Draft draft) {
   draft_ = std::move(draft);
+  started_ = std::chrono::steady_clock::now();
   Job& job = draft_.job;
   job.version = std::max(job.version, server_.backend.version());
   if (!client_.allows_stale) job.route = std::max(job.route, Route::kRead);
@@ -112,6 +113,7 @@ void Conversation::on_answer(Answer answer) {
     server_.settings.log("slow command from " + client_.address + ": " +
                          upper(answer.slow_command));
   }
+  count_commands(answer);
   write_replies(answer);
   for (Watch& watch : answer.watches) client_.transaction.watch(std::move(watch));
   last_stop_ = answer.stop;
@@ -123,6 +125,8 @@ void Conversation::on_answer(Answer answer) {
     const std::size_t proven = answer.consumed < draft_.bytes ? answer.consumed : pipeline_bytes_;
     pipeline_bytes_ = std::clamp<std::size_t>(2 * proven, 256, kPipelineBytes);
     if (answer.stop == Stop::kWaits) return begin_wait(std::move(answer.wait));
+    is_deferred_ = answer.stop == Stop::kDeferred;
+    if (is_deferred_) client_.link.set_alarm(answer.wait.milliseconds);
     is_woken_ = client_.ticket != 0;  // Unless it has its reply, it must try again.
     if (answer.count > 0) end_wait(true);
   } else if (answer.stop == Stop::kWaits) {
@@ -166,16 +170,28 @@ void Conversation::write_replies(const Answer& answer) {
     const Handler handler = Handler::of(parser.words());
     // The state has already run a PUBLISH or a SELECT, so that must get its reply.
     if (handler.in_state != nullptr) {
-      run_here(handler, parser.words());
+      run_here(handler, parser.words(), false);
     } else if (i > 0 && std::chrono::microseconds(used) >= server_.settings.clients.busy_max) {
       client_.reply().error(kTooMuchWork);
     } else {
       used -= std::clock();
-      run_here(handler, parser.words());
+      run_here(handler, parser.words(), false);
       used += std::clock();
     }
   }
   client_.output.back().append(answer.replies, written);
+}
+
+// The commands of a job share its time. One that waits counts when it begins to.
+void Conversation::count_commands(const Answer& answer) {
+  const bool waits = answer.stop == Stop::kWaits;
+  const std::size_t whole = answer.stop == Stop::kDone || waits ? draft_.names.size() : 0;
+  const std::size_t count =
+      draft_.is_pipeline ? std::min(answer.count + waits, draft_.names.size()) : whole;
+  if (count == 0 || client_.ticket != 0) return;
+  const auto share =
+      (std::chrono::steady_clock::now() - started_) / static_cast<std::int64_t>(count);
+  for (const Text name : std::span(draft_.names).first(count)) server_.counters.count(name, share);
 }
 
 // The waiter is woken or overdue. Its request, of `size` bytes, was just parsed.

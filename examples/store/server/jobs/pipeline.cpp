@@ -79,9 +79,9 @@ class Drafter {
       size_ = parser_.parse(rest);
       if (size_ == 0) return false;
       if (is_word("exec") && !queued.empty()) {
-        draft_.add_bracket(multi);
+        draft_.add_bracket("multi", multi);
         for (const auto& [command, request] : queued) draft_.add(command, request);
-        draft_.add_bracket(rest.substr(0, size_));
+        draft_.add_bracket("exec", rest.substr(0, size_));
         client_.last_command = "exec";
         return true;
       }

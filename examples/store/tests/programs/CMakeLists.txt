@@ -15,10 +15,10 @@ synod_add_integration_tests(store_differential_test
   CASES Comparison Differential HEAVY Differential
   ENVIRONMENT ${programs})
 synod_add_integration_tests(store_cluster_test
-  CASES Presence Leaving LongRequests Upgrade
+  CASES Presence Verification Leaving LongRequests Upgrade
   ENVIRONMENT ${programs})
 synod_add_integration_tests(store_scripts_test CASES Scripts EndlessScripts ENVIRONMENT ${programs})
-synod_add_integration_tests(store_tools_test CASES Administration Users Sentinel ENVIRONMENT ${programs})
+synod_add_integration_tests(store_tools_test CASES Administration Flags Users Sentinel ENVIRONMENT ${programs})
 synod_add_integration_tests(store_import_test CASES Copies Refusals ENVIRONMENT ${programs})
 add_subdirectory(applications)
 add_subdirectory(clients)

@@ -2,20 +2,34 @@
 
 SYNOD_RELEASED_STORE names the store of Synod 0.2 (commit 10fef325). Without it, the mixed cluster is skipped.
 """
+import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import time
 import unittest
 import unittest.mock
 
-from resp import Connection, encode
+from resp import Connection, Error, encode
 from store_test import StoreCase, figure
 from support.processes import wait_until
 
 RELEASED = pathlib.Path(__file__).resolve().parents[4] / "tests/released/0.2/data"
+
+
+def overwrite(pid, old, new):
+    """Damages the heap of a child process. Returns the number of places."""
+    count, maps = 0, pathlib.Path(f"/proc/{pid}/maps").read_text()
+    with open(f"/proc/{pid}/mem", "r+b", buffering=0) as memory:
+        for span in re.findall(r"(?m)^(\w+)-(\w+) rw-p \w+ 00:00 0 *(?:\[heap\])?$", maps):
+            begin, end = (int(each, 16) for each in span)
+            if end - begin < 64 << 20:
+                for found in re.finditer(re.escape(old), os.pread(memory.fileno(), end - begin, begin)):
+                    count += os.pwrite(memory.fileno(), new, begin + found.start()) > 0
+    return count
 
 
 class ClusterCase(StoreCase):
@@ -52,6 +66,22 @@ class Presence(ClusterCase):
         client("RPUSH", "jobs", "job")
         self.assertEqual(survivor.receive(), ["jobs", "job"])
         wait_until(lambda: client("PUBSUB", "NUMSUB", "room") == ["room", 2], "the dead node no longer counts")
+
+
+class Verification(ClusterCase):
+    def test_a_node_whose_keys_differ_is_found_and_gets_those_of_the_others(self):
+        leader, node, _ = self.start_roles()
+        leader("SET", "k", "a value that no other bytes are like")
+        value = b"k" + node("GET", "k").encode()  # As a record holds it.
+        self.assertGreater(overwrite(node.process.pid, value, value.replace(b"other", b"OTHER")), 0)
+        leader("APPEND", "k", "!")
+        self.assertIn("OTHER", node("GET", "k"))
+        wait_until(lambda: "the digests of round" in node.log(), "the node notices")
+
+        def has_right_value():
+            with contextlib.suppress(Error):  # While it has no state.
+                return node("GET", "k") == leader("GET", "k")
+        wait_until(has_right_value, "it has the right value")
 
 
 class Leaving(ClusterCase):

@@ -82,19 +82,21 @@ class EndlessScripts(unittest.TestCase):
     def test_they_get_an_error_and_all_nodes_replay_them_alike(self):
         with Servers() as servers:
             nodes = servers.start_cluster(3)
+            nodes[0]("CONFIG", "SET", "script-work-limit", 50)
+            nodes[0]("SET", "calls", 7)
             sha = nodes[0]("SCRIPT", "LOAD", "for i = 1, 1e99 do redis.call('incr', KEYS[1]) end")
             with self.assertRaisesRegex(Error, "runs too long"):
                 nodes[1]("EVALSHA", sha, 1, "calls")
-            with self.assertRaisesRegex(Error, "128 MiB of memory"):
+            with self.assertRaisesRegex(Error, "MiB of memory"):
                 nodes[2]("EVAL", "return ('x'):rep(2^30)", 0)
-            calls = nodes[0]("GET", "calls")
-            self.assertGreater(int(calls), 50_000)
+            nodes[0]("SYNOD", "SNAPSHOT")
             for node in nodes:
                 node.kill()
             for node in nodes:
                 node.start()
             for node in nodes:
-                self.assertEqual(node("EVAL_RO", "return redis.call('get', 'calls')", 0), calls)
+                self.assertEqual(node("EVAL_RO", "return redis.call('get', 'calls')", 0), "7")
+                self.assertEqual(node("CONFIG", "GET", "script-work-limit")[1], "50")
                 self.assertEqual(node("SCRIPT", "EXISTS", sha), [1])
 
     def test_scripts_need_little_address_space(self):

@@ -1,6 +1,8 @@
 """What tools and libraries ask a server, compared with the replies of Redis and of its Sentinel."""
 import hashlib
+import os
 import re
+import subprocess
 import unittest
 
 from resp import Connection, Error, plain
@@ -39,7 +41,7 @@ connected_clients blocked_clients maxclients used_memory used_memory_human used_
 used_memory_peak_human total_system_memory maxmemory maxmemory_human maxmemory_policy mem_fragmentation_ratio loading
 aof_enabled rdb_bgsave_in_progress aof_rewrite_in_progress total_connections_received total_commands_processed
 rejected_connections evicted_keys pubsub_channels pubsub_patterns role connected_slaves master_repl_offset
-used_cpu_sys used_cpu_user cluster_enabled
+used_cpu_sys used_cpu_user cluster_enabled rdb_changes_since_last_save number_of_cached_scripts
 """.split()
 
 
@@ -134,6 +136,27 @@ class Administration(ToolsCase):
         self.assertEqual(*map(story, self.both))
 
 
+class Flags(unittest.TestCase):
+    def test_a_value_that_would_be_misread_is_refused(self):
+        def check(*words):
+            return subprocess.run([os.environ["SYNOD_STORE"], "--id", "1", "--cluster", "1=127.0.0.1:7001", "--data",
+                                   "unused", "--clients", "127.0.0.1:6379", "--check-config", *words],
+                                  capture_output=True, text=True)
+
+        numbers = "", "-1", "1.5", "1e3", "0x10", "'5'", "5,000", "99999999999999999999"
+        wrong = {"--max-memory": (*numbers, "0", "4gb", "536870912"), "--client-memory": (*numbers, "67108864"),
+                 "--max-clients": (*numbers, "0"), "--timeout": (*numbers, "5s"), "--leader-timeout": (*numbers, "5s"),
+                 "--gather": (*numbers, "1ms"), "--sentinel-name": ("", "my master", '"jobs"', "jobs\t"),
+                 "--announce": ("", "host", ":6379", "0.0.0.0:6379", "[::]:6379", "host:0")}
+        for flag, values in wrong.items():
+            for value in values:
+                with self.subTest(flag=flag, value=value):
+                    done = check(flag, value)
+                    self.assertEqual((done.returncode, flag in done.stderr), (2, True), done.stderr)
+        done = check("--max-memory", "4096", "--sentinel-name", "jobs-1", "--announce", "store.example:6379")
+        self.assertIn("max_memory_mib = 4096", done.stdout, done.stderr)
+
+
 class Users(ToolsCase):
     def test_a_user_sees_only_their_own_clients_and_must_log_in_for_sentinel(self):
         secret = hashlib.sha256(b"secret").hexdigest()
@@ -168,7 +191,7 @@ class Sentinel(ToolsCase):
             master, = client.read().value
             self.assertEqual((master.kind, pairs(plain(master))["port"]), ("%", str(node.port)))
 
-    def test_a_node_names_its_announced_address_until_it_is_cut_off(self):
+    def test_a_node_names_an_announced_address_until_it_is_cut_off(self):
         node, other = self.servers.found_cluster(2, "--sentinel-name", "jobs",
                                                  "--announce", "[::1]:7{id}", "--timeout", 1000)
         stale = self.connect(node)
@@ -177,11 +200,12 @@ class Sentinel(ToolsCase):
         def master():
             return stale("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "jobs")
 
-        self.assertEqual(wait_until(master, "it is ready"), ["::1", "71"])
+        wait_until(lambda: master() == ["::1", "72"], "it names the other")
+        self.assertEqual(pairs(stale("SENTINEL", "SENTINELS", "jobs")[0])["port"], "72")
         self.assertEqual(pairs(stale("SENTINEL", "MASTERS")[0])["num-other-sentinels"], "1")
         idle = self.connect(node)
         self.assertEqual(idle("PING"), "PONG")
-        wait_until(master, "it still names itself")
+        wait_until(master, "it still names one")
         other.kill()
         self.assertRaises(ConnectionError, idle.receive)
         self.assertEqual([master(), stale("PING")], [None, "PONG"])

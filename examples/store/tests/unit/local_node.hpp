@@ -71,6 +71,7 @@ class LocalNode final : public Backend {
   void inspect(std::function<void(const Store&)> look) override {
     work.emplace_back([this, look] { look(state); });
   }
+  void tell(std::uint64_t /*node*/, const Note& note) override { told.push_back(note); }
   void administer(const std::string& line, Done<std::string> done) override {
     later(std::move(done), "ok " + line);
   }
@@ -81,7 +82,10 @@ class LocalNode final : public Backend {
     later(std::move(done), absl::OkStatus());
   }
   Overview overview() const override {
-    return {.totals = local.totals, .databases = local.databases};
+    return {.totals = local.totals,
+            .databases = local.databases,
+            .scripts = local.scripts,
+            .script_milliseconds = local.script_milliseconds};
   }
 
   Store state;
@@ -96,6 +100,7 @@ class LocalNode final : public Backend {
   std::uint64_t entries = 0;
   std::vector<Route> routes;
   std::string last_logged;
+  std::vector<Note> told;
 
  private:
   void later(auto done, auto result) {

@@ -24,7 +24,7 @@ constexpr Text kRevealingScripts[] = {
     "local text = cjson.encode(1/3) cjson.encode_number_precision(ARGV[1] % 14 + 1) return text",
     "#!lua flags=no-writes\nerror(tostring(function() end))"};
 
-// The first hits the limit of work, at a point that its last write shows.
+// The first hits the limit of work, at a point that its work shows.
 constexpr Text kWritingScripts[] = {
     "local s = ('1'):rep(1e5 + ARGV[1]) while s + 1 do redis.call('incr', 'turns') end",
     "redis.call('sadd', 's', math.random(9), redis.call('time')[2]) return redis.call('spop', 's')",
@@ -62,7 +62,7 @@ struct DigestedStore : Store {
   }
   [[nodiscard]] std::uint64_t digest() const {
     ++digests;
-    return print;
+    return print ^ Store::digest();
   }
   void serialize(auto& archive, std::uint32_t version) {
     Store::serialize(archive, version);
@@ -74,6 +74,7 @@ struct DigestedStore : Store {
 
 TEST(StoreScriptReplicas, StayEqualThroughFaultsAndPassVerification) {
   const auto entries = [](synod::Prng& prng) -> Store::Entry {
+    if (prng.chance(0.1)) return Configure{5 + prng.below(20)};
     Batch batch{.time = static_cast<Time>(prng.below(100)), .is_transaction = prng.chance(0.3)};
     batch.requests = revealing_request("EVAL", prng);
     const Text writer = kWritingScripts[prng.chance(0.01) ? 0 : 1 + prng.below(2)];
@@ -99,8 +100,8 @@ TEST(StoreScriptReplicas, StayEqualThroughFaultsAndPassVerification) {
   EXPECT_GT(DigestedStore::digests, 0u);
 }
 
-std::uint64_t print_of_all(bool is_cold) {
-  LocalNode node;
+std::uint64_t print_of_all(bool is_cold, synod::StateVersion version = Store::kVersion) {
+  LocalNode node({}, version);
   synod::Prng prng(1);
   std::string replies;
   for (int i = 0; i < 60; ++i) {
@@ -115,6 +116,7 @@ std::uint64_t print_of_all(bool is_cold) {
 TEST(StoreScriptReplicas, RepliesAndWorkAreTheSameInEveryBuild) {
   EXPECT_EQ(print_of_all(false), print_of_all(true));
   EXPECT_EQ(print_of_all(false), 8057337882766922923u);
+  EXPECT_EQ(print_of_all(false, 1), 8057337882766922923u);
 }
 
 }  // namespace

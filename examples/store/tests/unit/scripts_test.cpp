@@ -12,6 +12,8 @@ using ::testing::StartsWith;
 
 class StoreScripts : public ::testing::Test {
  protected:
+  StoreScripts() { node.apply(Configure{250}); }
+
   static std::string eval_request(Text script, Text command = "EVAL") {
     return encode_request(std::array<Text, 3>{command, script, "0"});
   }
@@ -42,7 +44,7 @@ TEST_F(StoreScripts, NothingCatchesALimit) {
                   std::string(catcher) + " redis.call('set', 'went-on', 1)");
     };
     EXPECT_THAT(caught("while s + 1 do end"), StartsWith(kRunsTooLong));
-    EXPECT_THAT(caught("s:rep(1000)"), HasSubstr("more than 128 MiB of memory"));
+    EXPECT_THAT(caught("s:rep(1000)"), HasSubstr("more than 512 MiB of memory"));
   }
   EXPECT_EQ(apply("EXISTS went-on\n"), ":0\r\n");
 }
@@ -143,11 +145,51 @@ TEST_F(StoreScripts, AnEndlessScriptUsesUpItsTransaction) {
   EXPECT_THAT(answer.replies, EndsWith(std::string(kTooMuchWork) + "\r\n"));
 }
 
-TEST_F(StoreScripts, ManyCallsOfAnEndlessScriptCostLittleMoreThanOne) {
-  const auto call = [&](Text turns) {
-    constexpr Text kScript = "local s = ('1'):rep(1e4) for i = 1, ARGV[1] do s = s, s + 1 end";
-    return apply(encode_request(std::array<Text, 4>{"EVAL", kScript, "0", turns}));
-  };
+// Each turn counts as about 30 microseconds.
+std::string counting_request(Text turns) {
+  constexpr Text kScript =
+      "redis.call('incr', 'calls') local s = ('1'):rep(1e4) "
+      "for i = 1, ARGV[1] do s = s, s + 1 end";
+  return encode_request(std::array<Text, 4>{"EVAL", kScript, "0", turns});
+}
+
+TEST_F(StoreScripts, AFloodOfEndlessCallsCostsLittleAndFailsNoOtherCall) {
+  Caller ann(node);
+  now = node.now;
+  EXPECT_THAT(apply(counting_request("1e9")), StartsWith(kRunsTooLong));
+  EXPECT_EQ(apply(counting_request("100")), "$-1\r\n");
+  for (int i = 0; i < 50; ++i) EXPECT_EQ(apply(counting_request("1e9")), "") << "it is deferred";
+  EXPECT_LT(node.local.work, 420 * kMillisecondOfWork);
+  EXPECT_EQ(apply(counting_request("1")), "$-1\r\n");
+
+  EXPECT_EQ(apply("MULTI\n" + counting_request("100") + "EXEC\n"),
+            "+OK\r\n+QUEUED\r\n*1\r\n$-1\r\n");
+  EXPECT_THAT(apply("MULTI\n" + counting_request("1e9") + "EXEC\n"), HasSubstr("the same call"));
+
+  ann.send("INCR calls\n" + counting_request("100"));
+  EXPECT_EQ(ann("GET calls"), ":4");
+  node.now += ann.alarm;
+  ann.ring();
+  EXPECT_EQ(ann(), "$-1 $1 5");
+}
+
+TEST_F(StoreScripts, TheLimitIsASettingOfTheCluster) {
+  Caller ann(node);
+  EXPECT_EQ(ann("CONFIG SET script-work-limit 1;CONFIG GET script-*"),
+            "+OK *2 $17 script-work-limit $1 1");
+  EXPECT_THAT(apply(counting_request("100")), HasSubstr("raise script-work-limit"));
+  for (const char* value : {"0", "9001", "2s", "''", "5 timeout 0"})
+    EXPECT_THAT(ann(std::string("CONFIG SET script-work-limit ") + value), StartsWith("-ERR"));
+  EXPECT_THAT(ann("MULTI;CONFIG SET script-work-limit 5;EXEC"), HasSubstr("outside a transaction"));
+  ann.conversation->client().rights = Rights::kWrite;
+  EXPECT_THAT(ann("CONFIG SET script-work-limit 5"), StartsWith("-NOPERM"));
+  EXPECT_EQ(Store::version_of(Configure{}), 2u);
+}
+
+// An old log holds such calls.
+TEST_F(StoreScripts, AtVersion1TheirWritesRemainAndAllCallersPay) {
+  node.upgrade(1);
+  const auto call = [&](Text turns) { return apply(counting_request(turns)); };
   for (int i = 0; i < 50; ++i) EXPECT_THAT(call("1e9"), StartsWith(kRunsTooLong));
   EXPECT_LT(node.local.work, 400 * kMillisecondOfWork);
   now += 1999;
@@ -156,6 +198,11 @@ TEST_F(StoreScripts, ManyCallsOfAnEndlessScriptCostLittleMoreThanOne) {
   EXPECT_EQ(eval("for i = 1, 1e6 do end"), "$-1\r\n") << "another script";
   now += 1;
   EXPECT_EQ(call("100"), "$-1\r\n");
+  EXPECT_EQ(apply("GET calls\n"), "$2\r\n53\r\n");
+  EXPECT_THAT(eval("('x'):rep(2e8)"), HasSubstr("more than 128 MiB"));
+  node.upgrade(2);
+  EXPECT_EQ(call("100"), "$-1\r\n");
+  EXPECT_EQ(node.local.scripts, 3u);
 }
 
 TEST_F(StoreScripts, ShowNothingOfTheMachine) {

@@ -197,7 +197,8 @@ TEST(StoreList, BehavesLikeADeque) {
   std::vector<std::size_t> odd;
   for (std::size_t i = 1; i < model.size(); i += 2) odd.push_back(i);
   ASSERT_GT(odd.size(), 1000u);
-  list.remove(odd);
+  std::ranges::reverse(odd);
+  list = list.without(odd);
   ASSERT_EQ(list.size(), model.size() - odd.size());
   for (std::size_t i = 0; i < list.size(); ++i) ASSERT_EQ(list[i], model[2 * i]);
 }

@@ -113,8 +113,8 @@ TEST_F(StoreStream, DamagedBytesGiveAnErrorOrAValidStream) {
   Value original(std::in_place_type<Stream>);
   Stream& stream = std::get<Stream>(original);
   for (std::uint64_t i = 1; i <= 102; ++i)
-    stream.entries.append({i}, std::array<Text, 2>{"f", "v"});
-  stream.entries.trim({.length_max = 5});
+    stream.entries.append({i}, std::array<Text, 2>{"f", "v"}, nullptr);
+  stream.entries.trim({.length_max = 5}, nullptr);
   stream.last_id = {102};
   for (const Text name : {"g", "h"}) {
     stream.groups.change(name, [](ConsumerGroup& group) {

@@ -23,6 +23,13 @@ INTERPRETERS = {".py": ["/usr/bin/python3", "-B"], ".js": ["node"], ".rb": ["/us
 AGAINST_REDIS = os.environ.get("SYNOD_AGAINST") == "redis"
 
 
+def await_peers(nodes):
+    """Until each node knows that the others serve."""
+    for node in nodes:
+        wait_until(lambda: [each[-1] for each in node("SENTINEL", "SENTINELS", "mymaster")] == ["sentinel"] * 2,
+                   "all nodes are ready")
+
+
 class ApplicationCase(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -32,15 +39,15 @@ class ApplicationCase(unittest.TestCase):
         self.servers = self.enterContext(Servers())
 
     def start_nodes(self):
-        """Sets `nodes` and `sentinels`, with the leader first."""
+        """Sets `nodes`, with the leader first, and `sentinels`, of which the first names the leader."""
         if AGAINST_REDIS:
             self.nodes = [self.servers.start_redis()] * 3
             self.sentinels = [self.servers.start_sentinel(self.nodes[0])] * 3
             return
         nodes, leader = self.servers.found_cluster(), self.servers.leader()
-        self.nodes = self.sentinels = sorted(nodes, key=lambda node: node is not leader)
-        for node in nodes:
-            wait_until(lambda: node("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"), "each node is ready")
+        self.nodes = sorted(nodes, key=lambda node: node is not leader)
+        self.sentinels = self.nodes[::-1]
+        await_peers(nodes)
 
     def start(self, name, servers, **environment):
         path = SOURCES / name
@@ -98,6 +105,39 @@ class Discovery(ApplicationCase):
         self.follow_master("follow_master.js")
 
 
+class Backlog(ApplicationCase):
+    def test_bullmq_removes_a_hundredth_of_it_within_a_hundredth_of_the_limit(self):
+        self.start_nodes()
+        limit = int(self.nodes[0]("CONFIG", "GET", "script-work-limit")[1])
+        self.nodes[0]("CONFIG", "SET", "script-work-limit", limit // 100)
+        self.finish(self.start("bullmq_backlog.js", self.nodes, JOBS=2000, CLEANS=500))
+
+
+class WholeBacklog(ApplicationCase):
+    """The nodes need an optimised build."""
+
+    def test_bullmq_removes_200_000_jobs(self):
+        self.start_nodes()
+        before = self.count_leaders()
+        program = self.start("bullmq_backlog.js", self.nodes, JOBS=200_000, CLEANS=10_000)
+        for step in "drain", "clean", "clean of waiting jobs":
+            program.wait_for(f"{step} took", 2 * PATIENCE)
+        self.finish(program)
+        self.new_leaders = self.count_leaders() - before
+        print(f"{program.output()}{self.new_leaders} new leaders")
+
+    def count_leaders(self):
+        return self.nodes[0].log().count(" leads at ")
+
+
+class KeptLead(WholeBacklog):
+    """Only on request: it needs a machine that runs each script in less than half of --leader-timeout."""
+
+    def test_bullmq_removes_200_000_jobs(self):
+        super().test_bullmq_removes_200_000_jobs()
+        self.assertEqual(self.new_leaders, 0)
+
+
 class Others(ApplicationCase):
     def works(self, name, through_sentinel=False):
         self.start_nodes()
@@ -126,4 +166,4 @@ class Others(ApplicationCase):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(defaultTest=["Failover", "Discovery", "Backlog", "Others"])
