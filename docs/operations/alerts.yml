@@ -16,6 +16,27 @@ groups:
         annotations:
           summary: The node's thread is blocked. Look for a call of the state that does not return.
 
+      - alert: SynodProgramHangs
+        expr: synod_stall_timestamp_seconds > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: The program's code keeps a thread ({{ $labels.place }} {{ $labels.round }}, {{ $labels.cause }}). `synod status` says what to do.
+
+      - alert: SynodEntryFails
+        expr: synod_failed_round > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: The node cannot apply round {{ $value | printf "%.0f" }} ({{ $labels.cause }}). Correct the program, or see `synod help skip`.
+
+      - alert: SynodStatesDiffer
+        expr: synod_diverged_round > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: Round {{ $value | printf "%.0f" }} had different outcomes, so the state is not deterministic. `synod status` says what to do.
+
       - alert: SynodNoLeader
         expr: synod_leader_id == 0
         for: 1m

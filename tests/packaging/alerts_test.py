@@ -24,6 +24,9 @@ QUERIES = [target["expr"] for panel in DASHBOARD["panels"] for target in panel["
 CASES = {
     "SynodNodeDown": {'up{job="synod"}': (1, 0)},
     "SynodNodeHangs": {'synod_status_timestamp_seconds': ('0+60', 5)},
+    "SynodProgramHangs": {'synod_stall_timestamp_seconds': (0, 60)},
+    "SynodEntryFails": {'synod_failed_round': (0, 7)},
+    "SynodStatesDiffer": {'synod_diverged_round': (0, 7)},
     "SynodNoLeader": {'synod_leader_id': (1, 0)},
     "SynodTwoClusters": {'synod_info{cluster_id="a"}': (1, 1),
                          'synod_info{cluster_id="b"}': ('_', 1)},

@@ -5,3 +5,5 @@ foreach(example console chat broadcast shards servers)
     add_subdirectory(${example})
   endif()
 endforeach()
+# A program with the mistakes that users make.
+add_subdirectory(mistakes)

@@ -44,13 +44,13 @@ FOLDER_ORDER = {
     "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
                  "replica recording"],
     "node": ["shared", "appends", "storage", ""],
-    "host": ["posix", "log", "shared", "tcp", "multicast", ""],
+    "host": ["posix", "log", "shared", "tcp", "multicast", "watch", ""],
 }
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " head_row or_silence printing release silence stored text tuning types",
+            " head_row or_silence printing release silence stall stored text tuning types whereabouts",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
@@ -61,7 +61,7 @@ PUBLIC = {
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log multicast_communicator node node_core node_options packet_communicator"
-            " posix_file_system"
+            " posix_file_system lifeline"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",

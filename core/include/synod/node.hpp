@@ -361,17 +361,13 @@ class Node {
     return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found);
   }
 
-  // Voids the entry of `round`, which no node can apply, for the whole cluster: void(absl::Status).
-  // The entry has no effect, and the nodes go on with the next one. It is refused if any node has
-  // applied the entry. If this node hangs in that round, the call fails, and the node's next start
-  // holds before the round: repeat the call then. A repeat is harmless. It ignores cancellations.
+  // Voids an entry that no node has applied or can apply, so that all go on: void(absl::Status). If
+  // this node hangs in it, restart it after this call, and repeat that. It ignores cancellations.
   template <class Token>
   auto async_skip(RoundNum round, Token&& token) {
     return async_skip(round, {}, std::forward<Token>(token));
   }
-  // The same if the members in `vouched` cannot show that they have not applied the entry, because
-  // they are down or have lost their disks. If one has, its callers have seen an effect that is
-  // gone.
+  // The same, and the caller vouches that these absent members have not applied the entry.
   template <class Token>
   auto async_skip(RoundNum round, const std::vector<NodeId>& vouched, Token&& token) {
     return begin_to_the_end<absl::Status>(std::forward<Token>(token),

@@ -1,5 +1,10 @@
 #include "monitor/http_server.hpp"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <system_error>
 #include <utility>
 
 #include <microhttpd.h>
@@ -35,15 +40,31 @@ MHD_Result on_request(void* handler, MHD_Connection* connection, const char* pat
   return queued;
 }
 
+// 0 if the descriptor is not open.
+ino_t inode_of(int descriptor) {
+  struct stat file = {};
+  return ::fstat(descriptor, &file) == 0 && S_ISSOCK(file.st_mode) ? file.st_ino : 0;
+}
+
 }  // namespace
 
 HttpServer::HttpServer(int socket, Handler handler) : handler_(std::move(handler)) {
   const posix::BlockedSignals blocked;
+  const ino_t inode = inode_of(socket);
+  errno = 0;
   daemon_ = MHD_start_daemon(MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_ITC, 0, nullptr, nullptr,
                              on_request, &handler_, MHD_OPTION_LISTEN_SOCKET, socket,
                              MHD_OPTION_CONNECTION_LIMIT, kConnectionsMax,
                              MHD_OPTION_PER_IP_CONNECTION_LIMIT, kConnectionsOfOneHostMax,
                              MHD_OPTION_CONNECTION_TIMEOUT, kIdleSecondsMax, MHD_OPTION_END);
+  error_ = errno;
+  // The library closes the socket after only some of its failures.
+  if (daemon_ == nullptr && inode_of(socket) == inode) ::close(socket);
+}
+
+std::string HttpServer::failure() const {
+  const std::string guess = "the process may lack threads or file descriptors";
+  return error_ != 0 ? guess + " (" + std::generic_category().message(error_) + ')' : guess;
 }
 
 HttpServer::~HttpServer() {

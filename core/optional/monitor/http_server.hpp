@@ -27,10 +27,13 @@ class HttpServer {
   HttpServer& operator=(const HttpServer&) = delete;
 
   [[nodiscard]] bool is_running() const { return daemon_ != nullptr; }
+  // Why it does not run.
+  [[nodiscard]] std::string failure() const;
 
  private:
   Handler handler_;
   MHD_Daemon* daemon_ = nullptr;
+  int error_ = 0;
 };
 
 }  // namespace synod::monitor_detail

@@ -13,6 +13,7 @@
 
 #include <synod/log.hpp>
 
+#include "host/watch/stall_text.hpp"
 #include "monitor/supplement.hpp"
 
 namespace synod {
@@ -136,6 +137,31 @@ void add_standing(Families& out, const NodeStatus& status) {
           status.activity.ejections);
 }
 
+// Each series exists in good times too, with 0 and empty labels.
+void add_mistakes(Families& out, const NodeStatus& status) {
+  constexpr std::size_t kLabelBytesMax = 200;
+  const StateFailure* const failure = status.failure.get();
+  out.add("synod_failed_round", "The round whose entry the node cannot apply; 0 if there is none.",
+          failure ? failure->round : RoundNum(0),
+          {{"kind", failure ? std::string(to_string(failure->kind)) : ""},
+           {"cause", failure ? printable_text(failure->cause.substr(0, kLabelBytesMax)) : ""}});
+  out.add(
+      "synod_failure_timestamp_seconds", "When the node failed at that round; 0 if it has not.",
+      failure ? watch::time_of_day(failure->since).time_since_epoch() : std::chrono::seconds(0));
+  const std::optional<Stall>& stall = status.stall;
+  out.add("synod_stall_timestamp_seconds",
+          "Since when the program's code keeps a thread of the node; 0 if it does not.",
+          stall.value_or(Stall()).since.time_since_epoch(),
+          {{"place", stall ? watch::name_of(stall->place) : ""},
+           {"cause", stall ? watch::name_of(stall->cause) : ""},
+           {"round", stall && stall->place == StallPlace::kApply ? to_string(stall->round) : ""}});
+  out.add("synod_diverged_round",
+          "A round with another outcome at other nodes; 0 if none is known.",
+          status.divergence ? status.divergence->round : RoundNum(0));
+  out.add("synod_skipped_rounds", "Entries that an operator has voided.",
+          status.void_rounds.size());
+}
+
 void add_log(Families& out, const NodeStatus& status) {
   const NodeActivity& activity = status.activity;
   for (const auto& [outcome, count] :
@@ -248,7 +274,8 @@ void add_network(Families& out, const NodeStatus& status) {
 
 std::string metrics_text(const NodeStatus& status, std::span<const Metric> own) {
   Families out(status);
-  for (const auto add : {add_standing, add_log, add_storage, add_backups, add_peers, add_network})
+  for (const auto add :
+       {add_standing, add_mistakes, add_log, add_storage, add_backups, add_peers, add_network})
     add(out, status);
   for (const Metric& metric : own) out.add(metric);
   return out.text();

@@ -4,10 +4,12 @@
 #include <optional>
 #include <utility>
 
+#include <absl/cleanup/cleanup.h>
 #include <asio/steady_timer.hpp>
 
 #include <synod/status_line.hpp>
 
+#include "host/shared/reactor.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "monitor/http_server.hpp"
 #include "monitor/page.hpp"
@@ -25,9 +27,14 @@ struct Sample {
   std::chrono::steady_clock::time_point taken = std::chrono::steady_clock::now();
 };
 
+HttpResponse unavailable(std::string_view why) { return {503, one_line(why) + '\n'}; }
+
 HttpResponse readiness_of(const Sample& sample) {
+  if (sample.status.stall.has_value()) return unavailable(sample.status.stall->text);
   if (std::chrono::steady_clock::now() - sample.taken > kSampleAgeMax)
     return {503, "the node's thread hangs\n"};
+  if (sample.status.failure != nullptr) return unavailable(sample.status.failure->detail);
+  if (sample.status.pledged != RoundNum(0)) return unavailable(sample.status.participation_detail);
   if (sample.status.standing == Standing::kNoState) return {503, "the node has no state\n"};
   if (sample.status.participation != Participation::kActive) return {503, "the node is passive\n"};
   if (!sample.status.leader.is_known()) return {503, "the node reaches no leader\n"};
@@ -35,10 +42,20 @@ HttpResponse readiness_of(const Sample& sample) {
   return {200, "ready\n"};
 }
 
+// Beyond readiness, no fault of the program is known.
+HttpResponse health_of(const Sample& sample) {
+  HttpResponse ready = readiness_of(sample);
+  if (ready.status != 200) return ready;
+  if (sample.status.divergence != nullptr) return unavailable(sample.status.divergence->detail);
+  return {200, "healthy\n"};
+}
+
 std::string events_text(const NodeStatus& status) {
   std::string text;
   for (const PastEvent& event : *status.activity.history)
     text += time_text(event.time) + ' ' + one_line(event.text) + '\n';
+  if (status.stall.has_value())
+    text += time_text(status.stall->since) + ' ' + one_line(status.stall->text) + '\n';
   return text;
 }
 
@@ -54,6 +71,7 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
         server_(std::in_place, socket, std::bind_front(&Monitor::answer, this)) {}
 
   [[nodiscard]] bool is_running() const { return server_->is_running(); }
+  [[nodiscard]] std::string failure() const { return server_->failure(); }
 
   void take_samples() {
     const NodeCorePtr node = node_.lock();
@@ -69,15 +87,24 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
   }
 
   void close() {
+    if (!server_.has_value()) return;
     if (supplement_ != nullptr) supplement_->close();
     server_.reset();
     timer_.cancel();
   }
 
  private:
+  // With what the watchdog reports now. The node may hang before its first sample.
   std::shared_ptr<const Sample> last_sample() {
-    const std::lock_guard lock(mutex_);
-    return sample_;
+    std::unique_lock lock(mutex_);
+    std::shared_ptr<const Sample> last = sample_;
+    lock.unlock();
+    const NodeCorePtr node = node_.lock();  // Not the last owner: the node waits for close().
+    std::optional<Stall> stall = node != nullptr ? node->stall() : std::nullopt;
+    if (!stall.has_value()) return last;
+    auto stalled = std::make_shared<Sample>(last ? *last : Sample{node->last_status(), {}});
+    stalled->status.stall = std::move(stall);
+    return stalled;
   }
 
   HttpResponse answer(std::string_view path) {
@@ -95,7 +122,8 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
               "text/plain; version=0.0.4; charset=utf-8"};
     if (path == "/events") return {200, events_text(sample->status)};
     if (path == "/ready") return readiness_of(*sample);
-    return {404, "this port serves /, /metrics, /events and /ready\n"};
+    if (path == "/health") return health_of(*sample);
+    return {404, "this port serves /, /metrics, /events, /ready and /health\n"};
   }
 
   std::weak_ptr<NodeCore> node_;
@@ -121,16 +149,22 @@ absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string
   };
   const auto where = tcp_detail::parse_address(address);
   if (!where.has_value()) return failed("it is not of the form HOST:PORT");
+  if (const absl::Status opened = open_reactor(node->executor()); !opened.ok())
+    return failed(std::string(opened.message()));
   tcp_detail::TcpAcceptor acceptor(Strand(node->executor()));
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
     return failed(tcp_detail::with_advice(error.message()));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
   const auto monitor =
       std::make_shared<Monitor>(node, acceptor.release(), std::move(own), std::move(supplement));
-  if (!monitor->is_running()) return failed("the process may lack threads or file descriptors");
+  if (!monitor->is_running()) return failed(monitor->failure());
   node->run([monitor] { monitor->take_samples(); });
-  node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(monitor)](const absl::Status&) {
+  const auto close = [weak = std::weak_ptr(monitor)] {
     if (const auto running = weak.lock()) running->close();
+  };
+  // If the context ends first, the node destroys this function without a call.
+  node->post(&NodeCore::wait_stopped, [closer = absl::Cleanup(close)](const absl::Status&) mutable {
+    std::move(closer).Invoke();
   });
   return bound;
 }

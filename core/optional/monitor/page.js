@@ -180,6 +180,7 @@ let recent = [];  // The samples of about the last second.
 function take([metrics, events]) {
   const now = new Sample(metrics), before = recent.at(-1);
   if (now.time === before?.time) {
+    showEvents(events);
     if (now.seenAt - before.seenAt > 2000) showTrouble('This node’s thread hangs');
     return;
   }

@@ -4,14 +4,18 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <optional>
+#include <system_error>
 #include <thread>
 #include <variant>
 
 #include <asio/bind_executor.hpp>
+#include <asio/executor_work_guard.hpp>
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 
 #include <synod/communicator.hpp>
+#include <synod/detail/lifeline.hpp>
 #include <synod/storage.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -90,12 +94,20 @@ class ServerLife::Implementation {
         shutdown_max_(std::min<std::chrono::seconds>(options.shutdown_max, kLongestShutdown)),
         founding_at_(std::chrono::steady_clock::now() +
                      std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
-        signals_(io, SIGINT, SIGTERM),
-        hangups_(io),
-        patience_(io),
-        quiet_(io) {
-    if (takes_hangups(options)) hangups_.add(SIGHUP);
+        lack_(acquire(takes_hangups(options))) {
     if (!log_) set_log_level(options.log_level);
+  }
+  ~Implementation() {
+    if (lifeline_ != nullptr) lifeline_->end();
+  }
+  Implementation(const Implementation&) = delete;
+  Implementation& operator=(const Implementation&) = delete;
+
+  [[nodiscard]] bool prepare() const {
+    if (lack_.ok()) return true;
+    log(LogLevel::kError, "failed", "cannot start: " + std::string(lack_.message()));
+    if (!log_) flush_log(kLastLinesWait);
+    return false;
   }
 
   void log(LogRecord record) const {
@@ -114,7 +126,7 @@ class ServerLife::Implementation {
   void log(const Event& event) {
     if (!logs_node_) return;
     if (const auto* const change = std::get_if<ParticipationChanged>(&event)) {
-      quiet_.cancel();
+      waits_->quiet.cancel();
       if (change->reason == PassiveReason::kGenesis) return log_later(change->detail);
     }
     if (exit_status_ == kServerCannotStart && std::holds_alternative<Started>(event)) return;
@@ -131,9 +143,12 @@ class ServerLife::Implementation {
   }
 
   int run(Subject subject, absl::Status prepared, std::function<void()> after_stop) {
+    if (!prepare()) return kServerCannotStart;
     subject_ = std::move(subject);
     after_stop_ = std::move(after_stop);
-    wait_for(signals_, [this] { stop(); });
+    at_work_.emplace(io_.get_executor());
+    begin_lifeline();
+    const absl::Cleanup end_lifeline = [this] { lifeline_->end(); };
     wait_for_hangup();
     prepared.Update(complete_);
     if (prepared.ok()) {
@@ -141,16 +156,69 @@ class ServerLife::Implementation {
     } else {
       refuse(prepared);
     }
-    std::vector<std::thread> pool;
-    while (pool.size() + 1 < subject_.threads) pool.emplace_back([this] { io_.run(); });
+    std::vector<std::thread> pool = start_pool();
     io_.run();
     for (std::thread& thread : pool) thread.join();
+    lifeline_->end();
     subject_ = {};
     if (!log_) flush_log(kLastLinesWait);
     return exit_status_;
   }
 
  private:
+  struct Waits {
+    explicit Waits(asio::io_context& io) : hangups(io), patience(io), quiet(io) {}
+
+    asio::signal_set hangups;
+    asio::steady_timer patience;
+    asio::steady_timer quiet;
+  };
+
+  absl::Status acquire(bool wants_hangups) {
+    try {
+      waits_.emplace(io_);
+      if (wants_hangups) waits_->hangups.add(SIGHUP);
+    } catch (const std::system_error& thrown) {
+      return absl::UnavailableError("cannot open the descriptors for events and signals: " +
+                                    thrown.code().message());
+    }
+    absl::StatusOr<std::shared_ptr<Lifeline>> made = Lifeline::make(shutdown_max_);
+    if (made.ok()) lifeline_ = *made;
+    return made.status();
+  }
+
+  // Unlike the library's own threads, these run the program's handlers, and keep its signal mask.
+  std::vector<std::thread> start_pool() {
+    std::vector<std::thread> pool;
+    try {
+      while (pool.size() + 1 < subject_.threads) pool.emplace_back([this] { io_.run(); });
+    } catch (const std::system_error& thrown) {
+      const std::string text =
+          "runs on " + std::to_string(pool.size() + 1) + " of " + std::to_string(subject_.threads) +
+          " threads, because no further one starts: " + thrown.code().message();
+      post_to(subject_.node->executor(),
+              [this, text] { log(LogLevel::kWarning, "warning", text); });
+    }
+    return pool;
+  }
+
+  // If the node hangs in its replay, the operator needs the admin port before the start has ended.
+  void begin_lifeline() {
+    const auto stop_later = [this] { post_to(subject_.node->executor(), [this] { stop(); }); };
+    lifeline_->begin(*subject_.node,
+                     {.on_signal = stop_later,
+                      .on_stalled_start = [this] { (void)open_admin(); },
+                      .on_stalled_shutdown = [this](const Stall& stall) { give_up_stuck(stall); }});
+  }
+
+  // On the lifeline's thread.
+  absl::Status open_admin() {
+    if (admin_path_.empty() || has_admin_) return absl::OkStatus();
+    absl::Status status = subject_.open_admin(admin_path_);
+    has_admin_ = status.ok();
+    return status;
+  }
+
   // Once the context runs, this object is used only on the node's strand.
   template <class Source>
   void wait_for(Source& source, std::function<void()> then) {
@@ -162,7 +230,7 @@ class ServerLife::Implementation {
   }
 
   void wait_for_hangup() {
-    wait_for(hangups_, [this] {
+    wait_for(waits_->hangups, [this] {
       if (is_stopping_) return;
       wait_for_hangup();
       reload();
@@ -184,14 +252,14 @@ class ServerLife::Implementation {
 
   void log_later(const std::string& reason) {
     if (is_stopping_) return;
-    quiet_.expires_at(std::max(std::chrono::steady_clock::now(), founding_at_) + kQuietWait);
-    wait_for(quiet_,
+    waits_->quiet.expires_at(std::max(std::chrono::steady_clock::now(), founding_at_) + kQuietWait);
+    wait_for(waits_->quiet,
              [this, reason] { log(LogLevel::kInfo, "no_cluster", "no cluster yet: " + reason); });
   }
 
   void open(absl::Status status) {
     if (is_stopping_) return;
-    if (status.ok() && !admin_path_.empty()) status = subject_.open_admin(admin_path_);
+    if (status.ok()) lifeline_->on_started([&] { status = open_admin(); });
     if (!status.ok()) return refuse(status);
     const absl::StatusOr<std::string> address = subject_.open_port(clients_address_);
     if (!address.ok()) return refuse(address.status());
@@ -219,28 +287,42 @@ class ServerLife::Implementation {
     if (std::exchange(is_stopping_, true)) return;
     if (notifies_) service_manager::report_stopping();
     if (before_stop_) before_stop_(why);
-    hangups_.cancel();
-    quiet_.cancel();
-    signals_.cancel();
-    signals_.clear();  // The next signal ends the process.
-    patience_.expires_after(shutdown_max_);
-    wait_for(patience_, [this] { give_up(); });
+    waits_->hangups.cancel();
+    waits_->quiet.cancel();
+    lifeline_->on_stopping();  // The next signal ends the process.
+    at_work_.reset();
+    waits_->patience.expires_after(shutdown_max_);
+    wait_for(waits_->patience, [this] { give_up(); });
     subject_.shut_down([this](const absl::Status&) { finish(); });
   }
 
   void finish() {
-    patience_.cancel();
+    waits_->patience.cancel();
     if (exit_status_ == kServerStopped) log(LogLevel::kInfo, "stopped", "stopped");
     if (after_stop_) after_stop_();
   }
 
   // Killing a node is always safe, so the process need not wait for a hung disk.
   [[noreturn]] void give_up() const {
-    log(LogLevel::kError, "failed",
-        "the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
-            " seconds, so the process ends: check the disk");
+    const std::optional<Stall> stall = subject_.node->stall();
+    log(LogLevel::kError, "failed", why_given_up(stall ? stall->text : "check the disk"));
     flush_log(kLastLinesWait);
     std::_Exit(kServerFailed);
+  }
+
+  // The program's own log needs the node's thread.
+  [[noreturn]] void give_up_stuck(const Stall& stall) const {
+    write_log({.level = LogLevel::kError,
+               .source = log_source_,
+               .text = why_given_up(stall.text),
+               .fields = {{"node", id_.value()}, {"event", "failed"}}});
+    flush_log(kLastLinesWait);
+    std::_Exit(kServerFailed);
+  }
+
+  [[nodiscard]] std::string why_given_up(const std::string& cause) const {
+    return "the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
+           " seconds, so the process ends: " + cause;
   }
 
   asio::io_context& io_;
@@ -258,11 +340,12 @@ class ServerLife::Implementation {
   std::function<void()> after_stop_;
   std::chrono::steady_clock::time_point
       founding_at_;  // When the founding delay ends; within a minute.
-  asio::signal_set signals_;
-  asio::signal_set hangups_;
-  asio::steady_timer patience_;
-  asio::steady_timer quiet_;
+  std::optional<Waits> waits_;
+  std::shared_ptr<Lifeline> lifeline_;
+  absl::Status lack_;  // Not OK: one of those two is missing.
+  std::optional<asio::executor_work_guard<asio::io_context::executor_type>> at_work_;
   Subject subject_;
+  bool has_admin_ = false;  // On the lifeline's thread.
   bool is_ready_ = false;
   bool is_stopping_ = false;
   int exit_status_ = kServerStopped;
@@ -300,6 +383,8 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
 }
 
 ServerLife::~ServerLife() = default;
+
+bool ServerLife::prepare() { return implementation_->prepare(); }
 
 void ServerLife::log(const Event& event) const { implementation_->log(event); }
 

@@ -10,6 +10,7 @@
 
 #include "client/client_dialler.hpp"
 #include "host/shared/context_member.hpp"
+#include "host/shared/reactor.hpp"
 #include "host/shared/system_seed.hpp"
 #include "host/tcp/tcp_address.hpp"
 
@@ -85,7 +86,6 @@ class ClusterClient final : public ClientCore,
       : ContextMember(executor),
         options_(std::move(options)),
         runtime_(executor),
-        timer_(runtime_.strand()),
         requests_(options_, system_seed()) {}
   void begin(Begin request, Done done, const CancellationPtr& cancellation) override;
   void note_refused_append() override { requests_.note_refused_append(); }
@@ -114,7 +114,7 @@ class ClusterClient final : public ClientCore,
 
   ClientOptions options_;
   AsioRuntime runtime_;
-  Timer timer_;
+  std::optional<Timer> timer_;  // From the first request on, which can report a lack.
   ClientGuard guard_{mistake_in_options(options_)};
   ClientRequests requests_;
   bool will_look_ = false;
@@ -124,6 +124,14 @@ class ClusterClient final : public ClientCore,
 void ClusterClient::begin(Begin request, Done done, const CancellationPtr& cancellation) {
   if (const std::string why = guard_.refusal(); !why.empty())
     return done(append_request::invalid(why));
+  if (!timer_.has_value()) {
+    if (const absl::Status opened = open_reactor(strand()); !opened.ok()) {
+      return done(to_status({.kind = AppendErrorKind::kOverloaded,
+                             .fate = Fate::kDidNotHappen,
+                             .detail = std::string(opened.message())}));
+    }
+    timer_.emplace(strand());
+  }
   begin_cancellable(requests_, request, std::move(done), cancellation,
                     [weak = weak_from_this()](std::uint64_t number, const Cancellation& own) {
                       const auto self = weak.lock();
@@ -164,8 +172,8 @@ void ClusterClient::act() {
 // The handler keeps the core alive, so requests complete even if the client is destroyed first.
 void ClusterClient::look_later() {
   if (std::exchange(will_look_, true)) return;
-  timer_.expires_after(kLook);
-  timer_.async_wait([self = shared_from_this()](const asio::error_code&) { self->look(); });
+  timer_->expires_after(kLook);
+  timer_->async_wait([self = shared_from_this()](const asio::error_code&) { self->look(); });
 }
 
 void ClusterClient::look() {

@@ -22,6 +22,7 @@
 #include "client/client_router.hpp"
 #include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
+#include "host/shared/reactor.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "requests/serve.hpp"
 
@@ -74,8 +75,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
                  ClientPortOptions options)
       : service_(std::move(service)),
         options_(within_descriptor_limit(options)),
-        strand_(executor),
-        patience_(strand_) {}
+        strand_(executor) {}
 
   absl::Status listen(const std::string& address);
   [[nodiscard]] std::string address() const;
@@ -134,7 +134,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::unique_ptr<BasicListener<Socket>> listener_;     // Once the strand has it from listen().
   std::list<std::shared_ptr<Connection>> connections_;  // Least recently heard first.
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
-  Timer patience_;                  // Closes the oldest of them if it is late and another waits.
+  std::optional<Timer> patience_;   // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
   Shares shares_{options_.busy_bytes_max};
   UnsentAnswers unsent_{options_.unsent_bytes_max};
@@ -265,11 +265,12 @@ void ClientPort::Implementation::admit_large() {
     each->read_since = Timer::clock_type::now();
     each->link->wake();
   }
-  if (large_.size() <= at_once) return (void)patience_.cancel();
-  patience_.expires_at(*large_.front()->read_since + options_.large_request_timeout);
-  patience_.async_wait([self = shared_from_this(), at_once](const asio::error_code& error) {
+  if (!patience_.has_value()) patience_.emplace(strand_);  // A constructor must need no descriptor.
+  if (large_.size() <= at_once) return (void)patience_->cancel();
+  patience_->expires_at(*large_.front()->read_since + options_.large_request_timeout);
+  patience_->async_wait([self = shared_from_this(), at_once](const asio::error_code& error) {
     // A handler that was already due also runs after the timer was set anew.
-    const bool is_due = !error && self->patience_.expiry() <= Timer::clock_type::now();
+    const bool is_due = !error && self->patience_->expiry() <= Timer::clock_type::now();
     if (is_due && self->large_.size() > at_once) self->drop(*self->large_.front());
   });
 }
@@ -280,6 +281,9 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
   const auto failed = [&](const std::string& why) {
     return absl::UnavailableError("cannot listen for clients at " + address + ": " + why);
   };
+  if (const absl::Status opened = open_reactor(strand_); !opened.ok()) {
+    return failed(std::string(opened.message()));
+  }
   if (closed_) return failed("the node has stopped");
   if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
   const std::lock_guard lock(mutex_);
@@ -348,7 +352,7 @@ void ClientPort::Implementation::drop(Connection& connection) {
 void ClientPort::Implementation::close() {
   closed_ = true;
   listener_.reset();
-  patience_.cancel();
+  if (patience_.has_value()) patience_->cancel();
   large_.clear();
   gate_.close();
   for (const auto& connection : std::exchange(connections_, {})) connection->link->close();

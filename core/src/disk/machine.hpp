@@ -71,6 +71,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void drop() override;
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
   StateStore* state_store() override { return this; }
+  void set_watched(WatchedNode* node) override { writer_->set_watched(node); }
 
  private:
   // --- StateStore ---

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <synod/detail/state_adapter.hpp>
+#include <synod/detail/whereabouts.hpp>
 #include <synod/probe.hpp>
 
 #include "protocol/snapshots/head_rows.hpp"
@@ -177,6 +178,7 @@ Answers Writer::answer(const StoreStep& step) {
   if (step.skipped.has_value()) {
     state_->skip(step.round, step.entry, *step.skipped);
   } else {
+    const ThreadMark mark(watched_, StallPlace::kApply, step.round.value());
     answers.result = state_->apply(step.round, step.entry);
     Bytes outcome;
     if (!answers.result.ejected && state_->save_outcome(outcome)) {

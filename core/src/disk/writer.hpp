@@ -21,6 +21,8 @@ class Writer {
 
   // Of the cluster. Call it before the first job.
   void set_name(ClusterId name) { name_ = name; }
+  // For the marks of this thread. Likewise.
+  void set_watched(WatchedNode* node) { watched_ = node; }
   // Opens the database. If its rows are damaged, it returns none: the database is lost, but stays
   // as it is until the node has something to replace it with.
   [[nodiscard]] absl::StatusOr<std::vector<HeadRow>> open();
@@ -60,6 +62,7 @@ class Writer {
 
   const DiskStateType& type_;
   Database& database_;
+  WatchedNode* watched_ = nullptr;
   std::unique_ptr<StateMachine> state_;  // Null: it is that of the last commit, if there is one.
   Payload committed_fields_;
   ClusterId name_;

@@ -1,7 +1,8 @@
 # The POSIX file system is a target of its own, so that the journal's commands need no Asio.
 add_subdirectory(posix)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp log/*.cpp shared/*.cpp tcp/*.cpp multicast/*.cpp ../compat/api/host/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp log/*.cpp shared/*.cpp tcp/*.cpp multicast/*.cpp watch/*.cpp
+                                    ../compat/api/host/*.cpp)
 synod_add_library(host
   SOURCES ${sources}
   DEPENDS synod::node synod::wire synod::posix synod::journal synod::state synod::disk

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <ctime>
+#include <optional>
 #include <utility>
 
 #include <asio/basic_waitable_timer.hpp>
@@ -31,7 +32,7 @@ constexpr Duration kTimerRest = std::chrono::milliseconds(4);
 
 // Shared with pending handlers, which may outlive the runtime.
 struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
-  explicit Shared(Strand on) : strand(std::move(on)), timer(strand.strand()) {}
+  explicit Shared(Strand on) : strand(std::move(on)) {}
 
   [[nodiscard]] Timestamp due() const { return std::max(deadline, rests_until); }
 
@@ -39,8 +40,9 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
     armed_for = due();
     const Timestamp now = boot_time();
     const Duration wait = armed_for > now ? armed_for.since(now) : Duration(0);
-    timer.expires_after(std::min(wait, kWaitMax));
-    timer.async_wait([self = shared_from_this()](const asio::error_code& error) {
+    if (!timer.has_value()) timer.emplace(strand.strand());
+    timer->expires_after(std::min(wait, kWaitMax));
+    timer->async_wait([self = shared_from_this()](const asio::error_code& error) {
       if (!error && !self->closed) self->woken();
     });
   }
@@ -61,7 +63,7 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   QuickStrand strand;
   absl::AnyInvocable<void()> waker;
   // On the strand only.
-  Timer timer;
+  std::optional<Timer> timer;  // Made late, so that no constructor needs a descriptor.
   Timestamp deadline = Timestamp::max();
   Timestamp armed_for = Timestamp::max();  // Never after due(), unless that is max().
   Timestamp rests_until;
@@ -74,7 +76,7 @@ AsioRuntime::AsioRuntime(Strand strand) : shared_(std::make_shared<Shared>(std::
 
 AsioRuntime::~AsioRuntime() {
   shared_->closed = true;
-  shared_->timer.cancel();
+  if (shared_->timer.has_value()) shared_->timer->cancel();
 }
 
 const Strand& AsioRuntime::strand() const { return shared_->strand.strand(); }
@@ -102,7 +104,7 @@ void AsioRuntime::wake_at(Timestamp deadline) {
 
 void AsioRuntime::rest() {
   shared_->deadline = shared_->armed_for = Timestamp::max();
-  shared_->timer.cancel();
+  if (shared_->timer.has_value()) shared_->timer->cancel();
 }
 
 void AsioRuntime::on_wake(absl::AnyInvocable<void()> waker) {

@@ -30,6 +30,7 @@ void HostedNode::append_all(std::unique_ptr<PendingAppends> appends) { put(std::
 void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 
 void HostedNode::put(Inbox::Item&& item) {
+  watch_.on_call(strand());
   if (!inbox_.put(std::move(item))) return;
   quick_strand_.post([self = shared_from_this()] { self->drain(); });
 }
@@ -41,6 +42,7 @@ void HostedNode::drain() {
 
 void HostedNode::take_all(std::vector<Inbox::Item>& items) {
   taken_up_ = 0;
+  watch_.on_drain();
   const Timestamp now = runtime_.now();
   for (Inbox::Item& item : items) {
     if (auto* append = std::get_if<Inbox::Append>(&item)) {
@@ -170,6 +172,7 @@ void HostedNode::deliver() {
   while (delivered_ < completed_.size()) {
     const std::unique_ptr<PendingAppend> append = std::move(completed_[delivered_++]);
     try {
+      const ThreadMark mark(watch_.marks(), StallPlace::kHandler);
       append->deliver();
     } catch (...) {
       deliver_later();

@@ -18,6 +18,7 @@
 #include "compat/api/host/old_options.hpp"
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
+#include "host/shared/reactor.hpp"
 #include "host/shared/system_seed.hpp"
 #include "host/warm_heap.hpp"
 
@@ -57,6 +58,7 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
       state_(std::move(state)),
       reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this),
                 [this](LogRecord record) { log_for(options_, std::move(record)); }) {
+  state_->set_watched(watch_.marks());
   if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
     disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers));
     disk->set_limits(
@@ -86,7 +88,7 @@ Timestamp HostedNode::deadline_after(Duration timeout) {
 // --- Life ----------------------------------------------------------------------------------------
 
 void HostedNode::start(Done<absl::Status> done) {
-  start_begun_ = true;
+  if (!start_begun_.exchange(true)) begin_watch();
   run([this, done = std::move(done)]() mutable { start_on_strand(std::move(done)); });
 }
 
@@ -94,6 +96,7 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
   if (phase_ != Phase::kNew || shutting_down_) {
     return done(absl::FailedPreconditionError("a node is started once"));
   }
+  watch_.on_strand();
   const absl::Status built = build();
   if (!built.ok()) {
     runner_.reset();
@@ -106,15 +109,21 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
   // While another thread loads the storage, the context has nothing else to wait for.
   auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {
-    if (!status.ok()) stopped(status);
+    status.ok() ? on_started() : stopped(status);
     done(std::move(status));
   });
+}
+
+void HostedNode::on_started() {
+  watch_.notes().use_up_hold();
+  watch_.notes().forget_up_to(view().applied);
 }
 
 absl::Status HostedNode::build() {
   if (const std::string why = refusal_of(options_); !why.empty()) {
     return absl::InvalidArgumentError(why);
   }
+  if (absl::Status opened = open_reactor(strand()); !opened.ok()) return opened;
   std::set<std::string_view> names;
   for (const auto& decoration : decorations_) {
     if (names.insert(decoration->name()).second) continue;
@@ -145,12 +154,12 @@ absl::Status HostedNode::build() {
   for (Decoration* const each : added_) {
     if (auto* const feed = dynamic_cast<FeedSource*>(each)) feed->attach(**storage);
   }
+  RunnerOptions wanted = watched_runner_options(**storage);
   storage_ = compat::adapted(*std::move(storage), runtime_);
   communicator_ = compat::adapted(*std::move(communicator), options_.limits);
   uses_tls_ = communicator_->status().tls.has_value();
-  runner_ =
-      std::make_unique<Runner>(runner_options_of(options_), runtime_, *storage_, *communicator_,
-                               *state_, std::move(options_.voter), std::move(decorations_));
+  runner_ = std::make_unique<Runner>(std::move(wanted), runtime_, *storage_, *communicator_,
+                                     *state_, std::move(options_.voter), std::move(decorations_));
   sessions_.emplace(*runner_);
   upgrades_.emplace(*runner_);
   streams_.emplace(Streams::Parts{*runner_, *sessions_, *upgrades_, *state_, options_.limits},
@@ -167,6 +176,7 @@ void HostedNode::stopped(absl::Status status) {
     return;
   }
   stop_reason_ = std::move(status);
+  watch_.end_probes();  // The executor may run out of work now.
   if (upgrades_.has_value()) upgrades_->stop();
   if (backups_.has_value()) backups_->end_schedule();
   if (!stop_reason_.ok() && runner_ != nullptr) save_last_recording();
@@ -221,6 +231,8 @@ void HostedNode::ended() {
   ended_ = true;
   phase_ = Phase::kStopped;
   runtime_.rest();
+  watch_.end();
+  watch_.notes().forget_up_to(view().applied);
   // The next node may use the address and the directory as soon as this one says that it has ended.
   communicator_.reset();
   storage_.reset();
@@ -244,6 +256,7 @@ void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
   recordings_.wait();
   if (StateStore* const store = state_->state_store()) store->life()->halt();
+  watch_.end();
   streams_.reset();
   sessions_.reset();
   upgrades_.reset();
@@ -397,9 +410,13 @@ void HostedNode::show(const Event& event) {
   record_.on(event);
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const ended = std::get_if<FoundingEnded>(&event)) on(*ended);
+  if (const auto* const skip = std::get_if<SkipEnded>(&event); skip && skip->failure.empty()) {
+    watch_.notes().forget_up_to(skip->round);
+  }
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
+  const ThreadMark mark(watch_.marks(), StallPlace::kObserver);
   reporter_.report(event);
 }
 
@@ -446,6 +463,9 @@ NodeStatus HostedNode::status_without_digest() const {
   status.activity = record_.activity();
   if (backups_.has_value()) status.backups = backups_->status();
   status.running = phase_ == Phase::kRunning && !reported_;
+  status.stall = watch_.stall();
+  // That stall has ended, or this code would not run.
+  if (status.stall.has_value() && status.stall->stops_node) status.stall.reset();
   status.stopped = std::string(stop_reason_.message());
   return status;
 }

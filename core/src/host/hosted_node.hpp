@@ -6,6 +6,7 @@
 
 #include <atomic>
 #include <exception>
+#include <functional>
 #include <list>
 #include <map>
 #include <memory>
@@ -24,6 +25,7 @@
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
 #include "host/shared/quick_strand.hpp"
+#include "host/watch/node_watch.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
 #include "node/streams.hpp"
@@ -52,6 +54,9 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] const std::string& cluster_name() const override { return options_.cluster; }
   [[nodiscard]] asio::any_io_executor executor() const override { return strand(); }
   [[nodiscard]] bool uses_tls() const override { return uses_tls_; }
+  [[nodiscard]] std::optional<Stall> stall() const override { return watch_.stall(); }
+  [[nodiscard]] NodeStatus last_status() const override;
+  void skip(RoundNum round, std::vector<NodeId> vouched, Done<absl::Status> done) override;
 
   // --- On the strand ---
   void read(ReadOptions options, Done<absl::Status> done) override;
@@ -106,6 +111,13 @@ class HostedNode final : public NodeCore,
   void deliver();
   std::optional<AppendError> prepare(PendingAppend& append, AppendRequest& request);
 
+  // hosted_watch.cpp
+  void begin_watch();
+  void post_weakly(std::function<void(HostedNode&)> work);
+  void answer_probe();
+  [[nodiscard]] RunnerOptions watched_runner_options(const Storage& storage);
+  void skip_on_strand(RoundNum round, std::vector<NodeId> vouched, Done<absl::Status> done);
+
   [[nodiscard]] bool runs() const { return phase_ == Phase::kRunning && !shutting_down_; }
   [[nodiscard]] bool takes_requests() const { return runner_ != nullptr && !shutting_down_; }
   [[nodiscard]] AppendError why_not_running() const;
@@ -113,6 +125,7 @@ class HostedNode final : public NodeCore,
 
   void start_on_strand(Done<absl::Status> done);
   [[nodiscard]] absl::Status build();
+  void on_started();
   void show(const Event& event);
   void on(const TransferEnded& ended);
   void on(const FoundingEnded& ended);
@@ -136,6 +149,7 @@ class HostedNode final : public NodeCore,
   // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
   const QuickStrand quick_strand_{runtime_.strand()};  // Any thread may post to it.
+  watch::NodeWatch watch_{options_};                   // Any thread may use it.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;

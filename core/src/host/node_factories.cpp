@@ -8,6 +8,7 @@
 #include <synod/tcp_communicator.hpp>
 
 #include "host/shared/descriptor_watch.hpp"
+#include "host/watch/death_notes.hpp"
 #include "journal/migration_advice.hpp"
 
 namespace synod {
@@ -19,7 +20,7 @@ struct OwnFiles {
 };
 
 // A journal together with the directory that it is in.
-class JournalInDirectory final : private OwnFiles, public Journal {
+class JournalInDirectory final : private OwnFiles, public Journal, public watch::InDirectory {
  public:
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
       : OwnFiles{PosixFileSystem(
@@ -30,6 +31,7 @@ class JournalInDirectory final : private OwnFiles, public Journal {
 
   void load(LoadDone done) override { Journal::load(naming_directory(std::move(done))); }
   void load_in_parts(LoadDone done) override { open_for_parts(naming_directory(std::move(done))); }
+  [[nodiscard]] const std::string& directory() const override { return directory_; }
 
  private:
   [[nodiscard]] LoadDone naming_directory(LoadDone done) const {

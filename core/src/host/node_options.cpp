@@ -60,6 +60,9 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.database_readers == 0 || options.database_readers > 32) {
     return "NodeOptions::database_readers must be from 1 to 32";
   }
+  if (options.watch.stall_after < Duration::zero()) {
+    return "WatchOptions::stall_after must not be negative";
+  }
   // Two rows for each node that may be a member, and as many for sessions.
   const std::uint64_t origins_min = 4ull * options.limits.members_max;
   if (options.tuning.origins_max < origins_min) {

@@ -44,6 +44,7 @@ Answer ask(const Call& call, const Words& words) {
     return {kError, "the path of the admin port is too long: use a relative one"};
   call.admin.copy(address.sun_path, call.admin.size());
   const int port = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (port < 0) return {kFailed, std::string("cannot open a socket: ") + std::strerror(errno)};
   const absl::Cleanup closer = [port] { ::close(port); };
   const timeval limit = {call.timeout.count(), 0};
   for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
@@ -73,7 +74,9 @@ std::string trouble_in_members(Json fields) {
 }
 
 std::string trouble_in_status(Json fields) {
-  if (fields["tls_problem"].is_string()) return fields["tls_problem"];
+  for (const char* const key : {"stall_detail", "failure_detail", "divergence", "tls_problem"}) {
+    if (fields[key].is_string()) return fields[key];
+  }
   if (fields["participation"] != "active")
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
@@ -90,7 +93,10 @@ std::string trouble_in_status(Json fields) {
     if (peer.contains("unsure")) return "node " + peer["id"].dump() + " is unsure of its votes";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
   }
-  return fields["groups_trouble"].is_string() ? fields["groups_trouble"].get<std::string>() : "";
+  for (const char* const key : {"groups_trouble", "groups_incomplete"}) {
+    if (fields[key].is_string()) return fields[key];
+  }
+  return {};
 }
 
 std::string trouble_in_versions(const Json& fields) {

@@ -67,6 +67,14 @@ const std::vector<Section> kSections = {
       {"upgrade", "Raise the cluster's version.",
        "Run it when all members have the new program. Older programs cannot run afterwards, so "
        "make a backup first. If the result is unknown, repeat the command."},
+      {"failure", "Show the entry that this node cannot apply.",
+       "It prints the round, the cause, and the entry's id, size and first bytes."},
+      {"skip ROUND [without N...]", "Void an entry that no node can apply.",
+       "The entry has no effect, its caller learns that, and the nodes go on. It is refused if any "
+       "node has applied the entry. A corrected program needs no such command. If nodes hang in "
+       "the entry, run it at each of them, restart them, and run it again. With `without` you "
+       "vouch that these nodes, which are down or have lost their disks, have not applied it. A "
+       "repeat is harmless."},
       {"ask WORD...", "Run another command of the admin port.",
        "Decorations add their own commands. `synod ask help` lists them."}}},
     {"Commands for a host of groups",
@@ -90,6 +98,9 @@ const std::vector<Section> kSections = {
        "for --timeout; the drain then goes on. The machine gets no new work, also after a restart, "
        "until `groups undrain`."},
       {"groups undrain MACHINE", "Let the machine take its share again."},
+      {"groups copies ID[..ID] N", "Change the number of a group's copies."},
+      {"groups suspend ID", "Stop a group, and keep its data."},
+      {"groups resume ID", "Let a suspended group run again."},
       {"groups upgrade", "Upgrade all groups of this machine.",
        "It runs `upgrade` for group 0, and then for one group after another. Run it at each "
        "machine, once all have the new program. It lists the groups that fail, and gives up if "

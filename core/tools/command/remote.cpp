@@ -15,6 +15,7 @@
 #include <synod/destinations.hpp>
 #include <synod/text.hpp>
 
+#include "host/shared/reactor.hpp"
 #include "host/tcp/name_lookup.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -32,6 +33,9 @@ class RemoteNode {
       : deadline_(std::chrono::steady_clock::now() + timeout) {}
 
   std::string connect(const tcp_detail::HostAndPort& where) {
+    if (const absl::Status opened = open_reactor(strand_); !opened.ok()) {
+      return std::string(opened.message());
+    }
     const auto left = std::chrono::ceil<Duration>(deadline_ - std::chrono::steady_clock::now());
     const tcp_detail::Endpoints found =
         tcp_detail::NameLookup(where).take(left).value_or(tcp_detail::unanswered_lookup(where));

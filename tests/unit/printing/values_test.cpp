@@ -79,6 +79,7 @@ TEST(Printing, ValuesOfANode) {
       HeadRow, Copies, Leader, LogField, LogRecord, LogLevel, Outgoing, Message, MulticastStats,
       RefusalCounts, CertificateName, TlsStatus, PeerTraffic, NetworkStatus, RefusalReason,
       TimeHistogram, RunnerStats, PastEvent, NodeActivity, ScrubStatus, DiskStatus, BackupStatus,
+      Stall, StallPlace, StallCause,
       NodeStatus, OpenOrigin, CloseEntries, EndOrigin, OpenOrdered, EntryFate, ProbeCounts,
       IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord, CommittedRecord,
       CommitMarkRecord, AdmissionRecord, GenesisVoteRecord, ReplacementRecord, LeaseRecord,

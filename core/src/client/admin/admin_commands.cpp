@@ -21,14 +21,43 @@ using Forms = std::vector<std::string_view>;
 
 constexpr std::string_view kLeaderForm = "leader [transfer N]";
 constexpr std::string_view kFoundForm = "found";
+constexpr std::string_view kSkipForm = "skip ROUND [without N...]";
 
 absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
 
 void tell_status(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
+  if (is_stuck(*core)) return command.done(status_line(core->last_status()));
   core->post(&NodeCore::status, [done = std::move(command.done)](const NodeStatus& status) mutable {
     done(status_line(status));
   });
+}
+
+void tell_failed_entry(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::status, [done = std::move(command.done)](const NodeStatus& status) mutable {
+    done(failed_entry_line(status));
+  });
+}
+
+void skip_entry(const NodeCorePtr& core, Command command) {
+  const std::vector<std::string>& words = command.words;
+  std::uint64_t round = 0;
+  const bool has_form = words.size() == 2 || (words.size() > 3 && words[2] == "without");
+  if (!has_form || !absl::SimpleAtoi(words[1], &round) || round == 0) {
+    return command.done(wrong_arguments());
+  }
+  std::vector<NodeId> vouched;
+  vouched.reserve(words.size());
+  for (std::size_t place = 3; place < words.size(); ++place) {
+    std::uint64_t id = 0;
+    if (!absl::SimpleAtoi(words[place], &id) || id == 0) return command.done(wrong_arguments());
+    vouched.emplace_back(id);
+  }
+  core->skip(RoundNum(round), std::move(vouched),
+             [round, done = std::move(command.done)](absl::Status status) mutable {
+               status.ok() ? done("skipped=" + std::to_string(round)) : done(std::move(status));
+             });
 }
 
 void tell_leader(const NodeCorePtr& core, Command command) {
@@ -68,16 +97,20 @@ std::string path_value(const std::string& path) {
 }
 
 // After the read, the backup contains every entry that was acknowledged before the command.
+// A node that has failed at an entry cannot read. It saves the state from before that entry.
 void write_backup(const NodeCorePtr& core, const std::string& directory, BackupOptions options,
                   bool is_stale, NodeCore::Done<absl::StatusOr<Backup>> done) {
   auto then = [weak = std::weak_ptr(core), directory, options,
                done = std::move(done)](absl::Status read) mutable {
     const NodeCorePtr node = weak.lock();
     if (node == nullptr) return done(absl::CancelledError("the node has stopped"));
-    if (!read.ok()) return done(std::move(read));
+    if (!read.ok() && node->view().failure == nullptr) return done(std::move(read));
     node->post(&NodeCore::back_up, directory, options, std::move(done));
   };
-  core->post(&NodeCore::read, is_stale ? kStale : kLinearizable, std::move(then));
+  core->run([node = core.get(), is_stale, then = std::move(then)]() mutable {
+    const bool needs_no_quorum = is_stale || node->view().failure != nullptr;
+    node->read(needs_no_quorum ? kStale : kLinearizable, std::move(then));
+  });
 }
 
 void save_backup(const NodeCorePtr& core, Command command) {
@@ -119,6 +152,8 @@ constexpr OwnCommand kOwnCommands[] = {
     {"versions", tell_versions<&NodeCore::ask_versions>},
     {"upgrade", tell_versions<&NodeCore::upgrade>},
     {kFoundForm, found_cluster},
+    {"failure", tell_failed_entry},
+    {kSkipForm, skip_entry},
 };
 
 std::string_view first_word_of(std::string_view form) { return form.substr(0, form.find(' ')); }
@@ -141,8 +176,8 @@ std::string admin_answer(const absl::StatusOr<std::string>& result, const std::s
   if (error.has_value())
     return (error->fate == Fate::kDidNotHappen ? "failed " : "unknown ") + reason;
   // For other commands, this code means a disk error.
-  if (absl::IsUnknown(result.status()) && (usage == kLeaderForm || usage == kFoundForm))
-    return "unknown " + reason;
+  const bool may_go_on = usage == kLeaderForm || usage == kFoundForm || usage == kSkipForm;
+  if (absl::IsUnknown(result.status()) && may_go_on) return "unknown " + reason;
   if (!absl::IsInvalidArgument(result.status())) return "failed " + reason;
   return "error " + reason + (reason.ends_with('.') ? "" : ".") + " Usage: " + usage;
 }
@@ -165,6 +200,10 @@ void offer_command(NodeLink::Decorations decorations, std::vector<std::string> w
             ? "ok commands: "
             : "error this node lacks the command, or its decoration. It has: ") +
        joined_forms(all));
+}
+
+bool needs_no_strand(const std::vector<std::string>& words) {
+  return !words.empty() && (words.front() == "status" || words.front() == "skip");
 }
 
 // Counts first: a word of one letter already takes 16 times its bytes, with no room to grow.
@@ -219,6 +258,13 @@ void run_backup_command(Command command, BackupWriter write) {
         });
 }
 
+bool is_stuck(const NodeCore& core) {
+  const std::optional<Stall> stall = core.stall();
+  return stall.has_value() && stall->stops_node;
+}
+
+bool works_while_stuck(const std::string& line) { return needs_no_strand(words_of_command(line)); }
+
 bool writes_where_it_is_told(const std::string& line) {
   const std::vector<std::string> words = words_of_command(line);
   const std::size_t verb = !words.empty() && words.front() == "group" ? 2 : 0;
@@ -233,6 +279,9 @@ void run_admin_command(const NodeCorePtr& core, const std::string& line,
 void run_admin_words(const NodeCorePtr& core, std::vector<std::string> words,
                      absl::AnyInvocable<void(std::string)> done) {
   if (words.empty()) return done("error the line is empty: try help");
+  if (const auto stall = core->stall(); stall && stall->stops_node && !needs_no_strand(words)) {
+    return done("failed " + one_line(stall->text));
+  }
   for (const OwnCommand& own : kOwnCommands) {
     if (first_word_of(own.form) != words.front()) continue;
     return own.run(core, command_of(std::move(words), {own.form}, std::move(done)));

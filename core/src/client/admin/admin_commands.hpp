@@ -12,9 +12,15 @@
 
 namespace synod {
 
-// From any thread. `done` gets one line that begins with ok, failed, unknown or error.
+// From any thread. `done` gets one line that begins with ok, failed, unknown or error. While the
+// node's thread is stuck, it gets that line inside this call.
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done);
+
+// Whether the watchdog finds the node's thread stuck.
+[[nodiscard]] bool is_stuck(const NodeCore& core);
+// Whether the command is of use even then.
+[[nodiscard]] bool works_while_stuck(const std::string& line);
 
 // Whether the command writes to a path that the line names, also after `group ID`.
 [[nodiscard]] bool writes_where_it_is_told(const std::string& line);

@@ -3,9 +3,8 @@
 #include <functional>
 #include <utility>
 
-#include <synod/listener.hpp>
-
 #include "client/admin/admin_commands.hpp"
+#include "client/admin/admin_socket.hpp"
 #include "client/admin/admin_talks.hpp"
 #include "client/client_link.hpp"
 
@@ -20,27 +19,9 @@ AdminTalks::Run admin_commands_of(const NodeCorePtr& core) {
 
 }  // namespace
 
-class AdminPort::Listener : public std::enable_shared_from_this<Listener> {
+class AdminPort::Listener final : public AdminSocket {
  public:
-  Listener(const NodeCorePtr& core, Commands commands)
-      : run_(std::move(commands)), socket_(core->executor()) {}
-
-  // Call this first.
-  absl::Status listen(const std::string& path) { return socket_.listen(path); }
-
-  // These run on the strand.
-  void start() { socket_.start(std::bind_front(&Listener::admit, shared_from_this())); }
-  void close() {
-    socket_.close();
-    talks_.close();
-  }
-
- private:
-  void admit(asio::local::stream_protocol::socket socket) { talks_.admit(std::move(socket), run_); }
-
-  AdminTalks::Run run_;
-  UnixListener socket_;
-  AdminTalks talks_;
+  using AdminSocket::AdminSocket;
 };
 
 // They have a limit of their own, so they cannot displace an operator on the node's machine.
@@ -61,23 +42,24 @@ AdminPort::AdminPort(NodeCorePtr core, Commands commands)
 
 // This may be the last reference to the core, which must be destroyed on its strand.
 AdminPort::~AdminPort() {
+  if (listener_ != nullptr) listener_->close();
   const asio::any_io_executor strand = core_->executor();
-  post_to(strand,
-          [core = std::move(core_), listener = std::move(listener_), remote = std::move(remote_)] {
-            if (listener != nullptr) listener->close();
-            if (remote != nullptr) remote->close();
-          });
+  post_to(strand, [core = std::move(core_), remote = std::move(remote_)] {
+    if (remote != nullptr) remote->close();
+  });
 }
 
 absl::Status AdminPort::listen(const std::string& path) {
   if (listener_ != nullptr) return absl::FailedPreconditionError("the admin port listens already");
-  const auto listener = std::make_shared<Listener>(core_, commands_);
-  if (const absl::Status status = listener->listen(path); !status.ok()) {
-    return {status.code(),
-            "cannot open the admin port " + path + ": " + std::string(status.message())};
-  }
+  const auto failed = [&path](const absl::Status& why) {
+    return absl::Status(why.code(),
+                        "cannot open the admin port " + path + ": " + std::string(why.message()));
+  };
+  absl::StatusOr<std::shared_ptr<watch::Watchdog>> watchdog = watch::Watchdog::shared_for_io();
+  if (!watchdog.ok()) return failed(watchdog.status());
+  const auto listener = std::make_shared<Listener>(*std::move(watchdog), core_, commands_);
+  if (const absl::Status status = listener->listen(path); !status.ok()) return failed(status);
   listener_ = listener;
-  core_->run([listener] { listener->start(); });
   core_->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(listener)](const absl::Status&) {
     if (const auto stopped = weak.lock()) stopped->close();
   });

@@ -16,7 +16,7 @@ namespace synod {
 class AdminTalk;
 
 // A limited number of connections. Each works on one line at a time, so it holds one line and one
-// answer at most. Everything runs on the node's strand.
+// answer at most. Everything runs on the executor of the connections.
 class AdminTalks {
  public:
   // Takes an answer, without a newline.

@@ -4,13 +4,18 @@
 #include <optional>
 #include <vector>
 
+#include <absl/strings/escaping.h>
 #include <absl/time/time.h>
 
 #include <synod/status.hpp>
 #include <synod/text.hpp>
 
+#include "host/watch/stall_text.hpp"
+
 namespace synod {
 namespace {
+
+constexpr std::size_t kShownBytesMax = 4096;  // Of an entry, or of what was thrown.
 
 // Formats `text` as the value of a key=value pair.
 std::string quoted_value(std::string_view text) { return text.empty() ? "none" : quote_text(text); }
@@ -58,6 +63,42 @@ void add_pair(std::string& line, std::string_view key, std::uint64_t number) {
   add_pair(line, key, std::to_string(number));
 }
 
+void add_failure(std::string& line, const StateFailure& failure) {
+  add_pair(line, "failed_round", to_string(failure.round));
+  add_pair(line, "failure", to_string(failure.kind));
+  add_pair(line, "failed_since", time_text(watch::time_of_day(failure.since)));
+  add_pair(line, "failure_cause", quote_text(failure.cause.substr(0, kShownBytesMax)));
+}
+
+void add_mistakes(std::string& line, const NodeStatus& status) {
+  if (status.stall.has_value()) line += ' ' + stall_line(*status.stall);
+  if (status.failure != nullptr) {
+    add_failure(line, *status.failure);
+    add_pair(line, "failure_detail", quoted_value(status.failure->detail));
+  }
+  if (status.divergence != nullptr) {
+    add_pair(line, "diverged_round", to_string(status.divergence->round));
+    add_pair(line, "divergence", quoted_value(status.divergence->detail));
+  }
+  if (status.pledged != RoundNum(0)) add_pair(line, "skipping_round", to_string(status.pledged));
+  if (status.void_rounds.empty()) return;
+  add_pair(line, "skipped_rounds", status.void_rounds.size());
+  add_pair(line, "last_skipped_round", to_string(status.void_rounds.back()));
+}
+
+void add_tls(std::string& line, const NodeStatus& status) {
+  const std::optional<TlsStatus>& tls = status.network.tls;
+  if (!tls.has_value()) return;
+  const absl::Time expires = absl::FromUnixSeconds(tls->expires.time_since_epoch().count());
+  const bool has_expired = expires <= absl::FromChrono(status.time);
+  add_pair(line, "certificate_expires",
+           absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", expires, absl::UTCTimeZone()));
+  add_pair(line, "tls_problem",
+           quoted_value(has_expired && tls->problem.empty()
+                            ? "this node's certificate, or its authority, has expired"
+                            : tls->problem));
+}
+
 }  // namespace
 
 std::string one_line(std::string_view text) { return printable_text(text, ' '); }
@@ -91,6 +132,34 @@ std::string leader_line(const Leader& leader) {
   return line;
 }
 
+std::string stall_line(const Stall& stall) {
+  std::string line;
+  add_pair(line, "stall", watch::name_of(stall.place));
+  if (stall.place == StallPlace::kApply) add_pair(line, "stall_round", to_string(stall.round));
+  add_pair(line, "stall_cause", watch::name_of(stall.cause));
+  add_pair(line, "stall_since", time_text(stall.since));
+  add_pair(line, "stall_detail", quoted_value(stall.text));
+  return line;
+}
+
+std::string failed_entry_line(const NodeStatus& status) {
+  if (status.stall.has_value() && status.stall->place == StallPlace::kApply) {
+    return stall_line(*status.stall);
+  }
+  if (status.failure == nullptr) return "failed_round=none";
+  std::string line;
+  add_failure(line, *status.failure);
+  const Entry& entry = status.failure->entry;
+  const std::span<const std::byte> bytes = entry.payload.bytes();
+  const std::string shown(reinterpret_cast<const char*>(bytes.data()),
+                          std::min(bytes.size(), kShownBytesMax));
+  add_pair(line, "entry_id", quote_text(to_string(entry.id)));
+  add_pair(line, "entry_bytes", bytes.size());
+  add_pair(line, "entry", quote_text(shown));
+  add_pair(line, "entry_hex", quote_text(absl::BytesToHexString(shown)));
+  return line;
+}
+
 std::string status_line(const NodeStatus& status) {
   std::string line;
   add_pair(line, "id", to_string(status.id));
@@ -100,8 +169,10 @@ std::string status_line(const NodeStatus& status) {
     add_pair(line, "cluster", blurred);
   }
   add_pair(line, "cluster", name);
-  add_pair(line, "status", to_string(status.standing));
+  const bool hangs = status.stall.has_value() && status.stall->stops_node;
+  add_pair(line, "status", hangs ? "hangs" : to_string(status.standing));
   line += ' ' + participation_line(status);
+  add_mistakes(line, status);
   line += ' ' + leader_line(status.leader);
   add_pair(line, "round", to_string(status.applied));
   add_pair(line, "coord", to_string(status.promised));
@@ -134,16 +205,7 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "current_write_us", std::to_string(status.disk.current_write.count()));
   add_pair(line, "last_write_us", std::to_string(status.disk.last_write.count()));
   add_pair(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));
-  if (const std::optional<TlsStatus>& tls = status.network.tls) {
-    const absl::Time expires = absl::FromUnixSeconds(tls->expires.time_since_epoch().count());
-    const bool has_expired = expires <= absl::FromChrono(status.time);
-    add_pair(line, "certificate_expires",
-             absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", expires, absl::UTCTimeZone()));
-    add_pair(line, "tls_problem",
-             quoted_value(has_expired && tls->problem.empty()
-                              ? "this node's certificate, or its authority, has expired"
-                              : tls->problem));
-  }
+  add_tls(line, status);
   add_pair(line, "version", status.cluster_id != ClusterId() ? to_string(status.version) : "none");
   add_pair(line, "program_version", to_string(status.supported.newest));
   add_pair(line, "sessions", status.sessions);

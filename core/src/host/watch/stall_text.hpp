@@ -1,0 +1,27 @@
+// The words in which a stall reaches a person.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include <synod/stall.hpp>
+
+namespace synod::watch {
+
+// One word each, for status lines and metrics.
+[[nodiscard]] const char* name_of(StallPlace place);
+[[nodiscard]] const char* name_of(StallCause cause);
+// A moment of a node's clock, by the machine's clock, in whole seconds.
+[[nodiscard]] std::chrono::sys_seconds time_of_day(Timestamp moment);
+// What is stuck, since when, why, and what to do. `group` is that of WatchOptions.
+[[nodiscard]] std::string stall_text(const Stall& stall, std::optional<std::uint64_t> group);
+// For a stall that has just ended.
+[[nodiscard]] std::string end_text(const Stall& stall);
+// "synod", and the option that names the group.
+[[nodiscard]] std::string command_for(std::optional<std::uint64_t> group);
+// The command that voids the entry, in backquotes.
+[[nodiscard]] std::string skip_command(RoundNum round, std::optional<std::uint64_t> group);
+
+}  // namespace synod::watch

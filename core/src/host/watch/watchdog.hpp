@@ -1,0 +1,50 @@
+// The one thread of a process that works while the nodes' threads are stuck.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <thread>
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/statusor.h>
+#include <asio/any_io_executor.hpp>
+
+namespace synod::watch {
+
+class NodeWatch;
+
+// The watchdog counts its looks, and reads no clock. So a process that was stopped or suspended has
+// lost no time in its eyes.
+inline constexpr std::chrono::milliseconds kLookEvery(500);
+
+// Looks at the threads and probes the executors, so a node without probes costs it nothing. It also
+// lends its thread to what must answer during a stall. It lives as long as someone holds it.
+class Watchdog {
+ public:
+  // The watchdog of this process. Unavailable: it has none, and no thread can start.
+  [[nodiscard]] static absl::StatusOr<std::shared_ptr<Watchdog>> shared();
+  // As shared(), and its executor has the descriptors that sockets and timers need.
+  [[nodiscard]] static absl::StatusOr<std::shared_ptr<Watchdog>> shared_for_io();
+  ~Watchdog();
+  Watchdog(const Watchdog&) = delete;
+  Watchdog& operator=(const Watchdog&) = delete;
+
+  // Its handlers must not block. Hold the watchdog as long as any object of this executor.
+  [[nodiscard]] asio::any_io_executor executor() const;
+  // Runs `work` on the watchdog's thread, after all that was posted before.
+  void run_and_wait(absl::FunctionRef<void()> work) const;
+
+  void add(NodeWatch& node);
+  // Afterwards the watchdog does not touch `node`.
+  void remove(NodeWatch& node);
+
+ private:
+  class Patrol;
+  Watchdog(std::shared_ptr<Patrol> patrol, std::thread thread);
+
+  std::shared_ptr<Patrol> patrol_;  // The thread holds it too, because it may release the watchdog.
+  std::thread thread_;
+};
+
+}  // namespace synod::watch

@@ -1,0 +1,11 @@
+get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
+if(NOT TARGET synod-command OR NOT TARGET synod::monitor OR NOT TARGET synod::sqlite OR left_out)
+  return()
+endif()
+
+synod_add_executable(mistaken SOURCES mistaken.cpp DEPENDS synod::serve synod::monitor synod::sqlite)
+add_custom_target(mistakes_programs ALL DEPENDS mistaken synod-command)
+set(long LongThrowOnDisk LongCrashes LongHang LongHangOnDisk LongDivergence LongOwnFuture LongKills)
+synod_add_integration_tests(mistakes_test
+  CASES Throw ${long} SLOW ${long}
+  ENVIRONMENT SYNOD_MISTAKEN=$<TARGET_FILE:mistaken> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)

@@ -1,0 +1,102 @@
+#include "host/watch/death_notes.hpp"
+
+#include <unistd.h>
+
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+
+#include <gmock/gmock.h>
+
+namespace synod::watch {
+namespace {
+
+class DeathNotesTest : public ::testing::Test {
+ protected:
+  ~DeathNotesTest() override { std::filesystem::remove(path_); }
+
+  // As a new process that has started. Returns the round before which it holds, or 0.
+  std::uint64_t restart() {
+    const std::optional<EntryHold> hold = notes_.emplace().open(path_);
+    notes_->use_up_hold();
+    reason_ = hold.has_value() ? hold->cause : "";
+    return hold.has_value() ? hold->round.value() : 0;
+  }
+  std::uint64_t die_in(std::uint64_t round, int signal = SIGSEGV) {
+    EXPECT_EQ(notes_->note_death(RoundNum(round), signal), 0);
+    return restart();
+  }
+
+  std::string path_ = ::testing::TempDir() + "synod-deaths-" + std::to_string(::getpid());
+  std::optional<DeathNotes> notes_;
+  std::string reason_;
+};
+
+TEST_F(DeathNotesTest, HoldsAfterTwoDeathsAtOneEntry) {
+  EXPECT_EQ(restart(), 0u);
+  EXPECT_FALSE(std::filesystem::exists(path_));
+  EXPECT_EQ(die_in(6), 0u);
+  EXPECT_EQ(die_in(7, DeathNotes::kHang), 0u);
+  EXPECT_EQ(restart(), 0u);  // A kill elsewhere neither counts nor clears.
+  EXPECT_EQ(die_in(7), 7u);
+  EXPECT_THAT(reason_, ::testing::EndsWith("by SIGSEGV"));
+}
+
+TEST_F(DeathNotesTest, TheStartAfterAHoldTriesOnce) {
+  restart();
+  die_in(7);
+  ASSERT_EQ(die_in(7), 7u);
+  EXPECT_EQ(restart(), 0u);
+  EXPECT_EQ(die_in(7, DeathNotes::kHang), 7u);
+  EXPECT_THAT(reason_, ::testing::HasSubstr("hung there"));
+  notes_->renew_hold(RoundNum(7));
+  EXPECT_EQ(restart(), 7u);
+  notes_->forget_up_to(RoundNum(6));
+  EXPECT_TRUE(std::filesystem::exists(path_));
+  notes_->forget_up_to(RoundNum(7));
+  EXPECT_FALSE(std::filesystem::exists(path_));
+}
+
+TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
+  restart();
+  die_in(7);
+  notes_->note_death(RoundNum(5), DeathNotes::kHang);
+  notes_->take_back(RoundNum(5));
+  restart();
+  ASSERT_EQ(die_in(7), 7u);
+  ASSERT_TRUE(notes_->order_hold(RoundNum(7)).ok());
+  notes_->take_back(RoundNum(7));
+  EXPECT_FALSE(std::filesystem::exists(path_));
+}
+
+TEST_F(DeathNotesTest, AnOrderHoldsAtOnceButNotForAnotherProgram) {
+  restart();
+  ASSERT_TRUE(notes_->order_hold(RoundNum(7)).ok());
+  EXPECT_EQ(restart(), 7u);
+  for (const char* const content : {"7 2 11 12345\n", "7 2", "", "\xff"}) {
+    std::ofstream(path_) << content;
+    EXPECT_EQ(restart(), 0u) << content;
+  }
+}
+
+TEST_F(DeathNotesTest, SaysWhyItCannotWrite) {
+  DeathNotes notes;
+  EXPECT_FALSE(notes.order_hold(RoundNum(7)).ok());
+  EXPECT_FALSE(notes.open(path_ + "/missing").has_value());
+  EXPECT_EQ(notes.note_death(RoundNum(7), SIGABRT), ENOENT);
+  EXPECT_THAT(notes.order_hold(RoundNum(7)).ToString(), ::testing::HasSubstr("No such file"));
+}
+
+void abort_under_two_handlers() {
+  (void)std::signal(SIGABRT, [](int) { std::_Exit(42); });
+  intercept_fatal_signals([](int) { (void)!::write(STDERR_FILENO, "noted", 5); });
+  std::abort();
+}
+
+TEST(FatalSignalsDeathTest, TheEarlierHandlerStillRuns) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");
+  EXPECT_EXIT(abort_under_two_handlers(), ::testing::ExitedWithCode(42), "noted");
+}
+
+}  // namespace
+}  // namespace synod::watch
