@@ -6,6 +6,7 @@
 #include <absl/cleanup/cleanup.h>
 
 #include <synod/groups/admin_port.hpp>
+#include <synod/groups/detail/spare_threads.hpp>
 #include <synod/groups/serve.hpp>
 
 namespace synod::groups {
@@ -79,12 +80,15 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
   absl::Status prepared = check_for_host(options);
   if (options.storages != nullptr) server.storage = memory();  // So it needs no directory.
   if (options.storages == nullptr) options.storages = shared_journal(server.directory);
+  std::string& notes = server.node.watch.notes_directory;
+  if (notes.empty()) notes = server.directory;
   server.shutdown_max = options.shutdown_limit();
   share_log(server);
 
   const std::uint32_t threads = threads_of(options);
-  asio::io_context io(static_cast<int>(threads));
+  asio::io_context io(static_cast<int>(std::max(threads, 2u)));  // See SpareThreads.
   ServerLife life(io, server);
+  if (!life.prepare()) return kServerCannotStart;
   options.host.machines = std::move(server.node);
   Host host(io.get_executor(), std::move(options.host), std::move(server.communicator),
             std::move(options.storages));
@@ -109,6 +113,8 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
     return clients.address();
   };
+  SpareThreads spares(io);
+  prepared.Update(spares.start());
   life.set_before_stop(std::move(hooks.before_stop));
   return life.run(std::move(subject), prepared, std::move(hooks.after_stop));
 }
