@@ -1,9 +1,9 @@
 # A client reaches any member of a group, so the nodes need delegation.
-if(NOT TARGET synod::groups_config OR NOT TARGET synod::delegation)
+if(NOT TARGET synod::groups_config OR NOT TARGET synod::delegation OR NOT TARGET synod::verification)
   return()
 endif()
 
-synod_add_executable(synod-shards-server SOURCES server.cpp DEPENDS synod::groups_config)
+synod_add_executable(synod-shards-server SOURCES server.cpp DEPENDS synod::groups_config synod::verification)
 synod_add_executable(synod-shards-client SOURCES client.cpp
   DEPENDS synod::groups_client synod::settings $<TARGET_NAME_IF_EXISTS:synod::tls> absl::strings)
 

@@ -21,6 +21,7 @@ struct Counter {
 
   Outcome apply(const synod::ApplyContext& /*context*/, Entry amount) { return value += amount; }
   [[nodiscard]] std::uint64_t answer(const Query& /*query*/) const { return value; }
+  [[nodiscard]] std::uint64_t digest() const { return value; }
   template <class Archive>
   void serialize(Archive& archive, std::uint32_t /*version*/) {
     archive(value);

@@ -1,10 +1,29 @@
 // synod-shards-server: one machine, which runs its share of the counters.
+#include <memory>
+
+#include <synod/decorations/verification.hpp>
 #include <synod/groups/config.hpp>
 
 #include "counter.hpp"
 
+namespace shards {
+namespace {
+
+// The copies compare their counters by entries, and not by time, which would wake a group at rest.
+synod::Node<Counter> make_counter(synod::groups::NodeParts parts) {
+  synod::Node<Counter> node = parts.make<Counter>();
+  synod::decorate_recommended(node);
+  node.decorate(std::make_unique<synod::Verification>(
+      synod::Verification::Options{.interval = synod::Duration::zero(), .entries = 64}));
+  return node;
+}
+
+}  // namespace
+}  // namespace shards
+
 int main(int count, char** words) {
-  return synod::groups::serve(count, words,
-                              {.kinds = {synod::groups::kind<shards::Counter>("counter")},
-                               .server = {.node = {.cluster = shards::kClusterName}}});
+  return synod::groups::serve(
+      count, words,
+      {.kinds = {synod::groups::kind<shards::Counter>("counter", shards::make_counter)},
+       .server = {.node = {.cluster = shards::kClusterName}}});
 }
