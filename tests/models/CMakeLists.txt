@@ -12,6 +12,7 @@ add_test(NAME models.state_on_disk COMMAND Python3::Interpreter -B ${CMAKE_CURRE
 add_test(NAME models.reused_segment COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reused_segment.py)
 add_test(NAME models.rest COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/rest.py)
 add_test(NAME models.placement COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/placement.py)
+add_test(NAME models.refounding COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refounding.py)
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
-                     models.placement PROPERTIES LABELS models TIMEOUT 600)
+                     models.placement models.refounding PROPERTIES LABELS models TIMEOUT 600)

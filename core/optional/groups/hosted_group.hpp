@@ -2,6 +2,8 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <string>
 #include <utility>
 
 #include <synod/groups/detail/host_core.hpp>
@@ -35,6 +37,10 @@ class HostedGroup final : public GroupNode {
     });
   }
   void run(Task task) override { node_.core->run(std::move(task)); }
+  [[nodiscard]] std::string stall() const override {
+    const std::optional<Stall> present = node_.core->stall();
+    return present.has_value() ? present->text : "";
+  }
 
  private:
   AnyNode node_;

@@ -1,5 +1,6 @@
 #include "groups/machine_host.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "groups/hosted_group.hpp"
 #include "groups/journal/silencer.hpp"
 #include "groups/network/carrier.hpp"
+#include "groups/process_limits.hpp"
 
 namespace synod::groups {
 namespace {
@@ -31,6 +33,22 @@ CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchbo
 NodeOptions never_resting(NodeOptions options) {
   options.tuning.rests = false;
   return options;
+}
+
+// It uses nothing of `options.machines`, which the node of group 0 has taken.
+MachineOptions machine_options_of(const NodeOptions& own, const HostOptions& options) {
+  MachineOptions result{own.id,
+                        own.cluster,
+                        own.limits,
+                        own.tuning,
+                        options.groups_max,
+                        options.placement,
+                        {options.zone, options.rack},
+                        options.disk_groups_max};
+  if (result.disk_groups_max == 0) result.disk_groups_max = disk_groups_within(limits_of_process());
+  // A start refuses 0, but a status needs no start.
+  result.placement.copy_bytes = std::max<std::uint64_t>(result.placement.copy_bytes, 1);
+  return result;
 }
 
 // A Node gives its state only to reads, but the machine needs it at any time.
@@ -79,9 +97,8 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
   const asio::any_io_executor strand = node_.get_executor();
   runtime_ = std::make_unique<AsioRuntime>(*strand.target<Strand>());
   const NodeOptions& own = workshop_.inherited();
-  machine_ = std::make_unique<Machine>(MachineOptions{own.id, own.cluster, own.limits, own.tuning,
-                                                      options.groups_max, options.placement},
-                                       *runtime_, *this);
+  machine_ = std::make_unique<Machine>(machine_options_of(own, options), *runtime_, *this);
+  node_.decorate(machine_->make_herald());
   node_.decorate(std::make_unique<CatalogFinder>(state_));
   // The node applies entries only while a start or a shutdown keeps this object, or its Host does.
   node_.local().on_change = std::bind_front(&Machine::follow, machine_.get());
@@ -103,6 +120,10 @@ void MachineHost::define(std::string kind, NodeMaker maker) {
     require_new();
     workshop_.define(std::move(kind), std::move(maker));
   });
+}
+
+void MachineHost::note_on_disk(std::string kind) {
+  run([this, kind = std::move(kind)] { disk_kinds_.insert(kind); });
 }
 
 void MachineHost::decorate(std::unique_ptr<Decoration> decoration) {
@@ -301,6 +322,19 @@ void MachineHost::undrain(NodeId machine, Done<absl::Status> done) {
   ask(&Machine::undrain, std::move(done), machine);
 }
 
+void MachineHost::suspend(GroupId group, bool is_suspended, Done<absl::Status> done) {
+  ask(&Machine::suspend, std::move(done), group, is_suspended);
+}
+
+void MachineHost::set_copies(std::vector<GroupId> groups, std::uint32_t copies,
+                             Done<absl::Status> done) {
+  ask(&Machine::set_copies, std::move(done), std::move(groups), copies);
+}
+
+void MachineHost::check_removal(std::vector<NodeId> machines, Done<absl::Status> done) {
+  ask(&Machine::check_removal, std::move(done), std::move(machines));
+}
+
 void MachineHost::back_up(std::string directory, BackupOptions options, Consistency consistency,
                           Done<absl::StatusOr<Backup>> done) {
   run([this, wish = BackupWish{std::move(directory), options, consistency},
@@ -321,7 +355,7 @@ void MachineHost::status(Done<HostStatus> done) {
       status.links = board_->status();
       if (backups_ != nullptr) status.machines.backups = backups_->status();
       status.memory = workshop_.budget()->status();
-      if (storages_ != nullptr) status.storage = storages_->status();
+      status.storage = storage_status();
       done(std::move(status));
     });
   });
@@ -363,12 +397,25 @@ absl::Status MachineHost::check_kind(const std::string& kind) const {
   return workshop_.check_kind(kind);
 }
 
+StorageStatus MachineHost::storage_status() const {
+  return storages_ != nullptr ? storages_->status() : StorageStatus();
+}
+
 absl::StatusOr<GroupNodePtr> MachineHost::make_node(const NodeRecipe& recipe,
                                                     std::unique_ptr<Decoration> agent) {
-  absl::StatusOr<AnyNode> made = workshop_.make(recipe, *storages_);
+  auto tell_stall = [this, post = way_back(), group = recipe.group](const Stall* stall) {
+    post([this, group, text = stall != nullptr ? stall->text : ""] { on_stall(group, text); });
+  };
+  absl::StatusOr<AnyNode> made = workshop_.make(recipe, *storages_, std::move(tell_stall));
   if (!made.ok()) return made.status();
   made->core->add(std::move(agent));
   return std::make_shared<HostedGroup>(*std::move(made));
+}
+
+void MachineHost::on_stall(GroupId group, const std::string& text) {
+  if (phase_ != Phase::kRunning) return;
+  machine_->note_stall(group);
+  if (!text.empty()) backups_->give_up(group, absl::UnavailableError(text));
 }
 
 // The storage goes last: while it is listed, each start tries again.
@@ -380,6 +427,7 @@ void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
         " has moved away, but its copy here has had a violation, and stays until the group is "
         "removed. Keep this machine's directory, and follow docs/how-to/recover.md"));
   }
+  workshop_.erase_notes(group);
   if (eraser_ == nullptr) return storages_->erase(group, std::move(reply));
   // The machine does not close before the reply, so the storages stay.
   post_to(eraser_strand_, [self = shared_from_this(), home = node_.get_executor(), group,

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -51,6 +52,11 @@ class MachineHost final : public HostCore,
   void wait_stopped(Done<absl::Status> done) override;
   void status(Done<HostStatus> done) override;
   void shut_down(Done<absl::Status> done) override;
+  void note_on_disk(std::string kind) override;
+  void suspend(GroupId group, bool is_suspended, Done<absl::Status> done) override;
+  void set_copies(std::vector<GroupId> groups, std::uint32_t copies,
+                  Done<absl::Status> done) override;
+  void check_removal(std::vector<NodeId> machines, Done<absl::Status> done) override;
   void drop() override;
 
  private:
@@ -62,6 +68,8 @@ class MachineHost final : public HostCore,
   void append(Payload entry, Reply<absl::Status> reply) override;
   void read(Reply<absl::Status> reply) override;
   [[nodiscard]] absl::Status check_kind(const std::string& kind) const override;
+  [[nodiscard]] const std::set<std::string>& disk_kinds() const override { return disk_kinds_; }
+  [[nodiscard]] StorageStatus storage_status() const override;
   [[nodiscard]] absl::StatusOr<GroupNodePtr> make_node(const NodeRecipe& recipe,
                                                        std::unique_ptr<Decoration> agent) override;
   void erase(GroupId group, Reply<absl::Status> reply) override;
@@ -82,6 +90,7 @@ class MachineHost final : public HostCore,
   // `status` is that of the shutdown of group 0.
   void stop_storages(const absl::Status& status);
   void end_stop(const absl::Status& status);
+  void on_stall(GroupId group, const std::string& text);
   [[nodiscard]] absl::Status call_eraser(GroupId group);
 
   const std::string refusal_;  // Of the options.
@@ -91,6 +100,7 @@ class MachineHost final : public HostCore,
   std::shared_ptr<Switchboard> board_;
   std::shared_ptr<bool> hangs_ = std::make_shared<bool>(false);  // The shared journal.
   NodeWorkshop workshop_;
+  std::set<std::string> disk_kinds_;
   std::unique_ptr<GroupStorages> storages_;  // Null in Phase::kStopped.
   absl::AnyInvocable<absl::Status(GroupId)> eraser_;
   const Strand eraser_strand_;

@@ -1,6 +1,8 @@
 #include "groups/node_workshop.hpp"
 
 #include <exception>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include <synod/detail/check.hpp>
@@ -20,6 +22,9 @@ NodeOptions inherited_from(const NodeOptions& machines) {
   options.doubt = machines.doubt;
   options.write_path = machines.write_path;
   options.log = machines.log;
+  options.watch = machines.watch;
+  options.watch.probes_executor =
+      false;  // It would blame the groups that merely wait for a thread.
   return options;
 }
 
@@ -59,11 +64,17 @@ absl::Status NodeWorkshop::check_kind(const std::string& kind) const {
   return absl::InvalidArgumentError(makers_.empty() ? text + " none" : text);
 }
 
-absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorages& storages) {
+absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorages& storages,
+                                           std::function<void(const Stall*)> on_stall) {
   if (absl::Status known = check_kind(recipe.kind); !known.ok()) return known;
   NodeParts parts{recipe.group, executor_, options_of(recipe), communicator_of(recipe.group),
                   storages.of(recipe.group, recipe.cluster_id != ClusterId())};
   if (storages.scrubs()) parts.options.tuning.scrub_bytes_per_second = 0;
+  parts.options.watch.on_stall = [own = std::move(on_stall),
+                                  given = inherited_.watch.on_stall](const Stall* stall) {
+    own(stall);
+    if (given != nullptr) given(stall);
+  };
   try {
     AnyNode node = makers_.at(recipe.kind)(std::move(parts));
     node.core->add(std::make_unique<BudgetShare>(budget_, recipe.group,
@@ -72,6 +83,13 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
   } catch (const std::exception& thrown) {
     return absl::UnknownError(std::string("the definition of its kind threw: ") + thrown.what());
   }
+}
+
+void NodeWorkshop::erase_notes(GroupId group) const {
+  const std::filesystem::path folder = inherited_.watch.notes_directory;
+  std::error_code ignored;  // A note that stays only makes a later copy hold before its entry once.
+  if (folder.empty()) return;
+  std::filesystem::remove(folder / ("deaths-" + std::to_string(group.value())), ignored);
 }
 
 void NodeWorkshop::log(GroupId group, LogLevel level, std::string text) const {
@@ -90,6 +108,7 @@ NodeOptions NodeWorkshop::options_of(const NodeRecipe& recipe) const {
   options.found_alone = options.members.size() == 1;
   options.founding_delay = Duration::zero();  // The catalog knows whether the group exists.
   options.log = log_of(recipe.group);
+  options.watch.group = recipe.group.value();
   return options;
 }
 

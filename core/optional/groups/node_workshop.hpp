@@ -28,7 +28,11 @@ class NodeWorkshop {
   void define(std::string kind, NodeMaker maker);
   // InvalidArgument unless the kind is defined.
   [[nodiscard]] absl::Status check_kind(const std::string& kind) const;
-  [[nodiscard]] absl::StatusOr<AnyNode> make(const NodeRecipe& recipe, GroupStorages& storages);
+  // The node calls `on_stall` before the program's own WatchOptions::on_stall.
+  [[nodiscard]] absl::StatusOr<AnyNode> make(const NodeRecipe& recipe, GroupStorages& storages,
+                                             std::function<void(const Stall*)> on_stall);
+  // Removes what the watchdog has noted of the group's deaths.
+  void erase_notes(GroupId group) const;
   // Writes to the log of the group's node.
   void log(GroupId group, LogLevel level, std::string text) const;
 

@@ -1,8 +1,22 @@
 #include <synod/groups/detail/options_check.hpp>
 
+#include <algorithm>
+
+#include <absl/strings/ascii.h>
+
 #include "groups/backup/host_backups.hpp"
 
 namespace synod::groups {
+namespace {
+
+bool is_name_of_domain(const std::string& name) {
+  return name.size() <= 64 && std::ranges::all_of(name, [](char letter) {
+           return absl::ascii_isalnum(static_cast<unsigned char>(letter)) || letter == '-' ||
+                  letter == '_' || letter == '.';
+         });
+}
+
+}  // namespace
 
 std::string refusal_of_host(const HostOptions& options) {
   const LinkOptions& links = options.links;
@@ -20,6 +34,21 @@ std::string refusal_of_host(const HostOptions& options) {
   }
   if (placement.patience < options.machines.tuning.idle_interval) {
     return "PlacementOptions::patience must be at least Tuning::idle_interval";
+  }
+  if (placement.replace_after != Duration::zero() &&
+      placement.replace_after / 3 < options.machines.tuning.idle_interval) {
+    return "PlacementOptions::replace_after must be zero, or at least three times "
+           "Tuning::idle_interval";
+  }
+  if (placement.replacements_max == 0 || placement.copy_bytes == 0) {
+    return "PlacementOptions::replacements_max and copy_bytes must be greater than zero";
+  }
+  if (placement.unheard_percent_max > 100) {
+    return "PlacementOptions::unheard_percent_max must be at most 100";
+  }
+  if (!is_name_of_domain(options.zone) || !is_name_of_domain(options.rack)) {
+    return "HostOptions::zone and rack (--zone, --rack) have up to 64 letters, digits and "
+           "characters of \"-_.\"";
   }
   return RegularBackups::refusal_of(options.machines);
 }

@@ -34,7 +34,8 @@ class Server(ProcessCase):
             self.assertIn(line, text)
         (self.folder / "printed.toml").write_text(text)
         self.assertEqual(self.check_config("--config", "printed.toml"), (0, text))
-        for flags, words in ((("--threads", "5000"), "--threads"), (("--set", "links.silence=1s"), "idle_interval")):
+        for flags, words in ((("--threads", "5000"), "--threads"), (("--set", "links.silence=1s"), "idle_interval"),
+                             (("--rack", "a b"), "--rack")):
             status, text = self.check_config(*flags)
             self.assertEqual((status, words in text), (2, True), text)
 
@@ -57,6 +58,7 @@ class Server(ProcessCase):
             self.assertEqual([systemd.recv(64)[:5] for _ in range(3)], [b"RELOA", b"READY", b"STOPP"])
         machine.start()
         self.assertEqual(self.cluster.run("add", "4-5"), (0, "2\n2\n"))
+        self.assertEqual(machine.insist("group 5 verify")["agreed"], "1")
         self.assertRegex(self.cluster.run("get", 6)[1], "^counter 6: .*never created")
 
     def test_a_taken_port_ends_it_with_status_3(self):

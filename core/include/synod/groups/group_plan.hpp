@@ -61,6 +61,17 @@ struct PlacementOptions {
   // A move is given up if its target is unheard for this long. That machine, like one that cannot
   // run a group, then gets no copy for as long again.
   Duration patience = std::chrono::seconds(30);
+  // Groups that were created with `copies` leave a machine that is unheard for this long. Zero:
+  // they wait until it is removed. It needs format 9.
+  Duration replace_after = std::chrono::minutes(10);
+  // So many such copies move at once, in the whole cluster.
+  std::uint32_t replacements_max = 4;
+  // While a larger share of the machines with copies is unheard, none is replaced, and
+  // `replace_after` begins anew.
+  std::uint32_t unheard_percent_max = 34;
+  // When the machines are made even, each such amount in a group's snapshot counts as one more
+  // copy.
+  std::uint64_t copy_bytes = 64u << 20;
 };
 
 // What stays on a machine that is drained.

@@ -22,6 +22,7 @@
 
 #include <chrono>
 #include <concepts>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <type_traits>
@@ -62,6 +63,7 @@ class Host {
       const auto node = std::make_shared<Typed>(make(std::move(parts)));
       return AnyNode{node, &typeid(Typed), node->core().get()};
     });
+    if constexpr (kIsNodeOnDisk<Typed>) core_->note_on_disk(kind);
   }
   // Adds a decoration to group 0. Use decorate_recommended(host): without delegation, each machine
   // that changes the catalog of groups takes the lead of group 0. The host adds MemberControl if
@@ -115,11 +117,12 @@ class Host {
 
   // --- Groups ------------------------------------------------------------------------------------
 
-  // Records a new group, at any machine: void(absl::Status). Its members then found it, as soon as
-  // all of them run. Ok also if the group exists with this plan, so a repeat is harmless.
+  // Records a new group, at any machine: void(absl::Status). Its members then found it. From format
+  // 9 on, others take the place of members that are down, or a group that can move begins with a
+  // majority of its copies. Ok also if the group exists with this plan, so a repeat is harmless.
   // AlreadyExists: it has another plan. FailedPrecondition: it was removed, or there are too few
-  // machines. ResourceExhausted: HostOptions::groups_max. InvalidArgument: the plan is invalid.
-  // Other errors are an append's.
+  // machines. ResourceExhausted: HostOptions::groups_max or disk_groups_max. InvalidArgument: the
+  // plan is invalid. Other errors are an append's.
   template <class Token>
   auto async_create(GroupId group, const GroupPlan& plan, Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::create, group, plan);
@@ -140,7 +143,7 @@ class Host {
   // The host shuts the node down if the group is removed, moves away or fails; then open it again.
   // NotFound: the group was never created, or is removed. FailedPrecondition: this machine is no
   // member. DeadlineExceeded: it does not serve yet. Other errors are those of a read, or the
-  // reason why the node has failed.
+  // reason why the node has failed, hangs or is suspended.
   template <class S, class Token>
   auto async_open(GroupId group, Token&& token) {
     using Result = absl::StatusOr<std::shared_ptr<Node<S>>>;
@@ -169,6 +172,26 @@ class Host {
   template <class Token>
   auto async_remove(GroupId group, Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::remove, group);
+  }
+
+  // Stops the group's nodes on all machines, also after their restarts, and keeps its data:
+  // void(absl::Status), once that is recorded. NotFound: there is no such group.
+  // FailedPrecondition: group 0 lacks format 9. Other errors are an append's.
+  template <class Token>
+  auto async_suspend(GroupId group, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::suspend, group, true);
+  }
+  // Starts them again: void(absl::Status), with the same errors.
+  template <class Token>
+  auto async_resume(GroupId group, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::suspend, group, false);
+  }
+  // Changes how many copies up to 65,536 groups have, for all of them or none: void(absl::Status),
+  // once that is recorded. They then grow or shrink by one copy at a time. FailedPrecondition: the
+  // text says why one cannot. Otherwise as async_suspend().
+  template <class Token>
+  auto async_set_copies(const std::vector<GroupId>& groups, std::uint32_t copies, Token&& token) {
+    return call<absl::Status, Token>(token, &HostCore::set_copies, groups, copies);
   }
 
   // --- Placement ---------------------------------------------------------------------------------

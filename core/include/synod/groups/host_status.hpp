@@ -24,8 +24,11 @@ enum class GroupPhase : std::uint8_t {
   kWaiting,   // For its turn to start, or until a quorum of the machines confirms that it exists.
   kStarting,  // Its node loads, founds the group, or catches up as the target of a move.
   kServing,   // Host::async_open() gives its node.
-  kFailed,    // If the cause may pass, the host starts it again after a pause.
-  kClosing,   // It is removed or has moved away, or the host shuts down.
+  // Its state has failed or hangs, or its node has stopped. If the cause of a stop may pass, the
+  // host starts it again after a pause.
+  kFailed,
+  kClosing,    // It is removed or has moved away, or the host shuts down.
+  kSuspended,  // By Host::async_suspend().
 };
 // The phase's name.
 [[nodiscard]] std::string_view to_string(GroupPhase phase);
@@ -34,7 +37,7 @@ enum class GroupPhase : std::uint8_t {
 struct MoveStatus {
   GroupId group;              // Whose copy moves.
   NodeId from;                // 0: the group grows.
-  NodeId to;                  // The machine that gets the copy.
+  NodeId to;                  // The machine that gets the copy. 0: the group shrinks.
   bool is_abandoned = false;  // It ends with the members that the group has then.
   SYNOD_PRINTED(group, from, to, is_abandoned);
 };
@@ -56,8 +59,10 @@ struct NodeSummary {
   std::uint64_t reads = 0;            // Reads at this node.
   std::uint64_t leader_changes = 0;   // As this node saw them.
   bool is_behind = false;             // It lags, or has no state.
+  bool has_diverged = false;          // See ReplicaStatus::divergence.
   SYNOD_PRINTED(leader, leads, is_resting, votes, applied, lag, held_bytes, storage_bytes,
-                appends_ok, appends_failed, appends_unknown, reads, leader_changes, is_behind);
+                appends_ok, appends_failed, appends_unknown, reads, leader_changes, is_behind,
+                has_diverged);
 };
 
 // One group, as one of its machines sees it.
@@ -65,7 +70,7 @@ struct GroupStatus {
   GroupId id;                               // Which group.
   std::string kind = {};                    // As in Host::define().
   GroupPhase phase = GroupPhase::kWaiting;  // On this machine.
-  absl::Status failure = {};                // For kFailed and kClosing.
+  absl::Status failure = {};                // For kFailed, kClosing and kSuspended.
   std::vector<NodeId> members = {};         // The machines that have a copy.
   NodeId intended_leader = {};              // As GroupLocation::leader.
   bool can_move = false;                    // Its state holds a synod::Membership.
@@ -86,7 +91,10 @@ struct MachineStatus {
   bool is_draining = false;          // Its copies shall move away.
   std::uint64_t copies = 0;          // With those that move to it.
   std::uint64_t intended_leads = 0;  // The groups that it should lead.
-  SYNOD_PRINTED(id, is_member, is_heard, is_draining, copies, intended_leads);
+  std::string zone = {};             // As in its HostOptions.
+  std::string rack = {};             // Likewise.
+  bool is_dead = false;              // Unheard for PlacementOptions::replace_after.
+  SYNOD_PRINTED(id, is_member, is_heard, is_draining, copies, intended_leads, zone, rack, is_dead);
 };
 
 // The whole cluster, from this machine's copy of the catalog.
@@ -95,7 +103,14 @@ struct PlacementStatus {
   std::vector<MachineStatus> machines;  // By ascending id.
   std::vector<MoveStatus> moves;        // By ascending group.
   std::uint64_t unheard_groups = 0;     // This machine hears none of their members.
-  SYNOD_PRINTED(groups, machines, moves, unheard_groups);
+  // The groups that have fewer working copies than they should, by what the machines last said.
+  std::uint64_t incomplete_groups = 0;
+  std::string first_incomplete = {};  // What the first of them lacks, for a person.
+  // The groups with two copies in one rack, or in one of several zones.
+  std::uint64_t crowded_groups = 0;
+  std::string first_crowded = {};  // Where the first of them has these, for a person.
+  SYNOD_PRINTED(groups, machines, moves, unheard_groups, incomplete_groups, first_incomplete,
+                crowded_groups, first_crowded);
 };
 
 struct HostStatus {

@@ -16,7 +16,8 @@ struct NodeParts {
   GroupId group;                   // Whose node this is.
   asio::any_io_executor executor;  // The node runs on it.
   // You may change it, but not who the node is and how it founds: `id`, `cluster`, `cluster_id`,
-  // `members`, `peers`, `policy` and the options that begin with `found`.
+  // `members`, `peers`, `policy` and the options that begin with `found`. Nor change
+  // `watch.group` and `watch.on_stall`.
   NodeOptions options;
   // You may wrap both.
   CommunicatorFactory communicator;

@@ -8,13 +8,15 @@
 namespace synod::groups {
 namespace {
 
-constexpr std::size_t kFailureBytesMax = 400;
+constexpr std::size_t kFailureBytesMax = 800;
 
 GroupCondition condition_of(const GroupStatus& group, NodeId self,
                             const std::vector<NodeId>& unheard) {
   using enum GroupCondition;
   if (group.phase == GroupPhase::kFailed) return kFailed;
+  if (group.phase == GroupPhase::kSuspended) return kSuspended;
   if (group.phase == GroupPhase::kClosing) return kMoving;
+  if (group.node.has_diverged) return kDiverged;
   if (!group.hears_quorums) return kNoQuorum;
   if (group.move.has_value() && (group.move->to == self || group.move->from == self))
     return kMoving;
@@ -26,6 +28,10 @@ GroupCondition condition_of(const GroupStatus& group, NodeId self,
   if (group.move.has_value()) return kMoving;
   if (group.lacks_copies) return kDegraded;
   return group.node.is_resting ? kResting : kAwake;
+}
+
+std::string first_and_more(const std::string& first, std::uint64_t count) {
+  return count > 1 ? first + " (the first of " + std::to_string(count) + " groups)" : first;
 }
 
 }  // namespace
@@ -81,11 +87,22 @@ std::string Census::trouble() const {
     text.append(std::exchange(separator, ", ")).append(std::to_string(counts[i])).append(" ");
     text.append(kConditionNames[i]);
   }
+  const auto failed = std::ranges::find(status.groups, GroupPhase::kFailed, &GroupStatus::phase);
+  if (failed != status.groups.end() && !failed->failure.ok()) text += "; " + failure_of(*failed);
   return text;
+}
+
+std::string Census::incompleteness() const {
+  return first_and_more(status.placement.first_incomplete, status.placement.incomplete_groups);
+}
+
+std::string Census::crowdedness() const {
+  return first_and_more(status.placement.first_crowded, status.placement.crowded_groups);
 }
 
 std::string state_of(const MachineStatus& machine, std::string_view separator) {
   std::string text = machine.is_heard ? "heard" : "unheard";
+  if (machine.is_dead) text.append(separator).append("dead");
   if (machine.is_draining) text.append(separator).append("draining");
   if (!machine.is_member) text.append(separator).append("removed");
   return text;

@@ -15,6 +15,8 @@ namespace synod::groups {
 // Of a group on one machine. The worst comes first, and the first that applies counts.
 enum class GroupCondition : std::uint8_t {
   kFailed,
+  kSuspended,
+  kDiverged,
   kNoQuorum,  // This machine hears too few of its members' machines.
   kStarting,
   kPassive,
@@ -25,9 +27,9 @@ enum class GroupCondition : std::uint8_t {
   kAwake,
   kResting,
 };
-inline constexpr std::array<std::string_view, 10> kConditionNames = {
-    "failed",  "no-quorum", "starting", "passive", "no-leader",
-    "lagging", "degraded",  "moving",   "awake",   "resting"};
+inline constexpr std::array<std::string_view, 12> kConditionNames = {
+    "failed",    "suspended", "diverged", "no-quorum", "starting", "passive",
+    "no-leader", "lagging",   "degraded", "moving",    "awake",    "resting"};
 
 [[nodiscard]] inline std::string name_of(GroupCondition condition) {
   return std::string(kConditionNames[static_cast<std::size_t>(condition)]);
@@ -45,6 +47,9 @@ struct Census {
   // For a person. Both are empty if all is well; the second includes the first.
   [[nodiscard]] std::string trouble_of_journal() const;
   [[nodiscard]] std::string trouble() const;
+  // Likewise, for the whole cluster: groups that lack copies, and copies that lie together.
+  [[nodiscard]] std::string incompleteness() const;
+  [[nodiscard]] std::string crowdedness() const;
 
   HostStatus status;
   std::vector<GroupCondition> conditions;  // Of `status.groups`.
@@ -56,7 +61,7 @@ struct Census {
 };
 
 [[nodiscard]] inline std::string number_of(GroupId group) { return std::to_string(group.value()); }
-// "heard" or "unheard", and then "draining" and "removed" if they apply.
+// "heard" or "unheard", and then "dead", "draining" and "removed" if they apply.
 [[nodiscard]] std::string state_of(const MachineStatus& machine, std::string_view separator);
 // Why the group has failed, cut to some hundred bytes. Empty if it has not.
 [[nodiscard]] std::string failure_of(const GroupStatus& group);

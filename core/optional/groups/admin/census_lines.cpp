@@ -22,6 +22,9 @@ std::string part_of(const std::string& key, std::uint64_t number) {
 std::string part_of(const std::string& key, NodeId id) {
   return ',' + key + ':' + (id == NodeId() ? "none" : to_string(id));
 }
+std::string text_pair_of(const std::string& key, const std::string& text) {
+  return ' ' + key + '=' + (text.empty() ? "none" : quote_text(text));
+}
 std::string as_part(const std::string& text) { return escape_text(text, " \","); }
 
 std::string sums_of(const Census& census) {
@@ -33,9 +36,10 @@ std::string sums_of(const Census& census) {
     std::ranges::replace(key, '-', '_');
     line += pair_of(key, census.counts[i]);
   }
-  const std::string trouble = census.trouble();
   return line + pair_of("moves_open", census.status.placement.moves.size()) +
-         " groups_trouble=" + (trouble.empty() ? "none" : quote_text(trouble));
+         text_pair_of("groups_incomplete", census.incompleteness()) +
+         text_pair_of("groups_crowded", census.crowdedness()) +
+         text_pair_of("groups_trouble", census.trouble());
 }
 
 std::string row_head(GroupId group, const std::string& condition, const std::string& kind,
@@ -101,6 +105,8 @@ std::string overview_line(const Census& census) {
   for (const MachineStatus& machine : status.placement.machines) {
     line += " machine" + to_string(machine.id) + '=' + state_of(machine, ",") +
             part_of("copies", machine.copies) + part_of("leads", machine.intended_leads);
+    if (!machine.zone.empty()) line += ",zone:" + as_part(machine.zone);
+    if (!machine.rack.empty()) line += ",rack:" + as_part(machine.rack);
   }
   const std::span moves(status.placement.moves);
   for (const MoveStatus& move : moves.first(std::min(moves.size(), kOverviewRowsMax))) {

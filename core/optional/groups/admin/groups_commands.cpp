@@ -114,6 +114,11 @@ std::vector<GroupId> range_of(const std::string& word) {
   return groups;
 }
 
+absl::Status no_range() {
+  return absl::InvalidArgumentError("name an id above 0, or a range of up to " +
+                                    std::to_string(kRangeMax));
+}
+
 bool read_placement(Arguments words, GroupPlan& plan) {
   if (words.empty()) plan.copies = kDefaultCopies;
   if (words.size() != 2) return words.empty();
@@ -132,10 +137,7 @@ void create_groups(const HostCorePtr& host, Arguments words, Answer done) {
   }
   plan.kind = unescape_text(words[1]);
   std::vector<GroupId> groups = range_of(words[0]);
-  if (groups.empty()) {
-    return done(absl::InvalidArgumentError("name an id above 0, or a range of up to " +
-                                           std::to_string(kRangeMax)));
-  }
+  if (groups.empty()) return done(no_range());
   auto then = answering("created=" + std::to_string(groups.size()), std::move(done));
   host->create_all(std::move(groups), std::move(plan), std::move(then));
 }
@@ -152,7 +154,26 @@ void remove_group(const HostCorePtr& host, Arguments words, Answer done) {
   host->remove(group, answering("removed=" + number_of(group), std::move(done)));
 }
 
+template <bool kSuspends>
+void suspend_group(const HostCorePtr& host, Arguments words, Answer done) {
+  GroupId group;
+  if (words.size() != 1 || !read_id(words[0], group)) return done(senseless());
+  const std::string key = kSuspends ? "suspended=" : "resumed=";
+  host->suspend(group, kSuspends, answering(key + number_of(group), std::move(done)));
+}
+
 // --- Placing -------------------------------------------------------------------------------------
+
+void set_copies_of_groups(const HostCorePtr& host, Arguments words, Answer done) {
+  std::uint32_t copies = 0;
+  if (words.size() != 2 || !absl::SimpleAtoi(words[1], &copies)) return done(senseless());
+  std::vector<GroupId> groups = range_of(words[0]);
+  if (groups.empty()) return done(no_range());
+  auto then =
+      answering("changed=" + std::to_string(groups.size()) + " copies=" + std::to_string(copies),
+                std::move(done));
+  host->set_copies(std::move(groups), copies, std::move(then));
+}
 
 void move_group(const HostCorePtr& host, Arguments words, Answer done) {
   GroupId group;
@@ -256,6 +277,9 @@ constexpr GroupsCommand kGroupsCommands[] = {
     {"list", "groups list [here|CONDITION] [after ID]", list_groups},
     {"create", "groups create ID[..ID] KIND [copies N | on MACHINE,...]", create_groups},
     {"remove", "groups remove ID force", remove_group},
+    {"suspend", "groups suspend ID", suspend_group<true>},
+    {"resume", "groups resume ID", suspend_group<false>},
+    {"copies", "groups copies ID[..ID] N", set_copies_of_groups},
     {"move", "groups move ID FROM TO [SECONDS]", move_group},
     {"drain", "groups drain MACHINE [SECONDS]", drain_machine},
     {"undrain", "groups undrain MACHINE", undrain_machine},

@@ -11,7 +11,7 @@
 namespace synod::groups {
 
 // Runs a `member` command at group 0. Without `force`, it refuses one that would leave a group no
-// majority of its copies on the remaining machines that this one hears: such a group cannot replace
+// quorums of working copies on the remaining machines: such a group cannot replace
 // the others. So it does with `replace`, whose removal comes too late to be checked.
 void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
                         absl::AnyInvocable<void(std::string)> done);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <synod/fields.hpp>
+#include <synod/status.hpp>
 
 #include "groups/backup/offline_catalog.hpp"
 
@@ -11,6 +12,13 @@ namespace {
 
 constexpr std::size_t kBackupJobsMax = 32;
 constexpr std::uint64_t kSmallSnapshotBytesMax = 512u << 10;
+constexpr std::uint64_t kFlawsNamedMax = 10;
+
+// A node without a state refuses at once, and says nothing about the other groups.
+bool has_waited_in_vain(const absl::Status& read) {
+  const std::optional<AppendError> error = append_error(read);
+  return !error.has_value() || error->kind != AppendErrorKind::kNoState;
+}
 
 }  // namespace
 
@@ -71,67 +79,81 @@ void BackupRun::begin_jobs() {
   if (left_.empty()) {
     return file_.finish(identity_, flaws_ > 0, wish_.options.keep, if_ok(&BackupRun::finish));
   }
-  for (; open_jobs_ < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
-    ++open_jobs_;
+  for (; open_.size() < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
+    open_.insert(left_.back());
     host_.core.open(left_.back(), then(&BackupRun::on_opened, left_.back()));
   }
 }
 
 void BackupRun::on_opened(const absl::StatusOr<AnyNode>& node, const GroupId& group) {
+  if (!open_.contains(group)) return;
   if (!node.ok()) return on_copied(node.status(), group);
   const Job job{group, NodeCorePtr(node->node, node->core)};
   job.node->post(&NodeCore::read, reads_ ? wish_.consistency : Consistency::kStale,
                  then(&BackupRun::on_read, job));
 }
 
-// After a failure the backup is partial anyway, and each further one would take a time-out.
+// After a time-out the backup is partial anyway, and each further one would take a time-out.
 void BackupRun::on_read(const absl::Status& status, const Job& job) {
-  if (!status.ok()) {
-    const std::uint64_t flaws_before = flaws_;
-    const bool is_stale = wish_.consistency == Consistency::kStale;
-    note_failure(job.group, status);
-    if (flaws_ == flaws_before || is_stale) return end_job();
-    reads_ = false;
-    return job.node->post(
-        &NodeCore::read, Consistency::kStale,
-        back_at_host<absl::Status>(host_, weak_from_this(), [this, job](const absl::Status& stale) {
-          stale.ok() ? on_read(stale, job) : end_job();
-        }));
+  if (!open_.contains(job.group)) return;
+  if (status.ok()) {
+    return job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_saved, job));
   }
-  job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_saved, job));
+  const std::uint64_t flaws_before = flaws_;
+  note_failure(job.group, status);
+  if (flaws_ == flaws_before) return end_job(job.group);
+  if (has_waited_in_vain(status)) reads_ = false;
+  job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_salvaged, job));
+}
+
+// The group has its flaw already. A state that has failed gives the round before that.
+void BackupRun::on_salvaged(const absl::StatusOr<SavedSnapshot>& saved, const Job& job) {
+  saved.ok() ? on_saved(saved, job) : end_job(job.group);
 }
 
 void BackupRun::on_saved(const absl::StatusOr<SavedSnapshot>& saved, const Job& job) {
+  if (!open_.contains(job.group)) return;
   if (!saved.ok()) return on_copied(saved.status(), job.group);
   if (!saved->is_stub && saved->size <= kSmallSnapshotBytesMax) {
     return job.node->post(&NodeCore::copy_snapshot, then(&BackupRun::on_copied, job.group));
   }
   large_.push_back(job);
-  end_job();
+  end_job(job.group);
 }
 
 void BackupRun::on_copied(const absl::StatusOr<SnapshotPtr>& snapshot, const GroupId& group) {
+  if (!open_.contains(group)) return;
   if (snapshot.ok()) {
     file_.encoder().add({BlockKind::kSnapshot, group, (*snapshot)->round}, (*snapshot)->bytes);
   } else {
     note_failure(group, snapshot.status());
   }
-  end_job();
+  end_job(group);
 }
 
-void BackupRun::end_job() {
-  if (--open_jobs_ == 0) copy_large();
+void BackupRun::end_job(GroupId group) {
+  if (open_.erase(group) > 0 && open_.empty()) copy_large();
+}
+
+void BackupRun::give_up(GroupId group, const absl::Status& why) {
+  if (open_.contains(group)) return on_copied(why, group);
+  if (group == streamed_) return on_backed_up(why, {group});
+  const auto is_its_job = [group](const Job& job) { return job.group == group; };
+  if (std::erase_if(large_, is_its_job) > 0) note_failure(group, why);
 }
 
 void BackupRun::copy_large() {
   if (large_.empty()) return file_.flush(if_ok(&BackupRun::begin_jobs));
   const Job job = std::move(large_.front());
   large_.pop_front();
+  streamed_ = job.group;
   job.node->post(&NodeCore::back_up, file_.scratch_folder(), BackupOptions{.keep = 1},
                  then(&BackupRun::on_backed_up, job));
 }
 
 void BackupRun::on_backed_up(const absl::StatusOr<Backup>& backup, const Job& job) {
+  if (job.group != streamed_) return;
+  streamed_ = GroupId(0);
   if (backup.ok()) return file_.take_over(job.group, *backup, if_ok(&BackupRun::copy_large));
   note_failure(job.group, backup.status());
   copy_large();
@@ -146,13 +168,18 @@ void BackupRun::note_failure(GroupId group, const absl::Status& why) {
   }
   const std::string text(why.message());
   file_.encoder().add({BlockKind::kFlaw, group}, std::as_bytes(std::span(text)));
-  if (flaws_++ == 0) first_flaw_ = describe(group) + " (" + text + ")";
+  if (++flaws_ == 1) {
+    flawed_ = describe(group) + " (" + text + ")";
+  } else if (flaws_ <= kFlawsNamedMax) {
+    flawed_ += ", " + describe(group);
+  }
 }
 
 void BackupRun::finish() {
   if (flaws_ == 0) return done_(Backup{file_.path(), round_, file_.size()});
-  std::string flawed = first_flaw_;
-  if (flaws_ > 1) flawed += ", and " + std::to_string(flaws_ - 1) + " more";
+  std::string flawed = flawed_;
+  if (flaws_ > kFlawsNamedMax)
+    flawed += ", and " + std::to_string(flaws_ - kFlawsNamedMax) + " more";
   done_(absl::UnavailableError("it could not read or save " + flawed +
                                ". What it could save is in " + file_.path()));
 }

@@ -5,6 +5,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
 
   // `done` may release the object.
   void start(Done done);
+  // The group's node hangs, so its answers may never come.
+  void give_up(GroupId group, const absl::Status& why);
 
  private:
   struct Job {
@@ -50,9 +53,10 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
   void begin_jobs();
   void on_opened(const absl::StatusOr<AnyNode>& node, const GroupId& group);
   void on_read(const absl::Status& status, const Job& job);
+  void on_salvaged(const absl::StatusOr<SavedSnapshot>& saved, const Job& job);
   void on_saved(const absl::StatusOr<SavedSnapshot>& saved, const Job& job);
   void on_copied(const absl::StatusOr<SnapshotPtr>& snapshot, const GroupId& group);
-  void end_job();
+  void end_job(GroupId group);
   void copy_large();
   void on_backed_up(const absl::StatusOr<Backup>& backup, const Job& job);
   void note_failure(GroupId group, const absl::Status& why);
@@ -65,11 +69,12 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
   ClusterId identity_;
   RoundNum round_;
   std::vector<GroupId> left_;
-  std::size_t open_jobs_ = 0;
+  std::set<GroupId> open_;  // Their jobs wait for an answer. Any other answer comes too late.
   std::deque<Job> large_;
+  GroupId streamed_;  // Its node backs it up now; 0: none does.
   bool reads_ = true;
   std::uint64_t flaws_ = 0;
-  std::string first_flaw_;
+  std::string flawed_;  // The first of these groups, for a person.
 };
 
 }  // namespace synod::groups

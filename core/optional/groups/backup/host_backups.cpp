@@ -61,6 +61,10 @@ void HostBackups::back_up(BackupWish wish, BackupRun::Done done) {
   start_next();
 }
 
+void HostBackups::give_up(GroupId group, const absl::Status& why) {
+  if (const std::shared_ptr<BackupRun> run = run_) run->give_up(group, why);
+}
+
 void HostBackups::start_next() {
   if (file_ != nullptr || requests_.empty()) return;
   at_work_ = kept_at_work(host_.strand);

@@ -31,6 +31,8 @@ class HostBackups {
 
   void back_up(BackupWish wish, BackupRun::Done done);
   [[nodiscard]] const BackupStatus& status() const { return status_; }
+  // The backup that runs no longer waits for this group.
+  void give_up(GroupId group, const absl::Status& why);
   // Ends all backups. None may be asked for afterwards.
   void stop();
   // After stop(): calls `done` when the destructor need not wait for a disk. It may destroy this

@@ -2,50 +2,75 @@
 
 #include <algorithm>
 #include <limits>
+#include <tuple>
 #include <utility>
 
 namespace synod::groups {
 
-bool is_open(const Catalog& catalog, const Machines& machines, NodeId machine) {
-  return machines.members.contains(machine) && !catalog.drains().contains(machine);
-}
-
-std::vector<NodeId> heirs_of(NodeId machine, const GroupRecord& record, const Catalog& catalog,
-                             const Machines& machines) {
-  std::vector<NodeId> heirs;
-  for (const Member& member : record.members) {
-    if (member.id == machine || !member.roles.propose) continue;
-    if (!is_open(catalog, machines, member.id)) continue;
-    heirs.insert(member.id == record.leader ? heirs.begin() : heirs.end(), member.id);
-  }
-  return heirs;
-}
-
-// A move that is given up, or whose group has no quorum, must not keep others waiting.
 Balancer::Balancer(const Catalog& catalog, const Machines& machines,
                    const PlacementOptions& options, std::uint64_t groups_max)
     : catalog_(catalog), machines_(machines), options_(options), groups_max_(groups_max) {
   for (const NodeId machine : machines.members) shares_[machine] = {};
-  for (const auto& [machine, load] : catalog.loads()) shares_[machine] = {load.copies, load.leads};
+  for (const auto& [machine, load] : catalog.loads()) {
+    shares_[machine] = {.copies = load.copies, .leads = load.leads, .weight = load.copies};
+  }
   for (auto& [machine, share] : shares_) {
     share.is_open = is_open(catalog, machines, machine);
     share.is_heard = machines.heard.contains(machine);
     share.takes_copies = share.is_open && share.is_heard && !machines.shunned.contains(machine);
   }
-  for (const GroupId group : catalog.moving()) {
-    const GroupRecord& record = *catalog.find(group);
-    const Move& move = *record.move;
-    const NodeId loser = move.is_abandoned ? move.to : move.from;
-    if (loser != NodeId()) --shares_.at(loser).copies;
-    if (move.is_abandoned || !hears_quorums(record)) continue;
-    ++shares_.at(move.to).moves;
-    if (move.from != NodeId() && shares_.at(move.to).is_heard) ++shares_.at(move.from).moves;
+  weigh();
+  for (const GroupId group : catalog.moving()) count_move(group, *catalog.find(group));
+}
+
+void Balancer::weigh() {
+  for (const auto& [machine, copies] : machines_.disk_copies(catalog_)) {
+    shares_.at(machine).disk_copies = static_cast<std::int64_t>(copies);
   }
+  for (const auto& [machine, bulletin] : machines_.bulletins) {
+    for (const Bulletin::Size& size : bulletin.largest) {
+      units_[size.group] = std::max(units_[size.group], size.units);
+    }
+  }
+  for (const auto& [group, units] : units_) {
+    const GroupRecord* const record = catalog_.find(group);
+    for (auto& [machine, share] : shares_) {
+      if (record != nullptr && record->has_copy_on(machine)) share.weight += units;
+    }
+  }
+}
+
+// A move that is given up, or whose group cannot work, must not keep others waiting.
+void Balancer::count_move(GroupId group, const GroupRecord& record) {
+  const Move& move = *record.move;
+  count_copy(group, record, move.is_abandoned ? move.to : move.from, -1);
+  if (move.is_abandoned || obstacle(group, record) != nullptr) return;
+  if (move.to != NodeId()) {
+    ++shares_.at(move.to).moves;
+    shares_.at(move.to).coming_units += units_of(group);
+  }
+  if (move.from == NodeId() || (move.to != NodeId() && !shares_.at(move.to).is_heard)) return;
+  ++shares_.at(move.from).moves;
+  if (is_replaced(move.from, record)) ++replacements_;
+}
+
+void Balancer::count_copy(GroupId group, const GroupRecord& record, NodeId machine,
+                          std::int64_t step) {
+  if (machine == NodeId()) return;
+  Share& share = shares_.at(machine);
+  share.copies += step;
+  share.weight += step * (1 + std::int64_t{units_of(group)});
+  if (machines_.disk_kinds.contains(record.plan.kind)) share.disk_copies += step;
 }
 
 CatalogChanges Balancer::next_changes() {
   abandon_moves();
-  for (const auto& [group, record] : catalog_.groups()) mend(group, record);
+  for (const auto& [group, record] : catalog_.groups()) {
+    record.identity == ClusterId() ? refound(group, record) : mend(group, record);
+  }
+  if (!catalog_.domains().empty()) {
+    for (const auto& [group, record] : catalog_.groups()) separate(group, record);
+  }
   if (options_.spreads_copies) {
     spread_copies(Zeal::kUnmoved);
     spread_copies(Zeal::kAboveAverage);
@@ -63,55 +88,124 @@ CatalogChanges Balancer::next_changes() {
 void Balancer::abandon_moves() {
   for (const GroupId group : catalog_.moving()) {
     const GroupRecord& record = *catalog_.find(group);
-    const NodeId target = record.move->to;
-    const bool is_futile = !shares_.at(target).is_open || machines_.lost.contains(target);
-    if (!is_futile || record.move->is_abandoned || is_full()) continue;
+    const Move& move = *record.move;
+    const auto is_missed = [&](const Member& member) {
+      return member.id != move.from &&
+             (machines_.lost.contains(member.id) || !machines_.members.contains(member.id));
+    };
+    const bool is_futile = move.to == NodeId()
+                               ? std::ranges::any_of(record.members, is_missed)
+                               : !shares_.at(move.to).is_open || machines_.lost.contains(move.to);
+    if (!is_futile || move.is_abandoned || is_full()) continue;
     changes_.emplace_back(Abandonment{group, record.moves});
   }
 }
 
-// Replaces a copy on a machine that is not open, or adds one that is missing.
+// Replaces the founders that are down. If there are too few machines for that, a majority of the
+// copies may begin, and the group grows later.
+void Balancer::refound(GroupId group, const GroupRecord& record) {
+  if (!machines_.is_upgraded || record.annex.is_suspended || is_full()) return;
+  const auto is_gone = [this](const Member& member) {
+    return !machines_.members.contains(member.id) || machines_.absent.contains(member.id);
+  };
+  const std::size_t wanted = record.copies_wanted();
+  const bool is_in_vain = record.annex.needs_all && record.members.size() < wanted;
+  if (!is_in_vain && std::ranges::none_of(record.members, is_gone)) return;
+  GroupRecord draft = record;
+  std::erase_if(draft.members, is_gone);
+  while (draft.members.size() < wanted) {
+    const NodeId to = target_for(group, draft, NodeId());
+    if (to == NodeId()) break;
+    draft.members = draft.after({NodeId(), to}).members;
+  }
+  const std::size_t size = draft.members.size();
+  if (size < (record.annex.needs_all ? wanted : wanted / 2 + 1)) return;
+  const std::uint32_t attempt = record.annex.attempt + 1;
+  const std::string name =
+      machines_.cluster + "/" + std::to_string(group.value()) + "#" + std::to_string(attempt);
+  if (name.size() > kClusterBytesMax || !refusal(draft.present(), size).empty()) return;
+  for (const Member& member : record.members) count_copy(group, record, member.id, -1);
+  for (const Member& member : draft.members) count_copy(group, record, member.id, 1);
+  changes_.emplace_back(Refounding{group, attempt, std::move(draft.members), name});
+}
+
+// Replaces a copy on a machine that is dead or not open, or makes the number of copies right.
 void Balancer::mend(GroupId group, const GroupRecord& record) {
+  if (record.annex.copies != 0 && record.members.size() > record.annex.copies) {
+    reduce(group, record);
+  }
   NodeId from;
   for (const Member& member : record.members) {
     const Share& share = shares_.at(member.id);
-    if (!share.is_open && (from == NodeId() || !share.is_heard)) from = member.id;
+    const bool leaves = !share.is_open || (is_replaced(member.id, record) &&
+                                           replacements_ < options_.replacements_max);
+    if (leaves && (from == NodeId() || !share.is_heard)) from = member.id;
   }
   if (from == NodeId() && record.members.size() >= record.copies_wanted()) return;
   if (!is_free(group, record)) return;
-  if (const NodeId to = target_for(record); to != NodeId()) begin_move(group, from, to);
+  if (const NodeId to = target_for(group, record, from); to != NodeId())
+    begin_move(group, from, to);
+}
+
+// The worst copy goes, but only if quorums of those that stay work.
+void Balancer::reduce(GroupId group, const GroupRecord& record) {
+  if (!is_free(group, record)) return;
+  std::vector<NodeId> working = ids_of(record.members);
+  std::erase_if(working, [&](NodeId id) { return !machines_.has_working_copy(id, group); });
+  const auto badness = [&](NodeId id) {
+    return std::tuple(std::ranges::count(working, id) == 0, !shares_.at(id).is_open,
+                      crowding(id, record, NodeId()), shares_.at(id).weight);
+  };
+  NodeId worst;
+  for (const Member& member : record.members) {
+    const Cluster rest = record.after({member.id, NodeId()});
+    const auto is_lost = [this](const Member& each) {
+      return machines_.lost.contains(each.id) || !machines_.members.contains(each.id);
+    };
+    if (!refusal(rest, rest.members.size()).empty() || !rest.has_quorums(working)) continue;
+    if (std::ranges::any_of(rest.members, is_lost)) continue;
+    if (worst == NodeId() || badness(member.id) > badness(worst)) worst = member.id;
+  }
+  if (worst != NodeId()) begin_move(group, worst, NodeId());
+}
+
+// Moves a copy out of a zone or rack that has several, if there is a better place.
+void Balancer::separate(GroupId group, const GroupRecord& record) {
+  for (const Member& member : record.members) {
+    const Crowding present = crowding(member.id, record, NodeId());
+    if (present == Crowding() || !is_settled(group, record)) continue;
+    const NodeId to = target_for(group, record, member.id);
+    if (to != NodeId() && crowding(to, record, member.id) < present) {
+      begin_move(group, member.id, to);
+    }
+  }
 }
 
 // Groups that have moved come last, so that a move on command is not undone at once.
 void Balancer::spread_copies(Zeal zeal) {
-  std::int64_t fewest = std::numeric_limits<std::int64_t>::max();
+  std::int64_t least = std::numeric_limits<std::int64_t>::max();
   std::int64_t most = 0;
   std::int64_t sum = 0;
   std::int64_t machines = 0;
   for (const auto& [machine, share] : shares_) {
     if (share.takes_copies && share.moves < options_.moves_max) {
-      fewest = std::min(fewest, share.copies);
+      least = std::min(least, share.weight);
     }
-    if (!share.is_open) continue;
-    most = std::max(most, share.copies);
-    sum += share.copies;
+    if (!share.is_open || machines_.dead.contains(machine)) continue;
+    most = std::max(most, share.weight);
+    sum += share.weight;
     ++machines;
   }
-  if (fewest > most - 2) return;
-  const auto copies_of = [this](const Member& member) { return shares_.at(member.id).copies; };
-  const auto is_sound = [this](const Member& member) {
-    return shares_.at(member.id).is_open && shares_.at(member.id).is_heard;
-  };
+  if (least > most - 2) return;
   for (const auto& [group, record] : catalog_.groups()) {
     if (record.plan.copies == 0 || (zeal == Zeal::kUnmoved && record.moves > 0)) continue;
-    const Member& from = *std::ranges::max_element(record.members, {}, copies_of);
-    if (zeal != Zeal::kAny && copies_of(from) * machines <= sum) continue;
-    const NodeId to = target_for(record);
-    if (to == NodeId() || shares_.at(to).copies > copies_of(from) - 2) continue;
-    if (zeal != Zeal::kAny && shares_.at(to).copies * machines >= sum) continue;
-    if (std::ranges::all_of(record.members, is_sound) && is_free(group, record)) {
-      begin_move(group, from.id, to);
-    }
+    const Move move = lightening_move(group, record);
+    if (move.to == NodeId()) continue;
+    const std::int64_t heavy = shares_.at(move.from).weight;
+    const std::int64_t light = shares_.at(move.to).weight;
+    if (light > heavy - 2 * (1 + std::int64_t{units_of(group)})) continue;
+    if (zeal != Zeal::kAny && (heavy * machines <= sum || light * machines >= sum)) continue;
+    if (is_settled(group, record)) begin_move(group, move.from, move.to);
   }
 }
 
@@ -133,52 +227,23 @@ void Balancer::place_lead(GroupId group, const GroupRecord& record) {
   changes_.emplace_back(Appointment{group, best});
 }
 
+// Either machine may be 0.
 void Balancer::begin_move(GroupId group, NodeId from, NodeId to) {
-  const auto is_busy = [this](NodeId machine) {
-    return shares_.at(machine).is_heard && shares_.at(machine).moves >= options_.moves_max;
-  };
-  if (is_busy(to) || (from != NodeId() && is_busy(from))) return;
-  ++shares_.at(to).copies;
-  ++shares_.at(to).moves;
-  if (from != NodeId()) {
-    --shares_.at(from).copies;
-    ++shares_.at(from).moves;
+  if (is_busy(to) || is_busy(from)) return;
+  const GroupRecord& record = *catalog_.find(group);
+  count_copy(group, record, to, 1);
+  count_copy(group, record, from, -1);
+  for (const NodeId machine : {from, to}) {
+    if (machine != NodeId()) ++shares_.at(machine).moves;
   }
+  if (is_replaced(from, record)) ++replacements_;
   begun_.insert(group);
-  changes_.emplace_back(Departure{group, from, to, groups_max_});
-}
-
-bool Balancer::is_free(GroupId group, const GroupRecord& record) const {
-  return !record.move.has_value() && !begun_.contains(group) && !is_full() &&
-         obstacle(record) == nullptr;
-}
-
-const char* Balancer::obstacle(const GroupRecord& record) const {
-  if (record.identity == ClusterId()) return "is not founded yet";
-  if (!record.can_move) return "has a state without a synod::Membership";
-  return hears_quorums(record) ? nullptr : "has too few members on machines that answer";
-}
-
-bool Balancer::hears_quorums(const GroupRecord& record) const {
-  std::vector<NodeId> heard = ids_of(record.members);
-  const auto is_unheard = [this](NodeId machine) { return !machines_.heard.contains(machine); };
-  return std::erase_if(heard, is_unheard) == 0 || record.present().has_quorums(heard);
-}
-
-// A machine that the plan names comes first.
-NodeId Balancer::target_for(const GroupRecord& record) const {
-  NodeId best;
-  std::pair<bool, std::int64_t> best_rank;
-  for (const auto& [machine, share] : shares_) {
-    if (!share.takes_copies || record.has_member(machine)) continue;
-    if (std::cmp_greater_equal(share.copies, groups_max_)) continue;
-    const std::pair rank(std::ranges::count(record.plan.members, machine, &Member::id) == 0,
-                         share.copies);
-    if (best != NodeId() && rank >= best_rank) continue;
-    best = machine;
-    best_rank = rank;
+  if (to == NodeId()) {
+    changes_.emplace_back(Reduction{group, from});
+    return;
   }
-  return best;
+  shares_.at(to).coming_units += units_of(group);
+  changes_.emplace_back(Departure{group, from, to, groups_max_});
 }
 
 bool Balancer::is_full() const {
@@ -195,8 +260,9 @@ Balancer::DrainProgress Balancer::progress_of(NodeId drained) const {
         std::ranges::any_of(heirs_of(drained, record, catalog_, machines_), is_heard)) {
       ++progress.leads;
     }
-    const char* why = obstacle(record);
-    if (why == nullptr && !record.move.has_value() && target_for(record) == NodeId()) {
+    const char* why = obstacle(group, record);
+    if (why == nullptr && !record.move.has_value() &&
+        target_for(group, record, drained) == NodeId()) {
       why = "finds no other machine that answers, has room and lacks a copy";
     }
     if (why == nullptr) {

@@ -25,10 +25,25 @@ struct SavedCatalog {
   std::vector<Drain> drains = {};
   static auto fields(auto& m) { return std::tie(m.changed_in, m.groups, m.removed, m.drains); }
 };
+struct SavedAnnex {
+  GroupId group;
+  RecordAnnex annex;
+  static auto fields(auto& m) { return std::tie(m.group, m.annex); }
+};
+// It follows the SavedCatalog unless it is empty, which it is below kPlacementFormat.
+struct SavedTail {
+  std::vector<SavedAnnex> annexes = {};
+  std::vector<Siting> sitings = {};
+  static auto fields(auto& m) { return std::tie(m.annexes, m.sitings); }
+};
 
 }  // namespace
 
 Payload entry_of(const CatalogChanges& changes) { return to_payload(changes); }
+
+bool needs_placement_format(const CatalogChange& change) {
+  return change.index() > CatalogChange(Drain()).index();
+}
 
 std::variant<Catalog::Outcome, Eject> Catalog::apply(const ApplyContext& context,
                                                      const Entry& entry, Local& local) {
@@ -83,7 +98,7 @@ void Catalog::count(const GroupRecord& record, std::int64_t step) {
     if (load.copies == 0) loads_.erase(machine);
   };
   for (const Member& member : record.members) count_copy(member.id);
-  if (record.move.has_value()) count_copy(record.move->to);
+  if (record.move.has_value() && record.move->to != NodeId()) count_copy(record.move->to);
 }
 
 const GroupRecord* Catalog::find(GroupId group) const {
@@ -116,17 +131,33 @@ std::string Catalog::to_text() const {
   for (const auto& [group, record] : groups_) saved.groups.push_back({group, record});
   for (const auto& [first, last] : removed_) saved.removed.push_back({first, last});
   for (const auto& [machine, stage] : drains_) saved.drains.push_back({machine, stage});
-  return std::string(to_payload(saved).text());
+  SavedTail tail;
+  for (const auto& [group, record] : groups_) {
+    if (record.annex != RecordAnnex()) tail.annexes.push_back({group, record.annex});
+  }
+  for (const auto& [machine, domain] : domains_) tail.sitings.push_back({machine, domain});
+  std::string text(to_payload(saved).text());
+  if (!tail.annexes.empty() || !tail.sitings.empty()) text += to_payload(tail).text();
+  return text;
 }
 
 // The node loads each snapshot into a new object.
 bool Catalog::from_text(const std::string& text) {
   SavedCatalog saved;
-  if (!from_bytes(std::as_bytes(std::span(text)), saved)) return false;
+  SavedTail tail;
+  ByteReader in(std::as_bytes(std::span(text)));
+  decode(in, saved);
+  if (in.ok() && !in.done()) decode(in, tail);
+  if (!in.done()) return false;
   changed_in_ = saved.changed_in;
   for (SavedGroup& each : saved.groups) add(each.group, std::move(each.record));
   for (const SavedRange& range : saved.removed) removed_.emplace(range.first, range.last);
   for (const Drain& drain : saved.drains) drains_.emplace(drain.machine, drain.stage);
+  for (Siting& siting : tail.sitings) domains_.emplace(siting.machine, std::move(siting.domain));
+  for (SavedAnnex& each : tail.annexes) {
+    if (!groups_.contains(each.group)) return false;
+    groups_.at(each.group).annex = std::move(each.annex);
+  }
   touched_.clear();
   return true;
 }

@@ -14,6 +14,7 @@
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
+#include <absl/status/statusor.h>
 #include <cereal/types/string.hpp>
 
 #include <synod/decorations/membership.hpp>
@@ -32,8 +33,8 @@ struct Load {
 using Loads = std::map<NodeId, Load>;
 
 // A group goes from unknown to created, perhaps to founded, to removed, and never back. It has at
-// most one move at a time. catalog_groups.cpp has the changes of its life, and catalog_moves.cpp
-// those of its place.
+// most one move at a time. catalog_groups.cpp has the changes of its life, catalog_foundings.cpp
+// those of its founding, and catalog_moves.cpp those of its place.
 class Catalog {
  public:
   // Removed groups with consecutive ids share a range. Past so many ranges, creations are refused.
@@ -84,6 +85,10 @@ class Catalog {
   // Of the machines that have copies.
   [[nodiscard]] const Loads& loads() const { return loads_; }
   [[nodiscard]] const std::map<NodeId, DrainStage>& drains() const { return drains_; }
+  [[nodiscard]] const Domains& domains() const { return domains_; }
+  // The groups that `creation` would add now.
+  [[nodiscard]] absl::StatusOr<std::map<GroupId, GroupRecord>> draft(
+      const Creation& creation) const;
   // The round of the last change.
   [[nodiscard]] RoundNum changed_in() const { return changed_in_; }
 
@@ -98,11 +103,19 @@ class Catalog {
   absl::Status on(const Arrival& arrival);
   absl::Status on(const Appointment& appointment);
   absl::Status on(const Drain& drain);
+  absl::Status on(const Siting& siting);
+  absl::Status on(const Suspension& suspension);
+  absl::Status on(const Resizing& resizing);
+  absl::Status on(const Reduction& reduction);
+  absl::Status on(const Refounding& refounding);
+  absl::Status on(const Clearance& clearance);
+  absl::Status on(const LaterFoundation& later);
 
   [[nodiscard]] absl::Status check_id(GroupId group) const;
   [[nodiscard]] absl::Status choose_members(GroupId group, const Creation& creation, Loads& loads,
                                             std::vector<Member>& members) const;
   [[nodiscard]] absl::Status check_departure(const Departure& departure) const;
+  [[nodiscard]] absl::Status check_resizing(GroupId group) const;
   void note_removed(GroupId group);
 
   // Only these change `groups_`, and what is derived from it.
@@ -119,6 +132,7 @@ class Catalog {
   std::map<GroupId, GroupRecord> groups_;
   std::map<GroupId, GroupId> removed_;  // The first and the last of each range.
   std::map<NodeId, DrainStage> drains_;
+  Domains domains_;
   Loads loads_;
   std::set<GroupId> moving_;
   std::set<std::optional<GroupId>> touched_;  // By the present entry.

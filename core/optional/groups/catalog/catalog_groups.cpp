@@ -5,7 +5,6 @@
 
 #include <synod/hash.hpp>
 
-#include "base/add_once.hpp"
 #include "groups/catalog/catalog.hpp"
 
 namespace synod::groups {
@@ -22,12 +21,6 @@ absl::Status cannot_create(GroupId group, const absl::Status& cause) {
 Load load_of(const Loads& loads, NodeId machine) {
   const auto found = loads.find(machine);
   return found != loads.end() ? found->second : Load();
-}
-
-bool are_all_able(const GroupRecord& record) {
-  return std::ranges::all_of(record.members, [&record](const Member& member) {
-    return std::ranges::count(record.able, member.id) > 0;
-  });
 }
 
 }  // namespace
@@ -58,7 +51,7 @@ absl::Status Catalog::check_id(GroupId group) const {
                                       " ranges, which is the limit");
 }
 
-absl::Status Catalog::on(const Creation& creation) {
+absl::StatusOr<std::map<GroupId, GroupRecord>> Catalog::draft(const Creation& creation) const {
   Loads loads = loads_;
   std::map<GroupId, GroupRecord> made;
   for (const GroupId group : creation.groups) {
@@ -74,7 +67,13 @@ absl::Status Catalog::on(const Creation& creation) {
     ++loads[record.leader].leads;
     made.emplace(group, std::move(record));
   }
-  for (auto& [group, record] : made) add(group, std::move(record));
+  return made;
+}
+
+absl::Status Catalog::on(const Creation& creation) {
+  auto made = draft(creation);
+  if (!made.ok()) return made.status();
+  for (auto& [group, record] : *made) add(group, std::move(record));
   return absl::OkStatus();
 }
 
@@ -91,13 +90,18 @@ absl::Status Catalog::choose_members(GroupId group, const Creation& creation, Lo
   for (const NodeId machine : creation.heard) rank(machine, false);
   for (const NodeId machine : creation.unheard) rank(machine, true);
   members = creation.plan.members;
-  for (const auto& [key, machine] : ranked) {
-    if (members.size() < creation.plan.copies) members.push_back({machine});
+  const std::size_t candidates = ranked.size();
+  const auto fitness = [&](const auto& each) {
+    return std::tuple(std::get<0>(each.first), std::get<1>(each.first),
+                      crowding_of(each.second, members, domains_));
+  };
+  while (members.size() < creation.plan.copies && !ranked.empty()) {
+    members.push_back({ranked.extract(std::ranges::min_element(ranked, {}, fitness)).mapped()});
   }
   if (members.empty() || members.size() < creation.plan.copies) {
     return absl::FailedPreconditionError("it needs " + std::to_string(creation.plan.copies) +
                                          " machines that are not drained, and there are " +
-                                         std::to_string(ranked.size()));
+                                         std::to_string(candidates));
   }
   std::ranges::sort(members, {}, &Member::id);
   for (const Member& member : members) {
@@ -109,21 +113,10 @@ absl::Status Catalog::choose_members(GroupId group, const Creation& creation, Lo
   return absl::OkStatus();
 }
 
-// If a new program adds the component, the group must not move while a member has the old one.
-absl::Status Catalog::on(const Foundation& foundation) {
-  const GroupRecord* const known = find(foundation.group);
-  if (known == nullptr) return absl::OkStatus();
-  if (known->identity == ClusterId()) {
-    edit(foundation.group, [&](GroupRecord& record) {
-      record.identity = foundation.identity;
-      record.can_move = foundation.can_move;
-    });
-  } else if (known->identity == foundation.identity && foundation.can_move && !known->can_move) {
-    edit(foundation.group, [&](GroupRecord& record) {
-      add_once(record.able, foundation.machine);
-      record.can_move = are_all_able(record);
-    });
-  }
+absl::Status Catalog::on(const Suspension& suspension) {
+  if (find(suspension.group) == nullptr) return absence_of(suspension.group);
+  edit(suspension.group,
+       [&](GroupRecord& record) { record.annex.is_suspended = suspension.is_suspended; });
   return absl::OkStatus();
 }
 
@@ -186,6 +179,7 @@ absl::Status Catalog::on(const Restoration& restoration) {
     record.leader = choose_leader(record.members, loads_);
     record.move.reset();
     record.import_attempt = 0;
+    record.annex.uncleared.clear();  // Or the survivor could erase the only copy.
   });
   drains_.clear();
   return absl::OkStatus();

@@ -1,4 +1,4 @@
-// How the catalog records moves, leaders and drains.
+// How the catalog records moves, numbers of copies, leaders, drains and domains.
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -7,15 +7,24 @@
 #include "groups/catalog/catalog.hpp"
 
 namespace synod::groups {
+namespace {
+
+// Null if its members can change.
+const char* why_members_are_fixed(const GroupRecord& record) {
+  if (record.identity == ClusterId()) return "it is not founded yet";
+  if (record.can_move) return nullptr;
+  return "its state lacks a synod::Membership: add one, and list it in components()";
+}
+
+}  // namespace
 
 absl::Status Catalog::check_departure(const Departure& departure) const {
   const GroupRecord& record = groups_.at(departure.group);
   const auto refuse = [](const std::string& why) { return absl::FailedPreconditionError(why); };
-  if (record.identity == ClusterId()) return refuse("it is not founded yet");
-  if (!record.can_move) {
-    return refuse("its state lacks a synod::Membership: add one, and list it in components()");
-  }
+  if (const char* const why = why_members_are_fixed(record)) return refuse(why);
+  if (record.annex.is_suspended) return refuse("it is suspended");
   if (record.move.has_value()) {
+    if (record.move->to == NodeId()) return refuse("it gives up a copy: wait for that");
     return refuse("a copy of it moves to " + machine_name(record.move->to) + ": wait for that");
   }
   if (record.has_member(departure.to)) return refuse(machine_name(departure.to) + " has a copy");
@@ -46,6 +55,39 @@ absl::Status Catalog::on(const Departure& departure) {
   return absl::OkStatus();
 }
 
+absl::Status Catalog::check_resizing(GroupId group) const {
+  const GroupRecord* const record = find(group);
+  if (record == nullptr) return absence_of(group);
+  const char* why = why_members_are_fixed(*record);
+  if (record->plan.policy != QuorumPolicy()) why = "the quorums of its plan fit only one number";
+  if (why == nullptr) return absl::OkStatus();
+  return absl::FailedPreconditionError("cannot change the copies of " + describe(group) + ": " +
+                                       why);
+}
+
+absl::Status Catalog::on(const Resizing& resizing) {
+  for (const GroupId group : resizing.groups) {
+    if (absl::Status wrong = check_resizing(group); !wrong.ok()) return wrong;
+  }
+  for (const GroupId group : resizing.groups) {
+    edit(group, [&](GroupRecord& record) { record.annex.copies = resizing.copies; });
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Catalog::on(const Reduction& reduction) {
+  const GroupRecord* const known = find(reduction.group);
+  if (known == nullptr || !known->can_move || known->move.has_value()) return absl::OkStatus();
+  if (!known->has_member(reduction.from) || known->members.size() <= known->copies_wanted()) {
+    return absl::OkStatus();
+  }
+  edit(reduction.group, [&](GroupRecord& record) {
+    ++record.moves;
+    record.move = Move{reduction.from, NodeId()};
+  });
+  return absl::OkStatus();
+}
+
 absl::Status Catalog::on(const Abandonment& abandonment) {
   const GroupRecord* const known = find(abandonment.group);
   if (known != nullptr && known->move.has_value() && known->moves == abandonment.move) {
@@ -67,7 +109,9 @@ absl::Status Catalog::on(const Arrival& arrival) {
     Cluster cluster = arrival.has_moved ? record.after(move) : record.present();
     if (!cluster.has_quorums(move.witnesses)) return;
     record.members = std::move(cluster.members);
-    if (!record.has_member(record.leader)) record.leader = move.to;
+    if (!record.has_member(record.leader)) {
+      record.leader = move.to != NodeId() ? move.to : choose_leader(record.members, loads_);
+    }
     record.move.reset();
   });
   return absl::OkStatus();
@@ -87,6 +131,13 @@ absl::Status Catalog::on(const Drain& drain) {
   } else if (drain.stage == DrainStage::kBegun || drains_.contains(drain.machine)) {
     drains_[drain.machine] = drain.stage;
   }
+  touched_.insert(std::nullopt);
+  return absl::OkStatus();
+}
+
+absl::Status Catalog::on(const Siting& siting) {
+  domains_.erase(siting.machine);
+  if (siting.domain != Domain()) domains_.emplace(siting.machine, siting.domain);
   touched_.insert(std::nullopt);
   return absl::OkStatus();
 }

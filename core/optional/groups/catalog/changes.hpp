@@ -1,6 +1,7 @@
 // The entries of group 0. A repeat of a change does no harm.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <tuple>
@@ -9,6 +10,8 @@
 
 #include <synod/bytes.hpp>
 #include <synod/groups/group_plan.hpp>
+
+#include "groups/catalog/domains.hpp"
 
 namespace synod::groups {
 
@@ -122,12 +125,77 @@ struct Drain {
   static auto fields(auto& m) { return std::tie(m.machine, m.stage); }
 };
 
+// --- The kinds below need this format at group 0 ---
+inline constexpr std::uint8_t kPlacementFormat = 9;
+
+// A machine says where it stands.
+struct Siting {
+  NodeId machine;
+  Domain domain;
+
+  static auto fields(auto& m) { return std::tie(m.machine, m.domain); }
+};
+
+struct Suspension {
+  GroupId group;
+  bool is_suspended = false;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.is_suspended); }
+};
+
+struct Resizing {
+  std::vector<GroupId> groups;
+  std::uint32_t copies = 0;
+
+  static auto fields(auto& m) { return std::tie(m.groups, m.copies); }
+};
+
+// Begins a move without a target, for a group that has too many copies.
+struct Reduction {
+  GroupId group;
+  NodeId from;
+
+  static auto fields(auto& m) { return std::tie(m.group, m.from); }
+};
+
+// Gives a group without an identity other founders. catalog_foundings.cpp has the rules.
+struct Refounding {
+  GroupId group;
+  std::uint32_t attempt = 0;  // The one that begins.
+  std::vector<Member> founders = {};
+  std::string cluster = {};  // Each attempt has a name of its own.
+
+  static auto fields(auto& m) { return std::tie(m.group, m.attempt, m.founders, m.cluster); }
+};
+
+// The machine has erased what it had of the attempts before this one.
+struct Clearance {
+  GroupId group;
+  std::uint32_t attempt = 0;
+  NodeId machine = {};
+
+  static auto fields(auto& m) { return std::tie(m.group, m.attempt, m.machine); }
+};
+
+// A Foundation belongs to attempt 0.
+struct LaterFoundation {
+  Foundation foundation;
+  std::uint32_t attempt = 0;
+
+  static auto fields(auto& m) { return std::tie(m.foundation, m.attempt); }
+};
+
+// FieldReader's limit. No machine could apply an entry with a longer name.
+inline constexpr std::size_t kClusterBytesMax = 256;
+
 // New kinds go at the end. The first must be the shortest: FieldReader bounds a list by it.
 using CatalogChange = std::variant<Removal, Creation, Foundation, Adoption, Restoration, Departure,
-                                   Abandonment, Arrival, Appointment, Drain>;
+                                   Abandonment, Arrival, Appointment, Drain, Siting, Suspension,
+                                   Resizing, Reduction, Refounding, Clearance, LaterFoundation>;
 using CatalogChanges = std::vector<CatalogChange>;
 
 // Each change takes effect by itself. The entry's outcome is the first refusal.
 [[nodiscard]] Payload entry_of(const CatalogChanges& changes);
+[[nodiscard]] bool needs_placement_format(const CatalogChange& change);
 
 }  // namespace synod::groups

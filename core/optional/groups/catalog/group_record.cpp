@@ -15,6 +15,7 @@ std::vector<NodeId> ids_of(const std::vector<Member>& members) {
 std::string machine_name(NodeId machine) { return "machine " + to_string(machine); }
 
 std::size_t GroupRecord::copies_wanted() const {
+  if (annex.copies != 0) return annex.copies;
   return plan.copies != 0 ? plan.copies : plan.members.size();
 }
 
@@ -26,12 +27,18 @@ bool GroupRecord::has_copy_on(NodeId machine) const {
   return has_member(machine) || (move.has_value() && move->to == machine);
 }
 
+bool GroupRecord::is_uncleared(NodeId machine) const {
+  return std::ranges::count(annex.uncleared, machine) > 0;
+}
+
 // The target takes the roles and the weight of the source, or those that the plan has for it.
 Cluster GroupRecord::after(const Move& change) const {
   std::vector<Member> list = members;
   const auto source = std::ranges::find(list, change.from, &Member::id);
   const auto planned = std::ranges::find(plan.members, change.to, &Member::id);
-  if (source != list.end()) {
+  if (change.to == NodeId()) {
+    std::erase_if(list, [&change](const Member& member) { return member.id == change.from; });
+  } else if (source != list.end()) {
     source->id = change.to;
   } else {
     list.push_back(planned != plan.members.end() ? *planned : Member{change.to});

@@ -13,17 +13,31 @@ namespace synod::groups {
 
 struct Move {
   NodeId from;  // 0: the group grows.
-  NodeId to;
+  NodeId to;    // 0: it shrinks.
   bool is_abandoned = false;
   std::vector<NodeId> witnesses = {};  // They have reported its end.
 
   static auto fields(auto& m) { return std::tie(m.from, m.to, m.is_abandoned, m.witnesses); }
 };
 
+// The part of a record that only changes of kPlacementFormat touch. Snapshots keep it apart.
+struct RecordAnnex {
+  std::uint32_t copies = 0;  // Not 0: it takes the place of the plan's number.
+  bool is_suspended = false;
+  std::uint32_t attempt = 0;           // To found the group. Only this one can be recorded.
+  std::vector<NodeId> uncleared = {};  // They may have a storage of an earlier attempt.
+  bool needs_all = false;              // Its state cannot move, so it could never grow.
+
+  friend bool operator==(const RecordAnnex&, const RecordAnnex&) = default;
+  static auto fields(auto& m) {
+    return std::tie(m.copies, m.is_suspended, m.attempt, m.uncleared, m.needs_all);
+  }
+};
+
 // All lists of members are by ascending id.
 struct GroupRecord {
   GroupPlan plan;
-  std::string cluster = {};           // The name of an adopted group; otherwise empty.
+  std::string cluster = {};           // Of an adopted or refounded group; otherwise empty.
   ClusterId identity = {};            // 0 until the founding is recorded.
   std::vector<Member> founders = {};  // Empty if it was founded elsewhere.
   std::vector<Member> members = {};   // As of the last move that has ended.
@@ -35,11 +49,15 @@ struct GroupRecord {
   RoundNum created_after = {};  // It orders the foundings.
   // Not 0: this attempt of an import fills the storage, and no node may start (ADR 71).
   std::uint64_t import_attempt = 0;
+  RecordAnnex annex = {};  // Not in fields().
 
   [[nodiscard]] std::size_t copies_wanted() const;
   [[nodiscard]] bool has_member(NodeId machine) const;
   // Also as the target of a move.
   [[nodiscard]] bool has_copy_on(NodeId machine) const;
+  // Whether the machine must erase its storage before it starts a node.
+  [[nodiscard]] bool is_uncleared(NodeId machine) const;
+  [[nodiscard]] Cluster founding() const { return cluster_of(founders); }
   [[nodiscard]] Cluster present() const { return cluster_of(members); }
   [[nodiscard]] Cluster after(const Move& change) const;
   [[nodiscard]] GroupLocation location(GroupId group) const;

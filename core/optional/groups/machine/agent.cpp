@@ -33,11 +33,14 @@ void Agent::on_event(DecorationContext& context, const Event& event) {
   link_->has_stirred.store(true, std::memory_order_relaxed);
   const auto* const ended = std::get_if<TransferEnded>(&event);
   if (ended != nullptr) seeker_.on(*ended);
-  const bool matters = ended != nullptr || news_.identity == ClusterId() ||
-                       may_change<Membership>(event) ||
-                       std::holds_alternative<LeaderChanged>(event) ||
-                       std::holds_alternative<ClusterChanged>(event) ||
-                       std::holds_alternative<ParticipationChanged>(event);
+  const bool matters =
+      ended != nullptr || news_.identity == ClusterId() || may_change<Membership>(event) ||
+      std::holds_alternative<LeaderChanged>(event) ||
+      std::holds_alternative<ClusterChanged>(event) ||
+      std::holds_alternative<ParticipationChanged>(event) ||
+      std::holds_alternative<StandingChanged>(event) ||
+      std::holds_alternative<SnapshotTaken>(event) || std::holds_alternative<Ejected>(event) ||
+      std::holds_alternative<Installed>(event);
   if (matters) look_at_ = context.now();
 }
 
@@ -48,6 +51,9 @@ void Agent::on_deadline(DecorationContext& context) {
   news.can_move = news.can_move || context.component<Membership>() != nullptr;
   news.leads = view.leader.is_self();
   news.has_had_leader = news.has_had_leader || view.leader.is_known();
+  news.votes = view.participation == Participation::kActive;
+  news.snapshot_bytes = view.snapshots.saved.has_value() ? view.snapshots.saved->size : 0;
+  news.failure = view.failure != nullptr ? view.failure->detail : "";
   look_at_ = mover_.look(context, view, order_, news);
   look_at_ = std::min(look_at_, seeker_.look(context, view, order_));
   if (std::exchange(news_, news) != news) tell_(news);

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 
 #include <synod/decoration.hpp>
 #include <synod/groups/group_id.hpp>
+#include <synod/groups/storage_hooks.hpp>
 #include <synod/node_status.hpp>
 
 namespace synod::groups {
@@ -46,6 +48,8 @@ class GroupNode {
   virtual void status(Reply<NodeStatus> reply) = 0;
   // A turn follows, if the node runs.
   virtual void run(Task task) = 0;
+  // It answers at once: what keeps the node's thread for too long, for a person. Empty: nothing.
+  [[nodiscard]] virtual std::string stall() const = 0;
 };
 using GroupNodePtr = std::shared_ptr<GroupNode>;
 
@@ -71,6 +75,9 @@ class Environment {
   // --- The other groups ---
   // InvalidArgument unless the kind is defined.
   [[nodiscard]] virtual absl::Status check_kind(const std::string& kind) const = 0;
+  // The kinds whose states are on disk.
+  [[nodiscard]] virtual const std::set<std::string>& disk_kinds() const = 0;
+  [[nodiscard]] virtual StorageStatus storage_status() const = 0;
   // `agent` comes after the node's own decorations.
   [[nodiscard]] virtual absl::StatusOr<GroupNodePtr> make_node(
       const NodeRecipe& recipe, std::unique_ptr<Decoration> agent) = 0;

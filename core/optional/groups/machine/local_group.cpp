@@ -31,7 +31,8 @@ NodeSummary summary_of(const NodeStatus& status, std::uint64_t held_bytes) {
       .appends_unknown = status.activity.appends_unknown,
       .reads = status.stats.reads,
       .leader_changes = status.activity.leader_changes,
-      .is_behind = status.standing == Standing::kLagging || status.standing == Standing::kNoState};
+      .is_behind = status.standing == Standing::kLagging || status.standing == Standing::kNoState,
+      .has_diverged = status.divergence != nullptr};
 }
 
 }  // namespace
@@ -65,11 +66,10 @@ NodeRecipe LocalGroup::recipe_of(const GroupRecord& record) const {
     recipe.cluster = shared_.options.cluster + "/" + std::to_string(group_.value());
   }
   if (std::ranges::count(record.founders, self, &Member::id) > 0) {
-    const bool is_whole = record.founders.size() == record.copies_wanted();
-    recipe.founders = {record.founders, is_whole ? record.plan.policy : QuorumPolicy()};
+    recipe.founders = record.founding();
   }
   std::vector<NodeId> others = ids_of(record.members);
-  if (record.move.has_value()) others.push_back(record.move->to);
+  if (record.move.has_value() && record.move->to != NodeId()) others.push_back(record.move->to);
   for (const NodeId other : others) {
     if (other != self && recipe.founders.find(other) == nullptr) recipe.peers.push_back({other});
   }
@@ -81,6 +81,13 @@ void LocalGroup::start(const Catalog& catalog) {
   phase_ = GroupPhase::kStarting;
   ++lives_;
   life_.is_new = record.identity == ClusterId();
+  life_.attempt = record.annex.attempt;
+  if (shared_.environment.disk_kinds().contains(record.plan.kind)) {
+    life_.room_on_disk = shared_.take_room_on_disk();
+    if (life_.room_on_disk == nullptr) {
+      return fail(no_room_on_disk(shared_.options.id, shared_.options.disk_groups_max));
+    }
+  }
   life_.link = std::make_shared<AgentLink>();
   auto agent = std::make_unique<Agent>(life_.link, back_to(&LocalGroup::on_news));
   auto made = shared_.environment.make_node(recipe_of(record), std::move(agent));
@@ -125,6 +132,7 @@ void LocalGroup::advance(const Catalog& catalog) {
   if (phase_ == GroupPhase::kFailed && is_target && !record.move->is_abandoned) {
     shared_.tell(Abandonment{group_, record.moves});
   }
+  follow_suspension(record.annex.is_suspended);
   if (!runs()) return;
   const ClusterId identity = life_.news.identity;
   if (identity != ClusterId() && record.identity != ClusterId() && identity != record.identity) {
@@ -151,6 +159,19 @@ void LocalGroup::advance(const Catalog& catalog) {
   if (record.identity != identity || !record.has_member(self)) return;
   phase_ = GroupPhase::kServing;
   answer_openers();
+}
+
+// LocalGroups pauses a node that runs, or has failed.
+void LocalGroup::follow_suspension(bool is_suspended) {
+  if (is_suspended && phase_ == GroupPhase::kWaiting) {
+    phase_ = GroupPhase::kSuspended;
+    failure_ = absl::UnavailableError(describe(group_) + " is suspended: `synod groups resume " +
+                                      std::to_string(group_.value()) + "` starts it again");
+    answer_openers();
+  } else if (!is_suspended && phase_ == GroupPhase::kSuspended) {
+    phase_ = GroupPhase::kWaiting;
+    failure_ = absl::OkStatus();
+  }
 }
 
 void LocalGroup::give_order(const Catalog& catalog, const GroupRecord& record) {
@@ -181,7 +202,9 @@ void LocalGroup::tell_catalog(const GroupRecord& record) {
   if (tells_identity || tells_ability) {
     life_.has_told_identity = true;
     life_.has_told_ability = news.can_move;
-    shared_.tell(Foundation{group_, news.identity, self, news.can_move});
+    const Foundation foundation{group_, news.identity, self, news.can_move};
+    life_.attempt == 0 ? shared_.tell(foundation)
+                       : shared_.tell(LaterFoundation{foundation, life_.attempt});
   }
   if (std::exchange(life_.told_move, news.sealed_move) != news.sealed_move) {
     shared_.tell(Arrival{group_, news.sealed_move, self, news.has_moved});
@@ -189,19 +212,32 @@ void LocalGroup::tell_catalog(const GroupRecord& record) {
 }
 
 bool LocalGroup::owes_lead() const {
-  return runs() && life_.news.leads && !life_.order.heirs.empty();
+  return runs() && !is_ailing() && life_.news.leads && !life_.order.heirs.empty();
 }
 
 // --- Failing and closing -------------------------------------------------------------------------
+
+absl::Status LocalGroup::as_own(const absl::Status& cause) const {
+  return {cause.code(), describe(group_) + " has failed on " + machine_name(shared_.options.id) +
+                            ": " + std::string(cause.message())};
+}
+
+absl::Status LocalGroup::ailment() const {
+  return as_own(absl::UnavailableError(life_.stall.empty() ? life_.news.failure : life_.stall));
+}
+
+void LocalGroup::look_at_stall() {
+  life_.stall = life_.node != nullptr ? life_.node->stall() : "";
+  if (!life_.stall.empty()) answer_openers();
+  touch_();
+}
 
 // Ok means that the application has shut the node down.
 void LocalGroup::fail(const absl::Status& failure) {
   const absl::Status cause =
       failure.ok() ? absl::UnavailableError("its node was shut down") : failure;
   phase_ = GroupPhase::kFailed;
-  failure_ = {cause.code(), describe(group_) + " has failed on " +
-                                machine_name(shared_.options.id) + ": " +
-                                std::string(cause.message())};
+  failure_ = as_own(cause);
   shared_.environment.report(group_, failure_);
   answer_openers();
   touch_();
@@ -232,6 +268,16 @@ void LocalGroup::close(absl::Status reason, Task done) {
   stop_node(std::move(done));
 }
 
+void LocalGroup::pause(Task done) {
+  phase_ = GroupPhase::kWaiting;
+  failure_ = absl::OkStatus();
+  stop_node([weak = weak_from_this(), done = std::move(done)]() mutable {
+    const auto self = weak.lock();
+    if (self != nullptr && self->phase_ == GroupPhase::kWaiting) self->life_ = {};
+    done();
+  });
+}
+
 void LocalGroup::stop_node(Task done) {
   life_.summary = {};
   if (life_.node == nullptr) return shared_.post(std::move(done));
@@ -242,8 +288,10 @@ void LocalGroup::stop_node(Task done) {
 // --- For callers ---------------------------------------------------------------------------------
 
 void LocalGroup::open(Reply<absl::StatusOr<GroupNodePtr>> reply) {
-  if (phase_ == GroupPhase::kServing) return reply(life_.node);
   if (!failure_.ok()) return reply(failure_);
+  // Requests would only pile up before the node's thread.
+  if (!life_.stall.empty()) return reply(ailment());
+  if (phase_ == GroupPhase::kServing) return reply(life_.node);
   const Duration timeout = shared_.options.tuning.append_timeout;
   openers_.push_back({shared_.now().after(timeout), std::move(reply)});
   shared_.after(timeout, [weak = weak_from_this()] {
@@ -259,15 +307,18 @@ void LocalGroup::expire_openers() {
   while (!openers_.empty() && openers_.front().deadline <= shared_.now()) {
     Opener opener = std::move(openers_.front());
     openers_.pop_front();
-    opener.reply(absl::DeadlineExceededError(
-        describe(group_) +
-        " does not serve here yet. A new group needs all its members to run, and to define its "
-        "kind. A copy that moves here must catch up"));
+    opener.reply(
+        absl::DeadlineExceededError(describe(group_) +
+                                    " does not serve here yet. A new group needs a majority of its "
+                                    "members to run, and all its members "
+                                    "if it cannot move or group 0 lacks format 9. Each must define "
+                                    "its kind. A copy that moves here must catch up"));
   }
 }
 
 bool LocalGroup::refresh(const std::function<void()>& done) {
-  if (!runs() || (life_.summary.is_resting && !life_.link->has_stirred)) return false;
+  if (!runs() || !life_.stall.empty()) return false;
+  if (life_.summary.is_resting && !life_.link->has_stirred) return false;
   life_.summary.is_resting = false;  // So that a second caller waits for an answer, too.
   life_.node->status([link = life_.link, keep = back_to(&LocalGroup::on_summary),
                       post = shared_.environment.way_back(), done](const NodeStatus& status) {
@@ -280,6 +331,10 @@ bool LocalGroup::refresh(const std::function<void()>& done) {
 
 GroupStatus LocalGroup::status(const Catalog* catalog) const {
   GroupStatus status{.id = group_, .phase = phase_, .failure = failure_, .node = life_.summary};
+  if (is_ailing()) {
+    status.phase = GroupPhase::kFailed;
+    status.failure = ailment();
+  }
   const GroupRecord* const record = catalog != nullptr ? catalog->find(group_) : nullptr;
   if (record == nullptr) return status;
   status.kind = record->plan.kind;
@@ -300,7 +355,8 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
 }
 
 std::string_view to_string(GroupPhase phase) {
-  constexpr std::string_view kNames[] = {"waiting", "starting", "serving", "failed", "closing"};
+  constexpr std::string_view kNames[] = {"waiting", "starting", "serving",
+                                         "failed",  "closing",  "suspended"};
   return kNames[static_cast<std::size_t>(phase)];
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <list>
 #include <memory>
+#include <string>
 
 #include <synod/groups/host_status.hpp>
 
@@ -19,8 +20,7 @@ namespace synod::groups {
 // Invariant: it hands out the node only once the catalog has the group's identity, and the node has
 // the same. So whatever a caller appends belongs to the one founding that counts.
 //
-// If a founder dies for good before the founding, the group never serves. The caller must remove
-// it, and create another.
+// A node whose state has failed or hangs keeps running, and its phase. Only status() says kFailed.
 class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
  public:
   // It calls `touch` when it needs advance(), or is kWaiting again.
@@ -34,10 +34,19 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void open(Reply<absl::StatusOr<GroupNodePtr>> reply);
   // Ends the calls of open() with `reason`, and calls `done` when the node has stopped.
   void close(absl::Status reason, Task done);
+  // Makes it kWaiting, and calls `done` when the node has stopped. The calls of open() wait on.
+  void pause(Task done);
+  // A stall of its node has begun or ended.
+  void look_at_stall();
 
   [[nodiscard]] GroupPhase phase() const { return phase_; }
   // The founding of a new group includes its first election.
   [[nodiscard]] bool is_starting() const;
+  // Its node has stopped with an error, or its state has failed or hangs.
+  [[nodiscard]] bool has_failed() const { return phase_ == GroupPhase::kFailed || is_ailing(); }
+  // Its node votes, and has not failed.
+  [[nodiscard]] bool works() const { return runs() && life_.news.votes && !is_ailing(); }
+  [[nodiscard]] std::uint64_t snapshot_bytes() const { return life_.news.snapshot_bytes; }
   // Null unless it has one.
   [[nodiscard]] const GroupNodePtr& node() const { return life_.node; }
   // Whether it leads, or may be about to, although it should give the lead away.
@@ -53,11 +62,14 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   };
   // What belongs to one node.
   struct Life {
+    std::shared_ptr<const void> room_on_disk;
     GroupNodePtr node;
     std::shared_ptr<AgentLink> link;
     Order order;
     News news;
     NodeSummary summary;
+    std::string stall;
+    std::uint32_t attempt = 0;
     bool is_new = false;
     bool has_started = false;
     bool is_founding = false;
@@ -71,6 +83,12 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   template <class Result>
   [[nodiscard]] auto back_to(void (LocalGroup::*method)(const Result&));
   [[nodiscard]] bool runs() const;
+  [[nodiscard]] bool is_ailing() const {
+    return !life_.stall.empty() || (runs() && !life_.news.failure.empty());
+  }
+  [[nodiscard]] absl::Status ailment() const;
+  [[nodiscard]] absl::Status as_own(const absl::Status& cause) const;
+  void follow_suspension(bool is_suspended);
   [[nodiscard]] NodeRecipe recipe_of(const GroupRecord& record) const;
   void give_order(const Catalog& catalog, const GroupRecord& record);
   void tell_catalog(const GroupRecord& record);

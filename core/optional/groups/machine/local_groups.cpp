@@ -1,6 +1,7 @@
 #include "groups/machine/local_groups.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace synod::groups {
@@ -13,6 +14,8 @@ constexpr int kStartsPerTask = 16;
 constexpr Duration kStartCountsFor = std::chrono::seconds(3);
 // A state may block its node.
 constexpr Duration kStatusWaitsFor = std::chrono::seconds(1);
+
+constexpr std::uint64_t kUnitsMax = 1u << 30;
 
 constexpr std::uint64_t kRankOfHurried = 0;
 constexpr std::uint64_t kRankOfFounded = 1;
@@ -65,8 +68,11 @@ void LocalGroups::work() {
     }
   }
   for (int count = 0; count < kComparisonsPerTask && !touched_.empty(); ++count) {
-    compare(*catalog, touched_.extract(touched_.begin()).value());
+    const GroupId group = touched_.extract(touched_.begin()).value();
+    compare(*catalog, group);
+    note_condition(group);
   }
+  has_compared_all_ = has_compared_all_ || touched_.empty();
   for (int count = 0; count < kStartsPerTask && may_start(); ++count) start_next(*catalog);
   if (!touched_.empty() || may_start()) work_later();
 }
@@ -75,14 +81,39 @@ void LocalGroups::compare(const Catalog& catalog, GroupId group) {
   if (leaving_.contains(group)) return;
   const GroupRecord* const record = catalog.find(group);
   if (record != nullptr && record->has_copy_on(shared_.options.id)) {
-    LocalGroup& local = *find(group);
-    local.advance(catalog);
-    if (local.phase() == GroupPhase::kWaiting) enqueue(group, *record);
-    if (!local.is_starting()) starting_.erase(group);
+    compare_own(catalog, group, *record);
   } else if (groups_.contains(group) || stored_.contains(group)) {
     if (record == nullptr && !catalog.is_removed(group)) return;
     retire(group, catalog.check_copy(group, shared_.options.id));
   }
+}
+
+void LocalGroups::compare_own(const Catalog& catalog, GroupId group, const GroupRecord& record) {
+  LocalGroup& local = *find(group);
+  const bool has_begun =
+      local.phase() != GroupPhase::kWaiting && local.phase() != GroupPhase::kSuspended;
+  if (must_clear(group, record) || (record.annex.is_suspended && has_begun)) return pause(group);
+  if (!record.is_uncleared(shared_.options.id)) cleared_.erase(group);
+  local.advance(catalog);
+  if (local.phase() == GroupPhase::kWaiting) enqueue(group, record);
+  if (!local.is_starting()) starting_.erase(group);
+}
+
+bool LocalGroups::must_clear(GroupId group, const GroupRecord& record) const {
+  if (!record.is_uncleared(shared_.options.id)) return false;
+  const auto told = cleared_.find(group);
+  return told == cleared_.end() || told->second != record.annex.attempt;
+}
+
+void LocalGroups::note_condition(GroupId group) {
+  idle_.erase(group);
+  units_.erase(group);
+  const auto found = groups_.find(group);
+  if (found == groups_.end()) return;
+  const LocalGroup& local = *found->second;
+  if (!local.works()) idle_.insert(group);
+  const std::uint64_t units = local.snapshot_bytes() / shared_.options.placement.copy_bytes;
+  if (units > 0) units_[group] = static_cast<std::uint32_t>(std::min(units, kUnitsMax));
 }
 
 // --- Starting ------------------------------------------------------------------------------------
@@ -117,7 +148,9 @@ bool LocalGroups::may_start() const {
 void LocalGroups::start_next(const Catalog& catalog) {
   const GroupId group = waiting_.extract(waiting_.begin()).value().second;
   if (leaving_.contains(group) || !catalog.check_copy(group, shared_.options.id).ok()) return;
-  if (catalog.find(group)->import_attempt != 0) return;  // Its data is still to come.
+  const GroupRecord& record = *catalog.find(group);
+  if (record.import_attempt != 0) return;  // Its data is still to come.
+  if (record.is_uncleared(shared_.options.id)) return;
   if (find(group)->phase() != GroupPhase::kWaiting) return;
   starting_[group] = shared_.now();
   groups_.at(group)->start(catalog);
@@ -140,24 +173,32 @@ void LocalGroups::retire(GroupId group, const absl::Status& reason) {
   starting_.erase(group);
   const auto found = groups_.find(group);
   if (found == groups_.end()) return confirm(group);
+  found->second->close(reason, confirmation_of(group));
+}
+
+void LocalGroups::pause(GroupId group) {
+  leaving_.insert(group);
+  starting_.erase(group);
+  groups_.at(group)->pause(confirmation_of(group));
+}
+
+Task LocalGroups::confirmation_of(GroupId group) {
   ++tasks_;
-  found->second->close(reason, [this, group] {
+  return [this, group] {
     confirm(group);
     end_task();
-  });
+  };
 }
 
 void LocalGroups::confirm(GroupId group) {
   if (shared_.is_closed()) return;
   shared_.read([this, group](const absl::StatusOr<const Catalog*>& catalog) {
-    if (!catalog.ok()) {
-      confirm_after(shared_.options.tuning.storage_retry, group);
-    } else if ((*catalog)->check_copy(group, shared_.options.id).ok()) {
-      stored_.insert(group);
-      forget(group);
-    } else {
-      erase(group);
-    }
+    if (!catalog.ok()) return confirm_after(shared_.options.tuning.storage_retry, group);
+    const GroupRecord* const record = (*catalog)->find(group);
+    if (record == nullptr || !record->has_copy_on(shared_.options.id)) return erase(group, 0);
+    if (must_clear(group, *record)) return erase(group, record->annex.attempt);
+    stored_.insert(group);
+    forget(group);
   });
 }
 
@@ -165,11 +206,12 @@ void LocalGroups::confirm_after(Duration delay, GroupId group) {
   shared_.after(delay, [this, group] { confirm(group); });
 }
 
-void LocalGroups::erase(GroupId group) {
+void LocalGroups::erase(GroupId group, std::uint32_t attempt) {
   ++tasks_;
-  shared_.environment.erase(group, [this, group](const absl::Status& status) {
+  shared_.environment.erase(group, [this, group, attempt](const absl::Status& status) {
     if (status.ok()) {
       stored_.erase(group);
+      note_erased(group, attempt);
       forget(group);
     } else {
       if (!shared_.is_closed()) shared_.environment.report(group, status);
@@ -177,6 +219,13 @@ void LocalGroups::erase(GroupId group) {
     }
     end_task();
   });
+}
+
+void LocalGroups::note_erased(GroupId group, std::uint32_t attempt) {
+  cleared_.erase(group);
+  if (attempt == 0) return;
+  cleared_.emplace(group, attempt);
+  shared_.tell(Clearance{group, attempt, shared_.options.id});
 }
 
 // A caller may have opened a group that has returned since. It must not lose its LocalGroup.
@@ -211,6 +260,20 @@ void LocalGroups::end_task() {
 bool LocalGroups::has_given_up_leads() const {
   if (!has_begun_ || are_all_touched_ || !touched_.empty()) return false;
   return std::ranges::none_of(groups_, [](const auto& each) { return each.second->owes_lead(); });
+}
+
+Bulletin LocalGroups::bulletin() const {
+  Bulletin bulletin{.is_starting = !has_compared_all_ || idle_.size() > Bulletin::kListMax};
+  if (!bulletin.is_starting) bulletin.idle.assign(idle_.begin(), idle_.end());
+  for (const GroupId group : idle_) {
+    const auto found = groups_.find(group);
+    const bool has_failed = found != groups_.end() && found->second->has_failed();
+    if (has_failed && bulletin.failed.size() < Bulletin::kListMax) bulletin.failed.push_back(group);
+  }
+  for (const auto& [group, units] : units_) bulletin.largest.push_back({group, units});
+  std::ranges::stable_sort(bulletin.largest, std::greater(), &Bulletin::Size::units);
+  bulletin.largest.resize(std::min(bulletin.largest.size(), Bulletin::kListMax));
+  return bulletin;
 }
 
 void LocalGroups::status(Reply<std::vector<GroupStatus>> reply) {

@@ -27,6 +27,8 @@ namespace synod::groups {
 //   that this machine has carried out, or has missed.
 // - It erases a storage only after a read of the catalog that began when the node had stopped.
 //   Otherwise the group may have returned to this machine meanwhile, and count on that node.
+// - The storage of a group that stays is erased only while the catalog calls this machine
+//   uncleared, and no node starts meanwhile (catalog_foundings.cpp).
 class LocalGroups {
  public:
   explicit LocalGroups(MachineShared& shared) : shared_(shared) {}
@@ -46,21 +48,31 @@ class LocalGroups {
   void hurry(GroupId group);
   [[nodiscard]] bool was_stored(GroupId group) const { return stored_.contains(group); }
   [[nodiscard]] bool has_given_up_leads() const;
+  // It sets what concerns the groups.
+  [[nodiscard]] Bulletin bulletin() const;
   void status(Reply<std::vector<GroupStatus>> reply);
 
  private:
   void work_later();
   void work();
   void compare(const Catalog& catalog, GroupId group);
+  void compare_own(const Catalog& catalog, GroupId group, const GroupRecord& record);
+  [[nodiscard]] bool must_clear(GroupId group, const GroupRecord& record) const;
+  void note_condition(GroupId group);
   void enqueue(GroupId group, const GroupRecord& record);
   [[nodiscard]] bool may_start() const;
   void start_next(const Catalog& catalog);
   void end_long_starts();
 
   void retire(GroupId group, const absl::Status& reason);
+  // As retire(), for a group that stays.
+  void pause(GroupId group);
+  [[nodiscard]] Task confirmation_of(GroupId group);
   void confirm(GroupId group);
   void confirm_after(Duration delay, GroupId group);
-  void erase(GroupId group);
+  // `attempt` is that for which the machine is then cleared; 0: none.
+  void erase(GroupId group, std::uint32_t attempt);
+  void note_erased(GroupId group, std::uint32_t attempt);
   void forget(GroupId group);
   void end_task();
   [[nodiscard]] std::vector<GroupStatus> known_status() const;
@@ -73,6 +85,11 @@ class LocalGroups {
   std::set<std::pair<std::uint64_t, GroupId>> waiting_;  // By rank. Some may have started since.
   std::map<GroupId, Timestamp> starting_;                // Since when.
   std::set<GroupId> leaving_;
+  std::map<GroupId, std::uint32_t> cleared_;  // The attempt of each Clearance on its way.
+  // For the bulletin.
+  std::set<GroupId> idle_;
+  std::map<GroupId, std::uint32_t> units_;
+  bool has_compared_all_ = false;
   bool has_begun_ = false;
   bool is_work_posted_ = false;
   bool is_timer_set_ = false;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "groups/catalog/soundness.hpp"
+
 namespace synod::groups {
 namespace {
 
@@ -47,6 +49,7 @@ void Machine::close(Task done) {
 void Machine::tick() {
   if (shared_.is_closed()) return;
   look();
+  shared_.send_bulletin();
   shared_.after(shared_.options.tuning.idle_interval / 2, [this] { tick(); });
 }
 
@@ -58,13 +61,37 @@ void Machine::look_soon() {
   });
 }
 
-void Machine::look() {
+void Machine::look_around() {
+  Bulletin own = groups_.bulletin();
+  const StorageStatus storage = shared_.environment.storage_status();
+  if (const std::optional<std::uint64_t>& left = storage.disk.space_left) {
+    own.free_units = *left / shared_.options.placement.copy_bytes;
+  }
+  own.is_nearly_full = storage.is_nearly_full;
+  own.disk_groups_max = shared_.options.disk_groups_max;
+  shared_.post_bulletin(std::move(own));
   shared_.look_at_machines();
+}
+
+void Machine::look() {
+  look_around();
   if (shared_.take_change_of_machines()) groups_.touch(std::nullopt);
   const Catalog* const catalog = shared_.catalog();
   if (catalog == nullptr) return;
   if (shared_.leads_machines() && shared_.knows_who_runs()) balance(*catalog);
   confirm_drain(*catalog);
+  tell_domain(*catalog);
+}
+
+void Machine::tell_domain(const Catalog& catalog) {
+  const MachineOptions& options = shared_.options;
+  const Machines& machines = shared_.machines();
+  const auto known = catalog.domains().find(options.id);
+  if ((known != catalog.domains().end() ? known->second : Domain()) == options.domain) return;
+  if (!machines.is_upgraded || !machines.members.contains(options.id)) return;
+  if (std::exchange(is_telling_domain_, true)) return;
+  record(Siting{options.id, options.domain},
+         [this](const absl::Status& /*status*/) { is_telling_domain_ = false; });
 }
 
 // The catalog checks each change again, so a leader with an old view does no harm.
@@ -79,7 +106,7 @@ void Machine::balance(const Catalog& catalog) {
     return;
   }
   is_balancing_ = true;
-  shared_.environment.append(entry_of(changes), [this](const absl::Status& status) {
+  shared_.append(changes, [this](const absl::Status& status) {
     is_balancing_ = false;
     if (status.ok()) look_soon();
   });
@@ -125,6 +152,10 @@ void Machine::inspect(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply) 
   });
 }
 
+void Machine::note_stall(GroupId group) {
+  if (LocalGroup* const local = groups_.find(group)) local->look_at_stall();
+}
+
 void Machine::locate(GroupId group, Reply<absl::StatusOr<GroupLocation>> reply) {
   const auto answer = [group](const Catalog& catalog) -> absl::StatusOr<GroupLocation> {
     if (const GroupRecord* const record = catalog.find(group)) return record->location(group);
@@ -158,36 +189,12 @@ void Machine::status(Reply<HostStatus> reply) {
     HostStatus status;
     status.machines = shared_.environment.status_of_machines();
     status.groups = std::move(groups);
-    status.placement = placement_status();
+    if (const Catalog* const catalog = shared_.catalog()) {
+      look_around();
+      status.placement = placement_status(*catalog, shared_.machines());
+    }
     reply(std::move(status));
   });
-}
-
-PlacementStatus Machine::placement_status() {
-  PlacementStatus status;
-  const Catalog* const catalog = shared_.catalog();
-  if (catalog == nullptr) return status;
-  shared_.look_at_machines();
-  const Machines& machines = shared_.machines();
-  Loads loads = catalog->loads();
-  for (const NodeId machine : machines.members) loads.try_emplace(machine);
-  for (const auto& [machine, load] : loads) {
-    status.machines.push_back(
-        {machine, machines.members.contains(machine), machines.heard.contains(machine),
-         catalog->drains().contains(machine), static_cast<std::uint64_t>(load.copies),
-         static_cast<std::uint64_t>(load.leads)});
-  }
-  for (const GroupId group : catalog->moving()) {
-    const Move& move = *catalog->find(group)->move;
-    status.moves.push_back({group, move.from, move.to, move.is_abandoned});
-  }
-  status.groups = catalog->groups().size();
-  if (std::ranges::all_of(status.machines, &MachineStatus::is_heard)) return status;
-  const auto is_heard = [&](const Member& member) { return machines.heard.contains(member.id); };
-  for (const auto& [group, record] : catalog->groups()) {
-    if (std::ranges::none_of(record.members, is_heard)) ++status.unheard_groups;
-  }
-  return status;
 }
 
 }  // namespace synod::groups

@@ -1,6 +1,7 @@
 // All that one machine decides about groups. It has no thread, clock or socket of its own.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -20,6 +21,8 @@ class Machine {
   Machine(MachineOptions options, Runtime& runtime, Environment& environment)
       : shared_(std::move(options), runtime, environment) {}
 
+  // The node of group 0 needs this decoration.
+  [[nodiscard]] std::unique_ptr<Decoration> make_herald() const { return shared_.make_herald(); }
   // As Catalog::Local::on_change. It acts only later.
   void follow(const Catalog& catalog, std::optional<GroupId> changed);
   // Call it once, when the node of group 0 has started. `stored` have a storage here.
@@ -34,6 +37,11 @@ class Machine {
   void move(GroupId group, NodeId from, NodeId to, Duration wait, Reply<absl::Status> reply);
   void drain(NodeId machine, Duration wait, Reply<absl::StatusOr<Remainder>> reply);
   void undrain(NodeId machine, Reply<absl::Status> reply);
+  void suspend(GroupId group, bool is_suspended, Reply<absl::Status> reply);
+  void set_copies(std::vector<GroupId> groups, std::uint32_t copies, Reply<absl::Status> reply);
+  void check_removal(std::vector<NodeId> going, Reply<absl::Status> reply);
+  // A stall of the group's node has begun or ended.
+  void note_stall(GroupId group);
   void open(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply);
   void inspect(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply);
   void locate(GroupId group, Reply<absl::StatusOr<GroupLocation>> reply);
@@ -48,11 +56,13 @@ class Machine {
   void tick();
   void look_soon();
   void look();
+  // As MachineShared::look_at_machines(), with a new bulletin of this machine.
+  void look_around();
+  void tell_domain(const Catalog& catalog);
   void balance(const Catalog& catalog);
   void confirm_drain(const Catalog& catalog);
   // As open(), with a read if the group is not known here.
   void find(GroupId group, Reply<absl::StatusOr<LocalGroup*>> reply);
-  [[nodiscard]] PlacementStatus placement_status();
 
   // --- machine_requests.cpp ---
   void record(CatalogChange change, Reply<absl::Status> reply);
@@ -61,6 +71,12 @@ class Machine {
   // Ok if they are all members of group 0. It reads only if they do not seem to be.
   void check_machines(std::vector<NodeId> machines, std::size_t count, Reply<absl::Status> reply);
   void place(Creation creation, Reply<absl::Status> reply);
+  [[nodiscard]] absl::Status check_room_on_disk(const Creation& creation) const;
+  // What the catalog cannot check, because its entries of older formats must keep their results.
+  [[nodiscard]] absl::Status check_target(const Departure& departure) const;
+  // As record(), after a read, so that this machine knows of an upgrade.
+  void record_after_read(CatalogChange change, Reply<absl::Status> reply);
+  void await_bulletins(std::vector<NodeId> going, Timestamp since, Reply<absl::Status> reply);
   void await_move(const Departure& departure, Timestamp deadline, Reply<absl::Status> reply);
   void await_drain(NodeId machine, Timestamp deadline, Reply<absl::StatusOr<Remainder>> reply);
 
@@ -70,6 +86,7 @@ class Machine {
   bool is_look_due_ = false;
   bool is_balancing_ = false;
   bool is_confirming_ = false;
+  bool is_telling_domain_ = false;
   // With these, the balancer had nothing to do.
   std::optional<std::pair<RoundNum, Machines>> balanced_;
 };

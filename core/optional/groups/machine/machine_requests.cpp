@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "groups/catalog/soundness.hpp"
 #include "groups/machine/machine.hpp"
 
 namespace synod::groups {
 namespace {
 
 constexpr std::size_t kKindBytesMax = 64;
-constexpr std::size_t kClusterBytesMax = 256;
 constexpr std::size_t kGroupsPerCreationMax = 65'536;
 constexpr Duration kCallerLooksEvery = std::chrono::milliseconds(50);
 
@@ -40,10 +40,30 @@ absl::Status check_are_members(const std::vector<NodeId>& ids, const Machines& m
   return absl::OkStatus();
 }
 
+// A machine without room counts as unheard, so the catalog takes it only if it must.
+void name_candidates(Creation& creation, const Catalog* catalog, const Machines& machines) {
+  const bool is_on_disk = catalog != nullptr && machines.disk_kinds.contains(creation.plan.kind);
+  DiskCopies copies = is_on_disk ? machines.disk_copies(*catalog) : DiskCopies();
+  for (const NodeId machine : machines.members) {
+    const bool fits = machines.heard.contains(machine) && machines.has_space(machine, 0) &&
+                      (!is_on_disk || copies[machine] < machines.disk_groups_max_of(machine));
+    (fits ? creation.heard : creation.unheard).push_back(machine);
+  }
+}
+
 }  // namespace
 
 void Machine::record(CatalogChange change, Reply<absl::Status> reply) {
-  shared_.environment.append(entry_of({std::move(change)}), std::move(reply));
+  shared_.append({std::move(change)}, std::move(reply));
+}
+
+void Machine::record_after_read(CatalogChange change, Reply<absl::Status> reply) {
+  shared_.read([this, change = std::move(change),
+                reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
+    if (!catalog.ok()) return reply(catalog.status());
+    shared_.look_at_machines();
+    record(std::move(change), std::move(reply));
+  });
 }
 
 absl::Status Machine::check_plan(const std::vector<GroupId>& groups, const GroupPlan& plan) const {
@@ -93,19 +113,37 @@ void Machine::create(std::vector<GroupId> groups, GroupPlan plan, Reply<absl::St
 // Right after a start, a machine that runs may not be heard yet, and would get too few groups.
 void Machine::place(Creation creation, Reply<absl::Status> reply) {
   if (shared_.is_closed()) return reply(host_is_shut_down());
-  if (creation.plan.copies == 0) return record(std::move(creation), std::move(reply));
-  shared_.look_at_machines();
-  if (!shared_.knows_who_runs()) {
+  if (creation.plan.copies != 0) shared_.look_at_machines();
+  if (creation.plan.copies != 0 && !shared_.knows_who_runs()) {
     return shared_.after(kCallerLooksEvery, [this, creation = std::move(creation),
                                              reply = std::move(reply)]() mutable {
       place(std::move(creation), std::move(reply));
     });
   }
-  const Machines& machines = shared_.machines();
-  for (const NodeId machine : machines.members) {
-    (machines.heard.contains(machine) ? creation.heard : creation.unheard).push_back(machine);
-  }
+  if (creation.plan.copies != 0) name_candidates(creation, shared_.catalog(), shared_.machines());
+  if (absl::Status room = check_room_on_disk(creation); !room.ok()) return reply(std::move(room));
   record(std::move(creation), std::move(reply));
+}
+
+// If two creations pass at once, a machine still starts no more nodes than it has room for.
+absl::Status Machine::check_room_on_disk(const Creation& creation) const {
+  const Machines& machines = shared_.machines();
+  const Catalog* const catalog = shared_.catalog();
+  if (catalog == nullptr || !machines.disk_kinds.contains(creation.plan.kind)) {
+    return absl::OkStatus();
+  }
+  const auto made = catalog->draft(creation);
+  if (!made.ok()) return absl::OkStatus();  // Only the entry's outcome is up to date.
+  DiskCopies copies = machines.disk_copies(*catalog);
+  for (const auto& [group, drafted] : *made) {
+    for (const Member& member : drafted.members) {
+      const std::uint64_t limit = machines.disk_groups_max_of(member.id);
+      if (++copies[member.id] <= limit) continue;
+      return absl::ResourceExhaustedError("cannot create " + describe(group) + ": " +
+                                          std::string(no_room_on_disk(member.id, limit).message()));
+    }
+  }
+  return absl::OkStatus();
 }
 
 void Machine::adopt(GroupId group, const AdoptedGroup& adopted, Reply<absl::Status> reply) {
@@ -130,6 +168,33 @@ void Machine::remove(GroupId group, Reply<absl::Status> reply) {
   record(Removal{group}, std::move(reply));
 }
 
+void Machine::suspend(GroupId group, bool is_suspended, Reply<absl::Status> reply) {
+  record_after_read(Suspension{group, is_suspended}, std::move(reply));
+}
+
+void Machine::set_copies(std::vector<GroupId> groups, std::uint32_t copies,
+                         Reply<absl::Status> reply) {
+  if (groups.empty() || groups.size() > kGroupsPerCreationMax) {
+    return reply(absl::InvalidArgumentError("one call changes from 1 to " +
+                                            std::to_string(kGroupsPerCreationMax) + " groups"));
+  }
+  if (const std::size_t most = shared_.options.limits.members_max; copies == 0 || copies > most) {
+    return reply(
+        absl::InvalidArgumentError("a group has from 1 to " + std::to_string(most) + " copies"));
+  }
+  check_machines({}, copies,
+                 [this, resizing = Resizing{std::move(groups), copies},
+                  reply = std::move(reply)](const absl::Status& status) mutable {
+                   if (!status.ok()) return reply(status);
+                   const std::size_t machines = shared_.machines().members.size();
+                   if (resizing.copies <= machines) {
+                     return record_after_read(std::move(resizing), std::move(reply));
+                   }
+                   reply(absl::FailedPreconditionError("each copy needs a machine, and there are " +
+                                                       std::to_string(machines)));
+                 });
+}
+
 // --- Moving --------------------------------------------------------------------------------------
 
 void Machine::move(GroupId group, NodeId from, NodeId to, Duration wait,
@@ -142,8 +207,35 @@ void Machine::move(GroupId group, NodeId from, NodeId to, Duration wait,
   check_machines(
       {to}, 0,
       [this, departure, recorded = std::move(recorded)](const absl::Status& status) mutable {
-        status.ok() ? record(departure, std::move(recorded)) : recorded(status);
+        const absl::Status fits = status.ok() ? check_target(departure) : status;
+        fits.ok() ? record(departure, std::move(recorded)) : recorded(fits);
       });
+}
+
+absl::Status Machine::check_target(const Departure& departure) const {
+  const Catalog* const catalog = shared_.catalog();
+  const GroupRecord* const known = catalog != nullptr ? catalog->find(departure.group) : nullptr;
+  const NodeId to = departure.to;
+  if (known == nullptr || known->has_copy_on(to) || !known->has_member(departure.from)) {
+    return absl::OkStatus();
+  }
+  const Machines& machines = shared_.machines();
+  const std::string name = "cannot move " + describe(departure.group) + ": ";
+  const std::uint64_t limit = machines.disk_groups_max_of(to);
+  if (machines.disk_kinds.contains(known->plan.kind) &&
+      machines.disk_copies(*catalog)[to] >= limit) {
+    return absl::ResourceExhaustedError(name + std::string(no_room_on_disk(to, limit).message()));
+  }
+  if (!machines.has_space(to, 0)) {
+    return absl::ResourceExhaustedError(name + "the disk of " + machine_name(to) +
+                                        " is nearly full");
+  }
+  const auto crowding = [&](NodeId machine) {
+    return crowding_of(machine, known->members, catalog->domains(), departure.from);
+  };
+  if (known->plan.copies == 0 || crowding(to) <= crowding(departure.from)) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      name + machine_name(to) + " shares a zone or a rack with another copy: choose another");
 }
 
 void Machine::await_move(const Departure& departure, Timestamp deadline,
@@ -217,6 +309,34 @@ void Machine::await_drain(NodeId machine, Timestamp deadline,
 
 void Machine::undrain(NodeId machine, Reply<absl::Status> reply) {
   record(Drain{machine, DrainStage::kNone}, std::move(reply));
+}
+
+// --- Removing machines ---------------------------------------------------------------------------
+
+void Machine::check_removal(std::vector<NodeId> going, Reply<absl::Status> reply) {
+  shared_.read([this, going = std::move(going),
+                reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
+    if (!catalog.ok()) return reply(catalog.status());
+    await_bulletins(std::move(going), shared_.now(), std::move(reply));
+  });
+}
+
+// An earlier bulletin may be that of a process which has since been replaced by an empty one.
+void Machine::await_bulletins(std::vector<NodeId> going, Timestamp since,
+                              Reply<absl::Status> reply) {
+  if (shared_.is_closed()) return reply(host_is_shut_down());
+  look_around();
+  const bool is_late = shared_.now().since(since) > 3 * shared_.options.tuning.idle_interval;
+  const Catalog* const catalog = shared_.catalog();
+  if (catalog != nullptr && (is_late || shared_.has_bulletins_since(since))) {
+    return reply(check_going(going, *catalog, shared_.machines()));
+  }
+  if (is_late)
+    return reply(absl::UnavailableError("this machine has lost its copy of the catalog"));
+  shared_.after(kCallerLooksEvery,
+                [this, going = std::move(going), since, reply = std::move(reply)]() mutable {
+                  await_bulletins(std::move(going), since, std::move(reply));
+                });
 }
 
 }  // namespace synod::groups

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/fields.hpp>
+
 namespace synod::groups {
 
 absl::Status host_is_shut_down() { return absl::UnavailableError("the host is shut down"); }
@@ -62,6 +64,15 @@ void MachineShared::read(Reply<absl::StatusOr<const Catalog*>> reply) {
   });
 }
 
+void MachineShared::append(const CatalogChanges& changes, Reply<absl::Status> reply) {
+  if (std::ranges::any_of(changes, needs_placement_format) && !machines_.is_upgraded) {
+    return reply(absl::FailedPreconditionError(
+        "this needs format 9 at group 0: run `synod groups upgrade` once all machines have this "
+        "release"));
+  }
+  environment.append(entry_of(changes), std::move(reply));
+}
+
 void MachineShared::tell(CatalogChange change) {
   told_.push_back(std::move(change));
   if (!std::exchange(is_telling_, true)) post([this] { append_told(); });
@@ -73,7 +84,7 @@ void MachineShared::append_told() {
   if (!is_telling_) return;
   const auto count = static_cast<std::ptrdiff_t>(std::min(told_.size(), kToldMax));
   const CatalogChanges changes(told_.begin(), told_.begin() + count);
-  environment.append(entry_of(changes), [this, count](const absl::Status& status) {
+  append(changes, [this, count](const absl::Status& status) {
     if (!status.ok()) return after(options.tuning.retransmit_after, [this] { append_told(); });
     told_.erase(told_.begin(), told_.begin() + count);
     append_told();
@@ -88,6 +99,10 @@ void MachineShared::look_at_machines() {
   if (status.cluster == nullptr) return;
   const Timestamp moment = now();
   const Machines before = std::exchange(machines_, {.heard = {options.id}});
+  machines_.is_upgraded = status.version.format >= kPlacementFormat;
+  machines_.cluster = options.cluster;
+  machines_.disk_kinds = environment.disk_kinds();
+  machines_.disk_groups_max = options.disk_groups_max;
   for (const PeerStatus& peer : status.peers) {
     if (peer.link == PeerLink::kUp) machines_.heard.insert(peer.id);
   }
@@ -96,19 +111,85 @@ void MachineShared::look_at_machines() {
     const auto [heard_at, is_new] = heard_at_.try_emplace(member.id, moment);
     if (is_new) newest_since_ = moment;
     if (machines_.heard.contains(member.id)) heard_at->second = moment;
-    if (moment.since(heard_at->second) > options.placement.patience) {
-      machines_.lost.insert(member.id);
-    }
   }
   if (before.members != machines_.members || before.heard != machines_.heard) have_changed_ = true;
   std::erase_if(heard_at_, [this](auto& each) { return !machines_.members.contains(each.first); });
   std::erase_if(shunned_until_, [moment](const auto& each) { return each.second <= moment; });
   for (const auto& [machine, until] : shunned_until_) machines_.shunned.insert(machine);
+  judge_silences(moment);
+  read_bulletins(moment);
+}
+
+// If many vanish at once, the cause is likely the network or the power, and moves would only add
+// load. They may then return one by one, so each gets the whole time again.
+void MachineShared::judge_silences(Timestamp moment) {
+  const PlacementOptions& placement = options.placement;
+  if (are_many_unheard()) many_unheard_at_ = moment;
+  const bool replaces = machines_.is_upgraded && placement.replace_after > Duration::zero();
+  for (const auto& [machine, heard_at] : heard_at_) {
+    const Duration silence = moment.since(heard_at);
+    if (silence > 3 * options.tuning.idle_interval) machines_.absent.insert(machine);
+    if (silence > placement.patience) machines_.lost.insert(machine);
+    if (replaces && moment.since(std::max(heard_at, many_unheard_at_)) > placement.replace_after) {
+      machines_.dead.insert(machine);
+    }
+  }
+}
+
+bool MachineShared::are_many_unheard() const {
+  const Catalog* const present = catalog();
+  if (present == nullptr) return true;
+  std::uint64_t heard = 0;
+  std::uint64_t unheard = 0;
+  for (const NodeId machine : machines_.members) {
+    if (machines_.heard.contains(machine)) {
+      ++heard;
+    } else if (present->loads().contains(machine)) {
+      ++unheard;
+    }
+  }
+  return 100 * unheard > options.placement.unheard_percent_max * (heard + unheard);
 }
 
 bool MachineShared::knows_who_runs() const {
   return std::ranges::includes(machines_.heard, machines_.members) ||
          now().since(newest_since_) >= 3 * options.tuning.idle_interval;
+}
+
+// --- Bulletins -----------------------------------------------------------------------------------
+
+std::unique_ptr<Decoration> MachineShared::make_herald() const {
+  return std::make_unique<Herald>(board_);
+}
+
+// A machine that was unheard may have lost its copies.
+void MachineShared::read_bulletins(Timestamp moment) {
+  std::erase_if(board_->posted, [&](const auto& each) {
+    return !machines_.heard.contains(each.first) ||
+           moment.since(each.second.at) > 3 * options.tuning.idle_interval;
+  });
+  for (const auto& [machine, posted] : board_->posted) {
+    machines_.bulletins.emplace(machine, posted.bulletin);
+  }
+}
+
+void MachineShared::send_bulletin() {
+  const auto own = board_->posted.find(options.id);
+  if (board_->context == nullptr || own == board_->posted.end()) return;
+  const std::vector<NodeId> to(machines_.members.begin(), machines_.members.end());
+  board_->context->send(to, to_payload(own->second.bulletin).bytes());
+}
+
+bool MachineShared::has_bulletins_since(Timestamp since) const {
+  return std::ranges::all_of(machines_.heard, [&](NodeId machine) {
+    const auto found = board_->posted.find(machine);
+    return machine == options.id || (found != board_->posted.end() && found->second.at > since);
+  });
+}
+
+std::shared_ptr<const void> MachineShared::take_room_on_disk() const {
+  if (std::cmp_greater(room_on_disk_.use_count(), options.disk_groups_max)) return nullptr;
+  return room_on_disk_;
 }
 
 }  // namespace synod::groups

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -12,6 +13,7 @@
 
 #include "groups/catalog/balancer.hpp"
 #include "groups/machine/environment.hpp"
+#include "groups/machine/herald.hpp"
 
 namespace synod::groups {
 
@@ -23,6 +25,8 @@ struct MachineOptions {
   Tuning tuning = {};
   std::uint64_t groups_max = 0;
   PlacementOptions placement = {};
+  Domain domain = {};
+  std::uint64_t disk_groups_max = 0;  // Here, 0 means none.
 };
 
 class MachineShared {
@@ -46,6 +50,8 @@ class MachineShared {
   void follow(const Catalog& catalog, std::optional<GroupId> changed);
   // Calls `reply` with a catalog that has all that was recorded before this call.
   void read(Reply<absl::StatusOr<const Catalog*>> reply);
+  // The only way into the catalog. It refuses what the format of group 0 does not allow.
+  void append(const CatalogChanges& changes, Reply<absl::Status> reply);
   // Appends it with others, and repeats that until it is recorded.
   void tell(CatalogChange change);
 
@@ -59,9 +65,23 @@ class MachineShared {
   // Whether each machine is heard, or has had time for that.
   [[nodiscard]] bool knows_who_runs() const;
 
+  [[nodiscard]] std::unique_ptr<Decoration> make_herald() const;
+  // look_at_machines() takes it from then on.
+  void post_bulletin(Bulletin own) { board_->posted[options.id] = {std::move(own), now()}; }
+  // Sends the one that was last posted.
+  void send_bulletin();
+  // Whether each other machine that is heard has sent one since then.
+  [[nodiscard]] bool has_bulletins_since(Timestamp since) const;
+
+  // Keep it while a node with a state on disk exists. Null: the machine has no room for one.
+  [[nodiscard]] std::shared_ptr<const void> take_room_on_disk() const;
+
  private:
   void wake();
   void append_told();
+  void judge_silences(Timestamp moment);
+  [[nodiscard]] bool are_many_unheard() const;
+  void read_bulletins(Timestamp moment);
 
   Runtime* runtime_;  // Null once it is closed.
   Timestamp closed_at_;
@@ -77,6 +97,10 @@ class MachineShared {
   Timestamp newest_since_;  // When this machine learned of the newest member.
   std::map<NodeId, Timestamp> heard_at_;
   std::map<NodeId, Timestamp> shunned_until_;
+  Timestamp many_unheard_at_;
+  std::shared_ptr<BulletinBoard> board_ = std::make_shared<BulletinBoard>();
+  // Each further owner is a node with a state on disk.
+  std::shared_ptr<const bool> room_on_disk_ = std::make_shared<const bool>();
 };
 
 [[nodiscard]] absl::Status host_is_shut_down();

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include <synod/cluster.hpp>
@@ -28,6 +29,9 @@ struct News {
   bool has_had_leader = false;
   std::uint32_t sealed_move = 0;  // The node durably holds the log up to the seal of this move.
   bool has_moved = false;         // What that seal says.
+  bool votes = false;
+  std::uint64_t snapshot_bytes = 0;
+  std::string failure = {};  // Of its state, for a person; empty if that works.
 
   friend bool operator==(const News&, const News&) = default;
 };

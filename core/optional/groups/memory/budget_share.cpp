@@ -10,6 +10,8 @@ namespace {
 // A node that holds less gives up everything at once.
 constexpr std::uint64_t kHalvedBytesMin = 8u << 10;
 constexpr std::uint64_t kBytesPerEntry = 128;
+constexpr Duration kTrimLooksEvery = std::chrono::milliseconds(500);
+constexpr std::uint32_t kTrimLooks = 20;
 
 // How far a report is ahead of what the node holds.
 std::uint64_t margin_of(std::uint64_t held) { return std::max<std::uint64_t>(held / 16, 1u << 10); }
@@ -25,12 +27,31 @@ void BudgetShare::on_start(DecorationContext& context) {
   look(0);
 }
 
-void BudgetShare::on_event(DecorationContext& /*context*/, const Event& event) {
+void BudgetShare::on_event(DecorationContext& context, const Event& event) {
   if (const auto* const applied = std::get_if<Applied>(&event)) {
     applied_ += applied->placed.entry.payload.size() + kBytesPerEntry;
   } else if (std::holds_alternative<SnapshotTaken>(event)) {
     is_taking_snapshot_ = false;
+  } else if (std::holds_alternative<ClusterChanged>(event) ||
+             std::holds_alternative<MemoryChanged>(event)) {
+    trim_at_ = context.now().after(kTrimLooksEvery);
+    trim_looks_ = kTrimLooks;
   }
+  look(0);
+}
+
+void BudgetShare::on_deadline(DecorationContext& context) {
+  trim_at_ = --trim_looks_ > 0 ? context.now().after(kTrimLooksEvery) : Timestamp::max();
+  if (context_ == nullptr || is_releasing_ || !context.replica().is_resting) return;
+  trim_at_ = Timestamp::max();
+  is_releasing_ = true;
+  context.limit_memory(0);
+  limit_.reset();
+  post(&BudgetShare::end_trim);
+}
+
+void BudgetShare::end_trim() {
+  is_releasing_ = false;
   look(0);
 }
 

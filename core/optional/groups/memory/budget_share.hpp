@@ -15,8 +15,11 @@
 
 namespace synod::groups {
 
-// Reports somewhat more than the node holds, so that most hooks only compare numbers. It has no
-// deadline and sends nothing, so a resting node rests on.
+// Reports somewhat more than the node holds, so that most hooks only compare numbers. It sends
+// nothing, so a resting node rests on.
+//
+// A change of members fills a whole window with no-ops. If the node rests soon afterwards, it gives
+// up its applied entries, and so returns to its earlier size.
 class BudgetShare final : public Decoration, private MemoryBudget::Holder {
  public:
   // Runs the work on the node's strand, never inside the call. Any thread may call it.
@@ -31,6 +34,8 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override;
+  [[nodiscard]] Timestamp deadline() const override { return trim_at_; }
+  void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& /*context*/) override { leave(); }
 
  private:
@@ -42,6 +47,7 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   void look(std::uint64_t coming);
   void release();
   void end_release();
+  void end_trim();
   void take_snapshot();
   void leave();
 
@@ -53,6 +59,8 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   std::uint64_t reported_ = 0;
   std::uint64_t applied_ = 0;           // Bytes of entries since the last report.
   std::optional<std::uint64_t> limit_;  // As the node has it; empty after a release.
+  Timestamp trim_at_ = Timestamp::max();
+  std::uint32_t trim_looks_ = 0;  // So many are left, before a busy node keeps its entries.
   bool is_releasing_ = false;
   bool is_taking_snapshot_ = false;
 };

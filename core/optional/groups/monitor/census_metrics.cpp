@@ -31,7 +31,7 @@ void add_conditions(SeriesList& out, const Census& census) {
             census.counts[i], {{"condition", std::string(kConditionNames[i])}});
   }
   using enum GroupPhase;
-  for (const GroupPhase phase : {kWaiting, kStarting, kServing, kFailed, kClosing}) {
+  for (const GroupPhase phase : {kWaiting, kStarting, kServing, kFailed, kClosing, kSuspended}) {
     out.add("synod_groups_in_phase", "The groups of this machine, by the phase of their life.",
             std::ranges::count(groups, phase, &GroupStatus::phase),
             {{"phase", std::string(to_string(phase))}});
@@ -66,6 +66,10 @@ void add_work(SeriesList& out, const CensusMetrics::Counts& totals) {
 
 void add_placement(SeriesList& out, const PlacementStatus& placement) {
   out.add("synod_groups_in_catalog", "The groups of the whole cluster.", placement.groups);
+  out.add("synod_groups_incomplete", "The cluster's groups that lack a working copy.",
+          placement.incomplete_groups);
+  out.add("synod_groups_crowded", "The cluster's groups with two copies in one rack or zone.",
+          placement.crowded_groups);
   out.add("synod_groups_open_moves", "The moves under way in the whole cluster.",
           placement.moves.size());
   for (const MachineStatus& machine : placement.machines) {

@@ -28,6 +28,12 @@ void add_host_settings(Settings& settings, GroupServeOptions& options) {
                bytes_setting(host.memory_bytes, 1u << 20));
   settings.add({"groups.groups_max", "--groups-max", "N", "Give no machine more groups"},
                number_setting(host.groups_max, 1));
+  settings.add(
+      {"groups.zone", "--zone", "NAME", "This machine's zone: copies go to different ones"},
+      text_setting(host.zone));
+  settings.add({"groups.rack", "--rack", "NAME", "Likewise, its rack within the zone"},
+               text_setting(host.rack));
+  settings.add({"groups.disk_groups_max"}, number_setting(host.disk_groups_max));
   settings.add({"groups.rests"}, switch_setting(host.rests));
   settings.add({"groups.clients_change_groups"}, switch_setting(options.clients_change_groups));
 }
@@ -39,6 +45,11 @@ void add_sharing_settings(Settings& settings, PlacementOptions& placement, LinkO
   settings.add({"placement.moves_max"}, number_setting(placement.moves_max, 1));
   settings.add({"placement.starts_max"}, number_setting(placement.starts_max, 1));
   settings.add({"placement.patience"}, time_setting(placement.patience, kShortest));
+  settings.add({"placement.replace_after"}, time_setting(placement.replace_after));
+  settings.add({"placement.replacements_max"}, number_setting(placement.replacements_max, 1));
+  settings.add({"placement.unheard_percent_max"},
+               number_setting(placement.unheard_percent_max, 0, 100));
+  settings.add({"placement.copy_bytes"}, bytes_setting(placement.copy_bytes, 1));
   settings.add({"links.window_bytes"}, bytes_setting(links.window_bytes, 1));
   settings.add({"links.queue_bytes_max"}, bytes_setting(links.queue_bytes_max, 1));
   settings.add({"links.silence"}, time_setting(links.silence, kShortest));

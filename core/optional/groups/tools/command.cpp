@@ -47,7 +47,7 @@ std::string cell_of(const Json& item, const std::string& key) {
   if (value.is_null()) return key == "failure" ? "" : "-";
   std::string text = value.is_string() ? printable_text(value.get<std::string>()) : value.dump();
   if (value.is_array()) text = text.substr(1, text.size() - 2);
-  for (const char* const flag : {"draining", "removed"}) {
+  for (const char* const flag : {"dead", "draining", "removed"}) {
     if (key == "state" && item.contains(flag)) text.append(",").append(flag);
   }
   return text;
@@ -83,6 +83,15 @@ std::string table_of_groups(const Json& groups) {
   return table_of(groups, "GROUP", keys);
 }
 
+std::string table_of_machines(const Json& machines) {
+  Words keys = {"state", "copies", "leads"};
+  for (const char* const key : {"zone", "rack"}) {
+    const auto has_it = [key](const Json& machine) { return machine.contains(key); };
+    if (std::any_of(machines.begin(), machines.end(), has_it)) keys.emplace_back(key);
+  }
+  return table_of(machines, "MACHINE", keys);
+}
+
 std::string conditions_text(const Json& fields) {
   Words parts;
   for (const auto& field : fields.items()) {
@@ -101,7 +110,7 @@ std::string overview_text(Json fields) {
     const double bytes = fields[key].is_number() ? fields[key].get<double>() : 0;
     return absl::StrFormat("%.1f MiB", bytes / (1 << 20));
   };
-  std::string text = table_of(fields["machines"], "MACHINE", {"state", "copies", "leads"});
+  std::string text = table_of_machines(fields["machines"]);
   text += "\n\ngroups in the cluster: " + field("groups");
   text += "\non machine " + field("id") + ": " + conditions_text(fields) + "; it leads " +
           field("groups_leading");
@@ -120,7 +129,11 @@ std::string overview_text(Json fields) {
               "; `synod groups list` shows all)";
     }
   }
-  if (fields["groups_trouble"].is_string()) text += "\n\ntrouble: " + field("groups_trouble");
+  for (const std::string name : {"crowded", "incomplete", "trouble"}) {
+    const std::string key = "groups_" + name;
+    if (fields[key].is_string())
+      text.append("\n\n").append(name).append(": ").append(field(key.c_str()));
+  }
   return text;
 }
 

@@ -1,6 +1,7 @@
 // Groups whose states keep their data in SQLite.
 #include <synod/sqlite.hpp>
 
+#include "groups/process_limits.hpp"
 #include "unit/groups/host/three_hosts.hpp"
 
 namespace synod::groups::test {
@@ -63,6 +64,19 @@ class GroupsOnDiskTest : public ThreeHosts {
 
   const std::shared_ptr<std::atomic<int>> refusals_ = std::make_shared<std::atomic<int>>(0);
 };
+
+TEST_F(GroupsOnDiskTest, only_databases_count_against_the_limits_of_the_process) {
+  EXPECT_EQ(disk_groups_within({.descriptors = 1024}), 137u);
+  EXPECT_EQ(disk_groups_within({.descriptors = 1024, .threads = 114}), 10u);
+  EXPECT_EQ(disk_groups_within({.descriptors = 10}), 0u);
+  adjust_ = [](HostOptions& options) { options.disk_groups_max = 1; };
+  start_all();
+  ASSERT_EQ(create(1, 1, plan_of("tally", {1})), ok());
+  EXPECT_THAT(create(1, 2, plan_of("tally", {1})),
+              is_error(absl::StatusCode::kResourceExhausted, "room for only 1 groups"));
+  EXPECT_EQ(create(1, 2, plan_of("account", {1})), ok());
+  EXPECT_EQ(add(1), 1);
+}
 
 TEST_F(GroupsOnDiskTest, a_database_moves_away_and_back_and_leaves_nothing_behind) {
   start_all();

@@ -1,7 +1,9 @@
 // groups::serve() with the options and hooks that no flag reaches. tests/programs/shards has the
 // rest.
 #include <csignal>
+#include <latch>
 
+#include <synod/groups/backup.hpp>
 #include <synod/groups/serve.hpp>
 
 #include "unit/groups/host/three_hosts.hpp"
@@ -11,6 +13,25 @@ namespace {
 
 using ::testing::Contains;
 using ::testing::HasSubstr;
+
+// Its apply() waits at the gate.
+struct Gated {
+  using Entry = std::uint64_t;
+  using Outcome = std::uint64_t;
+
+  Gated(std::shared_future<void> opened, std::shared_ptr<std::latch> waiting)
+      : gate(std::move(opened)), arrivals(std::move(waiting)) {}
+  [[nodiscard]] Outcome apply(const ApplyContext& /*context*/, const Entry& entry) const {
+    arrivals->count_down();
+    gate.wait();
+    return entry;
+  }
+  template <class Archive>
+  void serialize(Archive& /*archive*/) {}
+
+  std::shared_future<void> gate;
+  std::shared_ptr<std::latch> arrivals;
+};
 
 class GroupServerTest : public ::testing::Test {
  protected:
@@ -62,6 +83,57 @@ TEST_F(GroupServerTest, the_hooks_run_in_order_and_reach_the_groups) {
   EXPECT_THAT(calls,
               ::testing::ElementsAre("before_start", "open_port", "OK", "after_stop", "at_end"));
   EXPECT_THAT(lines_, Contains("serving clients at its own port"));
+}
+
+TEST_F(GroupServerTest, more_groups_hang_than_there_are_threads_and_cost_only_themselves) {
+  constexpr std::uint64_t kHung = 6;
+  std::promise<void> gate;
+  const auto arrivals = std::make_shared<std::latch>(kHung);
+  options_.kinds.push_back(
+      kind<Gated>("gated", [opened = gate.get_future().share(), arrivals](NodeParts parts) {
+        return parts.make<Gated>(arguments(opened, arrivals));
+      }));
+  options_.threads = 1;
+  options_.server.node.watch.stall_after = std::chrono::seconds(1);
+  std::promise<Host*> started;
+  Host* given = nullptr;
+  GroupServeHooks hooks;
+  hooks.before_start = [&](Host& own) {
+    given = &own;
+    return absl::OkStatus();
+  };
+  hooks.open_port = [&](const std::string& address) {
+    started.set_value(given);
+    return address;
+  };
+  auto status = std::async(std::launch::async, [&] { return serve(std::move(options_), hooks); });
+  Host& host = *started.get_future().get();
+  const auto create = [&](std::uint64_t group, const char* name) {
+    EXPECT_TRUE(host.async_create(GroupId(group), plan_of(name, {1}), asio::use_future).get().ok());
+    return GroupId(group);
+  };
+  std::vector<std::future<absl::StatusOr<std::uint64_t>>> appends;
+  for (std::uint64_t group = 1; group <= kHung; ++group) {
+    const auto node = host.async_open<Gated>(create(group, "gated"), asio::use_future).get();
+    appends.push_back(node.value()->async_append(group, asio::use_future));
+  }
+  arrivals->wait();
+
+  const auto other = host.async_open<Account>(create(9, "account"), asio::use_future).get();
+  EXPECT_EQ(other.value()->async_append(Deposit{3}, asio::use_future).get().value_or(0), 3);
+  const synod::test::TemporaryDirectory backups;
+  const auto backup = async_back_up(host, backups.part(NodeId(1)), {}, asio::use_future).get();
+  EXPECT_THAT(backup.status().ToString(),
+              ::testing::AllOf(HasSubstr("group 1"), HasSubstr("group 6"), HasSubstr("apply()"),
+                               ::testing::Not(HasSubstr("group 9"))));
+  const HostStatus now = host.async_status(asio::use_future).get();
+  EXPECT_EQ(std::ranges::count(now.groups, GroupPhase::kFailed, &GroupStatus::phase), 6);
+  EXPECT_THAT(now.groups.at(0).failure.ToString(), HasSubstr("synod --group 1 "));
+
+  gate.set_value();
+  for (auto& append : appends) append.wait();
+  std::raise(SIGTERM);
+  EXPECT_EQ(status.get(), kServerStopped);
 }
 
 TEST_F(GroupServerTest, a_shutdown_may_take_longer_than_that_of_one_node) {

@@ -140,6 +140,49 @@ TEST_F(CatalogTest, a_restored_group_has_only_the_survivor_unless_it_cannot_move
   EXPECT_EQ(catalog_.find(GroupId(8))->members, plan.members);
 }
 
+TEST_F(CatalogTest, only_the_present_attempt_at_a_founding_counts) {
+  const GroupId group(7);
+  const std::vector<Member> two = {{NodeId(1)}, {NodeId(2)}};
+  ASSERT_TRUE(apply(Creation{{group}, {"kind", {{NodeId(1)}, {NodeId(2)}, {NodeId(3)}}}, 9}).ok());
+  ASSERT_TRUE(apply(Refounding{group, 1, two, "first"}).ok());
+  ASSERT_TRUE(apply(Clearance{group, 1, NodeId(1)}).ok());
+  ASSERT_TRUE(apply(Refounding{group, 2, two, "second"}).ok());
+  reload();
+  const Foundation old{group, ClusterId(1), NodeId(3), true};
+  for (const CatalogChange& late :
+       CatalogChanges{old, LaterFoundation{old, 1}, Refounding{group, 1, two, "first"},
+                      Clearance{group, 1, NodeId(1)}, Clearance{group, 2, NodeId(2)}}) {
+    ASSERT_TRUE(apply(late).ok());
+  }
+  EXPECT_EQ(catalog_.find(group)->identity, ClusterId());
+  EXPECT_THAT(catalog_.find(group)->annex.uncleared,
+              ::testing::UnorderedElementsAre(NodeId(1), NodeId(3)));
+  ASSERT_TRUE(apply(LaterFoundation{{group, ClusterId(2), NodeId(2), true}, 2}).ok());
+  ASSERT_TRUE(apply(Refounding{group, 3, two, "third"}).ok());
+  EXPECT_EQ(catalog_.find(group)->identity, ClusterId(2));
+  EXPECT_EQ(catalog_.find(group)->cluster, "second");
+  ASSERT_TRUE(catalog_.change(Restoration{group, NodeId(3), ClusterId(5)}).ok());
+  EXPECT_FALSE(catalog_.find(group)->is_uncleared(NodeId(3)));
+}
+
+TEST_F(CatalogTest, a_snapshot_has_more_than_older_programs_read_only_after_a_change_of_format_9) {
+  const auto bytes = [this] {
+    std::stringstream saved;
+    cereal::BinaryOutputArchive{saved}(catalog_);
+    return saved.str().size();
+  };
+  ASSERT_TRUE(create(7).ok());
+  const std::size_t plain = bytes();
+  ASSERT_TRUE(apply(Siting{NodeId(1), {"east", "4"}}).ok());
+  ASSERT_TRUE(apply(Suspension{GroupId(7), true}).ok());
+  reload();
+  EXPECT_EQ(catalog_.domains().at(NodeId(1)).rack, "4");
+  EXPECT_TRUE(catalog_.find(GroupId(7))->annex.is_suspended);
+  ASSERT_TRUE(apply(Siting{NodeId(1), {}}).ok());
+  ASSERT_TRUE(apply(Suspension{GroupId(7), false}).ok());
+  EXPECT_EQ(bytes(), plain);
+}
+
 TEST_F(CatalogTest, an_unknown_entry_is_not_skipped) {
   EXPECT_TRUE(
       std::holds_alternative<Eject>(catalog_.apply({}, Payload::copy_of("\x01\x63\x01"), local_)));

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <stdexcept>
 
 #include <gmock/gmock.h>
 
@@ -26,7 +27,10 @@ struct FixedSum {
   using Entry = std::uint64_t;
   using Outcome = std::uint64_t;
 
-  Outcome apply(const ApplyContext& /*context*/, const Entry& more) { return sum += more; }
+  Outcome apply(const ApplyContext& /*context*/, const Entry& more) {
+    if (more == 0) throw std::runtime_error("nothing to add");
+    return sum += more;
+  }
   [[nodiscard]] static std::uint64_t concurrency() { return 8; }  // Each move fills a window.
   template <class Archive>
   void serialize(Archive& archive) {
@@ -42,7 +46,19 @@ struct MovableSum : FixedSum {
   Membership members;
 };
 
+// The kind "wide". It has the default window, and its snapshot grows by 100 bytes with each 1.
+struct WideSum : MovableSum {
+  [[nodiscard]] static std::uint64_t concurrency() { return kDefaultConcurrency; }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    std::string padding(100 * sum, '.');
+    archive(sum, padding);
+  }
+};
+
 inline std::uint64_t sum_in(const StateMachine& state) {
+  const auto* const wide = dynamic_cast<const StateAdapter<WideSum>*>(&state);
+  if (wide != nullptr) return wide->state()->sum;
   const auto* const movable = dynamic_cast<const StateAdapter<MovableSum>*>(&state);
   if (movable != nullptr) return movable->state()->sum;
   return dynamic_cast<const StateAdapter<FixedSum>&>(state).state()->sum;
@@ -153,6 +169,15 @@ class Fleet {
     return await<absl::StatusOr<Remainder>>(
         [&](auto reply) { at(1).machine().drain(NodeId(id), wait, reply); });
   }
+  absl::Status suspend(std::uint64_t group, bool is_suspended = true) {
+    return await([&](auto reply) { at(1).machine().suspend(GroupId(group), is_suspended, reply); });
+  }
+  absl::Status set_copies(std::uint64_t group, std::uint32_t count) {
+    return await([&](auto reply) { at(1).machine().set_copies({GroupId(group)}, count, reply); });
+  }
+  absl::Status check_removal(std::uint64_t id) {
+    return await([&](auto reply) { at(1).machine().check_removal({NodeId(id)}, reply); });
+  }
   absl::Status open(std::uint64_t id, std::uint64_t group) {
     return await<absl::StatusOr<GroupNodePtr>>(
                [&](auto reply) { at(id).machine().open(GroupId(group), reply); })
@@ -161,9 +186,9 @@ class Fleet {
   HostStatus status(std::uint64_t id) {
     return await<HostStatus>([&](auto reply) { at(id).machine().status(reply); });
   }
-  static void begin_add(RunnerNode& node, AppendDone done) {
+  static void begin_add(RunnerNode& node, AppendDone done, std::uint64_t more = 1) {
     Bytes bytes;
-    ASSERT_TRUE(encode_value(std::uint64_t{1}, bytes));
+    ASSERT_TRUE(encode_value(more, bytes));
     node.append(Payload::of(std::move(bytes)), seconds(10), std::move(done));
   }
   // Adds 1 at a member that runs and stays, and returns the sum; 0 after a failure.
@@ -187,6 +212,11 @@ class Fleet {
     Ids ids;
     for (const Member& member : record(group).members) ids.push_back(member.id.value());
     return ids;
+  }
+  // What the first group lacks, once the bulletins have gone round.
+  std::string lack() {
+    run(seconds(1));
+    return status(1).placement.first_incomplete;
   }
   // By machine, for those with copies.
   Ids loads(std::int64_t Load::*what) {
@@ -220,6 +250,9 @@ class Fleet {
     }
     if (recipe.kind == "sum") {
       return std::make_unique<StateAdapter<MovableSum>>(std::make_unique<MovableSum>());
+    }
+    if (recipe.kind == "wide") {
+      return std::make_unique<StateAdapter<WideSum>>(std::make_unique<WideSum>());
     }
     if (recipe.kind != "fixed") return absl::InvalidArgumentError("no kind " + recipe.kind);
     return std::make_unique<StateAdapter<FixedSum>>(std::make_unique<FixedSum>());

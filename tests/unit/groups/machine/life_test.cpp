@@ -26,7 +26,8 @@ TEST_F(LifeTest, a_wrong_creation_is_refused_with_its_cause) {
   EXPECT_THAT(create(1, 1, copies(3)), is_error(StatusCode::kAlreadyExists, "group 1"));
 }
 
-TEST_F(LifeTest, a_group_is_founded_when_its_last_member_returns_and_holds_up_no_other) {
+TEST_F(LifeTest, at_format_8_a_group_waits_for_its_last_member_and_holds_up_no_other) {
+  site.format = 8;
   site.placement.starts_max = 1;
   found(3);
   at(3).crash();

@@ -53,6 +53,11 @@ TEST_F(HostAdminTest, CreatesReachesAndRemovesGroups) {
                                  "groups create 1 account at 1",
                                  "groups remove",
                                  "groups remove 5 please",
+                                 "groups suspend",
+                                 "groups resume 0",
+                                 "groups copies 5",
+                                 "groups copies 5 0",
+                                 "groups copies 7..5 1",
                                  "groups move 5 1",
                                  "groups drain",
                                  "groups drain 9",
@@ -85,6 +90,26 @@ TEST_F(HostAdminTest, AFailedGroupOrALostQuorumIsTrouble) {
   EXPECT_THAT(ask(1, "groups list failed"), AllOf(HasSubstr("group3="), Not(HasSubstr("group2="))));
   EXPECT_THAT(ask(1, "group 3 status"), StartsWith("failed group 3 has failed on machine 1"));
   EXPECT_THAT(ask(3, "groups list"), StartsWith("failed "));
+}
+
+TEST_F(HostAdminTest, SuspendsResizesAndShowsWhatIsMissingOrCrowded) {
+  adjust_ = [](HostOptions& options) {
+    options.rack = options.machines.id == NodeId(1) ? "a" : "b";
+  };
+  start_operated();
+  ASSERT_EQ(ask(1, "groups create 5 movable on 2"), "ok created=1");
+  ask_until(1, "groups list", "group5=");
+  ask_until(1, "status", "groups_incomplete=none groups_crowded=none");
+  EXPECT_EQ(ask(1, "groups copies 5 3"), "ok changed=1 copies=3");
+  ask_until(1, "status",
+            "groups_incomplete=none groups_crowded=\"group 5 has 2 copies in rack b\"");
+  EXPECT_THAT(ask(1, "groups"), ContainsRegex(" machine3=heard,[^ ]*,rack:b "));
+  EXPECT_EQ(ask(2, "groups suspend 5"), "ok suspended=5");
+  EXPECT_THAT(ask_until(1, "status", " groups_suspended=1 "),
+              HasSubstr("groups_incomplete=\"group 5 is suspended\""));
+  EXPECT_THAT(ask(1, "backup " + directory_of(9)), ContainsRegex("^failed .*group 5 is suspended"));
+  EXPECT_EQ(ask(3, "groups resume 5"), "ok resumed=5");
+  ask_until(1, "status", "groups_incomplete=none");
 }
 
 TEST_F(HostAdminTest, AGroupWhoseMachinesAreAllDownIsTroubleAtTheOthers) {

@@ -47,6 +47,15 @@ TEST(CensusTest, AGroupWithFewerCopiesThanItsPlanIsDegraded) {
               ::testing::ElementsAre(GroupCondition::kResting, GroupCondition::kDegraded));
 }
 
+TEST(CensusTest, TheTroubleNamesTheCauseOfTheFirstFailure) {
+  HostStatus status = imagined_host(3);
+  status.groups[0].node.has_diverged = true;
+  status.groups[2].phase = GroupPhase::kFailed;
+  status.groups[2].failure = absl::UnavailableError("group 3 has failed");
+  EXPECT_EQ(Census(status).trouble(),
+            "2 of the 3 groups here cannot work: 1 failed, 1 diverged; group 3 has failed");
+}
+
 TEST(CensusTest, PagesAreBoundedAndHaveEachGroupOnce) {
   const Census census(imagined_host(10'000));
   std::size_t rows = 0;

@@ -98,12 +98,12 @@ TEST_F(HostCommandTest, RemovesAMachineThatAGroupNeedsOnlyWithForce) {
   local("groups create 1 account");
   local("groups create 2 account on 3");
   local("groups create 3 account on 2,3");
-  ask_until(1, "groups", "machine2=heard");
-  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 2 and 1 more would keep no majority"));
+  local("wait");
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 2 and 1 more would keep no quorum"));
   stop(3);
   ask_until(1, "groups list", " group2=unheard,");
   local("groups remove 2 force");
-  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 would keep no majority"));
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 3 would keep no quorum"));
   ask_until(1, "member remove 3 force", "ok ");
 }
 
@@ -113,7 +113,7 @@ TEST_F(HostCommandTest, KeepsAMachineThatAGroupNeedsWhileAnotherIsDown) {
   stop(2);
   ask_until(1, "groups", "machine2=unheard");
   ask_until(1, "groups list", " group1=");
-  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 1 would keep no majority"));
+  EXPECT_THAT(local("members remove 3", 1), HasSubstr("group 1 would keep no quorum"));
 }
 
 TEST_F(HostCommandTest, RemovesAMachineThatNoGroupNeeds) {

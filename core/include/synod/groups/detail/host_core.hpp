@@ -4,6 +4,7 @@
 // applications: they use synod/groups/host.hpp.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <typeinfo>
@@ -25,6 +26,11 @@ struct AnyNode {
   NodeCore* core = nullptr;  // Lives as long as `node`.
 };
 using NodeMaker = absl::AnyInvocable<AnyNode(NodeParts)>;
+
+template <class Typed>
+inline constexpr bool kIsNodeOnDisk = false;
+template <class S>
+inline constexpr bool kIsNodeOnDisk<Node<S>> = OnDisk<S>;
 
 // All calls may come from any thread. Host describes them. Each `done` is called once, on the
 // strand of group 0.
@@ -63,6 +69,22 @@ class HostCore {
   virtual void wait_stopped(Done<absl::Status> done) = 0;
   virtual void status(Done<HostStatus> done) = 0;
   virtual void shut_down(Done<absl::Status> done) = 0;
+
+  // NOLINTBEGIN(performance-unnecessary-value-param): an override keeps them.
+  // The state of this kind is in a database.
+  virtual void note_on_disk(std::string /*kind*/) {}
+  virtual void suspend(GroupId /*group*/, bool /*is_suspended*/, Done<absl::Status> done) {
+    done(absl::UnimplementedError("this host cannot suspend a group"));
+  }
+  virtual void set_copies(std::vector<GroupId> /*groups*/, std::uint32_t /*copies*/,
+                          Done<absl::Status> done) {
+    done(absl::UnimplementedError("this host cannot change the number of copies"));
+  }
+  // FailedPrecondition if a group could not go on without these machines.
+  virtual void check_removal(std::vector<NodeId> /*machines*/, Done<absl::Status> done) {
+    done(absl::UnimplementedError("this host cannot check a removal"));
+  }
+  // NOLINTEND(performance-unnecessary-value-param)
 };
 using HostCorePtr = std::shared_ptr<HostCore>;
 

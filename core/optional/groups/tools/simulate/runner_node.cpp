@@ -10,7 +10,9 @@ namespace synod::groups::simulated {
 void RunnerNode::build(RunnerOptions options, GroupId group, RunnerParts parts, SiteAudit* audit) {
   parts_ = std::move(parts);
   state_ = parts_.state.get();
-  if (audit != nullptr) watch_ = audit->watch(options.replica.id, group, parts_);
+  if (audit != nullptr) {
+    watch_ = audit->watch(options.replica.id, group, options.replica.cluster, parts_);
+  }
   runner_ =
       std::make_unique<Runner>(std::move(options), runtime_, *parts_.storage, *parts_.communicator,
                                *parts_.state, nullptr, std::move(parts_.decorations));

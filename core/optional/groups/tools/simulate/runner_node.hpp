@@ -3,6 +3,8 @@
 
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include <synod/simulation/simulated_runtime.hpp>
@@ -37,6 +39,8 @@ class RunnerNode final : public GroupNode {
   void shut_down(Reply<absl::Status> reply) override;
   void status(Reply<NodeStatus> reply) override;
   void run(Task task) override;
+  [[nodiscard]] std::string stall() const override { return stall_; }
+  void set_stall(std::string text) { stall_ = std::move(text); }
 
  private:
   void on_event(const Event& event);
@@ -47,6 +51,7 @@ class RunnerNode final : public GroupNode {
   RunnerParts parts_;
   StateMachine* state_ = nullptr;   // Without the watch's wrapper.
   std::unique_ptr<Runner> runner_;  // Null after the shutdown.
+  std::string stall_;
   bool has_begun_ = false;
   std::optional<absl::Status> stopped_;
   Reply<absl::Status> on_stopped_;

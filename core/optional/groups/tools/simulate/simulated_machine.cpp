@@ -1,8 +1,10 @@
 #include "groups/tools/simulate/simulated_machine.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/detail/check.hpp>
+#include <synod/fields.hpp>
 #include <synod/journal.hpp>
 #include <synod/log.hpp>
 
@@ -12,11 +14,6 @@
 #include "groups/network/group_communicator.hpp"
 
 namespace synod::groups::simulated {
-namespace {
-
-constexpr const char* kSiteName = "site";
-
-}  // namespace
 
 SimulatedMachine::SimulatedMachine(Site& site, NodeId id, simulation::ClockDrift drift)
     : site_(site),
@@ -41,8 +38,10 @@ void SimulatedMachine::start() {
   life_->budget = std::make_shared<MemoryBudget>(site_.memory_bytes);
   life_->board = std::make_shared<Switchboard>(site_.links, site_.limits.frame_bytes_max);
   life_->runtime = make_runtime();
+  const Domain domain = site_.domains.contains(id_) ? site_.domains.at(id_) : Domain();
   life_->machine = std::make_unique<Machine>(
-      MachineOptions{id_, kSiteName, site_.limits, site_.tuning, site_.groups_max, site_.placement},
+      MachineOptions{id_, kSiteName, site_.limits, site_.tuning, site_.groups_max, site_.placement,
+                     domain, site_.disk_groups_max},
       *life_->runtime, static_cast<Environment&>(*this));
   make_zero();
   life_->zero->start([this](const absl::Status& status) {
@@ -74,6 +73,7 @@ void SimulatedMachine::make_zero() {
   for (const auto& each : parts.decorations) {
     if (auto* const found = dynamic_cast<MemberControl*>(each.get())) life_->member_control = found;
   }
+  parts.decorations.push_back(life_->machine->make_herald());
   life_->zero->build(std::move(options), GroupId(0), std::move(parts), site_.audit);
 }
 
@@ -174,7 +174,18 @@ void SimulatedMachine::pause() {
   for (simulation::Lane* const lane : lanes()) site_.scheduler.pause(*lane);
 }
 
+void SimulatedMachine::hang(GroupId group, const std::string& text) {
+  site_.scheduler.pause(*life_->lanes.at(group));
+  node(group)->set_stall(text);
+  life_->machine->note_stall(group);
+}
+
 void SimulatedMachine::resume() {
+  for (const auto& [group, each] : life_->nodes) {
+    if (each->stall().empty()) continue;
+    each->set_stall("");
+    life_->machine->note_stall(group);
+  }
   for (simulation::Lane* const lane : lanes()) site_.scheduler.resume(*lane);
 }
 
@@ -194,6 +205,10 @@ std::unique_ptr<FileSystem> SimulatedMachine::files_on(SimulatedDisk& disk) {
   });
 }
 
+StorageStatus SimulatedMachine::storage_status() const {
+  return life_->station != nullptr ? life_->station->status() : StorageStatus();
+}
+
 // Without the lack of space.
 std::uint64_t SimulatedMachine::errors() const {
   std::uint64_t sum = sync_errors();
@@ -211,10 +226,17 @@ std::uint64_t SimulatedMachine::sync_errors() const {
 
 NodeStatus SimulatedMachine::status_of_machines() const {
   ++looks_;
-  return life_->zero->present_status();
+  NodeStatus status = life_->zero->present_status();
+  status.version.format = std::min(status.version.format, site_.format);
+  return status;
 }
 
 void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
+  CatalogChanges changes;
+  SYNOD_CHECK(from_bytes(entry.bytes(), changes), "each machine can read the entry");
+  SYNOD_CHECK(
+      site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format),
+      "the format of group 0 allows the entry");
   Bytes bytes;
   SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
   auto done = [this,
@@ -280,6 +302,7 @@ absl::StatusOr<GroupNodePtr> SimulatedMachine::make_node(const NodeRecipe& recip
   if (agent != nullptr) parts.decorations.push_back(std::move(agent));
   made->build(options_of(recipe), recipe.group, std::move(parts), site_.audit);
   life_->nodes.emplace(recipe.group, made);
+  life_->lanes[recipe.group] = &lane;
   life_->stored.insert(recipe.group);
   return made;
 }

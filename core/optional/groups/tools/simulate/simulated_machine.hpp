@@ -44,6 +44,8 @@ class SimulatedMachine final : private Environment {
   // each strand keeps its order.
   void stall(std::uint64_t strand);
   void pause();
+  // The group's node gets no thread, and the watchdog says so. Requires: it has a node.
+  void hang(GroupId group, const std::string& text);
   void resume();
 
   [[nodiscard]] NodeId id() const { return id_; }
@@ -60,7 +62,7 @@ class SimulatedMachine final : private Environment {
   [[nodiscard]] RunnerNode* node(GroupId group) const;
   // The groups that were listed at the start or have had a node since, and are not erased.
   [[nodiscard]] const std::set<GroupId>& stored() const { return life_->stored; }
-  [[nodiscard]] StorageStatus storage_status() const { return life_->station->status(); }
+  [[nodiscard]] StorageStatus storage_status() const override;
   // Whether a group has failed in this life for a reason that does not pass.
   [[nodiscard]] bool has_failed_group() const { return life_->has_failed_group; }
   // Over all lives.
@@ -84,6 +86,7 @@ class SimulatedMachine final : private Environment {
     StateAdapter<NarrowCatalog>* state = nullptr;
     MemberControl* member_control = nullptr;
     std::multimap<GroupId, std::shared_ptr<RunnerNode>> nodes;
+    std::map<GroupId, simulation::Lane*> lanes;  // Of the newest of these.
     std::unique_ptr<Runtime> runtime;
     std::unique_ptr<Machine> machine;
     std::set<GroupId> stored;
@@ -97,6 +100,9 @@ class SimulatedMachine final : private Environment {
   void append(Payload entry, Reply<absl::Status> reply) override;
   void read(Reply<absl::Status> reply) override;
   [[nodiscard]] absl::Status check_kind(const std::string& kind) const override;
+  [[nodiscard]] const std::set<std::string>& disk_kinds() const override {
+    return site_.disk_kinds;
+  }
   [[nodiscard]] absl::StatusOr<GroupNodePtr> make_node(const NodeRecipe& recipe,
                                                        std::unique_ptr<Decoration> agent) override;
   void erase(GroupId group, Reply<absl::Status> reply) override;

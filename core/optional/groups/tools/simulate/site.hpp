@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,12 +12,15 @@
 #include <synod/groups/group_plan.hpp>
 #include <synod/groups/link_options.hpp>
 
+#include "groups/catalog/domains.hpp"
 #include "groups/machine/environment.hpp"
 #include "simulation/world.hpp"
 
 namespace synod::groups::simulated {
 
 class SiteAudit;
+
+inline constexpr const char* kSiteName = "site";
 
 struct Site : simulation::Surroundings {
   explicit Site(std::uint64_t seed) : Surroundings(seed, Limits()), prng(seed) {}
@@ -37,6 +41,10 @@ struct Site : simulation::Surroundings {
   PlacementOptions placement;
   LinkOptions links;
   std::uint64_t groups_max = 16'384;
+  std::uint8_t format = kNewestFormat;  // The machines take it for that of group 0. Only raise it.
+  Domains domains;
+  std::set<std::string> disk_kinds;  // Their states count as on disk.
+  std::uint64_t disk_groups_max = 16'384;
   std::uint64_t memory_bytes = 512u << 20;
   std::uint64_t segment_bytes = 64u << 10;
   std::uint64_t small_snapshot_bytes_max = 16u << 10;

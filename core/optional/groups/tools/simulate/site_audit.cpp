@@ -48,6 +48,7 @@ void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> change
   if (!changed.has_value() || catalog.changed_in() < newest_change_) return;
   newest_change_ = catalog.changed_in();
   const GroupRecord* const record = catalog.find(*changed);
+  if (record != nullptr && record->annex.attempt > 0) give_up_attempt(*changed, *record);
   GroupLedger& known =
       ledgers_.contains(*changed) ? ledger(*changed) : add(*changed, record->present());
   if (record == nullptr) {
@@ -60,6 +61,19 @@ void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> change
   }
   if (known.record.move.has_value() && !record->move.has_value()) ++moves_;
   known.record = *record;
+}
+
+// Each attempt is a cluster of its own, and so gets its own checker.
+void SiteAudit::give_up_attempt(GroupId group, const GroupRecord& next) {
+  const GroupLedger& known = ledger(group);
+  if (known.record.annex.attempt == next.annex.attempt) return;
+  if (known.record.identity != ClusterId() || !known.items.empty()) {
+    violation(group, "I13", "the catalog gives up a founding that has counted");
+  }
+  const std::string first_name = kSiteName + ("/" + std::to_string(group.value()));
+  const ClusterId name =
+      ClusterId::of(known.record.cluster.empty() ? first_name : known.record.cluster);
+  given_up_.emplace(name, ledgers_.extract(group));
 }
 
 void SiteAudit::on_listed(NodeId machine, const std::set<GroupId>& stored) {
@@ -79,14 +93,16 @@ void SiteAudit::on_listed(NodeId machine, const std::set<GroupId>& stored) {
   }
 }
 
-std::unique_ptr<NodeWatch> SiteAudit::watch(NodeId machine, GroupId group, RunnerParts& parts) {
+std::unique_ptr<NodeWatch> SiteAudit::watch(NodeId machine, GroupId group, ClusterId name,
+                                            RunnerParts& parts) {
   GroupLedger& known = ledger(group);
   if (known.is_removed() && *known.removed_at < started_at_.at(machine)) {
     violation(group, "I27", machine_name(machine) + " runs it, and has started since its removal");
   }
   known.erased.erase(machine);
   const bool is_rotten = group != GroupId(0) && rotten_.contains(machine);
-  return std::make_unique<NodeWatch>(site_, known, machine, is_rotten, parts);
+  GroupLedger& own = given_up_.contains(name) ? given_up_.at(name).mapped() : known;
+  return std::make_unique<NodeWatch>(site_, own, machine, is_rotten, parts);
 }
 
 // The checker knows what each memory holds, but not that a new one stands in for a lost one.

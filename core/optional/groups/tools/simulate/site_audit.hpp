@@ -26,8 +26,9 @@ class SiteAudit {
   void on_catalog(const Catalog& catalog, std::optional<GroupId> changed);
   // The shared journal has loaded.
   void on_listed(NodeId machine, const std::set<GroupId>& stored);
-  // The machine makes a node.
-  [[nodiscard]] std::unique_ptr<NodeWatch> watch(NodeId machine, GroupId group, RunnerParts& parts);
+  // The machine makes a node, whose cluster has this name.
+  [[nodiscard]] std::unique_ptr<NodeWatch> watch(NodeId machine, GroupId group, ClusterId name,
+                                                 RunnerParts& parts);
   void on_erase(NodeId machine, GroupId group);
   void on_erased(NodeId machine, GroupId group) { ledger(group).erased.insert(machine); }
   // A node or the shared journal stops. `has_cause`: a disk has reported an error, or is damaged.
@@ -54,10 +55,13 @@ class SiteAudit {
 
  private:
   GroupLedger& add(GroupId group, const Cluster& founders);
+  void give_up_attempt(GroupId group, const GroupRecord& next);
   [[nodiscard]] bool can_spare(const GroupLedger& each, NodeId machine) const;
 
   Site& site_;
   std::map<GroupId, GroupLedger> ledgers_;
+  // The attempts at a founding that were given up, by their names. Their nodes may still run.
+  std::map<ClusterId, std::map<GroupId, GroupLedger>::node_type> given_up_;
   RoundNum newest_change_;
   std::map<NodeId, Timestamp> started_at_;
   std::set<NodeId> rotten_;  // Their shared journals have damage that no start has looked at.

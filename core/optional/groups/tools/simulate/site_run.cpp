@@ -99,6 +99,8 @@ class SiteRun {
     site_.placement.patience = prng_.between(seconds(1), seconds(4));
     site_.placement.moves_max = static_cast<std::uint32_t>(1 + prng_.below(4));
     site_.placement.starts_max = static_cast<std::uint32_t>(1 + prng_.below(8));
+    if (prng_.chance(0.5)) site_.placement.replace_after = prng_.between(seconds(3), seconds(6));
+    if (prng_.chance(0.2)) site_.format = kPlacementFormat - 1;
     site_.placement.spreads_leaders = choose_decorations({.with = "delegation"}).ok();
     site_.decorations = recommended_decorations;
     site_.states = [this](NodeId /*machine*/, const NodeRecipe& recipe) {
@@ -117,7 +119,9 @@ class SiteRun {
     audit_ = std::make_unique<SiteAudit>(site_);
     site_.audit = audit_.get();
     const std::uint64_t count = founders + (plan_.faults.has(Fault::kJoin) ? 1 : 0);
+    const std::uint64_t racks = prng_.below(4);
     for (std::uint64_t id = 1; id <= count; ++id) {
+      if (racks > 0) site_.domains[NodeId(id)] = {"", "r" + std::to_string(id % (racks + 1))};
       simulation::ClockDrift drift{prng_.between(seconds(1), seconds(1000)), -plan_.drift_ppm_max};
       drift.drift_ppm += static_cast<std::int64_t>(prng_.below(2 * plan_.drift_ppm_max + 1));
       machines_.push_back(std::make_unique<SimulatedMachine>(site_, NodeId(id), drift));
@@ -198,7 +202,9 @@ class SiteRun {
     const Duration span = seconds(1) + kTimePerAppend * static_cast<std::int64_t>(options_.entries);
     nemesis_.begin();
     workload_.begin(span, options_.entries, 1 + prng_.below(2 * groups_ + options_.entries / 20));
-    pass(span);
+    pass(span / 2);
+    if (prng_.chance(0.7)) site_.format = kNewestFormat;
+    pass(span / 2);
     workload_.count_into(under_faults_);
     nemesis_.heal();
   }
@@ -210,6 +216,11 @@ class SiteRun {
       const Member* const last = voters.find(machines_.back()->id());
       if (last == nullptr) workload_.admit_last_machine();
       if (last == nullptr || !last->roles.accept) return "the new machine gets no vote";
+      for (const GroupId group : audit_->live_groups()) {
+        if (!audit_->ledger(group).record.annex.is_suspended) continue;
+        workload_.resume(group);
+        return describe(group) + " stays suspended";
+      }
       std::string amiss = what_is_amiss(site_, machines_);
       if (amiss.empty() && !wastes_segments()) amiss = what_is_too_large(site_, machines_);
       return amiss.empty() ? workload_.open_call() : amiss;

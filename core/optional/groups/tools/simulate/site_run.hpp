@@ -1,9 +1,9 @@
 // One seed of machines with many groups (docs/testing/simulator.md).
 //
 // The machines create the groups. Then faults strike, while clients append and an operator creates,
-// removes and moves groups, drains a machine and adds one. The machines must become calm after the
-// faults, again after an append and a read in each group, and once more after all have shut down or
-// lost their power.
+// removes, moves, resizes and suspends groups, drains a machine and adds one. The machines must
+// become calm after the faults, again after an append and a read in each group, and once more after
+// all have shut down or lost their power.
 #pragma once
 
 #include <cstdint>

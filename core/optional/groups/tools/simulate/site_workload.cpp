@@ -178,9 +178,33 @@ void SiteWorkload::move(SimulatedMachine& machine, GroupId group) {
                          call(machine, group, "move " + to_string(from) + " to " + to_string(to)));
 }
 
+void SiteWorkload::set_copies(SimulatedMachine& machine, GroupId group) {
+  const auto copies =
+      std::max(copies_min_, static_cast<std::uint32_t>(1 + prng_.below(site_.founders.size())));
+  machine.machine().set_copies({group}, copies,
+                               call(machine, group, "set copies " + std::to_string(copies)));
+}
+
+void SiteWorkload::suspend(SimulatedMachine& machine, GroupId group) {
+  machine.machine().suspend(group, true, call(machine, group, "suspend"));
+  site_.after(prng_.between(Duration(1), kCallTimeout), lane_, [this, group] { resume(group); });
+}
+
+void SiteWorkload::resume(GroupId group) {
+  SimulatedMachine& machine = any_machine();
+  if (still_waits(resumption_) || !machine.is_ready()) return;
+  const Answer answer = call(machine, group, "resume");
+  resumption_ = last_call_;
+  machine.machine().suspend(group, false, answer);
+}
+
+bool SiteWorkload::still_waits(std::uint64_t number) const {
+  const auto earlier = calls_.find(number);
+  return earlier != calls_.end() && earlier->second.machine->life() == earlier->second.life;
+}
+
 void SiteWorkload::admit_last_machine() {
-  const auto earlier = calls_.find(admission_);
-  if (earlier != calls_.end() && earlier->second.machine->life() == earlier->second.life) return;
+  if (still_waits(admission_)) return;
   SimulatedMachine& machine = *machines_[prng_.below(site_.founders.size())];
   if (!machine.is_ready()) return;
   const Answer answer = call(machine, GroupId(0), "add a machine");
@@ -217,13 +241,15 @@ void SiteWorkload::command() {
   if (!machine.is_ready()) return;
   if (prng_.chance(0.5)) nemesis_.strike_soon();
   const std::vector<GroupId> live = site_.audit->live_groups();
-  const std::uint64_t kind = prng_.below(12);
+  const std::uint64_t kind = prng_.below(15);
   if (kind < 2 || live.empty()) return create(machine, nullptr);
   const GroupId group = live[prng_.below(live.size())];
   if (kind < 4) return machine.machine().remove(group, call(machine, group, "remove"));
   if (kind < 9) return move(machine, group);
   if (kind == 9) return create_again(machine);
   if (kind == 10) return ask_for_status(machine);
+  if (kind == 11) return suspend(machine, group);
+  if (kind < 14) return set_copies(machine, group);
   if (drained_ != NodeId()) {
     const NodeId drained = std::exchange(drained_, NodeId());
     return machine.machine().undrain(drained, call(machine, GroupId(0), "undrain"));

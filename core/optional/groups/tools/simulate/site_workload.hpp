@@ -34,6 +34,8 @@ class SiteWorkload {
   void read(SimulatedMachine& machine, GroupId group, const Done& done);
   // Makes the last machine a member of group 0, unless an earlier call still waits.
   void admit_last_machine();
+  // Resumes the group, with the same exception.
+  void resume(GroupId group);
 
   // A call that a running process has not answered; empty if there is none.
   [[nodiscard]] std::string open_call() const;
@@ -58,6 +60,9 @@ class SiteWorkload {
   void ask_for_status(SimulatedMachine& machine);
   void command();
   void move(SimulatedMachine& machine, GroupId group);
+  void set_copies(SimulatedMachine& machine, GroupId group);
+  void suspend(SimulatedMachine& machine, GroupId group);
+  [[nodiscard]] bool still_waits(std::uint64_t number) const;
   void create_again(SimulatedMachine& machine);
   [[nodiscard]] GroupPlan draw_group_plan();
   [[nodiscard]] SimulatedMachine& any_machine();
@@ -76,7 +81,8 @@ class SiteWorkload {
   std::uint64_t creations_in_outages_ = 0;
   std::map<std::uint64_t, Call> calls_;
   std::uint64_t last_call_ = 0;
-  std::uint64_t admission_ = 0;  // The number of that call.
+  std::uint64_t admission_ = 0;   // The number of that call.
+  std::uint64_t resumption_ = 0;  // Likewise.
   std::uint64_t appends_ = 0;
   std::uint64_t acknowledged_ = 0;
   std::uint64_t reads_ = 0;

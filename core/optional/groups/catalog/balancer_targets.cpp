@@ -1,0 +1,112 @@
+// Which groups can move, and where a copy should go.
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "groups/catalog/balancer.hpp"
+
+namespace synod::groups {
+
+bool Balancer::is_free(GroupId group, const GroupRecord& record) const {
+  return !record.move.has_value() && !begun_.contains(group) && !is_full() &&
+         obstacle(group, record) == nullptr;
+}
+
+bool Balancer::is_settled(GroupId group, const GroupRecord& record) const {
+  const auto is_sound = [&](const Member& member) {
+    return shares_.at(member.id).is_open && shares_.at(member.id).is_heard &&
+           !machines_.has_failed_copy(member.id, group);
+  };
+  return record.plan.copies != 0 && std::ranges::all_of(record.members, is_sound) &&
+         is_free(group, record);
+}
+
+const char* Balancer::obstacle(GroupId group, const GroupRecord& record) const {
+  if (record.identity == ClusterId()) return "is not founded yet";
+  if (!record.can_move) return "has a state without a synod::Membership";
+  if (record.annex.is_suspended) return "is suspended";
+  std::vector<NodeId> left = ids_of(record.members);
+  const auto loses_quorums = [&](const auto& is_out) {
+    return std::erase_if(left, is_out) > 0 && !record.present().has_quorums(left);
+  };
+  if (loses_quorums([this](NodeId machine) { return !machines_.heard.contains(machine); })) {
+    return "has too few members on machines that answer";
+  }
+  if (loses_quorums([&](NodeId machine) { return machines_.has_failed_copy(machine, group); })) {
+    return "has failed: `synod groups list failed` at its machines gives the cause";
+  }
+  return nullptr;
+}
+
+bool Balancer::is_busy(NodeId machine) const {
+  return machine != NodeId() && shares_.at(machine).is_heard &&
+         shares_.at(machine).moves >= options_.moves_max;
+}
+
+bool Balancer::is_replaced(NodeId machine, const GroupRecord& record) const {
+  return record.plan.copies != 0 && machines_.dead.contains(machine) && shares_.at(machine).is_open;
+}
+
+std::uint32_t Balancer::units_of(GroupId group) const {
+  const auto found = units_.find(group);
+  return found != units_.end() ? found->second : 0;
+}
+
+Crowding Balancer::crowding(NodeId machine, const GroupRecord& record, NodeId leaving) const {
+  return crowding_of(machine, record.members, catalog_.domains(), leaving);
+}
+
+// A group that needs all its founders would otherwise wait for the end of a drain.
+bool Balancer::can_take(NodeId machine, GroupId group, const GroupRecord& record) const {
+  const Share& share = shares_.at(machine);
+  const bool is_needed = record.annex.needs_all && record.identity == ClusterId() &&
+                         share.is_heard && machines_.members.contains(machine);
+  if ((!share.takes_copies && !is_needed) || record.has_member(machine)) return false;
+  if (std::cmp_greater_equal(share.copies, groups_max_)) return false;
+  const std::uint32_t units = units_of(group);
+  if (!machines_.has_space(machine, units > 0 ? units + share.coming_units : 0)) return false;
+  return !machines_.disk_kinds.contains(record.plan.kind) ||
+         std::cmp_less(share.disk_copies, machines_.disk_groups_max_of(machine));
+}
+
+// A machine that the plan names comes first, and a group that grows waits for it.
+NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId from) const {
+  const auto is_awaited = [&](const Member& named) {
+    return !record.has_member(named.id) && is_open(catalog_, machines_, named.id);
+  };
+  const bool takes_only_named =
+      from == NodeId() && std::ranges::any_of(record.plan.members, is_awaited);
+  NodeId best;
+  std::tuple<bool, bool, Crowding, std::int64_t> best_rank;
+  for (const auto& [machine, share] : shares_) {
+    const bool is_named = std::ranges::count(record.plan.members, machine, &Member::id) > 0;
+    if ((takes_only_named && !is_named) || !can_take(machine, group, record)) continue;
+    const std::tuple rank(!is_named, !share.is_open, crowding(machine, record, from), share.weight);
+    if (best != NodeId() && rank >= best_rank) continue;
+    best = machine;
+    best_rank = rank;
+  }
+  return best;
+}
+
+Move Balancer::lightening_move(GroupId group, const GroupRecord& record) const {
+  Move best;
+  std::int64_t best_gap = 0;
+  const auto weight_of = [this](const Member& member) { return shares_.at(member.id).weight; };
+  const NodeId heaviest = std::ranges::max_element(record.members, {}, weight_of)->id;
+  // Without domains, all members have the same target.
+  if (catalog_.domains().empty()) return {heaviest, target_for(group, record, heaviest)};
+  for (const Member& from : record.members) {
+    const NodeId to = target_for(group, record, from.id);
+    if (to == NodeId() || crowding(to, record, from.id) > crowding(from.id, record, NodeId())) {
+      continue;
+    }
+    const std::int64_t gap = weight_of(from) - shares_.at(to).weight;
+    if (gap <= best_gap) continue;
+    best = {from.id, to};
+    best_gap = gap;
+  }
+  return best;
+}
+
+}  // namespace synod::groups
