@@ -72,7 +72,7 @@ int print_balance(Connection& connection, Words words) {
 int print_view(Connection& connection, Words /*words*/) {
   const auto answer = connection.ask({"SELECT name, balance FROM accounts ORDER BY name"});
   if (!answer.ok()) return report(answer.status());
-  std::cout << "round " << to_string(answer->round) << '\n';
+  std::cout << "round " << to_string(answer->position()) << '\n';
   for (const auto& row : answer->value.rows) {
     std::cout << word_of(std::get<std::string>(row.at(0))) << ' '
               << std::get<std::int64_t>(row.at(1)) << '\n';
@@ -89,9 +89,10 @@ int print_query(Connection& connection, Words words) {
 
 template <Until kUntil>
 int print_changes(Connection& connection, Words words) {
-  return with_number(words.empty() ? "0" : words[0], [&](std::int64_t round) {
-    return print_feed(connection, synod::RoundNum(round), kUntil);
-  });
+  const auto after = synod::parse_feed_position(words.empty() ? "0" : words[0]);
+  if (after.has_value()) return print_feed(connection, *after, kUntil);
+  return complain(kWrongUsage,
+                  synod::quote_text(words[0]) + " is not a whole number, nor ROUND@CLUSTER");
 }
 
 struct Command {
@@ -113,11 +114,11 @@ const std::array<Command, 7> kCommands = {{
     {"open", "ACCOUNT AMOUNT", "opens an account with this balance", open_account},
     {"transfer", "ID PAYER PAYEE AMOUNT", "moves money, at most once for each ID", make_transfer},
     {"balance", "ACCOUNT", "prints the balance", print_balance},
-    {"view", "", "prints a round, and all balances in it", print_view},
+    {"view", "", "prints a position, and all balances there", print_view},
     {"sql", "STATEMENT", "runs a query that only reads", print_query},
-    {"follow", "[ROUND]", "prints each change after that round, for ever",
+    {"follow", "[POSITION]", "prints each change after that one, for ever",
      print_changes<Until::kForEver>},
-    {"history", "[ROUND]", "the same, up to now", print_changes<Until::kCaughtUp>},
+    {"history", "[POSITION]", "the same, up to now", print_changes<Until::kCaughtUp>},
 }};
 
 // A statement of SQL takes the rest of the line.

@@ -38,7 +38,7 @@ class Connection {
     return absl::InvalidArgumentError(answer->value.error);
   }
 
-  [[nodiscard]] absl::StatusOr<synod::FeedPage<Change>> follow(synod::RoundNum after,
+  [[nodiscard]] absl::StatusOr<synod::FeedPage<Change>> follow(synod::FeedPosition after,
                                                                synod::FollowOptions options) {
     return wait_for<absl::StatusOr<synod::FeedPage<Change>>>(
         [&](auto done) { client_.async_follow(after, options, done); });

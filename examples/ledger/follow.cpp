@@ -31,21 +31,27 @@ absl::StatusOr<Page> without_refusals_and_retries(Connection& connection, Page p
 
 void print_page(const Page& page) {
   for (const synod::Followed<Change>& each : page.entries) {
-    std::cout << to_string(each.round) << ' ' << command_of(each.entry) << std::endl;
+    std::cout << to_string(synod::FeedPosition{each.round, page.cluster}) << ' '
+              << command_of(each.entry) << std::endl;
   }
 }
 
-int give_up(const absl::Status& error, synod::RoundNum after) {
-  const int status = exit_status_of(error);
+int give_up(const absl::Status& error, synod::FeedPosition after) {
+  // Only the errors of a node or of the connection say what became of a request.
+  const bool is_of_other_history = absl::IsFailedPrecondition(error) && !synod::append_error(error);
+  const int status = is_of_other_history ? kEntriesGone : exit_status_of(error);
   if (status != kEntriesGone) return complain(status, std::string(error.message()));
-  return complain(kEntriesGone, "no node has the entries after round " + to_string(after) +
-                                    " any more. Run `ledger view`, which prints a round and all "
-                                    "balances in it, and then `ledger follow ROUND`");
+  const std::string why = absl::IsOutOfRange(error)
+                              ? "no node has the entries after " + to_string(after) + " any more"
+                              : std::string(error.message());
+  return complain(kEntriesGone, why +
+                                    ". Run `ledger view`, which prints a position and all balances "
+                                    "there, and then `ledger follow POSITION`");
 }
 
 }  // namespace
 
-int print_feed(Connection& connection, synod::RoundNum after, Until until) {
+int print_feed(Connection& connection, synod::FeedPosition after, Until until) {
   synod::FollowOptions options;
   if (until == Until::kCaughtUp) options.wait = synod::Duration::zero();
   while (std::cout.flush()) {
@@ -54,7 +60,7 @@ int print_feed(Connection& connection, synod::RoundNum after, Until until) {
     if (page.ok()) page = without_refusals_and_retries(connection, *std::move(page));
     if (page.ok()) {
       print_page(*page);
-      after = page->through;
+      after = page->position();
     } else if (until == Until::kForEver && absl::IsDeadlineExceeded(page.status())) {
       complain(kNoAnswer, "still trying: " + std::string(page.status().message()));
     } else {

@@ -1,7 +1,7 @@
 // The change feed.
 #pragma once
 
-#include <synod/types.hpp>
+#include <synod/feed_page.hpp>
 
 #include "ledger/connection.hpp"
 
@@ -9,8 +9,8 @@ namespace ledger {
 
 enum class Until : bool { kCaughtUp, kForEver };
 
-// Prints each change that took effect after round `after`, once and in order, with its round.
+// Prints each change that took effect after `after`, once and in order, with its position.
 // Returns the exit status.
-[[nodiscard]] int print_feed(Connection& connection, synod::RoundNum after, Until until);
+[[nodiscard]] int print_feed(Connection& connection, synod::FeedPosition after, Until until);
 
 }  // namespace ledger

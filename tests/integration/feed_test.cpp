@@ -96,6 +96,29 @@ TEST_F(FeedOfNodesTest, AClientFindsTheNodeThatHasTheEntriesOrStartsFromAView) {
   EXPECT_EQ(amounts_at(*nodes_[2], total->round).value(), std::vector<std::int64_t>{4});
 }
 
+TEST_F(FeedOfNodesTest, APositionNamesItsClusterAndAWrongOneIsAnError) {
+  deposit_and_compact(1);
+  Client<Account> client(threads_.io, {.nodes = addresses_});
+  const FeedPosition right =
+      client.async_ask_with_round(AtLeast{1}, {}, asio::use_future).get().value().position();
+  EXPECT_EQ(right.cluster, nodes_[2]->async_status(asio::use_future).get().cluster_id);
+  EXPECT_EQ(parse_feed_position(to_string(right)), right);
+  EXPECT_EQ(parse_feed_position("7@"), std::nullopt);
+  deposit_and_compact(2);
+  const auto page = async_follow(*nodes_[2], right, kNoWait, asio::use_future).get().value();
+  const auto& [entries, through] = page;
+  EXPECT_EQ(entries.size(), 1U);
+  EXPECT_EQ(page.position(), (FeedPosition{through, right.cluster}));
+  EXPECT_EQ(client.async_follow(right, asio::use_future).get().value().cluster, right.cluster);
+
+  const FeedPosition wrong{right.round, ClusterId(7)};
+  for (const absl::Status& status :
+       {async_follow(*nodes_[2], wrong, asio::use_future).get().status(),
+        client.async_follow(wrong, asio::use_future).get().status()}) {
+    EXPECT_TRUE(absl::IsFailedPrecondition(status)) << status;
+  }
+}
+
 TEST(NodeWithoutFeedTest, SaysWhatItLacks) {
   Threads threads;
   Cluster3 cluster(threads.io);

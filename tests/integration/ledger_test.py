@@ -70,7 +70,7 @@ class Commands(LedgerCase):
     def test_explains_wrong_usage(self):
         for words, complaint in [
                 (("steal",), '"steal" is no command'), (("open", "eve"), "usage: open ACCOUNT AMOUNT"),
-                (("view", "ann"), "usage: view"), (("follow", 1, 2), "usage: follow [ROUND]"),
+                (("view", "ann"), "usage: view"), (("follow", 1, 2), "usage: follow [POSITION]"),
                 (("history", "now"), "not a whole number"), (("--connect", "nowhere", "view"), "HOST:PORT"),
                 *((("transfer", "a", "ann", "bob", amount), "not a whole number") for amount in (-1, 1.5, "", 2**63))]:
             status, output, complaints = self.ledger(*words)
@@ -125,6 +125,14 @@ class Feed(LedgerCase):
         self.assertEqual(len(lines), 5)
         self.assertEqual(self.ledger("history", lines[2].split()[0]), (0, "".join(lines[3:]), ""))
 
+    def test_refuses_a_position_of_another_history(self):
+        self.start()
+        round_, cluster = self.ledger("history")[1].split()[0].split("@")
+        self.assertEqual(without_rounds(self.ledger("history", round_)[1]), ["open bob 0"])
+        status, output, complaints = self.ledger("history", f"{round_}@{int(cluster, 16) ^ 1:016x}")
+        self.assertEqual((status, output), (4, ""))
+        self.assertIn("restored", complaints)
+
     def test_waits_for_a_cluster_that_is_down(self):
         self.start()
         for node in self.cluster.nodes:
@@ -148,7 +156,7 @@ class Feed(LedgerCase):
         status, output, complaints = self.ledger("follow")
         self.assertEqual((status, output), (4, ""))
         self.assertIn("Run `ledger view`", complaints)
-        view = re.fullmatch(r"round (\d+)\nann 40\nbob 60\n", self.ledger("view")[1])
+        view = re.fullmatch(r"round (\d+@\w+)\nann 40\nbob 60\n", self.ledger("view")[1])
         self.assertEqual(self.ledger("transfer", "last", "bob", "ann", 2), OK)
         self.assertEqual(without_rounds(self.ledger("history", view[1])[1]), ["transfer last bob ann 2"])
 
@@ -178,7 +186,7 @@ class LongScript(ProcessCase):
         commands = [line.removeprefix("ledger$ ") for line in lines if line.startswith("ledger$ ")]
         self.assertGreater(len(commands), 8)
         status, output, complaints = self.run_with("".join(commands))
-        rounds = re.compile(r"^(\d+ |round \d+)", re.M)
+        rounds = re.compile(r"^(\d+@\w+ |round \d+@\w+)", re.M)
         expected = "".join(line for line in lines if not line.startswith("ledger$ "))
         self.assertEqual((status, rounds.sub("ROUND ", output), complaints), (0, rounds.sub("ROUND ", expected), ""))
         self.assertEqual(list(self.folder.iterdir()), [])

@@ -90,6 +90,22 @@ void follow(const ClientCorePtr& core, RoundNum after, const FollowOptions& opti
 [[nodiscard]] absl::StatusOr<WithRound<Payload>> round_in(absl::StatusOr<Payload> answer);
 [[nodiscard]] absl::StatusOr<FeedPage<Payload>> page_in(absl::StatusOr<Payload> answer);
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done);
+// Whose rounds the answers have. Call it only in a `Done` that has got an answer.
+[[nodiscard]] ClusterId cluster_of(const ClientCore* core);
+
+template <class Result>
+Result with_cluster(Result result, const ClientCore* /*core*/) {
+  return result;
+}
+template <class Value>
+absl::StatusOr<WithRound<Value>> with_cluster(absl::StatusOr<WithRound<Value>> result,
+                                              const ClientCore* core) {
+  if (result.ok()) result->cluster = cluster_of(core);
+  return result;
+}
+// The same for a page, which must be of the cluster `named`, unless that is 0.
+[[nodiscard]] absl::StatusOr<FeedPage<Payload>> page_of(ClusterId named, const ClientCore* core,
+                                                        absl::StatusOr<Payload> answer);
 
 template <class Value>
 absl::StatusOr<Value> decoded(absl::StatusOr<Payload> bytes) {
@@ -265,8 +281,9 @@ class Client {
       auto done = bind_handler<Result>(std::move(handler), client_calls::executor_of(core));
       client_calls::follow(
           core, after, options,
-          [done = std::move(done)](absl::StatusOr<Payload> page) mutable {
-            done(typed_page<typename S::Entry>(client_calls::page_in(std::move(page))));
+          [done = std::move(done), named = options.cluster,
+           own = core.get()](absl::StatusOr<Payload> page) mutable {
+            done(typed_page<typename S::Entry>(client_calls::page_of(named, own, std::move(page))));
           },
           std::move(cancellation));
     };
@@ -274,6 +291,17 @@ class Client {
   }
   template <class Token>
   auto async_follow(RoundNum after, Token&& token) {
+    return async_follow(after, FollowOptions(), std::forward<Token>(token));
+  }
+  // The same after a position. FailedPrecondition: it is one of another cluster, such as this one
+  // before a restore.
+  template <class Token>
+  auto async_follow(std::same_as<FeedPosition> auto after, FollowOptions options, Token&& token) {
+    options.cluster = after.cluster;
+    return async_follow(after.round, options, std::forward<Token>(token));
+  }
+  template <class Token>
+  auto async_follow(std::same_as<FeedPosition> auto after, Token&& token) {
     return async_follow(after, FollowOptions(), std::forward<Token>(token));
   }
 
@@ -310,8 +338,8 @@ class Client {
           if (!failure.empty()) return done(Result(append_request::invalid(std::move(failure))));
           kAsk(
               core, std::move(asked), how,
-              [done = std::move(done)](absl::StatusOr<Payload> answer) mutable {
-                done(kDecode(std::move(answer)));
+              [done = std::move(done), own = core.get()](absl::StatusOr<Payload> answer) mutable {
+                done(client_calls::with_cluster(kDecode(std::move(answer)), own));
               },
               needs, std::move(cancellation));
         }),

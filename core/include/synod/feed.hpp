@@ -4,17 +4,18 @@
 // Link synod::follow, and see docs/how-to/follow.md.
 //
 //   node.decorate<synod::Feed>({.keep_bytes = 1u << 30});  // At every node, before the start.
-//   for (synod::RoundNum after;;) {
+//   for (synod::FeedPosition after;;) {
 //     auto page = co_await synod::async_follow(node, after, asio::use_awaitable);
 //     if (!page.ok()) break;
 //     for (const auto& each : page->entries) publish(each.round, each.entry);
-//     after = page->through;
+//     after = page->position();
 //   }
 //
 // The node describes each snapshot in a small file. If it cannot write that file before the next
 // snapshot, all earlier entries go, whatever Feed::Options::keep_bytes allows.
 #pragma once
 
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -93,6 +94,18 @@ auto async_follow(AnyNode& node, RoundNum after, FollowOptions options, Token&& 
 }
 template <class AnyNode, class Token>
 auto async_follow(AnyNode& node, RoundNum after, Token&& token) {
+  return async_follow(node, after, FollowOptions(), std::forward<Token>(token));
+}
+// The same after a position. FailedPrecondition: it is one of another cluster, such as this one
+// before a restore.
+template <class AnyNode, class Token>
+auto async_follow(AnyNode& node, std::same_as<FeedPosition> auto after, FollowOptions options,
+                  Token&& token) {
+  options.cluster = after.cluster;
+  return async_follow(node, after.round, options, std::forward<Token>(token));
+}
+template <class AnyNode, class Token>
+auto async_follow(AnyNode& node, std::same_as<FeedPosition> auto after, Token&& token) {
   return async_follow(node, after, FollowOptions(), std::forward<Token>(token));
 }
 

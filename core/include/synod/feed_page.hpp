@@ -6,12 +6,31 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
+#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
+
+// Where a consumer is. Store all of it: a recovery or a restore gives the cluster another identity,
+// and the rounds other entries.
+struct FeedPosition {
+  RoundNum round;          // The consumer has all entries up to this one.
+  ClusterId cluster = {};  // Whose round that is; 0 if that is not known.
+
+  friend bool operator==(const FeedPosition&, const FeedPosition&) = default;
+};
+
+// "ROUND@CLUSTER", or only the round if the cluster is not known.
+[[nodiscard]] std::string to_string(const FeedPosition& position);
+// The reverse. Empty for any other text.
+[[nodiscard]] std::optional<FeedPosition> parse_feed_position(std::string_view text);
+SYNOD_PRINTS_AS(FeedPosition, to_string);
 
 // An entry that took effect, with the round and the id that the state's apply() has seen.
 template <class Entry>
@@ -31,10 +50,14 @@ template <class Entry>
 struct FeedPage {
   std::vector<Followed<Entry>> entries;  // By ascending round.
   RoundNum through;                      // Ask for the entries after this round next.
+  ClusterId cluster = {};                // Whose rounds these are; 0 at a client of groups.
 
+  // Where to go on.
+  [[nodiscard]] FeedPosition position() const { return {through, cluster}; }
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.entries, m.through); }
-  SYNOD_PRINTED(entries, through);
+  SYNOD_PRINTED(entries, through, cluster);
+  SYNOD_BINDS(entries, through);
 };
 
 // A longer FollowOptions::wait counts as this one.
@@ -51,6 +74,11 @@ struct FollowOptions {
   // The call fails if it takes this much longer than `wait`. Zero: ten seconds at a node, and
   // ClientOptions::timeout at a client.
   Duration timeout = Duration::zero();
+  // Not 0: the call fails with FailedPrecondition if the cluster has another identity. The calls
+  // that take a FeedPosition set it.
+  ClusterId cluster = {};
+
+  SYNOD_BINDS(wait, bytes_max, timeout);
 };
 
 // What was read from the state as it was after `round`. Follow the log after that round.
@@ -58,10 +86,28 @@ template <class Value>
 struct WithRound {
   RoundNum round;  // The last one that the state had applied.
   Value value;     // The result of the function or the query.
+  // Whose round that is. Only Client::async_ask_with_round() sets it; a node has it in its status.
+  ClusterId cluster = {};
 
+  // Where to follow the log from.
+  [[nodiscard]] FeedPosition position() const { return {round, cluster}; }
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.round, m.value); }
-  SYNOD_PRINTED(round, value);
+  SYNOD_PRINTED(round, value, cluster);
+  SYNOD_BINDS(round, value);
 };
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::FollowOptions);
+template <class Entry>
+struct std::tuple_size<synod::FeedPage<Entry>> : std::integral_constant<std::size_t, 2> {};
+template <std::size_t kPlace, class Entry>
+struct std::tuple_element<kPlace, synod::FeedPage<Entry>>
+    : std::tuple_element<kPlace, std::tuple<std::vector<synod::Followed<Entry>>, synod::RoundNum>> {
+};
+template <class Value>
+struct std::tuple_size<synod::WithRound<Value>> : std::integral_constant<std::size_t, 2> {};
+template <std::size_t kPlace, class Value>
+struct std::tuple_element<kPlace, synod::WithRound<Value>>
+    : std::tuple_element<kPlace, std::tuple<synod::RoundNum, Value>> {};

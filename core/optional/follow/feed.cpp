@@ -72,6 +72,7 @@ class Feed::Implementation {
   const Options options_;
   DecorationContext* context_ = nullptr;  // Null unless the node runs.
   bool has_stopped_ = false;
+  ClusterId cluster_;                        // 0 until the node knows its founding.
   std::shared_ptr<follow::KeptFiles> kept_;  // Null unless the storage is a journal.
   std::optional<follow::PastEntries> past_;  // Likewise.
   follow::EntryWindow recent_;               // Ends with the last round that was applied.
@@ -161,6 +162,7 @@ void Feed::Implementation::serve() {
   }
   serve_at_ = Timestamp::max();
   waits_for_journal_ = false;
+  if (cluster_ == ClusterId()) cluster_ = context_->replica().cluster_id;
   std::uint64_t bytes = 0;
   for (auto next = calls_.begin(); next != calls_.end();) {
     if (bytes >= kBytesAtOnce) {
@@ -175,6 +177,7 @@ void Feed::Implementation::serve() {
       continue;
     }
     if (result->ok()) {
+      (*result)->cluster = cluster_;
       for (const auto& each : (*result)->entries) bytes += follow::EntryWindow::cost(each);
     }
     PageDone done = std::move(call.done);
@@ -184,6 +187,7 @@ void Feed::Implementation::serve() {
 }
 
 Feed::Implementation::Answer Feed::Implementation::answer(std::uint64_t number, Call& call) {
+  if (absl::Status wrong = check_history(call.options.cluster, cluster_); !wrong.ok()) return wrong;
   Answer result = answer_from_journal(call);
   if (!result.has_value() && call.after >= recent_.after()) {
     result = recent_.has_entry_after(call.after) ? recent_.page(call.after, call.options.bytes_max)

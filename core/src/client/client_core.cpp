@@ -5,6 +5,7 @@
 
 #include <asio/post.hpp>
 
+#include <synod/detail/feed_source.hpp>
 #include <synod/fields.hpp>
 #include <synod/tls.hpp>
 
@@ -89,6 +90,7 @@ class ClusterClient final : public ClientCore,
         requests_(options_, system_seed()) {}
   void begin(Begin request, Done done, const CancellationPtr& cancellation) override;
   void note_refused_append() override { requests_.note_refused_append(); }
+  [[nodiscard]] ClusterId cluster() const override { return requests_.cluster(); }
   void close(ClientRequests::Closed done) override;
   void drop() override {
     const ClientCorePtr self = shared_from_this();
@@ -294,6 +296,17 @@ void follow(const ClientCorePtr& core, RoundNum after, const FollowOptions& opti
 
 absl::StatusOr<FeedPage<Payload>> page_in(absl::StatusOr<Payload> answer) {
   return unpacked<FeedPage<Payload>>(std::move(answer));
+}
+
+ClusterId cluster_of(const ClientCore* core) { return core->cluster(); }
+
+absl::StatusOr<FeedPage<Payload>> page_of(ClusterId named, const ClientCore* core,
+                                          absl::StatusOr<Payload> answer) {
+  absl::StatusOr<FeedPage<Payload>> page = page_in(std::move(answer));
+  if (!page.ok()) return page;
+  page->cluster = core->cluster();
+  if (absl::Status wrong = check_history(named, page->cluster); !wrong.ok()) return wrong;
+  return page;
 }
 
 absl::StatusOr<WithRound<Payload>> round_in(absl::StatusOr<Payload> answer) {

@@ -30,6 +30,8 @@ class ClientCore {
   virtual void begin(Begin request, client_calls::Done done,
                      const CancellationPtr& cancellation) = 0;
   virtual void note_refused_append() = 0;
+  // Whose rounds the answers have; 0 if that is not known.
+  [[nodiscard]] virtual ClusterId cluster() const { return {}; }
   // `done` is null if the Client is being destroyed.
   virtual void close(client_detail::ClientRequests::Closed done) = 0;
 };

@@ -1,10 +1,33 @@
 #include <synod/detail/feed_source.hpp>
 
+#include <charconv>
 #include <utility>
 
 #include <synod/status.hpp>
 
 namespace synod {
+
+std::string to_string(const FeedPosition& position) {
+  const bool is_known = position.cluster != ClusterId();
+  return to_string(position.round) + (is_known ? "@" + to_string(position.cluster) : "");
+}
+
+std::optional<FeedPosition> parse_feed_position(std::string_view text) {
+  std::uint64_t round = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), round);
+  const std::string_view rest = text.substr(static_cast<std::size_t>(end - text.data()));
+  FeedPosition position{RoundNum(round)};
+  const bool ends_well =
+      rest.empty() || (rest.front() == '@' && parse_cluster_id(rest.substr(1), position.cluster));
+  return error == std::errc() && ends_well ? std::optional(position) : std::nullopt;
+}
+
+absl::Status check_history(ClusterId named, ClusterId own) {
+  if (named == own || named == ClusterId() || own == ClusterId()) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      "the position is one of cluster " + to_string(named) + ", but this is cluster " +
+      to_string(own) + ": if it was restored or recovered, begin again from a read of its state");
+}
 
 void follow_at(NodeLink& node, RoundNum after, FollowOptions options, PageDone done) {
   node.run([after, options,

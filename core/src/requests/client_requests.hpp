@@ -43,6 +43,8 @@ class ClientRequests {
                                Done done, StateVersion needs = 0);
   // Fails with kRangeFull only if all nodes lack the entries, one after the other.
   std::uint64_t follow(Timestamp now, RoundNum after, const FollowOptions& options, Done done);
+  // Of all answers; 0 before the first.
+  [[nodiscard]] ClusterId cluster() const { return cluster_; }
   // An append has failed before it came here. In an ordered client, all later ones fail too.
   void note_refused_append() { order_.refuse_further(); }
   // Ends the request, if it still waits and the cancellation accepts its fate.

@@ -27,6 +27,10 @@ class FeedSource : public Decoration {
   virtual void follow(RoundNum after, FollowOptions options, PageDone done) = 0;
 };
 
+// FailedPrecondition if the cluster `own` is not the one whose rounds a consumer has `named`.
+// Either may be 0.
+[[nodiscard]] absl::Status check_history(ClusterId named, ClusterId own);
+
 // From any thread: asks the node's feed. kInvalid if it has none.
 void follow_at(NodeLink& node, RoundNum after, FollowOptions options, PageDone done);
 

@@ -19,7 +19,7 @@ namespace synod {
 template <class Entry>
 [[nodiscard]] absl::StatusOr<FeedPage<Entry>> typed_page(absl::StatusOr<FeedPage<Payload>> bytes) {
   if (!bytes.ok()) return std::move(bytes).status();
-  FeedPage<Entry> page{{}, bytes->through};
+  FeedPage<Entry> page{{}, bytes->through, bytes->cluster};
   page.entries.reserve(bytes->entries.size());
   for (const Followed<Payload>& each : bytes->entries) {
     Entry entry{};
