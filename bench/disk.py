@@ -21,6 +21,8 @@
 # `rate` takes turns with a control: the same transfers through one connection to SQLite, with a write-ahead log,
 # synchronous = FULL, and a commit for each. Its rate depends on the time of a sync, and that of the cluster on the
 # processors that all four processes share.
+#
+# `checksums` takes turns between two new clusters on SQLite: one whose pages have checksums, and one without.
 import argparse
 import os
 import pathlib
@@ -199,6 +201,31 @@ def measure_rate(options: argparse.Namespace) -> None:
         report("median ratio", statistics.median(ratios), 3, is_minimum=True)
 
 
+def rate_of_new_cluster(options: argparse.Namespace, has_checksums: bool) -> float:
+    settings = [*options.set, f"sqlite.page_checksums={str(has_checksums).lower()}"]
+    with Cluster(options.program, "sqlite", settings, FEW_ACCOUNTS) as cluster:
+        cluster.start()
+        cluster.fill(0)
+        rate = cluster.finish_load(cluster.begin_load(LEDGER_ENTRY_BYTES, "--time", f"{options.seconds}s"))
+        cluster.check()
+        for node in cluster.nodes:
+            with open(node.database / "bank", "rb") as file:
+                if (file.read(21)[20] > 0) != has_checksums:  # The reserved bytes of a page.
+                    raise Failure(f"the setting has not reached the database of node {node.number}")
+        return rate
+
+
+def measure_checksums(options: argparse.Namespace) -> None:
+    ratios = []
+    print(f"transfers of {LEDGER_ENTRY_BYTES} bytes a second")
+    for repeat in range(options.repeats):
+        order = (True, False) if repeat % 2 == 0 else (False, True)
+        rates = {each: rate_of_new_cluster(options, each) for each in order}
+        ratios.append(rates[True] / rates[False])
+        print(f"  with checksums {rates[True]:.0f}, without {rates[False]:.0f}: {ratios[-1]:.3f}")
+    report("median ratio", statistics.median(ratios), 0.95, is_minimum=True)
+
+
 def positive(text: str) -> int:
     if int(text) < 1:
         raise ValueError(text)
@@ -224,6 +251,10 @@ def parse_options() -> argparse.Namespace:
     rate.add_argument("--seconds", type=positive, default=5)
     rate.add_argument("--repeats", type=positive, default=5)
     rate.set_defaults(measure=measure_rate)
+    checksums = kinds.add_parser("checksums", help="transfers a second, with and without SQLite's page checksums")
+    checksums.add_argument("--seconds", type=positive, default=5)
+    checksums.add_argument("--repeats", type=positive, default=5)
+    checksums.set_defaults(measure=measure_checksums)
     return parser.parse_args()
 
 

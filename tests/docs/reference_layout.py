@@ -3,8 +3,8 @@
 # For each section of headers.md, its headers without ".hpp". A word with a colon names the target of those after it.
 HEADERS = {
     "Write a state":
-        "state: state value_format state_arguments node: database sqlite: sqlite sql rocksdb: rocksdb base: head_row"
-        " state: guarded_archive protocol_values: cluster version base: types hash",
+        "state: state value_format state_arguments node: database sqlite: sqlite sql sql_state rocksdb: rocksdb"
+        " base: head_row state: guarded_archive protocol_values: cluster version base: types hash",
     "Run a node":
         "serve: serve config: config settings: settings host: node node_options base: release limits tuning node:"
         " duration request_options retry protocol_values: append node: status protocol_values: event leader doubt"

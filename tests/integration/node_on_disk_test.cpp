@@ -197,7 +197,7 @@ TEST_F(StateOnDisk, RebuildsADatabaseWithDamagedRowsFromItsJournal) {
   stop(0);
   flip_bit_in_head(0);
   make(0);
-  std::future<void> warned = event<Warning>(0, "do not match their checksum");
+  std::future<void> warned = event<Warning>(0, "does not match its checksum");
   ASSERT_EQ(nodes_[0]->async_start(asio::use_future).get(), absl::OkStatus());
   EXPECT_EQ(total(0), 5);
   ASSERT_EQ(spies_[0].applies, 2);
@@ -238,6 +238,40 @@ TEST_F(StateOnDisk, KeepsADatabaseWithDamagedRowsIfItsJournalCannotRebuildIt) {
   EXPECT_FALSE(nodes_[0]->async_append(Deposit{1}, briefly, asio::use_future).get().ok());
   stop(0);
   EXPECT_TRUE(content_of(0) == before);
+}
+
+TEST_F(StateOnDisk, ReplacesADatabaseInWhichAReadOrTheScrubMeetsDamage) {
+  found(3);
+  for (const std::size_t i : {1, 2}) {
+    const std::int64_t sum = deposit(i, 5);
+    stop(i);
+    // The root of the table `book`, which the node does not read at its start.
+    std::fstream(file_of(i)).seekp(3 * 4096 + 700).put('x');
+    make(i);
+    std::future<void> ejected = event<Ejected>(i, "page 4 is malformed");
+    std::future<void> replaced = event<Warning>(i, "has replaced its damaged database");
+    ASSERT_EQ(nodes_[i]->async_start(asio::use_future).get(), absl::OkStatus());
+    if (i == 1) {
+      EXPECT_FALSE(nodes_[i]->async_read(total_of_book, asio::use_future).get().ok());
+    }
+    ejected.get();
+    replaced.get();
+    EXPECT_EQ(total(i), sum);
+    const DiskStatus disk = nodes_[i]->async_status(asio::use_future).get().disk;
+    EXPECT_EQ(disk.scrub.damage_found, 1U);
+    EXPECT_FALSE(disk.scrub.has_damage());
+    EXPECT_THAT(disk.database, HasSubstr("+checksums"));
+  }
+}
+
+TEST_F(StateOnDisk, ShortensNoJournalForADatabaseThatIsGone) {
+  found(1);
+  EXPECT_EQ(deposit(0, 5), 5);
+  remove_database(0);
+  EXPECT_FALSE(nodes_[0]->async_take_snapshot(asio::use_future).get().ok());
+  stop(0);
+  ASSERT_EQ(start(0), absl::OkStatus());
+  EXPECT_EQ(total(0), 5);
 }
 
 TEST_F(StateOnDisk, RefusesTheDatabaseOfAnotherCluster) {

@@ -24,7 +24,7 @@ BELOW = {
     "groups_admin": ["base", "protocol", "node", "journal", "host", "groups", "client"],
     "groups_monitor": ["base", "protocol", "node", "host", "groups", "client", "monitor", "groups_admin"],
     "database": ["base", "node"],  # Only headers, which the next two share.
-    "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
+    "sqlite": ["base", "node", "wire", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["disk", "base", "protocol", "node", "wire", "requests", "journal", "state"],
     "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
@@ -63,7 +63,7 @@ PUBLIC = {
             " destinations listener log multicast_communicator node node_core node_options packet_communicator"
             " posix_file_system"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
-    "sqlite": "sql sqlite", "rocksdb": "rocksdb",
+    "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
@@ -76,7 +76,7 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
                " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"),
-    (r"cereal/", "state groups examples"),
+    (r"cereal/", "state groups sqlite examples"),
     (r"asio", "host groups groups_admin groups_client client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),

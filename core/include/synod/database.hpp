@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string>
 #include <vector>
 
 #include <absl/status/status.h>
@@ -53,12 +54,13 @@ class DatabaseView {
 // The one promise: after any crash, open() finds a whole commit, no older than the last one that
 // ended before a successful sync() began. So a commit need not sync.
 //
-// The node makes one call at a time, on a thread of its own. Only sync() and view() come from other
-// threads, at any time after open(). All calls may block, and none throws.
+// The node makes one call at a time, on a thread of its own. Only sync(), view() and the calls that
+// say so come from other threads, at any time after open(). All calls may block, and none throws.
 //
 // Unavailable and ResourceExhausted mean that the error will pass, like a lock or a full disk. The
 // node then calls roll_back(), waits, and repeats the whole transaction. After another error it
-// continues without a state. The destructor discards what is not committed.
+// continues without a state. DataLoss, also from a view, means damage: the node then fetches
+// another database. The destructor discards what is not committed.
 //
 // A state names a derived class as its `Database`. That class names its derived view as `View`.
 class Database {
@@ -97,6 +99,37 @@ class Database {
   [[nodiscard]] virtual absl::Status sync() = 0;
   // The last commit.
   [[nodiscard]] virtual absl::StatusOr<std::unique_ptr<DatabaseView>> view() = 0;
+
+  // --- Optional: damage. From other threads too. ---
+  // DataLoss from the moment that the files are known to be damaged, missing or replaced, until a
+  // commit after clear(). The node asks after open() and after each sync(). If open() finds this,
+  // it returns no rows, and clear() must still work.
+  [[nodiscard]] virtual absl::Status known_damage() const { return absl::OkStatus(); }
+  // Whether the node should call scrub(). It must not block.
+  [[nodiscard]] virtual bool can_scrub() const { return false; }
+  // Checks about so many further bytes, and returns how many. Zero ends a pass through all data.
+  [[nodiscard]] virtual absl::StatusOr<std::uint64_t> scrub(std::uint64_t /*bytes*/) { return 0; }
+
+  // --- Optional: entries. ---
+  // The cluster's format (synod/version.hpp), for what follows. All nodes have the same in a round.
+  virtual void set_format(std::uint8_t /*format*/) {}
+  // The state is about to apply an entry. `is_migration`: its create(), import() or upgrade() runs.
+  virtual void begin_entry(RoundNum /*round*/, bool /*is_migration*/) {}
+  // False: the node must roll back and repeat the transaction at once, in which this entry will
+  // take another course. Every node must answer alike, and true in the end.
+  [[nodiscard]] virtual bool end_entry() { return true; }
+  // A stamp brings into the log what a state must not ask its machine for, such as the time. The
+  // node calls this on its own thread before an append, and appends the result first, unless that
+  // is empty. It must not block.
+  [[nodiscard]] virtual Payload make_stamp() { return {}; }
+  // Called in the transaction, at the stamp's round. An error shows in trouble().
+  virtual void apply_stamp(std::span<const std::byte> /*stamp*/) {}
+
+  // --- Optional: for the operator. On the node's own thread, so they must not block. ---
+  // One word for the node's status, such as "sqlite-3.40.1".
+  [[nodiscard]] virtual std::string status_word() const { return {}; }
+  // For the log. Empty if there is no news.
+  [[nodiscard]] virtual std::string take_warning() { return {}; }
 };
 
 }  // namespace synod

@@ -100,6 +100,10 @@ class RocksDb final : public Database, public RocksDbReads {
   [[nodiscard]] absl::Status end_restore() override;
   [[nodiscard]] absl::Status sync() override;
   [[nodiscard]] absl::StatusOr<std::unique_ptr<DatabaseView>> view() override;
+  [[nodiscard]] absl::Status known_damage() const override;
+  [[nodiscard]] bool can_scrub() const override;
+  [[nodiscard]] absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  [[nodiscard]] std::string status_word() const override;
 
  private:
   [[nodiscard]] detail::RocksSession& session() const override;

@@ -45,7 +45,8 @@ struct SqlTuple<Column> {
 class SqlError : public std::runtime_error {
  public:
   SqlError(int code, const std::string& message) : std::runtime_error(message), code_(code) {}
-  // SQLite's extended result code. SQLITE_AUTH means that Synod refused the statement.
+  // SQLite's extended result code. SQLITE_AUTH means that Synod refused the statement, and
+  // SQLITE_INTERRUPT that it exceeded its budget.
   [[nodiscard]] int code() const { return code_; }
   // Whether the statement violated a constraint, or a trigger raised an error.
   [[nodiscard]] bool is_constraint() const;
@@ -99,6 +100,8 @@ class SqlRow {
 
   // The number of columns.
   [[nodiscard]] int size() const;
+  // The name of a column, counted from 0.
+  [[nodiscard]] std::string name(int column) const;
   // A column, counted from 0, as an integer type, double, std::string, Bytes, SqlValue, or an
   // optional one for NULL. Throws SqlError if the value has another type, or does not fit.
   template <class T>
@@ -144,7 +147,8 @@ class SqlRow {
 };
 
 // What a database and its views share. Each call runs one statement, which stays prepared for the
-// next call with the same text. All throw SqlError.
+// next call with the same text. All throw SqlError. In place of all parameters, each takes one
+// vector or span of SqlValue.
 class SqlQueries {
  public:
   virtual ~SqlQueries() = default;
@@ -153,27 +157,29 @@ class SqlQueries {
   template <class... Columns, class... Parameters>
   [[nodiscard]] auto query(std::string_view sql, const Parameters&... parameters) {
     std::vector<typename detail::SqlTuple<Columns...>::Type> rows;
-    run(sql, {SqlParameter(parameters)...}, [&](const SqlRow& row) {
+    const auto add = [&](const SqlRow& row) {
       rows.push_back(row.as<Columns...>());
       return true;
-    });
+    };
+    run_with(add, sql, parameters...);
     return rows;
   }
   // The first row, as an optional.
   template <class... Columns, class... Parameters>
   [[nodiscard]] auto first(std::string_view sql, const Parameters&... parameters) {
     std::optional<typename detail::SqlTuple<Columns...>::Type> found;
-    run(sql, {SqlParameter(parameters)...}, [&](const SqlRow& row) {
+    const auto keep = [&](const SqlRow& row) {
       found.emplace(row.as<Columns...>());
       return false;
-    });
+    };
+    run_with(keep, sql, parameters...);
     return found;
   }
   // Passes one row at a time, until `visit` returns false. It may run other statements.
   template <class... Parameters>
   void scan(absl::FunctionRef<bool(const SqlRow&)> visit, std::string_view sql,
             const Parameters&... parameters) {
-    run(sql, {SqlParameter(parameters)...}, visit);
+    run_with(visit, sql, parameters...);
   }
 
   // For code that uses SQLite's own functions. Pass each result code to check(). Keep neither the
@@ -186,8 +192,21 @@ class SqlQueries {
   // Returns the number of rows that the statement itself changed.
   std::int64_t run(std::string_view sql, std::initializer_list<SqlParameter> parameters,
                    absl::FunctionRef<bool(const SqlRow&)> visit);
+  // The same, for the parameters of a public call.
+  template <class... Parameters>
+  std::int64_t run_with(absl::FunctionRef<bool(const SqlRow&)> visit, std::string_view sql,
+                        const Parameters&... parameters) {
+    if constexpr (sizeof...(Parameters) == 1 &&
+                  (std::convertible_to<const Parameters&, std::span<const SqlValue>> && ...)) {
+      return run_list(sql, parameters..., visit);
+    } else {
+      return run(sql, {SqlParameter(parameters)...}, visit);
+    }
+  }
 
  private:
+  std::int64_t run_list(std::string_view sql, std::span<const SqlValue> parameters,
+                        absl::FunctionRef<bool(const SqlRow&)> visit);
   [[nodiscard]] virtual detail::SqlConnection& connection() const = 0;
 };
 

@@ -1,9 +1,6 @@
 // File: sqlite.hpp
 //
 // SQLite as the database of a state on disk: docs/how-to/databases.md. Link synod::sqlite.
-//
-// If an old view or reader still needs the write-ahead log, the writer waits 100 ms for it, once in
-// each half of SqliteOptions::wal_bytes_max.
 #pragma once
 
 #include <chrono>
@@ -16,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include <synod/compat/deprecated.hpp>
 #include <synod/database.hpp>
 #include <synod/sql.hpp>
 
@@ -31,16 +29,33 @@ struct SqliteOptions {
   // The writer's cache of pages. Each view has 2 MB more.
   std::size_t cache_bytes = 32 << 20;
   // Checkpoints begin in the background at half of this size of the write-ahead log. At the full
-  // size, begin() waits for them. The log grows further only while an old view or reader needs it.
+  // size, begin() waits for them, and for recent views. The log grows further, with a warning, only
+  // while an older view, a snapshot or another program needs it.
   std::size_t wal_bytes_max = 64 << 20;
-  // Lets apply() use random(), 'now' and the like. Nodes then differ, unless it stores no result.
+  // Gives apply() this machine's clock, time zone and random numbers instead of replicated ones.
+  // Nodes then differ, unless it stores no result.
   bool allow_nondeterminism = false;
   // For the simulator: no threads, no waiting and no syncs. A real power cut may destroy the file.
   bool simulated = false;
   // Called for each new connection, on any thread: add functions and collations, or set pragmas.
   // It must do the same on every node, and must not write.
   std::function<void(sqlite3*)> configure = nullptr;
+  // A file that is created at format 9 or later gets a checksum in each page. An existing file, and
+  // one that comes as a snapshot, stay as they are.
+  bool page_checksums = true;
+  // Ahead of an append, the node appends its time and a seed for random numbers, if it has not done
+  // so for this long. Zero: never, and statements that need them fail.
+  std::chrono::milliseconds stamp_interval = std::chrono::milliseconds(100);
+  // A view is recent for this long. A full write-ahead log delays commits by twice as much at most.
+  std::chrono::milliseconds view_patience = std::chrono::seconds(2);
+
+  SYNOD_BINDS(cache_bytes, wal_bytes_max, allow_nondeterminism, simulated, configure);
 };
+
+// A statement of an entry fails with SQLITE_INTERRUPT after this many steps of SQLite's virtual
+// machine, unless the entry has run `PRAGMA synod_steps_max = N`. create(), import() and upgrade()
+// have no such budget.
+inline constexpr std::uint64_t kSqlStepsMax = 100'000'000;
 
 // Bounds for View::table(), for a query that the program did not write. They stop mistakes, not
 // attacks.
@@ -61,8 +76,13 @@ struct SqlTable {
   SYNOD_PRINTED(columns, rows);
 };
 
-// A transaction holds many entries, and nodes group them differently. So statements are refused
-// that would end it, or whose effect depends on the connection or the machine.
+// A transaction holds many entries, and nodes group them differently. So each entry is like a
+// connection of its own, and statements are refused whose effect depends on the machine. Before
+// format 9, those are refused too that depend on the connection, or would end the transaction.
+//
+// If SQLite cannot undo a failed statement alone, or an entry ends with a violated foreign key, the
+// node applies the entry again, and the statement at fault then throws without running. If that
+// statement is not known, as with handle(), or after three such failures, each write throws.
 class Sqlite final : public Database, public SqlQueries {
  public:
   class View;
@@ -74,8 +94,12 @@ class Sqlite final : public Database, public SqlQueries {
   // Runs one statement, and returns the number of rows that it inserted, updated or deleted.
   template <class... Parameters>
   std::int64_t execute(std::string_view sql, const Parameters&... parameters) {
-    return run(sql, {SqlParameter(parameters)...}, [](const SqlRow&) { return true; });
+    return run_with([](const SqlRow&) { return true; }, sql, parameters...);
   }
+  // Runs one statement whose columns the program does not know. A result of more than `bytes_max`,
+  // counted as in SqlLimits, throws SQLITE_TOOBIG; what the statement has written stays.
+  [[nodiscard]] SqlTable table(std::string_view sql, std::span<const SqlValue> parameters = {},
+                               std::size_t bytes_max = SqlLimits().bytes_max);
   // Runs several statements without parameters, such as a schema. Stops at the first error.
   void execute_script(std::string_view sql);
   // Like View::digest(), with the changes of the open transaction. It reads all tables.
@@ -91,6 +115,16 @@ class Sqlite final : public Database, public SqlQueries {
   [[nodiscard]] absl::Status end_restore() override;
   [[nodiscard]] absl::Status sync() override;
   [[nodiscard]] absl::StatusOr<std::unique_ptr<DatabaseView>> view() override;
+  [[nodiscard]] absl::Status known_damage() const override;
+  [[nodiscard]] bool can_scrub() const override;
+  [[nodiscard]] absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  void set_format(std::uint8_t format) override;
+  void begin_entry(RoundNum round, bool is_migration) override;
+  [[nodiscard]] bool end_entry() override;
+  [[nodiscard]] Payload make_stamp() override;
+  void apply_stamp(std::span<const std::byte> stamp) override;
+  [[nodiscard]] std::string status_word() const override;
+  [[nodiscard]] std::string take_warning() override;
 
  private:
   [[nodiscard]] detail::SqlConnection& connection() const override;
@@ -108,11 +142,13 @@ class Sqlite::Savepoint {
   Savepoint& operator=(const Savepoint&) = delete;
   ~Savepoint();
 
-  // The changes stay.
-  void keep() { is_kept_ = true; }
+  // The changes stay. For the outermost savepoint, this is like COMMIT: if a deferred foreign key
+  // is violated, it throws a constraint's SqlError instead.
+  void keep();
 
  private:
   detail::SqlConnection& connection_;
+  std::size_t depth_;  // The number of savepoints around it.
   bool is_kept_ = false;
 };
 
@@ -151,7 +187,9 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
 // PATH-lock keeps a second node out. PATH-empty, PATH-incoming and PATH-ready are about to replace
 // PATH; after a crash, the next start removes them or finishes the replacement. If the rename or a
 // later step fails, the node needs a restart. A reader outside the node must open the file again
-// after a replacement.
+// after a replacement. PATH-damaged says why the node will not use PATH again.
 [[nodiscard]] std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options = {});
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::SqliteOptions);

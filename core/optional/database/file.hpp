@@ -5,6 +5,7 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,8 +14,10 @@
 #include <cstdio>
 #include <filesystem>
 #include <future>
+#include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -29,6 +32,7 @@ namespace synod::database {
       std::string("cannot ") + verb + " " + path + ": " + std::generic_category().message(error);
   const bool passes =
       error == ENOSPC || error == EDQUOT || error == EMFILE || error == ENFILE || error == ENOMEM;
+  if (error == EIO && std::string_view(verb) == "read") throw Failure(absl::DataLossError(text));
   throw Failure(passes ? absl::ResourceExhaustedError(text) : absl::InternalError(text));
 }
 
@@ -94,6 +98,8 @@ inline bool exists(const std::string& path) {
   return false;
 }
 
+inline void create_file(const std::string& path) { const File created(path, O_RDWR | O_CREAT); }
+
 inline void rename_file(const std::string& from, const std::string& to) {
   if (::rename(from.c_str(), to.c_str()) != 0) fail_on_file("rename", from);
 }
@@ -117,21 +123,47 @@ inline std::string resolved(const std::string& path) {
   return std::filesystem::weakly_canonical(std::filesystem::absolute(path));
 }
 
+inline std::vector<std::filesystem::path> paths_in(const std::string& directory) {
+  std::error_code error;
+  const std::filesystem::directory_iterator first(directory, error);
+  if (error) fail_on_file("list", directory, error.value());
+  return {first, {}};
+}
+
 inline void sync_path(const std::string& path) { File(path, O_RDONLY).sync(); }
+
+// Nothing if the system has no thread to give. `work` is then destroyed without a call.
+template <class Work>
+std::future<void> start_in_background(Work work) {
+  try {
+    return std::async(std::launch::async, std::move(work));
+  } catch (const std::system_error&) {
+    return {};
+  }
+}
+
+// Closing a removed file frees its blocks, which takes long. `closing` ends after all such calls.
+template <class Open>
+void close_in_background(std::shared_ptr<Open> open, std::future<void>& closing) {
+  closing = start_in_background([old = std::move(open), earlier = std::move(closing)]() mutable {
+    old.reset();
+    earlier = {};
+  });
+}
 
 // A sync waits for the disk even if the file is clean, and syncs that overlap share that wait.
 inline void sync_files_in(const std::string& directory) {
   constexpr std::size_t kFilesPerThreadMin = 32;
   constexpr std::size_t kThreadsMax = 8;
-  const std::vector<std::filesystem::path> paths(std::filesystem::directory_iterator(directory),
-                                                 {});
+  const std::vector<std::filesystem::path> paths = paths_in(directory);
   const std::size_t threads = std::min(1 + paths.size() / kFilesPerThreadMin, kThreadsMax);
   const auto sync_share = [&](std::size_t first) {
     for (std::size_t each = first; each < paths.size(); each += threads) sync_path(paths[each]);
   };
   std::vector<std::future<void>> others;
   for (std::size_t first = 1; first < threads; ++first) {
-    others.push_back(std::async(sync_share, first));
+    std::future<void> other = start_in_background([&sync_share, first] { sync_share(first); });
+    other.valid() ? others.push_back(std::move(other)) : sync_share(first);
   }
   sync_share(0);
   for (std::future<void>& other : others) other.get();

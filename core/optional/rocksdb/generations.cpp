@@ -51,7 +51,7 @@ RocksGenerations::RocksGenerations(std::string path, RocksDbOptions options)
     : path_(std::move(path)), options_(std::move(options)) {}
 
 std::vector<HeadRow> RocksGenerations::open() {
-  if (live_ != nullptr) database::refuse_call(path_ + " is open already");
+  if (lock_.has_value()) database::refuse_call(path_ + " is open already");
   path_ = database::resolved(path_);
   if (database::exists(path_) && !std::filesystem::is_directory(path_)) {
     database::refuse_call(path_ + " is not a directory: move it away, or use another path");
@@ -82,6 +82,16 @@ std::vector<HeadRow> RocksGenerations::open_newest() {
     database::sync_files_in(path_of(std::to_string(generation_)));
     database::sync_name(path_of(std::to_string(generation_)));
   }
+  try {
+    return open_sound_generation();
+  } catch (const database::Failure& failure) {
+    if (!absl::IsDataLoss(failure.status())) throw;
+    damage_at_open_ = failure.status();
+    return {};
+  }
+}
+
+std::vector<HeadRow> RocksGenerations::open_sound_generation() {
   std::shared_ptr<RocksInstance> instance = open_generation();
   auto writer = std::make_unique<RocksSession>(instance, RocksSession::Role::kWriter);
   std::vector<HeadRow> rows = writer->rows();
@@ -96,8 +106,8 @@ std::vector<HeadRow> RocksGenerations::open_newest() {
 
 std::vector<std::string> RocksGenerations::own_names() const {
   std::vector<std::string> names;
-  for (const auto& entry : std::filesystem::directory_iterator(path_)) {
-    std::string name = entry.path().filename();
+  for (const auto& entry : database::paths_in(path_)) {
+    std::string name = entry.filename();
     if (name == "lost+found") continue;
     if (!is_own_name(name)) refuse_foreign_data(path_, ", such as " + name);
     names.push_back(std::move(name));
@@ -122,7 +132,7 @@ std::shared_ptr<RocksInstance> RocksGenerations::create_empty() const {
 
 void RocksGenerations::require_open() const {
   database::require(failure_);
-  if (live_ == nullptr) database::refuse_call(path_ + " is not open");
+  if (live_ == nullptr && damage_at_open_.ok()) database::refuse_call(path_ + " is not open");
 }
 
 void RocksGenerations::require_transaction() const {
@@ -132,16 +142,19 @@ void RocksGenerations::require_transaction() const {
 
 RocksSession& RocksGenerations::writer() const {
   require_open();
-  return successor_ != nullptr ? *successor_ : *writer_;
+  if (successor_ != nullptr) return *successor_;
+  database::require(damage_at_open_);
+  return *writer_;
 }
 
 absl::Status RocksGenerations::trouble() const {
-  return live_ == nullptr || !failure_.ok() ? failure_ : writer().trouble();
+  if (!failure_.ok()) return failure_;
+  return live_ == nullptr && successor_ == nullptr ? damage_at_open_ : writer().trouble();
 }
 
 void RocksGenerations::begin() {
   roll_back();
-  writer().begin();
+  if (damage_at_open_.ok()) writer().begin();
 }
 
 void RocksGenerations::commit(std::span<const HeadRow> rows) {
@@ -162,7 +175,7 @@ void RocksGenerations::roll_back() {
 }
 
 void RocksGenerations::clear() {
-  std::ignore = writer().batch();
+  if (damage_at_open_.ok()) std::ignore = writer().batch();
   successor_.reset();
   receiver_.reset();
   remove_directory(path_of("incoming"));
@@ -193,7 +206,7 @@ void RocksGenerations::start_successor(std::shared_ptr<RocksInstance> instance) 
   auto successor = std::make_unique<RocksSession>(std::move(instance), RocksSession::Role::kWriter);
   successor->begin();
   successor_ = std::move(successor);
-  writer_->roll_back();
+  if (writer_ != nullptr) writer_->roll_back();
 }
 
 void RocksGenerations::seal_successor() {
@@ -234,15 +247,17 @@ void RocksGenerations::promote_successor() {
 void RocksGenerations::switch_to_newest() {
   std::shared_ptr<RocksInstance> instance = open_generation();
   writer_ = std::make_unique<RocksSession>(instance, RocksSession::Role::kWriter);
-  live_->remove_when_closed();
+  if (live_ != nullptr) {
+    live_->remove_when_closed();
+  } else {
+    std::error_code ignored;  // The next open() removes what is left.
+    std::filesystem::remove_all(path_of(std::to_string(generation_ - 1)), ignored);
+  }
   std::unique_lock lock(mutex_);
   live_.swap(instance);
+  damage_at_open_ = absl::OkStatus();
   lock.unlock();
-  if (options_.simulated) return;
-  closing_ = std::async([old = std::move(instance), earlier = std::move(closing_)]() mutable {
-    old.reset();
-    earlier = {};
-  });
+  if (!options_.simulated) database::close_in_background(std::move(instance), closing_);
 }
 
 void RocksGenerations::install(const std::string& path) {
@@ -261,11 +276,28 @@ std::shared_ptr<RocksInstance> RocksGenerations::shared_live() {
   return live_;
 }
 
-void RocksGenerations::sync() { shared_live()->sync(); }
+void RocksGenerations::sync() {
+  if (const std::shared_ptr<RocksInstance> instance = shared_live()) instance->sync();
+}
+
+absl::Status RocksGenerations::known_damage() {
+  std::unique_lock lock(mutex_);
+  if (live_ == nullptr) return damage_at_open_;
+  const std::shared_ptr<RocksInstance> instance = live_;
+  lock.unlock();
+  return instance->check_files();
+}
+
+std::uint64_t RocksGenerations::scrub(std::uint64_t bytes) {
+  const std::shared_ptr<RocksInstance> instance = shared_live();
+  return instance == nullptr ? 0 : instance->scrub(bytes);
+}
 
 std::unique_ptr<DatabaseView> RocksGenerations::view() {
+  std::shared_ptr<RocksInstance> instance = shared_live();
+  if (instance == nullptr) throw database::Failure(absl::DataLossError(path_ + " is damaged"));
   return std::make_unique<RocksDb::View>(
-      std::make_unique<RocksSession>(shared_live(), RocksSession::Role::kReader));
+      std::make_unique<RocksSession>(std::move(instance), RocksSession::Role::kReader));
 }
 
 }  // namespace synod::detail

@@ -24,6 +24,8 @@ namespace synod::detail {
 // move the transaction to a successor, PATH/synod-empty or PATH/synod-incoming, which the commit
 // syncs and renames to the next N. The old directory keeps its name until its last view ends,
 // because RocksDB opens files by name at any time.
+//
+// If open() finds the database damaged, there is no live one until the first such commit.
 class RocksGenerations {
  public:
   RocksGenerations(std::string path, RocksDbOptions options);
@@ -38,6 +40,9 @@ class RocksGenerations {
   void end_restore();
   void sync();
   [[nodiscard]] std::unique_ptr<DatabaseView> view();
+  [[nodiscard]] absl::Status known_damage();
+  [[nodiscard]] bool can_scrub() const { return !options_.simulated; }
+  [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes);
 
   // The session that has the transaction.
   [[nodiscard]] RocksSession& writer() const;
@@ -49,6 +54,8 @@ class RocksGenerations {
   [[nodiscard]] std::string path_of(const std::string& suffix) const;
   [[nodiscard]] std::shared_ptr<RocksInstance> open_generation() const;
   [[nodiscard]] std::shared_ptr<RocksInstance> create_empty() const;
+  [[nodiscard]] std::vector<HeadRow> open_sound_generation();
+  // Null if the database was damaged when it opened.
   [[nodiscard]] std::shared_ptr<RocksInstance> shared_live();
   void require_open() const;
   void require_transaction() const;
@@ -66,8 +73,9 @@ class RocksGenerations {
   ::rocksdb::Options rocks_options_;
   std::optional<database::File> lock_;
   std::uint64_t generation_ = 0;
-  std::mutex mutex_;  // Other threads hold it to read the next two.
+  std::mutex mutex_;  // Other threads hold it to read the next three.
   std::shared_ptr<RocksInstance> live_;
+  absl::Status damage_at_open_;
   absl::Status failure_;  // A promotion failed halfway, so only a new open() can go on.
   std::unique_ptr<RocksSession> writer_;
   bool is_cleared_ = false;  // restore() may be called.

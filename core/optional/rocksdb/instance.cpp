@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "database/failure.hpp"
@@ -23,6 +24,14 @@ template <class Database, class... Arguments>
   }
 }
 
+std::set<std::string> tables_of(::rocksdb::DB& handle) {
+  std::vector<::rocksdb::LiveFileMetaData> tables;
+  handle.GetLiveFilesMetaData(&tables);
+  std::set<std::string> paths;
+  for (const ::rocksdb::LiveFileMetaData& table : tables) paths.insert(table.db_path + table.name);
+  return paths;
+}
+
 }  // namespace
 
 absl::Status status_of_rocks(const ::rocksdb::Status& status, const std::string& path) {
@@ -35,14 +44,23 @@ absl::Status status_of_rocks(const ::rocksdb::Status& status, const std::string&
   if (status.IsBusy() || status.IsTryAgain() || status.IsTimedOut()) {
     return absl::UnavailableError(text);
   }
-  return status.IsCorruption() ? absl::DataLossError(text) : absl::InternalError(text);
+  const bool is_unreadable = status.IsIOError() && text.find("read") != std::string::npos &&
+                             text.ends_with(std::generic_category().message(EIO));
+  return status.IsCorruption() || is_unreadable ? absl::DataLossError(text)
+                                                : absl::InternalError(text);
 }
 
 RocksInstance::RocksInstance(std::string path, const ::rocksdb::Options& options, bool is_simulated,
                              Mode mode)
     : path_(std::move(path)),
       is_simulated_(is_simulated),
-      change_bytes_max_(options.write_buffer_size / 2) {
+      change_bytes_max_(options.write_buffer_size / 2),
+      damage_(path_ + "/DAMAGED") {
+  damage_.read_mark();
+  if (mode == Mode::kOpen && !database::exists(path_ + "/CURRENT")) {
+    damage_.note(path_ + "/CURRENT is gone", database::Damage::Kind::kMayPass);
+  }
+  database::require(damage_.status());
   ::rocksdb::DBOptions whole(options);
   if (!is_simulated) {
     environment_ = rocks_environment(options.env, path_);
@@ -56,6 +74,7 @@ RocksInstance::RocksInstance(std::string path, const ::rocksdb::Options& options
   const std::vector<::rocksdb::ColumnFamilyDescriptor> families = {
       {::rocksdb::kDefaultColumnFamilyName, options}, {"synod_head", head}};
   require(open_rocks(handle_, whole, path_, families, &families_));
+  if (!is_simulated) identity_.emplace(path_ + "/LOCK");
 }
 
 RocksInstance::~RocksInstance() {
@@ -65,8 +84,55 @@ RocksInstance::~RocksInstance() {
   if (is_obsolete_) std::filesystem::remove_all(path_, ignored);
 }
 
+absl::Status RocksInstance::judge(const ::rocksdb::Status& status) const {
+  using enum database::Damage::Kind;
+  absl::Status result = status_of_rocks(status, path_);
+  // RocksDB opens its tables by name at any time.
+  if (status.IsPathNotFound() && handle_ != nullptr) result = absl::DataLossError(result.message());
+  if (absl::IsDataLoss(result)) {
+    // What keeps it from opening will do so again, unless that was an older release of RocksDB.
+    const bool lasts = status.IsCorruption() && handle_ != nullptr;
+    damage_.note(std::string(result.message()), lasts ? kLasts : kMayPass);
+  }
+  return result;
+}
+
 void RocksInstance::require(const ::rocksdb::Status& status) const {
-  database::require(status_of_rocks(status, path_));
+  database::require(judge(status));
+}
+
+void RocksInstance::remove_when_closed() {
+  damage_.retire();
+  is_obsolete_ = true;
+}
+
+absl::Status RocksInstance::check_files() const {
+  if (!identity_) return damage_.status();
+  identity_->check(damage_);
+  // RocksDB does not miss a table that it has open. It removes one only after it has left the list.
+  for (const std::string& path : tables_of(*handle_)) {
+    if (::access(path.c_str(), F_OK) == 0 || errno != ENOENT) continue;
+    if (tables_of(*handle_).contains(path))
+      damage_.note(path + " is gone", database::Damage::Kind::kLasts);
+  }
+  return damage_.status();
+}
+
+std::uint64_t RocksInstance::scrub(std::uint64_t bytes) {
+  database::require(check_files());
+  if (std::exchange(has_scrubbed_all_, false)) return 0;
+  ::rocksdb::ReadOptions options;
+  options.total_order_seek = true;
+  options.fill_cache = false;
+  const std::unique_ptr<::rocksdb::Iterator> each(handle_->NewIterator(options, values()));
+  std::uint64_t done = 0;
+  for (each->Seek(scrub_from_); each->Valid() && done < bytes; each->Next()) {
+    done += each->key().size() + each->value().size();
+  }
+  require(each->status());
+  has_scrubbed_all_ = !each->Valid() && done > 0;
+  scrub_from_ = each->Valid() ? each->key().ToString() : "";
+  return done;
 }
 
 void RocksInstance::write(::rocksdb::WriteBatchWithIndex& batch) {

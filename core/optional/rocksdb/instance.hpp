@@ -20,6 +20,8 @@
 
 #include <synod/bytes.hpp>
 
+#include "database/damage.hpp"
+
 namespace synod::detail {
 
 [[nodiscard]] absl::Status status_of_rocks(const ::rocksdb::Status& status,
@@ -44,7 +46,14 @@ class RocksInstance {
   [[nodiscard]] ::rocksdb::ColumnFamilyHandle* head() const { return families_[1]; }
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] bool is_simulated() const { return is_simulated_; }
+  // These two also note damage.
+  [[nodiscard]] absl::Status judge(const ::rocksdb::Status& status) const;
   void require(const ::rocksdb::Status& status) const;
+
+  // Any thread. Looks whether the directory is still in its place, and returns all that is known.
+  [[nodiscard]] absl::Status check_files() const;
+  // As Database::scrub(), for one thread at a time.
+  [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes);
 
   void write(::rocksdb::WriteBatchWithIndex& batch);
   // For a database that no view reads yet. Only flush() makes it durable.
@@ -56,7 +65,7 @@ class RocksInstance {
   // Moves all writes into tables, and syncs those.
   void flush();
   // The directory goes with the object, which views may keep for a while.
-  void remove_when_closed() { is_obsolete_ = true; }
+  void remove_when_closed();
 
   // All keys that write() has begun to change since a snapshot, sorted. Nothing if too many.
   [[nodiscard]] std::optional<std::vector<std::string>> keys_since(
@@ -76,6 +85,10 @@ class RocksInstance {
   const std::string path_;
   const bool is_simulated_;
   const std::size_t change_bytes_max_;
+  mutable database::Damage damage_;
+  std::optional<database::OpenedFile> identity_;  // Absent in a simulation.
+  std::string scrub_from_;                        // A key.
+  bool has_scrubbed_all_ = false;
   std::unique_ptr<::rocksdb::Env> environment_;  // Null in a simulation.
   std::unique_ptr<::rocksdb::DB> handle_;
   std::vector<::rocksdb::ColumnFamilyHandle*> families_;

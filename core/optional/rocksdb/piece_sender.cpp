@@ -1,5 +1,6 @@
 #include <filesystem>
 
+#include <rocksdb/convenience.h>
 #include <rocksdb/utilities/checkpoint.h>
 
 #include "rocksdb/pieces.hpp"
@@ -45,9 +46,7 @@ bool RocksPieceSender::make_checkpoint() {
   std::optional<std::vector<std::string>> keys = instance.keys_since(*view_.snapshot());
   if (!keys) return false;
   changed_keys_ = *std::move(keys);
-  for (const auto& entry : std::filesystem::directory_iterator(export_->path)) {
-    files_.push_back(entry.path().filename());
-  }
+  for (const auto& path : database::paths_in(export_->path)) files_.push_back(path.filename());
   return true;
 }
 
@@ -71,6 +70,10 @@ bool RocksPieceSender::next_piece(Bytes& out) {
 
 void RocksPieceSender::write_file_part(ByteWriter& writer) {
   const std::string path = export_->path + "/" + files_.back();
+  if (!file_ && path.ends_with(".sst")) {
+    const ::rocksdb::Options options = view_.instance().handle().GetOptions();
+    view_.check(::rocksdb::VerifySstFileChecksum(options, ::rocksdb::EnvOptions(options), path));
+  }
   if (!file_) file_.emplace(path, O_RDONLY);
   const std::uint64_t left = std::filesystem::file_size(path) - offset_;
   const std::size_t size = std::min<std::uint64_t>(left, kRocksPieceBytes);

@@ -3,6 +3,8 @@
 #include <type_traits>
 #include <utility>
 
+#include <rocksdb/version.h>
+
 #include "rocksdb/generations.hpp"
 
 namespace synod {
@@ -108,6 +110,18 @@ absl::Status RocksDb::sync() {
 
 absl::StatusOr<std::unique_ptr<DatabaseView>> RocksDb::view() {
   return catch_rocks_errors([&] { return generations_->view(); });
+}
+
+absl::Status RocksDb::known_damage() const { return generations_->known_damage(); }
+
+bool RocksDb::can_scrub() const { return generations_->can_scrub(); }
+
+absl::StatusOr<std::uint64_t> RocksDb::scrub(std::uint64_t bytes) {
+  return catch_rocks_errors([&] { return generations_->scrub(bytes); });
+}
+
+std::string RocksDb::status_word() const {
+  return "rocksdb-" + ::rocksdb::GetRocksVersionAsString();
 }
 
 RocksDb::Savepoint::Savepoint(RocksDb& database) : session_(database.session()) {

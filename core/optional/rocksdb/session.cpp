@@ -41,7 +41,7 @@ RocksSession::~RocksSession() {
 
 bool RocksSession::check(const ::rocksdb::Status& status) {
   if (status.ok() || status.IsNotFound()) return status.ok();
-  add_trouble(status_of_rocks(status, instance_->path()));
+  add_trouble(instance_->judge(status));
   throw database::Failure(trouble_);
 }
 

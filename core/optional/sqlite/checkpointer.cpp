@@ -2,23 +2,29 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
+#include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/checks/vfs.hpp"
 #include "sqlite/errors.hpp"
 
 namespace synod::detail {
 namespace {
 
 constexpr int kPassesBeforeRestart = 3;
-// How long the writer waits for views of older commits to end.
+// How long the writer waits for any reader of an older commit.
 constexpr std::chrono::milliseconds kPatienceWithReaders{100};
-constexpr std::int64_t kFrameHeaderBytes = 24;
 
 }  // namespace
 
-SqliteCheckpointer::SqliteCheckpointer(SqlConnection& writer, const SqliteOptions& options)
-    : writer_(writer), connection_(writer.path(), SqlConnection::Role::kCheckpointer, options) {
-  connection_.check(
-      sqlite3_file_control(connection_.handle(), "main", SQLITE_FCNTL_FILE_POINTER, &file_));
+SqliteCheckpointer::SqliteCheckpointer(SqlConnection& writer, const SqliteOptions& options,
+                                       std::function<bool()> has_only_recent_views, SqliteWarn warn)
+    : writer_(writer),
+      connection_(writer.file(), SqlConnection::Role::kCheckpointer, options),
+      file_(unchecked_file(connection_.handle())),
+      view_patience_(options.view_patience),
+      has_only_recent_views_(std::move(has_only_recent_views)),
+      warn_(std::move(warn)) {
   connection_.scan_own("PRAGMA page_size", {}, [&](const SqlRow& row) {
     const std::size_t frames = options.wal_bytes_max / (row.as<std::size_t>() + kFrameHeaderBytes);
     frames_max_ = std::max<std::int64_t>(std::int64_t(frames), 2);
@@ -37,15 +43,22 @@ SqliteCheckpointer::SqliteCheckpointer(SqlConnection& writer, const SqliteOption
 SqliteCheckpointer::~SqliteCheckpointer() { sqlite3_wal_hook(writer_.handle(), nullptr, nullptr); }
 
 void SqliteCheckpointer::before_begin() {
-  const bool is_full = frames_ - frames_held_ >= frames_max_;
-  if (is_full || (passes_ >= kPassesBeforeRestart && is_idle())) restart_log();
+  if (frames_ - frames_held_ >= frames_max_) {
+    restart_full_log();
+  } else if (passes_ >= kPassesBeforeRestart && is_idle() &&
+             !std::exchange(has_tried_early_, true)) {
+    std::ignore = restart_log(false);
+  }
   database::require(failure());
 }
 
 void SqliteCheckpointer::before_commit() { was_idle_ = is_idle(); }
 
 void SqliteCheckpointer::on_commit(std::int64_t frames) {
-  if (frames <= frames_) frames_held_ = passes_ = 0;
+  if (frames <= frames_ || frames_ == 0) {
+    frames_held_ = passes_ = 0;
+    has_tried_early_ = has_warned_ = false;
+  }
   frames_ = frames;
   if (!was_idle_ || frames_ - frames_held_ < frames_max_ / 2) return;
   if (passes_++ >= kPassesBeforeRestart) return;
@@ -56,8 +69,14 @@ void SqliteCheckpointer::on_commit(std::int64_t frames) {
   }
 }
 
+int SqliteCheckpointer::checkpoint(int mode) {
+  return watch_.exclude_checks([&] {
+    return sqlite3_wal_checkpoint_v2(connection_.handle(), "main", mode, nullptr, nullptr);
+  });
+}
+
 void SqliteCheckpointer::run_pass() {
-  if (!note(sqlite3_wal_checkpoint(connection_.handle(), "main"))) return;
+  if (!note(checkpoint(SQLITE_CHECKPOINT_PASSIVE))) return;
   // SQLite syncs the file only after the last frame, and would leave that to the writer.
   note(file_->pMethods->xSync(file_, SQLITE_SYNC_NORMAL));
 }
@@ -66,21 +85,34 @@ bool SqliteCheckpointer::is_idle() const {
   return !pass_.valid() || pass_.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
 }
 
-void SqliteCheckpointer::restart_log() {
+int SqliteCheckpointer::restart_log(bool waits_for_views) {
   if (pass_.valid()) pass_.wait();
-  passes_ = 0;
+  const auto start = std::chrono::steady_clock::now();
   // A busy handler would wait for a reader's slot even after newer readers have taken it over.
-  for (auto waited = std::chrono::milliseconds(0);; ++waited) {
-    const int code = sqlite3_wal_checkpoint_v2(connection_.handle(), "main",
-                                               SQLITE_CHECKPOINT_RESTART, nullptr, nullptr);
-    if (note(code)) {
-      frames_held_ = frames_ = 0;
-      return;
-    }
-    if ((code & 0xff) != SQLITE_BUSY || waited >= kPatienceWithReaders) break;
-    sqlite3_sleep(1);
+  for (;; sqlite3_sleep(1)) {
+    const bool is_worth_waiting = waits_for_views && has_only_recent_views_();
+    const int code = checkpoint(SQLITE_CHECKPOINT_RESTART);
+    if (note(code)) frames_ = 0;
+    if ((code & 0xff) != SQLITE_BUSY) return code;
+    // While the writer waits, the views that begin no longer need the log once the older ones have
+    // ended. So it waits for two views in a row at most.
+    const auto waited = std::chrono::steady_clock::now() - start;
+    if (waited >= kPatienceWithReaders && (!is_worth_waiting || waited >= 2 * view_patience_))
+      return code;
   }
+}
+
+void SqliteCheckpointer::restart_full_log() {
+  const bool is_held = (restart_log(true) & 0xff) == SQLITE_BUSY;
+  const bool is_held_again = is_held && frames_held_ > 0;
   frames_held_ = frames_;
+  passes_ = 0;
+  has_tried_early_ = false;
+  if (!is_held_again || std::exchange(has_warned_, true)) return;
+  warn_(
+      "the write-ahead log " + connection_.path() +
+      "-wal has twice its size of SqliteOptions::wal_bytes_max, and grows on, because a snapshot, "
+      "a long read or another program still needs it: check the space on the disk");
 }
 
 bool SqliteCheckpointer::note(int code) {

@@ -24,6 +24,11 @@ bool detail::is_local_sql_error(int code) {
   }
 }
 
+bool detail::is_inconsistency(int code) {
+  return code == SQLITE_CORRUPT_VTAB || code == SQLITE_CORRUPT_INDEX ||
+         code == SQLITE_CORRUPT_SEQUENCE;
+}
+
 int detail::refined_sql_error(sqlite3* handle, int code) {
   const bool is_of_system = (code & 0xff) == SQLITE_CANTOPEN || (code & 0xff) == SQLITE_IOERR;
   if (!is_of_system || code == SQLITE_IOERR_FSYNC) return code;
@@ -36,6 +41,7 @@ absl::Status detail::status_of_sql_error(int code, const std::string& path,
                                          const std::string& message) {
   const std::string text = path + ": " + message;
   if (code == SQLITE_IOERR_NOMEM || code == SQLITE_IOERR_SHMSIZE) code = SQLITE_FULL;
+  if (code == SQLITE_IOERR_DATA || code == SQLITE_IOERR_CORRUPTFS) code = SQLITE_CORRUPT;
   switch (code & 0xff) {
     case SQLITE_BUSY:
     case SQLITE_PROTOCOL:

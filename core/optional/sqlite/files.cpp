@@ -1,7 +1,11 @@
 #include "sqlite/files.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "sqlite/checks/log_check.hpp"
+#include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/checks/vfs.hpp"
 #include "sqlite/errors.hpp"
 #include "sqlite/tables.hpp"
 
@@ -17,17 +21,42 @@ void remove_with_logs(const std::string& path) {
   database::remove_file(path);
 }
 
+// The next two open a descriptor, so no connection may have the file.
+bool has_trailers(const std::string& path) {
+  const database::File file(path, O_RDONLY);
+  return checked_page_bytes([&](std::uint64_t offset, std::span<std::byte> bytes) {
+           std::ranges::fill(bytes.subspan(file.read(offset, bytes)), std::byte{0});
+         }) != 0;
+}
+
+// SQLite builds the index of the log anew, but in the old file, which it maps into memory.
+void remove_unreadable_index(const std::string& path) {
+  if (!database::exists(path)) return;
+  try {
+    Bytes content(std::filesystem::file_size(path));
+    std::ignore = database::File(path, O_RDONLY).read(0, content);
+  } catch (const database::Failure& failure) {
+    if (absl::IsDataLoss(failure.status())) database::remove_file(path);
+  }
+}
+
 }  // namespace
 
 SqliteFiles::SqliteFiles(std::string path, SqliteOptions options)
-    : path_(std::move(path)), options_(std::move(options)) {}
+    : path_(std::move(path)),
+      options_(std::move(options)),
+      stamper_(options_.simulated || options_.allow_nondeterminism ? std::chrono::milliseconds(0)
+                                                                   : options_.stamp_interval) {}
 
 SqliteFiles::~SqliteFiles() {
-  if (live_ != nullptr && failure_.ok()) live_->writer().tidy_on_close();
+  if (live_ != nullptr && failure_.ok() && live_->check_files().ok())
+    live_->writer().tidy_on_close();
 }
 
+// --- Opening.
+
 std::vector<HeadRow> SqliteFiles::open() {
-  if (live_ != nullptr) database::refuse_call(path_ + " is open already");
+  if (lock_.has_value()) database::refuse_call(path_ + " is open already");
   path_ = database::resolved(path_);
   if (std::filesystem::is_directory(path_)) {
     database::refuse_call(path_ + " is a directory: name a file in it");
@@ -48,32 +77,74 @@ std::vector<HeadRow> SqliteFiles::open() {
 
 std::vector<HeadRow> SqliteFiles::open_live_file() {
   if (database::exists(path_ + "-ready")) finish_promotion();
+  // The mark concerns a file that is gone.
+  if (!database::exists(path_)) database::remove_file(path_ + "-damaged");
+  remove_unreadable_index(path_ + "-shm");
+  // A killed process may have renamed the file without a sync. A new log must not outlast that.
+  sync_directory();
+  const SqlFile file = live_file();
+  file.damage->read_mark();
+  try {
+    database::require(file.damage->status());
+    return open_sound_file(file);
+  } catch (const SqlError& error) {
+    if (error.code() == SQLITE_NOTADB && has_trailers(path_)) {
+      file.damage->note(path_ + " has a damaged header", database::Damage::Kind::kLasts);
+    }
+    if (file.damage->status().ok()) throw;
+  } catch (const database::Failure& failure) {
+    if (absl::IsDataLoss(failure.status())) {
+      file.damage->note(failure.what(), database::Damage::Kind::kMayPass);
+    }
+    if (file.damage->status().ok()) throw;
+  }
+  damage_at_open_ = file.damage->status();
+  return {};
+}
+
+std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   // SQLite takes a file of one byte for an empty database.
   if (database::exists(path_) && std::filesystem::file_size(path_) == 1) {
     throw SqlError(SQLITE_NOTADB, "one byte");
   }
-  std::unique_ptr<SqlConnection> writer = connect_writer(path_);
+  // SQLite would report the error of a second attempt, which is only for reading.
+  if (!database::exists(path_)) database::create_file(path_);
+  std::unique_ptr<SqlConnection> writer = connect_writer(file);
+  if (checked_page_bytes(writer->handle()) != 0 && !options_.simulated)
+    check_recovered_log(*writer);
   std::vector<HeadRow> rows = read_sql_head(*writer);
+  database::require(file.damage->status());
   if (rows.empty() && has_sql_data(*writer)) {
     database::refuse_call(path_ +
-                          " has data that no node wrote: move it away, or use another path, "
-                          "and add the data through entries");
+                          " has data that no node wrote: move it away, or use another path. "
+                          "`synod-sqlite found` begins a cluster with it");
   }
   remove_with_logs(path_ + "-empty");
   remove_with_logs(path_ + "-incoming");
-  // A killed process may have renamed the file without a sync. A new log must not outlast that.
-  sync_directory();
-  live_ = std::make_shared<SqliteLiveFile>(std::move(writer), options_);
+  live_ = make_live(std::move(writer));
+  is_blank_ = rows.empty();
   return rows;
 }
 
-std::unique_ptr<SqlConnection> SqliteFiles::connect_writer(const std::string& path) const {
-  return std::make_unique<SqlConnection>(path, SqlConnection::Role::kWriter, options_);
+SqlFile SqliteFiles::live_file() const {
+  return {path_, std::make_shared<database::Damage>(path_ + "-damaged")};
 }
+
+std::shared_ptr<SqliteLiveFile> SqliteFiles::make_live(std::unique_ptr<SqlConnection> writer) {
+  has_checksums_ = checked_page_bytes(writer->handle()) != 0;
+  return std::make_shared<SqliteLiveFile>(std::move(writer), options_,
+                                          [this](std::string text) { warn(std::move(text)); });
+}
+
+std::unique_ptr<SqlConnection> SqliteFiles::connect_writer(SqlFile file) const {
+  return std::make_unique<SqlConnection>(std::move(file), SqlConnection::Role::kWriter, options_);
+}
+
+// --- Transactions.
 
 void SqliteFiles::require_open() const {
   database::require(failure_);
-  if (live_ == nullptr) database::refuse_call(path_ + " is not open");
+  if (live_ == nullptr && damage_at_open_.ok()) database::refuse_call(path_ + " is not open");
 }
 
 void SqliteFiles::require_transaction() const {
@@ -83,23 +154,36 @@ void SqliteFiles::require_transaction() const {
 
 SqlConnection& SqliteFiles::writer() const {
   require_open();
-  return successor_ != nullptr ? *successor_ : live_->writer();
+  if (successor_ != nullptr) return *successor_;
+  database::require(damage_at_open_);
+  return live_->writer();
+}
+
+SqlConnection* SqliteFiles::active_writer() const {
+  if (!failure_.ok() || (live_ == nullptr && successor_ == nullptr)) return nullptr;
+  return writer().is_in_transaction() ? &writer() : nullptr;
 }
 
 absl::Status SqliteFiles::trouble() const {
-  return live_ == nullptr || !failure_.ok() ? failure_ : writer().trouble();
+  if (!failure_.ok()) return failure_;
+  return live_ == nullptr && successor_ == nullptr ? damage_at_open_ : writer().trouble();
 }
 
 void SqliteFiles::begin() {
   require_open();
   roll_back();
+  if (live_ == nullptr) return;
+  // Only now is it known that no earlier release will write to the file.
+  if (is_blank_ && format_ >= kEntryRulesFormat) return start_empty_successor();
   const absl::Status status = catch_sql_errors(path_, [&] {
     live_->begin();
     return absl::OkStatus();
   });
   if (will_pass(status)) database::require(status);
+  if (status.ok()) return;
   // clear() needs nothing of a damaged file. All else in the transaction fails.
-  if (!status.ok()) live_->writer().begin_in_trouble(status);
+  const absl::Status damage = live_->writer().damage().status();
+  live_->writer().begin_in_trouble(damage.ok() ? status : damage);
 }
 
 void SqliteFiles::commit(std::span<const HeadRow> rows) {
@@ -112,6 +196,8 @@ void SqliteFiles::commit(std::span<const HeadRow> rows) {
     promote_successor();
   }
   if (receiver_) receiver_->commit();
+  is_blank_ = false;
+  verdicts_.clear();
 }
 
 void SqliteFiles::roll_back() {
@@ -120,14 +206,59 @@ void SqliteFiles::roll_back() {
   if (receiver_) receiver_->roll_back();
 }
 
+// --- Entries.
+
+void SqliteFiles::begin_entry(RoundNum round, bool is_migration) {
+  SqlConnection* const connection = active_writer();
+  if (connection == nullptr || format_ < kEntryRulesFormat) return;
+  connection->entry().begin(round, is_migration, verdicts_);
+}
+
+bool SqliteFiles::end_entry() {
+  SqlConnection* const connection = active_writer();
+  return connection == nullptr || connection->entry().end();
+}
+
+void SqliteFiles::apply_stamp(std::span<const std::byte> bytes) {
+  const std::optional<SqlStamp> stamp = SqlStamp::decode(bytes);
+  SqlConnection* const connection = active_writer();
+  if (!stamp || connection == nullptr || format_ < kEntryRulesFormat) return;
+  connection->entry().apply_stamp(*stamp);
+  if (std::string text = stamper_.compare(*stamp); !text.empty()) warn(std::move(text));
+}
+
+void SqliteFiles::warn(std::string text) {
+  const std::lock_guard lock(warning_mutex_);
+  warning_ = std::move(text);
+}
+
+std::string SqliteFiles::take_warning() {
+  const std::lock_guard lock(warning_mutex_);
+  return std::exchange(warning_, {});
+}
+
+// --- Replacing the file.
+
 void SqliteFiles::clear() {
-  if (!writer().is_in_transaction()) database::refuse_call(path_ + " has no transaction");
+  require_open();
+  if (live_ != nullptr && active_writer() == nullptr) {
+    database::refuse_call(path_ + " has no transaction");
+  }
   successor_.reset();
   receiver_.reset();
   remove_with_logs(path_ + "-incoming");
-  remove_with_logs(path_ + "-empty");
-  start_successor(connect_writer(path_ + "-empty"));
+  start_empty_successor();
   is_cleared_ = true;
+}
+
+void SqliteFiles::start_empty_successor() {
+  SqlFile file{path_ + "-empty"};
+  if (format_ >= kEntryRulesFormat) {
+    file.layout =
+        options_.page_checksums ? SqlFile::Layout::kChecked : SqlFile::Layout::kShrinkable;
+  }
+  remove_with_logs(file.path);
+  start_successor(connect_writer(std::move(file)));
 }
 
 void SqliteFiles::restore(std::span<const std::byte> piece) {
@@ -145,11 +276,11 @@ void SqliteFiles::end_restore() {
   receiver_->sync();
   const std::vector<HeadRow> rows = read_sql_head(writer());
   remove_logs_of(path);
-  std::unique_ptr<SqlConnection> incoming = connect_writer(path);
+  std::unique_ptr<SqlConnection> incoming = connect_writer({path});
   if (!has_sql_head_table(*incoming)) database::refuse_piece("it lacks the table synod_head");
   start_successor(std::move(incoming));
   // Only the node's commits decide which rows there are.
-  successor_->run_own("DELETE FROM synod_head");
+  successor_->run_own("DELETE FROM synod_head WHERE key >= 0");
   write_sql_head(*successor_, rows);
 }
 
@@ -157,7 +288,7 @@ void SqliteFiles::start_successor(std::unique_ptr<SqlConnection> successor) {
   adopt_sqlite_file(*successor);
   successor->begin();
   successor_ = std::move(successor);
-  live_->writer().roll_back();
+  if (live_ != nullptr) live_->writer().roll_back();
 }
 
 std::string SqliteFiles::seal_successor() {
@@ -199,15 +330,11 @@ void SqliteFiles::replace_live_file(const std::string& path) {
     if (will_pass(failure.status())) failure_ = absl::OkStatus();
     throw;
   }
+  if (live_ != nullptr) live_->writer().damage().retire();
   finish_promotion();
-  auto old =
-      std::exchange(live_, std::make_shared<SqliteLiveFile>(connect_writer(path_), options_));
-  failure_ = absl::OkStatus();
-  if (options_.simulated) return;
-  closing_ = std::async([old = std::move(old), earlier = std::move(closing_)]() mutable {
-    old.reset();
-    earlier = {};
-  });
+  auto old = std::exchange(live_, make_live(connect_writer(live_file())));
+  failure_ = damage_at_open_ = absl::OkStatus();
+  if (!options_.simulated) database::close_in_background(std::move(old), closing_);
 }
 
 void SqliteFiles::finish_promotion() const {
@@ -215,6 +342,7 @@ void SqliteFiles::finish_promotion() const {
   // and the new file with the old log is corrupt.
   sync_directory();
   remove_logs_of(path_);
+  database::remove_file(path_ + "-damaged");
   sync_directory();
   database::rename_file(path_ + "-ready", path_);
   sync_directory();
@@ -224,24 +352,42 @@ void SqliteFiles::sync_directory() const {
   if (!options_.simulated) database::sync_path(database::parent_of(path_));
 }
 
-void SqliteFiles::sync() {
-  std::unique_lock lock(mutex_);
+// --- From other threads.
+
+std::shared_ptr<SqliteLiveFile> SqliteFiles::shared_live() {
+  const std::lock_guard lock(mutex_);
   require_open();
-  const std::shared_ptr<SqliteLiveFile> file = live_;
-  lock.unlock();
-  file->sync();
+  return live_;
+}
+
+void SqliteFiles::sync() {
+  if (const std::shared_ptr<SqliteLiveFile> file = shared_live()) file->sync();
+}
+
+absl::Status SqliteFiles::known_damage() {
+  const std::lock_guard lock(mutex_);
+  return live_ == nullptr ? damage_at_open_ : live_->check_files();
+}
+
+std::uint64_t SqliteFiles::scrub(std::uint64_t bytes) {
+  const std::shared_ptr<SqliteLiveFile> file = shared_live();
+  return file == nullptr ? 0 : file->scrub(bytes);
 }
 
 std::unique_ptr<DatabaseView> SqliteFiles::view() {
   std::unique_lock lock(mutex_);
   require_open();
+  database::require(damage_at_open_);
   std::shared_ptr<SqliteLiveFile> file = live_;
   std::unique_ptr<SqlConnection> reader = file->take_reader();
   if (reader == nullptr) {
-    reader = std::make_unique<SqlConnection>(path_, SqlConnection::Role::kReader, options_);
+    // It opens the file by its name.
+    database::require(file->check_files());
+    reader = std::make_unique<SqlConnection>(file->file(), SqlConnection::Role::kReader, options_);
   }
   lock.unlock();
   reader->begin();
+  file->lend(*reader);
   return std::make_unique<Sqlite::View>(std::move(file), std::move(reader));
 }
 

@@ -11,6 +11,9 @@
 
 #include <absl/strings/ascii.h>
 
+#include "sqlite/entry/commands.hpp"
+#include "sqlite/tokens.hpp"
+
 namespace synod::detail {
 namespace {
 
@@ -18,14 +21,6 @@ constexpr const char* kHeadIsPrivate = "the table synod_head belongs to Synod";
 constexpr const char* kNoStatistics = "with the statistics of ANALYZE, plans differ between nodes";
 constexpr const char* kNoPragma =
     "only pragmas that describe the schema may run: see SqliteOptions::configure";
-
-bool is_word(std::string_view text, std::string_view word) {
-  return std::ranges::equal(text, word, {}, absl::ascii_tolower);
-}
-
-bool is_among(std::string_view text, std::initializer_list<std::string_view> words) {
-  return std::ranges::any_of(words, [&](std::string_view word) { return is_word(text, word); });
-}
 
 bool is_head_table(std::string_view name) { return is_word(name, "synod_head"); }
 
@@ -40,9 +35,19 @@ bool makes_statistics(const SqlAction& action) {
   return action.code == SQLITE_ANALYZE || (writes && is_statistics_table(action.first));
 }
 
-bool may_run_pragma(const SqlAction& action, bool is_writer) {
+bool may_run_pragma(const SqlAction& action, SqlRules rules) {
   // ALTER TABLE runs it to check a new column.
-  if (is_writer && is_word(action.first, "quick_check")) return true;
+  if (rules != SqlRules::kView && is_word(action.first, "quick_check")) return true;
+  const bool is_of_file = is_among(action.first, {"user_version", "application_id"});
+  if (rules == SqlRules::kEntry &&
+      (is_of_file || is_among(action.first, {"defer_foreign_keys", "foreign_key_check"}) ||
+       (action.second.empty() && is_word(action.first, "foreign_keys")))) {
+    return true;
+  }
+  if (rules == SqlRules::kView &&
+      ((is_of_file && action.second.empty()) || is_word(action.first, "foreign_key_check"))) {
+    return true;
+  }
   if (is_among(action.first, {"table_info", "table_xinfo", "index_list", "index_info",
                               "index_xinfo", "foreign_key_list"})) {
     return true;
@@ -69,37 +74,6 @@ std::string_view table_of(const SqlAction& action) {
   }
 }
 
-bool is_in_word(char letter) {
-  return absl::ascii_isalnum(letter) || !absl::ascii_isascii(letter) || letter == '_' ||
-         letter == '$';
-}
-
-// Removes and returns the first token. White space and comments give an empty one.
-std::string_view take_token(std::string_view& sql) {
-  const auto size_through = [&](std::string_view end, std::size_t from) {
-    const std::size_t at = sql.find(end, from);
-    return at == std::string_view::npos ? sql.size() : at + end.size();
-  };
-  const bool is_comment = sql.starts_with("--") || sql.starts_with("/*");
-  const bool is_mark = sql.starts_with("\xef\xbb\xbf");  // SQLite skips byte order marks.
-  std::size_t size = is_mark ? 3 : 1;
-  if (is_comment) {
-    size = size_through(sql[0] == '-' ? "\n" : "*/", 2);
-  } else if (sql[0] == '\'' || sql[0] == '"' || sql[0] == '`' || sql[0] == '[') {
-    size = size_through(sql[0] == '[' ? "]" : sql.substr(0, 1), 1);
-  } else if (!is_mark && is_in_word(sql[0])) {
-    size = std::ranges::find_if_not(sql, is_in_word) - sql.begin();
-  }
-  const std::string_view token = sql.substr(0, size);
-  sql.remove_prefix(size);
-  return is_comment || is_mark || absl::ascii_isspace(token[0]) ? std::string_view() : token;
-}
-
-std::string_view unquoted(std::string_view token) {
-  const bool is_quoted = token.size() > 2 && !is_in_word(token[0]);
-  return is_quoted ? token.substr(1, token.size() - 2) : token;
-}
-
 // The name in `name AS (` or `name(columns) AS (`, if `tokens[at]` is such an AS.
 std::string_view name_defined_at(const std::vector<std::string_view>& tokens, std::size_t at) {
   if (!is_word(tokens[at], "as") || !is_among(tokens[at + 1], {"(", "not", "materialized"}))
@@ -110,12 +84,88 @@ std::string_view name_defined_at(const std::vector<std::string_view>& tokens, st
   return name > 0 ? tokens[name - 1] : std::string_view();
 }
 
+// What entries say instead of an earlier refusal.
+const char* advice_for(const SqlAction& action, const char* refusal) {
+  if (is_of_command(action)) return "this does not work through handle(): use execute()";
+  if (action.code == SQLITE_PRAGMA) {
+    return "this pragma concerns one node's file or connection: leave it out, or set it in "
+           "SqliteOptions::configure";
+  }
+  if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
+    return "an attached database would not be replicated: move its tables into this one";
+  }
+  if (action.code == SQLITE_INSERT && action.schema == "temp") {
+    return "temporary tables, views and triggers would not be replicated: create an ordinary one, "
+           "and drop it afterwards";
+  }
+  return refusal;
+}
+
+const char* plain_refusal(const SqlAction& action, SqlRules rules) {
+  if (action.code == SQLITE_TRANSACTION || action.code == SQLITE_SAVEPOINT) {
+    return "the transaction belongs to the node: to undo changes, use Sqlite::Savepoint";
+  }
+  if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
+    return "an attached database would not be replicated";
+  }
+  if (action.code == SQLITE_PRAGMA && !may_run_pragma(action, rules)) return kNoPragma;
+  if (rules != SqlRules::kEntry && makes_statistics(action)) return kNoStatistics;
+  // With bound parameters, it works even though it is switched off.
+  if (action.code == SQLITE_FUNCTION && is_word(action.second, "fts3_tokenizer")) {
+    return "fts3_tokenizer() takes and returns addresses in memory";
+  }
+  // Each way to create something temporary inserts a row into that schema.
+  if (action.code == SQLITE_INSERT && action.schema == "temp") {
+    return "temporary tables, views and triggers would not be replicated";
+  }
+  const std::string_view table = table_of(action);
+  if (is_head_table(table)) return kHeadIsPrivate;
+  if (is_among(table, {"sqlite_stmt", "sqlite_dbpage"}) ||
+      (rules != SqlRules::kView && is_word(table, "dbstat"))) {
+    return "this virtual table differs between nodes";
+  }
+  return nullptr;
+}
+
+// The last three tokens of a statement so far.
+using LastTokens = std::array<std::string_view, 3>;
+
+bool are_words(const LastTokens& last, std::string_view a, std::string_view b, std::string_view c) {
+  return is_word(last[0], a) && is_word(last[1], b) && is_word(last[2], c);
+}
+
+const char* refusal_of_early_clause(const LastTokens& last) {
+  if (are_words(last, "insert", "or", "rollback") || are_words(last, "update", "or", "rollback") ||
+      are_words(last, "on", "conflict", "rollback") || are_words(last, "raise", "(", "rollback")) {
+    return "ROLLBACK would undo other entries too: use ABORT";
+  }
+  if (!are_words(last, "deferrable", "initially", "deferred")) return nullptr;
+  return "a deferred foreign key would fail the commit of other entries too";
+}
+
 }  // namespace
 
+bool is_of_command(const SqlAction& action) {
+  if (action.code == SQLITE_TRANSACTION || action.code == SQLITE_SAVEPOINT) return true;
+  return action.code == SQLITE_PRAGMA &&
+         kind_of_pragma(action.first, !action.second.empty()) != SqlCommand::Kind::kOther;
+}
+
+bool changes_schema(const SqlAction& action) {
+  switch (action.code) {
+    case SQLITE_ALTER_TABLE:
+    case SQLITE_ANALYZE:
+      return true;
+    case SQLITE_INSERT:
+    case SQLITE_DELETE:
+      return is_statistics_table(action.first) || is_word(action.first, "sqlite_master");
+    default:
+      return action.code == SQLITE_UPDATE && is_statistics_table(action.first);
+  }
+}
+
 bool may_change_rows(std::string_view sql) {
-  std::string_view first;
-  while (!sql.empty() && (first.empty() || first == ";")) first = take_token(sql);
-  return is_among(first, {"insert", "replace", "update", "delete", "with"});
+  return is_among(take_word(sql), {"insert", "replace", "update", "delete", "with"});
 }
 
 bool may_expand_beyond(std::string_view sql, std::size_t tokens_max) {
@@ -146,54 +196,31 @@ bool may_expand_beyond(std::string_view sql, std::size_t tokens_max) {
   return false;
 }
 
-const char* refusal_of_action(const SqlAction& action, bool is_writer) {
-  if (action.code == SQLITE_TRANSACTION || action.code == SQLITE_SAVEPOINT) {
-    return "the transaction belongs to the node: to undo changes, use Sqlite::Savepoint";
-  }
-  if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
-    return "an attached database would not be replicated";
-  }
-  if (action.code == SQLITE_PRAGMA && !may_run_pragma(action, is_writer)) return kNoPragma;
-  if (makes_statistics(action)) return kNoStatistics;
-  // With bound parameters, it works even though it is switched off.
-  if (action.code == SQLITE_FUNCTION && is_word(action.second, "fts3_tokenizer")) {
-    return "fts3_tokenizer() takes and returns addresses in memory";
-  }
-  // Each way to create something temporary inserts a row into that schema.
-  if (action.code == SQLITE_INSERT && action.schema == "temp") {
-    return "temporary tables, views and triggers would not be replicated";
-  }
-  const std::string_view table = table_of(action);
-  if (is_head_table(table)) return kHeadIsPrivate;
-  if (is_among(table, {"sqlite_stmt", "sqlite_dbpage"}) ||
-      (is_writer && is_word(table, "dbstat"))) {
-    return "this virtual table differs between nodes";
-  }
-  return nullptr;
+const char* refusal_of_action(const SqlAction& action, SqlRules rules) {
+  const char* const refusal = plain_refusal(action, rules);
+  return refusal != nullptr && rules == SqlRules::kEntry ? advice_for(action, refusal) : refusal;
 }
 
-const char* refusal_of_text(std::string_view sql) {
-  std::array<std::string_view, 3> last;
+const char* refusal_of_text(std::string_view sql, SqlRules rules) {
+  const bool is_early = rules != SqlRules::kEntry;
+  LastTokens last;
   bool is_pragma = false;
-  const auto ends_in = [&](std::string_view a, std::string_view b, std::string_view c) {
-    return is_word(last[0], a) && is_word(last[1], b) && is_word(last[2], c);
-  };
+  bool is_index = false;
   while (!sql.empty()) {
     const std::string_view token = take_token(sql);
     if (token.empty()) continue;
     last = {last[1], last[2], token};
-    if (ends_in("insert", "or", "rollback") || ends_in("update", "or", "rollback") ||
-        ends_in("on", "conflict", "rollback") || ends_in("raise", "(", "rollback")) {
-      return "ROLLBACK would undo other entries too: use ABORT";
-    }
-    if (ends_in("deferrable", "initially", "deferred")) {
-      return "a deferred foreign key would fail the commit of other entries too";
-    }
+    if (const char* refusal = is_early ? refusal_of_early_clause(last) : nullptr) return refusal;
     const std::string_view name = unquoted(token);
     // The authorizer is not asked when SQLite copies a whole table.
     const bool is_text = token[0] == '\'' && !is_among(last[1], {"from", "."});
     if (is_head_table(name) && !is_text) return kHeadIsPrivate;
-    if (is_statistics_table(name) && !is_text) return kNoStatistics;
+    if (is_early && is_statistics_table(name) && !is_text) return kNoStatistics;
+    // SQLite refuses this only for its own functions.
+    is_index = is_index || (is_word(token, "index") && is_among(last[1], {"create", "unique"}));
+    if (!is_early && is_index && is_word(token, "'now'") && is_among(last[1], {"(", ","})) {
+      return "an index cannot depend on 'now': index the column, and compare in the query";
+    }
     // It cannot tell the state from the parts of SQLite that need these pragmas.
     is_pragma = is_pragma || is_word(token, "pragma");
     if (is_word(name, is_pragma ? "data_version" : "pragma_data_version")) {

@@ -4,11 +4,15 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <string_view>
 
 struct sqlite3;
 
 namespace synod::detail {
+
+class SqlEntry;
 
 // The arguments of SQLite's authorizer. Absent names are empty.
 struct SqlAction {
@@ -18,10 +22,20 @@ struct SqlAction {
   std::string_view schema;
 };
 
+enum class SqlRules : std::uint8_t {
+  kView,
+  kEarlyWriter,  // Before format 9, and between entries. Its refusals never change (ADR 45).
+  kEntry,
+};
+
 // These return the reason for a refusal, or null.
-[[nodiscard]] const char* refusal_of_action(const SqlAction& action, bool is_writer);
+[[nodiscard]] const char* refusal_of_action(const SqlAction& action, SqlRules rules);
 // For the clauses of which the authorizer is not told.
-[[nodiscard]] const char* refusal_of_text(std::string_view sql);
+[[nodiscard]] const char* refusal_of_text(std::string_view sql, SqlRules rules);
+// Whether it belongs to a SqlCommand that the library runs in SQLite's place.
+[[nodiscard]] bool is_of_command(const SqlAction& action);
+// With the statistics.
+[[nodiscard]] bool changes_schema(const SqlAction& action);
 
 // Whether a statement that writes is an insert, an update or a delete.
 [[nodiscard]] bool may_change_rows(std::string_view sql);
@@ -31,8 +45,10 @@ struct SqlAction {
 
 // Replaces the functions whose result depends on the connection's past; with `is_strict` also
 // those that depend on the machine. The authorizer would miss those in a column's default.
-// Returns SQLite's result code.
-[[nodiscard]] int replace_unsafe_functions(sqlite3* handle, bool is_strict);
+// While `*entry` is open, they give its values, and otherwise an error. Returns SQLite's result
+// code.
+[[nodiscard]] int replace_unsafe_functions(sqlite3* handle, bool is_strict,
+                                           const std::unique_ptr<SqlEntry>& entry);
 // Replaces printf(), which goes on repeating a character beyond SQLITE_LIMIT_LENGTH.
 [[nodiscard]] int replace_slow_functions(sqlite3* handle);
 

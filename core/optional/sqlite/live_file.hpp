@@ -4,6 +4,8 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -19,7 +21,8 @@ namespace synod::detail {
 // its name. No connection may be opened then.
 class SqliteLiveFile {
  public:
-  SqliteLiveFile(std::unique_ptr<SqlConnection> writer, const SqliteOptions& options);
+  SqliteLiveFile(std::unique_ptr<SqlConnection> writer, const SqliteOptions& options,
+                 SqliteWarn warn);
 
   [[nodiscard]] SqlConnection& writer() { return *writer_; }
   void begin();
@@ -27,18 +30,29 @@ class SqliteLiveFile {
 
   // Any thread may call these.
   void sync();
+  // Looks whether the files are still in their place, and returns all that is known.
+  [[nodiscard]] absl::Status check_files();
+  [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes);
+  [[nodiscard]] const SqlFile& file() const { return writer_->file(); }
   // Null if no reader is idle.
   [[nodiscard]] std::unique_ptr<SqlConnection> take_reader();
+  // From the first of these calls to the second, the reader counts as a view.
+  void lend(const SqlConnection& reader);
   void give_back(std::unique_ptr<SqlConnection> reader);
 
  private:
+  // Returns whether it has given free pages back.
+  [[nodiscard]] bool shrink();
+  [[nodiscard]] bool has_only_recent_views();
+
   std::unique_ptr<SqlConnection> writer_;  // First, so that it closes last and can tidy up.
-  // Both are absent in a simulation. SQLite keeps no locks on the log, so it may be opened twice.
-  std::optional<SqliteCheckpointer> checkpointer_;
-  std::optional<database::File> log_;
+  std::optional<SqliteCheckpointer> checkpointer_;  // Absent in a simulation.
+  const std::chrono::milliseconds view_patience_;
+  bool can_shrink_ = false;
   std::atomic<bool> was_synced_ = false;
   std::mutex mutex_;
   std::vector<std::unique_ptr<SqlConnection>> idle_readers_;
+  std::map<const SqlConnection*, std::chrono::steady_clock::time_point> lent_at_;
 };
 
 }  // namespace synod::detail

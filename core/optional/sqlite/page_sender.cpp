@@ -1,6 +1,8 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/checks/vfs.hpp"
 #include "sqlite/pages.hpp"
 
 namespace synod::detail {
@@ -74,9 +76,42 @@ void overwrite_u32(Bytes& bytes, std::size_t at, std::size_t value) {
   for (std::size_t i = 0; i < 4; ++i) bytes[at + i] = static_cast<std::byte>(value >> (8 * i));
 }
 
+// Only a report on the pages counts. The others, of constraints and modules, all nodes may have.
+void check_structure(SqlConnection& reader) {
+  const auto look = [&](const SqlRow& row) {
+    const auto report = row.as<std::string>();
+    if (!report.starts_with("*** in database")) return false;
+    const std::string line = report.substr(report.find('\n') + 1);
+    reader.damage().note(reader.path() + " is malformed: " + line.substr(0, line.find('\n')),
+                         database::Damage::Kind::kLasts);
+    return false;
+  };
+  try {
+    reader.scan_own("PRAGMA quick_check(1)", {}, look);
+  } catch (const SqlError&) {
+    // Such as a function that fails in a constraint. What matters is in trouble().
+  }
+  database::require(reader.trouble());
+}
+
 }  // namespace
 
+Bytes piece_of_file(std::uint64_t number, std::uint64_t offset, std::span<const std::byte> bytes,
+                    bool is_last) {
+  Bytes piece;
+  ByteWriter writer(piece);
+  writer.u8('S');
+  writer.u64(number);
+  writer.boolean(is_last);
+  writer.u32(1);
+  writer.u64(offset);
+  writer.u32(std::uint32_t(bytes.size()));
+  writer.raw(bytes);
+  return piece;
+}
+
 SqlitePageSender::SqlitePageSender(SqlConnection& reader) : reader_(reader) {
+  if (checked_page_bytes(reader_.handle()) == 0) check_structure(reader_);
   reader_.scan_own("PRAGMA page_size", {}, [&](const SqlRow& row) {
     pages_in_piece_ = kPieceBytes / row.as<int>();
     return true;
@@ -129,6 +164,10 @@ void SqlitePageSender::on_write(std::uint64_t offset, std::span<const std::byte>
     run_start_ = out_->size();
   }
   writer.raw(bytes);
+  // A backup changes the header.
+  if (offset == 0 && checked_page_bytes(reader_.handle()) != 0) {
+    write_trailer(std::span(*out_).last(bytes.size()), 1, PageBirth());
+  }
   run_end_ = offset + bytes.size();
   overwrite_u32(*out_, run_start_ - 4, out_->size() - run_start_);
 }

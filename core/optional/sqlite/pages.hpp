@@ -18,10 +18,15 @@
 
 namespace synod::detail {
 
+// A piece with one run.
+[[nodiscard]] Bytes piece_of_file(std::uint64_t number, std::uint64_t offset,
+                                  std::span<const std::byte> bytes, bool is_last);
+
 // Reads the pages of a reader's commit, from the file and the write-ahead log. Only SQLite's backup
 // offers them in every build, so this makes one into a file that passes its writes on.
 class SqlitePageSender {
  public:
+  // Throws DataLoss if a file without trailers is malformed. To find out, it reads all of it.
   explicit SqlitePageSender(SqlConnection& reader);
 
   // False if there was no piece left.

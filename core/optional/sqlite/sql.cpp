@@ -15,6 +15,13 @@ void SqlParameter::set_unsigned(std::uint64_t value) {
 
 int SqlRow::size() const { return sqlite3_column_count(statement_); }
 
+std::string SqlRow::name(int column) const {
+  std::ignore = type_of(column);
+  const char* const text = sqlite3_column_name(statement_, column);
+  if (text == nullptr) throw std::bad_alloc();
+  return text;
+}
+
 int SqlRow::type_of(int column) const {
   if (column < 0 || column >= size()) {
     throw SqlError(SQLITE_RANGE, "there is no column " + std::to_string(column));
@@ -75,6 +82,12 @@ int SqlQueries::check(int code) { return connection().check(code); }
 std::int64_t SqlQueries::run(std::string_view sql, std::initializer_list<SqlParameter> parameters,
                              absl::FunctionRef<bool(const SqlRow&)> visit) {
   return connection().run(sql, {parameters.begin(), parameters.size()}, visit);
+}
+
+std::int64_t SqlQueries::run_list(std::string_view sql, std::span<const SqlValue> parameters,
+                                  absl::FunctionRef<bool(const SqlRow&)> visit) {
+  return connection().run(sql, std::vector<SqlParameter>(parameters.begin(), parameters.end()),
+                          visit);
 }
 
 }  // namespace synod

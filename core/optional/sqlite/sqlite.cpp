@@ -28,6 +28,12 @@ detail::SqlConnection& Sqlite::connection() const { return files_->writer(); }
 
 void Sqlite::execute_script(std::string_view sql) { connection().run_script(sql); }
 
+SqlTable Sqlite::table(std::string_view sql, std::span<const SqlValue> parameters,
+                       std::size_t bytes_max) {
+  return detail::collect_sql_table(connection(), connection().prepare(sql).get(), parameters,
+                                   bytes_max);
+}
+
 std::uint64_t Sqlite::digest() { return detail::digest_sql_tables(connection()); }
 
 absl::StatusOr<std::vector<HeadRow>> Sqlite::open() {
@@ -63,28 +69,47 @@ absl::StatusOr<std::unique_ptr<DatabaseView>> Sqlite::view() {
       [&]() -> absl::StatusOr<std::unique_ptr<DatabaseView>> { return files_->view(); });
 }
 
-Sqlite::Savepoint::Savepoint(Sqlite& database) : connection_(database.connection()) {
-  // Outside a transaction it would begin one, and commit it.
-  if (!connection_.is_in_transaction()) {
-    throw SqlError(SQLITE_AUTH, "a savepoint outside the node's transaction");
-  }
-  // Inside a write, SQLite would be busy for ever. Undoing would end a read, but only if an earlier
-  // entry of this node's transaction has changed the schema.
-  if (connection_.has_running_statement(/*counts_reads=*/true)) {
-    throw SqlError(SQLITE_AUTH, "a savepoint while a statement runs: read all its rows first");
-  }
-  connection_.run_own("SAVEPOINT synod");
+absl::Status Sqlite::known_damage() const { return files_->known_damage(); }
+
+bool Sqlite::can_scrub() const { return files_->can_scrub(); }
+
+absl::StatusOr<std::uint64_t> Sqlite::scrub(std::uint64_t bytes) {
+  return detail::catch_sql_errors(
+      files_->path(), [&]() -> absl::StatusOr<std::uint64_t> { return files_->scrub(bytes); });
 }
+
+void Sqlite::set_format(std::uint8_t format) { files_->set_format(format); }
+
+void Sqlite::begin_entry(RoundNum round, bool is_migration) {
+  files_->begin_entry(round, is_migration);
+}
+
+bool Sqlite::end_entry() { return files_->end_entry(); }
+
+Payload Sqlite::make_stamp() { return files_->make_stamp(); }
+
+void Sqlite::apply_stamp(std::span<const std::byte> stamp) { files_->apply_stamp(stamp); }
+
+std::string Sqlite::status_word() const {
+  return std::string("sqlite-") + sqlite3_libversion() +
+         (files_->has_checksums() ? "+checksums" : "");
+}
+
+std::string Sqlite::take_warning() { return files_->take_warning(); }
+
+Sqlite::Savepoint::Savepoint(Sqlite& database)
+    : connection_(database.connection()), depth_(connection_.entry().savepoints().open()) {}
 
 Sqlite::Savepoint::~Savepoint() {
   connection_.add_trouble(detail::catch_sql_errors(connection_.path(), [&] {
-    if (connection_.has_running_statement(/*counts_reads=*/!is_kept_)) {
-      database::refuse_call("a savepoint has ended while a statement ran");
-    }
-    if (!is_kept_) connection_.run_own("ROLLBACK TO synod");
-    connection_.run_own("RELEASE synod");
+    connection_.entry().savepoints().close(depth_, is_kept_);
     return absl::OkStatus();
   }));
+}
+
+void Sqlite::Savepoint::keep() {
+  connection_.entry().savepoints().check_before_keeping(depth_);
+  is_kept_ = true;
 }
 
 std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options) {

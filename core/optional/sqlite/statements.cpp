@@ -4,7 +4,7 @@
 #include <absl/cleanup/cleanup.h>
 
 #include "sqlite/connection.hpp"
-#include "sqlite/guard.hpp"
+#include "sqlite/entry/entry.hpp"
 
 namespace synod::detail {
 namespace {
@@ -36,13 +36,21 @@ bool skip_row(const SqlRow& /*row*/) { return true; }
 
 std::int64_t SqlConnection::run(std::string_view sql, std::span<const SqlParameter> parameters,
                                 Visit visit) {
+  absl::Cleanup on_error = [this] { note_failure(); };
   const bool writes = run_cached(statements_, sql, parameters, visit);
+  std::move(on_error).Cancel();
   // After other kinds of statements, SQLite has the count of an earlier one, or of a module's.
   return writes && may_change_rows(sql) ? sqlite3_changes64(handle()) : 0;
 }
 
 void SqlConnection::run_script(std::string_view sql) {
+  absl::Cleanup on_error = [this] { note_failure(); };
   while (const Statement statement = prepare_next(sql)) step_through(statement.get(), {}, skip_row);
+  std::move(on_error).Cancel();
+}
+
+void SqlConnection::note_failure() {
+  if (entry_ != nullptr) entry_->note_failure();
 }
 
 void SqlConnection::run_own(std::string_view sql, std::initializer_list<SqlParameter> parameters) {
@@ -59,15 +67,24 @@ void SqlConnection::scan_own(std::string_view sql, std::initializer_list<SqlPara
 
 bool SqlConnection::run_cached(Cache& cache, std::string_view sql,
                                std::span<const SqlParameter> parameters, Visit visit) {
+  if (!is_own_ && std::exchange(rules_of_cache_, rules()) != rules()) cache.clear();
   auto found = cache.find(sql);
   if (found == cache.end()) {
+    may_stay_prepared_ = true;
+    Statement statement = prepare(sql);
+    // An entry learns of the others only when they are prepared.
+    if (!is_own_ && rules() == SqlRules::kEntry &&
+        (!may_stay_prepared_ || command_in(sql).kind != SqlCommand::Kind::kRows)) {
+      step_through(statement.get(), parameters, visit);
+      return sqlite3_stmt_readonly(statement.get()) == 0;
+    }
     if (cache.size() >= kCachedStatementsMax) cache.clear();
-    found = cache.emplace(sql, prepare(sql)).first;
+    found = cache.emplace(sql, std::move(statement)).first;
   }
   // It leaves the cache while it runs, because `visit` may run the same text.
   Cache::node_type node = cache.extract(found);
   const absl::Cleanup put_back = [&] { cache.insert(std::move(node)); };
-  step_through(node.mapped().get(), parameters, visit);
+  run_prepared(node.mapped().get(), {SqlCommand::Kind::kRows}, parameters, visit);
   return sqlite3_stmt_readonly(node.mapped().get()) == 0;
 }
 
@@ -105,14 +122,16 @@ SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
     sqlite3_stmt* prepared = nullptr;
     const char* rest = nullptr;
     refusal_ = nullptr;
+    is_preparing_ = true;
     const int code = sqlite3_prepare_v2(handle(), sql.data(), int(sql.size()), &prepared, &rest);
+    is_preparing_ = false;
     statement.reset(prepared);
     if (code == SQLITE_NOMEM && is_limited_)
       throw SqlError(SQLITE_TOOBIG, "the query is too complex");
-    check(code);
+    check(code, {.may_write = false});
     const std::string_view text(sql.data(), rest);
     sql.remove_prefix(text.size());
-    const char* refusal = is_own_ ? nullptr : refusal_of_text(text);
+    const char* refusal = is_own_ ? nullptr : refusal_of_text(text, rules());
     if (refusal != nullptr) throw SqlError(SQLITE_AUTH, refusal);
   }
   return statement;
@@ -120,8 +139,16 @@ SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
 
 void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters,
                                  Visit visit) {
+  const bool is_of_entry = rules() == SqlRules::kEntry;
+  run_prepared(statement, is_of_entry ? command_in(sqlite3_sql(statement)) : SqlCommand(),
+               parameters, visit);
+}
+
+void SqlConnection::run_prepared(sqlite3_stmt* statement, const SqlCommand& command,
+                                 std::span<const SqlParameter> parameters, Visit visit) {
   require_no_trouble();
-  if (!is_own_ && sqlite3_stmt_readonly(statement) == 0) {
+  const bool writes = sqlite3_stmt_readonly(statement) == 0;
+  if (!is_own_ && writes) {
     if (role_ != Role::kWriter) throw SqlError(SQLITE_AUTH, "a view cannot write");
     if (!is_in_transaction_) throw SqlError(SQLITE_AUTH, "a write outside the node's transaction");
   }
@@ -130,9 +157,19 @@ void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlPar
     sqlite3_clear_bindings(statement);
   };
   bind(statement, parameters);
+  if (is_own_ || rules() != SqlRules::kEntry) return step_to_end(statement, {}, visit);
+  const std::uint64_t number = entry_->begin_statement(statement, running_ > 0);
+  ++running_;
+  const absl::Cleanup leave = [this] { --running_; };
+  if (!entry_->run(command, number)) return;
+  step_to_end(statement, {number, writes}, visit);
+  if (writes) entry_->end_write(number);
+}
+
+void SqlConnection::step_to_end(sqlite3_stmt* statement, const SqlSource& source, Visit visit) {
   const SqlRow row(statement);
   bool wants_more = true;
-  while (wants_more && check(sqlite3_step(statement)) == SQLITE_ROW) {
+  while (wants_more && check(sqlite3_step(statement), source) == SQLITE_ROW) {
     // A column that SQLite could not copy looks empty, and one that the program could not may
     // be caught like any other exception.
     try {
@@ -143,7 +180,7 @@ void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlPar
     if (sqlite3_errcode(handle()) == SQLITE_NOMEM) check(SQLITE_NOMEM);
   }
   // A write whose rows were not all read ends only here, and that can fail.
-  check(sqlite3_reset(statement));
+  check(sqlite3_reset(statement), source);
 }
 
 void SqlConnection::bind(sqlite3_stmt* statement, std::span<const SqlParameter> parameters) {

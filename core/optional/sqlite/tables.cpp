@@ -13,12 +13,7 @@ namespace synod::detail {
 namespace {
 
 bool finds_row(SqlConnection& connection, std::string_view sql) {
-  bool found = false;
-  connection.scan_own(sql, {}, [&](const SqlRow& /*row*/) {
-    found = true;
-    return false;
-  });
-  return found;
+  return first_number(connection, sql).has_value();
 }
 
 struct ValueHash {
@@ -49,6 +44,19 @@ std::uint64_t digest_of_rows(SqlConnection& connection, const std::string& sql) 
 
 }  // namespace
 
+std::optional<std::int64_t> first_number(SqlConnection& connection, std::string_view sql) {
+  std::optional<std::int64_t> found;
+  connection.scan_own(sql, {}, [&](const SqlRow& row) {
+    found = row.get<std::int64_t>(0);
+    return false;
+  });
+  return found;
+}
+
+std::string quoted_name(std::string_view name) {
+  return '"' + absl::StrReplaceAll(std::string(name), {{"\"", "\"\""}}) + '"';
+}
+
 void adopt_sqlite_file(SqlConnection& writer) {
   writer.scan_own("PRAGMA journal_mode = WAL", {}, [&](const SqlRow& row) {
     if (row.as<std::string>() == "wal") return true;
@@ -68,14 +76,15 @@ bool has_sql_data(SqlConnection& connection) {
 std::vector<HeadRow> read_sql_head(SqlConnection& connection) {
   std::vector<HeadRow> rows;
   if (!has_sql_head_table(connection)) return rows;
-  connection.scan_own("SELECT key, value FROM synod_head ORDER BY key", {}, [&](const SqlRow& row) {
-    rows.push_back({row.get<std::uint64_t>(0), Payload::of(row.get<Bytes>(1))});
-    return true;
-  });
+  connection.scan_own("SELECT key, value FROM synod_head WHERE key >= 0 ORDER BY key", {},
+                      [&](const SqlRow& row) {
+                        rows.push_back({row.get<std::uint64_t>(0), Payload::of(row.get<Bytes>(1))});
+                        return true;
+                      });
   return rows;
 }
 
-Payload read_sql_head_row(SqlConnection& connection, std::uint64_t key) {
+Payload read_sql_head_row(SqlConnection& connection, std::int64_t key) {
   Payload value;
   connection.scan_own("SELECT value FROM synod_head WHERE key = ?", {SqlParameter(key)},
                       [&](const SqlRow& row) {
@@ -85,17 +94,45 @@ Payload read_sql_head_row(SqlConnection& connection, std::uint64_t key) {
   return value;
 }
 
-void write_sql_head(SqlConnection& writer, std::span<const HeadRow> rows) {
-  for (const HeadRow& row : rows) {
-    const SqlParameter key(row.key);
-    if (row.value.size() == 0) {
-      writer.run_own("DELETE FROM synod_head WHERE key = ?", {key});
-    } else {
-      writer.run_own(
-          "INSERT INTO synod_head VALUES(?1, ?2) ON CONFLICT(key) DO UPDATE SET value = ?2",
-          {key, SqlParameter(row.value.bytes())});
-    }
+void write_sql_head_row(SqlConnection& writer, std::int64_t key, std::span<const std::byte> value) {
+  if (value.empty()) {
+    return writer.run_own("DELETE FROM synod_head WHERE key = ?", {SqlParameter(key)});
   }
+  writer.run_own("INSERT INTO synod_head VALUES(?1, ?2) ON CONFLICT(key) DO UPDATE SET value = ?2",
+                 {SqlParameter(key), SqlParameter(value)});
+}
+
+void write_sql_head(SqlConnection& writer, std::span<const HeadRow> rows) {
+  for (const HeadRow& row : rows)
+    write_sql_head_row(writer, std::int64_t(row.key), row.value.bytes());
+}
+
+std::size_t size_in_result(const SqlValue& value) {
+  if (const auto* text = std::get_if<std::string>(&value)) return 8 + text->size();
+  if (const auto* bytes = std::get_if<Bytes>(&value)) return 8 + bytes->size();
+  return 8;
+}
+
+SqlTable collect_sql_table(SqlConnection& connection, sqlite3_stmt* statement,
+                           std::span<const SqlValue> parameters, std::size_t bytes_max) {
+  SqlTable table;
+  std::size_t bytes = 0;
+  const std::vector<SqlParameter> bound(parameters.begin(), parameters.end());
+  connection.step_through(statement, bound, [&](const SqlRow& row) {
+    std::vector<SqlValue>& values = table.rows.emplace_back();
+    for (int column = 0; column < row.size() && bytes <= bytes_max; ++column) {
+      bytes += size_in_result(values.emplace_back(row.get<SqlValue>(column)));
+    }
+    if (bytes <= bytes_max) return true;
+    throw SqlError(SQLITE_TOOBIG, "the result exceeds " + std::to_string(bytes_max) + " bytes");
+  });
+  // Only now, because the first step prepares the statement again if the schema has changed.
+  for (int column = 0; column < sqlite3_column_count(statement); ++column) {
+    const char* name = sqlite3_column_name(statement, column);
+    if (name == nullptr) connection.check(SQLITE_NOMEM);
+    table.columns.emplace_back(name);
+  }
+  return table;
 }
 
 std::uint64_t digest_sql_tables(SqlConnection& connection) {
@@ -105,15 +142,18 @@ std::uint64_t digest_sql_tables(SqlConnection& connection) {
     const auto name = row.get<std::string>(1);
     const auto type = row.get<std::string>(2);
     if ((type == "table" || type == "virtual") && name != "synod_head" && name != "sqlite_schema") {
-      tables.push_back(absl::StrReplaceAll(name, {{"\"", "\"\""}}));
+      tables.push_back(quoted_name(name));
     }
     return true;
   });
   std::uint64_t sum = digest_of_rows(
       connection, "SELECT type, name, sql FROM sqlite_schema WHERE name != 'synod_head'");
   for (const std::string& table : tables) {
-    sum += digest_of_rows(connection, "SELECT * FROM \"" + table + "\"");
+    sum += digest_of_rows(connection, "SELECT * FROM " + table);
   }
+  // mix() keeps a zero, and so the digests of databases without these.
+  sum += mix(*first_number(connection, "PRAGMA user_version"));
+  sum += mix(mix(*first_number(connection, "PRAGMA application_id")));
   return sum;
 }
 

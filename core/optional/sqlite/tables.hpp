@@ -4,7 +4,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include <synod/database.hpp>
@@ -12,6 +15,11 @@
 #include "sqlite/connection.hpp"
 
 namespace synod::detail {
+
+// The first column of the first row, of one of the library's own statements.
+[[nodiscard]] std::optional<std::int64_t> first_number(SqlConnection& connection,
+                                                       std::string_view sql);
+[[nodiscard]] std::string quoted_name(std::string_view name);
 
 // Turns on the write-ahead log and creates the table for the rows, unless that is done.
 void adopt_sqlite_file(SqlConnection& writer);
@@ -21,8 +29,15 @@ void adopt_sqlite_file(SqlConnection& writer);
 
 // Empty if there is no table for them.
 [[nodiscard]] std::vector<HeadRow> read_sql_head(SqlConnection& connection);
-[[nodiscard]] Payload read_sql_head_row(SqlConnection& connection, std::uint64_t key);
+[[nodiscard]] Payload read_sql_head_row(SqlConnection& connection, std::int64_t key);
+void write_sql_head_row(SqlConnection& writer, std::int64_t key, std::span<const std::byte> value);
 void write_sql_head(SqlConnection& writer, std::span<const HeadRow> rows);
+
+// Any columns. Throws SQLITE_TOOBIG beyond `bytes_max`, which is counted as in SqlLimits.
+[[nodiscard]] SqlTable collect_sql_table(SqlConnection& connection, sqlite3_stmt* statement,
+                                         std::span<const SqlValue> parameters,
+                                         std::size_t bytes_max);
+[[nodiscard]] std::size_t size_in_result(const SqlValue& value);
 
 // Of the schema and of all values with their types; not of their order, nor of hidden row ids.
 [[nodiscard]] std::uint64_t digest_sql_tables(SqlConnection& connection);

@@ -62,34 +62,6 @@ struct QueryClock {
   std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
 };
 
-std::size_t size_in_result(const SqlValue& value) {
-  if (const auto* text = std::get_if<std::string>(&value)) return 8 + text->size();
-  if (const auto* bytes = std::get_if<Bytes>(&value)) return 8 + bytes->size();
-  return 8;
-}
-
-SqlTable collect_table(detail::SqlConnection& reader, std::string_view sql,
-                       std::span<const SqlParameter> parameters, std::size_t bytes_max) {
-  SqlTable table;
-  std::size_t bytes = 0;
-  const auto statement = reader.prepare_within_limits(sql);
-  reader.step_through(statement.get(), parameters, [&](const SqlRow& row) {
-    std::vector<SqlValue>& values = table.rows.emplace_back();
-    for (int column = 0; column < row.size() && bytes <= bytes_max; ++column) {
-      bytes += size_in_result(values.emplace_back(row.get<SqlValue>(column)));
-    }
-    if (bytes <= bytes_max) return true;
-    throw SqlError(SQLITE_TOOBIG, "the result exceeds " + std::to_string(bytes_max) + " bytes");
-  });
-  // Only now, because the first step prepares the statement again if the schema has changed.
-  for (int column = 0; column < sqlite3_column_count(statement.get()); ++column) {
-    const char* name = sqlite3_column_name(statement.get(), column);
-    if (name == nullptr) reader.check(SQLITE_NOMEM);
-    table.columns.emplace_back(name);
-  }
-  return table;
-}
-
 }  // namespace
 
 Sqlite::View::View(std::shared_ptr<detail::SqliteLiveFile> file,
@@ -108,13 +80,13 @@ SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
   if (sql.size() > kQueryBytesMax || detail::may_expand_beyond(sql, kExpandedTokensMax)) {
     throw SqlError(SQLITE_TOOBIG, "the query is too long, or uses its WITH tables too often");
   }
-  const std::vector<SqlParameter> bound(parameters.begin(), parameters.end());
   QueryClock clock{limits.time_max};
   const LoweredLimits lowered(handle(), limits.value_bytes_max);
   sqlite3_progress_handler(handle(), kStepsBetweenClockReads, QueryClock::is_over, &clock);
   const absl::Cleanup stop_clock = [&] { sqlite3_progress_handler(handle(), 0, nullptr, nullptr); };
   try {
-    return collect_table(*reader_, sql, bound, limits.bytes_max);
+    return collect_sql_table(*reader_, reader_->prepare_within_limits(sql).get(), parameters,
+                             limits.bytes_max);
   } catch (const SqlError& error) {
     if (error.code() != SQLITE_INTERRUPT) throw;
     throw SqlError(SQLITE_INTERRUPT,
@@ -124,7 +96,7 @@ SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
 
 absl::StatusOr<Payload> Sqlite::View::row(std::uint64_t key) {
   return detail::catch_sql_errors(reader_->path(), [&]() -> absl::StatusOr<Payload> {
-    return detail::read_sql_head_row(*reader_, key);
+    return detail::read_sql_head_row(*reader_, std::int64_t(key));
   });
 }
 

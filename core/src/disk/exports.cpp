@@ -75,8 +75,11 @@ void Exports::fail(Export& failed, std::string why) {
 void Exports::sync(std::uint64_t number, int failures) {
   if (is_stopped_) return;
   const auto status = std::make_shared<absl::Status>();
-  const auto done = [this, number, failures, status] {
+  const auto damage = std::make_shared<absl::Status>();
+  const auto done = [this, number, failures, status, damage, era = health_.era()] {
     --syncs_;
+    // A stub would let the journal drop what a damaged database no longer holds.
+    if (!damage->ok()) return (void)health_.report(era, *damage);
     if (absl::IsUnavailable(*status) && failures + 1 == kFailuresWorthAWarning) {
       warning_ = "this node's database does not sync, so the node tries again until it does: " +
                  std::string(status->message());
@@ -93,8 +96,9 @@ void Exports::sync(std::uint64_t number, int failures) {
     found->second.then = FrozenState::Next::kEnd;
   };
   ++syncs_;
-  const auto job = [this, status] {
+  const auto job = [this, status, damage] {
     *status = without_exception([this] { return database_.sync(); });
+    *damage = without_exception([this] { return database_.known_damage(); });
   };
   work_.run(Lane::kBackground, pause_after(failures), job, done);
 }
@@ -116,19 +120,21 @@ void Exports::read_pieces(std::uint64_t number) {
     }
     if (!reading->has_more.value_or(false)) reading->view.reset();
   };
-  work_.run(Lane::kBackground, Duration::zero(), read, [this, number, reading] {
-    const auto found = exports_.find(number);
-    if (found == exports_.end() || is_stopped_) return;
-    Export& each = found->second;
-    if (!reading->has_more.ok()) {
-      return fail(each, "the database: " + std::string(reading->has_more.status().message()));
-    }
-    const bool had_none = each.pieces.size() <= 1;
-    for (Bytes& piece : reading->pieces) each.pieces.push_back(std::move(piece));
-    each.view = std::move(reading->view);
-    if (each.view == nullptr) each.then = FrozenState::Next::kEnd;
-    if (each.view != nullptr && had_none) read_pieces(number);
-  });
+  work_.run(
+      Lane::kBackground, Duration::zero(), read, [this, number, reading, era = health_.era()] {
+        if (health_.report(era, reading->has_more.status())) return;
+        const auto found = exports_.find(number);
+        if (found == exports_.end() || is_stopped_) return;
+        Export& each = found->second;
+        if (!reading->has_more.ok()) {
+          return fail(each, "the database: " + std::string(reading->has_more.status().message()));
+        }
+        const bool had_none = each.pieces.size() <= 1;
+        for (Bytes& piece : reading->pieces) each.pieces.push_back(std::move(piece));
+        each.view = std::move(reading->view);
+        if (each.view == nullptr) each.then = FrozenState::Next::kEnd;
+        if (each.view != nullptr && had_none) read_pieces(number);
+      });
 }
 
 FrozenState::Next Exports::take_piece(std::uint64_t number, Bytes& out) {

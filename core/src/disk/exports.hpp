@@ -8,15 +8,18 @@
 #include <string>
 #include <utility>
 
+#include "disk/health.hpp"
 #include "disk/tasks.hpp"
 #include "disk/work.hpp"
 
 namespace synod::disk {
 
-// On the node's thread; the work is on the background lane.
+// On the node's thread; the work is on the background lane. An export that meets damage never ends:
+// the node drops its state, and the snapshot with it.
 class Exports {
  public:
-  Exports(Work& work, Database& database) : work_(work), database_(database) {}
+  Exports(Work& work, Database& database, Health& health)
+      : work_(work), database_(database), health_(health) {}
 
   // The results of these two must not outlive this object. The first one syncs, and gives the
   // pieces of the view that on() gets with `number`. The second one is StateStore::sync().
@@ -54,6 +57,7 @@ class Exports {
 
   Work& work_;
   Database& database_;
+  Health& health_;
   std::map<std::uint64_t, Export> exports_;
   std::optional<RoundNum> committed_;
   std::uint64_t last_number_ = 0;

@@ -23,6 +23,7 @@ namespace {
 
 // The pauses before so many attempts add up to three seconds.
 constexpr int kAttemptsToOpen = 12;
+constexpr std::uint8_t kStampFormat = 9;
 
 }  // namespace
 
@@ -32,8 +33,9 @@ Machine::Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> 
       database_(std::move(database)),
       writer_(std::in_place, *type_, *database_),
       work_([this] { after_each_job(); }),
-      readers_(work_, *type_, *database_),
-      exports_(work_, *database_) {}
+      health_(work_, *database_),
+      readers_(work_, *type_, *database_, health_),
+      exports_(work_, *database_, health_) {}
 
 // --- Life.
 
@@ -57,11 +59,13 @@ void Machine::try_to_open(int failures) {
       return;
     }
     rows_ = std::move(**rows);
+    is_open_ = on_progress_ != nullptr;
+    if (!rows_.empty()) format_ = format_in(rows_.front());
     if (has_damaged_rows()) {
-      warning_ =
-          "Synod's rows in this node's database do not match their checksum, so the database "
-          "counts as lost. The node rebuilds it from its journal, or fetches it from another "
-          "node: make sure that one runs, and check the disk";
+      health_.found_at_start();
+      warning_ = writer_->damage_at_start() +
+                 ", so the database counts as lost. The node rebuilds it from its journal, or "
+                 "fetches it from another node: make sure that one runs, and check the disk";
     }
     // After a kill, the last commits may be only in the page cache (H11).
     waits_for_sync_ = true;
@@ -75,7 +79,24 @@ std::vector<HeadRow> Machine::take_rows() {
 }
 
 std::string Machine::take_warning() {
-  return warning_.empty() ? exports_.take_warning() : std::exchange(warning_, {});
+  std::string warning = std::exchange(warning_, {});
+  if (warning.empty()) warning = exports_.take_warning();
+  if (warning.empty()) warning = health_.take_warning();
+  return warning.empty() && is_open_ ? database_->take_warning() : warning;
+}
+
+std::optional<Entry> Machine::take_stamp() {
+  if (!is_open_ || format_ < kStampFormat) return std::nullopt;
+  Entry stamp;
+  stamp.tag = kStampTag;
+  stamp.payload = database_->make_stamp();
+  return stamp.payload.size() > 0 ? std::optional(std::move(stamp)) : std::nullopt;
+}
+
+StoreHealth Machine::health() const {
+  StoreHealth result = health_.counts();
+  if (is_open_) result.database = database_->status_word();
+  return result;
 }
 
 bool Machine::resume(RoundNum round, Payload fields) {
@@ -89,6 +110,7 @@ bool Machine::resume(RoundNum round, Payload fields) {
 }
 
 void Machine::close(std::function<void()> done) {
+  is_open_ = false;
   is_closing_ = true;
   on_closed_ = std::move(done);
   on_progress_ = nullptr;
@@ -99,6 +121,7 @@ void Machine::close(std::function<void()> done) {
 }
 
 void Machine::halt() {
+  is_open_ = false;
   work_.halt();
   readers_.clear();
   on_progress_ = on_closed_ = nullptr;
@@ -149,7 +172,7 @@ void Machine::start_job() {
         is_writing_ = false;
         note_trouble(job->trouble);
         if (drops == drops_) take_results(*job);
-        if (on_progress_ && fault_.empty()) start_job();
+        if (on_progress_ && fault_.empty() && health_.fault().empty()) start_job();
       });
 }
 
@@ -177,12 +200,13 @@ void Machine::take_results(Job& job) {
     SYNOD_MARK("machine.error-will-pass");
     tasks_.insert(tasks_.begin(), std::move_iterator(job.tasks.begin()),
                   std::move_iterator(job.tasks.end()));
-  } else if (!job.trouble.ok()) {
+  } else if (!job.trouble.ok() && !health_.report(health_.era(), job.trouble)) {
     fault_ = "its database or its state has failed: " + std::string(job.trouble.message());
   }
 }
 
 void Machine::set_committed(std::optional<RoundNum> round) {
+  round.has_value() ? health_.on_commit() : health_.on_drop();
   readers_.set_committed(round);
   exports_.set_committed(round);
 }
@@ -214,6 +238,7 @@ ApplyResult Machine::apply(RoundNum round, const Entry& entry) {
     return std::exchange(answers_, {}).front().result;
   }
   const Answers& answers = take_answers(round);
+  if (entry.tag != 0) format_ = std::max(format_, version_of(entry).format);
   if (answers.outcome.has_value()) type_->echo(round, entry, *answers.outcome);
   return answers.result;
 }
@@ -230,7 +255,10 @@ bool Machine::save_outcome(Bytes& out) {
 }
 
 void Machine::commit(RoundNum round, std::vector<HeadRow> rows) {
-  if (std::exchange(is_initial_, false)) tasks_.emplace_back(Begin{mirror_.version()});
+  if (std::exchange(is_initial_, false)) {
+    format_ = format_in(rows.front());
+    tasks_.emplace_back(Begin{{format_, mirror_.version()}});
+  }
   tasks_.emplace_back(Commit{round, std::move(rows)});
 }
 
@@ -276,6 +304,7 @@ std::unique_ptr<FrozenState> Machine::freeze() {
 }
 
 void Machine::begin_load(HeadRow head) {
+  format_ = format_in(head);
   tasks_.emplace_back(Clear{std::move(head), mirror_.version()});
 }
 

@@ -12,6 +12,7 @@
 #include <synod/detail/state_store.hpp>
 
 #include "disk/exports.hpp"
+#include "disk/health.hpp"
 #include "disk/readers.hpp"
 #include "disk/tasks.hpp"
 #include "disk/work.hpp"
@@ -46,6 +47,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
     return last_.has_value() ? last_->concurrency : mirror_.concurrency();
   }
   [[nodiscard]] std::string_view fault() const override {
+    if (!health_.fault().empty()) return health_.fault();
     return fault_.empty() ? mirror_.fault() : fault_;
   }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override {
@@ -76,7 +78,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   // --- StateStore ---
   [[nodiscard]] StoreProgress progress() const override;
   void prepare(std::vector<StoreStep> steps) override {
-    tasks_.emplace_back(Apply{std::move(steps)});
+    tasks_.emplace_back(Apply{std::move(steps), format_});
   }
   void commit(RoundNum round, std::vector<HeadRow> rows) override;
   void begin_load(HeadRow head) override;
@@ -95,6 +97,11 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
     return open_failure_.empty() ? exports_.failure() : open_failure_;
   }
   std::string take_warning() override;
+  std::optional<Entry> take_stamp() override;
+  void scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause) override {
+    if (is_open_) health_.scrub(now, bytes_per_second, pause);
+  }
+  [[nodiscard]] StoreHealth health() const override;
   void close(std::function<void()> done) override;
   void halt() override;
 
@@ -113,6 +120,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   std::unique_ptr<Database> database_;  // Null once it is closed.
   std::optional<Writer> writer_;
   Work work_;
+  Health health_;
   Readers readers_;
   Exports exports_;
 
@@ -124,7 +132,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
 
   RoundNum applied_;
   RoundNum prepared_to_;
-  std::deque<Answers> answers_;  // Of the rounds up to `prepared_to_`.
+  std::uint8_t format_ = kOldestFormat;  // The cluster's, in the round `applied_`.
+  std::deque<Answers> answers_;          // Of the rounds up to `prepared_to_`.
   std::optional<Answers> last_;  // Of `applied_`, unless the mirror is at that round anyway.
   Payload fields_;               // The mirror's.
   Payload next_fields_;
@@ -133,6 +142,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
 
   std::function<void()> on_progress_;
   std::function<void()> on_closed_;
+  bool is_open_ = false;  // This thread may call the database.
   bool is_closing_ = false;
   std::vector<HeadRow> rows_;
   std::string open_failure_;

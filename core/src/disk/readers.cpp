@@ -17,10 +17,6 @@ absl::Status read_error(AppendErrorKind kind, std::string detail) {
   return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(detail)});
 }
 
-absl::Status error_of_database(const absl::Status& status) {
-  return read_error(AppendErrorKind::kStorage, "the database: " + std::string(status.message()));
-}
-
 }  // namespace
 
 void Readers::add(Read read) {
@@ -65,41 +61,45 @@ void Readers::fail(std::deque<Read> reads, const absl::Status& why) {
 void Readers::begin_due() {
   while (!waiting_.empty() && committed_ >= waiting_.front().round &&
          running_ < 2 * limits_.readers) {
-    auto read = std::make_shared<std::pair<Read, absl::Status>>(std::move(waiting_.front()),
-                                                                absl::OkStatus());
+    auto read = std::make_shared<std::pair<Read, Ending>>(std::move(waiting_.front()), Ending());
     waiting_.pop_front();
     ++running_;
-    const auto call = [this, read] { return perform(read->first); };
+    const auto call = [this, read] { return (read->second = perform(read->first)).other; };
     work_.run(
-        Lane::kRead, Duration::zero(), [read, call] { read->second = without_exception(call); },
-        [this, read] {
-          --running_;
-          begin_due();
-          read->first.done(read->second);
-        });
+        Lane::kRead, Duration::zero(),
+        [read, call] { read->second.other = without_exception(call); },
+        [this, read, era = health_.era()] { end(read->first, read->second, era); });
   }
 }
 
+void Readers::end(Read& read, const Ending& ending, std::uint64_t era) {
+  --running_;
+  if (!health_.report(era, ending.of_database)) begin_due();
+  if (ending.of_database.ok()) return read.done(ending.other);
+  read.done(read_error(AppendErrorKind::kStorage,
+                       "the database: " + std::string(ending.of_database.message())));
+}
+
 // On a reader's lane.
-absl::Status Readers::perform(Read& read) const {
+Readers::Ending Readers::perform(Read& read) const {
   absl::StatusOr<std::unique_ptr<DatabaseView>> made = database_.view();
-  if (!made.ok()) return error_of_database(made.status());
+  if (!made.ok()) return {.of_database = made.status()};
   DatabaseView& view = **made;
   const absl::StatusOr<Payload> head = view.row(kHeadRow);
   const absl::StatusOr<Payload> fields = head.ok() ? view.row(kFieldsRow) : head.status();
-  if (!fields.ok()) return error_of_database(fields.status());
+  if (!fields.ok()) return {.of_database = fields.status()};
   const RoundNum round(ByteReader(head->bytes()).u64());
   if (fields->size() == 0 || round < read.round) {
-    return read_error(AppendErrorKind::kNoState, "the node is loading a snapshot");
+    return {.other = read_error(AppendErrorKind::kNoState, "the node is loading a snapshot")};
   }
   std::unique_ptr<StateMachine> state;
   std::string failure =
       adapter::caught("the state's constructor", [&] { state = type_.make(nullptr); });
   if (failure.empty() && !load_fields(*state, *fields)) failure = state->snapshot_failure();
-  if (!failure.empty()) return absl::InternalError(failure);
+  if (!failure.empty()) return {.other = absl::InternalError(failure)};
   view.set_round(round);
   read.function({round, *state, view});
-  return view.trouble().ok() ? absl::OkStatus() : error_of_database(view.trouble());
+  return {.of_database = view.trouble()};
 }
 
 }  // namespace synod::disk

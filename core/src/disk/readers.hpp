@@ -6,6 +6,7 @@
 
 #include <synod/detail/disk_machine.hpp>
 
+#include "disk/health.hpp"
 #include "disk/work.hpp"
 
 namespace synod::disk {
@@ -20,8 +21,8 @@ class Readers {
     absl::AnyInvocable<void(absl::Status)> done;
   };
 
-  Readers(Work& work, const DiskStateType& type, Database& database)
-      : work_(work), type_(type), database_(database) {}
+  Readers(Work& work, const DiskStateType& type, Database& database, Health& health)
+      : work_(work), type_(type), database_(database), health_(health) {}
 
   void set_limits(const DiskReadLimits& limits) { limits_ = limits; }
   [[nodiscard]] const DiskReadLimits& limits() const { return limits_; }
@@ -36,12 +37,19 @@ class Readers {
 
  private:
   void begin_due();
-  [[nodiscard]] absl::Status perform(Read& read) const;
+  // Both are OK, or one says why the function's result is of no use.
+  struct Ending {
+    absl::Status of_database = {};
+    absl::Status other = {};
+  };
+  [[nodiscard]] Ending perform(Read& read) const;
+  void end(Read& read, const Ending& ending, std::uint64_t era);
   void fail(std::deque<Read> reads, const absl::Status& why);
 
   Work& work_;
   const DiskStateType& type_;
   Database& database_;
+  Health& health_;
   DiskReadLimits limits_;
   std::deque<Read> waiting_;
   std::size_t running_ = 0;

@@ -1,6 +1,9 @@
 #include "disk/tasks.hpp"
 
+#include <algorithm>
 #include <utility>
+
+#include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
 
@@ -15,6 +18,37 @@ bool load_fields(StateMachine& state, const Payload& fields) {
   state.drop();
   state.set_version(static_cast<StateVersion>(in.u32()));
   return state.load(in.raw(in.left()));
+}
+
+std::uint8_t format_in(const HeadRow& head) {
+  const std::optional<protocol::StoredHead> stored = protocol::decode_rows({&head, 1});
+  return stored.has_value() ? stored->head.version.format : kOldestFormat;
+}
+
+std::uint8_t format_at(const StoreStep& step, std::uint8_t before) {
+  if (step.skipped.has_value() || step.entry.tag == 0) return before;
+  return std::max(before, version_of(step.entry).format);
+}
+
+std::optional<std::string> migrate(Database& database, absl::FunctionRef<std::string()> work) {
+  database.begin_entry(RoundNum(0), /*is_migration=*/true);
+  std::string failure = work();
+  return database.end_entry() ? std::optional(std::move(failure)) : std::nullopt;
+}
+
+std::optional<ApplyResult> take_step(StateMachine& state, Database& database,
+                                     const StoreStep& step) {
+  const Entry& entry = step.entry;
+  if (step.skipped.has_value()) {
+    if (entry.kind == EntryKind::kNoop && entry.tag == kStampTag) {
+      database.apply_stamp(entry.payload.bytes());
+    }
+    state.skip(step.round, entry, *step.skipped);
+    return ApplyResult();
+  }
+  database.begin_entry(step.round, entry.tag != 0 && version_of(entry).state > state.version());
+  ApplyResult result = state.apply(step.round, entry);
+  return database.end_entry() ? std::optional(std::move(result)) : std::nullopt;
 }
 
 }  // namespace synod::disk

@@ -8,6 +8,8 @@
 #include <variant>
 #include <vector>
 
+#include <absl/functional/function_ref.h>
+
 #include <synod/database.hpp>
 #include <synod/detail/state_store.hpp>
 
@@ -21,9 +23,21 @@ inline constexpr std::string_view kFirstPiece = "Synod state on disk";
 // False: see StateMachine::snapshot_failure().
 [[nodiscard]] bool load_fields(StateMachine& state, const Payload& fields);
 
+// The cluster's format in the round of this row.
+[[nodiscard]] std::uint8_t format_in(const HeadRow& head);
+// The cluster's format in the round of `step`, if it was `before` in the previous one.
+[[nodiscard]] std::uint8_t format_at(const StoreStep& step, std::uint8_t before);
+
+// These two let `state` use `database`, between its begin_entry() and end_entry(). Nothing: that
+// wants the transaction repeated, and `state` is of no use. This one runs `work`, such as create().
+[[nodiscard]] std::optional<std::string> migrate(Database& database,
+                                                 absl::FunctionRef<std::string()> work);
+[[nodiscard]] std::optional<ApplyResult> take_step(StateMachine& state, Database& database,
+                                                   const StoreStep& step);
+
 // The database is empty, and the state begins at this version.
 struct Begin {
-  StateVersion version = 0;
+  Version version;
 };
 // The state continues with the database as it is.
 struct Resume {
@@ -31,6 +45,7 @@ struct Resume {
 };
 struct Apply {
   std::vector<StoreStep> steps;
+  std::uint8_t format = 0;  // Before the first step.
 };
 struct Commit {
   RoundNum round;
@@ -48,7 +63,7 @@ struct Restore {
   std::vector<Payload> pieces;
 };
 struct Load {
-  Payload rest;
+  Payload rest;  // Empty: the fields are those of a new state, as after `synod-sqlite found`.
 };
 // Reports that all earlier tasks are done, and with `needs_view` also a view of their last commit.
 struct Mark {

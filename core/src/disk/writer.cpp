@@ -23,7 +23,12 @@ absl::Status cannot_read_memory_state() {
 absl::StatusOr<std::vector<HeadRow>> Writer::open() {
   absl::StatusOr<std::vector<HeadRow>> rows = database_.open();
   if (!rows.ok()) return rows;
-  has_damaged_rows_ = has_broken_seal(*rows);
+  if (const absl::Status damage = database_.known_damage(); !damage.ok()) {
+    damage_at_start_ = "this node's database is damaged (" + std::string(damage.message()) + ")";
+  } else if (has_broken_seal(*rows)) {
+    damage_at_start_ = "Synod's rows in this node's database do not match their checksum";
+  }
+  has_damaged_rows_ = !damage_at_start_.empty();
   if (has_damaged_rows_) rows->clear();
   seal_ = RowSeal(*rows);
   return rows;
@@ -39,7 +44,11 @@ void Writer::run(Job& job) {
     if (job.trouble.ok() && is_lost_ && !was_lost && std::holds_alternative<Apply>(task)) {
       job.trouble = undo_failed_entry(std::get<Apply>(task), job);
     }
-    if (!job.trouble.ok()) return give_up(job.trouble);
+    if (!job.trouble.ok()) {
+      give_up(job.trouble);
+      if (std::exchange(repeats_at_once_, false)) job.trouble = absl::OkStatus();
+      continue;
+    }
     if (is_in_transaction_ && !std::holds_alternative<Mark>(task)) {
       uncommitted_.push_back(std::move(task));
     }
@@ -98,6 +107,11 @@ void Writer::give_up(const absl::Status& status) {
   is_lost_ = true;
 }
 
+absl::Status Writer::ask_to_repeat() {
+  repeats_at_once_ = true;
+  return absl::UnavailableError("an entry must be applied again");
+}
+
 // --- Transactions.
 
 absl::Status Writer::begin_transaction() {
@@ -154,17 +168,22 @@ absl::Status Writer::report_fields(Job& job) {
 
 // --- Entries.
 
-absl::Status Writer::make_initial_state(StateVersion version) {
+absl::Status Writer::make_initial_state(StateVersion version, StateMachine* previous) {
   if (absl::Status status = begin_transaction(); !status.ok()) return status;
   state_ = type_.make(&database_);
-  if (absl::Status status = verdict(type_.create(*state_)); !status.ok()) return status;
-  state_->set_version(version);
-  return verdict(state_->fault());
+  const std::optional<std::string> failure = migrate(database_, [&] {
+    if (std::string thrown = type_.create(*state_); !thrown.empty()) return thrown;
+    state_->set_version(version);
+    const bool imports = previous != nullptr && state_->fault().empty();
+    return imports ? type_.import(*state_, *previous) : std::string(state_->fault());
+  });
+  return failure.has_value() ? verdict(*failure) : ask_to_repeat();
 }
 
 absl::Status Writer::on(const Begin& begin, Job& /*job*/) {
+  database_.set_format(begin.version.format);
   const absl::Status emptied = has_damaged_rows_ ? commit_empty({}) : absl::OkStatus();
-  return emptied.ok() ? make_initial_state(begin.version) : emptied;
+  return emptied.ok() ? make_initial_state(begin.version.state, nullptr) : emptied;
 }
 
 absl::Status Writer::on(const Resume& resume, Job& /*job*/) {
@@ -180,8 +199,13 @@ absl::Status Writer::on(const Apply& apply, Job& job) {
   }
   std::vector<Answers> answers;
   answers.reserve(apply.steps.size());
+  std::uint8_t format = apply.format;
   for (const StoreStep& step : apply.steps) {
-    answers.push_back(answer(step));
+    format = format_at(step, format);
+    database_.set_format(format);
+    std::optional<Answers> answered = answer(step);
+    if (!answered.has_value()) return ask_to_repeat();
+    answers.push_back(*std::move(answered));
     if (absl::Status trouble = database_.trouble(); !trouble.ok()) return trouble;
     if (answers.back().result.ejected) break;
   }
@@ -195,16 +219,13 @@ absl::Status Writer::on(const Apply& apply, Job& job) {
   return absl::OkStatus();
 }
 
-Answers Writer::answer(const StoreStep& step) {
-  Answers answers;
-  if (step.skipped.has_value()) {
-    state_->skip(step.round, step.entry, *step.skipped);
-  } else {
-    answers.result = state_->apply(step.round, step.entry);
-    Bytes outcome;
-    if (!answers.result.ejected && state_->save_outcome(outcome)) {
-      answers.outcome = Payload::of(std::move(outcome));
-    }
+std::optional<Answers> Writer::answer(const StoreStep& step) {
+  std::optional<ApplyResult> result = take_step(*state_, database_, step);
+  if (!result.has_value()) return std::nullopt;
+  Answers answers{.result = *std::move(result)};
+  Bytes outcome;
+  if (!step.skipped.has_value() && !answers.result.ejected && state_->save_outcome(outcome)) {
+    answers.outcome = Payload::of(std::move(outcome));
   }
   if (step.wants_digest) answers.digest = state_->digest();
   answers.concurrency = state_->concurrency();
@@ -265,6 +286,7 @@ absl::Status Writer::on(const Mark& mark, Job& job) {
 
 absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
   version_ = clear.version;
+  database_.set_format(format_in(clear.head));
   is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
   return commit_empty(std::array{clear.head, protocol::name_row(name_)});
 }
@@ -299,10 +321,17 @@ absl::Status Writer::on(const Load& load, Job& job) {
   absl::Status status = begin_transaction();
   if (status.ok()) status = database_.end_restore();
   if (!status.ok()) return status;
+  Bytes rest(load.rest.bytes().begin(), load.rest.bytes().end());
+  if (rest.empty()) {
+    // Without the database, because the data has this version already.
+    const std::unique_ptr<StateMachine> fresh = type_.make(nullptr);
+    fresh->set_version(version_);
+    if (!fresh->save(rest)) return absl::DataLossError(std::string(fresh->snapshot_failure()));
+  }
   state_ = type_.make(&database_);
   state_->drop();
   state_->set_version(version_);
-  if (state_->load(load.rest.bytes())) return report_fields(job);
+  if (state_->load(rest)) return report_fields(job);
   return absl::DataLossError(std::string(state_->snapshot_failure()));
 }
 
@@ -321,8 +350,7 @@ absl::Status Writer::import(const Load& load) {
   if (!std::exchange(has_loaded_previous_, true) && !previous_->load(load.rest.bytes())) {
     return absl::DataLossError(std::string(previous_->snapshot_failure()));
   }
-  if (absl::Status status = make_initial_state(version_); !status.ok()) return status;
-  return verdict(type_.import(*state_, *previous_));
+  return make_initial_state(version_, previous_.get());
 }
 
 }  // namespace synod::disk

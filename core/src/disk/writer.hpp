@@ -14,17 +14,19 @@ namespace synod::disk {
 
 // Lives on the lane kWrite. It keeps the tasks of the open transaction. After an error that will
 // pass, it rolls back and does them again: the node may have seen their results, and the state is
-// deterministic.
+// deterministic. It does so at once if Database::end_entry() asks for it.
 class Writer {
  public:
   Writer(const DiskStateType& type, Database& database) : type_(type), database_(database) {}
 
   // Of the cluster. Call it before the first job.
   void set_name(ClusterId name) { name_ = name; }
-  // Opens the database. If its rows are damaged, it returns none: the database is lost, but stays
-  // as it is until the node has something to replace it with.
+  // Opens the database. If it or its rows are damaged, it returns none: the database is lost, but
+  // stays as it is until the node has something to replace it with.
   [[nodiscard]] absl::StatusOr<std::vector<HeadRow>> open();
   [[nodiscard]] bool has_damaged_rows() const { return has_damaged_rows_; }
+  // A sentence, if so.
+  [[nodiscard]] const std::string& damage_at_start() const { return damage_at_start_; }
 
   void run(Job& job);
 
@@ -51,10 +53,13 @@ class Writer {
   // Leaves only these rows.
   absl::Status commit_empty(std::span<const HeadRow> rows);
   void roll_back();
-  absl::Status make_initial_state(StateVersion version);
+  // It imports `previous`, unless that is null.
+  absl::Status make_initial_state(StateVersion version, StateMachine* previous);
   absl::Status make_previous();
   absl::Status import(const Load& load);
-  [[nodiscard]] Answers answer(const StoreStep& step);
+  // Nothing if the database wants the transaction repeated.
+  [[nodiscard]] std::optional<Answers> answer(const StoreStep& step);
+  absl::Status ask_to_repeat();
   // The database's own error comes first: it may be why the state has failed.
   [[nodiscard]] absl::Status verdict(std::string_view failure) const;
   absl::Status report_fields(Job& job);
@@ -65,12 +70,14 @@ class Writer {
   Payload committed_fields_;
   ClusterId name_;
   RowSeal seal_;
-  bool has_damaged_rows_ = false;           // Until the database is emptied.
+  bool has_damaged_rows_ = false;  // Until the database is emptied.
+  std::string damage_at_start_;
   std::shared_ptr<const Cluster> cluster_;  // A copy of the state's last answer.
   std::vector<Task> uncommitted_;
   bool is_in_transaction_ = false;
   bool must_redo_ = false;
-  bool is_lost_ = false;  // Until the next snapshot; all other tasks are void.
+  bool repeats_at_once_ = false;  // The last task has failed only for that.
+  bool is_lost_ = false;          // Until the next snapshot; all other tasks are void.
 
   // The snapshot that is being loaded.
   StateVersion version_ = 0;

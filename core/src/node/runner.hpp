@@ -134,7 +134,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // When the node needs its next turn; max() if it needs none.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
-  [[nodiscard]] DiskStatus disk() const { return storage_work_.status(runtime_.now()); }
+  [[nodiscard]] DiskStatus disk() const;
 
  private:
   using Phase = RunnerPhase;
@@ -184,6 +184,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void catch_up_with_journal(absl::AnyInvocable<void()> next);
   [[nodiscard]] bool waits_for_store() const;
   void on_store_progress();
+  // Queues the database's stamp, if one is due before this append.
+  void stamp_before(const AppendRequest& request);
 
   // --- Turns (runner_turn.cpp) ---
   void schedule_turn() override;

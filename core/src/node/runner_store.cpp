@@ -87,6 +87,30 @@ void Runner::catch_up_with_journal(absl::AnyInvocable<void()> next) {
   });
 }
 
+void Runner::stamp_before(const AppendRequest& request) {
+  const bool reaches_state = request.entry.kind == EntryKind::kState || request.entry.is_upgrade();
+  // The stamp might take the round that the caller wants.
+  if (!reaches_state || request.rounds != RoundRange()) return;
+  std::optional<Entry> stamp = store_->life()->take_stamp();
+  if (!stamp.has_value()) return;
+  AppendRequest ahead;
+  ahead.entry = *std::move(stamp);
+  ahead.importance = request.importance;
+  ahead.deadline = request.deadline;
+  appends_.queue(std::move(ahead), hooks_.size());
+}
+
+DiskStatus Runner::disk() const {
+  DiskStatus status = storage_work_.status(runtime_.now());
+  if (store_ == nullptr) return status;
+  StoreHealth health = store_->life()->health();
+  status.scrub.bytes += health.scrubbed_bytes;
+  status.scrub.damage_found += health.damage_found;
+  status.scrub.damage_repaired += health.damage_repaired;
+  status.database = std::move(health.database);
+  return status;
+}
+
 void Runner::on_store_progress() {
   const std::string& failure = store_->life()->failure();
   std::string warning = store_->life()->take_warning();

@@ -46,6 +46,7 @@ void Runner::schedule_turn() {
 }
 
 void Runner::append(AppendRequest&& request) {
+  if (store_ != nullptr) stamp_before(request);
   appends_.queue(std::move(request), hooks_.size());
   schedule_turn();
 }
@@ -59,6 +60,7 @@ void Runner::append_until(Cancellation& cancellation, AppendRequest request) {
   };
   cancellation.listen(look);
   if (cancellation.ends_with(Fate::kDidNotHappen)) runtime_.post(look);
+  if (store_ != nullptr) stamp_before(request);
   appends_.queue(std::move(request), hooks_.size(), &cancellation);
   schedule_turn();
 }
@@ -224,6 +226,11 @@ void Runner::run_timers() {
   }
   appends_.run_timers();
   storage_work_.run_timers();
+  // The journal's scrubber causes turns for this, also at rest.
+  if (store_ != nullptr) {
+    store_->life()->scrub(now_, options_.replica.scrub_bytes_per_second,
+                          options_.replica.idle_interval);
+  }
 }
 
 void Runner::hand_over_requests() {

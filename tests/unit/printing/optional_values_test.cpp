@@ -14,6 +14,7 @@
 #include <synod/groups/storage_hooks.hpp>
 #include <synod/monitor.hpp>
 #include <synod/settings.hpp>
+#include <synod/sql_state.hpp>
 #include <synod/sqlite.hpp>
 
 #include "unit/printing/printable.hpp"
@@ -37,6 +38,7 @@ TEST(Printing, ValuesOfGroups) {
 
 TEST(Printing, ValuesOfOtherParts) {
   expect_printable<Metric, Reloaded, SettingType, Reload, SqlTable>();
+  expect_printable<SqlStatement, SqlTransaction, SqlResult, SqlOutcome>();
 }
 
 }  // namespace

@@ -127,5 +127,48 @@ TEST(RocksTrouble, ADamagedBlockIsDataLossAndNeverAShortSnapshot) {
   EXPECT_TRUE(absl::IsDataLoss(view->trouble())) << view->trouble();
 }
 
+// Open, with its data in the table whose path it returns.
+std::string fill_a_table(RocksDriver& own) {
+  own.fill(20);
+  own.reopen();
+  for (const auto& entry : std::filesystem::directory_iterator(own.folder().path() / "synod-1")) {
+    if (entry.file_size() > 100'000 && entry.path().extension() == ".sst") return entry.path();
+  }
+  throw std::runtime_error("there is no table");
+}
+
+absl::Status scrub_rocks(const RocksDriver& own) {
+  for (;;) {
+    const absl::StatusOr<std::uint64_t> bytes = own->scrub(30'000);
+    if (bytes.value_or(0) == 0) return bytes.status();
+  }
+}
+
+TEST(RocksDamage, ItIsFoundIsNotPassedOnAndLastsUntilASnapshot) {
+  RocksDriver own = opened_rocks({});
+  const std::string table = fill_a_table(own);
+  own.expect(scrub_rocks(own));
+  const DatabaseDriver::Pieces sound = own.pieces();
+  std::fstream(table).seekp(50'000) << "damage";
+  EXPECT_THROW(own.pieces(), std::runtime_error);
+  EXPECT_TRUE(own.reopen().empty());
+  EXPECT_THAT(own->known_damage().ToString(), ::testing::HasSubstr("checksum mismatch"));
+  own.load(sound);
+  EXPECT_FALSE(own.reopen().empty());
+  own.expect(scrub_rocks(own));
+}
+
+TEST(RocksDamage, TheScrubFindsADamagedOrAMissingTable) {
+  for (const bool is_missing : {false, true}) {
+    RocksDriver own = opened_rocks({});
+    const std::string table = fill_a_table(own);
+    std::fstream(table).seekp(50'000) << "damage";
+    if (is_missing) std::filesystem::remove(table);
+    EXPECT_THAT(scrub_rocks(own).ToString(),
+                ::testing::HasSubstr(is_missing ? "is gone" : "mismatch"));
+    EXPECT_TRUE(absl::IsDataLoss(own->known_damage()));
+  }
+}
+
 }  // namespace
 }  // namespace synod::testing

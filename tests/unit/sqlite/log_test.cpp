@@ -2,6 +2,7 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <future>
 
 #include "unit/sqlite/sqlite_under_test.hpp"
 
@@ -33,14 +34,29 @@ TEST(SqliteLog, StaysShortUnderContinuousCommits) {
 }
 
 TEST(SqliteLog, AnOldViewMakesItGrowButStopsNoCommit) {
-  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog});
+  SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog, .view_patience = {}});
   own.write("key", "value");
   auto view = own.view();
   EXPECT_GT(write_logs_full(own, 2), 2 * kShortLog);
+  EXPECT_THAT(own->take_warning(), ::testing::HasSubstr("write-ahead log"));
   EXPECT_EQ(own.get(*view, "0"), std::nullopt);
   view.reset();
   write_logs_full(own, 2);
   EXPECT_LT(log_size(own), kShortLog * 5 / 4);
+}
+
+TEST(SqliteLog, StaysShortUnderViewsThatOverlap) {
+  SqliteDriver own =
+      opened_sqlite({.wal_bytes_max = kShortLog, .view_patience = std::chrono::hours(1)});
+  own.write("key", "value");
+  // Each view outlasts the writer's wait for other readers, and ends after the next has begun.
+  auto view = own.view();
+  std::future<std::size_t> greatest =
+      std::async(std::launch::async, [&] { return write_logs_full(own, 2); });
+  while (greatest.wait_for(std::chrono::milliseconds(150)) != std::future_status::ready)
+    view = own.view();
+  EXPECT_LT(greatest.get(), kShortLog * 5 / 4);
+  EXPECT_EQ(own->take_warning(), "");
 }
 
 TEST(SqliteLog, TheFirstSyncCoversWhatAKilledProcessLeft) {

@@ -23,6 +23,9 @@ inline constexpr std::uint64_t kDistrustRow = 2;  // Present if verification fou
 inline constexpr std::uint64_t kNameRow = 3;      // The seal of all rows follows the name.
 inline constexpr std::uint64_t kOriginRows = 16;  // Plus the round that names the origin.
 
+// A no-op with this tag holds a stamp (Database::make_stamp()).
+inline constexpr ComponentTag kStampTag = 2;
+
 // One round, and what StateMachine::apply() or skip() will be called with.
 struct StoreStep {
   RoundNum round;
@@ -36,6 +39,14 @@ struct StoreProgress {
   bool is_busy = false;   // Some work is not done yet, apart from freeze() and sync().
   bool is_stuck = false;  // By an error that should pass, and has not.
   bool has_room = true;   // For more pieces.
+};
+
+// The counts are those of a ScrubStatus.
+struct StoreHealth {
+  std::string database;  // Database::status_word().
+  std::uint64_t scrubbed_bytes = 0;
+  std::uint64_t damage_found = 0;
+  std::uint64_t damage_repaired = 0;
 };
 
 // What the runner needs of a store. All calls and callbacks are on the node's thread.
@@ -58,6 +69,11 @@ class StoreLife {
   [[nodiscard]] virtual const std::string& failure() const = 0;
   // For the operator. Empty if there is no news.
   [[nodiscard]] virtual std::string take_warning() = 0;
+  // The entry to append before the next one for the state, if any.
+  [[nodiscard]] virtual std::optional<Entry> take_stamp() { return std::nullopt; }
+  // Call it in each turn. Begins a check of the database at most once in each `pause`.
+  virtual void scrub(Timestamp /*now*/, std::uint64_t /*bytes_per_second*/, Duration /*pause*/) {}
+  [[nodiscard]] virtual StoreHealth health() const { return {}; }
   // Finishes the work that is under way, closes the database, and calls `done`.
   virtual void close(std::function<void()> done) = 0;
   // Blocks until no thread works any more, and calls nothing afterwards.

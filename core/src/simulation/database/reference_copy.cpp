@@ -95,24 +95,42 @@ absl::Status ReferenceCopy::change(Copy& copy, RoundNum round, Result& result) {
     copy.database = copy.files->connect();
     if (absl::Status status = copy.database->open().status(); !status.ok()) return status;
   }
-  if (absl::Status status = copy.database->begin(); !status.ok()) return status;
-  const Round& step = rounds_.at(round.value());
-  std::string failure;
-  if (round == RoundNum(0)) {
+  const StoreStep step{round, rounds_.at(round.value()).entry, rounds_.at(round.value()).skipped};
+  const Version first = checker_.genesis()->version;
+  copy.format = disk::format_at(step, round == RoundNum(0) ? first.format : copy.format);
+  copy.database->set_format(copy.format);
+  const Payload fields = round == RoundNum(0) ? Payload() : disk::fields_of(*copy.state);
+  std::optional<std::string> failure;
+  for (;;) {
+    if (absl::Status status = copy.database->begin(); !status.ok()) return status;
+    failure = attempt(copy, step, first.state);
+    if (failure.has_value()) break;
+    copy.database->roll_back();
     copy.state = copy.type->make(copy.database.get());
-    failure = copy.type->create(*copy.state);
-    copy.state->set_version(checker_.genesis()->version.state);
-  } else if (step.skipped.has_value()) {
-    copy.state->skip(round, step.entry, *step.skipped);
-  } else {
-    failure = copy.state->apply(round, step.entry).reason;
-    if (Bytes bytes; copy.state->save_outcome(bytes))
-      result.outcome = Payload::of(std::move(bytes));
+    if (round != RoundNum(0) && !disk::load_fields(*copy.state, fields)) {
+      return absl::InternalError("the state does not load what it has saved");
+    }
   }
+  if (Bytes bytes; !step.skipped.has_value() && copy.state->save_outcome(bytes))
+    result.outcome = Payload::of(std::move(bytes));
   absl::Status status = copy.database->trouble();
-  status.Update(error_unless_empty(failure));
+  status.Update(error_unless_empty(*failure));
   status.Update(error_unless_empty(copy.state->fault()));
   return status;
+}
+
+std::optional<std::string> ReferenceCopy::attempt(Copy& copy, const StoreStep& step,
+                                                  StateVersion first) {
+  if (step.round != RoundNum(0)) {
+    const std::optional<ApplyResult> result = disk::take_step(*copy.state, *copy.database, step);
+    return result.has_value() ? std::optional(result->reason) : std::nullopt;
+  }
+  copy.state = copy.type->make(copy.database.get());
+  return disk::migrate(*copy.database, [&] {
+    std::string failure = copy.type->create(*copy.state);
+    copy.state->set_version(first);
+    return failure;
+  });
 }
 
 // --- Comparing.

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/detail/state_store.hpp>
 #include <synod/simulation/checker.hpp>
 #include <synod/simulation/detail/state_on_disk.hpp>
 #include <synod/simulation/observer.hpp>
@@ -67,12 +68,16 @@ class ReferenceCopy {
     std::unique_ptr<DatabaseFiles> files;
     std::unique_ptr<Database> database;
     std::unique_ptr<StateMachine> state;
+    std::uint8_t format = 0;
   };
 
   [[nodiscard]] bool begin();
   // Round 0 creates the database. `shows`: to StateOnDisk::on_round().
   [[nodiscard]] absl::StatusOr<Result> apply(Copy& copy, RoundNum round, bool shows);
   [[nodiscard]] absl::Status change(Copy& copy, RoundNum round, Result& result);
+  // Why the state has failed, if it has. Nothing: the database wants the round again.
+  [[nodiscard]] static std::optional<std::string> attempt(Copy& copy, const StoreStep& step,
+                                                          StateVersion first);
   void add(Round round);
   [[nodiscard]] std::string difference_of_rows(const HeadRows& rows, Round& known) const;
   [[nodiscard]] std::string cause(RoundNum round, After after);

@@ -10,7 +10,24 @@ std::unique_ptr<Database> SimulatedDatabase::connect() {
   return is_foreign() ? foreign_->connect() : files_->connect();
 }
 
+absl::Status SimulatedDatabase::meet_damage(double probability) {
+  if (is_foreign() || damage_ == Damage::kNone) return absl::OkStatus();
+  if (damage_ == Damage::kHidden && !prng_.chance(probability)) return absl::OkStatus();
+  damage_ = Damage::kFound;
+  may_not_fit = true;
+  return absl::DataLossError(std::string(kLastingError) + ": damaged bytes");
+}
+
+void SimulatedDatabase::cleared() {
+  trust_ = Trust::kSound;
+  damage_ = Damage::kNone;
+}
+
 absl::Status SimulatedDatabase::attempt(DatabaseCall call) {
+  using enum DatabaseCall;
+  if (call == kQuery || call == kRow || call == kNextPiece) {
+    if (absl::Status status = meet_damage(0.02); !status.ok()) return status;
+  }
   if ((faults_.broken & bit_of(call)) != 0) {
     faults_.broken = 0;
     ++lasting_errors;
@@ -32,7 +49,7 @@ void SimulatedDatabase::before_commit() {
     commits_that_survive_ = prng_.chance(0.5) ? 0 : prng_.below(1 + prng_.below(64));
   }
   if (survivor_.has_value() || commits_that_survive_-- > 0) return;
-  survivor_ = {files_->copy(), trust_};
+  survivor_ = {files_->copy(), trust_, damage_};
 }
 
 void SimulatedDatabase::synced() {
@@ -55,19 +72,21 @@ void SimulatedDatabase::lose_power() {
   if (survivor_.has_value()) {
     files_->become(survivor_->files);
     trust_ = survivor_->trust;
+    damage_ = survivor_->damage;
   }
   synced();
 }
 
 SimulatedDatabase::Content SimulatedDatabase::copy() const {
-  return {files_->copy(), trust_ == Trust::kCondemned ? trust_ : Trust::kSound};
+  return {files_->copy(), trust_ == Trust::kCondemned ? trust_ : Trust::kSound, damage_};
 }
 
 void SimulatedDatabase::become(const Content& content) {
   before_commit();
   files_->become(content.files);
   trust_ = content.trust;
-  may_not_fit = true;
+  damage_ = content.damage;
+  may_not_fit = was_replaced_ = true;
 }
 
 }  // namespace synod::simulation

@@ -56,9 +56,12 @@ class SimulatedDatabase {
     kDistrusted,  // The node has been told that the data is wrong.
     kCondemned,   // Since then it has asked for a snapshot, so the data must never come back.
   };
+  // Checksums cover all bytes, so a call that meets damaged ones fails.
+  enum class Damage : std::uint8_t { kNone, kHidden, kFound };
   struct Content {
     DatabaseImage files;
     Trust trust = Trust::kSound;
+    Damage damage = Damage::kNone;
   };
 
   SimulatedDatabase(std::unique_ptr<DatabaseFiles> files, std::uint64_t seed)
@@ -70,7 +73,10 @@ class SimulatedDatabase {
   [[nodiscard]] absl::Status attempt(DatabaseCall call);
   void before_commit();
   void synced();
-  void cleared() { trust_ = Trust::kSound; }
+  void cleared();
+  // Finds hidden damage with this probability. Returns the error for damage that has been found.
+  [[nodiscard]] absl::Status meet_damage(double probability);
+  [[nodiscard]] Damage damage() const { return damage_; }
   // Also of what a loss of power would leave.
   void set_trust(Trust trust);
   [[nodiscard]] Trust trust() const { return trust_; }
@@ -91,8 +97,12 @@ class SimulatedDatabase {
 
   // A fault has replaced the database or the journal since the node's last stub.
   bool may_not_fit = false;
+  // The database has ever been another one, or an error has said that it is damaged.
+  [[nodiscard]] bool may_report_damage() const { return was_replaced_ || lasting_errors > 0; }
   // A call has failed for good in this process.
   bool has_failed = false;
+  // The round of the last sync before which no damage was found.
+  RoundNum soundly_synced_to;
   // The longest time that a job of the writer takes besides; see Fault::kSlowApply.
   Duration slowness = Duration::zero();
   std::uint64_t passing_errors = 0;
@@ -104,6 +114,8 @@ class SimulatedDatabase {
   Prng prng_;
   DatabaseFaults faults_;
   Trust trust_ = Trust::kSound;
+  Damage damage_ = Damage::kNone;
+  bool was_replaced_ = false;
   bool is_dirty_ = false;
   bool was_left_dirty_ = false;
   // A copy may be expensive. So the commit that a loss of power would leave is drawn in advance,

@@ -27,7 +27,11 @@ class WatchedDatabase::View final : public DatabaseView {
   }
   absl::StatusOr<bool> next_piece(Bytes& out) override {
     const absl::Status status = owner_.files_.attempt(DatabaseCall::kNextPiece);
-    return status.ok() ? view_->next_piece(out) : status;
+    absl::StatusOr<bool> has_more = status.ok() ? view_->next_piece(out) : status;
+    if (has_more.value_or(true)) return has_more;
+    // All pieces together have all bytes.
+    const absl::Status damage = owner_.files_.meet_damage(1);
+    return damage.ok() ? has_more : damage;
   }
   absl::StatusOr<std::uint64_t> digest() override { return view_->digest(); }
   [[nodiscard]] absl::Status trouble() const override { return view_->trouble(); }
@@ -97,6 +101,7 @@ absl::StatusOr<std::vector<HeadRow>> WatchedDatabase::open() {
   if (absl::Status status = files_.attempt(DatabaseCall::kOpen); !status.ok()) return status;
   absl::StatusOr<std::vector<HeadRow>> rows = database_->open();
   if (!rows.ok()) return rows;
+  if (!files_.meet_damage(0.1).ok()) rows->clear();
   // Damage that the seal misses shows in the comparison.
   if (!disk::has_broken_seal(*rows)) {
     for (const auto& [key, value] : *rows) rows_[key] = value;
@@ -172,7 +177,18 @@ absl::Status WatchedDatabase::end_restore() {
 absl::Status WatchedDatabase::sync() {
   absl::Status status = attempt(DatabaseCall::kSync, [this] { return database_->sync(); });
   if (status.ok()) files_.synced();
+  if (status.ok() && known_damage().ok()) files_.soundly_synced_to = round_of(rows_);
   return status;
+}
+
+absl::Status WatchedDatabase::known_damage() const {
+  const bool is_found = files_.damage() == SimulatedDatabase::Damage::kFound;
+  return is_found ? files_.meet_damage(1) : database_->known_damage();
+}
+
+absl::StatusOr<std::uint64_t> WatchedDatabase::scrub(std::uint64_t bytes) {
+  if (absl::Status damage = files_.meet_damage(0.3); !damage.ok()) return damage;
+  return bytes;
 }
 
 absl::StatusOr<std::unique_ptr<DatabaseView>> WatchedDatabase::view() {

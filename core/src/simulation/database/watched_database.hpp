@@ -43,6 +43,16 @@ class WatchedDatabase final : public Database {
   absl::Status end_restore() override;
   absl::Status sync() override;
   absl::StatusOr<std::unique_ptr<DatabaseView>> view() override;
+  [[nodiscard]] absl::Status known_damage() const override;
+  [[nodiscard]] bool can_scrub() const override {
+    return files_.damage() != SimulatedDatabase::Damage::kNone;
+  }
+  absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  void set_format(std::uint8_t format) override { database_->set_format(format); }
+  void begin_entry(RoundNum round, bool is_migration) override {
+    database_->begin_entry(round, is_migration);
+  }
+  bool end_entry() override { return database_->end_entry(); }
 
  private:
   class View;

@@ -138,7 +138,7 @@ void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
     return ejected.reason.find(words) != std::string::npos;
   };
   const bool does_not_fit = says("needs a database") || (says("is not whole") && !was_distrusted_);
-  const bool has_failed = says("has failed") || says("cannot read");
+  const bool has_failed = says("has failed") || says("cannot read") || says("database is damaged");
   if (says(kPassingError) || (does_not_fit && !database_.may_not_fit && !may_be_damaged) ||
       (has_failed && !says(kLastingError) && !state_->has_shown_defect())) {
     report("loses its state, and no fault gave it a reason: " + ejected.reason);
@@ -147,7 +147,11 @@ void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
 
 // A node also reports a snapshot that it has saved already.
 void WatchedStore::on(const SavedSnapshot& taken) {
-  if (taken.is_stub) database_.may_not_fit = false;
+  const bool is_damaged = database_.damage() == SimulatedDatabase::Damage::kFound;
+  if (taken.is_stub && is_damaged && taken.round > database_.soundly_synced_to) {
+    report("shortens its journal to r" + to_string(taken.round) + " for a damaged database");
+  }
+  if (taken.is_stub) database_.may_not_fit = is_damaged;
   if (taken.is_stub || std::exchange(whole_round_, taken.round) == taken.round) return;
   if (wishes_for_whole_-- > 0) return;
   report("saves a whole snapshot of r" + to_string(taken.round) + " without a peer or a backup");

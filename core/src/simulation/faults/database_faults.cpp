@@ -44,7 +44,9 @@ class DatabaseFaultFamily final : public FaultFamily {
       if (!stage_.world.options.on_disk || (!stage_.heals(node->id()) && node->in_service()))
         continue;
       node->database().faults() = {};
-      if (node->up() && node->in_service() && node->database().has_failed) stage_.kill(*node);
+      const bool is_damaged = !node->database().meet_damage(1).ok();
+      if (node->up() && node->in_service() && (node->database().has_failed || is_damaged))
+        stage_.kill(*node);
     }
   }
 
@@ -73,8 +75,9 @@ class DatabaseFaultFamily final : public FaultFamily {
   }
 
   void swap(SimulatedNode& node) {
-    const std::uint64_t kind = stage_.prng.below(4);
+    const std::uint64_t kind = stage_.prng.below(5);
     if (kind == 0 && stage_.prng.chance(0.6)) return flip_bit_in_a_row(node);
+    if (kind == 2) return damage_bytes(node);
     SimulatedNode& other = stage_.any_node();
     SimulatedDatabase::Content content;
     if (kind == 1) content = std::exchange(backups_.at(node.id()), node.database().copy());
@@ -83,6 +86,16 @@ class DatabaseFaultFamily final : public FaultFamily {
                       kind == 0   ? "loses its database"
                       : kind == 1 ? "gets a backup of its database"
                                   : "gets the database of node " + to_string(other.id()));
+    stage_.count(Fault::kSwappedDatabase);
+    stage_.atlas.lose_state(node);
+    node.database().become(content);
+  }
+
+  // The node goes on with it until a call meets them.
+  void damage_bytes(SimulatedNode& node) {
+    SimulatedDatabase::Content content = node.database().copy();
+    content.damage = SimulatedDatabase::Damage::kHidden;
+    stage_.world.tell(Happening::kDiskFault, node.id(), "bytes of its database are damaged");
     stage_.count(Fault::kSwappedDatabase);
     stage_.atlas.lose_state(node);
     node.database().become(content);

@@ -46,6 +46,8 @@ void FaultAtlas::look_again() {
     const ReplicaView view = node->view();
     const bool votes = view.participation == Participation::kActive && !view.is_unsure;
     if (!votes || (needs_state_.contains(node->id()) && !node->has_state())) continue;
+    if (node->is_on_disk() && node->database().damage() != SimulatedDatabase::Damage::kNone)
+      continue;
     const bool is_another = view.incarnation != lost->second;
     if (!is_another && !audit(node->disk().image(), node->id()).whole) continue;
     at_risk_.erase(lost);

@@ -1,0 +1,15 @@
+// File: log_check.hpp
+//
+// Finds damage in the write-ahead log that SQLite's recovery takes for the end of the log.
+#pragma once
+
+#include "sqlite/connection.hpp"
+
+namespace synod::detail {
+
+// A checkpoint may have copied later frames already. The database is then a mixture of two commits,
+// although each of its pages is intact. Notes that as the connection's damage. Call it when the
+// connection has just opened a file whose pages have trailers.
+void check_recovered_log(SqlConnection& writer);
+
+}  // namespace synod::detail

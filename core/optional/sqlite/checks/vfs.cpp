@@ -1,0 +1,360 @@
+#include "sqlite/checks/vfs.hpp"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cstring>
+#include <mutex>
+#include <new>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include <synod/bytes.hpp>
+
+#include "sqlite/checks/page_trailer.hpp"
+
+namespace synod::detail {
+namespace {
+
+std::atomic<std::uint64_t> full_writes;
+thread_local std::optional<std::int64_t> fixed_time;
+
+// The default file system's own struct follows this one in memory.
+struct CheckedFile {
+  sqlite3_file base = {};
+  const char* name = nullptr;       // SQLite keeps it until the file is closed.
+  CheckedFile* database = nullptr;  // Itself, or that of this log. Null for other files.
+  Bytes* buffer = nullptr;          // For a page, or for the name of a temporary file.
+
+  // Of a database.
+  std::size_t page_bytes = 0;  // Zero: no trailers.
+  bool is_new = false;         // It is empty, so the first page that is written decides.
+  database::Damage* damage = nullptr;
+  std::uint32_t committed_pages = UINT32_MAX;
+  bool has_read_unwritten = false;
+
+  // Of a log: the last header of a frame that was written.
+  std::int64_t frame_offset = -1;
+  std::array<std::byte, kFrameHeaderBytes> frame = {};
+
+  [[nodiscard]] sqlite3_file* real() { return reinterpret_cast<sqlite3_file*>(this + 1); }
+  [[nodiscard]] bool is_log() const { return database != nullptr && database != this; }
+  [[nodiscard]] std::int64_t checked_bytes() const {
+    return database == nullptr ? 0 : std::int64_t(database->page_bytes);
+  }
+};
+
+CheckedFile& checked(sqlite3_file* file) { return *reinterpret_cast<CheckedFile*>(file); }
+
+CheckedFile& main_file_of(sqlite3* handle) {
+  sqlite3_file* file = nullptr;
+  sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+  return checked(file);
+}
+
+sqlite3_vfs* default_vfs() {
+  static sqlite3_vfs* const kSystem = sqlite3_vfs_find(nullptr);
+  return kSystem;
+}
+
+// The databases that are open. Never destroyed, because a static object may hold one.
+struct OpenDatabases {
+  std::mutex mutex;
+  std::set<const CheckedFile*> files;
+  std::uint64_t temporary_files = 0;
+};
+OpenDatabases& open_databases() {
+  static auto* const kAll = new OpenDatabases();
+  return *kAll;
+}
+
+// --- Reading.
+
+int read_plain(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset) {
+  const int code =
+      file.real()->pMethods->xRead(file.real(), bytes.data(), int(bytes.size()), offset);
+  if (code == SQLITE_OK || file.database == nullptr) return code;
+  return note_unreadable(code, file.name, file.database->damage);
+}
+
+int refuse_page(const CheckedFile& file, const std::string& cause) {
+  database::Damage* const damage = file.database->damage;
+  if (damage != nullptr) damage->note(cause, database::Damage::Kind::kLasts);
+  return SQLITE_IOERR_DATA;
+}
+
+int read_page(CheckedFile& file, std::span<std::byte> page, std::int64_t offset) {
+  const int code = read_plain(file, page, offset);
+  if (code != SQLITE_OK && code != SQLITE_IOERR_SHORT_READ) return code;
+  if (file.is_log()) {
+    if (is_intact(page)) return code;
+    return refuse_page(file, std::string(file.name) + ": a page does not match its checksum");
+  }
+  const auto number = std::uint32_t(offset / std::ssize(page) + 1);
+  if (number > file.committed_pages) {
+    file.has_read_unwritten = true;
+  } else if (number_of_intact(page) != number) {
+    return refuse_page(file, damaged_page(file.name, number));
+  }
+  return code;
+}
+
+bool is_page_of_frame(const CheckedFile& file, std::int64_t size, std::int64_t offset) {
+  return size == file.checked_bytes() &&
+         (offset - kLogHeaderBytes) % (size + kFrameHeaderBytes) == kFrameHeaderBytes;
+}
+
+int read_checked(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset) {
+  const std::int64_t page_bytes = file.checked_bytes();
+  const std::int64_t size = std::ssize(bytes);
+  if (page_bytes == 0) return read_plain(file, bytes, offset);
+  if (file.is_log()) {
+    // A read of a whole frame is that of a recovery, which has SQLite's own checksum.
+    return is_page_of_frame(file, size, offset) ? read_page(file, bytes, offset)
+                                                : read_plain(file, bytes, offset);
+  }
+  const std::int64_t within = offset % page_bytes;
+  if (within == 0 && size == page_bytes) return read_page(file, bytes, offset);
+  // SQLite glances at the header without a lock, while a checkpoint may write it.
+  if (offset < page_bytes || within + size > page_bytes) return read_plain(file, bytes, offset);
+  // Newer releases read a part of an overflow page.
+  file.buffer->resize(page_bytes);
+  const int code = read_page(file, *file.buffer, offset - within);
+  std::memcpy(bytes.data(), file.buffer->data() + within, bytes.size());
+  return code;
+}
+
+// --- Writing.
+
+int write_plain(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
+  const int code =
+      file.real()->pMethods->xWrite(file.real(), bytes.data(), int(bytes.size()), offset);
+  if (code == SQLITE_FULL) ++full_writes;
+  return code;
+}
+
+int write_page(CheckedFile& file, std::span<const std::byte> page, std::int64_t offset,
+               std::uint32_t number, PageBirth birth) {
+  file.buffer->assign(page.begin(), page.end());
+  write_trailer(*file.buffer, number, birth);
+  return write_plain(file, *file.buffer, offset);
+}
+
+// The log has the pages as the database will, so any program's checkpoint leaves them intact.
+int write_to_log(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
+  const std::int64_t size = std::ssize(bytes);
+  if (size == kFrameHeaderBytes) {
+    file.frame_offset = offset;
+    std::ranges::copy(bytes, file.frame.begin());
+  }
+  if (!is_page_of_frame(file, size, offset)) return write_plain(file, bytes, offset);
+  const std::int64_t at = offset - kFrameHeaderBytes;
+  // A transaction overwrites a page that it has written before. From then on, the headers of its
+  // frames have no salt until it commits.
+  int code =
+      std::exchange(file.frame_offset, -1) == at ? SQLITE_OK : read_plain(file, file.frame, at);
+  const std::span salt = std::span(file.frame).subspan(12, 4);
+  if (code == SQLITE_OK && big_endian(salt) == 0) code = read_plain(file, salt, 20);
+  if (code != SQLITE_OK) return code;
+  const auto frame = std::uint32_t(at / (size + kFrameHeaderBytes) + 1);
+  return write_page(file, bytes, offset, big_endian(std::span(file.frame).first(4)),
+                    {big_endian(salt), frame});
+}
+
+int write_checked(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
+  if (file.is_new && offset == 0 && bytes.size() > kSqliteHeaderBytes) {
+    file.is_new = false;
+    if (reserves_trailers(bytes)) file.page_bytes = page_bytes_in(bytes);
+  }
+  const std::int64_t page_bytes = file.checked_bytes();
+  if (page_bytes == 0) return write_plain(file, bytes, offset);
+  if (file.is_log()) return write_to_log(file, bytes, offset);
+  if (std::ssize(bytes) != page_bytes || offset % page_bytes != 0) return SQLITE_IOERR_WRITE;
+  return write_page(file, bytes, offset, std::uint32_t(offset / page_bytes + 1), birth_of(bytes));
+}
+
+// --- The methods of a file.
+
+template <class Work>
+int without_bad_alloc(Work work) {
+  try {
+    return work();
+  } catch (const std::bad_alloc&) {
+    return SQLITE_IOERR_NOMEM;
+  }
+}
+
+template <auto kMethod, class... Arguments>
+auto pass_to_file(sqlite3_file* file, Arguments... arguments) {
+  sqlite3_file* const real = checked(file).real();
+  return (real->pMethods->*kMethod)(real, arguments...);
+}
+
+int close_checked(sqlite3_file* base) {
+  CheckedFile& file = checked(base);
+  if (file.database == &file) {
+    const std::lock_guard lock(open_databases().mutex);
+    open_databases().files.erase(&file);
+  }
+  const sqlite3_io_methods* const methods = file.real()->pMethods;
+  const int code = methods == nullptr ? SQLITE_OK : methods->xClose(file.real());
+  delete file.buffer;
+  return code;
+}
+
+sqlite3_io_methods checking_methods() {
+  using Methods = sqlite3_io_methods;
+  Methods methods{};
+  methods.iVersion = 2;  // Without xFetch, because mapped pages would not be checked.
+  methods.xClose = close_checked;
+  methods.xRead = [](sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
+    const std::span span(static_cast<std::byte*>(bytes), std::size_t(size));
+    return without_bad_alloc([&] { return read_checked(checked(file), span, offset); });
+  };
+  methods.xWrite = [](sqlite3_file* file, const void* bytes, int size, sqlite3_int64 offset) {
+    const std::span span(static_cast<const std::byte*>(bytes), std::size_t(size));
+    return without_bad_alloc([&] { return write_checked(checked(file), span, offset); });
+  };
+  methods.xTruncate = pass_to_file<&Methods::xTruncate, sqlite3_int64>;
+  methods.xSync = pass_to_file<&Methods::xSync, int>;
+  methods.xFileSize = pass_to_file<&Methods::xFileSize, sqlite3_int64*>;
+  methods.xLock = pass_to_file<&Methods::xLock, int>;
+  methods.xUnlock = pass_to_file<&Methods::xUnlock, int>;
+  methods.xCheckReservedLock = pass_to_file<&Methods::xCheckReservedLock, int*>;
+  methods.xFileControl = pass_to_file<&Methods::xFileControl, int, void*>;
+  methods.xSectorSize = pass_to_file<&Methods::xSectorSize>;
+  methods.xDeviceCharacteristics = pass_to_file<&Methods::xDeviceCharacteristics>;
+  methods.xShmMap = pass_to_file<&Methods::xShmMap, int, int, int, void volatile**>;
+  methods.xShmLock = pass_to_file<&Methods::xShmLock, int, int, int>;
+  methods.xShmBarrier = pass_to_file<&Methods::xShmBarrier>;
+  methods.xShmUnmap = pass_to_file<&Methods::xShmUnmap, int>;
+  return methods;
+}
+
+// --- Opening.
+
+// A service often has no temporary directory that it may write to. Nobody sees the file's name, so
+// the directory of any of the process's databases will do.
+int open_beside_a_database(CheckedFile& file, int flags, int* granted) {
+  OpenDatabases& all = open_databases();
+  const std::lock_guard lock(all.mutex);
+  int code = SQLITE_IOERR_GETTEMPPATH;
+  for (const CheckedFile* each : all.files) {
+    const std::string name = std::string(each->name) + "-temporary-" + std::to_string(::getpid()) +
+                             "-" + std::to_string(++all.temporary_files);
+    file.buffer->assign(name.size() + 2, std::byte{0});
+    std::memcpy(file.buffer->data(), name.data(), name.size());
+    code = default_vfs()->xOpen(default_vfs(), reinterpret_cast<const char*>(file.buffer->data()),
+                                file.real(), flags & ~SQLITE_OPEN_URI, granted);
+    if (code == SQLITE_OK) break;
+  }
+  return code;
+}
+
+int examine_database(CheckedFile& file) {
+  sqlite3_int64 size = 0;
+  int code = file.real()->pMethods->xFileSize(file.real(), &size);
+  file.is_new = size == 0;
+  const auto read = [&](std::uint64_t offset, std::span<std::byte> bytes) {
+    const int result = read_plain(file, bytes, std::int64_t(offset));
+    if (result != SQLITE_OK && result != SQLITE_IOERR_SHORT_READ) code = result;
+  };
+  if (size > 0) file.page_bytes = checked_page_bytes(read);
+  file.database = &file;
+  const std::lock_guard lock(open_databases().mutex);
+  open_databases().files.insert(&file);
+  return code;
+}
+
+int open_checked(CheckedFile& file, int flags, int* granted) {
+  file.buffer = new Bytes();
+  const int code = default_vfs()->xOpen(default_vfs(), file.name, file.real(), flags, granted);
+  if (file.name == nullptr) {
+    return code == SQLITE_OK ? code : open_beside_a_database(file, flags, granted);
+  }
+  if (code != SQLITE_OK) return code;
+  if ((flags & SQLITE_OPEN_WAL) != 0)
+    file.database = &checked(sqlite3_database_file_object(file.name));
+  return (flags & SQLITE_OPEN_MAIN_DB) != 0 ? examine_database(file) : code;
+}
+
+int open_in_vfs(sqlite3_vfs* /*system*/, const char* name, sqlite3_file* memory, int flags,
+                int* granted) {
+  static const sqlite3_io_methods kMethods = checking_methods();
+  CheckedFile& file = *new (memory) CheckedFile{.name = name};
+  file.real()->pMethods = nullptr;
+  const int code = without_bad_alloc([&] { return open_checked(file, flags, granted); });
+  const int error = errno;
+  if (code == SQLITE_OK) {
+    file.base.pMethods = &kMethods;
+  } else {
+    close_checked(&file.base);
+  }
+  errno = error;
+  return code;
+}
+
+template <auto kMethod, class... Arguments>
+int pass_to_vfs(sqlite3_vfs* /*system*/, Arguments... arguments) {
+  return (default_vfs()->*kMethod)(default_vfs(), arguments...);
+}
+
+sqlite3_vfs checking_file_system() {
+  sqlite3_vfs system = *default_vfs();
+  system.zName = "synod";
+  system.szOsFile += sizeof(CheckedFile);
+  system.xOpen = open_in_vfs;
+  system.xDelete = pass_to_vfs<&sqlite3_vfs::xDelete, const char*, int>;
+  system.xAccess = pass_to_vfs<&sqlite3_vfs::xAccess, const char*, int, int*>;
+  system.xFullPathname = pass_to_vfs<&sqlite3_vfs::xFullPathname, const char*, int, char*>;
+  system.xCurrentTimeInt64 = [](sqlite3_vfs*, sqlite3_int64* julian_milliseconds) {
+    constexpr std::int64_t kUnixEpoch = 210'866'760'000'000;
+    if (!fixed_time) return default_vfs()->xCurrentTimeInt64(default_vfs(), julian_milliseconds);
+    *julian_milliseconds = kUnixEpoch + *fixed_time;
+    return SQLITE_OK;
+  };
+  return system;
+}
+
+}  // namespace
+
+const char* checking_vfs() {
+  static sqlite3_vfs system = checking_file_system();
+  [[maybe_unused]] static const int kRegistered = sqlite3_vfs_register(&system, 0);
+  return system.zName;
+}
+
+void report_damage_to(sqlite3* handle, database::Damage* damage) {
+  main_file_of(handle).damage = damage;
+}
+
+std::size_t checked_page_bytes(sqlite3* handle) { return main_file_of(handle).page_bytes; }
+
+bool set_committed_pages(sqlite3* handle, std::uint32_t committed) {
+  CheckedFile& file = main_file_of(handle);
+  file.committed_pages = committed;
+  return std::exchange(file.has_read_unwritten, false);
+}
+
+sqlite3_file* unchecked_file(sqlite3* handle) { return main_file_of(handle).real(); }
+
+std::string damaged_page(const std::string& path, std::uint32_t number) {
+  return path + ": page " + std::to_string(number) +
+         " is malformed: it does not match its checksum";
+}
+
+int note_unreadable(int code, const std::string& path, database::Damage* damage) {
+  if (damage != nullptr && (code == SQLITE_IOERR_CORRUPTFS || code == SQLITE_IOERR_READ)) {
+    damage->note(path + " has an unreadable sector", database::Damage::Kind::kMayPass);
+  }
+  return code;
+}
+
+std::uint64_t writes_without_space() { return full_writes; }
+
+FixedSqlTime::FixedSqlTime(std::int64_t unix_milliseconds) { fixed_time = unix_milliseconds; }
+
+FixedSqlTime::~FixedSqlTime() { fixed_time.reset(); }
+
+}  // namespace synod::detail

@@ -1,0 +1,41 @@
+// File: commands.hpp
+//
+// The statements that the library runs in SQLite's place, or prepares for, in an entry.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace synod::detail {
+
+struct SqlCommand {
+  enum class Kind : std::uint8_t {
+    kRows,  // Reads or changes rows. Only these stay prepared.
+    kOther,
+    kAlterTable,
+    kDropTable,  // The argument is its name.
+    kAnalyze,
+    // SQLite does nothing for those that follow.
+    kBegin,
+    kCommit,
+    kRollBack,
+    kSavepoint,  // The argument is its name, as for the next two.
+    kRelease,
+    kRollBackTo,
+    kForeignKeys,  // The argument is the pragma's value, as for the next.
+    kStepsMax,
+    kVacuum,
+    kOptimize,
+  };
+
+  Kind kind = Kind::kOther;
+  std::string argument = {};
+};
+
+// Requires: SQLite has compiled the statement. Throws SqlError for one that cannot run.
+[[nodiscard]] SqlCommand command_in(std::string_view sql);
+// Of a pragma; kOther if it is none of these.
+[[nodiscard]] SqlCommand::Kind kind_of_pragma(std::string_view name, bool has_value);
+
+}  // namespace synod::detail

@@ -1,0 +1,278 @@
+#include "sqlite/entry/entry.hpp"
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include "sqlite/checks/vfs.hpp"
+#include "sqlite/errors.hpp"
+#include "sqlite/tables.hpp"
+#include "sqlite/tokens.hpp"
+
+namespace synod::detail {
+namespace {
+
+// SQLite counts for each statement by itself. So those that it runs to read the schema, which only
+// some nodes do, never get this far.
+constexpr int kStepsPerCount = 100'000;
+// Each verdict costs a repeat of the transaction.
+constexpr std::size_t kVerdictsMax = 3;
+constexpr std::int64_t kDefaultPagesMaxMin = 1'073'741'823;
+constexpr std::int64_t kSimulatedEpoch = 946'684'800'000;  // The year 2000.
+constexpr const char* kViolatedKey = "FOREIGN KEY constraint failed";
+
+}  // namespace
+
+SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
+    : writer_(writer), is_simulated_(is_simulated) {
+  has_size_limit_ = first_number(writer_, "PRAGMA max_page_count") < kDefaultPagesMaxMin;
+  sqlite3_progress_handler(
+      writer_.handle(), kStepsPerCount,
+      [](void* self) { return static_cast<SqlEntry*>(self)->has_spent_budget() ? 1 : 0; }, this);
+}
+
+// --- Life.
+
+template <class Work>
+void SqlEntry::guarded(Work work) {
+  writer_.add_trouble(catch_sql_errors(writer_.path(), [&] {
+    work();
+    return absl::OkStatus();
+  }));
+}
+
+void SqlEntry::begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts) {
+  now_ = {.round = round,
+          .steps_max = is_migration ? 0 : kSqlStepsMax,
+          .writes_without_space = writes_without_space()};
+  const auto earlier = verdicts.find(round);
+  if (earlier != verdicts.end() && earlier->second.back().statement == 0) {
+    now_.ban = earlier->second.back();
+  }
+  guarded([&] {
+    load_stamp();
+    forget_changes();
+    if (now_.ban) writer_.run_own("PRAGMA query_only = ON");
+  });
+  sqlite3_set_last_insert_rowid(writer_.handle(), 0);
+  now_.changes_before = sqlite3_total_changes64(writer_.handle());
+  verdicts_ = &verdicts;
+}
+
+bool SqlEntry::end() {
+  if (!is_open()) return true;
+  if (writer_.trouble().ok()) guarded([&] { finish(); });
+  const bool must_repeat = now_.must_repeat;
+  leave();
+  return !must_repeat;
+}
+
+void SqlEntry::finish() {
+  const std::optional<std::uint64_t> unended = savepoints_.undo_open_ones();
+  if (now_.ban) return;
+  // A transaction in which a statement has failed was probably given up.
+  if (unended && !now_.has_failed) return condemn({*unended, SQLITE_AUTH, kUnendedTransaction});
+  if (const std::optional<std::uint64_t> culprit = keys_.culprit()) {
+    return condemn({*culprit, SQLITE_CONSTRAINT_FOREIGNKEY,
+                    absl::StrCat(kViolatedKey, " at the end of the entry")});
+  }
+  if (now_.has_deferred_all_keys) writer_.run_own("PRAGMA defer_foreign_keys = OFF");
+  if (now_.has_analyzed) tidy_statistics();
+  if (now_.has_changed_schema || !schema_) {
+    const auto has = [&](const char* condition) {
+      return first_number(writer_, absl::StrCat("SELECT 1 FROM sqlite_schema WHERE ", condition)) ==
+             1;
+    };
+    schema_ = {.has_virtual_tables = has("type = 'table' AND rootpage = 0"),
+               .has_deferred_keys = has("type = 'table' AND instr(lower(sql), 'deferred')")};
+  }
+  // Modules write what they have collected, as they would in a commit.
+  if (schema_->has_virtual_tables) {
+    writer_.run_own("SAVEPOINT synod");
+    writer_.run_own("RELEASE synod");
+  }
+  keys_.end_entry(schema_->has_deferred_keys);
+  if (now_.has_changed_schema) reload_schema();
+}
+
+void SqlEntry::leave() {
+  if (!is_open()) return;
+  verdicts_ = nullptr;
+  if (now_.ban) writer_.force("PRAGMA query_only = OFF");
+  if (now_.ban && now_.has_deferred_all_keys) writer_.force("PRAGMA defer_foreign_keys = OFF");
+  keys_.reset();
+}
+
+void SqlEntry::after_roll_back() {
+  leave();
+  savepoints_.forget();
+  has_loaded_stamp_ = false;
+  if (!std::exchange(has_changed_schema_, false)) return;
+  schema_.reset();
+  reload_schema();
+}
+
+// Plans depend on what the connection knows of the schema and its statistics. That must be what a
+// node knows which has just opened the file.
+void SqlEntry::reload_schema() {
+  writer_.forget_statements();
+  writer_.force("PRAGMA writable_schema = RESET");
+}
+
+void SqlEntry::forget_changes() {
+  if (sqlite3_changes64(writer_.handle()) != 0) writer_.run_own("DELETE FROM synod_head WHERE 0");
+}
+
+// These tables differ between nodes, and only some builds of SQLite have the last.
+void SqlEntry::tidy_statistics() {
+  now_.has_analyzed = false;
+  if (!first_number(writer_, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_stat1'")) return;
+  const std::int64_t changes = total_changes();
+  writer_.run_own(
+      "DELETE FROM sqlite_stat1 WHERE tbl = 'synod_head' OR "
+      "tbl IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')");
+  writer_.run_own("DROP TABLE IF EXISTS sqlite_stat4");
+  now_.changes_before += total_changes() - changes;
+  forget_changes();
+}
+
+// --- Time and chance.
+
+void SqlEntry::load_stamp() {
+  if (has_loaded_stamp_) return;
+  stamp_ = SqlStamp::decode(read_sql_head_row(writer_, kStampRow).bytes());
+  has_loaded_stamp_ = true;
+}
+
+void SqlEntry::apply_stamp(const SqlStamp& stamp) {
+  guarded([&] {
+    load_stamp();
+    stamp_ = stamp_ ? stamp.after(*stamp_) : stamp;
+    write_sql_head_row(writer_, kStampRow, stamp_->encode());
+  });
+}
+
+std::optional<std::int64_t> SqlEntry::milliseconds() const {
+  if (stamp_) return stamp_->milliseconds;
+  if (!is_simulated_ || now_.round == RoundNum(0)) return std::nullopt;
+  return kSimulatedEpoch + 1000 * std::int64_t(now_.round.value());
+}
+
+bool SqlEntry::draw(std::span<std::byte> bytes) {
+  if (!milliseconds()) return false;
+  if (!now_.chance) now_.chance.emplace(stamp_.value_or(SqlStamp()).seed, now_.round);
+  now_.chance->fill(bytes);
+  return true;
+}
+
+std::int64_t SqlEntry::total_changes() const {
+  return sqlite3_total_changes64(writer_.handle()) - now_.changes_before;
+}
+
+// --- Statements.
+
+std::uint64_t SqlEntry::begin_statement(sqlite3_stmt* statement, bool is_nested) {
+  // SQLite would count on from the statement's earlier runs.
+  sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, /*resetFlg=*/1);
+  if (!is_nested) now_.steps = 0;
+  const std::uint64_t number = ++now_.statements;
+  const auto earlier = verdicts_->find(now_.round);
+  if (earlier == verdicts_->end()) return number;
+  for (const SqlVerdict& verdict : earlier->second) {
+    if (verdict.statement == number) throw SqlError(verdict.code, verdict.message);
+  }
+  return number;
+}
+
+bool SqlEntry::run(const SqlCommand& command, std::uint64_t statement) {
+  using enum SqlCommand::Kind;
+  now_.is_analyzing = command.kind == kAnalyze;
+  if (command.kind == kAlterTable) keys_.before_alter();
+  if (command.kind == kDropTable) keys_.before_drop(command.argument);
+  if (command.kind < kBegin) return true;
+  if (writer_.has_running_statement(/*counts_reads=*/true)) {
+    throw SqlError(SQLITE_AUTH, "not while another statement runs: read all its rows first");
+  }
+  if (command.kind <= kRollBackTo) savepoints_.run(command, statement);
+  if (command.kind == kForeignKeys) keys_.set_enforced(command.argument, statement);
+  if (command.kind == kVacuum) wants_to_shrink_ = true;
+  if (command.kind == kStepsMax && !absl::SimpleAtoi(command.argument, &now_.steps_max)) {
+    now_.steps_max = kSqlStepsMax;
+    throw SqlError(SQLITE_ERROR, "synod_steps_max must be a whole number; 0 means no limit");
+  }
+  return false;
+}
+
+void SqlEntry::end_write(std::uint64_t statement) {
+  now_.is_analyzing = false;
+  keys_.after_write(statement);
+  if (now_.has_analyzed) tidy_statistics();
+}
+
+void SqlEntry::note(const SqlAction& action) {
+  if (changes_schema(action)) {
+    has_changed_schema_ = now_.has_changed_schema = true;
+    if (!is_open()) schema_.reset();
+  }
+  if (action.code == SQLITE_ANALYZE) now_.has_analyzed = true;
+  if (action.code == SQLITE_PRAGMA && is_word(action.first, "defer_foreign_keys")) {
+    now_.has_deferred_all_keys = true;
+  }
+}
+
+void SqlEntry::check_foreign_keys() {
+  if (is_open() && keys_.culprit()) throw SqlError(SQLITE_CONSTRAINT_FOREIGNKEY, kViolatedKey);
+}
+
+// --- Failures.
+
+// ANALYZE ends by itself, and reads tables that differ between nodes.
+bool SqlEntry::has_spent_budget() {
+  if (!is_open() || writer_.is_own() || now_.is_analyzing || now_.steps_max == 0) return false;
+  now_.steps += kStepsPerCount;
+  now_.is_over_budget = now_.steps > now_.steps_max;
+  return now_.is_over_budget;
+}
+
+bool SqlEntry::is_of_the_data(int code) const {
+  // AUTOINCREMENT has run out of numbers.
+  if (code == SQLITE_FULL) {
+    return !has_size_limit_ && writes_without_space() == now_.writes_without_space;
+  }
+  // Only checksums tell an index that SQL has left inconsistent from one on a damaged page.
+  return is_inconsistency(code) && checked_page_bytes(writer_.handle()) != 0;
+}
+
+void SqlEntry::judge(int code, const std::string& message, const SqlSource& source) {
+  if (!is_open()) return;
+  now_.has_failed = true;
+  if (code == SQLITE_READONLY && now_.ban) throw SqlError(now_.ban->code, now_.ban->message);
+  const bool is_cut_short =
+      code == SQLITE_INTERRUPT ? std::exchange(now_.is_over_budget, false) : is_of_the_data(code);
+  const bool has_ended = sqlite3_get_autocommit(writer_.handle()) != 0;
+  // A clause with ROLLBACK ends the transaction for a constraint.
+  if (!is_cut_short && (!has_ended || is_local_sql_error(code))) return;
+  SqlVerdict verdict{source.statement, code, message};
+  if (code == SQLITE_INTERRUPT) {
+    verdict.message = absl::StrCat("the statement took more than ", now_.steps_max,
+                                   " steps: if it does end, run PRAGMA synod_steps_max = N before "
+                                   "it in the same entry");
+  } else if (code == SQLITE_FULL) {
+    verdict.message = "no row id is left for AUTOINCREMENT: lower it in sqlite_sequence";
+  } else if (is_cut_short) {
+    verdict.message += ": an index does not fit its table. Rebuild it, or correct its triggers";
+  }
+  // Whether SQLite has undone the statement, the transaction or nothing depends on its plan.
+  if (has_ended || source.may_write) condemn(verdict);
+  throw SqlError(code, verdict.message);
+}
+
+void SqlEntry::condemn(SqlVerdict verdict) {
+  if (now_.ban) return;
+  std::vector<SqlVerdict>& earlier = (*verdicts_)[now_.round];
+  if (earlier.size() >= kVerdictsMax) verdict.statement = 0;
+  earlier.push_back(std::move(verdict));
+  now_.must_repeat = true;
+  writer_.add_trouble(absl::AbortedError("the node will apply this entry again"));
+}
+
+}  // namespace synod::detail

@@ -1,0 +1,122 @@
+// File: entry.hpp
+//
+// The rules for an entry's SQL from format 9 on.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sqlite/connection.hpp"
+#include "sqlite/entry/commands.hpp"
+#include "sqlite/entry/foreign_keys.hpp"
+#include "sqlite/entry/savepoints.hpp"
+#include "sqlite/entry/stamps.hpp"
+
+namespace synod::detail {
+
+inline constexpr std::uint8_t kEntryRulesFormat = 9;
+
+// What an earlier attempt has shown: when its entry runs again, this statement throws this error.
+struct SqlVerdict {
+  std::uint64_t statement;  // Counted from 1 in the entry. 0: each one that writes.
+  int code;
+  std::string message;
+};
+// Those of a transaction. They outlast its rollbacks, and its connection.
+using SqlVerdicts = std::map<RoundNum, std::vector<SqlVerdict>>;
+
+// Makes each entry see the writer's connection as if it were new, and each of its failures its own.
+// Invariant: between two entries, nothing in the connection depends on where the transaction began.
+// Unless an entry is open, the rules are those of earlier formats, and the calls do nothing.
+class SqlEntry {
+ public:
+  SqlEntry(SqlConnection& writer, bool is_simulated);
+
+  // --- Life. Errors become the connection's trouble. `verdicts` lives until end(). ---
+  void begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts);
+  // As Database::end_entry().
+  [[nodiscard]] bool end();
+  void apply_stamp(const SqlStamp& stamp);
+  void after_roll_back();
+  void after_commit() { has_changed_schema_ = false; }
+  [[nodiscard]] bool is_open() const { return verdicts_ != nullptr; }
+  // Whether an entry has run VACUUM since the last call.
+  [[nodiscard]] bool take_wish_to_shrink() { return std::exchange(wants_to_shrink_, false); }
+
+  // --- For the connection. They throw SqlError. ---
+  // Returns the statement's number.
+  [[nodiscard]] std::uint64_t begin_statement(sqlite3_stmt* statement, bool is_nested);
+  // Returns whether SQLite must still run it.
+  [[nodiscard]] bool run(const SqlCommand& command, std::uint64_t statement);
+  void end_write(std::uint64_t statement);
+  // Throws if the error is one that every node has, but that SQLite does not treat as such.
+  void judge(int code, const std::string& message, const SqlSource& source);
+  // From the authorizer, and so for any statement. It does not throw.
+  void note(const SqlAction& action);
+  [[nodiscard]] SqlSavepoints& savepoints() { return savepoints_; }
+  void check_foreign_keys();
+  void note_failure() { now_.has_failed = true; }
+
+  // --- For SQL's functions ---
+  // These two are empty or false until the log has had a stamp.
+  [[nodiscard]] std::optional<std::int64_t> milliseconds() const;
+  [[nodiscard]] bool draw(std::span<std::byte> bytes);
+  [[nodiscard]] std::int64_t total_changes() const;
+
+ private:
+  // What an entry must tidy up depends on these.
+  struct Schema {
+    bool has_virtual_tables = false;
+    bool has_deferred_keys = false;
+  };
+  // Of the open entry.
+  struct Progress {
+    RoundNum round = {};
+    std::uint64_t statements = 0;
+    std::uint64_t steps_max = 0;  // 0: no limit.
+    std::uint64_t steps = 0;      // Of the outermost statement.
+    std::uint64_t writes_without_space = 0;
+    std::int64_t changes_before = 0;
+    std::optional<SqlChance> chance = {};
+    std::optional<SqlVerdict> ban = {};  // On all writes.
+    bool is_over_budget = false;
+    bool has_failed = false;
+    bool has_changed_schema = false;
+    bool is_analyzing = false;
+    bool has_analyzed = false;
+    bool has_deferred_all_keys = false;
+    bool must_repeat = false;
+  };
+
+  template <class Work>
+  void guarded(Work work);
+  void load_stamp();
+  [[nodiscard]] bool has_spent_budget();
+  [[nodiscard]] bool is_of_the_data(int code) const;
+  // Asks for a repeat, unless all writes are banned already.
+  void condemn(SqlVerdict verdict);
+  void finish();
+  void tidy_statistics();
+  void forget_changes();
+  void reload_schema();
+  void leave();
+
+  SqlConnection& writer_;
+  const bool is_simulated_;
+  bool has_size_limit_ = false;
+  SqlSavepoints savepoints_{writer_};
+  SqlForeignKeys keys_{writer_};
+  SqlVerdicts* verdicts_ = nullptr;
+  Progress now_;
+  std::optional<Schema> schema_;
+  std::optional<SqlStamp> stamp_;
+  bool has_loaded_stamp_ = false;
+  bool has_changed_schema_ = false;  // In this transaction.
+  bool wants_to_shrink_ = false;
+};
+
+}  // namespace synod::detail

@@ -1,0 +1,51 @@
+// File: foreign_keys.hpp
+//
+// The foreign keys during one entry.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace synod::detail {
+
+class SqlConnection;
+
+// SQLite checks deferred keys, and forgets pragmas, only at the end of its transaction. Here an
+// entry leaves nothing behind for the next one. Errors throw SqlError.
+class SqlForeignKeys {
+ public:
+  // Call it when the connection is configured.
+  explicit SqlForeignKeys(SqlConnection& writer);
+
+  // `value` is that of the pragma.
+  void set_enforced(std::string_view value, std::uint64_t statement);
+  // Refuses to drop a table if that would change the rows of another one.
+  void before_drop(const std::string& table);
+  void before_alter();
+  void after_write(std::uint64_t statement);
+
+  // Of the statement that has begun a violation which still stands; 0 if that is not known.
+  // Nothing if there is none. After a change of the schema without the keys, it reads all tables.
+  [[nodiscard]] std::optional<std::uint64_t> culprit();
+  // Requires: there is no culprit.
+  void end_entry(bool has_deferred_keys);
+  // Back to the configuration. It does not throw.
+  void reset();
+
+ private:
+  [[nodiscard]] bool has_deferred_violation() const;
+  [[nodiscard]] std::optional<std::int64_t> count_violations();
+  void enforce(bool is_on);
+
+  SqlConnection& writer_;
+  bool is_configured_ = false;
+  bool is_enforced_ = false;
+  std::uint64_t turned_off_by_ = 0;
+  std::uint64_t violated_by_ = 0;
+  // Before the first change of the schema without the keys. Older violations are not the entry's.
+  std::optional<std::int64_t> violations_;
+};
+
+}  // namespace synod::detail

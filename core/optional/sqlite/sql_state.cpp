@@ -1,0 +1,54 @@
+#include <synod/sql_state.hpp>
+
+#include <sqlite3.h>
+
+#include "sqlite/guard.hpp"
+#include "sqlite/tables.hpp"
+
+namespace synod {
+namespace {
+
+std::size_t size_of_table(const SqlTable& table) {
+  std::size_t bytes = 0;
+  for (const std::vector<SqlValue>& row : table.rows) {
+    for (const SqlValue& value : row) bytes += detail::size_in_result(value);
+  }
+  return bytes;
+}
+
+}  // namespace
+
+SqlOutcome SqlState::apply(const ApplyContext& /*context*/, const SqlTransaction& transaction,
+                           Sqlite& db) const {
+  SqlOutcome outcome;
+  try {
+    Sqlite::Savepoint savepoint(db);
+    std::size_t bytes_left = SqlLimits().bytes_max;
+    for (const auto& [sql, parameters] : transaction.statements) {
+      const std::int64_t before = sqlite3_total_changes64(db.handle());
+      SqlResult result{.table = db.table(sql, parameters, bytes_left)};
+      bytes_left -= size_of_table(result.table);
+      result.changes =
+          detail::may_change_rows(sql) && sqlite3_total_changes64(db.handle()) != before
+              ? sqlite3_changes64(db.handle())
+              : 0;
+      result.last_row_id = sqlite3_last_insert_rowid(db.handle());
+      outcome.results.push_back(std::move(result));
+    }
+    savepoint.keep();
+  } catch (const SqlError& error) {
+    outcome.error_code = error.code();
+    outcome.error = error.what();
+  }
+  return outcome;
+}
+
+SqlOutcome SqlState::answer(const SqlStatement& query, Sqlite::View& view) const {
+  try {
+    return {.results = {{.table = view.table(query.sql, {}, query.parameters)}}};
+  } catch (const SqlError& error) {
+    return {.error_code = error.code(), .error = error.what()};
+  }
+}
+
+}  // namespace synod

@@ -1,0 +1,49 @@
+// Whether a database is damaged, and the scrub that finds out before a read does.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include <synod/database.hpp>
+#include <synod/detail/state_store.hpp>
+
+#include "disk/work.hpp"
+
+namespace synod::disk {
+
+// On the node's thread. Damage costs the state, and counts as repaired with the next commit that
+// has one. An era lasts while the node has one state: what earlier work found is no news.
+class Health {
+ public:
+  Health(Work& work, Database& database) : work_(work), database_(database) {}
+
+  [[nodiscard]] std::uint64_t era() const { return era_; }
+  // Work that began in `era` has ended with `status`. Returns whether that costs the state.
+  bool report(std::uint64_t era, const absl::Status& status);
+  // The database was damaged when it opened.
+  void found_at_start() { ++counts_.damage_found; }
+  void on_commit();
+  void on_drop();
+  // As StoreLife::scrub().
+  void scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause);
+
+  // Why the state is lost; empty if it is not.
+  [[nodiscard]] const std::string& fault() const { return fault_; }
+  [[nodiscard]] const StoreHealth& counts() const { return counts_; }
+  [[nodiscard]] std::string take_warning() { return std::exchange(warning_, {}); }
+
+ private:
+  Work& work_;
+  Database& database_;
+  std::uint64_t era_ = 0;
+  bool has_commit_ = false;  // In this era.
+  bool is_scrubbing_ = false;
+  Timestamp scrubbed_at_;
+  Timestamp scrub_at_;
+  StoreHealth counts_;
+  std::string fault_;
+  std::string warning_;
+};
+
+}  // namespace synod::disk
