@@ -82,6 +82,9 @@ struct Ledger {
     }
   }
 
+  // For verification. It reads all tables, so a large ledger should verify seldom.
+  [[nodiscard]] std::uint64_t digest(synod::Sqlite& db) const { return db.digest() + total; }
+
   static bool is_name(const std::string& text) { return !text.empty() && text.size() <= 100; }
 
   template <class Archive>

@@ -15,7 +15,11 @@ int run_node(std::vector<std::string> arguments) {
   synod::Feed::Options feed;
   synod::SqliteOptions sqlite;
   synod::Settings settings("synod-ledger node", "Runs one node of the ledger.");
-  synod::ServerConfig config(settings, {.node = {.cluster = kClusterName}});
+  synod::ServeOptions defaults{.node = {.cluster = kClusterName}};
+  if (auto verified = synod::choose_decorations({.with = "verification"}); verified.ok()) {
+    defaults.decorations = *std::move(verified);
+  }
+  synod::ServerConfig config(settings, std::move(defaults));
   settings.add({.key = "feed.keep_bytes"}, synod::bytes_setting(feed.keep_bytes));
   settings.add({.key = "feed.memory_bytes"}, synod::bytes_setting(feed.memory_bytes));
   settings.add({.key = "sqlite.wal_bytes_max"}, synod::bytes_setting(sqlite.wal_bytes_max));
