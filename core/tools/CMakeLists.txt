@@ -10,6 +10,7 @@ if(SYNOD_COMMAND)
   add_subdirectory(command)
 endif()
 add_subdirectory(../optional/groups/tools groups)
+add_subdirectory(../optional/sqlite/tools sqlite)
 add_subdirectory(../optional/tls/tools tls)
 
 # Scripts for the release 0.2 look for the programs in these places of a build.

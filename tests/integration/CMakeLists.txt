@@ -132,6 +132,12 @@ if(TARGET synod-calculator)
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
 endif()
 
+if(TARGET synod-sql AND TARGET synod::delegation)
+  synod_add_integration_tests(sql_test
+    CASES Moving Differential LongScript
+    ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)
+endif()
+
 if(TARGET synod-ledger AND TARGET synod::delegation)
   add_library(forgetful_disk MODULE forgetful_disk.cpp)
   synod_compile_options(forgetful_disk)

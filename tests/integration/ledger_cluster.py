@@ -1,4 +1,4 @@
-"""Three processes of examples/ledger, and their client."""
+"""Three processes of examples/ledger, or of examples/sql, and their client."""
 import contextlib
 import os
 import pathlib
@@ -10,7 +10,7 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support.processes import PATIENCE, Process, free_ports, wait_until  # noqa: E402
 
-PROGRAM = os.path.abspath(os.environ["SYNOD_LEDGER"])
+PROGRAM = os.path.abspath(os.environ.get("SYNOD_LEDGER", "synod-ledger"))
 QUICK = {"founding_delay": "0s", "tuning.quorum_timeout": "400ms", "tuning.idle_interval": "100ms",
          "tuning.retransmit_after": "30ms", "tuning.campaign_timeout": "200ms"}
 
@@ -26,9 +26,9 @@ class Node:
     def start(self):
         members = ",".join(f"{node.number}={node.for_nodes}" for node in self.cluster.nodes)
         settings = [word for key, value in self.cluster.settings.items() for word in ("--set", f"{key}={value}")]
-        self.process = Process(PROGRAM, "node", "--id", self.number, "--cluster", members, "--data", self.directory,
-                               "--clients", self.for_clients, "--admin", self.admin, *settings,
-                               log=self.log, environment=self.environment)
+        self.process = Process(self.cluster.program, "node", "--id", self.number, "--cluster", members,
+                               "--data", self.directory, "--clients", self.for_clients, "--admin", self.admin,
+                               *settings, log=self.log, environment=self.environment)
 
     def kill(self):
         if self.process is not None:
@@ -70,8 +70,8 @@ class Node:
 class Cluster:
     """Its nodes end with the test."""
 
-    def __init__(self, test, settings=None):
-        self.folder, self.settings = test.folder, QUICK | (settings or {})
+    def __init__(self, test, settings=None, program=PROGRAM):
+        self.folder, self.settings, self.program = test.folder, QUICK | (settings or {}), program
         self.nodes = [Node(self, number) for number in (1, 2, 3)]
         for node in self.nodes:
             test.addCleanup(node.kill)
@@ -87,7 +87,8 @@ class Cluster:
 
     def client(self, nodes=None, timeout=f"{PATIENCE}s"):
         """The command that runs a client of these nodes, or of all."""
-        return [PROGRAM, "--connect", ",".join(node.for_clients for node in nodes or self.nodes), "--timeout", timeout]
+        addresses = ",".join(node.for_clients for node in nodes or self.nodes)
+        return [self.program, "--connect", addresses, "--timeout", timeout]
 
     def run(self, *words, lines=None, **options):
         """The client's exit status, output and complaints."""

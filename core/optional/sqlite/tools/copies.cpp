@@ -1,0 +1,91 @@
+#include "sqlite/tools/copies.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <absl/strings/str_replace.h>
+
+#include <synod/bytes.hpp>
+
+#include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/checks/vfs.hpp"
+
+namespace synod::sqlite_tool {
+
+PlainConnection::PlainConnection(std::string path, Use use) : path_(std::move(path)) {
+  if (!database::exists(path_)) database::refuse_call(path_ + " does not exist");
+  sqlite3* opened = nullptr;
+  // An absolute path, because SQLite gives other names a meaning.
+  const int code =
+      sqlite3_open_v2(database::resolved(path_).c_str(), &opened,
+                      use == Use::kWrite ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY,
+                      use == Use::kReadChecked ? detail::checking_vfs() : nullptr);
+  handle_.reset(opened);
+  check(code);
+  if (use == Use::kReadChecked) detail::report_damage_to(opened, &damage_);
+  sqlite3_busy_timeout(opened, 5000);
+}
+
+void PlainConnection::check(int code) const {
+  database::require(damage_.status());
+  if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) return;
+  database::refuse_call(path_ + ": " + sqlite3_errmsg(handle_.get()));
+}
+
+void PlainConnection::run(const std::string& sql) {
+  check(sqlite3_exec(handle_.get(), sql.c_str(), nullptr, nullptr, nullptr));
+}
+
+std::string PlainConnection::first(const std::string& sql) {
+  sqlite3_stmt* prepared = nullptr;
+  check(sqlite3_prepare_v2(handle_.get(), sql.c_str(), -1, &prepared, nullptr));
+  const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> statement(prepared, sqlite3_finalize);
+  check(sqlite3_step(prepared));
+  const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(prepared, 0));
+  return bytes == nullptr ? "" : std::string(bytes, sqlite3_column_bytes(prepared, 0));
+}
+
+// VACUUM in place may change hidden row ids, but VACUUM INTO keeps them.
+void PlainConnection::copy_to(const std::string& target, bool is_for_node) {
+  run("SELECT 1 FROM sqlite_schema LIMIT 1");
+  int reserved = is_for_node ? detail::kPageTrailerBytes : -1;
+  check(sqlite3_file_control(handle_.get(), "main", SQLITE_FCNTL_RESERVE_BYTES, &reserved));
+  // To prepare it is enough for the copy. To run it would write to this file.
+  sqlite3_stmt* pragma = nullptr;
+  check(sqlite3_prepare_v2(handle_.get(),
+                           is_for_node ? "PRAGMA auto_vacuum = 2" : "PRAGMA auto_vacuum = 0", -1,
+                           &pragma, nullptr));
+  sqlite3_finalize(pragma);
+  run("VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'");
+}
+
+void write_trailers(const std::string& path, bool has_checksums) {
+  const database::File file(path, O_RDWR);
+  std::array<std::byte, detail::kSqliteHeaderBytes> header = {};
+  const bool has_room = file.read(0, header) == header.size() && detail::reserves_trailers(header);
+  const std::size_t page_bytes = has_room ? detail::page_bytes_in(header) : 0;
+  Bytes part(page_bytes == 0 ? 0 : 1 << 20);
+  std::uint32_t number = 0;
+  for (std::uint64_t at = 0; const std::size_t size = file.read(at, part); at += size) {
+    for (std::size_t first = 0; first + page_bytes <= size; first += page_bytes) {
+      const std::span page = std::span(part).subspan(first, page_bytes);
+      std::ranges::fill(page.last(detail::kPageTrailerBytes), std::byte{0});
+      if (has_checksums) detail::write_trailer(page, ++number, detail::PageBirth());
+    }
+    file.write(at, std::span(part).first(size));
+  }
+  file.sync();
+}
+
+ScratchFile::ScratchFile(std::string path) : path_(std::move(path)) {
+  if (database::exists(path_)) {
+    database::refuse_call(path_ + " is in the way: remove it, unless another command is using it");
+  }
+}
+
+ScratchFile::~ScratchFile() {
+  for (const char* suffix : {"", "-journal", "-wal", "-shm"}) ::unlink((path_ + suffix).c_str());
+}
+
+}  // namespace synod::sqlite_tool

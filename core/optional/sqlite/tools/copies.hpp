@@ -1,0 +1,54 @@
+// Copies of SQLite files, which need little memory and keep the row ids. Errors throw.
+#pragma once
+
+#include <sqlite3.h>
+
+#include <cstddef>
+#include <memory>
+#include <string>
+
+#include "database/damage.hpp"
+
+namespace synod::sqlite_tool {
+
+// A connection without the guards of a node.
+class PlainConnection {
+ public:
+  enum class Use { kRead, kReadChecked, kWrite };
+
+  PlainConnection(std::string path, Use use);
+
+  void run(const std::string& sql);
+  // The first value of the result, as bytes; empty if there is none.
+  [[nodiscard]] std::string first(const std::string& sql);
+  // One commit, laid out for a node or for plain SQLite. The pages of the result have wrong
+  // trailers, until write_trailers().
+  void copy_to(const std::string& target, bool is_for_node);
+
+ private:
+  void check(int code) const;
+
+  std::string path_;
+  database::Damage damage_;
+  std::unique_ptr<sqlite3, int (*)(sqlite3*)> handle_{nullptr, sqlite3_close};
+};
+
+// If the file has room for trailers, this computes them, or else fills them with zeros, which says
+// that there are none. Then it syncs the file.
+void write_trailers(const std::string& path, bool has_checksums);
+
+// Removes a file when it ends. That file must not exist before.
+class ScratchFile {
+ public:
+  explicit ScratchFile(std::string path);
+  ScratchFile(const ScratchFile&) = delete;
+  ScratchFile& operator=(const ScratchFile&) = delete;
+  ~ScratchFile();
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  std::string path_;
+};
+
+}  // namespace synod::sqlite_tool

@@ -1,0 +1,50 @@
+#include <optional>
+
+#include <synod/sqlite.hpp>
+
+#include "protocol/snapshots/head_rows.hpp"
+#include "sqlite/entry/entry.hpp"
+#include "sqlite/tools/copies.hpp"
+#include "sqlite/tools/verbs.hpp"
+
+namespace synod::sqlite_tool {
+namespace {
+
+// An earlier release would write pages with stale checksums.
+void require_format(PlainConnection& source, const std::string& path) {
+  const HeadRow row{kHeadRow,
+                    Payload::copy_of(source.first("SELECT value FROM synod_head WHERE key = 0"))};
+  const std::optional<protocol::StoredHead> stored = protocol::decode_rows({&row, 1});
+  if (!stored.has_value()) database::refuse_call(path + " has no rows that this release can read");
+  if (stored->head.version.format >= detail::kEntryRulesFormat) return;
+  database::refuse_call(path + " has format " + std::to_string(stored->head.version.format) +
+                        ": update all nodes, and raise the cluster to format 9 first");
+}
+
+// From the rename on, a node that opens the database finishes the replacement.
+void make_ready(const std::string& path, bool trusts) {
+  const database::File lock(path + "-lock", O_RDWR | O_CREAT);
+  lock.lock(path);
+  if (database::exists(path + "-ready")) return;
+  if (!trusts && database::exists(path + "-damaged")) {
+    database::refuse_call(path + " is damaged: let the node fetch another, or see --trust");
+  }
+  using enum PlainConnection::Use;
+  const ScratchFile copy(path + "-rewritten");
+  PlainConnection source(path, trusts ? kRead : kReadChecked);
+  require_format(source, path);
+  source.copy_to(copy.path(), /*is_for_node=*/true);
+  write_trailers(copy.path(), /*has_checksums=*/true);
+  database::rename_file(copy.path(), path + "-ready");
+}
+
+}  // namespace
+
+void rewrite(const std::string& file, bool trusts) {
+  if (!database::exists(file)) database::refuse_call(file + " does not exist");
+  const std::string path = database::resolved(file);
+  make_ready(path, trusts);
+  database::require(sqlite(path)->open().status());
+}
+
+}  // namespace synod::sqlite_tool

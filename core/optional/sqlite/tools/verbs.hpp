@@ -1,0 +1,28 @@
+// What synod-sqlite does. Each verb throws std::exception, with a text for a person.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include <synod/cluster.hpp>
+#include <synod/version.hpp>
+
+namespace synod::sqlite_tool {
+
+struct Founding {
+  std::string name;             // Of the cluster.
+  std::vector<Member> members;  // The first one gets the directory.
+  StateVersion state_version = 0;
+};
+
+// Writes a journal whose snapshot has the content of `file`, and returns the cluster's identity.
+[[nodiscard]] ClusterId found(const std::string& file, const std::string& directory,
+                              const Founding& founding);
+// `source` is a backup, or a node's database. `target` must not exist.
+void export_plain(const std::string& source, const std::string& target);
+// Replaces a stopped node's database by a compact copy with checksums. With `trusts`, it ignores
+// the checksums that the database has, and the node's mark of damage.
+void rewrite(const std::string& file, bool trusts);
+
+}  // namespace synod::sqlite_tool

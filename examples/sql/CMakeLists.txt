@@ -1,0 +1,8 @@
+if(NOT TARGET synod::sqlite OR NOT TARGET synod::membership)
+  return()
+endif()
+
+synod_add_executable(synod-sql
+  SOURCES main.cpp shell.cpp
+  DEPENDS examples_common synod::config synod::membership synod::sqlite SQLite::SQLite3 absl::strings)
+add_dependencies(synod-sql synod-sqlite)  # `run` needs both.

@@ -1,0 +1,188 @@
+#!/usr/bin/env python3
+"""examples/sql and synod-sqlite: moving in and out, and the same SQL on a cluster and on plain SQLite."""
+import contextlib
+import os
+import pathlib
+import re
+import signal
+import sqlite3
+import subprocess
+import unittest
+
+from ledger_cluster import Cluster
+from sql_workload import SCHEMA, Plain, Workload, dump_of
+from support.processes import PATIENCE, ProcessCase, free_ports, wait_until
+
+PROGRAM, TOOL = (os.path.abspath(os.environ[name]) for name in ("SYNOD_SQL", "SYNOD_SQLITE"))
+EXAMPLE = pathlib.Path(__file__).resolve().parents[2] / "examples" / "sql"
+
+
+def dump_at(path):
+    with contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)) as database:
+        return dump_of(database)
+
+
+def tool(*words):
+    done = subprocess.run([TOOL, *map(str, words)], capture_output=True, text=True, timeout=2 * PATIENCE)
+    return done.returncode, done.stdout + done.stderr
+
+
+class SqlCase(ProcessCase):
+    def make_file(self, script=SCHEMA):
+        self.file = self.folder / "their 'old'.db"
+        with contextlib.closing(sqlite3.connect(self.file)) as database:
+            database.executescript(script)
+
+    def found(self):
+        self.cluster = Cluster(self, program=PROGRAM)
+        self.nodes = self.cluster.nodes
+        members = ",".join(f"{node.number}={node.for_nodes}" for node in self.nodes)
+        status, said = tool("found", self.file, "--into", self.nodes[0].directory, "--name", "sql", "--cluster", members)
+        self.assertEqual(status, 0, said)
+        self.cluster.settings["cluster_id"] = said.split("cluster_id=")[1].strip()
+        self.cluster.start()
+
+    def sql(self, text, **options):
+        return self.cluster.run(lines=text, **options)
+
+    def dumps(self):
+        for node in self.nodes:
+            self.assertEqual(self.sql("SELECT 1", nodes=[node]), (0, "1\n", ""))  # Now its file is current.
+        return [dump_at(node.directory / "sql.db") for node in self.nodes]
+
+
+class Moving(SqlCase):
+    def test_a_file_moves_in_and_out(self):
+        self.make_file(SCHEMA + """CREATE TABLE loose (a); INSERT INTO loose (rowid, a) VALUES (90, zeroblob(3e6));
+                                   PRAGMA user_version = 4; ANALYZE""")
+        content, dump = self.file.read_bytes(), dump_at(self.file)
+        self.found()
+        self.assertEqual(self.dumps(), [dump] * 3)
+        self.assertEqual(self.file.read_bytes(), content)
+        self.assertTrue(all(node.status()["database"].endswith("+checksums") for node in self.nodes))
+
+        self.assertEqual(self.sql("INSERT INTO loose VALUES (random()) RETURNING rowid"), (0, "91\n", ""))
+        dump = self.dumps()[0]
+        self.assertTrue(self.nodes[1].tell(f"backup {self.folder}/backups").startswith("ok"))
+        backup = next((self.folder / "backups").glob("backup-*"))
+        for number, source in enumerate((self.nodes[2].directory / "sql.db", backup)):
+            plain = self.folder / f"plain-{number}.db"
+            self.assertEqual(tool("export", source, plain), (0, ""))
+            self.assertEqual(dump_at(plain), dump)
+            self.assertNotIn(b"synod_head", plain.read_bytes())
+            self.assertEqual(tool("export", source, plain)[0], 1)
+        backup.chmod(0o600)
+        backup.write_bytes(backup.read_bytes()[:-1])
+        self.assertEqual(tool("export", backup, self.folder / "plain-2.db")[0], 1)
+        self.assertEqual(sorted(path.name for path in self.folder.glob("plain-*")), ["plain-0.db", "plain-1.db"])
+
+    def test_an_edited_database_is_refused_until_it_is_rewritten(self):
+        self.make_file("CREATE TABLE t (a); INSERT INTO t (rowid, a) VALUES (7, 'first')")
+        self.found()
+        file = self.nodes[0].directory / "sql.db"
+        self.assertIn("is open in another node", tool("rewrite", file)[1])
+        for node in self.nodes:
+            node.process.stop()
+        with contextlib.closing(sqlite3.connect(file)) as database:
+            database.executescript("UPDATE t SET a = 'edited'")
+        for words in (("rewrite", file), ("export", file, self.folder / "plain.db")):
+            self.assertIn("does not match its checksum", tool(*words)[1])
+        self.assertEqual(tool("rewrite", file, "--trust"), (0, ""))
+        for node in self.nodes:
+            node.start()
+        self.assertEqual(self.sql("SELECT rowid, a FROM t", nodes=self.nodes[:1]), (0, "7|edited\n", ""))
+
+    def test_wrong_arguments_change_nothing(self):
+        self.make_file()
+        text = self.folder / "text"
+        text.write_text("no database" * 20)
+        into = ("--into", self.folder / "new", "--name", "sql", "--cluster")
+        for words, status, complaint in [
+                (("found", text, *into, "1=a:1"), 1, "not a database"),
+                (("found", self.folder / "none", *into, "1=a:1"), 1, "does not exist"),
+                (("found", self.file, *into, "1=a:1,1=b:1"), 2, "each id once"),
+                (("found", self.file, *into, "1=a:1", "--into", self.folder), 1, "is not empty"),
+                (("found", self.file), 2, "usage"), (("export", text, self.folder / "new/plain"), 1, "no SQLite file"),
+                (("export", self.file, self.folder / "new/plain"), 1, "holds no state")]:
+            said = tool(*words)
+            self.assertEqual(said[0], status, said)
+            self.assertIn(complaint, said[1])
+        self.assertEqual(list((self.folder / "new").iterdir()), [])
+
+
+class Differential(SqlCase):
+    """SYNOD_SEED and SYNOD_TRANSACTIONS choose other runs."""
+
+    def exchange(self, shell, text):
+        """The lines that the shell prints for `text`."""
+        print(text, "SELECT 'done';", file=shell.stdin, flush=True)
+        lines = []
+        while (line := shell.stdout.readline()) != "done\n":
+            self.assertTrue(line, lines)
+            lines.append(line.rstrip("\n"))
+        return lines
+
+    def strike(self, draw):
+        node = draw.choice(self.nodes)
+        node.process.stop(draw.choice((signal.SIGTERM, signal.SIGKILL)))
+        if draw.random() < 0.3:
+            for path in node.directory.glob("sql.db*"):
+                path.unlink()
+        node.start()
+        wait_until(node.is_well, "the node is back")
+
+    def test_outcomes_and_dumps_equal_those_of_plain_sqlite(self):
+        self.make_file()
+        self.found()
+        workload, plain = Workload(int(os.environ.get("SYNOD_SEED", 1))), Plain(self.file)
+        shell = self.spawn(*self.cluster.client(), text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                           stderr=subprocess.STDOUT)
+        errors = set()
+        for number in range(int(os.environ.get("SYNOD_TRANSACTIONS", 300))):
+            has_keys, statements = workload.next_transaction()
+            text = ";\n".join([f"PRAGMA foreign_keys = {has_keys}", "BEGIN", *statements, "COMMIT;"])
+            lines = self.exchange(shell, text)
+            self.assertEqual(lines, plain.run(has_keys, statements, lines), text)
+            errors |= {" ".join(line.split()[1:3]) for line in lines if line.startswith("error: ")}
+            if number % 75 == 74:
+                self.strike(workload.draw)
+        self.assertLessEqual({"UNIQUE constraint", "FOREIGN KEY", "too large", "no such"}, errors)
+        self.assertEqual(self.dumps(), [dump_of(plain.database)] * 3)
+        for node in self.nodes:
+            self.assertEqual(node.status()["damage_found"], "0")
+
+
+class LongScript(SqlCase):
+    def run_with(self, text, *arguments):
+        script = self.spawn(EXAMPLE / "run", "--port", self.port, *arguments, group=True, text=True,
+                            environment={"SYNOD_SQL": PROGRAM, "SYNOD_SQLITE": TOOL, "TMPDIR": self.folder},
+                            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        output = script.communicate(text, timeout=2 * PATIENCE)[0]
+        return script.returncode, output
+
+    def setUp(self):
+        super().setUp()
+        self.port = free_ports(6)[0]
+
+    def test_does_what_the_readme_shows_and_keeps_its_data(self):
+        self.make_file("CREATE TABLE theirs (a); INSERT INTO theirs VALUES ('a|b;' || char(10))")
+        lines = re.search(r"^```\n(sql> .*?)^```", (EXAMPLE / "README.md").read_text(), re.S | re.M)[1].splitlines(True)
+        commands = "".join(line.removeprefix("sql> ") for line in lines if line.startswith("sql> "))
+        expected = "".join(line for line in lines if not line.startswith("sql> "))
+        self.assertEqual(self.run_with(commands, self.file, "--data", "kept"), (1, expected))
+        self.assertEqual(self.run_with("SELECT a, ';' FROM theirs; -- ;\nSELECT count(*) FROM notes", "--data", "kept"),
+                         (0, "a\\x7cb;\\x0a|;\n1\n"))
+        self.assertIn("has a cluster already", self.run_with("", self.file, "--data", "kept")[1])
+
+    def test_loads_a_dump_that_is_larger_than_an_entry(self):
+        self.make_file("""CREATE TABLE a (id INTEGER PRIMARY KEY, b REFERENCES b, text); CREATE TABLE b (id PRIMARY KEY);
+                          WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 300)
+                          INSERT INTO a SELECT i, i, hex(zeroblob(2000)) FROM n; INSERT INTO b SELECT id FROM a""")
+        with contextlib.closing(sqlite3.connect(self.file)) as database:
+            dump = "\n".join([*database.iterdump(), "SELECT count(*) FROM a JOIN b ON a.b = b.id"])
+        self.assertIn("see --in-parts", self.run_with(dump, "--nodes", 1)[1])
+        self.assertEqual(self.run_with(dump, "--nodes", 1, "--in-parts"), (0, "300\n"))
+
+
+if __name__ == "__main__":
+    unittest.main()
