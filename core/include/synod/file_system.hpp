@@ -15,6 +15,7 @@
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
+#include <absl/strings/cord.h>
 
 #include <synod/bytes.hpp>
 #include <synod/write_status.hpp>
@@ -36,6 +37,18 @@ struct FileIdentity {
   SYNOD_PRINTED(number, born, has_lost_birth, has_other_name);
 };
 
+// The error of a read that the disk has tried and failed (EIO), which is how disks, btrfs and ZFS
+// report damage. A start reads around such a sector. Any other error of a read ends the start.
+[[nodiscard]] inline absl::Status unreadable_error(const std::string& text) {
+  absl::Status status = absl::UnknownError(text);
+  status.SetPayload("synod/unreadable", absl::Cord());
+  return status;
+}
+// Whether unreadable_error() has made the status.
+[[nodiscard]] inline bool is_unreadable(const absl::Status& status) {
+  return status.GetPayload("synod/unreadable").has_value();
+}
+
 // Operations run one after the other, in the order in which they were asked for, each as a whole.
 // Completions come on the node's thread, never inside the call. Paths are relative to the directory
 // that the file system was made for; there is one level, and names hold no slash.
@@ -46,6 +59,8 @@ class FileSystem {
   using ListDone = absl::AnyInvocable<void(absl::StatusOr<std::vector<std::string>>)>;
 
   using IdentifyDone = absl::AnyInvocable<void(absl::StatusOr<FileIdentity>)>;
+  // Gets the answer of is_held_by_others().
+  using HeldDone = absl::AnyInvocable<void(bool)>;
 
   virtual ~FileSystem() = default;
 
@@ -110,6 +125,14 @@ class FileSystem {
     write(name, offset, bytes, true, std::move(done));
   }
   static constexpr std::size_t kSectorAlignment = 4096;
+  // Whether the file may have another name, or may be open elsewhere. The journal then neither
+  // shrinks nor reuses a file that it has finished, and only removes its name. The default knows
+  // only of other names.
+  virtual void is_held_by_others(const std::string& name, HeldDone done) {
+    identify(name, [done = std::move(done)](const absl::StatusOr<FileIdentity>& file) mutable {
+      done(!file.ok() || file->has_other_name);
+    });
+  }
 
  private:
   bool reads_whole_ = false;  // read_part() is calling read().

@@ -29,8 +29,11 @@ struct PosixOptions {
 // the node's thread, as Runtime::post does. It takes queued operations in batches.
 //
 // Errors: ResourceExhausted for no space or no quota, NotFound, AlreadyExists, FailedPrecondition
-// if another process holds the directory, otherwise Unknown. The message has the file's path and
-// errno's text.
+// if another process holds the directory, Unavailable while its thread cannot start, otherwise
+// Unknown; see unreadable_error(). The message has the file's path and errno's text.
+//
+// It uses io_uring only until it has seen the node run on a second thread. The kernel ends a write
+// on the thread that has submitted it, which another handler may block meanwhile.
 //
 // A file's identity is its inode number and birth time (statx). Without a birth time the identity
 // is unknown, because file systems reuse inode numbers. FUSE and overlays may renumber inodes at
@@ -69,6 +72,9 @@ class PosixFileSystem final : public FileSystem {
   [[nodiscard]] WriteStatus write_status() const override;
   void write_sectors(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, Done done) override;
+  // It asks the kernel for a lease, which nobody gets for a file that is open elsewhere. On a file
+  // system without leases, every file counts as held.
+  void is_held_by_others(const std::string& name, HeldDone done) override;
 
  private:
   class Implementation;

@@ -6,7 +6,7 @@
 #include <thread>
 #include <utility>
 
-#include "host/posix/blocked_signals.hpp"
+#include "host/posix/start_thread.hpp"
 
 namespace synod {
 namespace {
@@ -68,12 +68,9 @@ std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::s
         return time_of_newest_file(directory, prefix);
       });
   auto result = task.get_future();
-  try {
-    const posix::BlockedSignals blocked;
-    std::thread(std::move(task)).detach();
-  } catch (const std::system_error&) {
-    return {};  // The caller asks again.
-  }
+  absl::StatusOr<std::thread> started = posix::start_thread(std::move(task));
+  if (!started.ok()) return {};  // The caller asks again.
+  started->detach();
   return result;
 }
 

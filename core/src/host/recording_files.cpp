@@ -13,6 +13,7 @@
 #include <asio/prefer.hpp>
 
 #include "host/posix/blocked_signals.hpp"
+#include "host/posix/dangling_link.hpp"
 #include "protocol/recording/recorder.hpp"
 
 namespace synod {
@@ -59,9 +60,12 @@ absl::StatusOr<std::string> save_recording_in(const std::string& directory, Node
     error.assign(errno, std::generic_category());
     if (error != std::errc::file_exists) ::unlink(path.c_str());
   }
-  if (error)
-    return absl::UnavailableError("cannot write " + path.string() + " (" + error.message() +
+  if (error) {
+    const std::string link = posix::explain_dangling_link(directory);
+    return absl::UnavailableError("cannot write " + path.string() + " (" +
+                                  (link.empty() ? error.message() : link) +
                                   "): check the directory, and try again");
+  }
   remove_old_recordings(path, prefix);
   return path.string();
 }

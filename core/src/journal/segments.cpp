@@ -163,10 +163,13 @@ void Segments::provide(std::uint64_t sequence, std::uint64_t bytes, std::uint64_
   steps.emplace_back([files = files_, old_name = spare->name(), fresh](FileSystem::Done next) {
     files->identify(old_name, [fresh, next = std::move(next)](
                                   const absl::StatusOr<FileIdentity>& file) mutable {
-      if (!file.ok()) return next(file.status());
-      fresh->file = *file;
-      next(file->has_other_name ? absl::FailedPreconditionError("it has a hard link")
-                                : absl::OkStatus());
+      if (file.ok()) fresh->file = *file;
+      next(file.status());
+    });
+  });
+  steps.emplace_back([files = files_, old_name = spare->name()](FileSystem::Done next) {
+    files->is_held_by_others(old_name, [next = std::move(next)](bool is_held) mutable {
+      next(is_held ? absl::FailedPreconditionError("another program holds it") : absl::OkStatus());
     });
   });
   // With its old header under the new name, the file would look like a misplaced segment.

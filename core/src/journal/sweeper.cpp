@@ -33,6 +33,17 @@ void Sweeper::make_spare(const Spares::Spare& spare) {
                 });
 }
 
+void Sweeper::ask_for_holders() {
+  files_.is_held_by_others(waiting_.front().name, [weak = weak_from_this()](bool is_held) {
+    const auto self = weak.lock();
+    if (self == nullptr) return;
+    File& file = self->waiting_.front();
+    file.may_be_cut = !is_held;
+    if (is_held) file.bytes = 0;
+    self->step();
+  });
+}
+
 void Sweeper::step() {
   is_busy_ = !waiting_.empty();
   if (!is_busy_) return;
@@ -46,6 +57,7 @@ void Sweeper::step() {
     return waiting_.pop_front();
   }
   if (file.name.ends_with(kTemporarySuffix)) {
+    if (!file.may_be_cut) return ask_for_holders();
     SYNOD_MARK("journal.removes-a-file-in-steps");
     file.bytes -= step_bytes_;
     return files_.shrink(file.name, file.bytes, next);

@@ -15,6 +15,8 @@ namespace synod::journal_format {
 
 // Freeing gigabytes takes a file system seconds. So the sweeper asks for one small step at a time,
 // and batches go between the steps. The next start removes what a failure or a crash leaves.
+//
+// A file that another program has linked or opened only loses its name, and stays whole for it.
 class Sweeper : public std::enable_shared_from_this<Sweeper> {
  public:
   Sweeper(FileSystem& files, std::uint64_t step_bytes, std::shared_ptr<Spares> spares)
@@ -31,8 +33,10 @@ class Sweeper : public std::enable_shared_from_this<Sweeper> {
     std::string name;
     std::uint64_t bytes;
     std::uint64_t sequence = 0;
+    bool may_be_cut = false;
   };
   void step();
+  void ask_for_holders();
   void make_spare(const Spares::Spare& spare);
 
   FileSystem& files_;

@@ -13,10 +13,14 @@
 
 #include <algorithm>
 #include <csignal>
+#include <fstream>
 #include <functional>
+#include <iterator>
 #include <optional>
 
+#include "journal/format.hpp"
 #include "unit/journal/posix_support.hpp"
+#include "unit/journal/support.hpp"
 
 namespace synod::testing {
 namespace {
@@ -199,29 +203,98 @@ TEST_F(PosixFileSystemTest, RenamingToItselfIsHarmless) {
   EXPECT_EQ(read("one").value(), Bytes(8));
 }
 
-TEST_F(PosixFileSystemTest, AReplacedFileIsFreedInStepsUnlessItHasAnotherName) {
+TEST_F(PosixFileSystemTest, AReplacedFileIsFreedInStepsUnlessAnotherHoldsIt) {
   constexpr off_t kLarge = 64 << 20;
   ASSERT_TRUE(lock(*files_).ok());
-  for (const char* name : {"linked", "alone"}) ASSERT_TRUE(create(name, kLarge).ok());
+  for (const char* name : {"linked", "opened", "alone"}) ASSERT_TRUE(create(name, kLarge).ok());
   const std::string folder = path_ + "/";
   std::filesystem::create_hard_link(folder + "linked", folder + "link");
   EXPECT_TRUE(identify("linked")->has_other_name);
   EXPECT_FALSE(identify("alone")->has_other_name);
-  const int alone = ::open((folder + "alone").c_str(), O_RDONLY);
+  const int opened = ::open((folder + "opened").c_str(), O_RDONLY);
   const int changes = ::inotify_init();
   ASSERT_GE(::inotify_add_watch(changes, (folder + "alone").c_str(), IN_MODIFY), 0);
 
-  for (const char* name : {"linked", "alone"}) {
+  for (const char* name : {"linked", "opened", "alone"}) {
     ASSERT_TRUE(create("new", 1).ok());
     ASSERT_TRUE(wait([&](auto done) { files_->rename("new", name, std::move(done)); }).ok());
     EXPECT_EQ(*read(name), Bytes(1));
   }
   inotify_event change{};
   ASSERT_GT(::read(changes, &change, sizeof(change)), 0);
-  EXPECT_LT(::lseek(alone, 0, SEEK_END), kLarge);
-  EXPECT_EQ(std::filesystem::file_size(folder + "link"), kLarge);  // Its turn came first.
+  EXPECT_EQ(change.mask, std::uint32_t{IN_MODIFY});
+  // Their turns came first.
+  EXPECT_EQ(std::filesystem::file_size(folder + "link"), kLarge);
+  EXPECT_EQ(::lseek(opened, 0, SEEK_END), kLarge);
   ::close(changes);
-  ::close(alone);
+  ::close(opened);
+}
+
+// The snapshot is large enough to be removed in steps, and the segment would be used again.
+TEST_F(PosixFileSystemTest, AJournalLeavesItsFinishedFilesToThoseWhoHoldThem) {
+  Journal journal(*files_, {.cluster = kCluster, .node = kNode, .segment_bytes = 16 << 10});
+  ASSERT_TRUE(wait([&](auto done) {
+                journal.load([done = std::move(done)](const auto& loaded) mutable {
+                  done(loaded.status());
+                });
+              }).ok());
+  journal.allow_format(8);
+  const auto replace_all = [&](std::uint64_t round) {
+    const WriteBatch batch = checkpoint_of(round, {IdentityRecord{kMemory}});
+    ASSERT_TRUE(wait([&](auto done) { (void)journal.write(batch, std::move(done)); }).ok());
+    ASSERT_TRUE(
+        wait([&](auto done) { journal.save(snapshot(round, 99'000), std::move(done)); }).ok());
+  };
+  const auto rest_of = [](std::ifstream& file) {
+    return std::string(std::istreambuf_iterator<char>(file), {});
+  };
+  std::vector<std::ifstream> readers;
+  std::vector<std::string> contents;
+  for (std::uint64_t round = 1; round <= 2; ++round) {
+    replace_all(round);
+    for (const std::string& name :
+         {segment(round), journal_format::snapshot_name(RoundNum(round))}) {
+      std::ifstream file(path_ + "/" + name);
+      contents.push_back(rest_of(file));
+      readers.emplace_back(path_ + "/" + name);
+    }
+  }
+  for (std::uint64_t round = 3; round < 12; ++round) replace_all(round);
+  EXPECT_FALSE(std::filesystem::exists(path_ + "/" + journal_format::snapshot_name(RoundNum(2))));
+  for (std::size_t each = 0; each < readers.size(); ++each) {
+    // The journal may cut the zeros off a segment while that is its last one.
+    contents[each].erase(contents[each].find_last_not_of('\0') + 1);
+    EXPECT_TRUE(rest_of(readers[each]).starts_with(contents[each]) && !contents[each].empty())
+        << each;
+  }
+}
+
+TEST_F(PosixFileSystemTest, TellsWhetherOthersHoldAFile) {
+  const auto is_held = [this] {
+    std::optional<bool> answer;
+    files_->is_held_by_others("one", [&answer](bool held) { answer = held; });
+    work_.run_until([&] { return answer.has_value(); });
+    return *answer;
+  };
+  ASSERT_TRUE(lock(*files_).ok() && create("one", 1).ok());
+  EXPECT_FALSE(is_held());
+  std::ifstream reader(path_ + "/one");
+  EXPECT_TRUE(is_held());
+  reader.close();
+  EXPECT_FALSE(is_held());
+  std::filesystem::create_hard_link(path_ + "/one", path_ + "/two");
+  EXPECT_TRUE(is_held());
+}
+
+TEST_F(PosixFileSystemTest, NamesALinkThatLeadsNowhere) {
+  const std::string link = directory_.path() + "/a";
+  std::filesystem::create_directory_symlink("unmounted/disk", link);
+  for (const std::string& path : {link, link + "/", path_}) {
+    PosixFileSystem files(path, work_.poster());
+    EXPECT_EQ(lock(files),
+              absl::NotFoundError(link + " is a link to unmounted/disk, which does not "
+                                         "exist: mount its disk, or correct the link"));
+  }
 }
 
 TEST_F(PosixFileSystemTest, AFileIsKnownAgainAndACopyIsAnother) {

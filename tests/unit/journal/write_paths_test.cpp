@@ -8,17 +8,20 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <deque>
 #include <fstream>
 #include <future>
 #include <optional>
 #include <thread>
+#include <vector>
 
 #include <synod/prng.hpp>
 
@@ -230,11 +233,11 @@ TEST_P(WritePaths, BytesThatTheDeviceRefusesAreWrittenThroughTheCache) {
 }
 
 // The call fails on this thread, and on those that it starts.
-bool forbid(long call) {
+bool forbid(long call, std::uint32_t code = EPERM) {
   std::array<sock_filter, 4> program = {{
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
       BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(call), 0, 1),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EPERM),
+      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | code),
       BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
   }};
   const sock_fprog filter = {program.size(), program.data()};
@@ -274,10 +277,45 @@ TEST_P(WritePaths, AWriteInTwoPartsFailsWithoutItsSync) {
 
 // The kernel cancels what such a thread has submitted, unless it has begun.
 TEST_P(WritePaths, AWriteOutlivesTheThreadThatAskedForIt) {
+  std::optional<PathUnderTest> disk;
+  std::thread([this, &disk] {
+    disk.emplace(directory.path(), GetParam());
+    disk->fill_all();
+    disk->fill(0, 'x', disk->answer());
+  }).join();
+  EXPECT_EQ(disk->letters(), "xbcd");
+}
+
+// Another handler could block the thread that has submitted a write, and with it the completion.
+TEST_P(WritePaths, ANodeOnSeveralThreadsSubmitsNothingToTheRing) {
   PathUnderTest disk(directory.path(), GetParam());
   disk.fill_all();
-  std::thread([&disk] { disk.fill(0, 'x', disk.answer()); }).join();
-  EXPECT_EQ(disk.letters(), "xbcd");
+  const int submitted = disk.submitted;
+  std::thread([&disk] { disk.settle(); }).join();
+  disk.fill_all();
+  EXPECT_EQ(disk.submitted, submitted);
+  EXPECT_EQ(disk.path(), std::min(GetParam(), WritePath::kDirect));
+}
+
+// After a crash of the node, such a lock would refuse the next start, or block it for good.
+TEST_P(WritePaths, AForkedChildKeepsNoLock) {
+  PathUnderTest disk(directory.path(), GetParam());
+  disk.fill_all();
+  const auto count_locks = [](const std::string& process) {
+    int locks = 0;
+    for (const auto& file : std::filesystem::directory_iterator("/proc/" + process + "/fdinfo")) {
+      std::ifstream lines(file.path());
+      for (std::string line; std::getline(lines, line);) locks += line.starts_with("lock:") ? 1 : 0;
+    }
+    return locks;
+  };
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(::raise(SIGSTOP));
+  ASSERT_EQ(::waitpid(child, nullptr, WUNTRACED), child);
+  EXPECT_EQ(count_locks(std::to_string(child)), 0);
+  EXPECT_GE(count_locks("self"), GetParam() >= WritePath::kDirect ? 3 : 2);
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
 }
 
 TEST_P(WritePaths, AFileWithDirectWritesIsLockedAgainstTheNextProcess) {
@@ -320,6 +358,64 @@ TEST(WritePathsAtAStart, AReadWaitsForTheLastWriteOfAKilledProcess) {
   EXPECT_EQ(::write(writer.number(), "late", 4), 4);
   writer = posix::Descriptor();
   EXPECT_EQ(read.get().value().size(), 4u);
+}
+
+// Runs `work` on a thread on which these calls fail.
+void with_failing(const std::vector<long>& calls, std::uint32_t code,
+                  absl::FunctionRef<void()> work) {
+  std::thread([&] {
+    if (!std::ranges::all_of(calls, [code](long call) { return forbid(call, code); })) {
+      GTEST_SKIP() << "no seccomp here";
+    }
+    work();
+  }).join();
+}
+
+TEST(FailingCalls, AFileSystemWithoutFallocateGetsZeros) {
+  for (const std::uint32_t code : {EOPNOTSUPP, ENOSYS, EINVAL, EPERM}) {
+    const TemporaryDirectory directory;
+    with_failing({SYS_fallocate}, code, [&directory] {
+      PathUnderTest disk(directory.path(), WritePath::kDirect);
+      EXPECT_EQ(disk.letters(), std::string(4, '\0'));
+      disk.fill_all();
+      EXPECT_EQ(disk.letters(), "abcd");
+    });
+  }
+}
+
+TEST(FailingCalls, OnlySomeErrorsOfAReadAreDamage) {
+  const TemporaryDirectory directory;
+  posix::Directory files(directory.path());
+  ASSERT_TRUE(files.create("one", 10).ok());
+  for (const std::uint32_t code : {EIO, ENODATA, ESTALE, ENOMEM}) {
+    with_failing({SYS_pread64}, code, [&files, is_damage = code == EIO || code == ENODATA] {
+      EXPECT_EQ(is_unreadable(files.read("one", 0, 10).status()), is_damage);
+      const auto uncached = posix::read_uncached(*files.open_apart("one"), "one", 0, 10);
+      EXPECT_EQ(is_unreadable(uncached.status()), is_damage);
+    });
+  }
+}
+
+TEST(FailingCalls, ALackOfThreadsFailsOperationsUntilItEnds) {
+  const TemporaryDirectory directory;
+  PostedWork work;
+  std::optional<PosixFileSystem> files;
+  const auto lock = [&] {
+    std::optional<absl::Status> status;
+    files->lock([&status](absl::Status result) { status = std::move(result); });
+    EXPECT_FALSE(status.has_value()) << "the answer came inside the call";
+    work.run_until([&status] { return status.has_value(); });
+    return *status;
+  };
+  with_failing({SYS_clone, SYS_clone3}, EAGAIN, [&] {
+    files.emplace(directory.path(), work.poster());
+    const absl::Status refusal = lock();
+    EXPECT_TRUE(absl::IsUnavailable(refusal)) << refusal;
+    EXPECT_NE(refusal.message().find("cannot start a thread"), std::string::npos);
+  });
+  if (files.has_value()) {
+    EXPECT_EQ(lock(), absl::OkStatus());
+  }
 }
 
 TEST(WritePathsInMemory, AFileSystemWithoutADeviceIsWrittenThroughTheCache) {

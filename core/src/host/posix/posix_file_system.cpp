@@ -5,12 +5,13 @@
 #include <deque>
 #include <mutex>
 #include <thread>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
-#include "host/posix/blocked_signals.hpp"
 #include "host/posix/posix_operations.hpp"
 #include "host/posix/side_thread.hpp"
+#include "host/posix/start_thread.hpp"
 #include "host/posix/write_ring.hpp"
 
 namespace synod {
@@ -33,8 +34,7 @@ class PosixFileSystem::Implementation {
       : directory_(std::move(directory), options.fastest >= WritePath::kDirect),
         post_(std::move(post)),
         watch_(options.fastest == WritePath::kIoUring ? std::move(options.watch) : nullptr) {
-    const posix::BlockedSignals blocked;
-    thread_ = std::thread([this] { run(); });
+    (void)start();  // Each operation tries again.
   }
 
   ~Implementation() {
@@ -46,7 +46,7 @@ class PosixFileSystem::Implementation {
       stopping_ = true;
     }
     wake_.notify_one();
-    thread_.join();
+    if (thread_.joinable()) thread_.join();
   }
 
   void add(Operation operation) {
@@ -77,8 +77,15 @@ class PosixFileSystem::Implementation {
     ++unanswered_;
     auto answer = [this, done = std::move(done)](auto result) mutable {
       --unanswered_;
+      note_node_thread();
       done(std::move(result));
     };
+    if (const absl::Status started = start(); !started.ok()) {
+      const auto refuse = [started](posix::Directory& directory) {
+        return refusal<std::invoke_result_t<Work&, posix::Directory&>>(started, directory);
+      };
+      return post_(operation_of(std::move(answer), refuse)(directory_));
+    }
     Operation operation = operation_of(std::move(answer), std::move(work));
     in_ring_.has_value() ? behind_ring_.push_back(std::move(operation)) : add(std::move(operation));
   }
@@ -87,7 +94,7 @@ class PosixFileSystem::Implementation {
     auto locked = [this, done = std::move(done)](Written result) mutable {
       status_.sector_bytes = result.sector_bytes;
       if (status_.path == WritePath::kUnknown) {
-        if (result.is_direct && watch_) ring_ = posix::WriteRing::open();
+        if (result.is_direct && watch_ && !has_changed_threads_) ring_ = posix::WriteRing::open();
         status_.path = ring_ != nullptr ? WritePath::kIoUring : WritePath::kDirect;
       }
       done(note(std::move(result)));
@@ -97,6 +104,7 @@ class PosixFileSystem::Implementation {
   }
 
   void write_sectors(const std::string& name, SectorWrite write) {
+    note_node_thread();
     const bool may_submit = status_.path == WritePath::kIoUring && unanswered_ == 0 &&
                             !in_ring_.has_value() && write.bytes.size() <= kRingBytesMax;
     const std::optional<int> file =
@@ -164,6 +172,37 @@ class PosixFileSystem::Implementation {
     std::uint32_t sector_bytes;
   };
 
+  absl::Status start() {
+    if (thread_.joinable()) return absl::OkStatus();
+    absl::StatusOr<std::thread> started = posix::start_thread([this] { run(); });
+    if (started.ok()) thread_ = *std::move(started);
+    return started.status();
+  }
+
+  // The result of an operation that has found no thread.
+  template <class Result>
+  static Result refusal(const absl::Status& cause, const posix::Directory& directory) {
+    absl::Status status(cause.code(), directory.path_of("") + ": " + std::string(cause.message()));
+    if constexpr (std::is_same_v<Result, Written>) {
+      return Written(std::move(status), directory);
+    } else if constexpr (std::is_constructible_v<Result, absl::Status>) {
+      return status;
+    } else {
+      return {};
+    }
+  }
+
+  // The kernel ends a ring's write on the thread that has submitted it, and only once that thread
+  // has left any long system call. If the node has just this thread, it could not go on anyway. On
+  // a pool it would wait for another handler, so there the disk thread writes.
+  void note_node_thread() {
+    const std::thread::id here = std::this_thread::get_id();
+    const std::thread::id before = std::exchange(node_thread_, here);
+    if (before == here || before == std::thread::id()) return;
+    has_changed_threads_ = true;
+    status_.path = std::min(status_.path, WritePath::kDirect);
+  }
+
   absl::Status note(Written written) {
     if (!written.is_direct) status_.path = WritePath::kBuffered;
     return std::move(written.status);
@@ -182,6 +221,7 @@ class PosixFileSystem::Implementation {
   void watch_ring() {
     watch_(ring_->descriptor(), [this, alive = std::weak_ptr<bool>(alive_)] {
       if (alive.expired()) return;
+      note_node_thread();
       const std::optional<int> result = ring_->take_result();
       if (!result.has_value()) return watch_ring();
       if (auto ended = leave_ring(*result)) ended->first(std::move(ended->second));
@@ -234,7 +274,7 @@ class PosixFileSystem::Implementation {
   }
 
   posix::Directory directory_;               // The thread's, unless `unanswered_` is 0.
-  Post post_;                                // Used by the thread alone.
+  Post post_;                                // Used by the thread alone, once there is one.
   std::optional<std::uint64_t> space_left_;  // On the node's thread, like the next one.
   int looks_ = 0;                            // Measurements under way.
   std::mutex mutex_;
@@ -245,7 +285,9 @@ class PosixFileSystem::Implementation {
   std::deque<ReadDone> readers_;  // On the node's thread: of the reads that `side_` has.
   // These are the node's too.
   WriteStatus status_;
-  int unanswered_ = 0;  // Operations whose completion has not run yet.
+  int unanswered_ = 0;           // Operations whose completion has not run yet.
+  std::thread::id node_thread_;  // On which the node was last seen.
+  bool has_changed_threads_ = false;
   std::unique_ptr<posix::WriteRing> ring_;
   PosixOptions::Watch watch_;  // After the ring, so that it ends first.
   std::optional<SectorWrite> in_ring_;
@@ -332,6 +374,16 @@ void PosixFileSystem::remove(const std::string& name, Done done) {
 void PosixFileSystem::identify(const std::string& name, IdentifyDone done) {
   implementation_->run_on_disk(
       std::move(done), [name](posix::Directory& directory) { return directory.identify(name); });
+}
+
+void PosixFileSystem::is_held_by_others(const std::string& name, HeldDone done) {
+  implementation_->run_on_disk(
+      [done = std::move(done)](const absl::StatusOr<bool>& is_held) mutable {
+        done(is_held.value_or(true));
+      },
+      [name](posix::Directory& directory) -> absl::StatusOr<bool> {
+        return directory.is_held_by_others(name);
+      });
 }
 
 std::optional<std::uint64_t> PosixFileSystem::space_left() { return implementation_->space_left(); }

@@ -15,6 +15,8 @@
 #include <system_error>
 #include <utility>
 
+#include "host/posix/dangling_link.hpp"
+#include "host/posix/holders.hpp"
 #include "host/posix/retried.hpp"
 #include "host/posix/sector_size.hpp"
 #include "node/shared/descriptors.hpp"
@@ -35,6 +37,11 @@ absl::Status failure(const std::string& what, int code) {
   if (code == ENOENT) return absl::NotFoundError(text);
   if (code == EEXIST) return absl::AlreadyExistsError(text);
   return absl::UnknownError(text);
+}
+
+absl::Status read_failure(const std::string& path, int code) {
+  const absl::Status status = failure("read " + path, code);
+  return reports_damage(code) ? unreadable_error(std::string(status.message())) : status;
 }
 
 // Asks only for the link count: since Linux 6.13, reading a file's times makes the next sync a
@@ -94,7 +101,8 @@ void await_earlier_writes(int file) {
 bool reserve(int file, std::uint64_t size) {
   if (size == 0) return true;
   if (retried([&] { return ::fallocate(file, 0, 0, static_cast<off_t>(size)); }) == 0) return true;
-  if (errno != EOPNOTSUPP) return false;
+  // File systems and sandboxes have many ways to say that they lack the call.
+  if (errno != EOPNOTSUPP && errno != ENOSYS && errno != EINVAL && errno != EPERM) return false;
   const Bytes zeros(std::min<std::uint64_t>(size, 1u << 20));
   for (std::uint64_t at = 0; at < size; at += zeros.size()) {
     const std::size_t part = std::min<std::uint64_t>(zeros.size(), size - at);
@@ -121,6 +129,12 @@ bool may_lose_births(int file) {
 
 }  // namespace
 
+// A direct read passes on what the device has said: a medium error, or a failed check of integrity.
+// A file system reports its own bad checksums and structures with the last two.
+bool reports_damage(int code) {
+  return code == EIO || code == ENODATA || code == EILSEQ || code == EBADMSG || code == EUCLEAN;
+}
+
 bool is_impossible_birth(std::int64_t seconds, std::uint32_t nanoseconds, std::int64_t changed) {
   constexpr std::int64_t kYear2020 = 1'577'836'800;  // No journal is older.
   return nanoseconds >= 1'000'000'000 || seconds < kYear2020 || seconds > changed;
@@ -144,7 +158,11 @@ static absl::Status create_durably(const std::filesystem::path& path) {
     parents.push_back(each = each.parent_path());
   }
   std::filesystem::create_directories(path, error);
-  if (error) return failure("create " + path.string(), error.value());
+  if (error) {
+    const std::string link = explain_dangling_link(path);
+    return link.empty() ? failure("create " + path.string(), error.value())
+                        : absl::NotFoundError(link);
+  }
   for (const std::filesystem::path& parent : parents) {
     // A process may be allowed to create a directory in one that it cannot read.
     const Descriptor opened(::open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
@@ -153,15 +171,6 @@ static absl::Status create_durably(const std::filesystem::path& path) {
     }
   }
   return absl::OkStatus();
-}
-
-// A lock lasts while any copy of its descriptor is open, and a child has copies until it calls
-// exec. So the next node could not start.
-Directory::~Directory() {
-  if (locker_ != ::getpid()) return;
-  close_direct_file();
-  ::flock(directory_.number(), LOCK_UN);
-  if (lock_.is_open()) ::flock(lock_.number(), LOCK_UN);
 }
 
 std::string Directory::path_of(const std::string& name) const {
@@ -175,10 +184,10 @@ absl::Status Directory::failure_at(const char* action, const std::string& name) 
 
 absl::Status Directory::open() {
   if (directory_.is_open()) return absl::OkStatus();
-  const int number = open_at(AT_FDCWD, path_.c_str(), O_RDONLY | O_DIRECTORY);
-  if (number < 0) return failure("open " + path_, errno);
-  directory_ = Descriptor(number);
-  return absl::OkStatus();
+  directory_ =
+      LockDescriptor([this] { return open_at(AT_FDCWD, path_.c_str(), O_RDONLY | O_DIRECTORY); });
+  const int code = errno;
+  return directory_.is_open() ? absl::OkStatus() : failure("open " + path_, code);
 }
 
 absl::Status Directory::sync_names() {
@@ -200,10 +209,9 @@ absl::Status Directory::lock() {
   if (retried([&] { return ::flock(directory, LOCK_EX | LOCK_NB); }) != 0 && errno == EWOULDBLOCK) {
     return in_use();
   }
-  locker_ = ::getpid();
-  const int number = open_at(directory, kLockName, O_RDWR | O_CREAT);
-  if (number < 0) return failure_at("open", kLockName);
-  Descriptor file(number);
+  LockDescriptor file([directory] { return open_at(directory, kLockName, O_RDWR | O_CREAT); });
+  if (!file.is_open()) return failure_at("open", kLockName);
+  const int number = file.number();
   if (retried([&] { return ::flock(number, LOCK_EX | LOCK_NB); }) != 0) {
     return errno == EWOULDBLOCK ? in_use() : failure("lock " + path_, errno);
   }
@@ -277,7 +285,7 @@ absl::StatusOr<Bytes> Directory::read(const std::string& name, std::uint64_t off
       return ::pread(*file, content.data() + at, content.size() - at,
                      static_cast<off_t>(offset + at));
     });
-    if (got < 0) return failure_at("read", name);
+    if (const int code = errno; got < 0) return read_failure(path_of(name), code);
     if (got == 0) return absl::UnknownError("read " + path_of(name) + ": it became shorter");
     at += static_cast<std::size_t>(got);
   }
@@ -322,7 +330,7 @@ absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& p
       got += static_cast<std::size_t>(more);
     } else if (errno != EINVAL || !std::exchange(is_direct, false) ||
                ::fcntl(number, F_SETFL, 0) != 0) {
-      return failure("read " + path, errno);
+      return read_failure(path, errno);
     }
   }
   return Bytes(blocks + std::min<std::uint64_t>(skipped, got),
@@ -371,20 +379,20 @@ absl::Status Directory::sync_data(int file, const std::string& name) const {
 bool Directory::open_directly(const std::string& name) {
   if (name == direct_name_) return true;
   close_direct_file();
-  const int number = open_at(directory_.number(), name.c_str(), O_RDWR | O_DIRECT);
-  if (number < 0) {
+  direct_ =
+      LockDescriptor([&] { return open_at(directory_.number(), name.c_str(), O_RDWR | O_DIRECT); });
+  if (!direct_.is_open()) {
     if (errno == EINVAL) writes_directly_ = false;
     return false;
   }
-  direct_ = Descriptor(number);
   direct_name_ = name;
-  is_direct_locked_ = ::flock(number, LOCK_SH | LOCK_NB) == 0;  // For await_earlier_writes().
+  // For await_earlier_writes().
+  is_direct_locked_ = ::flock(direct_.number(), LOCK_SH | LOCK_NB) == 0;
   return true;
 }
 
 void Directory::close_direct_file() {
-  if (direct_.is_open()) ::flock(direct_.number(), LOCK_UN);
-  direct_ = Descriptor();
+  direct_ = LockDescriptor();
   direct_name_.clear();
 }
 
@@ -493,6 +501,12 @@ absl::StatusOr<FileIdentity> Directory::identify(const std::string& name) {
                                                 status.stx_ctime.tv_sec) &&
                             may_lose_births(*file);
   return identity;
+}
+
+bool Directory::is_held_by_others(const std::string& name) {
+  if (name == direct_name_) close_direct_file();
+  const absl::StatusOr<int> file = open_file(name, Access::kRead);
+  return !file.ok() || !is_only_holder(*file, 1);
 }
 
 std::optional<std::uint64_t> Directory::space_left() {

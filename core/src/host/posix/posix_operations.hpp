@@ -1,8 +1,6 @@
 // Blocking disk operations on one directory.
 #pragma once
 
-#include <sys/types.h>
-
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -17,6 +15,7 @@
 #include <synod/file_system.hpp>
 
 #include "host/posix/direct_write.hpp"
+#include "host/posix/lock_descriptor.hpp"
 #include "host/posix/replaced_files.hpp"
 
 namespace synod::posix {
@@ -37,6 +36,9 @@ class Descriptor {
   int number_ = -1;
 };
 
+// Whether this errno of a read says that the disk has damaged the bytes.
+[[nodiscard]] bool reports_damage(int code);
+
 // Reads from the disk, past the page cache if the file system allows it. Safe on any thread.
 absl::StatusOr<Bytes> read_uncached(const Descriptor& file, const std::string& path,
                                     std::uint64_t offset, std::uint64_t size);
@@ -50,7 +52,6 @@ class Directory {
  public:
   explicit Directory(std::string path, bool may_write_directly = true)
       : path_(std::move(path)), writes_directly_(may_write_directly) {}
-  ~Directory();
 
   // For messages. Safe on any thread.
   [[nodiscard]] std::string path_of(const std::string& name) const;
@@ -67,6 +68,7 @@ class Directory {
   absl::Status rename(const std::string& from, const std::string& to);
   absl::Status remove(const std::string& name);
   absl::StatusOr<FileIdentity> identify(const std::string& name);
+  bool is_held_by_others(const std::string& name);
   std::optional<std::uint64_t> space_left();
 
   // Overwrites with O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a
@@ -102,9 +104,8 @@ class Directory {
   void close_file(const std::string& name);
 
   const std::string path_;
-  Descriptor directory_;
-  Descriptor lock_;
-  pid_t locker_ = 0;  // The process that took the lock.
+  LockDescriptor directory_;
+  LockDescriptor lock_;
   std::map<std::string, OpenFile> files_;
   // For a file that create() has made: no write has reached its pages from here on.
   std::map<std::string, std::uint64_t> unused_from_;
@@ -113,7 +114,7 @@ class Directory {
   std::uint32_t sector_bytes_ = 512;
   std::size_t page_bytes_ = 0;  // Known after lock().
   std::string direct_name_;     // Empty if `direct_` is closed.
-  Descriptor direct_;
+  LockDescriptor direct_;
   bool is_direct_locked_ = false;  // Only then may a write to it outlive the process.
 };
 

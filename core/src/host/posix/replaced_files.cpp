@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "host/posix/holders.hpp"
 #include "host/posix/posix_operations.hpp"
 
 namespace synod::posix {
@@ -17,7 +18,8 @@ void ReplacedFiles::free(Descriptor file) {
   if (status.st_nlink > 0 || status.st_size <= kStepBytes) return;
   // Without a thread, the job is dropped here, and that frees the file too.
   std::ignore = thread_.add([file = std::move(file), size = status.st_size]() mutable {
-    while (size > kStepBytes && ::ftruncate(file.number(), size - kStepBytes) == 0) {
+    const bool may_cut = is_only_holder(file.number(), 0);
+    while (may_cut && size > kStepBytes && ::ftruncate(file.number(), size - kStepBytes) == 0) {
       size -= kStepBytes;
     }
     return SideThread::Report([] {});

@@ -12,7 +12,7 @@ class Descriptor;
 class ReplacedFiles {
  public:
   // Frees a small file at once, and a large one in steps on another thread. A file that has another
-  // name stays whole.
+  // name, or is open elsewhere, stays whole.
   void free(Descriptor file);
 
  private:

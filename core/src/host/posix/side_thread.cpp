@@ -3,10 +3,9 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
-#include <system_error>
 #include <utility>
 
-#include "host/posix/blocked_signals.hpp"
+#include "host/posix/start_thread.hpp"
 
 namespace synod::posix {
 
@@ -31,13 +30,10 @@ SideThread::~SideThread() {
 }
 
 bool SideThread::add(Job job) {
-  try {
-    if (!thread_.joinable()) {
-      const BlockedSignals blocked;
-      thread_ = std::thread(run, shared_);
-    }
-  } catch (const std::system_error&) {
-    return false;
+  if (!thread_.joinable()) {
+    absl::StatusOr<std::thread> started = start_thread([shared = shared_] { run(shared); });
+    if (!started.ok()) return false;
+    thread_ = *std::move(started);
   }
   const std::lock_guard guard(shared_->mutex);
   shared_->jobs.push_back(std::move(job));

@@ -15,8 +15,8 @@ namespace synod::journal_format {
 // A spare has a temporary name, so a start removes it. Only a padded segment that this process has
 // begun becomes one. So all of its sectors are zeros or stale, whichever segment it is next.
 //
-// A spare that has a second name, a hard link, is deleted. The feed and the scrub drop what they
-// have read if its segment has gone meanwhile.
+// A spare that has a second name, or is open elsewhere, is deleted. The feed and the scrub drop
+// what they have read if its segment has gone meanwhile.
 class Spares {
  public:
   struct Spare {
