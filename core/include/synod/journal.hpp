@@ -28,7 +28,9 @@ namespace synod {
 
 namespace journal_format {
 class Custodian;
-}
+class LossFinder;
+struct ChainLink;
+}  // namespace journal_format
 
 // What the journal does at a start if its segments are copies: made by cp or rsync, or restored
 // from a backup. A copy may lack what the node did after it was made (H25).
@@ -56,7 +58,8 @@ struct JournalOptions {
 // owns the directory, or if it has another format. A failed read is an error too, but damage is
 // not: the journal renames all files to `damaged-<n>-<name>`, and reports damage until the first
 // write. It treats a copy the same way, with the names `copied-<n>-<name>`. If you know that the
-// copy is current, restore it with `synod-journal adopt`.
+// copy is current, restore it with `synod-journal adopt`. A sector that the disk cannot read, again
+// and again while it reads others, is damage. More than 1 MiB of such sectors is an error.
 //
 // write() fails with ResourceExhausted only if the journal cannot reserve a new segment. Any other
 // failure is permanent: every later write and save fails with it.
@@ -91,6 +94,11 @@ class Journal : public Storage {
   [[nodiscard]] WriteStatus write_status() const override;
   // Not for applications: they use synod/feed.hpp. Requires: the journal is not loaded yet.
   void entrust(std::shared_ptr<journal_format::Custodian> custodian);
+  // Not for applications. As load(), but it keeps a damaged journal if `finder` can tell what is
+  // lost. It then sets Loaded::loss, and returns the records that are left.
+  void load_with(std::shared_ptr<journal_format::LossFinder> finder, LoadDone done);
+  // Not for applications: the last durable batch.
+  [[nodiscard]] journal_format::ChainLink last_link() const;
 
  protected:
   // What load_in_parts() does for a plain Journal. Unlike load(), it keeps a damaged journal if it

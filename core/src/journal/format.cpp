@@ -250,7 +250,7 @@ std::optional<RoundNum> snapshot_round(std::string_view name) {
 }
 
 bool is_temporary(std::string_view name) {
-  if (name == kUnfinishedSnapshotName) return true;
+  if (name == kUnfinishedSnapshotName || name == kUnfinishedMarkName) return true;
   if (!name.ends_with(kTemporarySuffix)) return false;
   name.remove_suffix(kTemporarySuffix.size());
   return segment_sequence(name).has_value() || snapshot_round(name).has_value();

@@ -31,6 +31,7 @@ inline constexpr std::string_view kMarkName = "mark";
 inline constexpr std::string_view kDoubtName = "doubt";
 inline constexpr std::string_view kViolationName = "violation";
 inline constexpr std::string_view kTemporarySuffix = ".new";
+inline constexpr std::string_view kUnfinishedMarkName = "mark.new";
 inline constexpr std::string_view kUnfinishedSnapshotName = "snapshot.new";
 
 // The cluster and the node that a file belongs to.

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "journal/reading/careful_reader.hpp"
 #include "journal/set_aside.hpp"
 #include "journal/steps.hpp"
 
@@ -29,6 +30,8 @@ class ImageReader : public std::enable_shared_from_this<ImageReader> {
   void read(const std::string& stored, std::vector<Step>& steps);
 
   FileSystem& files_;
+  std::shared_ptr<CarefulReader> careful_ =
+      std::make_shared<CarefulReader>(files_, CarefulReader::kBytesMaxOfTool);
   Done done_;
   ImageOf sets_;
   Image image_;
@@ -50,13 +53,14 @@ void ImageReader::read_all(const std::vector<std::string>& names) {
     read(name, steps);
   }
   run_in_turn(std::move(steps), [self = shared_from_this()](const absl::Status& status) {
+    self->image_.unreadable = self->careful_->problems();
     self->done_(status.ok() ? absl::StatusOr<Image>(std::move(self->image_)) : status);
   });
 }
 
 void ImageReader::read(const std::string& stored, std::vector<Step>& steps) {
   steps.push_back([self = shared_from_this(), stored](FileSystem::Done next) {
-    self->files_.read(
+    self->careful_->read(
         stored, [self, stored, next = std::move(next)](absl::StatusOr<Bytes> content) mutable {
           if (content.ok()) self->image_.content[stored] = *std::move(content);
           next(content.status());

@@ -25,6 +25,7 @@ struct Image {
   std::optional<std::string> incomplete;  // The set that the files in place are a part of.
   std::map<std::string, Bytes> content;   // By stored name, as are the identities.
   std::map<std::string, FileIdentity> identity;
+  std::vector<Problem> unreadable;  // The content has junk there.
 
   // The owner that the first sound header names.
   [[nodiscard]] Owner owner() const;

@@ -15,9 +15,12 @@ namespace synod {
 using journal_format::Opened;
 using journal_format::WrittenCheckpoint;
 
-void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
+void Journal::Implementation::load(journal_format::Loading loading, LoadDone done,
+                                   std::shared_ptr<journal_format::LossFinder> finder) {
+  journal_format::JournalParts with_finder = parts();
+  with_finder.loss_finder = std::move(finder);
   journal_format::open_journal(
-      parts(), copies_, loading,
+      std::move(with_finder), copies_, loading,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -107,12 +110,7 @@ void Journal::Implementation::on_mark_written(std::uint64_t batch, bool is_durab
 void Journal::Implementation::repair_mark(bool needs_file) {
   if (!failure_.ok()) return;
   damaged_slots_ = 2;
-  if (needs_file) {
-    const std::string name(journal_format::kMarkName);
-    files_.remove(name, [](const absl::Status& /*status*/) {});
-    segments_->remove_file(name);
-    mark_->forget();
-  }
+  if (needs_file) mark_->replace();
   write_mark();
 }
 
@@ -266,6 +264,12 @@ void Journal::load_in_parts(LoadDone done) {
 void Journal::open_for_parts(LoadDone done) {
   implementation_->load(journal_format::Loading::kInParts, std::move(done));
 }
+
+void Journal::load_with(std::shared_ptr<journal_format::LossFinder> finder, LoadDone done) {
+  implementation_->load(journal_format::Loading::kWhole, std::move(done), std::move(finder));
+}
+
+journal_format::ChainLink Journal::last_link() const { return implementation_->last_link(); }
 
 void Journal::read_records(RecordPartDone done) { implementation_->read_records(std::move(done)); }
 

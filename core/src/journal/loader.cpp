@@ -18,7 +18,9 @@ class Loader {
   Loader(JournalParts parts, Copies copies, bool is_in_parts)
       : parts_(std::move(parts)),
         is_in_parts_(is_in_parts),
-        survey_(parts_, copies, {.keeps_records = !is_in_parts, .allows_holes = is_in_parts}) {}
+        survey_(parts_, copies,
+                {.keeps_records = !is_in_parts,
+                 .allows_holes = is_in_parts || parts_.loss_finder != nullptr}) {}
 
   // `done` must keep the loader alive.
   void run(FileSystem::Done done) {
@@ -27,7 +29,10 @@ class Loader {
       status.ok() ? run_in_turn(std::move(steps_), std::move(done)) : done(status);
     });
   }
-  Opened take_result() { return std::move(opened_); }
+  Opened take_result() {
+    add_detail(survey_.careful->explain());
+    return std::move(opened_);
+  }
 
  private:
   absl::Status plan() {
@@ -47,6 +52,7 @@ class Loader {
 
   void write_segment(BatchKind kind, FileSystem::Done done);
   void write_mark(FileSystem::Done done);
+  void add_detail(const std::string& sentence);
   void report_intact();
   void offer_parts();
   void report_lost(std::string why);
@@ -115,8 +121,9 @@ absl::Status Loader::plan_continuation() {
   const bool is_marked =
       scan_.mark().number == tail.batch && scan_.mark().checksum == tail.checksum;
   doubts_ = scan_.doubts();
-  const bool is_clean =
-      scan_.clean_end() && doubts_.empty() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
+  const bool is_readable = !survey_.careful->has_met_unreadable(segment_name(header.segment));
+  const bool is_clean = scan_.clean_end() && is_readable && doubts_.empty() &&
+                        !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
   const bool keeps_last_segment =
       is_clean && is_marked && tail.sector_bytes == opened_.sector_bytes;
 
@@ -166,6 +173,8 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
   }
   if (keeps_last_segment && segment == last().header.segment) return;
   if (std::ranges::count(scan_.segments(), segment) == 0 || is_kept_for_recovery(segment)) return;
+  // To cut a file within a sector, the file system must read that sector.
+  if (survey_.careful->has_met_unreadable(name)) return;
   const std::uint64_t used = scan_.used_bytes(segment);
   if (parts_.segments->files().at(name) <= used) return;
   parts_.segments->add_file(name, used);
@@ -252,6 +261,11 @@ void Loader::write_mark(FileSystem::Done done) {
                      });
 }
 
+void Loader::add_detail(const std::string& sentence) {
+  std::string& detail = opened_.loaded.detail;
+  if (!sentence.empty()) detail += (detail.empty() ? "" : ". Besides, ") + sentence;
+}
+
 void Loader::report_intact() {
   Loaded& loaded = opened_.loaded;
   loaded.memory = MemoryKind::kIntact;
@@ -260,8 +274,7 @@ void Loader::report_intact() {
   loaded.was_closed = scan_.was_closed();
   loaded.loss = survey_.loss;
   if (loaded.loss.has_value()) loaded.detail = survey_.explain_loss();
-  if (loaded.is_doubtful)
-    loaded.detail += (loaded.detail.empty() ? "" : ". Besides, ") + explain_doubt();
+  if (loaded.is_doubtful) add_detail(explain_doubt());
   loaded.records = std::move(scan_.records());
   if (is_in_parts_) offer_parts();
   opened_.summary = scan_.summary();
@@ -284,7 +297,8 @@ void Loader::offer_parts() {
   if (scan_.genesis().has_value()) loaded.records.emplace_back(*scan_.genesis());
   std::vector<Record> closing;
   if (!scan_.chain().holes().empty()) closing = scan_.summary().records();
-  opened_.reader = std::make_shared<RecordReader>(parts_.files, scan_.chain(), std::move(closing));
+  opened_.reader = std::make_shared<RecordReader>(parts_.files, scan_.chain(), std::move(closing),
+                                                  survey_.careful);
 }
 
 std::string Loader::explain_doubt() const {

@@ -1,18 +1,18 @@
 #include "journal/mark_file.hpp"
 
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "journal/steps.hpp"
-
 namespace synod::journal_format {
 
-void MarkFile::write(Mark mark, FileSystem::Done done) {
-  const std::string name(kMarkName);
-  const std::size_t slot = 1 - state_->slot;
-  std::vector<Step> steps;
-  if (!state_->exists) {
+void MarkFile::plan_file(const std::string& name, std::vector<Step>& steps) {
+  if (state_->is_to_be_replaced) {
+    state_->file.reset();
+    files_->remove(name, [](const absl::Status& /*only a failed attempt leaves one*/) {});
+    steps.emplace_back(std::bind_front(&FileSystem::create, files_, name, kMarkFileBytes));
+  } else if (!state_->exists) {
     steps.push_back([files = files_, name, state = state_](FileSystem::Done next) {
       files->create(name, kMarkFileBytes,
                     [state, next = std::move(next)](absl::Status made) mutable {
@@ -40,6 +40,14 @@ void MarkFile::write(Mark mark, FileSystem::Done done) {
           });
     });
   }
+}
+
+void MarkFile::write(Mark mark, FileSystem::Done done) {
+  const bool replaces = state_->is_to_be_replaced;
+  const std::string name(replaces ? kUnfinishedMarkName : kMarkName);
+  const std::size_t slot = 1 - state_->slot;
+  std::vector<Step> steps;
+  plan_file(name, steps);
   steps.push_back([files = files_, name, state = state_, mark = std::move(mark),
                    offset = slot * kMarkSlotBytes](FileSystem::Done next) mutable {
     mark.file = *state->file;
@@ -50,9 +58,12 @@ void MarkFile::write(Mark mark, FileSystem::Done done) {
         name, offset, content, true,
         [bytes, next = std::move(next)](absl::Status status) mutable { next(std::move(status)); });
   });
+  if (replaces) {
+    steps.emplace_back(std::bind_front(&FileSystem::rename, files_, name, std::string(kMarkName)));
+  }
   run_in_turn(std::move(steps),
               [state = state_, slot, done = std::move(done)](const absl::Status& status) mutable {
-                if (status.ok()) state->slot = slot;
+                if (status.ok()) *state = {.exists = true, .file = state->file, .slot = slot};
                 const bool no_space = absl::IsResourceExhausted(status) && !state->exists;
                 done(no_space ? absl::OkStatus() : status);
               });

@@ -4,10 +4,13 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include <synod/file_system.hpp>
 
 #include "journal/format.hpp"
+#include "journal/steps.hpp"
 
 namespace synod::journal_format {
 
@@ -25,8 +28,13 @@ class MarkFile {
     state_->slot = slot;
   }
   void forget() { *state_ = {}; }
+  // The file is gone or short, or cannot be read, and so no part of it can be written. The next
+  // write makes another file, which takes its place once it has a mark.
+  void replace() { *state_ = {.exists = state_->exists, .is_to_be_replaced = true}; }
   [[nodiscard]] bool exists() const { return state_->exists; }
-  [[nodiscard]] bool is_ready() const { return state_->file.has_value(); }
+  [[nodiscard]] bool is_ready() const {
+    return state_->file.has_value() && !state_->is_to_be_replaced;
+  }
   // Until is_ready(), a write takes several file operations, and must be the only one. Later it
   // takes a single operation, which starts at once, so the write can outlive this object.
   void write(Mark mark, FileSystem::Done done);
@@ -35,9 +43,13 @@ class MarkFile {
   struct State {
     bool exists = false;
     std::size_t missing_bytes = 0;  // If the file was cut short.
-    std::optional<FileIdentity> file;
+    std::optional<FileIdentity> file = std::nullopt;
     std::size_t slot = 1;  // Of the last mark that was written.
+    bool is_to_be_replaced = false;
   };
+
+  // Adds the steps that give the file of this name its full size and its identity.
+  void plan_file(const std::string& name, std::vector<Step>& steps);
 
   FileSystem* files_;
   std::shared_ptr<State> state_ = std::make_shared<State>();

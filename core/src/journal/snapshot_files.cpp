@@ -48,21 +48,28 @@ void BlockChecksums::add(std::span<const std::byte> bytes) {
 struct SnapshotFiles::Verification {
   RoundNum round;
   Incarnation memory;
+  std::shared_ptr<CarefulReader> reader;
+  std::string name;
   Verified done;
   Bytes header = {};
   BlockChecksums body = {};
 };
 
-void SnapshotFiles::verify(RoundNum round, Incarnation memory, Verified done) {
-  verify_next(std::make_shared<Verification>(Verification{round, memory, std::move(done)}));
+void SnapshotFiles::verify(RoundNum round, Incarnation memory,
+                           std::shared_ptr<CarefulReader> reader, std::string name, Verified done) {
+  verify_next(std::make_shared<Verification>(
+      Verification{round, memory, std::move(reader), std::move(name), std::move(done)}));
 }
 
 void SnapshotFiles::verify_next(std::shared_ptr<Verification> verification) {
   constexpr std::uint64_t kReadBytes = 2u << 20;
   const auto on_read = [self = shared_from_this(),
                         verification](const absl::StatusOr<Bytes>& read) {
-    auto& [round, memory, done, header, body] = *verification;
+    auto& [round, memory, reader, name, done, header, body] = *verification;
     if (!read.ok()) return done(read.status(), read.status());
+    if (reader->has_met_unreadable(name)) {
+      return done({}, absl::DataLossError(name + " has an unreadable sector"));
+    }
     const std::size_t of_header = std::min(read->size(), kHeaderBytes - header.size());
     ByteWriter(header).raw(std::span(*read).first(of_header));
     body.add(std::span(*read).subspan(of_header));
@@ -72,8 +79,9 @@ void SnapshotFiles::verify_next(std::shared_ptr<Verification> verification) {
     self->saved_[round] = std::move(body);
     done({}, SavedSnapshot{round, found.body_bytes});
   };
-  files_.read_part(snapshot_name(verification->round),
-                   verification->header.size() + verification->body.size(), kReadBytes, on_read);
+  verification->reader->read_part(verification->name,
+                                  verification->header.size() + verification->body.size(),
+                                  kReadBytes, on_read);
 }
 
 void SnapshotFiles::save(const SnapshotPart& part, Incarnation memory, Step before_naming,

@@ -10,6 +10,7 @@
 #include <synod/storage.hpp>
 
 #include "journal/format.hpp"
+#include "journal/reading/careful_reader.hpp"
 #include "journal/steps.hpp"
 
 namespace synod::journal_format {
@@ -40,8 +41,10 @@ class SnapshotFiles : public std::enable_shared_from_this<SnapshotFiles> {
 
   SnapshotFiles(FileSystem& files, Owner owner) : files_(files), owner_(owner) {}
 
-  // Reads the whole file of an earlier start. If it is sound, it counts as saved.
-  void verify(RoundNum round, Incarnation memory, Verified done);
+  // Reads the whole file of an earlier start, which `reader` knows by `name`. If it is sound, it
+  // counts as saved.
+  void verify(RoundNum round, Incarnation memory, std::shared_ptr<CarefulReader> reader,
+              std::string name, Verified done);
   // These three are those of Storage. A whole file gets its name after `before_naming`, if any.
   void save(const SnapshotPart& part, Incarnation memory, Step before_naming, WriteDone done);
   void read(const SnapshotRange& range, SnapshotReadDone done);

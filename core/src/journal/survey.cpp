@@ -61,19 +61,18 @@ void Survey::read_files(FileSystem::Done done) {
   }
   steps.push_back(std::bind_front(&Survey::check_segments, this));
   steps.push_back(std::bind_front(&Survey::find_snapshot, this, names.size()));
-  run_in_turn(std::move(steps), [this, done = std::move(done)](const absl::Status& status) mutable {
-    if (status.ok()) check_snapshot();
-    done(status);
-  });
+  steps.push_back(std::bind_front(&Survey::check_loss, this));
+  run_in_turn(std::move(steps), std::move(done));
 }
 
 void Survey::read_mark(FileSystem::Done done) {
   const std::string name(kMarkName);
-  parts_.files.read(name, [this, name, done = std::move(done)](const auto& content) mutable {
+  careful->read(name, [this, name, done = std::move(done)](const auto& content) mutable {
     if (!content.ok()) return done(content.status());
     parts_.segments->add_file(name, content->size());
     scan.add_mark(*content);
     parts_.mark->found(content->size(), scan.mark_slot());
+    if (careful->has_met_unreadable(name)) parts_.mark->replace();
     done(scan.status());
   });
 }
@@ -88,7 +87,7 @@ void Survey::read_segment(std::uint64_t sequence, std::uint64_t offset, std::uin
     parts_.segments->add_file(segment_name(window->segment), window->offset);
     done(scan.status());
   };
-  read_window(parts_.files, sequence, offset, size_min, std::move(on_window));
+  read_window(*careful, sequence, offset, size_min, std::move(on_window));
 }
 
 void Survey::check_segments(FileSystem::Done done) {
@@ -129,22 +128,30 @@ void Survey::find_snapshot(std::size_t count, FileSystem::Done done) {
     SYNOD_MARK("journal.takes-an-older-snapshot");
     find_snapshot(count - 1, std::move(done));
   };
-  parts_.snapshots->verify(round, scan.incarnation(), std::move(verified));
+  parts_.snapshots->verify(round, scan.incarnation(), careful, snapshot_name(round),
+                           std::move(verified));
 }
 
-void Survey::check_snapshot() {
-  if (defect.has_value() || scan.empty()) return;
+void Survey::check_loss(FileSystem::Done done) {
+  if (defect.has_value() || scan.empty()) return done({});
   if (snapshot.has_value()) scan.begin_after(snapshot->round);
   const RoundNum lacking = snapshot.has_value() ? RoundNum(0) : scan.checkpoint_round();
   const bool has_holes = !scan.chain().holes().empty();
-  if (lacking == RoundNum(0) && !has_holes) return;
-  if (scan.knows_its_loss()) {
-    loss = KnownLoss{lacking, has_holes ? scan.summary().last_round() : RoundNum(0)};
-  } else {
-    found_damage(has_holes ? "the journal is damaged, and cannot tell what it has lost" +
-                                 list_problems(scan)
-                           : explain_lost_snapshot(lacking));
-  }
+  if (lacking == RoundNum(0) && !has_holes) return done({});
+  auto conclude = [this, lacking, has_holes,
+                   done = std::move(done)](const absl::StatusOr<bool>& is_known) mutable {
+    if (!is_known.ok()) return done(is_known.status());
+    if (*is_known) {
+      loss = KnownLoss{lacking, has_holes ? scan.summary().last_round() : RoundNum(0)};
+    } else {
+      found_damage(has_holes ? "the journal is damaged, and cannot tell what it has lost" +
+                                   list_problems(scan)
+                             : explain_lost_snapshot(lacking));
+    }
+    done({});
+  };
+  if (parts_.loss_finder == nullptr) return conclude(scan.knows_its_loss());
+  parts_.loss_finder->find(scan, names, *careful, std::move(conclude));
 }
 
 std::string Survey::explain_loss() const {

@@ -10,6 +10,8 @@
 #include <synod/journal.hpp>
 
 #include "journal/mark_file.hpp"
+#include "journal/reading/careful_reader.hpp"
+#include "journal/reading/loss_finder.hpp"
 #include "journal/scan.hpp"
 #include "journal/segments.hpp"
 #include "journal/snapshot_files.hpp"
@@ -25,6 +27,7 @@ struct JournalParts {
   std::shared_ptr<MarkFile> mark;
   std::shared_ptr<SnapshotFiles> snapshots;
   bool has_custodian = false;  // A start then leaves the old segments to the journal.
+  std::shared_ptr<LossFinder> loss_finder = nullptr;  // Without one, the mark's summary tells.
 };
 
 class Survey {
@@ -36,7 +39,10 @@ class Survey {
   };
 
   Survey(const JournalParts& parts, Copies copies, ScanOptions options)
-      : scan(parts.owner, options), parts_(parts), copies_(copies) {}
+      : careful(std::make_shared<CarefulReader>(parts.files, CarefulReader::kBytesMaxOfStart)),
+        scan(parts.owner, options),
+        parts_(parts),
+        copies_(copies) {}
 
   // Fails if the directory belongs to another process, node or release, or cannot be read. A defect
   // is no failure. `done` must keep the survey alive.
@@ -46,6 +52,7 @@ class Survey {
   [[nodiscard]] std::string explain_loss() const;
 
   // The results.
+  std::shared_ptr<CarefulReader> careful;  // It knows the unreadable sectors.
   std::vector<std::string> names;  // Sorted. Their numbers have a fixed width, so they ascend.
   Scan scan;
   std::optional<SavedSnapshot> snapshot;  // The newest sound one that the records can follow.
@@ -59,7 +66,7 @@ class Survey {
                     FileSystem::Done done);
   void check_segments(FileSystem::Done done);
   void find_snapshot(std::size_t count, FileSystem::Done done);
-  void check_snapshot();
+  void check_loss(FileSystem::Done done);
   void found_damage(std::string why);
 
   const JournalParts& parts_;

@@ -1,15 +1,18 @@
 #include "tools/journal/backup_file.hpp"
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <memory>
 #include <optional>
+#include <system_error>
 #include <utility>
 
 #include <synod/checksum.hpp>
 #include <synod/detail/snapshot_loader.hpp>
 
+#include "host/posix/posix_operations.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace {
@@ -22,16 +25,20 @@ absl::Status bad_backup(const std::string& what) {
                              ": copy it again from where it was made, or use another backup");
 }
 
-absl::Status unreadable_backup() {
-  return absl::UnavailableError("cannot be read: check its permissions, and the disk");
+absl::Status unreadable_backup(int code) {
+  const std::string cause = code != 0 ? " (" + std::generic_category().message(code) + ")" : "";
+  if (posix::reports_damage(code)) return bad_backup("has a sector that is unreadable" + cause);
+  return absl::UnavailableError("cannot be read: check its permissions, and the disk" + cause);
 }
 
 absl::Status backup_of_another_release() {
   return absl::FailedPreconditionError("has another format: use the release that wrote it");
 }
 
+// Sets errno if it fails; to 0 if the file has become shorter.
 bool read_exactly(std::ifstream& file, Bytes& bytes, std::uint64_t size) {
   bytes.resize(size);
+  errno = 0;
   return !file.read(reinterpret_cast<char*>(bytes.data()), static_cast<std::streamsize>(size))
               .fail();
 }
@@ -39,7 +46,7 @@ bool read_exactly(std::ifstream& file, Bytes& bytes, std::uint64_t size) {
 absl::StatusOr<SnapshotHeader> read_backup_header(std::ifstream& file, std::uint64_t file_bytes) {
   Bytes bytes;
   if (!read_exactly(file, bytes, std::min<std::uint64_t>(file_bytes, kHeaderBytes))) {
-    return unreadable_backup();
+    return unreadable_backup(errno);
   }
   SnapshotHeader header;
   const HeaderKind kind = get(bytes, header);
@@ -57,7 +64,7 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   std::error_code error;
   const std::uint64_t file_bytes = std::filesystem::file_size(path, error);
   std::ifstream file(path, std::ios::binary);
-  if (error || !file) return unreadable_backup();
+  if (error || !file) return unreadable_backup(error ? error.value() : errno);
   const absl::StatusOr<SnapshotHeader> header = read_backup_header(file, file_bytes);
   if (!header.ok()) return header.status();
 
@@ -68,7 +75,7 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   std::uint32_t checksum = 0;
   Bytes part;
   for (std::uint64_t left = header->body_bytes; left > 0; left -= part.size()) {
-    if (!read_exactly(file, part, std::min(left, kReadBytes))) return unreadable_backup();
+    if (!read_exactly(file, part, std::min(left, kReadBytes))) return unreadable_backup(errno);
     std::span<const std::byte> bytes = part;
     checksum = crc32c(bytes, checksum);
     if (use == BackupUse::kLoad) ByteWriter(whole.bytes).raw(bytes);

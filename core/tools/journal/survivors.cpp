@@ -130,6 +130,7 @@ absl::Status Survivors::add_directory(const std::string& directory) {
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
   if (image->incomplete.has_value()) image->copies[*image->incomplete].merge(image->in_place);
   output_.print_line(directory + ": node " + to_string(owner.node));
+  for (const Problem& problem : image->unreadable) output_.print_line("  " + describe(problem));
   Scan scan = image->scan(image->in_place);
   if (scan.status().ok()) roll_call_.add(directory, *image, scan);
   absl::Status status = add(*image, image->in_place, std::move(scan), "journal");

@@ -61,6 +61,13 @@ void print_problem(const std::string& file, const char* gap, const std::string& 
   output.add("problems", {{"file", file}, {"what", what}});
 }
 
+void print_problems(const std::vector<Problem>& problems, Output& output) {
+  for (const Problem& problem : problems) {
+    print_problem(problem.file, " ",
+                  "offset=" + std::to_string(problem.offset) + ": " + problem.what, output);
+  }
+}
+
 // Says what is wrong with the snapshots, and returns the worst.
 absl::Status print_snapshots(const Image& image, const Scan& scan, Output& output) {
   absl::Status worst;
@@ -113,7 +120,8 @@ int explain_interruption(const std::string& set, Output& output) {
 const char* explain_damage(const Image& image) {
   if (image.is_shared()) {
     return "damaged: entries or votes that were durable may be missing. When the machine starts, "
-           "it sets these files aside, and all its groups learn from their other members";
+           "the groups that have lost entries fetch them. If it cannot tell which those are, it "
+           "sets these files aside, and all its groups learn from their other members";
   }
   const Scan scan = image.scan(image.in_place, {.keeps_records = false, .allows_holes = true});
   if (!scan.damaged() && scan.knows_its_loss() && image.copied(image.in_place, scan).empty()) {
@@ -154,10 +162,8 @@ int examine(const std::string& directory, const Image& image, bool inspect, Outp
   output.set(
       {{"node", image.owner().node.value()}, {"incarnation", to_string(scan.incarnation())}});
   if (inspect) print(scan, is_shared, output);
-  for (const Problem& problem : scan.problems()) {
-    print_problem(problem.file, " ",
-                  "offset=" + std::to_string(problem.offset) + ": " + problem.what, output);
-  }
+  print_problems(image.unreadable, output);
+  print_problems(scan.problems(), output);
   // Without a chain, the tool cannot tell which memory a snapshot must belong to.
   const absl::Status snapshots =
       scan.empty() ? absl::OkStatus() : print_snapshots(image, scan, output);

@@ -6,6 +6,7 @@
 
 #include <synod/text.hpp>
 
+#include "journal/reading/careful_reader.hpp"
 #include "tools/journal/disk.hpp"
 
 namespace synod::tools {
@@ -57,10 +58,12 @@ absl::Status OldDirectories::read(const std::string& directory) {
   auto names = disk.wait<absl::StatusOr<std::vector<std::string>>>(
       [&](auto done) { disk.files().list(done); });
   if (!names.ok()) return names.status();
-  const auto read_part = [&disk](const std::string& name, std::uint64_t offset,
-                                 std::uint64_t size) {
+  using journal_format::CarefulReader;
+  const auto careful =
+      std::make_shared<CarefulReader>(disk.files(), CarefulReader::kBytesMaxOfTool);
+  const auto read_part = [&](const std::string& name, std::uint64_t offset, std::uint64_t size) {
     return disk.wait<absl::StatusOr<Bytes>>(
-        [&](auto done) { disk.files().read_part(name, offset, size, done); });
+        [&](auto done) { careful->read_part(name, offset, size, done); });
   };
   const migrate::OldFiles files{.names = *std::move(names), .read = read_part};
   std::vector<std::string> prefixes = migrate::sets_aside(files.names);

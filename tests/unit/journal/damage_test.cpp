@@ -447,9 +447,9 @@ TEST(JournalDamage, WhatIsLeftOfASnapshotIsNotInTheWay) {
 }
 
 TEST(JournalDamage, AStartRemovesOnlyItsOwnTemporaryFiles) {
-  const std::vector<std::string> own = {"snapshot.new", "snapshot-0000000000000009.new",
+  const std::vector<std::string> own = {"mark.new", "snapshot.new", "snapshot-0000000000000009.new",
                                         "segment-0000000000000007.new"};
-  const std::vector<std::string> foreign = {"settings.new", ".new", "mark.new", "segment-7.new",
+  const std::vector<std::string> foreign = {"settings.new", ".new", "doubt.new", "segment-7.new",
                                             "snapshot.new.new"};
   for (const bool has_journal : {false, true}) {
     JournalOnDisk node;

@@ -85,7 +85,8 @@ class SharedJournal {
   SharedJournal& operator=(const SharedJournal&) = delete;
 
   // Call this once, first; all other functions require that it has succeeded. It fails as
-  // Journal::load() does. After damage, or in a copy, the journal has no groups: see GroupPast.
+  // Journal::load() does. Damage costs only the groups whose records it has hit: see open(). In a
+  // copy, or if it cannot tell which groups those are, the journal has no groups: see GroupPast.
   void load(LoadDone done);
 
   // In ascending order. A group is listed from the end of create() to the end of remove().
@@ -103,15 +104,15 @@ class SharedJournal {
   // NotFound: the group is not listed. FailedPrecondition: it is open, or being removed.
   // Destroy the storage to close the group: that drops its completions, but a write or a save that
   // is under way may still take effect. The group can be opened again at once.
-  // If a large snapshot is lost, load_in_parts() reports a KnownLoss, and load() fails.
+  // If entries or a snapshot are lost, load_in_parts() reports a KnownLoss, and load() fails.
   // After keep_violation(), all loads of this group fail until it is removed.
   [[nodiscard]] absl::StatusOr<std::unique_ptr<Storage>> open(std::uint64_t group);
   // Ok: no later start lists the group, or gives its data to a new group of that number. It fails
   // as open() does, and with ResourceExhausted as create() does.
   void remove(std::uint64_t group, Done done);
 
-  // As Storage::mark_durable(), for all groups. Each mark costs a sync, so a host with many busy
-  // groups calls this once a second, instead of passing on the call of each group.
+  // As Storage::mark_durable(), for all groups. Each mark costs two syncs, so a host with many
+  // busy groups calls this once a second, instead of passing on the call of each group.
   void mark_durable();
   // As Storage::scrub(), for all but the files of large snapshots, which Storage::read() checks.
   // The journal repairs damage from its memory; no group has to act.

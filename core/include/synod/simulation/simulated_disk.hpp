@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -47,6 +48,8 @@ struct DiskFaults {
   bool tears = true;
   // A write that survives in part may ruin any sector that it touches, also the bytes beside it.
   bool ruins_sectors = false;
+  // The errors of `read_errors` look like those of unreadable sectors, although they pass.
+  bool read_errors_are_eio = false;
 };
 inline constexpr std::uint64_t kForGood = ~std::uint64_t{0};  // For the numbers of errors.
 
@@ -116,6 +119,13 @@ class SimulatedDisk {
   // Replaces bytes of a file, for good: for writes that went astray. Requires: they are in the
   // file.
   void overwrite(const std::string& name, std::uint64_t offset, std::span<const std::byte> bytes);
+  // Every read of the sector around `offset` fails, as with EIO, and so does a change of a part of
+  // it. That lasts until the whole sector is written, or rot() or overwrite() touch it. The content
+  // stays. Requires: the file exists.
+  void make_unreadable(const std::string& name, std::uint64_t offset);
+  // Whether a read of these bytes would meet such a sector. Requires: the file exists.
+  [[nodiscard]] bool is_unreadable(const std::string& name, std::uint64_t offset,
+                                   std::uint64_t size) const;
   // The next read of `name` returns these bytes, even after a restart; later reads are correct.
   // Applies to one file at a time. become() and roll_back() cancel it.
   void misread(const std::string& name, Bytes bytes) { misread_ = {name, std::move(bytes)}; }
@@ -174,6 +184,7 @@ class SimulatedDisk {
     std::vector<Unsynced> unsynced;
     std::deque<PastWrite> past;
     FileIdentity identity;
+    std::set<std::uint64_t> unreadable;  // The numbers of the sectors.
   };
   struct Trap {
     std::uint64_t operations = 0;  // Left; 0: no trap is set.
@@ -183,6 +194,10 @@ class SimulatedDisk {
 
   File& make(const std::string& name, Bytes content);
   void end_lives(Prng* prng);
+  [[nodiscard]] std::uint64_t sector_at(std::uint64_t offset) const;
+  // Whether a sector begins before `offset`, goes on there, and is unreadable.
+  [[nodiscard]] bool splits_unreadable(const File& file, std::uint64_t offset) const;
+  void make_readable(File& file, std::uint64_t offset, std::uint64_t size) const;
   static void remember(File& file, const Unsynced& synced);
   static void show_what_is_durable(File& file);
   void lose_power(Survives survives);

@@ -62,28 +62,34 @@ GroupFiles::GroupFiles(FileSystem& files, journal_format::Owner owner, Incarnati
                        const ItemLabel& creation)
     : owner_(owner),
       memory_(journal.value() ^ creation.number ^ std::rotl(creation.group, 32)),
-      prefixed_(std::make_unique<PrefixedFiles>(files, files_prefix(journal, creation.number))),
+      prefix_(files_prefix(journal, creation.number)),
+      prefixed_(std::make_unique<PrefixedFiles>(files, prefix_)),
       snapshots_(std::make_shared<journal_format::SnapshotFiles>(*prefixed_, owner)) {}
 
-void GroupFiles::verify(RoundNum round_min, FileSystem::Done done) {
-  verify_below(RoundNum::max(), round_min, std::move(done));
+void GroupFiles::verify(RoundNum round_min,
+                        const std::shared_ptr<journal_format::CarefulReader>& reader,
+                        FileSystem::Done done) {
+  verify_below(RoundNum::max(), round_min, reader, std::move(done));
 }
 
-void GroupFiles::verify_below(RoundNum end, RoundNum round_min, FileSystem::Done done) {
+void GroupFiles::verify_below(RoundNum end, RoundNum round_min,
+                              const std::shared_ptr<journal_format::CarefulReader>& reader,
+                              FileSystem::Done done) {
   const auto above = unverified_.lower_bound(end);
   if (above == unverified_.begin() || *std::prev(above) < round_min) return done({});
   const RoundNum round = *std::prev(above);
-  auto verified = [self = shared_from_this(), round, round_min, done = std::move(done)](
+  auto verified = [self = shared_from_this(), round, round_min, reader, done = std::move(done)](
                       const absl::Status& read, absl::StatusOr<SavedSnapshot> sound) mutable {
     if (!read.ok()) return done(read);
-    if (!sound.ok()) return self->verify_below(round, round_min, std::move(done));
+    if (!sound.ok()) return self->verify_below(round, round_min, reader, std::move(done));
     self->unverified_.erase(round);
     self->sizes_[round] = sound->size;
     // The content was synced before the file got its name, but the name may not be durable yet.
     const std::string name = journal_format::snapshot_name(round);
     self->prefixed_->rename(name, name, std::move(done));
   };
-  snapshots_->verify(round, memory_, std::move(verified));
+  snapshots_->verify(round, memory_, reader, prefix_ + journal_format::snapshot_name(round),
+                     std::move(verified));
 }
 
 void GroupFiles::save(const SnapshotPart& part, WriteDone done) {

@@ -34,7 +34,8 @@ class GroupFiles : public std::enable_shared_from_this<GroupFiles> {
   void found(RoundNum round) { unverified_.insert(round); }
   // Reads the files that were found, from the newest down to `round_min`, until one is sound.
   // Fails only if the disk does.
-  void verify(RoundNum round_min, FileSystem::Done done);
+  void verify(RoundNum round_min, const std::shared_ptr<journal_format::CarefulReader>& reader,
+              FileSystem::Done done);
 
   // These three are those of Storage.
   void save(const SnapshotPart& part, WriteDone done);
@@ -63,11 +64,14 @@ class GroupFiles : public std::enable_shared_from_this<GroupFiles> {
   };
 
   [[nodiscard]] Scrubbed on_scrub_read(const absl::StatusOr<Bytes>& read, std::uint64_t wanted);
-  void verify_below(RoundNum end, RoundNum round_min, FileSystem::Done done);
+  void verify_below(RoundNum end, RoundNum round_min,
+                    const std::shared_ptr<journal_format::CarefulReader>& reader,
+                    FileSystem::Done done);
   void remove(const std::string& name);
 
   journal_format::Owner owner_;
   Incarnation memory_;
+  std::string prefix_;
   std::unique_ptr<FileSystem> prefixed_;
   // Its saves and checks keep this object alive, because their later steps need `prefixed_`.
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;

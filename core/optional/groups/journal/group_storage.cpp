@@ -1,6 +1,7 @@
 #include "groups/journal/group_storage.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 #include <variant>
 
@@ -35,7 +36,7 @@ void GroupStorage::begin_load(bool is_in_parts, LoadDone done) {
                      }));
 }
 
-absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) const {
+absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) {
   if (!log_->failure().ok()) return log_->failure();
   if (absl::Status barred = log_->violations().check(group_.creation.group); !barred.ok()) {
     return barred;
@@ -47,43 +48,62 @@ absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) const {
     loaded.detail = "the shared journal was damaged or a copy, so " + name() + " has no memory";
     return loaded;
   }
-  absl::StatusOr<std::vector<Record>> records = decode_writes();
-  if (!records.ok()) return records.status();
-  loaded.memory = MemoryKind::kIntact;
-  loaded.is_doubtful = group_.writes.back().number < log_->header().doubted_at;
-  loaded.was_closed = group_.writes.back().number > log_->header().crashed_at;
-  const RoundNum lost = group_.lost_round();
-  if (lost == RoundNum(0)) {
-    loaded.records = *std::move(records);
-    loaded.snapshot = group_.snapshot();
-    return loaded;
-  }
-  loaded.detail = absl::StrCat("the snapshot of round ", lost.value(), ", which ", name(),
-                               " needs, is missing or damaged: check the disk");
-  const auto genesis = std::ranges::find_if(
-      *records, [](const Record& each) { return std::get_if<GenesisRecord>(&each) != nullptr; });
-  if (!is_in_parts || genesis == records->end()) return absl::DataLossError(loaded.detail);
-  loaded.records = {records->front(), *genesis};
-  loaded.has_more_records = true;
-  loaded.loss = KnownLoss{lost, RoundNum(0)};
-  return loaded;
-}
-
-absl::StatusOr<std::vector<Record>> GroupStorage::decode_writes() const {
-  std::vector<Record> records;
-  for (const Item& write : group_.writes) {
-    if (append_records(write, records)) continue;
+  std::optional<History> history = read_history(group_.writes);
+  if (!history.has_value()) {
     return absl::FailedPreconditionError(
         name() + " has a record that this program does not know: use a newer one");
   }
-  return records;
+  loaded.memory = MemoryKind::kIntact;
+  loaded.is_doubtful = group_.writes.back().number < log_->header().doubted_at;
+  loaded.was_closed = group_.writes.back().number > log_->header().crashed_at;
+  if (history->snapshot <= group_.saved_round()) loaded.snapshot = group_.snapshot();
+  if (group_.lost_round() == RoundNum(0)) {
+    loaded.records = std::move(*history).records();
+    return loaded;
+  }
+  absl::Status status = describe_loss(*std::move(history), is_in_parts, loaded);
+  if (!status.ok()) return status;
+  return loaded;
+}
+
+absl::Status GroupStorage::describe_loss(History history, bool is_in_parts, Loaded& loaded) {
+  const bool lacks_snapshot = history.snapshot > group_.saved_round();
+  const bool has_holes = history.parts.size() > 1;
+  loaded.loss = KnownLoss{lacks_snapshot ? history.snapshot : RoundNum(0),
+                          has_holes ? group_.lost_round() : RoundNum(0)};
+  loaded.detail = lacks_snapshot
+                      ? absl::StrCat("the snapshot of round ", history.snapshot.value(), ", which ",
+                                     name(), " needs, is missing or damaged: check the disk")
+                      : "damage to the shared journal has hit " + name() +
+                            ", which keeps the rest, and fetches what it has lost: check the disk";
+  const std::vector<Record>& first = history.parts.front().records;
+  const auto genesis = std::ranges::find_if(
+      first, [](const Record& each) { return std::get_if<GenesisRecord>(&each) != nullptr; });
+  if (!is_in_parts || genesis == first.end()) return absl::DataLossError(loaded.detail);
+  loaded.records = {first.front(), *genesis};
+  loaded.has_more_records = true;
+  unread_.assign(std::make_move_iterator(history.parts.begin()),
+                 std::make_move_iterator(history.parts.end()));
+  return absl::OkStatus();
 }
 
 void GroupStorage::read_records(RecordPartDone done) {
-  log_->post(while_open([this, done = std::move(done)]() mutable {
-    absl::StatusOr<std::vector<Record>> records = decode_writes();
-    records.ok() ? done(RecordPart{*std::move(records), false, true}) : done(records.status());
-  }));
+  log_->post(while_open([this, done = std::move(done)]() mutable { done(take_part()); }));
+}
+
+// Without a load before it, this is all that the group has now.
+absl::StatusOr<RecordPart> GroupStorage::take_part() {
+  if (!unread_.empty()) {
+    RecordPart part = std::move(unread_.front());
+    unread_.pop_front();
+    return part;
+  }
+  if (group_.writes.empty()) return RecordPart{.records = {}, .is_last = true};
+  std::optional<History> history = read_history(group_.writes);
+  if (!history.has_value() || (history->parts.size() > 1 && group_.lost_round() > RoundNum(0))) {
+    return absl::DataLossError(name() + " lacks some of its records");
+  }
+  return RecordPart{.records = std::move(*history).records(), .is_last = true};
 }
 
 // --- Writing -------------------------------------------------------------------------------------
@@ -109,7 +129,9 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
                         encoded.checkpoint.value_or(RoundNum(0))};
   // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
   const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round;
-  log_->submit(make_item(label, std::move(encoded)), begin_operation(std::move(done)), frees_space);
+  GroupFacts facts = std::move(encoded.facts);
+  log_->submit(make_item(label, std::move(encoded)), begin_operation(std::move(done)), frees_space,
+               std::move(facts));
 }
 
 WriteDone GroupStorage::begin_operation(WriteDone done) {

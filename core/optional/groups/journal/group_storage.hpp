@@ -11,6 +11,7 @@
 
 #include <synod/storage.hpp>
 
+#include "groups/journal/history.hpp"
 #include "groups/journal/shared_log.hpp"
 
 namespace synod::groups::shared_format {
@@ -47,8 +48,9 @@ class GroupStorage final : public Storage {
   };
 
   void begin_load(bool is_in_parts, LoadDone done);
-  [[nodiscard]] absl::StatusOr<Loaded> describe_memory(bool is_in_parts) const;
-  [[nodiscard]] absl::StatusOr<std::vector<Record>> decode_writes() const;
+  [[nodiscard]] absl::StatusOr<Loaded> describe_memory(bool is_in_parts);
+  [[nodiscard]] absl::Status describe_loss(History history, bool is_in_parts, Loaded& loaded);
+  [[nodiscard]] absl::StatusOr<RecordPart> take_part();
   void save_small(RoundNum round, WriteDone done);
   void save_large(const SnapshotPart& part, WriteDone done);
   [[nodiscard]] absl::StatusOr<Payload> read_small(const SnapshotRange& range) const;
@@ -70,7 +72,8 @@ class GroupStorage final : public Storage {
   StoredGroup& group_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::uint64_t last_batch_ = 0;
-  Bytes unfinished_;  // The first parts of a snapshot that may stay small.
+  std::list<RecordPart> unread_;  // After a load that has reported a loss.
+  Bytes unfinished_;              // The first parts of a snapshot that may stay small.
   bool is_saving_large_ = false;
   std::set<RoundNum> held_;
   std::map<RoundNum, Payload> held_small_;

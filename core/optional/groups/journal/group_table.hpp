@@ -30,6 +30,7 @@ struct StoredGroup {
   std::uint64_t memory = 0;
   RoundNum checkpoint_round;  // Of the last one.
 
+  GroupFacts facts;                   // Of all its durable writes.
   std::shared_ptr<GroupFiles> files;  // Null until it has a large snapshot.
   bool is_open = false;
   bool is_being_removed = false;
@@ -41,7 +42,8 @@ struct StoredGroup {
   [[nodiscard]] std::optional<SavedSnapshot> snapshot() const;
   // 0 if there is no snapshot.
   [[nodiscard]] RoundNum saved_round() const { return snapshot().value_or(SavedSnapshot{}).round; }
-  // The writes need a snapshot of this round, and it is gone. 0: it is not.
+  // The writes need a snapshot of this round, and it is gone, or they are a mended write
+  // that may lack entries up to this round. 0: neither.
   [[nodiscard]] RoundNum lost_round() const;
   // About the memory that a new snapshot and its checkpoint would free.
   [[nodiscard]] std::uint64_t replaceable_memory() const;

@@ -48,6 +48,7 @@ EncodedWrite::EncodedWrite(const WriteBatch& batch)
   bytes.resize(kLabelBytesMax);
   ByteWriter out(bytes);
   for (const Record& record : batch.records) encode_record(record, out);
+  facts.add(batch.records, checkpoint);
 }
 
 // The label moves in front of the records, so that a large write is not copied.

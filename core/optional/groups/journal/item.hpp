@@ -12,6 +12,8 @@
 #include <synod/storage.hpp>
 #include <synod/types.hpp>
 
+#include "groups/journal/group_facts.hpp"
+
 namespace synod::groups::shared_format {
 
 enum class ItemKind : std::uint8_t {
@@ -38,6 +40,12 @@ struct Item : ItemLabel {
   std::uint64_t body_at = 0;
   std::uint64_t epoch = 0;  // In which it was written. It is not among the bytes.
 
+  [[nodiscard]] bool is_write() const {
+    return kind == ItemKind::kWrite || kind == ItemKind::kCheckpoint;
+  }
+  // It stands for a write that lay in a hole. Only a start has such items, until it has mended
+  // them.
+  [[nodiscard]] bool is_lost() const { return bytes.size() == 0; }
   [[nodiscard]] Payload body() const { return bytes.slice(body_at, bytes.size() - body_at); }
   // About what it takes in a batch.
   [[nodiscard]] std::uint64_t cost() const { return bytes.size() + 16; }
@@ -64,6 +72,7 @@ struct EncodedWrite {
   Bytes bytes;  // Room for the longest label, then the records.
   bool has_identity = false;
   std::optional<RoundNum> checkpoint;
+  GroupFacts facts;
 };
 
 [[nodiscard]] Item make_item(const ItemLabel& label, std::span<const std::byte> body = {});

@@ -9,6 +9,7 @@
 #include <synod/record.hpp>
 
 #include "groups/journal/group_table.hpp"
+#include "groups/journal/listing.hpp"
 
 namespace synod::groups::shared_format {
 
@@ -19,6 +20,11 @@ struct Replayed {
 };
 
 // Fills the empty `table`. FailedPrecondition: the records have another format.
-[[nodiscard]] absl::StatusOr<Replayed> replay(std::vector<Record> records, GroupTable& table);
+//
+// With a `listing`, any of the first `listed_records` may be missing, and the listing says what
+// they amounted to. The table then has a lost item for each live write that is missing.
+[[nodiscard]] absl::StatusOr<Replayed> replay(std::vector<Record> records, GroupTable& table,
+                                              const Listing* listing = nullptr,
+                                              std::size_t listed_records = 0);
 
 }  // namespace synod::groups::shared_format

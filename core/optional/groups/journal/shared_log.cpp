@@ -26,8 +26,8 @@ Record record_of(std::vector<Payload> items) {
 
 // --- Batches -------------------------------------------------------------------------------------
 
-void SharedLog::submit(Item item, WriteDone done, bool frees_space) {
-  queue_.push_back({std::move(item), std::move(done), frees_space});
+void SharedLog::submit(Item item, WriteDone done, bool frees_space, GroupFacts facts) {
+  queue_.push_back({std::move(item), std::move(done), frees_space, std::move(facts)});
   is_stalled_ = false;
   schedule();
 }
@@ -51,15 +51,18 @@ void SharedLog::proceed() {
   if (batch_.has_value()) return;
   if (!failure_.ok()) return refuse_requests();
   const bool has_copied = header_.copied == header_.epoch;
-  if (!is_stalled_ && is_compacting() && has_copied && !is_sealing_) seal();
-  const bool copies = !is_stalled_ && (is_compacting() ? !has_copied : is_compaction_due());
+  // A compaction removes the holes, so it waits until the start has mended what they have cost.
+  const bool may_compact = is_loaded_ && !is_stalled_;
+  if (may_compact && is_compacting() && has_copied && !is_sealing_) seal();
+  const bool copies = may_compact && (is_compacting() ? !has_copied : is_compaction_due());
   // On a full disk, the reserve is only for what frees space. A compaction goes first and alone:
   // checkpoints beside it could take the space that it needs to end.
   if (is_short_ && is_sealing_) return;
   const bool only_freeing = is_short_ && std::ranges::any_of(queue_, &Request::frees_space);
   Batch batch;
   batch.uses_reserve = copies || only_freeing;
-  if (!is_short_ || !copies) take_requests(batch, only_freeing);
+  // The batch that begins an epoch stays small if space allows: damage to it costs all groups.
+  if (!copies || (!is_short_ && is_compacting())) take_requests(batch, only_freeing);
   if (copies || !batch.requests.empty()) write(std::move(batch), copies);
 }
 
@@ -88,9 +91,10 @@ void SharedLog::write(Batch batch, bool copies) {
   items.reserve(batch.requests.size() + 1);
   if (copies) {
     const std::uint64_t step = std::min(kCopyStepBytes, options_.journal.segment_bytes / 4);
+    const std::uint64_t bytes_min =
+        begins_epoch && !is_short_ ? 0 : std::max(step, batch.request_bytes);
     const auto next =
-        table_.collect(cursor_, batch.header.epoch, std::max(step, batch.request_bytes), items,
-                       batch.copied_bytes);
+        table_.collect(cursor_, batch.header.epoch, bytes_min, items, batch.copied_bytes);
     batch.cursor = next.value_or(CopyCursor{});
     if (!next.has_value()) batch.header.copied = batch.header.epoch;
   } else {
@@ -152,11 +156,15 @@ void SharedLog::on_durable(Batch& batch) {
   for (Request& request : batch.requests) {
     needs_mark = needs_mark || request.item.kind == ItemKind::kRemoval || request.item.index == 1;
     request.item.epoch = header_.epoch;
+    const std::uint64_t id = request.item.group;
     table_.apply(std::move(request.item));
+    if (StoredGroup* const group = table_.find(id)) group->facts.add(request.facts);
+    inventory_->note_change(id);
   }
+  link_ = journal_.last_link();
   // Without a mark, damage to this batch would look like a torn write. A removed group would be
   // back, and one that has its first write here would seem never to have had a memory.
-  if (needs_mark) mark_durable();
+  if (needs_mark) journal_.mark_durable();
 }
 
 void SharedLog::on_no_space(Batch& batch) {
@@ -180,12 +188,18 @@ void SharedLog::fail(const absl::Status& status) {
 
 void SharedLog::mark_durable() {
   marked_ = counts_.batches;
+  update_inventory();
   journal_.mark_durable();
   if (std::exchange(is_stalled_, false)) schedule();
 }
 
 void SharedLog::mark_durable(std::uint64_t batch) {
   if (batch > marked_) mark_durable();
+}
+
+void SharedLog::update_inventory() {
+  if (!is_loaded_ || !has_identity_ || !failure_.ok()) return;
+  inventory_->update({incarnation_, link_, header_, last_number_}, table_);
 }
 
 // --- Compaction ----------------------------------------------------------------------------------
@@ -224,6 +238,13 @@ void SharedLog::seal() {
 }
 
 void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
+  if (inventory_->is_scrubbing()) {
+    return inventory_->scrub(bytes_max,
+                             guarded([this, done = std::move(done)](Scrubbed result) mutable {
+                               if (!result.damage.empty()) update_inventory();
+                               done(std::move(result));
+                             }));
+  }
   // The journal reports damage until a compaction has replaced it, so a report during one is old,
   // or comes again.
   auto scrubbed = [this, done = std::move(done)](Scrubbed result) mutable {
@@ -232,6 +253,7 @@ void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
       is_stalled_ = false;
       schedule();
     }
+    result.is_last = result.is_last && !inventory_->begin_scrub();
     done(std::move(result));
   };
   (void)journal_.scrub(bytes_max, guarded(std::move(scrubbed)));
@@ -242,7 +264,8 @@ void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
 // A compaction needs space for the live items, and for as many bytes of requests beside them. The
 // live items may grow by a segment before the journal looks at the free space again.
 std::uint64_t SharedLog::reserve() const {
-  return 2 * table_.bytes() + options_.journal.segment_bytes + space_wanted_;
+  return 2 * table_.bytes() + options_.journal.segment_bytes + space_wanted_ +
+         inventory_->bytes_wanted();
 }
 
 std::uint64_t SharedLog::reserve_for_seal() const {

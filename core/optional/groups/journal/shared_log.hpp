@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -15,6 +16,7 @@
 
 #include "groups/journal/group_files.hpp"
 #include "groups/journal/group_table.hpp"
+#include "groups/journal/inventory.hpp"
 #include "groups/journal/violations.hpp"
 
 namespace synod::groups::shared_format {
@@ -28,6 +30,9 @@ namespace synod::groups::shared_format {
 //
 // Only a whole beginning of the log is ever removed, and a removed group's items are never copied.
 // So a start that finds a creation also finds its removal, which need not be kept.
+//
+// A start that finds holes asks the inventory what they held, mends the groups that have lost
+// writes, and then compacts the log.
 //
 // Work that frees space may use the reserve: first a compaction that is due, and then removals,
 // small snapshots and checkpoints.
@@ -47,13 +52,16 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   };
 
   SharedLog(FileSystem& files, SharedJournal::Post post, const SharedJournalOptions& options);
+  ~SharedLog() { update_inventory(); }
+  SharedLog(const SharedLog&) = delete;
+  SharedLog& operator=(const SharedLog&) = delete;
 
   void load(LoadDone done);
   [[nodiscard]] std::uint64_t take_number() { return ++last_number_; }
   void watch(Watcher* watcher) { watcher_ = watcher; }
   // Writes the item with the next batch, and applies it to the table. `frees_space`: it helps a
-  // compaction to free some, so it may use the reserve.
-  void submit(Item item, WriteDone done, bool frees_space = false);
+  // compaction to free some, so it may use the reserve. `facts` are those of a write.
+  void submit(Item item, WriteDone done, bool frees_space = false, GroupFacts facts = {});
   // A snapshot has its file. That may make a compaction due.
   void note_saved(StoredGroup& group, const SavedSnapshot& large);
   void mark_durable();
@@ -97,6 +105,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
     Item item;
     WriteDone done;
     bool frees_space = false;
+    GroupFacts facts;
   };
   // One batch, and what holds once it is durable.
   struct Batch {
@@ -109,10 +118,13 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
     bool uses_reserve = false;
   };
 
-  [[nodiscard]] absl::Status recover(Loaded& loaded);
+  [[nodiscard]] absl::Status recover(Loaded& loaded, const InventorySearch& search);
   void open_files(const std::vector<std::string>& names, Loaded loaded, LoadDone done);
   void refuse_lost_copies(const std::vector<std::string>& names, LoadDone done);
-  [[nodiscard]] absl::Status end_load(const Loaded& loaded);
+  [[nodiscard]] absl::Status take_files(const Loaded& loaded);
+  void mend_groups(Loaded loaded, LoadDone done);
+  [[nodiscard]] std::vector<Item> plan_mending();
+  void end_load();
 
   void schedule();
   void proceed();
@@ -123,6 +135,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   void on_durable(Batch& batch);
   void on_no_space(Batch& batch);
   void seal();
+  void update_inventory();
   [[nodiscard]] bool is_compacting() const { return sealed_ < header_.epoch; }
   [[nodiscard]] bool is_compaction_due() const;
   [[nodiscard]] std::uint64_t reserve() const;
@@ -135,6 +148,11 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   GroupTable table_;
   std::set<std::uint64_t> being_created_;
   Violations violations_{files_};
+  std::shared_ptr<Inventory> inventory_ =
+      std::make_shared<Inventory>(files_, options_.journal.segment_bytes / 4);
+  journal_format::ChainLink link_;  // The last batch that the table has.
+  // During a start after damage: the rounds of the small snapshots that the groups should have.
+  std::map<std::uint64_t, RoundNum> listed_snapshots_;
   Watcher* watcher_ = nullptr;
   bool is_loaded_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
@@ -147,7 +165,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   std::deque<Request> queue_;
   std::optional<Batch> batch_;  // Under way.
   bool is_scheduled_ = false;
-  std::uint64_t marked_ = 0;  // The last batch for which a mark was requested.
+  std::uint64_t marked_ = 0;  // The last batch for which mark_durable() was called.
 
   CopyCursor cursor_;
   std::uint64_t sealed_ = 0;  // The last epoch that has its seal.

@@ -16,9 +16,7 @@ JournalStation::JournalStation(std::unique_ptr<Runtime> runtime, std::unique_ptr
       post_(std::move(post)),
       name_(std::move(name)),
       journal_(*files_, post_, options),
-      log_(*journal_.log_) {
-  log_.watch(this);
-}
+      log_(*journal_.log_) {}
 
 JournalStation::~JournalStation() { log_.watch(nullptr); }
 
@@ -31,6 +29,7 @@ void JournalStation::load(ListDone done) {
     absl::StatusOr<std::vector<GroupId>> listed = std::vector<GroupId>();
     if (loaded.ok()) {
       is_loaded_ = true;
+      log_.watch(this);
       if (!loaded->detail.empty()) log(LogLevel::kWarning, loaded->detail);
       for (const std::uint64_t group : journal_.groups()) listed->emplace_back(group);
       if (hooks_.on_memory != nullptr) hooks_.on_memory(log_.table().memory());

@@ -7,8 +7,12 @@
 
 namespace synod::journal_format {
 
-RecordReader::RecordReader(FileSystem& files, const Chain& chain, std::vector<Record> closing)
+RecordReader::RecordReader(FileSystem& files, const Chain& chain, std::vector<Record> closing,
+                           std::shared_ptr<CarefulReader> careful)
     : files_(files),
+      careful_(careful != nullptr
+                   ? std::move(careful)
+                   : std::make_shared<CarefulReader>(files, CarefulReader::kBytesMaxOfStart)),
       stretches_(chain.stretches().begin(), chain.stretches().end()),
       holes_(chain.holes().begin(), chain.holes().end()),
       closing_(std::move(closing)) {}
@@ -33,7 +37,7 @@ void RecordReader::read(std::uint64_t size_min, RecordPartDone done) {
     done(std::move(part));
   };
   const Stretch& stretch = stretches_.front();
-  read_window(files_, stretch.segment, stretch.offset, size_min, std::move(on_window));
+  read_window(*careful_, stretch.segment, stretch.offset, size_min, std::move(on_window));
 }
 
 absl::StatusOr<std::uint64_t> RecordReader::take(SegmentWindow window, RecordPart& part) {

@@ -11,6 +11,7 @@
 #include <synod/file_system.hpp>
 #include <synod/storage.hpp>
 
+#include "journal/reading/careful_reader.hpp"
 #include "journal/reading/chain.hpp"
 #include "journal/reading/segment_window.hpp"
 
@@ -21,7 +22,9 @@ namespace synod::journal_format {
 class RecordReader : public std::enable_shared_from_this<RecordReader> {
  public:
   // The last part ends with `closing`. `files` must outlive the reader. Requires: !chain.empty().
-  RecordReader(FileSystem& files, const Chain& chain, std::vector<Record> closing);
+  // With the reader that has found the chain, it need not find the unreadable sectors again.
+  RecordReader(FileSystem& files, const Chain& chain, std::vector<Record> closing,
+               std::shared_ptr<CarefulReader> careful = nullptr);
 
   // One call at a time, and none after the last part. DataLoss: the disk no longer returns the
   // chain's batches.
@@ -34,7 +37,8 @@ class RecordReader : public std::enable_shared_from_this<RecordReader> {
   absl::StatusOr<std::uint64_t> take(SegmentWindow window, RecordPart& part);
 
   FileSystem& files_;
-  std::deque<Stretch> stretches_;  // What is left to read.
+  std::shared_ptr<CarefulReader> careful_;  // A window may reach into a hole.
+  std::deque<Stretch> stretches_;           // What is left to read.
   std::deque<std::uint64_t> holes_;
   std::vector<Record> closing_;
   std::optional<std::uint32_t> checksum_;  // Of the last batch that was read of this stretch.

@@ -86,18 +86,6 @@ Sighting SegmentWindow::next() {
   return found;
 }
 
-void read_window(FileSystem& files, std::uint64_t segment, std::uint64_t offset,
-                 std::uint64_t size_min, WindowDone done) {
-  constexpr std::uint64_t kWindowBytes = 256u << 10;
-  const std::uint64_t size = std::max(aligned(size_min), kWindowBytes);
-  files.read_part(
-      segment_name(segment), offset, size,
-      [segment, offset, size, done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
-        if (!read.ok()) return done(read.status());
-        done(SegmentWindow{segment, offset, *read, read->size() < size});
-      });
-}
-
 bool decode_body(std::span<const std::byte> body, std::vector<Record>& records) {
   ByteReader reader(body);
   while (reader.left() > 0) {

@@ -1,9 +1,11 @@
 // Reads a segment piece by piece, and tells its batches from everything else.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -54,9 +56,19 @@ struct SegmentWindow {
 
 // The window's bytes are valid during the call.
 using WindowDone = absl::AnyInvocable<void(absl::StatusOr<SegmentWindow>)>;
-// Reads 256 KiB, or `size_min` bytes if that is more.
-void read_window(FileSystem& files, std::uint64_t segment, std::uint64_t offset,
-                 std::uint64_t size_min, WindowDone done);
+// Reads 256 KiB, or `size_min` bytes if that is more, from a FileSystem or a CarefulReader.
+template <class Files>
+void read_window(Files& files, std::uint64_t segment, std::uint64_t offset, std::uint64_t size_min,
+                 WindowDone done) {
+  constexpr std::uint64_t kWindowBytes = 256u << 10;
+  const std::uint64_t size = std::max(aligned(size_min), kWindowBytes);
+  files.read_part(
+      segment_name(segment), offset, size,
+      [segment, offset, size, done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
+        if (!read.ok()) return done(read.status());
+        done(SegmentWindow{segment, offset, *read, read->size() < size});
+      });
+}
 
 // Appends the records of a batch. False if this version cannot read one.
 [[nodiscard]] bool decode_body(std::span<const std::byte> body, std::vector<Record>& records);

@@ -37,6 +37,13 @@ void Summary::add(std::uint64_t batch, std::optional<RoundNum> checkpoint,
   }
 }
 
+void Summary::add(const Summary& later) {
+  is_known_ = is_known_ || later.is_known_;
+  reach(later.last_round_);
+  note(PromiseRecord{later.promised_});
+  for (const Record& record : later.latest_) keep_latest(record);
+}
+
 std::vector<Record> Summary::records() const {
   std::vector<Record> records = {PromiseRecord{promised_}};
   records.insert(records.end(), latest_.begin(), latest_.end());

@@ -22,6 +22,8 @@ class Summary {
   // `checkpoint` is the round of the snapshot, if the batch is a checkpoint.
   void add(std::uint64_t batch, std::optional<RoundNum> checkpoint,
            std::span<const Record> records);
+  // As if the batches of `later` were added.
+  void add(const Summary& later);
 
   [[nodiscard]] bool is_known() const { return is_known_; }
   // No record concerns a higher round.

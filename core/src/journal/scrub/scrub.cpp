@@ -57,9 +57,7 @@ void Scrub::visit_next() {
 }
 
 void Scrub::step(std::uint64_t bytes_max, ScrubDone done) {
-  // The file of a damaged mark goes for a moment while it is made anew.
-  if (damage_.has_value() && damage_->name != kMarkName && !is_needed(damage_->name))
-    damage_.reset();
+  if (damage_.has_value() && !is_needed(damage_->name)) damage_.reset();
   if (!damage_.has_value() && !visit_.has_value()) visit_mark();
   if (!visit_.has_value()) return answer_later(std::move(done));
   // Most of the last segment is reserved space.

@@ -41,7 +41,11 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
     SYNOD_CHECK(options.segment_bytes >= 4096, "segment_bytes is at least 4096");
   }
 
-  void load(journal_format::Loading loading, LoadDone done);
+  void load(journal_format::Loading loading, LoadDone done,
+            std::shared_ptr<journal_format::LossFinder> finder = nullptr);
+  [[nodiscard]] journal_format::ChainLink last_link() const {
+    return {tail_.batch, tail_.checksum};
+  }
   void read_records(RecordPartDone done);
   void write(const WriteBatch& batch, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done);

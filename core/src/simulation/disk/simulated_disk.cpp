@@ -156,6 +156,7 @@ bool SimulatedDisk::rot(const std::string& name, std::uint64_t offset) {
   ++counts_.changes;
   file.durable[offset] ^= flip;
   file.visible[offset] ^= flip;
+  make_readable(file, offset, 1);
   return true;
 }
 
@@ -166,6 +167,36 @@ void SimulatedDisk::overwrite(const std::string& name, std::uint64_t offset,
   const auto at = static_cast<std::ptrdiff_t>(offset);
   std::ranges::copy(bytes, file.durable.begin() + at);
   std::ranges::copy(bytes, file.visible.begin() + at);
+  make_readable(file, offset, bytes.size());
+}
+
+std::uint64_t SimulatedDisk::sector_at(std::uint64_t offset) const {
+  return offset / (sector_bytes_ > 0 ? sector_bytes_ : 512);
+}
+
+void SimulatedDisk::make_unreadable(const std::string& name, std::uint64_t offset) {
+  ++counts_.changes;
+  files_.at(name).unreadable.insert(sector_at(offset));
+}
+
+bool SimulatedDisk::is_unreadable(const std::string& name, std::uint64_t offset,
+                                  std::uint64_t size) const {
+  const File& file = files_.at(name);
+  const std::uint64_t within =
+      std::min(size, file.visible.size() - std::min(offset, file.visible.size()));
+  const auto next = file.unreadable.lower_bound(sector_at(offset));
+  return within > 0 && next != file.unreadable.end() && *next <= sector_at(offset + within - 1);
+}
+
+bool SimulatedDisk::splits_unreadable(const File& file, std::uint64_t offset) const {
+  return offset > 0 && offset < file.visible.size() && sector_at(offset - 1) == sector_at(offset) &&
+         file.unreadable.contains(sector_at(offset));
+}
+
+void SimulatedDisk::make_readable(File& file, std::uint64_t offset, std::uint64_t size) const {
+  if (size == 0) return;
+  file.unreadable.erase(file.unreadable.lower_bound(sector_at(offset)),
+                        file.unreadable.upper_bound(sector_at(offset + size - 1)));
 }
 
 const std::deque<SimulatedDisk::PastWrite>& SimulatedDisk::past_writes(
@@ -220,6 +251,7 @@ void SimulatedDisk::put(const std::string& name, Bytes content) {
   file.visible = file.durable;
   file.unsynced.clear();
   file.past.clear();
+  file.unreadable.clear();
 }
 
 void SimulatedDisk::remember(File& file, const Unsynced& synced) {

@@ -135,7 +135,22 @@ absl::Status SimulatedDisk::Handle::next_error(Kind kind) {
     case Kind::kOther:
       break;
   }
-  return fails ? absl::UnknownError(what) : absl::OkStatus();
+  if (!fails) return absl::OkStatus();
+  const bool is_eio = kind == Kind::kRead && faults.read_errors_are_eio;
+  return is_eio ? unreadable_error(what) : absl::UnknownError(what);
+}
+
+absl::Status SimulatedDisk::Handle::check_sectors(const std::string& name, std::uint64_t offset,
+                                                  std::uint64_t size) {
+  if (!disk_->is_unreadable(name, offset, size)) return absl::OkStatus();
+  ++disk_->counts_.read_errors;
+  return unreadable_error("simulated read error: an unreadable sector in " + name);
+}
+
+absl::Status SimulatedDisk::Handle::check_cut(const File& file, std::uint64_t offset) {
+  if (!disk_->splits_unreadable(file, offset)) return absl::OkStatus();
+  ++disk_->counts_.write_errors;
+  return absl::UnknownError("simulated write error: a part of an unreadable sector");
 }
 
 absl::Status SimulatedDisk::Handle::start(const Operation& operation) {
@@ -153,6 +168,9 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   }
   const DiskFaults& faults = disk_->faults_;
   std::span<const std::byte> bytes = operation.bytes;
+  for (const std::uint64_t edge : {operation.offset, operation.offset + bytes.size()}) {
+    if (absl::Status error = check_cut(file, edge); !error.ok()) return error;
+  }
   if (const std::uint64_t end = operation.offset + bytes.size(); end > file.visible.size()) {
     if (disk_->used() + end - file.visible.size() > faults.capacity.value_or(kForGood)) {
       ++disk_->counts_.refused;
@@ -167,6 +185,7 @@ absl::Status SimulatedDisk::Handle::start_write(const Operation& operation) {
   if (lacks_space && disk_->prng_.chance(0.5)) bytes = bytes.first(bytes.size() / 2);
   std::ranges::copy(bytes, file.visible.begin() + static_cast<std::ptrdiff_t>(operation.offset));
   file.unsynced.push_back({operation.offset, Bytes(bytes.begin(), bytes.end())});
+  disk_->make_readable(file, operation.offset, bytes.size());
   disk_->written_bytes_ += bytes.size();
   if (!lacks_space) return absl::OkStatus();
   ++disk_->counts_.refused;
@@ -218,6 +237,9 @@ void SimulatedDisk::Handle::read_part(const std::string& name, std::uint64_t off
       ++disk_->counts_.misread;
       return tell(done, part_of(std::exchange(disk_->misread_, {}).second));
     }
+    if (absl::Status error = check_sectors(name, offset, size); !error.ok()) {
+      return tell(done, std::move(error));
+    }
     tell(done, part_of(*content));
   };
   add(std::move(operation));
@@ -229,6 +251,7 @@ absl::StatusOr<Bytes> SimulatedDisk::Handle::read_disk(const std::string& name,
   if (absl::Status error = next_error(Kind::kRead); !error.ok()) return error;
   const auto found = disk_->files_.find(name);
   if (found == disk_->files_.end()) return absl::NotFoundError(name);
+  if (absl::Status error = check_sectors(name, offset, size); !error.ok()) return error;
   const File& file = found->second;
   const auto rest = std::span(file.durable).subspan(std::min(offset, file.durable.size()));
   Unsynced part{offset, Bytes(rest.data(), rest.data() + std::min(size, rest.size()))};
@@ -381,6 +404,10 @@ absl::Status SimulatedDisk::Handle::shrink_file(const std::string& name, std::ui
   if (found == disk_->files_.end()) return absl::NotFoundError(name);
   File& file = found->second;
   if (size >= file.durable.size()) return absl::OkStatus();
+  if (absl::Status error = check_cut(file, size); !error.ok()) return error;
+  std::erase_if(file.unreadable, [this, size](std::uint64_t sector) {
+    return size == 0 || sector > disk_->sector_at(size - 1);
+  });
   file.durable.resize(size);
   file.visible.resize(size);
   file.past.clear();

@@ -73,6 +73,10 @@ class SimulatedDisk::Handle final : public FileSystem {
   absl::Status start_write(const Operation& operation);
   // The error that the next operation of this kind has to fail with, if any.
   absl::Status next_error(Kind kind);
+  // The error of a read that meets an unreadable sector, if it does.
+  absl::Status check_sectors(const std::string& name, std::uint64_t offset, std::uint64_t size);
+  // To change a part of a sector, a disk must read the rest.
+  absl::Status check_cut(const File& file, std::uint64_t offset);
   // Halts the handle and returns true if the trap springs at this moment of an operation.
   bool springs(TrapMoment moment);
   absl::Status create_file(const std::string& name, std::uint64_t size);

@@ -30,7 +30,7 @@ class Workload {
 
   explicit Workload(std::uint64_t seed) : machine(seed), script_(7) {
     machine.restart();
-    const std::vector<Record> records = {kIdentity, accepted(1, 400)};
+    const std::vector<Record> records = {kIdentity, GenesisRecord{}, accepted(1, 400)};
     machine.populate(3, 5, records);
     for (std::uint64_t idle = 3; idle < 8; ++idle) {
       groups_[idle].before = groups_[idle].after = {true, {batch_of(records)}, std::nullopt};
@@ -86,6 +86,16 @@ class Workload {
     }
     EXPECT_EQ(machine.names("group-").size(), files);
   }
+  // Returns how many groups differ from their models. Each of these must know what it lacks.
+  int compare_after_damage() {
+    int hit = 0;
+    for (const auto& [group, known] : groups_) {
+      if (matches(group, known.after)) continue;
+      ++hit;
+      EXPECT_TRUE(known.after.exists && knows_its_loss(group, known.after)) << "group " << group;
+    }
+    return hit;
+  }
 
  private:
   struct Known {
@@ -107,6 +117,31 @@ class Workload {
     const auto bytes = machine.read(group, {model.saved->round, 0, loaded.snapshot->size});
     return loaded.snapshot->round == model.saved->round && bytes.ok() &&
            *bytes == model.saved->bytes;
+  }
+
+  // A replay forgets the acceptances before a hole.
+  bool knows_its_loss(std::uint64_t group, const GroupModel& model) {
+    const Loaded loaded = machine.load(group);
+    std::vector<Record> all;
+    std::vector<Record> since_hole;
+    for (const RecordPart& part : machine.parts_of(group, loaded)) {
+      if (part.follows_hole) since_hole.clear();
+      all.insert(all.end(), part.records.begin(), part.records.end());
+      since_hole.insert(since_hole.end(), part.records.begin(), part.records.end());
+    }
+    const KnownLoss loss = loaded.loss.value_or(KnownLoss{});
+    const RoundNum covered =
+        std::max({loss.snapshot, loss.last_round, loaded.snapshot.value_or(SavedSnapshot{}).round});
+    Record last_promise = kIdentity;
+    bool has_entries = true;
+    for (const Record& record : model.records()) {
+      if (std::get_if<PromiseRecord>(&record) != nullptr) last_promise = record;
+      const auto* const entry = std::get_if<AcceptedRecord>(&record);
+      const bool is_needed = entry != nullptr && entry->run.first > covered;
+      has_entries = has_entries && (!is_needed || std::ranges::count(since_hole, record) > 0);
+    }
+    return loaded.memory == MemoryKind::kIntact && all.front() == kIdentity && has_entries &&
+           std::ranges::count(all, last_promise) > 0;
   }
 
   void begin_operation(std::uint64_t group) {
@@ -138,11 +173,12 @@ class Workload {
       return machine.storage(group).save(*model.saved, done);
     }
     if (model.writes.empty()) {
-      model.writes.push_back(batch_of({kIdentity, promise(round)}));
+      model.writes.push_back(batch_of({kIdentity, GenesisRecord{}, promise(round)}));
     } else if (dice < 11) {
       const std::uint64_t base = dice % 2 == 0 ? round : model.saved_round().value();
       const bool is_first = !model.saved && base == 0;
-      model.writes.push_back(checkpoint_of(is_first ? round : base, {kIdentity, promise(round)}));
+      model.writes.push_back(
+          checkpoint_of(is_first ? round : base, {kIdentity, GenesisRecord{}, promise(round)}));
     } else {
       model.writes.push_back(batch_of({accepted(round, 600)}));
     }
@@ -206,29 +242,37 @@ TEST(SharedJournalCrashOnFullDisk, ARefusedOperationChangesNothing) {
   EXPECT_GT(refusals, 1000);
 }
 
-TEST(SharedJournalRot, AnyDamagedByteIsHarmlessOrCostsAllGroupsTheirMemory) {
+// The first start is struck too, while it mends the groups or compacts the log.
+MemoryKind start_after_rot(Workload& load, const std::string& name, std::uint64_t offset) {
+  SCOPED_TRACE(name + " at " + std::to_string(offset));
+  EXPECT_TRUE(load.machine.disk.rot(name, offset));
+  load.set_trap(1 + load.machine.prng.below(80), static_cast<TrapMoment>(offset % 3));
+  (void)load.machine.start();
+  load.end_life(2);
+  return load.machine.restart().memory;
+}
+
+TEST(SharedJournalRot, ADamagedByteCostsAllGroupsOnlyInTheFirstSector) {
   Workload load(1);
   load.run(Workload::kTurns);
-  load.machine.journal->mark_durable();
-  load.machine.loop.run();
-  load.end_life(2);
+  load.machine.close();
   const SimulatedDisk::Volume volume = load.machine.disk.volume();
-  std::map<MemoryKind, int> outcomes;
+  const std::vector<std::string> segments = load.machine.names("segment-");
+  const std::string first_segment =
+      *std::ranges::find_if(segments, [](const auto& name) { return !name.ends_with(".new"); });
+  std::map<int, int> hits;
   for (const auto& [name, file] : volume) {
-    if (name.starts_with("group-")) continue;
-    for (std::uint64_t offset = 0; offset < file.content.size() && !HasFailure(); offset += 13) {
-      SCOPED_TRACE(name + " at " + std::to_string(offset));
+    if (name.starts_with("group-") || name.ends_with(".new")) continue;
+    for (std::uint64_t offset = 0; offset < file.content.size() && !HasFailure(); offset += 37) {
       load.machine.close();
       load.machine.disk.roll_back(volume);
-      ASSERT_TRUE(load.machine.disk.rot(name, offset));
-      const MemoryKind memory = load.machine.restart().memory;
-      ++outcomes[memory];
-      if (memory == MemoryKind::kIntact) load.compare();
-      EXPECT_EQ(load.machine.journal->status().has_lost_groups, memory != MemoryKind::kIntact);
+      const bool is_kept = start_after_rot(load, name, offset) == MemoryKind::kIntact;
+      EXPECT_EQ(is_kept, name != first_segment || offset >= 512) << name << " at " << offset;
+      if (is_kept) ++hits[load.compare_after_damage()];
     }
   }
-  EXPECT_GT(outcomes[MemoryKind::kIntact], 0);
-  EXPECT_GT(outcomes[MemoryKind::kDamaged], 100);
+  EXPECT_GT(hits[0], 0);
+  EXPECT_GT(hits[1], 10);
 }
 
 }  // namespace

@@ -51,10 +51,11 @@ class SharedJournalFaults : public ::testing::Test, public Machine {
   const std::vector<Record> records_ = {kIdentity, GenesisRecord{}, accepted(1, 100)};
 };
 
-TEST_F(SharedJournalFaults, DamageCostsEveryGroupItsMemory) {
+TEST_F(SharedJournalFaults, DamageToTheInventoryTooCostsEveryGroupItsMemory) {
   ASSERT_TRUE(save(1, snapshot(1, kLarge)).ok());
   const std::vector<std::string> large = names("group-");
   rot_entry('b', 40);
+  ASSERT_TRUE(disk.rot(names("inventory-").at(0), 20));
   expect_all_groups_damaged();
   EXPECT_FALSE(names("damaged-1-segment-").empty());
   EXPECT_EQ(names("group-"), large);
@@ -180,6 +181,15 @@ TEST_F(SharedJournalFaults, AMemoryThatALostEndHasTakenLeavesNoSnapshot) {
   EXPECT_EQ(load(3).snapshot, std::nullopt);
 }
 
+TEST_F(SharedJournalFaults, AnUnreadableLargeSnapshotIsALostOne) {
+  ASSERT_TRUE(save(1, snapshot(5, kLarge)).ok());
+  ASSERT_TRUE(write(1, checkpoint_of(5, {kIdentity, GenesisRecord{}})).ok());
+  disk.make_unreadable(names("group-").at(0), 600);
+  ASSERT_EQ(restart().memory, MemoryKind::kIntact);
+  EXPECT_EQ(load(1).loss.value_or(KnownLoss{}).snapshot, RoundNum(5));
+  EXPECT_TRUE(load(2).records == records_);
+}
+
 TEST_F(SharedJournalFaults, ALostLargeSnapshotIsAKnownLossOfItsGroupAlone) {
   const std::vector<Record> checkpoint = {kIdentity, GenesisRecord{}, promise(4)};
   churn_until_compacted(2);
@@ -234,6 +244,17 @@ TEST_F(SharedJournalFaults, AScrubRepairsDamageWithoutTheGroups) {
   cut_power();
   ASSERT_EQ(restart().memory, MemoryKind::kIntact);
   EXPECT_TRUE(load(2).records == records_);
+}
+
+TEST_F(SharedJournalFaults, AScrubReplacesADamagedInventory) {
+  EXPECT_EQ(scrub_pass(), "");
+  const std::string name = names("inventory-").at(0);
+  ASSERT_TRUE(disk.rot(name, 20));
+  EXPECT_EQ(scrub_pass(), name + ": the checksum does not hold");
+  EXPECT_EQ(scrub_pass(), "");
+  EXPECT_EQ(names("inventory-").size(), 1u);
+  rot_entry('b', 40);
+  EXPECT_EQ(restart().memory, MemoryKind::kIntact);
 }
 
 TEST_F(SharedJournalFaults, AFailedSyncStopsAllGroups) {

@@ -93,6 +93,17 @@ class Machine {
     return value_of(
         await<absl::StatusOr<Loaded>>([&](auto done) { storage(group).load_in_parts(done); }));
   }
+  // The records of a group that load() has just returned, also if they come in parts.
+  std::vector<RecordPart> parts_of(std::uint64_t group, const Loaded& loaded) {
+    if (!loaded.has_more_records) return {{loaded.records, false, true}};
+    std::vector<RecordPart> parts;
+    while (parts.empty() || !parts.back().is_last) {
+      parts.push_back(await<absl::StatusOr<RecordPart>>([&](auto done) {
+                        storage(group).read_records(done);
+                      }).value());
+    }
+    return parts;
+  }
   absl::Status write(std::uint64_t group, const WriteBatch& batch) {
     return await([&](auto done) { (void)storage(group).write(batch, done); });
   }

@@ -62,6 +62,10 @@ class NodesOnSharedJournals : public ::testing::Test {
     while (step()) {
     }
   }
+  void append(std::uint64_t group, const std::string& more) {
+    texts_[group] += more;
+    expect_ok([&](auto done) { node(group, 0).async_append(more, done); });
+  }
   // Every node has the whole text, and the groups still take entries.
   void expect_all_well() {
     for (std::uint64_t group = 0; group < kGroups; ++group) {
@@ -114,10 +118,6 @@ class NodesOnSharedJournals : public ::testing::Test {
         [&journal, group](const HostContext& /*host*/) { return journal.open(group); });
     expect_ok([&](auto done) { node(group, machine).async_start(done); });
   }
-  void append(std::uint64_t group, const std::string& more) {
-    texts_[group] += more;
-    expect_ok([&](auto done) { node(group, 0).async_append(more, done); });
-  }
   void take_snapshot(std::uint64_t group, std::size_t machine) {
     expect_ok([&](auto done) { node(group, machine).async_take_snapshot(done); });
   }
@@ -160,6 +160,22 @@ TEST_F(NodesOnSharedJournals, FetchALostSnapshot) {
   ASSERT_TRUE(machine.disk.rot(machine.names("group-").at(0), 200));
   machine.restart();
   ASSERT_TRUE(machine.load(0).loss.has_value());
+  start_nodes();
+  expect_all_well();
+}
+
+// Either of two new memories would need the other one to be admitted.
+TEST_F(NodesOnSharedJournals, HealHolesInOneGroupAtTwoMachines) {
+  append(1, std::string(100, 'p'));
+  append(1, std::string(100, 'q'));
+  expect_all_well();
+  stop_nodes();
+  for (const std::size_t machine : {0, 1}) {
+    machines_[machine].close();
+    machines_[machine].rot_entry(machine == 0 ? 'p' : 'q', 40);
+    machines_[machine].restart();
+    ASSERT_TRUE(machines_[machine].load(1).loss.has_value());
+  }
   start_nodes();
   expect_all_well();
 }

@@ -150,7 +150,7 @@ TEST_F(SharedJournalTest, AThousandWritesShareOneSync) {
     each->mark_durable();
     loop.run();
   }
-  EXPECT_EQ(disk.syncs(), syncs + 2);
+  EXPECT_EQ(disk.syncs(), syncs + 3) << "the mark, and the inventory";
 }
 
 TEST_F(SharedJournalTest, ItsSizeFollowsTheLiveDataWithOneBusyGroupAmongAThousand) {

@@ -17,6 +17,7 @@
 #include "groups/backup/archive.hpp"
 #include "groups/backup/import_file.hpp"
 #include "groups/journal/group_files.hpp"
+#include "groups/journal/history.hpp"
 #include "groups/journal/replay.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/group_commands.hpp"
@@ -107,12 +108,15 @@ void add_small_snapshot(const Item& item, MachineSource& source) {
 bool add_writes(const std::vector<Item>& writes, bool has_gaps, MachineSource& source) {
   if (writes.empty()) return true;
   GroupRemains::Log& log = source.groups[GroupId(writes.front().group)].logs.emplace_back();
-  log.needed = writes.front().round;
-  const bool is_known = std::ranges::all_of(
-      writes, [&log](const Item& write) { return append_records(write, log.records); });
+  std::optional<groups::shared_format::History> history =
+      groups::shared_format::read_history(writes);
+  if (!history.has_value()) return false;
+  has_gaps = has_gaps || history->parts.size() > 1;
+  log.needed = history->snapshot;
+  log.records = std::move(*history).records();
   RoundNum marked;
   if (has_gaps) protocol::drop_commit_marks(log.records, marked);
-  return is_known;
+  return true;
 }
 
 bool add_chain(std::vector<Record> records, MachineSource& source) {
@@ -140,8 +144,7 @@ bool add_strays(const std::vector<Record>& records, MachineSource& source) {
   std::map<std::uint64_t, std::vector<Item>> writes;
   for (const auto& [number, item] : by_number) {
     if (item.kind == ItemKind::kSnapshot) add_small_snapshot(item, source);
-    const bool is_write = item.kind == ItemKind::kWrite || item.kind == ItemKind::kCheckpoint;
-    if (is_write) writes[item.group].push_back(item);
+    if (item.is_write()) writes[item.group].push_back(item);
   }
   return std::ranges::all_of(writes, [&source](const auto& each) {
     return add_writes(each.second, /*has_gaps=*/true, source);
@@ -200,6 +203,7 @@ absl::Status read_shared_journal(const std::string& folder, bool is_named, Machi
   }
   if (source.machine == NodeId()) source.machine = image->owner().node;
   image->copies[image->incomplete.value_or("")].merge(image->in_place);
+  for (const auto& problem : image->unreadable) output.print_line("  " + describe(problem));
   bool has_damage = false;
   for (const auto& [set, places] : image->copies) {
     journal_format::Scan scan = image->scan(places);
