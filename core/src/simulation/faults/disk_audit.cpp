@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "journal/format.hpp"
+#include "journal/reading/careful_reader.hpp"
 #include "journal/reuse/sectors.hpp"
 #include "journal/scan.hpp"
 
@@ -150,6 +151,14 @@ Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t byt
   return damage;
 }
 
+Damage as_unreadable(const Damage& rot, const SimulatedDisk& disk) {
+  const std::uint64_t first = rot.offset - rot.offset % disk.sector_bytes();
+  const std::uint64_t rest = disk.content(rot.name)->size() - first;
+  const Bytes junk(std::min<std::uint64_t>(rest, disk.sector_bytes()),
+                   journal_format::CarefulReader::kJunk);
+  return {rot.name, first, junk, true};
+}
+
 Damage draw_misread(Prng& prng, const SimulatedDisk::Image& image) {
   constexpr std::size_t kSector = 512;
   const std::vector<std::string> names = files_in_use(image);
@@ -178,6 +187,11 @@ Damage draw_misread(Prng& prng, const SimulatedDisk::Image& image) {
 void apply(const Damage& damage, SimulatedDisk::Image& image) {
   Bytes& content = image.at(damage.name);
   std::ranges::copy(damage.bytes, content.begin() + static_cast<std::ptrdiff_t>(damage.offset));
+}
+
+void apply(const Damage& damage, SimulatedDisk& disk) {
+  disk.overwrite(damage.name, damage.offset, damage.bytes);
+  if (damage.is_unreadable) disk.make_unreadable(damage.name, damage.offset);
 }
 
 std::uint64_t changed_bytes(const SimulatedDisk::Image& before, const SimulatedDisk::Image& after) {

@@ -36,13 +36,17 @@ struct DiskVerdict {
 struct Damage {
   std::string name;
   std::uint64_t offset = 0;
-  Bytes bytes;  // The new content.
+  Bytes bytes;                 // The new content.
+  bool is_unreadable = false;  // The content only stands for what a start puts in its place.
 };
 [[nodiscard]] Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image,
                               std::uint64_t bytes_max);
+// The sector in which `rot` begins becomes unreadable instead.
+[[nodiscard]] Damage as_unreadable(const Damage& rot, const SimulatedDisk& disk);
 // A wrong result for a read: one sector, or the whole file, from another place.
 [[nodiscard]] Damage draw_misread(Prng& prng, const SimulatedDisk::Image& image);
 void apply(const Damage& damage, SimulatedDisk::Image& image);
+void apply(const Damage& damage, SimulatedDisk& disk);
 // Requires: both images have the same files, with the same sizes.
 [[nodiscard]] std::uint64_t changed_bytes(const SimulatedDisk::Image& before,
                                           const SimulatedDisk::Image& after);

@@ -14,6 +14,8 @@ using std::chrono::milliseconds;
 
 constexpr Duration kHealthyDelayMax = milliseconds(2);
 constexpr int kDrawsMax = 8;
+constexpr double kLargeSectorsChance = 0.25;
+constexpr double kUnreadableChance = 0.3;  // Of rot.
 // Limits the strikes per run, because each audit reads a whole disk.
 constexpr std::uint64_t kDamagesMax = 60;
 
@@ -22,9 +24,27 @@ bool strikes_disks(Fault fault) { return Fault::kUnsynced <= fault && fault <= F
 // A temporary file that awaits its rename. An audit cannot judge damage to it.
 bool is_in_the_making(const std::string& name) { return name.ends_with(".new"); }
 
+// A start takes a disk for broken as a whole unless it can read something else.
+bool has_readable_file_beside(const std::string& damaged, const SimulatedDisk& disk) {
+  return std::ranges::any_of(disk.names(), [&](const std::string& name) {
+    const Bytes& content = *disk.content(name);
+    return name != damaged && !is_in_the_making(name) && !content.empty() &&
+           content.front() != std::byte{0} && !disk.is_unreadable(name, 0, 1);
+  });
+}
+
 class DiskFaultFamily final : public FaultFamily {
  public:
   using FaultFamily::FaultFamily;
+
+  // Larger sectors make a node begin more segments, so its disk seems slower. So all nodes get
+  // them.
+  void before_founding() override {
+    const bool has_faults =
+        stage_.plan.faults.has_any(Fault{0}, static_cast<Fault>(kFaultCount - 1));
+    if (!has_faults || !Prng(stage_.prng).chance(kLargeSectorsChance)) return;
+    for (auto& node : stage_.nodes) node->disk().set_sector_bytes(512);
+  }
 
   void begin() override {
     for (auto& node : stage_.nodes) {
@@ -82,8 +102,8 @@ class DiskFaultFamily final : public FaultFamily {
       if (on(Fault::kUnsynced)) stage_.count(Fault::kUnsynced, counts.lost_writes);
       if (on(Fault::kTorn)) stage_.count(Fault::kTorn, counts.torn_writes);
       stage_.count(Fault::kMisdirectedRead, counts.misread);
-      stage_.count(Fault::kReadError, counts.read_errors);
-      stage_.count(Fault::kWriteError, counts.write_errors);
+      if (on(Fault::kReadError)) stage_.count(Fault::kReadError, counts.read_errors);
+      if (on(Fault::kWriteError)) stage_.count(Fault::kWriteError, counts.write_errors);
       stage_.count(Fault::kOpenError, counts.open_errors);
       stage_.count(Fault::kRenameError, counts.rename_errors);
       stage_.count(Fault::kDiskFull, counts.refused);
@@ -109,6 +129,7 @@ class DiskFaultFamily final : public FaultFamily {
     switch (fault) {
       case Fault::kReadError:
         faults.read_errors = 1 + stage_.prng.below(3);
+        faults.read_errors_are_eio = stage_.prng.chance(0.5);
         crash_for_a_while(node);
         return true;
       case Fault::kWriteError:
@@ -182,6 +203,14 @@ class DiskFaultFamily final : public FaultFamily {
 
   // --- Damage to durable data --------------------------------------------------------------------
 
+  [[nodiscard]] Damage draw_decay(SimulatedNode& node, const SimulatedDisk::Image& image) {
+    Damage rot = draw_rot(stage_.prng, image, stage_.plan.rotten_bytes_max);
+    const bool is_unreadable = !rot.name.empty() && stage_.prng.chance(kUnreadableChance) &&
+                               has_readable_file_beside(rot.name, node.disk());
+    if (is_unreadable) return as_unreadable(rot, node.disk());
+    return rot;
+  }
+
   bool strike_with_damage(Fault fault, SimulatedNode& node) {
     const bool rots = fault == Fault::kRot;
     const bool misplaced = fault == Fault::kMisdirectedWrite;
@@ -194,14 +223,15 @@ class DiskFaultFamily final : public FaultFamily {
     for (int draw = 0; draw < kDrawsMax; ++draw) {
       std::vector<Damage> damages;
       if (rots) {
-        damages.push_back(draw_rot(stage_.prng, image, stage_.plan.rotten_bytes_max));
+        damages.push_back(draw_decay(node, image));
       } else {
         damages = draw_lost_write(node, image, misplaced);
       }
       if (!damage(node, image, was, damages)) continue;
       stage_.count(fault);
       stage_.world.tell(Happening::kDiskFault, node.id(),
-                        std::string(to_string(fault)) + " in " + damages.front().name);
+                        std::string(to_string(fault)) + " in " + damages.front().name +
+                            (damages.front().is_unreadable ? ": a sector is unreadable" : ""));
       // The node finds the damage at its next start. Force a restart half of the time.
       if (stage_.prng.chance(0.5)) {
         stage_.later(stage_.length(), [this, &node] { crash_for_a_while(node); });
@@ -240,9 +270,7 @@ class DiskFaultFamily final : public FaultFamily {
       if (!stage_.atlas.is_at_risk(node) && !stage_.atlas.may_lose(node)) return false;
       stage_.atlas.lose(node);
     }
-    for (const Damage& each : damages) {
-      node.disk().overwrite(each.name, each.offset, each.bytes);
-    }
+    for (const Damage& each : damages) apply(each, node.disk());
     node.note_damage(changed);
     return true;
   }
@@ -284,13 +312,13 @@ class DiskFaultFamily final : public FaultFamily {
       stage_.settle_disk(*node);
       for (int draw = 0; draw < 10 * kDrawsMax; ++draw) {
         const SimulatedDisk::Image before = node->disk().image();
-        const Damage rot = draw_rot(stage_.prng, before, stage_.plan.rotten_bytes_max);
+        const Damage rot = draw_decay(*node, before);
         if (rot.name.empty()) break;
         SimulatedDisk::Image after = before;
         apply(rot, after);
         if (audit(after, node->id()).sound) continue;
         if (!is_noticed(audit(before, node->id()), audit(after, node->id()))) continue;
-        node->disk().overwrite(rot.name, rot.offset, rot.bytes);
+        apply(rot, node->disk());
         node->note_damage(changed_bytes(before, after));
         stage_.atlas.lose(*node);
         stage_.count(Fault::kRotEverywhere);
