@@ -25,7 +25,8 @@ HEADERS = {
         "recommended: decorations/recommended delegation: decorations/delegation ensure_leadership:"
         " decorations/ensure_leadership track_leadership: decorations/track_leadership heartbeats:"
         " decorations/heartbeats catch_up: decorations/catch_up autofill: decorations/autofill window:"
-        " decorations/window snapshots: decorations/snapshots verification: decorations/verification membership:"
+        " decorations/window snapshots: decorations/snapshots verification: decorations/verification"
+        " outcome_check: decorations/outcome_check membership:"
         " decorations/membership master_leases: decorations/master_leases leases: decorations/leases",
     "Choose a network and a storage":
         "host: tcp_communicator multicast_communicator in_process_communicator fault_injector journal: journal posix:"
@@ -54,7 +55,7 @@ HEADERS = {
 
 # For each section of options.md, its structs.
 OPTIONS = {
-    "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions",
+    "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions WatchOptions",
     "Requests to a node": "AppendOptions ReadOptions SessionOptions FollowOptions",
     "A server": "ServeOptions ServeHooks ClientPortOptions",
     "A client": "ClientOptions ClientRequestOptions",
@@ -66,7 +67,7 @@ OPTIONS = {
     "Decorations":
         "Autofill::Options CatchUp::Options Delegation::Options EnsureLeadership::Options Feed::Options"
         " Heartbeats::Options LeaseOptions MasterLeases::Options Snapshots::Options Verification::Options"
-        " WindowControl::Options",
+        " OutcomeCheck::Options WindowControl::Options",
     "The simulator": "CheckOptions SimulationOptions DiagramOptions",
     "The protocol alone": "ReplicaOptions FieldLimits",
 }

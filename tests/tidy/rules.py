@@ -37,7 +37,7 @@ BELOW = {
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
-                 "groups_serve", "groups_config", "compat"],
+                 "groups_serve", "groups_config", "compat", "database", "disk"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {

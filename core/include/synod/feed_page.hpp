@@ -100,14 +100,18 @@ struct WithRound {
 }  // namespace synod
 
 SYNOD_BINDABLE(synod::FollowOptions);
+// A page binds to two names: its entries, and `through`.
 template <class Entry>
 struct std::tuple_size<synod::FeedPage<Entry>> : std::integral_constant<std::size_t, 2> {};
+// Their types.
 template <std::size_t kPlace, class Entry>
 struct std::tuple_element<kPlace, synod::FeedPage<Entry>>
     : std::tuple_element<kPlace, std::tuple<std::vector<synod::Followed<Entry>>, synod::RoundNum>> {
 };
+// So does a value with its round.
 template <class Value>
 struct std::tuple_size<synod::WithRound<Value>> : std::integral_constant<std::size_t, 2> {};
+// Their types.
 template <std::size_t kPlace, class Value>
 struct std::tuple_element<kPlace, synod::WithRound<Value>>
     : std::tuple_element<kPlace, std::tuple<synod::RoundNum, Value>> {};

@@ -32,6 +32,7 @@ struct Sample;
 // outcome needs Verification.
 class OutcomeCheck final : public Decoration {
  public:
+  // When outcomes are compared, and with which programs.
   struct Options {
     // A node sends its new hashes this long after the first of them. Must be positive.
     Duration interval = std::chrono::seconds(5);
