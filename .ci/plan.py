@@ -64,6 +64,7 @@ STEPS = {
     "bench": Step(2, "build-bench"),
     "mixed": Step(5, "build-examples"),
     "seeds": Step(16.5, "build-library"),
+    "pairs": Step(4, "build-library"),
     "lint": build(25),
     # The sanitizers.
     "build-asan-library": build(16.5),
@@ -101,7 +102,8 @@ PARTS = [
     Group("short-monitor", f"core/optional/monitor {headers('monitor')} {cases('live_page')}"),
     Group("short-serve", f"core/optional/serve {headers('serve config settings')} {cases('config service')}"),
     Group("short-ledger", "core/optional/follow core/optional/sqlite core/optional/database examples/ledger"
-                          f" examples/common/*.sh {headers('feed sql sqlite database')} {cases('ledger')}"),
+                          f" examples/sql examples/common/*.sh {headers('feed sql sql_state sqlite database')}"
+                          f" {cases('ledger sql')}"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
                            f" {headers('rocksdb database')}"),
     Group("short-groups", "core/optional/groups core/include/synod/groups examples/shards tests/programs/shards"),
@@ -126,6 +128,7 @@ PIECES = {
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
                             f" {headers('message version')} tests/released/mixed_test.py"),
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
+    "pairs": Group("pairs", "tests/simulation/play_pairs.py core/src/simulation/faults"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
     "asan-simulation": Group("asan-simulation", "CMakePresets.json"),

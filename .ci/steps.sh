@@ -15,7 +15,7 @@ long_store_cases+='|store_import_test|store_applications_test|EndlessScripts|sto
 step_build_library() { build dev synod_installed; }
 step_build_tests() { build dev tests_quick; }
 step_build_examples() {
-  build dev synod-{store,console,abcast,ledger,shards} synod-chat-{server,client,harness} forgetful_disk || return 1
+  build dev synod-{store,console,abcast,ledger,sql,shards} synod-chat-{server,client,harness} forgetful_disk || return 1
   (synod_lock build/dev && rm -rf build/released-prefix &&
     cmake --install build/dev --prefix "$PWD/build/released-prefix" >/dev/null)
 }
@@ -50,8 +50,8 @@ step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/ch
 
 step_short_tls() { run_ctest build/dev/tests/integration -R 'tls_test|certificates_test'; }
 step_short_monitor() { run_ctest build/dev/tests/integration -R live_page_test; }
-step_short_serve() { run_ctest build/dev/tests/programs/servers -R '(config|service)_test'; }
-step_short_ledger() { run_ctest build/dev/tests/integration -R ledger_test.LongScript; }
+step_short_serve() { run_ctest build/dev/tests/programs/servers -R '(config|service|deployment)_test'; }
+step_short_ledger() { run_ctest build/dev/tests/integration -R 'ledger_test.LongScript|sql_test.(Moving|Differential)'; }
 step_short_rocksdb() { short_tests tests/unit/rocksdb; }
 step_short_groups() { short_tests tests/programs/shards; }
 step_short_entries() { short_tests tests/unit/entries; }
@@ -79,7 +79,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|console|chat|broadcast|kit_test|checker_test)'
-  examples+='|_test.Long(Store|Chat|LargeEntries)$'
+  examples+='|(power|mistakes|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples"
 }
 
@@ -91,6 +91,7 @@ step_long_examples() { test_folders dev "${example_tests[*]}"; }
 # Nodes of 0.2 and of today in one cluster. It builds that release.
 step_mixed() { tests/released/run build/released-prefix build/dev mixed_test; }
 
+step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 
 # The linters and the type checker, on the files that the release 0.2 did not have. First, that they find planted faults.

@@ -7,7 +7,7 @@ SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev lib
   libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev liblua5.1-0-dev lua-bitop-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium openssl iproute2
-  sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler)
+  sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler libfuse3-dev e2fsprogs xfsprogs)
 # Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis python3-rq libhiredis-dev)
 command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)

@@ -23,7 +23,11 @@ TRIES_MAX = 60  # For one pair.
 Pair = tuple[str, str]
 
 # Classes that cannot meet, with the reason.
-APART: dict[Pair, str] = {}
+APART: dict[Pair, str] = {
+    ("clock-drift", "clock-rates"): "the rates include the drift",
+    ("clock-rates", "leases"): "master leases are safe only while the clocks keep their bound",
+    ("leases", "suspend"): "the same",
+}
 
 
 def all_classes(simulate: str) -> list[str]:
@@ -51,8 +55,10 @@ def plan_run(missing: set[Pair], prng: random.Random) -> list[str]:
 
 def play(simulate: str, seed: int, classes: list[str]) -> tuple[str, bool]:
     """What the run printed, and whether it passed."""
-    command = [simulate, "--seed", str(seed), "--nodes", "5" if seed % 4 == 0 else "3", "--entries", "150", "--limit",
-               "60", "--exactly", "--faults", ",".join(classes), "--totals"]
+    # The rare classes need several strikes at one node, and those of a power cut need a crash.
+    entries = "600" if len(classes) <= 4 else "150"
+    command = [simulate, "--seed", str(seed), "--nodes", "5" if seed % 4 == 0 else "3", "--entries", entries, "--limit",
+               "60", "--exactly", "--faults", ",".join([*classes, "crash"]), "--totals"]
     if seed % 3 == 0 or any(name.endswith("-database") for name in classes):
         command.append("--on-disk")
     done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)

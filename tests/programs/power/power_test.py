@@ -20,7 +20,7 @@ from books import Loss  # noqa: E402
 from damage import KINDS  # noqa: E402
 from strikes import StrikesCase, fastest_path  # noqa: E402
 
-USUAL_DAMAGE = "journal-bit"
+USUAL_DAMAGE = ",".join(KINDS)
 STRIKES_PER_CLUSTER = 40  # Each strike reads all transfers.
 
 
