@@ -29,7 +29,7 @@ void Health::on_drop() {
 void Health::scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause) {
   // Syncs share the lane, and wait for a step.
   constexpr double kStepBytesMax = 8 << 20;
-  constexpr int kPausesAfterAPass = 5;
+  static constexpr int kPausesAfterAPass = 5;
   if (now < scrub_at_ || is_scrubbing_ || !has_commit_ || bytes_per_second == 0) return;
   scrub_at_ = now.after(pause);
   if (!database_.can_scrub()) return;
