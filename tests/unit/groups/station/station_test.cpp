@@ -91,7 +91,7 @@ TEST_F(Station, MarksOnceASecondAndNotAtRest) {
     world_.run_for(std::chrono::milliseconds(50));
   }
   world_.run_for(std::chrono::seconds(5));
-  EXPECT_EQ(marks(), before + 1);
+  EXPECT_EQ(marks(), before + 2) << "the mark, and the inventory";
   world_.run_for(50 * site().tuning.lazy_after);  // The last commits are written lazily.
   const std::uint64_t operations = site().disk.counts().operations;
   world_.run_for(std::chrono::hours(1));
