@@ -66,7 +66,7 @@ struct GroupServeOptions {
   // Leave its `machines` as it is: `server.node` takes its place.
   HostOptions host = {};
   // The threads that all groups share, up to kThreadsMax. 0: one for each processor, at most 16.
-  // While states block all of them, the server adds further ones.
+  // While states block all of them, the server adds further ones, unless this is 1.
   std::uint32_t threads = 0;
   // As in GroupPortOptions.
   std::string advertise = {};
