@@ -256,13 +256,18 @@ TEST_F(Skipping, AnAbsentOrWipedNodeNeedsTheOperatorsWord) {
 
 TEST_F(Skipping, AnAbsentNodeThatAppliesTheEntryServesNoReadAndReplacesItsState) {
   found();
+  start(3, true);
+  cluster->run(kLong);
+  cluster->lose([](NodeId, NodeId, const Message& message) {
+    return std::holds_alternative<protocol::SnapshotChunk>(message);
+  });
   ask(1, -1);
   const RoundNum round = failed_round();
   node(3).kill();
-  ASSERT_EQ(skip(1, round, {NodeId(3)}), absl::OkStatus());
-  cluster->run(kLong);
   ASSERT_EQ(cluster->violations(), "");
   expects_violations = true;
+  ASSERT_EQ(skip(1, round, {NodeId(3)}), absl::OkStatus());
+  cluster->run(kLong);
   cluster->lose([](NodeId, NodeId, const Message& message) {
     return std::holds_alternative<protocol::VoidNote>(message);
   });
