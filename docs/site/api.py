@@ -4,14 +4,15 @@
 Doxygen would start Python once for each header, which takes most of its time. So it reads filtered copies here.
 """
 import pathlib
+import re
 import runpy
 import shutil
 import subprocess
 import sys
 import tempfile
 
-# Doxygen does not see cereal's headers, whose templates guarded_archive.hpp specialises.
-EXPECTED = "cereal::"
+# Doxygen sees neither cereal's headers nor the standard library's, whose templates some headers specialise.
+EXPECTED = re.compile(r"cereal::|scope for class std::")
 
 
 def warnings_of_doxygen(output: pathlib.Path) -> list[str]:
@@ -25,7 +26,7 @@ def warnings_of_doxygen(output: pathlib.Path) -> list[str]:
                 header.write_text(documented(header.read_text(encoding="utf-8"), header), encoding="utf-8")
         settings = f'@INCLUDE = docs/reference/Doxyfile\nFILTER_PATTERNS =\nOUTPUT_DIRECTORY = "{output}"\n'
         done = subprocess.run(["doxygen", "-"], input=settings, cwd=top, stderr=subprocess.PIPE, text=True)
-    warnings = [line.removeprefix(f"{top}/") for line in done.stderr.splitlines() if EXPECTED not in line]
+    warnings = [line.removeprefix(f"{top}/") for line in done.stderr.splitlines() if not EXPECTED.search(line)]
     return warnings + ([f"doxygen ended with status {done.returncode}"] if done.returncode else [])
 
 
