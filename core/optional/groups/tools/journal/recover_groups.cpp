@@ -155,7 +155,12 @@ const MachineSource* HostRecovery::holder_of(GroupId group) const {
 std::vector<const MachineSource*> HostRecovery::sources_of(GroupId group) const {
   const auto only = call_.only.find(group.value());
   std::vector<const MachineSource*> holders;
+  const groups::GroupRecord* const record = catalog_.catalog().find(group);
   for (const MachineSource& source : sources_) {
+    // What it has belongs to a founding that was given up.
+    const NodeId machine = source.machine;
+    if (record != nullptr && record->is_uncleared(machine) && !record->has_member(machine))
+      continue;
     const bool is_used = only == call_.only.end() || source.path == only->second;
     if (is_used && source.groups.contains(group)) holders.push_back(&source);
   }
