@@ -59,7 +59,7 @@ class Moving(SqlCase):
         self.found()
         self.assertEqual(self.dumps(), [dump] * 3)
         self.assertEqual(self.file.read_bytes(), content)
-        self.assertTrue(all(node.status()["database"].endswith("+checksums") for node in self.nodes))
+        self.assertTrue(all(node.status()["engine"].endswith("+checksums") for node in self.nodes))
 
         self.assertEqual(self.sql("INSERT INTO loose VALUES (random()) RETURNING rowid"), (0, "91\n", ""))
         dump = self.dumps()[0]

@@ -42,7 +42,7 @@ class BasicListener {
 
   // Takes the address. Callers can connect from now on, and wait until start().
   //
-  // For TCP, `address` is "host:port", "[address]:port", or ":port" for all IPv4 interfaces.
+  // For TCP, `address` is "host:port", "[address]:port", or ":port" for all interfaces.
   // Resolving a name blocks; the listener takes the first of its addresses that this machine has.
   // For a Unix socket it is the path of a new file, which only this process's user may open. It
   // replaces a socket that a killed process has left, and no other file.

@@ -63,7 +63,7 @@ struct TcpOptions {
   // Not null: all connections use TLS. The certificate must name this node.
   std::shared_ptr<Tls> tls = nullptr;
   // Where the node listens, if that is not the address at which the others dial it: "host:port", or
-  // ":port" for all IPv4 interfaces.
+  // ":port" for all interfaces.
   std::string listen = {};
 };
 

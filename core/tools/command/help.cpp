@@ -38,7 +38,8 @@ const std::vector<Section> kSections = {
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
        "a working state; and no "
-       "change of members is pending. On a host, all its groups must work too. Run it at a node "
+       "change of members is pending. On a host, all groups must have all their copies. Run it at "
+       "a node "
        "that you have restarted, before you stop "
        "the next one."},
       {"leader", "Show the leader."},
@@ -84,8 +85,8 @@ const std::vector<Section> kSections = {
        "of the machine."},
       {"groups list [here|CONDITION]", "List the groups.",
        "Without an argument it lists those of all machines, and needs a quorum. Otherwise it lists "
-       "those of this machine: all, or those that are failed, no-quorum, starting, passive, "
-       "no-leader, lagging, degraded, moving, awake or resting."},
+       "those of this machine: all, or those that are failed, suspended, diverged, no-quorum, "
+       "starting, passive, no-leader, lagging, degraded, moving, awake or resting."},
       {"groups create ID[..ID] KIND", "Create a group, or a range of them.",
        "Each gets three copies. Add `copies N` for another number, or `on 1,2,4` to choose the "
        "machines. A repeat is harmless."},

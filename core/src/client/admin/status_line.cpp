@@ -195,7 +195,7 @@ std::string status_line(const NodeStatus& status) {
     add_pair(line, "write_path", std::string(to_string(status.disk.writes.path)));
     add_pair(line, "written_bytes", status.disk.writes.bytes);
   }
-  if (!status.disk.database.empty()) add_pair(line, "database", status.disk.database);
+  if (!status.disk.database.empty()) add_pair(line, "engine", status.disk.database);
   add_pair(line, "scrubbed", status.disk.scrub.bytes);
   add_pair(line, "damage_found", status.disk.scrub.damage_found);
   add_pair(line, "damage_repaired", status.disk.scrub.damage_repaired);
