@@ -98,11 +98,6 @@ class ServerLife::Implementation {
         lack_(acquire(takes_hangups(options))) {
     if (!log_) set_log_level(options.log_level);
   }
-  ~Implementation() {
-    if (lifeline_ != nullptr) lifeline_->end();
-  }
-  Implementation(const Implementation&) = delete;
-  Implementation& operator=(const Implementation&) = delete;
 
   [[nodiscard]] bool prepare() const {
     if (lack_.ok()) return true;
@@ -148,10 +143,12 @@ class ServerLife::Implementation {
     subject_ = std::move(subject);
     after_stop_ = std::move(after_stop);
     at_work_.emplace(io_.get_executor());
-    begin_lifeline();
-    const absl::Cleanup end_lifeline = [this] { lifeline_->end(); };
-    wait_for_hangup();
+    // No thread starts before this, because ServeHooks::before_start may fork.
+    log_thread_.emplace();
     prepared.Update(complete_);
+    prepared.Update(begin_lifeline());
+    const absl::Cleanup on_exception = [this] { end_lifeline(); };
+    wait_for_hangup();
     if (prepared.ok()) {
       subject_.start([this](const absl::Status& status) { open(status); });
     } else {
@@ -160,7 +157,7 @@ class ServerLife::Implementation {
     std::vector<std::thread> pool = start_pool();
     io_.run();
     for (std::thread& thread : pool) thread.join();
-    lifeline_->end();
+    end_lifeline();
     subject_ = {};
     if (!log_) flush_log(kLastLinesWait);
     return exit_status_;
@@ -168,8 +165,10 @@ class ServerLife::Implementation {
 
  private:
   struct Waits {
-    explicit Waits(asio::io_context& io) : hangups(io), patience(io), quiet(io) {}
+    explicit Waits(asio::io_context& io)
+        : early_signals(io, SIGINT, SIGTERM), hangups(io), patience(io), quiet(io) {}
 
+    asio::signal_set early_signals;  // Until the lifeline takes them.
     asio::signal_set hangups;
     asio::steady_timer patience;
     asio::steady_timer quiet;
@@ -183,9 +182,7 @@ class ServerLife::Implementation {
       return absl::UnavailableError("cannot open the descriptors for events and signals: " +
                                     thrown.code().message());
     }
-    absl::StatusOr<std::shared_ptr<Lifeline>> made = Lifeline::make(shutdown_max_);
-    if (made.ok()) lifeline_ = *made;
-    return made.status();
+    return absl::OkStatus();
   }
 
   // Unlike the library's own threads, these run the program's handlers, and keep its signal mask.
@@ -204,12 +201,23 @@ class ServerLife::Implementation {
   }
 
   // If the node hangs in its replay, the operator needs the admin port before the start has ended.
-  void begin_lifeline() {
+  absl::Status begin_lifeline() {
+    const absl::StatusOr<std::shared_ptr<Lifeline>> made = Lifeline::make(shutdown_max_);
+    if (made.ok()) lifeline_ = *made;
+    wait_for(waits_->early_signals, [this] { stop(); });  // It completes if one has come.
+    waits_->early_signals.cancel();
+    waits_->early_signals.clear();
+    if (!made.ok()) return made.status();
     const auto stop_later = [this] { post_to(subject_.node->executor(), [this] { stop(); }); };
     lifeline_->begin(*subject_.node,
                      {.on_signal = stop_later,
                       .on_stalled_start = [this] { (void)open_admin(); },
                       .on_stalled_shutdown = [this](const Stall& stall) { give_up_stuck(stall); }});
+    return absl::OkStatus();
+  }
+
+  void end_lifeline() {
+    if (lifeline_ != nullptr) std::exchange(lifeline_, nullptr)->end();
   }
 
   // On the lifeline's thread.
@@ -290,7 +298,7 @@ class ServerLife::Implementation {
     if (before_stop_) before_stop_(why);
     waits_->hangups.cancel();
     waits_->quiet.cancel();
-    lifeline_->on_stopping();  // The next signal ends the process.
+    if (lifeline_ != nullptr) lifeline_->on_stopping();  // The next signal ends the process.
     at_work_.reset();
     waits_->patience.expires_after(shutdown_max_);
     wait_for(waits_->patience, [this] { give_up(); });
@@ -342,10 +350,10 @@ class ServerLife::Implementation {
   std::chrono::steady_clock::time_point
       founding_at_;  // When the founding delay ends; within a minute.
   std::optional<Waits> waits_;
-  std::shared_ptr<Lifeline> lifeline_;
-  absl::Status lack_;  // Not OK: one of those two is missing.
+  absl::Status lack_;                   // Why `waits_` is of no use.
+  std::shared_ptr<Lifeline> lifeline_;  // Only during run(), and if a thread could start.
   std::optional<asio::executor_work_guard<asio::io_context::executor_type>> at_work_;
-  LogThreadHold log_thread_;
+  std::optional<LogThreadHold> log_thread_;
   Subject subject_;
   bool has_admin_ = false;  // On the lifeline's thread.
   bool is_ready_ = false;

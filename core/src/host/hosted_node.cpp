@@ -117,6 +117,7 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
 void HostedNode::on_started() {
   watch_.notes().use_up_hold();
   watch_.notes().forget_up_to(view().applied);
+  (void)watch_.notes().settle();
 }
 
 absl::Status HostedNode::build() {
@@ -233,6 +234,7 @@ void HostedNode::ended() {
   runtime_.rest();
   watch_.end();
   watch_.notes().forget_up_to(view().applied);
+  (void)watch_.notes().settle();  // The process may end next.
   // The next node may use the address and the directory as soon as this one says that it has ended.
   communicator_.reset();
   storage_.reset();

@@ -74,6 +74,7 @@ void HostedNode::skip_on_strand(RoundNum round, std::vector<NodeId> vouched,
   const std::shared_ptr<const StateFailure> failure = view().failure;
   if (failure != nullptr && failure->round == round && failure->kind != FailureKind::kThrew) {
     watch_.notes().renew_hold(round);
+    (void)watch_.notes().settle();
   }
   runner_->skip(round, std::move(vouched), std::move(done));
 }

@@ -108,7 +108,7 @@ class Cluster(ProcessCase):
         self.serve_entries()
         self.expect_count(name, 0)
         for node in self.nodes:
-            self.assertFalse((node.directory / "deaths").exists())
+            wait_until(lambda node=node: not (node.directory / "deaths").exists(), "the note is gone")
             node.restart()
         self.serve_entries()
         self.expect_count(name, 0)
@@ -223,6 +223,8 @@ class LongKills(Cluster):
         def kill_if_hung(node, status):
             if "stall" in status:
                 kills[node] += 1
+                note, wanted = node.directory / "deaths", f"{status['stall_round']} {kills[node]} "
+                wait_until(lambda: note.exists() and note.read_text().startswith(wanted), "the hang is noted")
                 node.restart()
         statuses = self.supervise_until_all_hold(kill_if_hung)
         self.assertEqual(list(kills.values()), [2, 2, 2])

@@ -19,9 +19,9 @@ struct Recorder final : Receiver {
   std::vector<std::uint64_t> nonces;
 };
 
-struct Node {
-  Node(InProcessNetwork& network, asio::io_context& io, std::uint64_t id,
-       std::string_view cluster = "test")
+struct ProcessPeer {
+  ProcessPeer(InProcessNetwork& network, asio::io_context& io, std::uint64_t id,
+              std::string_view cluster = "test")
       : communicator(network.connect(Strand(io.get_executor()))) {
     communicator->start({ClusterId::of(cluster), NodeId(id), Incarnation(id)}, recorder);
   }
@@ -39,8 +39,8 @@ std::vector<Outgoing> queries(std::uint64_t count, NodeId to) {
 TEST(InProcessNetwork, a_turn_arrives_in_order_and_in_one_call) {
   asio::io_context io;
   InProcessNetwork network;
-  Node one(network, io, 1);
-  Node two(network, io, 2);
+  ProcessPeer one(network, io, 1);
+  ProcessPeer two(network, io, 2);
   one.communicator->send(queries(3, NodeId(2)));
   io.run();
   EXPECT_EQ(two.recorder.nonces, (std::vector<std::uint64_t>{0, 1, 2}));
@@ -50,8 +50,8 @@ TEST(InProcessNetwork, a_turn_arrives_in_order_and_in_one_call) {
 TEST(InProcessNetwork, clusters_do_not_hear_each_other) {
   asio::io_context io;
   InProcessNetwork network;
-  Node one(network, io, 1);
-  Node other(network, io, 2, "another");
+  ProcessPeer one(network, io, 1);
+  ProcessPeer other(network, io, 2, "another");
   one.communicator->send(queries(1, NodeId(2)));
   io.run();
   EXPECT_TRUE(other.recorder.nonces.empty());
@@ -60,9 +60,9 @@ TEST(InProcessNetwork, clusters_do_not_hear_each_other) {
 TEST(InProcessNetwork, a_successor_takes_the_place_and_the_first_ones_end_does_not_remove_it) {
   asio::io_context io;
   InProcessNetwork network;
-  Node one(network, io, 1);
-  Node first(network, io, 2);
-  Node second(network, io, 2);
+  ProcessPeer one(network, io, 1);
+  ProcessPeer first(network, io, 2);
+  ProcessPeer second(network, io, 2);
   first.communicator->stop();
   one.communicator->send(queries(1, NodeId(2)));
   io.run();
@@ -74,8 +74,8 @@ TEST(InProcessNetwork, nodes_on_different_threads_may_send_at_once) {
   asio::io_context io_one;
   asio::io_context io_two;
   InProcessNetwork network;
-  Node one(network, io_one, 1);
-  Node two(network, io_two, 2);
+  ProcessPeer one(network, io_one, 1);
+  ProcessPeer two(network, io_two, 2);
   std::thread first([&] {
     for (int i = 0; i < 500; ++i) one.communicator->send(queries(2, NodeId(2)));
   });

@@ -1,6 +1,5 @@
 #include "host/watch/death_notes.hpp"
 
-#include <fcntl.h>
 #include <link.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,7 +10,6 @@
 #include <charconv>
 #include <csignal>
 #include <fstream>
-#include <system_error>
 #include <utility>
 
 #include <synod/hash.hpp>
@@ -93,13 +91,14 @@ void intercept_fatal_signals(void (*on_fatal)(int signal)) {
 
 std::optional<EntryHold> DeathNotes::open(std::string path) {
   const std::lock_guard lock(mutex_);
-  path_ = std::move(path);
+  writer_ = std::make_shared<NoteWriter>(std::move(path));
   program_ = program_digest();
   is_open_ = true;
   std::uint64_t round = 0;
   std::uint64_t writer = 0;
   int deaths = 0;
-  if (!(std::ifstream(path_) >> round >> deaths >> signal_ >> writer)) return std::nullopt;
+  if (!(std::ifstream(writer_->path()) >> round >> deaths >> signal_ >> writer))
+    return std::nullopt;
   round_ = round;
   deaths_ = writer == program_ ? std::clamp(deaths, 0, kDeathsForHold) : 0;
   if (round == 0 || deaths_ < kDeathsForHold) return std::nullopt;
@@ -108,7 +107,16 @@ std::optional<EntryHold> DeathNotes::open(std::string path) {
 
 int DeathNotes::note_death(RoundNum round, int signal) const {
   if (!is_open_) return 0;
-  return write(round.value(), round_ == round.value() ? deaths_ + 1 : 1, signal);
+  Line line = {};
+  return write_note(writer_->path().c_str(),
+                    format(line, round.value(), deaths_after_one_in(round), signal));
+}
+
+void DeathNotes::note_hang(RoundNum round) {
+  const std::lock_guard lock(mutex_);
+  if (!is_open_) return;
+  Line line = {};
+  writer_->put(std::string(format(line, round.value(), deaths_after_one_in(round), kHang)));
 }
 
 void DeathNotes::take_back(RoundNum round) {
@@ -121,12 +129,10 @@ void DeathNotes::take_back(RoundNum round) {
 absl::Status DeathNotes::order_hold(RoundNum round) {
   const std::lock_guard lock(mutex_);
   if (!is_open_) return absl::FailedPreconditionError("it has no WatchOptions::notes_directory");
-  if (const int error = write(round.value(), kDeathsForHold, kHang); error != 0) {
-    return absl::UnavailableError(path_ + ": " + std::generic_category().message(error));
-  }
   round_ = round.value();
   deaths_ = kDeathsForHold;
   signal_ = kHang;
+  store();
   return absl::OkStatus();
 }
 
@@ -151,13 +157,18 @@ void DeathNotes::forget_up_to(RoundNum passed) {
   store();
 }
 
-void DeathNotes::store() const {
-  (void)(round_ != 0 ? write(round_, deaths_, signal_) : ::unlink(path_.c_str()));
+absl::Status DeathNotes::settle() const { return is_open_ ? writer_->settle() : absl::OkStatus(); }
+
+int DeathNotes::deaths_after_one_in(RoundNum round) const {
+  return round_ == round.value() ? deaths_ + 1 : 1;
 }
 
-int DeathNotes::write(std::uint64_t round, int deaths, int signal) const {
-  constexpr std::size_t kDigitsMax = 20;
-  std::array<char, 4 * (kDigitsMax + 1)> line = {};
+void DeathNotes::store() const {
+  Line line = {};
+  writer_->put(round_ != 0 ? std::string(format(line, round_, deaths_, signal_)) : "");
+}
+
+std::string_view DeathNotes::format(Line& line, std::uint64_t round, int deaths, int signal) const {
   char* end = line.data();
   for (const std::uint64_t number :
        {round, static_cast<std::uint64_t>(deaths), static_cast<std::uint64_t>(signal), program_}) {
@@ -165,12 +176,7 @@ int DeathNotes::write(std::uint64_t round, int deaths, int signal) const {
     *end++ = ' ';
   }
   end[-1] = '\n';
-  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-  if (file < 0) return errno;
-  const auto bytes = static_cast<std::size_t>(end - line.data());
-  const int error = ::write(file, line.data(), bytes) < 0 ? errno : 0;
-  ::close(file);
-  return error;
+  return {line.data(), end};
 }
 
 }  // namespace synod::watch

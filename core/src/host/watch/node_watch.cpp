@@ -1,7 +1,6 @@
 #include "host/watch/node_watch.hpp"
 
 #include <algorithm>
-#include <system_error>
 #include <utility>
 
 #include <synod/log.hpp>
@@ -64,13 +63,16 @@ std::shared_ptr<const NodeStatus> NodeWatch::last_status() const {
 }
 
 absl::Status NodeWatch::refuse_skip(RoundNum round) {
-  const std::lock_guard lock(mutex_);  // The stall must not end before the order is written.
+  std::unique_lock lock(mutex_);  // The stall must not end before the order is given.
   if (!stall_.has_value()) return absl::OkStatus();
   if (stall_->place != StallPlace::kApply || stall_->round != round) {
     return absl::UnavailableError(stall_->text);
   }
   const std::string hangs = "this node hangs in the entry of round " + to_string(round);
-  if (const absl::Status noted = notes_.order_hold(round); !noted.ok()) {
+  absl::Status noted = notes_.order_hold(round);
+  lock.unlock();
+  noted.Update(notes_.settle());
+  if (!noted.ok()) {
     return {noted.code(),
             hangs + ", and cannot note that for its next start: " + std::string(noted.message())};
   }
@@ -144,17 +146,16 @@ void NodeWatch::judge(const Sightings& stays) {
   std::unique_lock lock(mutex_);
   const std::optional<Stall> before = std::exchange(stall_, now);
   if (before.has_value() && now.has_value() && is_same_stall(*before, *now)) return;
-  // Under the lock, so that whoever has seen the stall can rely on its note.
+  // Under the lock, so that an order of refuse_skip() comes after the note.
   if (before.has_value() && before->place == StallPlace::kApply) notes_.take_back(before->round);
-  const bool needs_note = now.has_value() && now->place == StallPlace::kApply;
-  const int error = needs_note ? notes_.note_death(now->round, DeathNotes::kHang) : 0;
+  if (now.has_value() && now->place == StallPlace::kApply) notes_.note_hang(now->round);
   lock.unlock();
   if (before.has_value()) report_end(*before);
-  if (now.has_value()) report(*now, error);
+  if (now.has_value()) report(*now);
 }
 
 // NodeOptions::log and the observers need the strand, so this goes to the log of the process.
-void NodeWatch::report(const Stall& stall, int error_of_note) const {
+void NodeWatch::report(const Stall& stall) const {
   LogRecord record{.level = LogLevel::kError,
                    .source = "node " + to_string(options_.id),
                    .text = stall.text,
@@ -164,10 +165,6 @@ void NodeWatch::report(const Stall& stall, int error_of_note) const {
     record.fields.push_back({"group", *group});
   }
   if (stall.place == StallPlace::kApply) record.fields.push_back({"round", stall.round.value()});
-  if (error_of_note != 0) {
-    record.text += ". The node cannot note the round for its next start: " +
-                   std::generic_category().message(error_of_note);
-  }
   write_log(std::move(record));
   if (options_.watch.on_stall) options_.watch.on_stall(&stall);
 }

@@ -83,7 +83,7 @@ class NodeWatch final : public WatchedNode {
  private:
   [[nodiscard]] bool is_wanted() const { return options_.watch.stall_after > Duration::zero(); }
   [[nodiscard]] Stall stall_of(const Sightings& stays) const;
-  void report(const Stall& stall, int error_of_note) const;
+  void report(const Stall& stall) const;
   void report_end(const Stall& stall) const;
 
   const NodeOptions& options_;

@@ -1,5 +1,7 @@
 #include "host/watch/watchdog.hpp"
 
+#include <unistd.h>
+
 #include <future>
 #include <map>
 #include <mutex>
@@ -74,9 +76,14 @@ absl::StatusOr<std::shared_ptr<Watchdog>> Watchdog::shared() {
   struct Present {
     std::mutex mutex;
     std::weak_ptr<Watchdog> watchdog;
+    pid_t process = 0;
   };
   static auto* const present = new Present();  // A node may start after the static objects' end.
   const std::lock_guard lock(present->mutex);
+  // The child of a fork does not have its parent's thread.
+  if (const pid_t own = ::getpid(); std::exchange(present->process, own) != own) {
+    present->watchdog.reset();
+  }
   if (std::shared_ptr<Watchdog> running = present->watchdog.lock()) return running;
   auto patrol = std::make_shared<Patrol>();
   absl::StatusOr<std::thread> thread = posix::start_thread([patrol] { patrol->run(); });

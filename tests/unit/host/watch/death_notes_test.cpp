@@ -1,5 +1,6 @@
 #include "host/watch/death_notes.hpp"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -17,14 +18,21 @@ class DeathNotesTest : public ::testing::Test {
 
   // As a new process that has started. Returns the round before which it holds, or 0.
   std::uint64_t restart() {
+    if (notes_.has_value()) (void)notes_->settle();
     const std::optional<EntryHold> hold = notes_.emplace().open(path_);
     notes_->use_up_hold();
+    EXPECT_TRUE(notes_->settle().ok());
     reason_ = hold.has_value() ? hold->cause : "";
     return hold.has_value() ? hold->round.value() : 0;
   }
   std::uint64_t die_in(std::uint64_t round, int signal = SIGSEGV) {
     EXPECT_EQ(notes_->note_death(RoundNum(round), signal), 0);
     return restart();
+  }
+
+  bool has_file() {
+    EXPECT_TRUE(notes_->settle().ok());
+    return std::filesystem::exists(path_);
   }
 
   std::string path_ = ::testing::TempDir() + "synod-deaths-" + std::to_string(::getpid());
@@ -34,7 +42,7 @@ class DeathNotesTest : public ::testing::Test {
 
 TEST_F(DeathNotesTest, HoldsAfterTwoDeathsAtOneEntry) {
   EXPECT_EQ(restart(), 0u);
-  EXPECT_FALSE(std::filesystem::exists(path_));
+  EXPECT_FALSE(has_file());
   EXPECT_EQ(die_in(6), 0u);
   EXPECT_EQ(die_in(7, DeathNotes::kHang), 0u);
   EXPECT_EQ(restart(), 0u);  // A kill elsewhere neither counts nor clears.
@@ -52,21 +60,21 @@ TEST_F(DeathNotesTest, TheStartAfterAHoldTriesOnce) {
   notes_->renew_hold(RoundNum(7));
   EXPECT_EQ(restart(), 7u);
   notes_->forget_up_to(RoundNum(6));
-  EXPECT_TRUE(std::filesystem::exists(path_));
+  EXPECT_TRUE(has_file());
   notes_->forget_up_to(RoundNum(7));
-  EXPECT_FALSE(std::filesystem::exists(path_));
+  EXPECT_FALSE(has_file());
 }
 
 TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
   restart();
   die_in(7);
-  notes_->note_death(RoundNum(5), DeathNotes::kHang);
+  notes_->note_hang(RoundNum(5));
   notes_->take_back(RoundNum(5));
   restart();
   ASSERT_EQ(die_in(7), 7u);
   ASSERT_TRUE(notes_->order_hold(RoundNum(7)).ok());
   notes_->take_back(RoundNum(7));
-  EXPECT_FALSE(std::filesystem::exists(path_));
+  EXPECT_FALSE(has_file());
 }
 
 TEST_F(DeathNotesTest, AnOrderHoldsAtOnceButNotForAnotherProgram) {
@@ -84,7 +92,19 @@ TEST_F(DeathNotesTest, SaysWhyItCannotWrite) {
   EXPECT_FALSE(notes.order_hold(RoundNum(7)).ok());
   EXPECT_FALSE(notes.open(path_ + "/missing").has_value());
   EXPECT_EQ(notes.note_death(RoundNum(7), SIGABRT), ENOENT);
-  EXPECT_THAT(notes.order_hold(RoundNum(7)).ToString(), ::testing::HasSubstr("No such file"));
+  EXPECT_TRUE(notes.order_hold(RoundNum(7)).ok());
+  EXPECT_THAT(notes.settle().ToString(), ::testing::HasSubstr("No such file"));
+}
+
+// Opening a pipe blocks until it has a reader.
+TEST_F(DeathNotesTest, ADiskThatHangsBlocksNoCaller) {
+  restart();
+  ASSERT_EQ(::mkfifo(path_.c_str(), 0600), 0);
+  notes_->note_hang(RoundNum(7));
+  std::uint64_t round = 0;
+  std::ifstream(path_) >> round;
+  EXPECT_EQ(round, 7u);
+  EXPECT_TRUE(notes_->settle().ok());
 }
 
 void abort_under_two_handlers() {
