@@ -59,6 +59,7 @@ class Loader {
   [[nodiscard]] std::string explain_doubt() const;
   [[nodiscard]] const ScannedBatch& last() const { return scan_.last_batch(); }
   [[nodiscard]] bool is_kept_for_recovery(std::uint64_t segment) const;
+  [[nodiscard]] std::uint64_t size_to_keep(std::uint64_t segment) const;
 
   const JournalParts parts_;
   const bool is_in_parts_;
@@ -173,12 +174,29 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
   }
   if (keeps_last_segment && segment == last().header.segment) return;
   if (std::ranges::count(scan_.segments(), segment) == 0 || is_kept_for_recovery(segment)) return;
-  // To cut a file within a sector, the file system must read that sector.
-  if (survey_.careful->has_met_unreadable(name)) return;
-  const std::uint64_t used = scan_.used_bytes(segment);
+  const std::uint64_t used = size_to_keep(segment);
   if (parts_.segments->files().at(name) <= used) return;
   parts_.segments->add_file(name, used);
-  steps_.push_back(std::bind_front(&FileSystem::shrink, &parts_.files, name, used));
+  // A file system may read more than the sector in which it cuts, and must not end each start so.
+  const bool may_fail = survey_.careful->has_met_unreadable(name);
+  steps_.emplace_back([this, name, used, may_fail](FileSystem::Done next) {
+    parts_.files.shrink(name, used,
+                        [may_fail, next = std::move(next)](const absl::Status& status) mutable {
+                          next(may_fail ? absl::OkStatus() : status);
+                        });
+  });
+}
+
+// To cut a file within a sector, the file system must read that sector.
+std::uint64_t Loader::size_to_keep(std::uint64_t segment) const {
+  const std::uint64_t used = scan_.used_bytes(segment);
+  for (const Problem& unreadable : survey_.careful->problems()) {
+    const bool follows_batches = unreadable.offset + kHeaderBytes >= used;
+    if (unreadable.file == segment_name(segment) && follows_batches) {
+      return std::min(used, unreadable.offset);
+    }
+  }
+  return used;
 }
 
 // If no other node has the lost entries, a person needs whatever is left of them.

@@ -111,6 +111,7 @@ TEST_F(UnreadableSectors, NeverPassForTheEndOfTheJournal) {
   EXPECT_TRUE(learned.is_doubtful);
   EXPECT_THAT(detail_, ::testing::HasSubstr(name + ", offset " + std::to_string(offset) +
                                             ": 512 unreadable bytes"));
+  EXPECT_EQ(disk.content(name)->size(), offset) << "the batch must not come back later";
 }
 
 // A slot is then a part of the sector, which the disk cannot write.

@@ -264,7 +264,7 @@ void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
 // A compaction needs space for the live items, and for as many bytes of requests beside them. The
 // live items may grow by a segment before the journal looks at the free space again.
 std::uint64_t SharedLog::reserve() const {
-  return 2 * table_.bytes() + options_.journal.segment_bytes + space_wanted_ +
+  return 2 * (table_.bytes() + options_.journal.segment_bytes) + space_wanted_ +
          inventory_->bytes_wanted();
 }
 
