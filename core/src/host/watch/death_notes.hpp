@@ -40,7 +40,7 @@ class DeathNotes {
   // Returns the entry that the node must not try.
   [[nodiscard]] std::optional<EntryHold> open(std::string path);
   // Counts one death more than there were at open(). Returns errno, or 0. Safe in a signal handler.
-  int note_death(RoundNum round, int signal) const;
+  [[nodiscard]] int note_death(RoundNum round, int signal) const;
   // The same, for a process that may be killed during a hang.
   void note_hang(RoundNum round);
   // The entry has not been the process's end after all.

@@ -26,7 +26,7 @@ void note_fatal_signal(int signal) {
   auto* const node = dynamic_cast<NodeWatch*>(t_whereabouts.node.load(std::memory_order_relaxed));
   const std::uint64_t place = t_whereabouts.place.load(std::memory_order_relaxed);
   if (node == nullptr || Whereabouts::kind_of(place) != StallPlace::kApply) return;
-  node->notes().note_death(RoundNum(Whereabouts::detail_of(place)), signal);
+  (void)node->notes().note_death(RoundNum(Whereabouts::detail_of(place)), signal);
 }
 
 }  // namespace

@@ -12,7 +12,7 @@
 
 namespace synod::watch {
 
-class NodeWatch;
+class NodeWatch;  // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final.
 
 // The watchdog counts its looks, and reads no clock. So a process that was stopped or suspended has
 // lost no time in its eyes.

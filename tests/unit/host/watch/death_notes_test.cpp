@@ -14,7 +14,7 @@ namespace {
 
 class DeathNotesTest : public ::testing::Test {
  protected:
-  ~DeathNotesTest() override { std::filesystem::remove(path_); }
+  void TearDown() override { std::filesystem::remove(path_); }
 
   // As a new process that has started. Returns the round before which it holds, or 0.
   std::uint64_t restart() {

@@ -23,7 +23,7 @@ struct Spinner {
   using Outcome = std::uint64_t;
 
   explicit Spinner(const std::atomic<bool>* flag) : is_released(flag) {}
-  Outcome apply(const ApplyContext& context, const int& entry) const {
+  [[nodiscard]] Outcome apply(const ApplyContext& context, const int& entry) const {
     while (entry == 1 && !*is_released) continue;
     return context.round.value();
   }
@@ -56,7 +56,7 @@ class WatchdogTest : public ::testing::Test {
     EXPECT_TRUE(node_.async_start(asio::use_future).get().ok());
     last_round_ = node_.async_append(0, asio::use_future).get().value();
   }
-  ~WatchdogTest() override {
+  void TearDown() override {
     release();
     EXPECT_TRUE(node_.async_shut_down(asio::use_future).get().ok());
     EXPECT_FALSE(node_.stall().has_value());
