@@ -16,7 +16,7 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   const RoundNum known_to = learner_.applied().plus(rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
   if (const std::string_view fault = state_.fault(); !fault.empty()) {
-    learner_.note_failure();
+    if (!fault.starts_with("its database is damaged")) learner_.note_failure();
     eject(std::string(fault));
     return false;
   }
