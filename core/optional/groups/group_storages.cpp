@@ -6,6 +6,7 @@
 
 #include <absl/strings/numbers.h>
 
+#include "groups/memories.hpp"
 #include "journal/format.hpp"
 
 namespace synod::groups {
@@ -68,6 +69,10 @@ class Journals final : public GroupStorages {
 };
 
 }  // namespace
+
+bool are_memories(const GroupStorages& storages) {
+  return dynamic_cast<const Memories*>(&storages) != nullptr;
+}
 
 std::unique_ptr<GroupStorages> memories() { return std::make_unique<Memories>(); }
 

@@ -11,6 +11,7 @@
 
 #include "groups/hosted_group.hpp"
 #include "groups/journal/silencer.hpp"
+#include "groups/memories.hpp"
 #include "groups/network/carrier.hpp"
 #include "groups/process_limits.hpp"
 
@@ -323,7 +324,14 @@ void MachineHost::undrain(NodeId machine, Done<absl::Status> done) {
 }
 
 void MachineHost::suspend(GroupId group, bool is_suspended, Done<absl::Status> done) {
-  ask(&Machine::suspend, std::move(done), group, is_suspended);
+  run([this, group, is_suspended, done = std::move(done)]() mutable {
+    if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
+    if (!is_suspended || !are_memories(*storages_)) {
+      return machine_->suspend(group, is_suspended, std::move(done));
+    }
+    done(absl::FailedPreconditionError("this host keeps its groups only in memory, so " +
+                                       describe(group) + " would lose its data"));
+  });
 }
 
 void MachineHost::set_copies(std::vector<GroupId> groups, std::uint32_t copies,

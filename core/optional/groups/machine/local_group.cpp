@@ -84,7 +84,8 @@ void LocalGroup::start(const Catalog& catalog) {
   life_.attempt = record.annex.attempt;
   if (shared_.environment.disk_kinds().contains(record.plan.kind)) {
     life_.room_on_disk = shared_.take_room_on_disk();
-    if (life_.room_on_disk == nullptr) {
+    // A member may have come before the limit, and its group counts on it.
+    if (life_.room_on_disk == nullptr && (life_.is_new || !record.has_member(shared_.options.id))) {
       return fail(no_room_on_disk(shared_.options.id, shared_.options.disk_groups_max));
     }
   }

@@ -86,7 +86,9 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
   share_log(server);
 
   const std::uint32_t threads = threads_of(options);
-  asio::io_context io(static_cast<int>(std::max(threads, 2u)));  // See SpareThreads.
+  // A program that asks for one thread may count on it, and lock nothing.
+  const bool adds_threads = options.threads != 1;
+  asio::io_context io(adds_threads ? static_cast<int>(std::max(threads, 2u)) : 1);
   ServerLife life(io, server);
   if (!life.prepare()) return kServerCannotStart;
   options.host.machines = std::move(server.node);
@@ -114,7 +116,7 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
     return clients.address();
   };
   SpareThreads spares(io);
-  prepared.Update(spares.start());
+  if (adds_threads) prepared.Update(spares.start());
   life.set_before_stop(std::move(hooks.before_stop));
   return life.run(std::move(subject), prepared, std::move(hooks.after_stop));
 }

@@ -93,7 +93,7 @@ TEST_F(GroupServerTest, more_groups_hang_than_there_are_threads_and_cost_only_th
       kind<Gated>("gated", [opened = gate.get_future().share(), arrivals](NodeParts parts) {
         return parts.make<Gated>(arguments(opened, arrivals));
       }));
-  options_.threads = 1;
+  options_.threads = 2;
   options_.server.node.watch.stall_after = std::chrono::seconds(1);
   std::promise<Host*> started;
   Host* given = nullptr;

@@ -249,7 +249,7 @@ class Fleet {
       return troubles.at(machine.value());
     }
     if (recipe.kind == "sum") {
-      return std::make_unique<StateAdapter<MovableSum>>(std::make_unique<MovableSum>());
+      return std::make_unique<StateAdapter<MovableSum>>(arguments().maker<MovableSum>());
     }
     if (recipe.kind == "wide") {
       return std::make_unique<StateAdapter<WideSum>>(std::make_unique<WideSum>());

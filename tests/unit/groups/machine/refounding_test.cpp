@@ -92,7 +92,7 @@ TEST(RefoundingUnderFaults, a_founder_that_vanishes_at_any_moment_strands_and_sp
   for (int seed = 0; seed < 40; ++seed) {
     attempts.insert(strike_a_founding(static_cast<std::uint64_t>(seed), 8 * seed));
   }
-  EXPECT_THAT(attempts, ::testing::ElementsAre(0, 1));
+  EXPECT_THAT(attempts, ::testing::ElementsAre(0u, 1u));
 }
 
 }  // namespace

@@ -151,12 +151,21 @@ TEST_F(TroubleTest, groups_on_disk_that_do_not_fit_are_refused) {
   site.disk_groups_max = 1;
   at(3).crash();
   start(3);
-  run(seconds(2));
   EXPECT_EQ(add(3), 2u);
-  EXPECT_THAT(open(3, 4), is_error(StatusCode::kResourceExhausted, "room for only 1 groups"));
-  ASSERT_EQ(remove(3), ok());
-  run(seconds(10));
   EXPECT_EQ(add(4), 2u);
+}
+
+TEST_F(TroubleTest, of_two_creations_at_once_only_the_one_that_fits_starts) {
+  site.disk_kinds = {"sum"};
+  site.disk_groups_max = 1;
+  found(3);
+  at(1).machine().create({GroupId(1)}, on({3}), [](const auto& /*status*/) {});
+  ASSERT_EQ(create(2, 2, on({3})), ok());
+  EXPECT_EQ(add(1), 1u);
+  EXPECT_THAT(open(3, 2), is_error(StatusCode::kResourceExhausted, "room for only 1 groups"));
+  ASSERT_EQ(remove(1), ok());
+  run(seconds(10));
+  EXPECT_EQ(add(2), 1u);
 }
 
 }  // namespace

@@ -30,6 +30,7 @@ TEST_F(HostAdminTest, CreatesReachesAndRemovesGroups) {
   EXPECT_THAT(ask(1, "group 7 found"), ContainsRegex("^failed .*groups create"));
   EXPECT_THAT(ask(1, "help"), ContainsRegex("member add.*groups drain MACHINE.*group ID COMMAND"));
 
+  EXPECT_THAT(ask(1, "groups suspend 7"), ContainsRegex("^failed .*only in memory"));
   EXPECT_THAT(ask(1, "groups remove 7"), ContainsRegex("^failed this would erase .*force"));
   EXPECT_EQ(total(1, 7), 4);
   EXPECT_EQ(ask(1, "groups remove 7 force"), "ok removed=7");
@@ -93,6 +94,7 @@ TEST_F(HostAdminTest, AFailedGroupOrALostQuorumIsTrouble) {
 }
 
 TEST_F(HostAdminTest, SuspendsResizesAndShowsWhatIsMissingOrCrowded) {
+  storages_ = [](const std::string& directory) { return shared_journal(directory); };
   adjust_ = [](HostOptions& options) {
     options.rack = options.machines.id == NodeId(1) ? "a" : "b";
   };

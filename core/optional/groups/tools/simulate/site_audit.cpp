@@ -88,7 +88,9 @@ void SiteAudit::on_listed(NodeId machine, const std::set<GroupId>& stored) {
       each.endangered.insert(machine);
     }
     if (stored.contains(group)) continue;
-    if (!is_rotten) violation(group, "I9", machine_name(machine) + " has lost its storage");
+    if (!each.endangered.contains(machine)) {
+      violation(group, "I9", machine_name(machine) + " has lost its storage");
+    }
     each.memories.erase(machine);
   }
 }
