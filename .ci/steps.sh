@@ -8,7 +8,7 @@ repeats='^integration\.(.*\.Long|refused|run_script_test)'
 example_tests=(tests/store tests/programs tests/unit/{chat,broadcast})
 # These take too long for the default run and for the sanitizers.
 long_store_cases='Stays?Equal(OnAllNodes|ThroughFaults)|store_test.RunScript|store_clients_test.(Tours|Benchmark)'
-long_store_cases+='|store_import_test|store_applications_test|EndlessScripts|store_cluster_test.LongRequests'
+long_store_cases+='|store_import_test|store_applications_test|store_sentinel_test|EndlessScripts|store_cluster_test.LongRequests'
 
 # --- The default run -------------------------------------------------------------------------------
 
