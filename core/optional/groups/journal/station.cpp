@@ -50,6 +50,7 @@ StorageStatus JournalStation::status() const {
   DiskStatus disk = disk_;
   const Timestamp now = runtime_->now();
   disk.current_write = now.since(std::min(began_at_, now));
+  disk.space_left = log_.journal().space_left();  // An idle journal does not measure it.
   disk.scrub = scrubber_.status();
   disk.writes = log_.journal().write_status();
   return {.live_bytes = journal.live_bytes,
