@@ -169,7 +169,8 @@ TEST(CheckOnDisk, FindsAWriteOutsideTheTransaction) {
 TEST(CheckOnDisk, FindsRandomInSql) {
   EXPECT_THAT(found_by(check(bank(Bug::kRandom, /*allow_nondeterminism=*/true))),
               AllOf(HasSubstr("not deterministic"), HasSubstr("pays")));
-  EXPECT_THAT(found_by(check(bank(Bug::kRandom))), AllOf(HasSubstr("S4: "), HasSubstr("random")));
+  // Without that option, it is replicated.
+  EXPECT_TRUE(check(bank(Bug::kRandom)).ok());
 }
 
 TEST(CheckOnDisk, FindsABrokenInvariant) {
