@@ -45,10 +45,15 @@ class File {
   }
   File(const File&) = delete;
   File& operator=(const File&) = delete;
-  ~File() { ::close(descriptor_); }
+  ~File() {
+    // A child that the program has forked would keep the lock.
+    if (locked_by_ == ::getpid()) ::flock(descriptor_, LOCK_UN);
+    ::close(descriptor_);
+  }
 
   // Holds until the file is closed, also against this process. `owner` is what the lock protects.
-  void lock(const std::string& owner) const {
+  void lock(const std::string& owner) {
+    locked_by_ = ::getpid();
     if (::flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
     if (errno != EWOULDBLOCK) fail_on_file("lock", path_);
     refuse_call(owner + " is open in another node: stop that node, or give each its own path");
@@ -90,6 +95,7 @@ class File {
  private:
   std::string path_;
   int descriptor_;
+  pid_t locked_by_ = 0;
 };
 
 inline bool exists(const std::string& path) {

@@ -150,6 +150,10 @@ int SqlConnection::check(int code, const SqlSource& source) {
   if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) return code;
   const bool is_last = (sqlite3_errcode(handle()) & 0xff) == (code & 0xff);
   std::string message = is_last ? sqlite3_errmsg(handle()) : sqlite3_errstr(code);
+  // Before format 9, the writer has accepted definitions that other connections cannot read.
+  if (code == SQLITE_CORRUPT && message.find("wrong number of arguments") != std::string::npos) {
+    code = SQLITE_ERROR;
+  }
   const int primary = code & 0xff;
   if (code == SQLITE_CORRUPT)
     damage().note(path() + ": " + message, database::Damage::Kind::kLasts);

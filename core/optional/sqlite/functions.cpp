@@ -133,8 +133,8 @@ DateNeeds needs_of(const std::string& name, int count, sqlite3_value** arguments
   return needs;
 }
 
-bool admits_date(const std::string& name, const SqlEntry* entry, sqlite3_context* context,
-                 int count, sqlite3_value** arguments) {
+bool admits_date(const std::string& name, SqlEntry* entry, sqlite3_context* context, int count,
+                 sqlite3_value** arguments) {
   const DateNeeds needs = needs_of(name, count, arguments);
   if (entry == nullptr && needs.early) {
     refuse_with(context,
@@ -148,6 +148,12 @@ bool admits_date(const std::string& name, const SqlEntry* entry, sqlite3_context
                 name.c_str());
   } else if (needs.clock && !entry->milliseconds()) {
     refuse_without_stamp(context, name.c_str());
+  } else if (needs.clock && count > int(name == "strftime") && entry->is_used_by_schema(name)) {
+    // The word may be a row's value on its way into the index, which would not find it again.
+    refuse_with(context,
+                "an index or a generated column uses %s(), so that cannot take 'now': "
+                "give it CURRENT_TIMESTAMP",
+                name.c_str());
   } else {
     return true;
   }
@@ -183,7 +189,7 @@ double repeated_characters(const char* format, int count, sqlite3_value** argume
 }
 
 // Without a format, the result is NULL.
-bool admits_format(const std::string& /*name*/, const SqlEntry* /*entry*/, sqlite3_context* context,
+bool admits_format(const std::string& /*name*/, SqlEntry* /*entry*/, sqlite3_context* context,
                    int count, sqlite3_value** arguments) {
   const auto* format =
       count == 0 ? nullptr : reinterpret_cast<const char*>(sqlite3_value_text(arguments[0]));
@@ -197,14 +203,13 @@ bool admits_format(const std::string& /*name*/, const SqlEntry* /*entry*/, sqlit
 // Its replacement hides the original, so that runs in a connection of its own.
 class GuardedFunction {
  public:
-  using Guard = bool (*)(const std::string&, const SqlEntry*, sqlite3_context*, int,
-                         sqlite3_value**);
+  using Guard = bool (*)(const std::string&, SqlEntry*, sqlite3_context*, int, sqlite3_value**);
 
   GuardedFunction(const char* name, Guard admits, const EntryPointer* entry)
       : name_(name), admits_(admits), entry_(entry) {}
 
   void call(sqlite3_context* context, int count, sqlite3_value** arguments) {
-    const SqlEntry* const entry = open_entry(entry_);
+    SqlEntry* const entry = open_entry(entry_);
     if (!admits_(name_, entry, context, count, arguments)) return;
     const FixedSqlTime time(entry == nullptr ? 0 : entry->milliseconds().value_or(0));
     int code = count == count_ ? SQLITE_OK : prepare(count);

@@ -143,6 +143,69 @@ const char* refusal_of_early_clause(const LastTokens& last) {
   return "a deferred foreign key would fail the commit of other entries too";
 }
 
+bool names_clock(const LastTokens& last, std::string_view following) {
+  if (is_word(last[2], "'now'")) return is_among(last[1], {"(", ","});
+  if (last[1] != "(") return false;
+  if (is_word(last[0], "strftime")) return take_word(following) == ")";
+  return last[2] == ")" &&
+         is_among(last[0], {"date", "time", "datetime", "julianday", "unixepoch"});
+}
+
+// After the parenthesis of a call: how many arguments it has.
+int count_arguments(std::string_view rest) {
+  int count = 0;
+  for (int depth = 1; !rest.empty();) {
+    const std::string_view token = take_word(rest);
+    depth += int(token == "(") - int(token == ")");
+    if (depth == 0) break;
+    count = std::max(count, 1) + int(depth == 1 && token == ",");
+  }
+  return count;
+}
+
+// The writer's replacements take any arguments, but no other connection could read that schema.
+bool has_wrong_arguments(const LastTokens& last, std::string_view following) {
+  if (last[2] != "(" || is_among(last[0], {"table", "exists", "references", "on", "."}))
+    return false;
+  const std::string_view name = unquoted(last[1]);
+  if (is_word(name, "randomblob")) return count_arguments(following) != 1;
+  return is_among(name,
+                  {"random", "changes", "total_changes", "last_insert_rowid", "current_date",
+                   "current_time", "current_timestamp", "sqlite_version", "sqlite_source_id"}) &&
+         count_arguments(following) != 0;
+}
+
+// Whether `finds` is true at any token of the definition of a table or an index. It also learns
+// what follows, and whether the token belongs to an index or a generated column.
+template <class Finds>
+bool finds_in_definition(std::string_view sql, Finds finds) {
+  if (!is_among(take_word(sql), {"create", "alter"})) return false;
+  LastTokens last = {"", "", take_word(sql)};
+  const bool is_index = is_among(last[2], {"index", "unique"});
+  if (!is_index && !is_word(last[2], "table")) return false;
+  int depth = 0;  // Of the parentheses of a generated column.
+  while (!sql.empty() && !is_among(last[2], {"select", "values", "with"})) {
+    last = {last[1], last[2], take_word(sql)};
+    if (finds(last, sql, is_index || depth > 0)) return true;
+    if (last[2] == "(" && (depth > 0 || is_word(last[1], "as"))) ++depth;
+    if (last[2] == ")" && depth > 0) --depth;
+  }
+  return false;
+}
+
+// SQLite refuses these, but only for its own functions.
+const char* refusal_of_definition(std::string_view sql) {
+  const char* refusal = nullptr;
+  finds_in_definition(sql, [&](const LastTokens& last, std::string_view rest, bool is_derived) {
+    if (has_wrong_arguments(last, rest)) refusal = "wrong number of arguments to a function";
+    if (is_derived && names_clock(last, rest)) {
+      refusal = "an index or a generated column cannot depend on 'now': use the time in the query";
+    }
+    return refusal != nullptr;
+  });
+  return refusal;
+}
+
 }  // namespace
 
 bool is_of_command(const SqlAction& action) {
@@ -162,6 +225,12 @@ bool changes_schema(const SqlAction& action) {
     default:
       return action.code == SQLITE_UPDATE && is_statistics_table(action.first);
   }
+}
+
+bool derives_with(std::string_view sql, std::string_view function) {
+  return finds_in_definition(sql, [&](const LastTokens& last, std::string_view, bool is_derived) {
+    return is_derived && last[2] == "(" && is_word(unquoted(last[1]), function);
+  });
 }
 
 bool may_change_rows(std::string_view sql) {
@@ -203,9 +272,9 @@ const char* refusal_of_action(const SqlAction& action, SqlRules rules) {
 
 const char* refusal_of_text(std::string_view sql, SqlRules rules) {
   const bool is_early = rules != SqlRules::kEntry;
+  if (const char* refusal = is_early ? nullptr : refusal_of_definition(sql)) return refusal;
   LastTokens last;
   bool is_pragma = false;
-  bool is_index = false;
   while (!sql.empty()) {
     const std::string_view token = take_token(sql);
     if (token.empty()) continue;
@@ -216,11 +285,6 @@ const char* refusal_of_text(std::string_view sql, SqlRules rules) {
     const bool is_text = token[0] == '\'' && !is_among(last[1], {"from", "."});
     if (is_head_table(name) && !is_text) return kHeadIsPrivate;
     if (is_early && is_statistics_table(name) && !is_text) return kNoStatistics;
-    // SQLite refuses this only for its own functions.
-    is_index = is_index || (is_word(token, "index") && is_among(last[1], {"create", "unique"}));
-    if (!is_early && is_index && is_word(token, "'now'") && is_among(last[1], {"(", ","})) {
-      return "an index cannot depend on 'now': index the column, and compare in the query";
-    }
     // It cannot tell the state from the parts of SQLite that need these pragmas.
     is_pragma = is_pragma || is_word(token, "pragma");
     if (is_word(name, is_pragma ? "data_version" : "pragma_data_version")) {

@@ -37,6 +37,8 @@ enum class SqlRules : std::uint8_t {
 // With the statistics.
 [[nodiscard]] bool changes_schema(const SqlAction& action);
 
+// Whether the statement defines an index or a generated column that calls `function`.
+[[nodiscard]] bool derives_with(std::string_view sql, std::string_view function);
 // Whether a statement that writes is an insert, an update or a delete.
 [[nodiscard]] bool may_change_rows(std::string_view sql);
 // SQLite copies a common table expression for each use, and no limit stops that. This tells whether

@@ -71,7 +71,11 @@ bool SqlConnection::run_cached(Cache& cache, std::string_view sql,
   auto found = cache.find(sql);
   if (found == cache.end()) {
     may_stay_prepared_ = true;
+    absl::Cleanup on_error = [this] {
+      if (!is_own_ && entry_ != nullptr) entry_->count_unprepared();
+    };
     Statement statement = prepare(sql);
+    std::move(on_error).Cancel();
     // An entry learns of the others only when they are prepared.
     if (!is_own_ && rules() == SqlRules::kEntry &&
         (!may_stay_prepared_ || command_in(sql).kind != SqlCommand::Kind::kRows)) {
@@ -156,9 +160,10 @@ void SqlConnection::run_prepared(sqlite3_stmt* statement, const SqlCommand& comm
     sqlite3_reset(statement);
     sqlite3_clear_bindings(statement);
   };
+  const bool is_of_entry = !is_own_ && rules() == SqlRules::kEntry;
+  const std::uint64_t number = is_of_entry ? entry_->begin_statement(statement, running_ > 0) : 0;
   bind(statement, parameters);
-  if (is_own_ || rules() != SqlRules::kEntry) return step_to_end(statement, {}, visit);
-  const std::uint64_t number = entry_->begin_statement(statement, running_ > 0);
+  if (!is_of_entry) return step_to_end(statement, {}, visit);
   ++running_;
   const absl::Cleanup leave = [this] { --running_; };
   if (!entry_->run(command, number)) return;

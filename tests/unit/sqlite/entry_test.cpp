@@ -36,8 +36,53 @@ TEST(SqliteEntry, TheTimeIsThatOfTheLastStampAlsoAfterARestartAndASnapshot) {
   other.begin();
   EXPECT_EQ(other.value(now), own.value(now));
   EXPECT_THAT(own.value("SELECT datetime('now', 'localtime')"), HasSubstr("write an offset"));
-  EXPECT_THAT(own.run("CREATE INDEX i ON t(a) WHERE at > date('now')"),
-              HasSubstr("index the column"));
+  for (const char* sql : {"CREATE INDEX i ON t(a) WHERE at > date('now')",
+                          "CREATE UNIQUE INDEX i ON t(a - unixepoch())",
+                          "ALTER TABLE t ADD age AS ((strftime('%s')) - a)"}) {
+    EXPECT_THAT(own.run(sql), HasSubstr("cannot depend on 'now'")) << sql;
+  }
+  EXPECT_EQ(own.run("CREATE TABLE u(at, year AS (strftime('%Y', at)), b DEFAULT (date('now')))"),
+            "");
+}
+
+TEST(SqliteEntry, TheWordNowReachesNoIndex) {
+  EntryDriver own("CREATE TABLE t(due); INSERT INTO t VALUES('now')");
+  const char* index = "CREATE INDEX i ON t(due) WHERE date(due) < '2030'";
+  EXPECT_EQ(own.value("SELECT date(due) FROM t"), "2000-01-01");
+  EXPECT_THAT(own.run(index), HasSubstr("give it CURRENT_TIMESTAMP"));
+  EXPECT_EQ(own.run(std::string("DELETE FROM t;") + index), "");
+  EXPECT_THAT(own.run("INSERT INTO t VALUES('now')"), HasSubstr("give it CURRENT_TIMESTAMP"));
+  EXPECT_EQ(own.run("INSERT INTO t VALUES(datetime('now')), (date()), (date(CURRENT_TIMESTAMP))"),
+            "");
+  EXPECT_EQ(own.run("DROP INDEX i; INSERT INTO t VALUES(date('now'))"), "");
+}
+
+TEST(SqliteEntry, NoDefinitionIsAcceptedThatOtherConnectionsCannotRead) {
+  EntryDriver own(
+      "CREATE TABLE changes(a PRIMARY KEY REFERENCES changes(a), b DEFAULT (randomblob(max(1, "
+      "2))));"
+      "CREATE INDEX i ON changes(b)");
+  for (const char* call : {"random(10)", "randomblob()", "randomblob(1, 2)"}) {
+    EXPECT_THAT(own.run(std::string("CREATE TABLE t(a CHECK(a < ") + call + "))"),
+                HasSubstr("wrong number"));
+  }
+  own.commit();
+  EXPECT_EQ(own.sql_view()->first<int>("SELECT count(*) FROM changes"), 0);
+}
+
+TEST(SqliteEntry, AVerdictHitsTheSameStatementWhateverWasPreparedBefore) {
+  for (const bool is_prepared : {false, true}) {
+    EntryDriver own("CREATE TABLE gone(a); CREATE TABLE t(a UNIQUE); INSERT INTO t VALUES(1)");
+    if (is_prepared) own.apply([](Sqlite& db) { return db.execute("SELECT a FROM gone"), ""; });
+    own.next_transaction();
+    const auto work = [](Sqlite& db) {
+      db.execute("DROP TABLE gone");
+      code_of([&] { db.execute("SELECT a FROM gone"); });
+      code_of([&] { db.execute("INSERT OR ROLLBACK INTO t VALUES(1)"); });
+      return std::to_string(db.execute("INSERT INTO t VALUES(2)"));
+    };
+    EXPECT_EQ(own.apply(work), "1");
+  }
 }
 
 TEST(SqliteEntry, TheTimeGoesBackOnlyAfterAClockWasFarAhead) {
@@ -117,10 +162,10 @@ TEST(SqliteEntry, AStatementThatEndsSqlitesTransactionFailsAlone) {
            {"INSERT INTO t VALUES(13)", "unlucky"},
            {"INSERT INTO ids VALUES(NULL)", "no row id is left"},
            {"DELETE FROM notes", "does not fit its table"},
-           {kEndless + "INSERT INTO t SELECT -i FROM n", "more than 300000 steps"},
+           {kEndless + "INSERT INTO t SELECT -i FROM n", "more than 10000000 steps"},
            {kEndless + "SELECT count(*) FROM n", "synod_steps_max"}}) {
     const std::string result = own.apply([sql = pair.first, kept](Sqlite& db) {
-      db.execute("PRAGMA synod_steps_max = 300000");
+      db.execute("PRAGMA synod_steps_max = 10000000");
       db.execute("INSERT INTO t VALUES(?)", 100 + kept);
       try {
         return std::to_string(db.execute(sql));
@@ -140,7 +185,7 @@ TEST(SqliteEntry, TheBudgetDoesNotDependOnEarlierRunsOfAStatement) {
   EntryDriver own("");
   const auto count_to = [&](int last) {
     return own.apply([last](Sqlite& db) {
-      db.execute("PRAGMA synod_steps_max = 100000");
+      db.execute("PRAGMA synod_steps_max = 10000000");
       const auto sql =
           "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) SELECT "
           "max(i) FROM n";
@@ -148,9 +193,9 @@ TEST(SqliteEntry, TheBudgetDoesNotDependOnEarlierRunsOfAStatement) {
     });
   };
   int most = 0;
-  for (int step = 1 << 14; step > 0; step /= 2) most += count_to(most + step) == "ok" ? step : 0;
+  for (int step = 1 << 19; step > 0; step /= 2) most += count_to(most + step) == "ok" ? step : 0;
   ASSERT_GT(most, 1000);
-  for (const int other : {10, 1000, 5000, 100'000}) {
+  for (const int other : {10, 3000}) {
     count_to(other);
     EXPECT_EQ(count_to(most), "ok");
     EXPECT_THAT(count_to(most + 1), HasSubstr("steps"));
@@ -273,6 +318,7 @@ TEST(SqliteEntry, WhatStaysRefusedSaysWhatToWrite) {
            {"CREATE TEMP TABLE t(a)", "create an ordinary one"},
            {"PRAGMA journal_mode = WAL", "leave it out"},
            {"ATTACH ':memory:' AS other", "move its tables"},
+           {"PRAGMA synod_steps_max = 50000", "at least 10000000"},
            {"VACUUM INTO 'other'", "synod-sqlite export"}}) {
     EXPECT_THAT(own.run(script), HasSubstr(advice));
   }

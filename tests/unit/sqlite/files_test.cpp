@@ -1,5 +1,9 @@
 // Opening a file, and replacing it.
+#include <sys/wait.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <csignal>
 #include <fstream>
 
 #include "unit/sqlite/sqlite_under_test.hpp"
@@ -39,6 +43,17 @@ TEST(SqliteFiles, TheLockHoldsThroughALink) {
   std::filesystem::create_symlink(own.path(), own.folder().path() / "link");
   EXPECT_THAT(sqlite(own.folder().path() / "link")->open().status().ToString(),
               ::testing::HasSubstr("is open in another node"));
+}
+
+TEST(SqliteFiles, AForkedChildKeepsNoLockOfADatabaseThatWasClosed) {
+  SqliteDriver own = opened_sqlite();
+  const pid_t child = ::fork();
+  ASSERT_GE(child, 0);
+  while (child == 0) ::pause();
+  own.close();
+  own.expect(sqlite(own.path())->open().status());
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
 }
 
 TEST(SqliteFiles, OpenMakesTheDirectoriesAndClosingLeavesOneFile) {

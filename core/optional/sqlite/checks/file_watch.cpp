@@ -30,7 +30,8 @@ void SqliteFileWatch::check_change_time() const {
   const std::filesystem::file_time_type time = change_time();
   const auto unknown = std::filesystem::file_time_type::min();
   if (time == changed_at_ || time == unknown || changed_at_ == unknown) return;
-  damage_.note("another program has written to " + path_, database::Damage::Kind::kLasts);
+  // It may only have been a checkpoint, or `touch`, and at every node.
+  damage_.note("another program has written to " + path_, database::Damage::Kind::kMayPass);
 }
 
 int SqliteFileWatch::exclude_checks(absl::FunctionRef<int()> checkpoint) {

@@ -20,6 +20,15 @@ constexpr std::int64_t kDefaultPagesMaxMin = 1'073'741'823;
 constexpr std::int64_t kSimulatedEpoch = 946'684'800'000;  // The year 2000.
 constexpr const char* kViolatedKey = "FOREIGN KEY constraint failed";
 
+// The statements of a virtual table count on from earlier entries. With a small budget, that would
+// decide whether a small statement fails.
+std::uint64_t steps_max_in(const std::string& text) {
+  std::uint64_t steps = 0;
+  if (absl::SimpleAtoi(text, &steps) && (steps == 0 || steps >= kSqlStepsMax / 10)) return steps;
+  throw SqlError(SQLITE_ERROR, absl::StrCat("synod_steps_max must be at least ", kSqlStepsMax / 10,
+                                            ", or 0 for no limit"));
+}
+
 }  // namespace
 
 SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
@@ -108,6 +117,7 @@ void SqlEntry::after_roll_back() {
   has_loaded_stamp_ = false;
   if (!std::exchange(has_changed_schema_, false)) return;
   schema_.reset();
+  used_by_schema_.clear();
   reload_schema();
 }
 
@@ -168,6 +178,21 @@ std::int64_t SqlEntry::total_changes() const {
   return sqlite3_total_changes64(writer_.handle()) - now_.changes_before;
 }
 
+bool SqlEntry::is_used_by_schema(const std::string& function) {
+  if (const auto known = used_by_schema_.find(function); known != used_by_schema_.end()) {
+    return known->second;
+  }
+  bool is_used = false;
+  const auto look = [&](const SqlRow& row) {
+    is_used = derives_with(row.get<std::string>(0), function);
+    return !is_used;
+  };
+  guarded([&] { writer_.scan_own("SELECT sql FROM sqlite_schema WHERE sql NOT NULL", {}, look); });
+  if (!writer_.trouble().ok()) return true;
+  if (!now_.has_changed_schema) used_by_schema_[function] = is_used;
+  return is_used;
+}
+
 // --- Statements.
 
 std::uint64_t SqlEntry::begin_statement(sqlite3_stmt* statement, bool is_nested) {
@@ -195,10 +220,7 @@ bool SqlEntry::run(const SqlCommand& command, std::uint64_t statement) {
   if (command.kind <= kRollBackTo) savepoints_.run(command, statement);
   if (command.kind == kForeignKeys) keys_.set_enforced(command.argument, statement);
   if (command.kind == kVacuum) wants_to_shrink_ = true;
-  if (command.kind == kStepsMax && !absl::SimpleAtoi(command.argument, &now_.steps_max)) {
-    now_.steps_max = kSqlStepsMax;
-    throw SqlError(SQLITE_ERROR, "synod_steps_max must be a whole number; 0 means no limit");
-  }
+  if (command.kind == kStepsMax) now_.steps_max = steps_max_in(command.argument);
   return false;
 }
 
@@ -211,6 +233,7 @@ void SqlEntry::end_write(std::uint64_t statement) {
 void SqlEntry::note(const SqlAction& action) {
   if (changes_schema(action)) {
     has_changed_schema_ = now_.has_changed_schema = true;
+    used_by_schema_.clear();
     if (!is_open()) schema_.reset();
   }
   if (action.code == SQLITE_ANALYZE) now_.has_analyzed = true;

@@ -59,6 +59,8 @@ class SqlEntry {
   void note(const SqlAction& action);
   [[nodiscard]] SqlSavepoints& savepoints() { return savepoints_; }
   void check_foreign_keys();
+  // A statement that is cached would fail only when it runs, and so have a number.
+  void count_unprepared() { ++now_.statements; }
   void note_failure() { now_.has_failed = true; }
 
   // --- For SQL's functions ---
@@ -66,6 +68,8 @@ class SqlEntry {
   [[nodiscard]] std::optional<std::int64_t> milliseconds() const;
   [[nodiscard]] bool draw(std::span<std::byte> bytes);
   [[nodiscard]] std::int64_t total_changes() const;
+  // Whether an index or a generated column calls the function. Also true after an error.
+  [[nodiscard]] bool is_used_by_schema(const std::string& function);
 
  private:
   // What an entry must tidy up depends on these.
@@ -113,6 +117,7 @@ class SqlEntry {
   SqlVerdicts* verdicts_ = nullptr;
   Progress now_;
   std::optional<Schema> schema_;
+  std::map<std::string, bool> used_by_schema_;  // Empty in an entry that changes the schema.
   std::optional<SqlStamp> stamp_;
   bool has_loaded_stamp_ = false;
   bool has_changed_schema_ = false;  // In this transaction.

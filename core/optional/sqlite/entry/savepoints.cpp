@@ -23,7 +23,8 @@ std::size_t SqlSavepoints::open() {
 }
 
 void SqlSavepoints::check_before_keeping(std::size_t depth) {
-  if (levels_.size() > depth && levels_.back().owner != Owner::kObject) {
+  // Savepoints with names end with it, as they do with a COMMIT.
+  if (levels_.size() > depth + 1 && levels_[depth + 1].owner == Owner::kBegin) {
     throw SqlError(SQLITE_AUTH, kUnendedTransaction);
   }
   if (depth == 0) writer_.entry().check_foreign_keys();
@@ -33,7 +34,6 @@ void SqlSavepoints::close(std::size_t depth, bool is_kept) {
   if (writer_.has_running_statement(/*counts_reads=*/!is_kept)) {
     database::refuse_call("a savepoint has ended while a statement ran");
   }
-  pop_to(depth + 1, false);
   pop_to(depth, is_kept);
 }
 

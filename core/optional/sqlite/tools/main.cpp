@@ -5,6 +5,7 @@
 
 #include <absl/strings/numbers.h>
 
+#include <synod/limits.hpp>
 #include <synod/text.hpp>
 
 #include "sqlite/tools/verbs.hpp"
@@ -48,7 +49,7 @@ bool read_members(std::string_view list, std::vector<Member>& members) {
     if (std::ranges::count(members, NodeId(id), &Member::id) > 0) return false;
     members.push_back({.id = NodeId(id), .address = each.substr(sign + 1)});
   }
-  return !members.empty() && members.size() <= kMembersMax;
+  return !members.empty() && members.size() <= Limits().members_max;
 }
 
 bool read_state_version(std::string_view text, StateVersion& version) {

@@ -23,7 +23,7 @@ void require_format(PlainConnection& source, const std::string& path) {
 
 // From the rename on, a node that opens the database finishes the replacement.
 void make_ready(const std::string& path, bool trusts) {
-  const database::File lock(path + "-lock", O_RDWR | O_CREAT);
+  database::File lock(path + "-lock", O_RDWR | O_CREAT);
   lock.lock(path);
   if (database::exists(path + "-ready")) return;
   if (!trusts && database::exists(path + "-damaged")) {
