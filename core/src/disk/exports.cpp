@@ -79,7 +79,7 @@ void Exports::sync(std::uint64_t number, int failures) {
   const auto done = [this, number, failures, status, damage, era = health_.era()] {
     --syncs_;
     // A stub would let the journal drop what a damaged database no longer holds.
-    if (!damage->ok()) return (void)health_.report(era, *damage);
+    if (health_.report(era, *damage) || (!damage->ok() && !absl::IsUnavailable(*status))) return;
     if (absl::IsUnavailable(*status) && failures + 1 == kFailuresWorthAWarning) {
       warning_ = "this node's database does not sync, so the node tries again until it does: " +
                  std::string(status->message());
