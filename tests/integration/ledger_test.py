@@ -196,7 +196,7 @@ class LongScript(ProcessCase):
         script = self.start(*arguments)
         script.stdin.write("ledger open ann 5 >/dev/null\nledger follow &\n")
         script.stdin.flush()
-        self.assertRegex(script.stdout.readline(), r"^\d+ open ann 5\n")
+        self.assertRegex(script.stdout.readline(), r"^\d+@\w+ open ann 5\n")
         script.send_signal(signal.SIGTERM)
         self.assertEqual(script.wait(PATIENCE), 128 + signal.SIGTERM)
         script.communicate(timeout=PATIENCE)  # The output ends only when the follower does.

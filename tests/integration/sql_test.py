@@ -37,7 +37,8 @@ class SqlCase(ProcessCase):
         self.cluster = Cluster(self, program=PROGRAM)
         self.nodes = self.cluster.nodes
         members = ",".join(f"{node.number}={node.for_nodes}" for node in self.nodes)
-        status, said = tool("found", self.file, "--into", self.nodes[0].directory, "--name", "sql", "--cluster", members)
+        status, said = tool("found", self.file, "--into", self.nodes[0].directory, "--name", "sql",
+                            "--cluster", members)
         self.assertEqual(status, 0, said)
         self.cluster.settings["cluster_id"] = said.split("cluster_id=")[1].strip()
         self.cluster.start()
@@ -91,6 +92,19 @@ class Moving(SqlCase):
         for node in self.nodes:
             node.start()
         self.assertEqual(self.sql("SELECT rowid, a FROM t", nodes=self.nodes[:1]), (0, "7|edited\n", ""))
+
+    def test_a_node_is_healthy_again_after_it_has_replaced_a_damaged_database(self):
+        self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('balance 100')")
+        self.found()
+        node = self.nodes[1]
+        node.process.stop()
+        file = node.directory / "sql.db"
+        file.write_bytes(file.read_bytes().replace(b"balance 100", b"balance 900"))
+        node.start()
+        self.assertEqual(self.sql("SELECT a FROM t", nodes=[node])[1].count("900"), 0)
+        node.process.wait_for("has replaced its damaged database")
+        self.assertEqual(self.sql("SELECT a FROM t", nodes=[node]), (0, "balance 100\n", ""))
+        self.assertRegex(node.tell("versions"), r"^ok (?!.*failed)")
 
     def test_wrong_arguments_change_nothing(self):
         self.make_file()
@@ -175,7 +189,8 @@ class LongScript(SqlCase):
         self.assertIn("has a cluster already", self.run_with("", self.file, "--data", "kept")[1])
 
     def test_loads_a_dump_that_is_larger_than_an_entry(self):
-        self.make_file("""CREATE TABLE a (id INTEGER PRIMARY KEY, b REFERENCES b, text); CREATE TABLE b (id PRIMARY KEY);
+        self.make_file("""CREATE TABLE a (id INTEGER PRIMARY KEY, b REFERENCES b, text);
+                          CREATE TABLE b (id PRIMARY KEY);
                           WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 300)
                           INSERT INTO a SELECT i, i, hex(zeroblob(2000)) FROM n; INSERT INTO b SELECT id FROM a""")
         with contextlib.closing(sqlite3.connect(self.file)) as database:

@@ -3,7 +3,8 @@ import random
 import sqlite3
 
 SCHEMA = """
-CREATE TABLE teams (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE, boss REFERENCES people DEFERRABLE INITIALLY DEFERRED);
+CREATE TABLE teams (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE,
+                    boss REFERENCES people DEFERRABLE INITIALLY DEFERRED);
 CREATE TABLE people (id INTEGER PRIMARY KEY, team REFERENCES teams ON DELETE CASCADE, score CHECK (score >= 0),
                      token, since DEFAULT CURRENT_TIMESTAMP, changed);
 CREATE INDEX scores ON people (score);
@@ -24,15 +25,19 @@ STATEMENTS = [
     "INSERT INTO teams (name) VALUES ('{w}{n}') RETURNING id", "INSERT OR ROLLBACK INTO teams (name) VALUES ('{w}')",
     "INSERT INTO people (team, score, token) SELECT max(id), {n}, random() FROM teams RETURNING 'drew', token",
     "INSERT INTO people (team, score) VALUES ({n}, {n} - 1)", "UPDATE teams SET boss = {n} WHERE id = {n}",
-    "INSERT OR IGNORE INTO people (id, score) VALUES ({n}, 0)", "UPDATE people SET score = score + {n} WHERE id % 9 = {n}",
-    "DELETE FROM teams WHERE id % 20 = {n}", "DELETE FROM people WHERE id = {n}", "DELETE FROM notes WHERE id % 11 = {n}",
+    "INSERT OR IGNORE INTO people (id, score) VALUES ({n}, 0)",
+    "UPDATE people SET score = score + {n} WHERE id % 9 = {n}",
+    "DELETE FROM teams WHERE id % 20 = {n}", "DELETE FROM people WHERE id = {n}",
+    "DELETE FROM notes WHERE id % 11 = {n}",
     "INSERT INTO notes (person, body) SELECT id, '{w} {w} {w}' FROM people ORDER BY id LIMIT {n}",
     "SELECT rowid FROM search WHERE search MATCH '{w}' ORDER BY rank, rowid LIMIT 3",
     "SELECT count(*) FROM search WHERE search MATCH '{w} AND'", "INSERT INTO search (search) VALUES ('optimize')",
-    "SELECT last_insert_rowid(), changes()", "SAVEPOINT s", "ROLLBACK TO s", "PRAGMA user_version = {n}", "ANALYZE people",
+    "SELECT last_insert_rowid(), changes()", "SAVEPOINT s", "ROLLBACK TO s", "PRAGMA user_version = {n}",
+    "ANALYZE people",
     "CREATE TABLE IF NOT EXISTS {t} (id INTEGER PRIMARY KEY, a UNIQUE, team REFERENCES teams ON UPDATE CASCADE)",
     "CREATE TABLE IF NOT EXISTS {t} (id, a PRIMARY KEY, team) WITHOUT ROWID", "DROP TABLE IF EXISTS {t}",
-    "INSERT INTO {t} (a) VALUES ('{w}') ON CONFLICT (a) DO UPDATE SET a = a || {n}", "ALTER TABLE {t} ADD COLUMN {w} DEFAULT {n}",
+    "INSERT INTO {t} (a) VALUES ('{w}') ON CONFLICT (a) DO UPDATE SET a = a || {n}",
+    "ALTER TABLE {t} ADD COLUMN {w} DEFAULT {n}",
     "REPLACE INTO {t} (a, team) SELECT hex(zeroblob(id * 300)), id FROM teams ORDER BY id",
     "CREATE TRIGGER IF NOT EXISTS {w} AFTER INSERT ON {t} BEGIN UPDATE people SET score = {n} WHERE id = {n}; END"]
 REBUILD = ["CREATE TABLE fresh (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE NOT NULL, "
@@ -55,6 +60,7 @@ class Workload:
         """Whether foreign keys are on, and the statements. The first one shows the time."""
         is_migration = self.draw.random() < 0.03
         chosen = REBUILD if is_migration else self.draw.choices(STATEMENTS, k=self.draw.randint(1, 4))
+        chosen = sorted(chosen, key=lambda each: each.startswith("ANALYZE"))  # On a cluster, it resets changes().
         return not is_migration, ["SELECT datetime('now')", *map(self.fill, chosen)]
 
 
@@ -83,7 +89,7 @@ class Plain:
 
 def dump_of(database):
     """The schema and all rows with their ids. Of a full-text index, only what a query sees."""
-    schema = database.execute("SELECT type, name, sql FROM sqlite_schema WHERE name != 'synod_head' ORDER BY 2").fetchall()
+    schema = sorted(database.execute("SELECT type, name, sql FROM sqlite_schema WHERE name != 'synod_head'"), key=repr)
     dump = {"schema": schema, "user_version": database.execute("PRAGMA user_version").fetchall()}
     for kind, name, sql in schema:
         if kind == "table" and not name.startswith("search_"):
