@@ -10,6 +10,8 @@ namespace {
 
 // The balancer reads the whole catalog, so it waits for more changes.
 constexpr Duration kLookAfterChange = std::chrono::milliseconds(50);
+// Only a write shows a journal that it has space again, and an idle machine makes none.
+constexpr std::uint64_t kAmpleBytes = 1u << 30;
 
 }  // namespace
 
@@ -66,8 +68,8 @@ void Machine::look_around() {
   const StorageStatus storage = shared_.environment.storage_status();
   if (const std::optional<std::uint64_t>& left = storage.disk.space_left) {
     own.free_units = *left / shared_.options.placement.copy_bytes;
+    own.is_nearly_full = storage.is_nearly_full && *left < kAmpleBytes;
   }
-  own.is_nearly_full = storage.is_nearly_full;
   own.disk_groups_max = shared_.options.disk_groups_max;
   shared_.post_bulletin(std::move(own));
   shared_.look_at_machines();
