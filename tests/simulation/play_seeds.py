@@ -104,6 +104,9 @@ FOUND = (
     (298, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),  # Each repeat settled one round.
     (7001183, ["--groups", "4"]),  # A disk's trap sprang in a later life, and no crash followed.
     (7007703, ["--groups", "4"]),  # One sprang just as the faults ended.
+    (152, ["--groups", "4", "--entries", "60"]),  # A hole hit a group that was not founded yet.
+    (564, ["--groups", "4", "--entries", "60"]),  # An idle journal did not notice that space had returned.
+    (1043, ["--groups", "3", "--entries", "100"]),
 )
 
 
