@@ -18,8 +18,8 @@ HEADERS = {
     "Serve and write clients":
         "client: client client_options client_port follow: feed node: feed_page host: destinations listener",
     "Watch and control a node":
-        "node: node_status network_status base: stall text host: text_file client: status_line admin_port monitor: monitor"
-        " host: log tracer",
+        "node: node_status network_status base: stall text host: text_file client: status_line admin_port"
+        " monitor: monitor host: log tracer",
     "Secure a cluster": "tls: tls users authority tls_session",
     "Add decorations":
         "recommended: decorations/recommended delegation: decorations/delegation ensure_leadership:"

@@ -106,11 +106,12 @@ class Calculator(Case):
         keys = {section: set(re.findall(r"(?m)^(?:# )?(\w+) ", body))
                 for section, body in re.findall(r"(?ms)^\[([\w.]+)\]$(.*?)(?=^\[|\Z)", "[node]\n" + printed)}
         sections = {"NodeOptions": "node", "Tuning": "tuning", "Limits": "limits", "QuorumPolicy": "quorum",
-                    "BackupOptions": "backup", "ClientPortOptions": "client_port",
+                    "BackupOptions": "backup", "ClientPortOptions": "client_port", "WatchOptions": "watch",
                     "WindowControl::Options": "decorations.window"}
         # These are code, or have other names.
         others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
-                          "recording_directory recording_bytes",
+                          "recording_directory recording_bytes watch",
+                  "watch": "notes_directory group on_stall",
                   "client_port": "tls users allow_plain current_users", "decorations.heartbeats": "make_entry"}
         for header, parsed in public_headers(ROOT).items():
             for options in parsed.structs_of_options():

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Searches all states of a founding that begins anew with other founders (ADR 66): refounding.py [NAME…].
 
-It follows one machine that is a founder in each attempt. The machine sees some earlier state of the catalog, and entries
-arrive at any later time, also twice. Each variant removes one rule of catalog_foundings.cpp, and must break a claim.
+It follows one machine that is a founder in each attempt. The machine sees some earlier state of the catalog, and
+entries arrive at any later time, also twice. Each variant removes one rule of catalog_foundings.cpp, and must break a
+claim.
 """
 # Not covered: the vote within an attempt, which founding.pml has, and that some attempt ends.
 import sys

@@ -71,6 +71,9 @@ void add_files(Settings& settings, NodeOptions& node) {
                 "Record the latest inputs, for `synod replay`"},
                text_setting(node.recording_directory));
   settings.add({"recordings.bytes"}, bytes_setting(node.recording_bytes, 1));
+  settings.add({"watch.stall_after"}, time_setting(node.watch.stall_after));
+  settings.add({"watch.notes_deaths"}, switch_setting(node.watch.notes_deaths));
+  settings.add({"watch.probes_executor"}, switch_setting(node.watch.probes_executor));
 }
 
 void add_tuning(const SectionOf& add, Tuning& tuning) {
