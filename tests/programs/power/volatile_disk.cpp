@@ -11,7 +11,7 @@
 //   unflushed               prints the number of writes since the last flush
 //   reads                   prints the offsets of the reads since it was last asked
 //   spoil OFFSET            that sector becomes unreadable
-#define FUSE_USE_VERSION 31
+#define FUSE_USE_VERSION 31  // NOLINT(readability-identifier-naming): libfuse's name.
 
 #include <fcntl.h>
 #include <fuse3/fuse_lowlevel.h>

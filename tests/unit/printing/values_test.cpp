@@ -161,8 +161,10 @@ TEST(Printing, APageShowsTheProgramsEntriesIfItCan) {
   struct Mute {
     int number = 0;
   };
-  EXPECT_EQ(streamed(WithRound<double>{RoundNum(3), 0.5}), "{round=3, value=0.5}");
-  EXPECT_EQ(streamed(WithRound<Mute>{RoundNum(3), {}}), "{round=3, value=(has no operator<<)}");
+  EXPECT_EQ(streamed(WithRound<double>{RoundNum(3), 0.5}),
+            "{round=3, value=0.5, cluster=0000000000000000}");
+  EXPECT_EQ(streamed(WithRound<Mute>{RoundNum(3), {}}),
+            "{round=3, value=(has no operator<<), cluster=0000000000000000}");
 }
 
 TEST(Printing, LongBytesAreCut) {

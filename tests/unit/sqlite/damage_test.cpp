@@ -4,6 +4,8 @@
 #include <atomic>
 #include <fstream>
 
+#include <absl/strings/str_cat.h>
+
 #include "unit/sqlite/entry_driver.hpp"
 
 namespace synod::testing {
@@ -100,12 +102,13 @@ TEST(SqliteChecksums, NoMixOfStatementsLeavesAPageWithoutOne) {
       const std::string fill = "INSERT INTO " + table + " VALUES(zeroblob(" +
                                std::to_string((draw >> 16) % 3 * 60'000) + "))";
       const std::array<std::string, 6> scripts = {
-          "CREATE TABLE " + table + "(a); CREATE INDEX " + table + "i ON " + table + "(length(a))",
-          "CREATE TABLE " + table + "(a);" + fill,
+          absl::StrCat("CREATE TABLE ", table, "(a); CREATE INDEX ", table, "i ON ", table,
+                       "(length(a))"),
+          absl::StrCat("CREATE TABLE ", table, "(a);", fill),
           "DROP TABLE " + table,
           "CREATE TABLE a(a); CREATE TABLE b(b); DROP TABLE a; DROP TABLE b",
-          "BEGIN;" + fill + "; DROP TABLE " + table + "; ROLLBACK",
-          fill + "; DELETE FROM " + table + (seed % 2 == 0 ? "; VACUUM" : "")};
+          absl::StrCat("BEGIN;", fill, "; DROP TABLE ", table, "; ROLLBACK"),
+          absl::StrCat(fill, "; DELETE FROM ", table, seed % 2 == 0 ? "; VACUUM" : "")};
       own.run(scripts[draw % scripts.size()]);
       if ((draw >> 32) % 5 != 0) continue;
       own.next_transaction();
@@ -154,11 +157,10 @@ TEST(SqliteDamage, AFlippedBitInAValueIsNeverServedAndOutlastsARestart) {
     if (*suffix == '\0') own.reopen();
     const std::string path = own.path() + suffix;
     spoil(path, content_of(path).rfind("100"));
-    {
-      const auto view = own.view();
-      EXPECT_EQ(code_of([&] { own.get(*view, "key"); }), SQLITE_IOERR_DATA);
-      EXPECT_TRUE(absl::IsDataLoss(view->trouble()));
-    }
+    auto view = own.view();
+    EXPECT_EQ(code_of([&] { own.get(*view, "key"); }), SQLITE_IOERR_DATA);
+    EXPECT_TRUE(absl::IsDataLoss(view->trouble()));
+    view.reset();
     own.close();
     expect_lost_at_open(own, "does not match its checksum");
   }

@@ -71,16 +71,16 @@ TEST(SqliteEntry, NoDefinitionIsAcceptedThatOtherConnectionsCannotRead) {
 }
 
 TEST(SqliteEntry, AVerdictHitsTheSameStatementWhateverWasPreparedBefore) {
+  const auto work = [](Sqlite& db) {
+    db.execute("DROP TABLE gone");
+    code_of([&] { db.execute("SELECT a FROM gone"); });
+    code_of([&] { db.execute("INSERT OR ROLLBACK INTO t VALUES(1)"); });
+    return std::to_string(db.execute("INSERT INTO t VALUES(2)"));
+  };
   for (const bool is_prepared : {false, true}) {
     EntryDriver own("CREATE TABLE gone(a); CREATE TABLE t(a UNIQUE); INSERT INTO t VALUES(1)");
     if (is_prepared) own.apply([](Sqlite& db) { return db.execute("SELECT a FROM gone"), ""; });
     own.next_transaction();
-    const auto work = [](Sqlite& db) {
-      db.execute("DROP TABLE gone");
-      code_of([&] { db.execute("SELECT a FROM gone"); });
-      code_of([&] { db.execute("INSERT OR ROLLBACK INTO t VALUES(1)"); });
-      return std::to_string(db.execute("INSERT INTO t VALUES(2)"));
-    };
     EXPECT_EQ(own.apply(work), "1");
   }
 }
@@ -156,6 +156,16 @@ TEST(SqliteEntry, AStatementThatEndsSqlitesTransactionFailsAlone) {
       "CREATE VIRTUAL TABLE f USING fts5(body, content=notes, content_rowid=id);"
       "CREATE TRIGGER gone AFTER DELETE ON notes BEGIN "
       "INSERT INTO f(f, rowid, body) VALUES('delete', old.id, old.body); END");
+  const auto attempt = [](Sqlite& db, const std::string& sql, int kept) {
+    db.execute("PRAGMA synod_steps_max = 10000000");
+    db.execute("INSERT INTO t VALUES(?)", 100 + kept);
+    try {
+      return std::to_string(db.execute(sql));
+    } catch (const SqlError& error) {
+      db.execute("INSERT INTO t VALUES(?)", 200 + kept);
+      return std::string(error.what());
+    }
+  };
   int kept = 0;
   for (const auto& pair : std::vector<std::pair<std::string, std::string>>{
            {"INSERT OR ROLLBACK INTO t VALUES(-1), (-1)", "UNIQUE constraint"},
@@ -164,16 +174,8 @@ TEST(SqliteEntry, AStatementThatEndsSqlitesTransactionFailsAlone) {
            {"DELETE FROM notes", "does not fit its table"},
            {kEndless + "INSERT INTO t SELECT -i FROM n", "more than 10000000 steps"},
            {kEndless + "SELECT count(*) FROM n", "synod_steps_max"}}) {
-    const std::string result = own.apply([sql = pair.first, kept](Sqlite& db) {
-      db.execute("PRAGMA synod_steps_max = 10000000");
-      db.execute("INSERT INTO t VALUES(?)", 100 + kept);
-      try {
-        return std::to_string(db.execute(sql));
-      } catch (const SqlError& error) {
-        db.execute("INSERT INTO t VALUES(?)", 200 + kept);
-        return std::string(error.what());
-      }
-    });
+    const std::string result =
+        own.apply([attempt, sql = pair.first, kept](Sqlite& db) { return attempt(db, sql, kept); });
     EXPECT_THAT(result, HasSubstr(pair.second));
     EXPECT_EQ(own.value("SELECT count(*) FROM t"), std::to_string(2 * ++kept));
   }
@@ -277,7 +279,11 @@ TEST(SqliteEntry, TransactionsAndSavepointsEndWithinTheirEntry) {
 }
 
 TEST(SqliteEntry, StatisticsAndTheUsersVersionAreAlikeHoweverNodesCommit) {
-  const auto play = [](bool restarts) {
+  const auto index_in_plan = [](Sqlite& db) {
+    const SqlTable plan = db.table("EXPLAIN QUERY PLAN SELECT * FROM t WHERE a = 1 AND b = 1");
+    return std::get<std::string>(plan.rows.at(0).at(3)).substr(21, 1);
+  };
+  const auto play = [&](bool restarts) {
     EntryDriver own("CREATE TABLE t(a, b); CREATE INDEX i ON t(a); CREATE INDEX j ON t(b)");
     if (restarts) own.commit({own.head(20, "a row that only this node has")});
     if (restarts) own.begin();
@@ -288,10 +294,7 @@ TEST(SqliteEntry, StatisticsAndTheUsersVersionAreAlikeHoweverNodesCommit) {
           "BEGIN; ANALYZE; ROLLBACK"}) {
       EXPECT_EQ(own.run(script), "");
       if (restarts) own.restart();
-      plans += own.apply([](Sqlite& db) {
-        const SqlTable plan = db.table("EXPLAIN QUERY PLAN SELECT * FROM t WHERE a = 1 AND b = 1");
-        return std::get<std::string>(plan.rows.at(0).at(3)).substr(21, 1);
-      });
+      plans += own.apply(index_in_plan);
     }
     EXPECT_EQ(own.value("SELECT * FROM pragma_user_version"), "7");
     own.commit();
@@ -326,13 +329,15 @@ TEST(SqliteEntry, WhatStaysRefusedSaysWhatToWrite) {
 
 TEST(SqliteEntry, TheRulesBeginWithFormat9InTheMiddleOfATransaction) {
   SqliteDriver own = sqlite_with("CREATE TABLE t(a)");
+  const auto code_for = [&own](const char* sql) {
+    return code_of([&] { own.sql().execute(sql); });
+  };
   for (const std::uint8_t format : {std::uint8_t{8}, std::uint8_t{9}}) {
     own->set_format(format);
     for (const char* sql : {"SELECT changes()", "SELECT date()", "SELECT random()", "ANALYZE",
                             "PRAGMA foreign_keys = OFF", "INSERT OR ROLLBACK INTO t VALUES(1)"}) {
       own->begin_entry(RoundNum(format), false);
-      EXPECT_EQ(code_of([&] { own.sql().execute(sql); }), format == 8 ? SQLITE_AUTH : SQLITE_OK)
-          << sql;
+      EXPECT_EQ(code_for(sql), format == 8 ? SQLITE_AUTH : SQLITE_OK) << sql;
       EXPECT_TRUE(own->end_entry());
     }
   }

@@ -49,7 +49,9 @@ TEST(SqliteFiles, AForkedChildKeepsNoLockOfADatabaseThatWasClosed) {
   SqliteDriver own = opened_sqlite();
   const pid_t child = ::fork();
   ASSERT_GE(child, 0);
-  while (child == 0) ::pause();
+  if (child == 0) {
+    for (;;) ::pause();
+  }
   own.close();
   own.expect(sqlite(own.path())->open().status());
   ::kill(child, SIGKILL);

@@ -67,7 +67,7 @@ void write_trailers(const std::string& path, bool has_checksums) {
   const std::size_t page_bytes = has_room ? detail::page_bytes_in(header) : 0;
   Bytes part(page_bytes == 0 ? 0 : 1 << 20);
   std::uint32_t number = 0;
-  for (std::uint64_t at = 0; const std::size_t size = file.read(at, part); at += size) {
+  for (std::size_t at = 0, size = 0; (size = file.read(at, part)) > 0; at += size) {
     for (std::size_t first = 0; first + page_bytes <= size; first += page_bytes) {
       const std::span page = std::span(part).subspan(first, page_bytes);
       std::ranges::fill(page.last(detail::kPageTrailerBytes), std::byte{0});

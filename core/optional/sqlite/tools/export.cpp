@@ -31,8 +31,8 @@ void unpack_backup(const std::string& path, const std::string& target) {
   detail::SqlitePageReceiver receiver(target, /*syncs=*/false);
   Bytes part(1 << 20);
   std::uint64_t count = 0;
-  for (std::uint64_t at = journal_format::kHeaderBytes;
-       const std::size_t size = file.read(at, part); at += size) {
+  for (std::size_t at = journal_format::kHeaderBytes, size = 0; (size = file.read(at, part)) > 0;
+       at += size) {
     std::span<const std::byte> bytes = std::span(part).first(size);
     while (const std::optional<Bytes> section = sections.next(bytes)) {
       if (++count > 2 && !sections.is_at_end()) receiver.add(*section);

@@ -81,7 +81,8 @@ std::string Replica::Implementation::why_stuck() const {
 }
 
 void Replica::Implementation::on(const StateRebuilt& /*rebuilt*/) {
-  SYNOD_CHECK(failure_ != nullptr && !learner_.keeps_state(), "only a failed state is rebuilt");
+  SYNOD_CHECK(failure_ != nullptr, "only a failed state is rebuilt");
+  SYNOD_CHECK(!learner_.keeps_state(), "a state that was kept is not rebuilt");
   learner_.keep_state();
   StateFailure failure = *failure_;
   failure.keeps_state = true;

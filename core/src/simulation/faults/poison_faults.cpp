@@ -100,7 +100,7 @@ class PoisonFaults final : public FaultFamily {
 
   // The members of the failed round may have lost their disks after later members took over. If all
   // nodes are there and still no quorum, only a corrected program helps.
-  bool is_beyond_skipping() const {
+  [[nodiscard]] bool is_beyond_skipping() const {
     return !stage_.on && std::ranges::all_of(stage_.nodes, [](const auto& node) {
       return !node->in_service() || (is_reachable(*node) && node->view().pledged == RoundNum(0));
     });

@@ -117,7 +117,7 @@ TEST_F(StoreUndo, ChangesOfManyElementsOrKeysAreUndoneExactly) {
            "COPY h c\nHSET h 1 w\nHDEL c 2\nRENAME c h\nHDEL h 3\n",
            "XTRIM x MAXLEN 5\nXADD x * a b\nXGROUP DELCONSUMER x g a\nXGROUP DESTROY x g\n",
            "APPEND k more\nSETRANGE k 90000 y\nSETBIT k 9 1\nBITFIELD k SET i64 2040 -1\n"}) {
-    on_both(large_values() + keys + '\n' + ones + '\n');
+    on_both(large_values().append(keys).append("\n").append(ones).append("\n"));
     expect_no_trace(requests);
     on_both(in_script("ends", requests));
     EXPECT_EQ(node.state.digest(), digest_from(snapshot_of(node.state)));

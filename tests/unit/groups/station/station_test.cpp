@@ -123,7 +123,7 @@ TEST_F(Station, AScrubHasTheLogAndALargeSnapshotRepairedAtItsRate) {
 TEST_F(Station, GroupsThatFillTheDiskFreeItWithSnapshots) {
   adjust_ = [](Site& each) {
     each.budget_bytes = 1u << 30;
-    each.disk.faults().capacity = 600'000;
+    each.disk.faults().capacity = 700'000;  // Of which the reserve takes about half.
   };
   start(1, 8);
   append_in_step(1, 8, 30, 10'000);

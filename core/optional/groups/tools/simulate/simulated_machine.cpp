@@ -234,9 +234,9 @@ NodeStatus SimulatedMachine::status_of_machines() const {
 void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
   CatalogChanges changes;
   SYNOD_CHECK(from_bytes(entry.bytes(), changes), "each machine can read the entry");
-  SYNOD_CHECK(
-      site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format),
-      "the format of group 0 allows the entry");
+  const bool is_allowed =
+      site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format);
+  SYNOD_CHECK(is_allowed, "the format of group 0 allows the entry");
   Bytes bytes;
   SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
   auto done = [this,
