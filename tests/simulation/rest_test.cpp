@@ -18,11 +18,18 @@ struct Locked : CountingBase {
   Leases leases;
 };
 
+// The tests count the protocol's messages, and one counts the notes of this decoration.
+void leave_out_outcome_check(DecorationList& list) {
+  std::erase_if(list, [](const auto& each) { return each->name() == "outcome_check"; });
+}
+
 // Node 1 leads, and all nodes rest.
 class RestingCluster : public ComponentCluster<Locked> {
  public:
-  explicit RestingCluster(std::uint64_t size = 3, std::uint64_t spares = 0)
+  explicit RestingCluster(std::uint64_t size = 3, std::uint64_t spares = 0,
+                          void (*change)(DecorationList&) = leave_out_outcome_check)
       : ComponentCluster(size, spares) {
+    adjust = change;
     options.replica.rests = true;
     options.replica.scrub_bytes_per_second = 0;
     begin();
@@ -117,6 +124,19 @@ TEST(Rest, ALoneAppendCostsFiveMessagesForEachFollower) {
     EXPECT_TRUE(cluster.falls_silent());
     EXPECT_EQ(cluster.sent() - before, 5 * (size - 1));
   }
+}
+
+TEST(Rest, ComparingTheOutcomesOfALoneAppendCostsOneNoteOnEachLink) {
+  bool compares = false;
+  for (const auto& each : recommended_decorations()) compares |= each->name() == "outcome_check";
+  if (!compares) GTEST_SKIP() << "that decoration is not built";
+  RestingCluster cluster(3, 0, [](DecorationList& /*list*/) {});
+  ASSERT_TRUE(cluster.count_at(1));
+  ASSERT_TRUE(cluster.falls_silent());
+  const std::uint64_t before = cluster.sent();
+  ASSERT_TRUE(cluster.count_at(1));
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.sent() - before, 10u + 6u);
 }
 
 TEST(Rest, FollowersAskIfTheRollIsLost) {
