@@ -307,6 +307,18 @@ bool Simulation::may_fail_with(const absl::Status& status) const {
   }
 }
 
+// An operator may restart a healed node, with a corrected program. Its caller gets no answer then.
+static void repeat_if_restarted(World& world, SimulatedNode& node, std::uint64_t life,
+                                const std::shared_ptr<bool>& is_answered,
+                                const std::function<void()>& again) {
+  if (*is_answered) return;
+  if (node.lives() != life) return again();
+  world.scheduler.at(world.scheduler.now().after(kRetry),
+                     [&world, &node, life, is_answered, again] {
+                       repeat_if_restarted(world, node, life, is_answered, again);
+                     });
+}
+
 // Even a ready node may be about to stop and restart, if its removal was waiting for its disk.
 void Simulation::append_until_done(SimulatedNode& node) {
   const auto again = [this, &node] {
@@ -314,7 +326,11 @@ void Simulation::append_until_done(SimulatedNode& node) {
                         [this, &node] { append_until_done(node); });
   };
   if (!node.ready() || !is_voter(node)) return again();
-  append_at(node, [this, &node, again, core = core_](const absl::Status& status) {
+  const auto is_answered = std::make_shared<bool>(false);
+  if (world_.poison.count() > 0)
+    repeat_if_restarted(world_, node, node.lives(), is_answered, again);
+  append_at(node, [this, &node, again, is_answered, core = core_](const absl::Status& status) {
+    *is_answered = true;
     if (status.ok()) {
       appended_ |= set_of(node.id());
     } else if (core != core_ || may_fail_with(status)) {
