@@ -75,14 +75,14 @@ void JournalStation::open(GroupId group, bool is_founded, OpenDone done) {
   when_steady(group, [this, group, is_founded, done = std::move(done)]() mutable {
     // A founder with a damaged memory would never vote, although nothing was acknowledged yet.
     const shared_format::StoredGroup* const stored = log_.table().find(group.value());
-    if (!is_founded && stored != nullptr && stored->writes.empty() &&
-        stored->creation.kind == shared_format::ItemKind::kReplacement) {
+    const bool begins_anew = !is_founded && stored != nullptr && stored->writes.empty() &&
+                             stored->creation.kind == shared_format::ItemKind::kReplacement;
+    if (begins_anew)
       return erase(group, [weak = weak_from_this(), group,
                            done = std::move(done)](const absl::Status& erased) mutable {
         const auto self = weak.lock();
         if (self != nullptr) erased.ok() ? self->open(group, false, std::move(done)) : done(erased);
       });
-    }
     if (journal_.contains(group.value())) return open_listed(group, std::move(done));
     changing_[group];
     journal_.create(group.value(), is_founded ? GroupPast::kUnknown : GroupPast::kNone,
