@@ -175,6 +175,11 @@ void DecorationSettings::add_leadership() {
 }
 
 void DecorationSettings::add_upkeep() {
+#ifdef SYNOD_HAS_OUTCOME_CHECK
+  const Section<OutcomeCheck> outcomes(*this);
+  outcomes.add("interval", time_setting(outcomes->interval, kShortestPause));
+  outcomes.add("outcome_version", number_setting(outcomes->outcome_version));
+#endif
 #ifdef SYNOD_HAS_SNAPSHOTS
   const Section<Snapshots> snapshots(*this);
   snapshots.add("entries", number_setting(snapshots->entries));

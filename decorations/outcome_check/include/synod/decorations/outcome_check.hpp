@@ -47,6 +47,11 @@ class OutcomeCheck final : public Decoration {
   explicit OutcomeCheck(Options options);
   ~OutcomeCheck() override;
 
+  // As they were given.
+  [[nodiscard]] const Options& options() const { return options_; }
+  // Requires: the node has not started.
+  void set_options(Options options) { options_ = options; }
+
   [[nodiscard]] std::string_view name() const override { return "outcome_check"; }
   [[nodiscard]] bool wants_outcomes() const override { return true; }
   void on_event(DecorationContext& context, const Event& event) override;
