@@ -69,10 +69,12 @@ int print_balance(Connection& connection, Words words) {
   return rows.empty() ? kRefused : kDone;
 }
 
+template <bool kNamesCluster>
 int print_view(Connection& connection, Words /*words*/) {
   const auto answer = connection.ask({"SELECT name, balance FROM accounts ORDER BY name"});
   if (!answer.ok()) return report(answer.status());
-  std::cout << "round " << to_string(answer->position()) << '\n';
+  std::cout << "round "
+            << (kNamesCluster ? to_string(answer->position()) : to_string(answer->round)) << '\n';
   for (const auto& row : answer->value.rows) {
     std::cout << word_of(std::get<std::string>(row.at(0))) << ' '
               << std::get<std::int64_t>(row.at(1)) << '\n';
@@ -110,11 +112,12 @@ struct Command {
   }
 };
 
-const std::array<Command, 7> kCommands = {{
+const std::array<Command, 8> kCommands = {{
     {"open", "ACCOUNT AMOUNT", "opens an account with this balance", open_account},
     {"transfer", "ID PAYER PAYEE AMOUNT", "moves money, at most once for each ID", make_transfer},
     {"balance", "ACCOUNT", "prints the balance", print_balance},
-    {"view", "", "prints a position, and all balances there", print_view},
+    {"view", "", "prints a round, and all balances in it", print_view<false>},
+    {"position", "", "the same with ROUND@CLUSTER, which notices a restore", print_view<true>},
     {"sql", "STATEMENT", "runs a query that only reads", print_query},
     {"follow", "[POSITION]", "prints each change after that one, for ever",
      print_changes<Until::kForEver>},

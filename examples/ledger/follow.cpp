@@ -29,9 +29,9 @@ absl::StatusOr<Page> without_refusals_and_retries(Connection& connection, Page p
   return page;
 }
 
-void print_page(const Page& page) {
+void print_page(const Page& page, synod::ClusterId cluster) {
   for (const synod::Followed<Change>& each : page.entries) {
-    std::cout << to_string(synod::FeedPosition{each.round, page.cluster}) << ' '
+    std::cout << to_string(synod::FeedPosition{each.round, cluster}) << ' '
               << command_of(each.entry) << std::endl;
   }
 }
@@ -44,14 +44,18 @@ int give_up(const absl::Status& error, synod::FeedPosition after) {
   const std::string why = absl::IsOutOfRange(error)
                               ? "no node has the entries after " + to_string(after) + " any more"
                               : std::string(error.message());
-  return complain(kEntriesGone, why +
-                                    ". Run `ledger view`, which prints a position and all balances "
-                                    "there, and then `ledger follow POSITION`");
+  const std::string command = after.cluster == synod::ClusterId() ? "view" : "position";
+  return complain(
+      kEntriesGone,
+      why + ". Run `ledger " + command +
+          "`, which prints a position and all balances there, and then `ledger follow POSITION`");
 }
 
 }  // namespace
 
 int print_feed(Connection& connection, synod::FeedPosition after, Until until) {
+  // The lines name their positions as the caller has named the first.
+  const synod::ClusterId named = after.cluster;
   synod::FollowOptions options;
   if (until == Until::kCaughtUp) options.wait = synod::Duration::zero();
   while (std::cout.flush()) {
@@ -59,7 +63,7 @@ int print_feed(Connection& connection, synod::FeedPosition after, Until until) {
     if (page.ok() && page->entries.empty() && until == Until::kCaughtUp) return kDone;
     if (page.ok()) page = without_refusals_and_retries(connection, *std::move(page));
     if (page.ok()) {
-      print_page(*page);
+      print_page(*page, named);
       after = page->position();
     } else if (until == Until::kForEver && absl::IsDeadlineExceeded(page.status())) {
       complain(kNoAnswer, "still trying: " + std::string(page.status().message()));

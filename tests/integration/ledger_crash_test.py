@@ -187,9 +187,8 @@ class LongStrikes(ProcessCase):
 
     def check_feed(self, accounts, transfers):
         """The follower has printed each change once, and a new one still can."""
-        cluster = self.cluster.nodes[0].status()["cluster_id"]
-        changes = [f"{round_}@{cluster} open {name} {ACCOUNTS[name]}" for name, _, round_ in accounts]
-        changes += ["{1}@{0} transfer {2} {3} {4} {5}".format(cluster, *row) for row in transfers if row[5] == "ok"]
+        changes = [f"{round_} open {name} {ACCOUNTS[name]}" for name, _, round_ in accounts]
+        changes += ["{} transfer {} {} {} {}".format(*row) for row in transfers if row[5] == "ok"]
         wait_until(lambda: changes[-1] in self.follower.lines(), "the follower prints the last transfer")
         status, history, complaints = self.cluster.run("history")
         self.assertEqual((status, complaints), (0, ""))

@@ -127,7 +127,8 @@ class Feed(LedgerCase):
 
     def test_refuses_a_position_of_another_history(self):
         self.start()
-        round_, cluster = self.ledger("history")[1].split()[0].split("@")
+        round_, cluster = self.ledger("history")[1].split()[0], self.ledger("position")[1].split()[1].split("@")[1]
+        self.assertRegex(self.ledger("history", f"{round_}@{cluster}")[1], rf"^\d+@{cluster} open bob 0\n$")
         self.assertEqual(without_rounds(self.ledger("history", round_)[1]), ["open bob 0"])
         status, output, complaints = self.ledger("history", f"{round_}@{int(cluster, 16) ^ 1:016x}")
         self.assertEqual((status, output), (4, ""))
@@ -156,7 +157,7 @@ class Feed(LedgerCase):
         status, output, complaints = self.ledger("follow")
         self.assertEqual((status, output), (4, ""))
         self.assertIn("Run `ledger view`", complaints)
-        view = re.fullmatch(r"round (\d+@\w+)\nann 40\nbob 60\n", self.ledger("view")[1])
+        view = re.fullmatch(r"round (\d+)\nann 40\nbob 60\n", self.ledger("view")[1])
         self.assertEqual(self.ledger("transfer", "last", "bob", "ann", 2), OK)
         self.assertEqual(without_rounds(self.ledger("history", view[1])[1]), ["transfer last bob ann 2"])
 
@@ -186,7 +187,7 @@ class LongScript(ProcessCase):
         commands = [line.removeprefix("ledger$ ") for line in lines if line.startswith("ledger$ ")]
         self.assertGreater(len(commands), 8)
         status, output, complaints = self.run_with("".join(commands))
-        rounds = re.compile(r"^(\d+@\w+ |round \d+@\w+)", re.M)
+        rounds = re.compile(r"^(\d+ |round \d+)", re.M)
         expected = "".join(line for line in lines if not line.startswith("ledger$ "))
         self.assertEqual((status, rounds.sub("ROUND ", output), complaints), (0, rounds.sub("ROUND ", expected), ""))
         self.assertEqual(list(self.folder.iterdir()), [])
@@ -196,7 +197,7 @@ class LongScript(ProcessCase):
         script = self.start(*arguments)
         script.stdin.write("ledger open ann 5 >/dev/null\nledger follow &\n")
         script.stdin.flush()
-        self.assertRegex(script.stdout.readline(), r"^\d+@\w+ open ann 5\n")
+        self.assertRegex(script.stdout.readline(), r"^\d+ open ann 5\n")
         script.send_signal(signal.SIGTERM)
         self.assertEqual(script.wait(PATIENCE), 128 + signal.SIGTERM)
         script.communicate(timeout=PATIENCE)  # The output ends only when the follower does.

@@ -40,7 +40,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name, version = "store", "9/1"
+    name, version = "store", "9/2"
 
     def words(self):
         return ("--timeout", 60_000)

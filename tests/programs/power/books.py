@@ -1,5 +1,4 @@
 """The load on a ledger, and the check of all its answers."""
-import re
 import threading
 
 from ledger_crash_test import ACCOUNTS, Payer
@@ -118,7 +117,7 @@ class Books:
             rows = [row for row in self.history if row[0] > after and row[5] == "ok"]
             changes = ["{} transfer {} {} {} {}".format(*row) for row in rows]
             status, text, _ = self.cluster.run("history", after, nodes=[node], timeout=REFUSAL_AFTER)
-            printed = [re.sub(r"^(\d+)@[0-9a-f]{16}", r"\1", line) for line in text.splitlines()]
+            printed = text.splitlines()
             if printed != (changes if status == 0 else changes[:len(printed)]):
                 raise Loss(f"node {node.number} has a wrong feed: {sorted(set(printed) ^ set(changes))[:3]}")
             count += len(printed)
