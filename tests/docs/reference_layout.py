@@ -3,8 +3,8 @@
 # For each section of headers.md, its headers without ".hpp". A word with a colon names the target of those after it.
 HEADERS = {
     "Write a state":
-        "state: state value_format state_arguments node: database sqlite: sqlite sql rocksdb: rocksdb base: head_row"
-        " state: guarded_archive protocol_values: cluster version base: types hash",
+        "state: state value_format state_arguments node: database sqlite: sqlite sql sql_state rocksdb: rocksdb"
+        " base: head_row state: guarded_archive protocol_values: cluster version base: types hash",
     "Run a node":
         "serve: serve config: config settings: settings host: node node_options base: release limits tuning node:"
         " duration request_options retry protocol_values: append node: status protocol_values: event leader doubt"
@@ -18,14 +18,15 @@ HEADERS = {
     "Serve and write clients":
         "client: client client_options client_port follow: feed node: feed_page host: destinations listener",
     "Watch and control a node":
-        "node: node_status network_status base: text host: text_file client: status_line admin_port monitor: monitor"
-        " host: log tracer",
+        "node: node_status network_status base: stall text host: text_file client: status_line admin_port"
+        " monitor: monitor host: log tracer",
     "Secure a cluster": "tls: tls users authority tls_session",
     "Add decorations":
         "recommended: decorations/recommended delegation: decorations/delegation ensure_leadership:"
         " decorations/ensure_leadership track_leadership: decorations/track_leadership heartbeats:"
         " decorations/heartbeats catch_up: decorations/catch_up autofill: decorations/autofill window:"
-        " decorations/window snapshots: decorations/snapshots verification: decorations/verification membership:"
+        " decorations/window snapshots: decorations/snapshots verification: decorations/verification"
+        " outcome_check: decorations/outcome_check membership:"
         " decorations/membership master_leases: decorations/master_leases leases: decorations/leases",
     "Choose a network and a storage":
         "host: tcp_communicator multicast_communicator in_process_communicator fault_injector journal: journal posix:"
@@ -54,7 +55,7 @@ HEADERS = {
 
 # For each section of options.md, its structs.
 OPTIONS = {
-    "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions",
+    "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions WatchOptions",
     "Requests to a node": "AppendOptions ReadOptions SessionOptions FollowOptions",
     "A server": "ServeOptions ServeHooks ClientPortOptions",
     "A client": "ClientOptions ClientRequestOptions",
@@ -66,7 +67,7 @@ OPTIONS = {
     "Decorations":
         "Autofill::Options CatchUp::Options Delegation::Options EnsureLeadership::Options Feed::Options"
         " Heartbeats::Options LeaseOptions MasterLeases::Options Snapshots::Options Verification::Options"
-        " WindowControl::Options",
+        " OutcomeCheck::Options WindowControl::Options",
     "The simulator": "CheckOptions SimulationOptions DiagramOptions",
     "The protocol alone": "ReplicaOptions FieldLimits",
 }

@@ -70,7 +70,7 @@ class Commands(LedgerCase):
     def test_explains_wrong_usage(self):
         for words, complaint in [
                 (("steal",), '"steal" is no command'), (("open", "eve"), "usage: open ACCOUNT AMOUNT"),
-                (("view", "ann"), "usage: view"), (("follow", 1, 2), "usage: follow [ROUND]"),
+                (("view", "ann"), "usage: view"), (("follow", 1, 2), "usage: follow [POSITION]"),
                 (("history", "now"), "not a whole number"), (("--connect", "nowhere", "view"), "HOST:PORT"),
                 *((("transfer", "a", "ann", "bob", amount), "not a whole number") for amount in (-1, 1.5, "", 2**63))]:
             status, output, complaints = self.ledger(*words)
@@ -124,6 +124,15 @@ class Feed(LedgerCase):
         lines = follower.output().splitlines(keepends=True)
         self.assertEqual(len(lines), 5)
         self.assertEqual(self.ledger("history", lines[2].split()[0]), (0, "".join(lines[3:]), ""))
+
+    def test_refuses_a_position_of_another_history(self):
+        self.start()
+        round_, cluster = self.ledger("history")[1].split()[0], self.ledger("position")[1].split()[1].split("@")[1]
+        self.assertRegex(self.ledger("history", f"{round_}@{cluster}")[1], rf"^\d+@{cluster} open bob 0\n$")
+        self.assertEqual(without_rounds(self.ledger("history", round_)[1]), ["open bob 0"])
+        status, output, complaints = self.ledger("history", f"{round_}@{int(cluster, 16) ^ 1:016x}")
+        self.assertEqual((status, output), (4, ""))
+        self.assertIn("restored", complaints)
 
     def test_waits_for_a_cluster_that_is_down(self):
         self.start()

@@ -55,6 +55,11 @@ FIXED = (
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
     (80, ["--nodes", "3", "--entries", "300", "--on-disk", "--exactly", "--faults",
           "swapped-database,foreign-database,wrong-database,busy-database,broken-database,stalled-database"]),
+    # Idle nodes rest.
+    (90, ["--nodes", "3", "--entries", "60", "--rest"]),
+    (30, ["--nodes", "5", "--entries", "60", "--rest", "--decorations"]),
+    (30, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--exactly", "--faults",
+          "delay,crowded-turns,mixed-options,acceptances-to-learners"]),
     # Many groups on shared machines.
     (400, ["--groups", "4"]),
     (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),
@@ -99,6 +104,9 @@ FOUND = (
     (298, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),  # Each repeat settled one round.
     (7001183, ["--groups", "4"]),  # A disk's trap sprang in a later life, and no crash followed.
     (7007703, ["--groups", "4"]),  # One sprang just as the faults ended.
+    (152, ["--groups", "4", "--entries", "60"]),  # A hole hit a group that was not founded yet.
+    (564, ["--groups", "4", "--entries", "60"]),  # An idle journal did not notice that space had returned.
+    (1043, ["--groups", "3", "--entries", "100"]),
 )
 
 

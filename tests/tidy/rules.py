@@ -24,7 +24,7 @@ BELOW = {
     "groups_admin": ["base", "protocol", "node", "journal", "host", "groups", "client"],
     "groups_monitor": ["base", "protocol", "node", "host", "groups", "client", "monitor", "groups_admin"],
     "database": ["base", "node"],  # Only headers, which the next two share.
-    "sqlite": ["base", "node", "database"], "rocksdb": ["base", "node", "database"],
+    "sqlite": ["base", "node", "wire", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["disk", "base", "protocol", "node", "wire", "requests", "journal", "state"],
     "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
@@ -37,33 +37,33 @@ BELOW = {
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
-                 "groups_serve", "groups_config", "compat"],
+                 "groups_serve", "groups_config", "compat", "database", "disk"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
     "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "learning",
-                 "replica recording"],
+                 "replica recording skipping"],
     "node": ["shared", "appends", "storage", ""],
-    "host": ["posix", "log", "shared", "tcp", "multicast", ""],
+    "host": ["posix", "log", "shared", "tcp", "multicast", "watch", ""],
 }
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " head_row or_silence printing release silence stored text tuning types",
+            " head_row or_silence printing release silence stall stored text tuning types whereabouts",
     "protocol": "append cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter"
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set guarded_archive state state_adapter state_arguments typed_voter disk_machine disk_state"
+    "state": "typed_page component_set guarded_archive state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
-            " destinations listener log multicast_communicator node node_core node_options packet_communicator"
-            " posix_file_system"
+            " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
+            " posix_file_system lifeline"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
-    "sqlite": "sql sqlite", "rocksdb": "rocksdb",
+    "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
@@ -76,7 +76,7 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
                " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"),
-    (r"cereal/", "state groups examples"),
+    (r"cereal/", "state groups sqlite examples"),
     (r"asio", "host groups groups_admin groups_client client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
@@ -86,7 +86,7 @@ THIRD_PARTY = [
     (r"CLI/|spdlog/|toml\+\+/", "config"),
     (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/|zmq\.hpp", "examples"),
     (r"gtest/|gmock/", "testing"),
-    (r"[\w/]+\.h$", "host client database tls monitor serve examples"),
+    (r"[\w/]+\.h$", "host client database tls monitor serve config examples"),
 ]
 # What need not print: options, secrets, holders of functions, traits, and the calls of a replica.
 NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"

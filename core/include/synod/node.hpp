@@ -25,6 +25,7 @@
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include <asio/async_result.hpp>
 #include <asio/execution_context.hpp>
@@ -360,6 +361,21 @@ class Node {
     return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found);
   }
 
+  // Voids an entry that no node has applied or can apply, so that all go on: void(absl::Status). If
+  // this node hangs in it, restart it after this call, and repeat that. It ignores cancellations.
+  template <class Token>
+  auto async_skip(RoundNum round, Token&& token) {
+    return async_skip(round, {}, std::forward<Token>(token));
+  }
+  // The same, and the caller vouches that these absent members have not applied the entry.
+  template <class Token>
+  auto async_skip(RoundNum round, const std::vector<NodeId>& vouched, Token&& token) {
+    return begin_to_the_end<absl::Status>(std::forward<Token>(token),
+                                          [round, vouched](const NodeCorePtr& core, auto done) {
+                                            core->skip(round, vouched, std::move(done));
+                                          });
+  }
+
   // --- Upgrades (docs/how-to/upgrade.md) ---------------------------------------------------------
 
   // Asks each member for the newest version that its program supports:
@@ -454,6 +470,9 @@ class Node {
         std::forward<Token>(token),
         [](const NodeCorePtr& core, auto done) { core->post(&NodeCore::status, std::move(done)); });
   }
+  // The code that keeps the node's thread or its database's writer for too long, if any. Unlike
+  // async_status(), it answers while the node's thread is stuck.
+  [[nodiscard]] std::optional<Stall> stall() const { return core()->stall(); }
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
 

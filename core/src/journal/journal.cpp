@@ -15,9 +15,13 @@ namespace synod {
 using journal_format::Opened;
 using journal_format::WrittenCheckpoint;
 
-void Journal::Implementation::load(journal_format::Loading loading, LoadDone done) {
+void Journal::Implementation::load(journal_format::Loading loading, LoadDone done,
+                                   std::shared_ptr<journal_format::LossFinder> finder) {
+  is_read_in_parts_ = loading == journal_format::Loading::kInParts;
+  journal_format::JournalParts with_finder = parts();
+  with_finder.loss_finder = std::move(finder);
   journal_format::open_journal(
-      parts(), copies_, loading,
+      std::move(with_finder), copies_, loading,
       guarded([this, done = std::move(done)](absl::StatusOr<Opened> opened) mutable {
         if (!opened.ok()) {
           failure_ = opened.status();
@@ -48,7 +52,16 @@ void Journal::Implementation::open_custody(Opened opened, LoadDone done) {
                  });
 }
 
+// A derived class that overrides load() may change the records on their way.
+bool Journal::Implementation::rewind_records() {
+  if (!is_read_in_parts_) return false;
+  second_reading_ =
+      std::make_shared<journal_format::SecondReading>(files_, owner_, snapshots_->newest());
+  return true;
+}
+
 void Journal::Implementation::read_records(RecordPartDone done) {
+  if (second_reading_ != nullptr) return second_reading_->read(guarded(std::move(done)));
   SYNOD_CHECK(reader_ != nullptr, "a load has announced more records");
   reader_->read(guarded([this, done = std::move(done)](absl::StatusOr<RecordPart> part) mutable {
     if (!part.ok()) fail(part.status());
@@ -107,12 +120,7 @@ void Journal::Implementation::on_mark_written(std::uint64_t batch, bool is_durab
 void Journal::Implementation::repair_mark(bool needs_file) {
   if (!failure_.ok()) return;
   damaged_slots_ = 2;
-  if (needs_file) {
-    const std::string name(journal_format::kMarkName);
-    files_.remove(name, [](const absl::Status& /*status*/) {});
-    segments_->remove_file(name);
-    mark_->forget();
-  }
+  if (needs_file) mark_->replace();
   write_mark();
 }
 
@@ -267,7 +275,15 @@ void Journal::open_for_parts(LoadDone done) {
   implementation_->load(journal_format::Loading::kInParts, std::move(done));
 }
 
+void Journal::load_with(std::shared_ptr<journal_format::LossFinder> finder, LoadDone done) {
+  implementation_->load(journal_format::Loading::kWhole, std::move(done), std::move(finder));
+}
+
+journal_format::ChainLink Journal::last_link() const { return implementation_->last_link(); }
+
 void Journal::read_records(RecordPartDone done) { implementation_->read_records(std::move(done)); }
+
+bool Journal::rewind_records() { return implementation_->rewind_records(); }
 
 void Journal::entrust(std::shared_ptr<journal_format::Custodian> custodian) {
   implementation_->entrust(std::move(custodian));

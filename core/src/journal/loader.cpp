@@ -18,7 +18,9 @@ class Loader {
   Loader(JournalParts parts, Copies copies, bool is_in_parts)
       : parts_(std::move(parts)),
         is_in_parts_(is_in_parts),
-        survey_(parts_, copies, {.keeps_records = !is_in_parts, .allows_holes = is_in_parts}) {}
+        survey_(parts_, copies,
+                {.keeps_records = !is_in_parts,
+                 .allows_holes = is_in_parts || parts_.loss_finder != nullptr}) {}
 
   // `done` must keep the loader alive.
   void run(FileSystem::Done done) {
@@ -27,7 +29,10 @@ class Loader {
       status.ok() ? run_in_turn(std::move(steps_), std::move(done)) : done(status);
     });
   }
-  Opened take_result() { return std::move(opened_); }
+  Opened take_result() {
+    add_detail(survey_.careful->explain());
+    return std::move(opened_);
+  }
 
  private:
   absl::Status plan() {
@@ -47,12 +52,14 @@ class Loader {
 
   void write_segment(BatchKind kind, FileSystem::Done done);
   void write_mark(FileSystem::Done done);
+  void add_detail(const std::string& sentence);
   void report_intact();
   void offer_parts();
   void report_lost(std::string why);
   [[nodiscard]] std::string explain_doubt() const;
   [[nodiscard]] const ScannedBatch& last() const { return scan_.last_batch(); }
   [[nodiscard]] bool is_kept_for_recovery(std::uint64_t segment) const;
+  [[nodiscard]] std::uint64_t size_to_keep(std::uint64_t segment) const;
 
   const JournalParts parts_;
   const bool is_in_parts_;
@@ -115,8 +122,9 @@ absl::Status Loader::plan_continuation() {
   const bool is_marked =
       scan_.mark().number == tail.batch && scan_.mark().checksum == tail.checksum;
   doubts_ = scan_.doubts();
-  const bool is_clean =
-      scan_.clean_end() && doubts_.empty() && !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
+  const bool is_readable = !survey_.careful->has_met_unreadable(segment_name(header.segment));
+  const bool is_clean = scan_.clean_end() && is_readable && doubts_.empty() &&
+                        !SYNOD_BUGGIFY("journal.start-rewrites-anyway");
   const bool keeps_last_segment =
       is_clean && is_marked && tail.sector_bytes == opened_.sector_bytes;
 
@@ -166,10 +174,29 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
   }
   if (keeps_last_segment && segment == last().header.segment) return;
   if (std::ranges::count(scan_.segments(), segment) == 0 || is_kept_for_recovery(segment)) return;
-  const std::uint64_t used = scan_.used_bytes(segment);
+  const std::uint64_t used = size_to_keep(segment);
   if (parts_.segments->files().at(name) <= used) return;
   parts_.segments->add_file(name, used);
-  steps_.push_back(std::bind_front(&FileSystem::shrink, &parts_.files, name, used));
+  // A file system may read more than the sector in which it cuts, and must not end each start so.
+  const bool may_fail = survey_.careful->has_met_unreadable(name);
+  steps_.emplace_back([this, name, used, may_fail](FileSystem::Done next) {
+    parts_.files.shrink(name, used,
+                        [may_fail, next = std::move(next)](const absl::Status& status) mutable {
+                          next(may_fail ? absl::OkStatus() : status);
+                        });
+  });
+}
+
+// To cut a file within a sector, the file system must read that sector.
+std::uint64_t Loader::size_to_keep(std::uint64_t segment) const {
+  const std::uint64_t used = scan_.used_bytes(segment);
+  for (const Problem& unreadable : survey_.careful->problems()) {
+    const bool follows_batches = unreadable.offset + kHeaderBytes >= used;
+    if (unreadable.file == segment_name(segment) && follows_batches) {
+      return std::min(used, unreadable.offset);
+    }
+  }
+  return used;
 }
 
 // If no other node has the lost entries, a person needs whatever is left of them.
@@ -252,6 +279,11 @@ void Loader::write_mark(FileSystem::Done done) {
                      });
 }
 
+void Loader::add_detail(const std::string& sentence) {
+  std::string& detail = opened_.loaded.detail;
+  if (!sentence.empty()) detail += (detail.empty() ? "" : ". Besides, ") + sentence;
+}
+
 void Loader::report_intact() {
   Loaded& loaded = opened_.loaded;
   loaded.memory = MemoryKind::kIntact;
@@ -260,8 +292,7 @@ void Loader::report_intact() {
   loaded.was_closed = scan_.was_closed();
   loaded.loss = survey_.loss;
   if (loaded.loss.has_value()) loaded.detail = survey_.explain_loss();
-  if (loaded.is_doubtful)
-    loaded.detail += (loaded.detail.empty() ? "" : ". Besides, ") + explain_doubt();
+  if (loaded.is_doubtful) add_detail(explain_doubt());
   loaded.records = std::move(scan_.records());
   if (is_in_parts_) offer_parts();
   opened_.summary = scan_.summary();
@@ -284,7 +315,8 @@ void Loader::offer_parts() {
   if (scan_.genesis().has_value()) loaded.records.emplace_back(*scan_.genesis());
   std::vector<Record> closing;
   if (!scan_.chain().holes().empty()) closing = scan_.summary().records();
-  opened_.reader = std::make_shared<RecordReader>(parts_.files, scan_.chain(), std::move(closing));
+  opened_.reader = std::make_shared<RecordReader>(parts_.files, scan_.chain(), std::move(closing),
+                                                  survey_.careful);
 }
 
 std::string Loader::explain_doubt() const {

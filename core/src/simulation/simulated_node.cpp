@@ -27,7 +27,8 @@ bool is_alarm(const Event& event) {
   const auto says = [&](const char* words) {
     return describe(event).find(words) != std::string::npos;
   };
-  return may_be && (says("the digests of round") || says("state never wanted"));
+  return may_be && (says("the digests of round") || says("state never wanted") ||
+                    says("the outcomes differ"));
 }
 
 }  // namespace
@@ -76,6 +77,9 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.doubt_patience =
       needs_doubt() || world_.is_patient ? Duration::max() : options.replica.campaign_timeout;
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
+  if (held_ != RoundNum(0)) {
+    options.replica.hold = {std::exchange(held_, {}), FailureKind::kDied, "simulated death"};
+  }
   return options;
 }
 
@@ -120,6 +124,7 @@ void SimulatedNode::start() {
         on_applied(round, entry, skipped);
       });
   life_->state->set_defect(defect_);
+  life_->state->set_poison(world_.poison);
   if (world_.program)
     life_->state->support(world_.program(id_, life_->state->versions()), world_.versions_needed);
   life_->communicator = std::make_unique<WatchedCommunicator>(
@@ -444,7 +449,7 @@ void SimulatedNode::shut_down(absl::AnyInvocable<void()> done) {
 void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
                                std::optional<SkipReason> skipped) {
   world_.surroundings.stamp(fingerprint(entry) ^ mix(round.value()) ^ site_.place.value());
-  world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency());
+  world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency_before());
   if (world_.reference != nullptr) world_.reference->follow(round, entry, skipped);
   if (!skipped) take_time_to_apply();
 }
@@ -461,6 +466,7 @@ void SimulatedNode::check_alarm() {
   const std::uint64_t faults =
       counts.changes + counts.misread + counts.read_errors + counts.sync_errors;
   if (faults > 0 || !scrub().has_damage()) return;
+  if (database_ != nullptr && database_->may_report_damage()) return;
   world_.checker.violation("I9", "node " + to_string(id_) + " finds damage where there is none");
 }
 

@@ -11,6 +11,7 @@
 #include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_join.h>
 
+#include "serve/config/typed_text.hpp"
 #include "tools/command/command.hpp"
 
 namespace synod::command {
@@ -44,6 +45,7 @@ Answer ask(const Call& call, const Words& words) {
     return {kError, "the path of the admin port is too long: use a relative one"};
   call.admin.copy(address.sun_path, call.admin.size());
   const int port = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (port < 0) return {kFailed, std::string("cannot open a socket: ") + std::strerror(errno)};
   const absl::Cleanup closer = [port] { ::close(port); };
   const timeval limit = {call.timeout.count(), 0};
   for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
@@ -73,7 +75,9 @@ std::string trouble_in_members(Json fields) {
 }
 
 std::string trouble_in_status(Json fields) {
-  if (fields["tls_problem"].is_string()) return fields["tls_problem"];
+  for (const char* const key : {"stall_detail", "failure_detail", "divergence", "tls_problem"}) {
+    if (fields[key].is_string()) return fields[key];
+  }
   if (fields["participation"] != "active")
     return "this node does not vote: " +
            fields[fields["detail"].is_null() ? "reason" : "detail"].dump();
@@ -90,7 +94,10 @@ std::string trouble_in_status(Json fields) {
     if (peer.contains("unsure")) return "node " + peer["id"].dump() + " is unsure of its votes";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
   }
-  return fields["groups_trouble"].is_string() ? fields["groups_trouble"].get<std::string>() : "";
+  for (const char* const key : {"groups_trouble", "groups_incomplete"}) {
+    if (fields[key].is_string()) return fields[key];
+  }
+  return {};
 }
 
 std::string trouble_in_versions(const Json& fields) {
@@ -131,8 +138,11 @@ Answer ask_node(const Call& call) {
   if (words[0] == "ask") words.erase(words.begin());
   if (words.empty()) return {kError, "`synod ask help` lists the node's commands"};
   if (words[0] == "members" && words.size() > 1) words[0] = "member";
-  if (std::error_code ignored; words[0] == "backup" && words.size() > 1)
+  if (std::error_code ignored; words[0] == "backup" && words.size() > 1) {
+    if (const std::string flaw = typed_text::flaw_in_path(words[1]); !flaw.empty())
+      return {kError, "the directory " + flaw};
     words[1] = std::filesystem::absolute(words[1], ignored);
+  }
   for (std::string& word : words) {
     if (!word.empty() && word.find_first_of(" \t\r\n") == word.npos) continue;
     if (words[0] == "backup" && &word == &words[1] && word.find_first_of("\"\t\r\n") == word.npos) {

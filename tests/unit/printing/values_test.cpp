@@ -76,21 +76,22 @@ TEST(Printing, ValuesOfANode) {
       AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched, PeerProgress,
       RemovalComplete, SilenceChanged, Warning, Violation, Standing, Participation, PassiveReason,
       DirectiveKind, Event, Followed<int>, FeedPage<std::string>, WithRound<double>, FileIdentity,
-      HeadRow, Copies, Leader, LogField, LogRecord, LogLevel, Outgoing, Message, MulticastStats,
-      RefusalCounts, CertificateName, TlsStatus, PeerTraffic, NetworkStatus, RefusalReason,
-      TimeHistogram, RunnerStats, PastEvent, NodeActivity, ScrubStatus, DiskStatus, BackupStatus,
-      NodeStatus, OpenOrigin, CloseEntries, EndOrigin, OpenOrdered, EntryFate, ProbeCounts,
-      IdentityRecord, GenesisRecord, PromiseRecord, AcceptedRecord, CommittedRecord,
-      CommitMarkRecord, AdmissionRecord, GenesisVoteRecord, ReplacementRecord, LeaseRecord,
-      SuccessorRecord, PeerVoteRecord, RecordPart, KnownLoss, Record, PeerStatus, SnapshotStatus,
-      ReplicaStatus, ReplicaView, PeerLink, SnapshotWork, SessionEntry, Consistency, Silence,
-      Snapshot, SavedSnapshot, SnapshotPart, SnapshotRange, ApplyContext, ApplyResult, Eject,
-      SkipReason, FrozenState::Next, WriteBatch, Loaded, Scrubbed, MemoryKind, WriteStart, TcpStats,
-      TlsRole, RefusedConnection, TlsSession::Phase, Traffic, Transit, Cargo, Found,
-      TypedVote<Silence, int>, RoundNum, NodeId, Incarnation, ClusterId, Timestamp, CoordNum,
-      OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange, VersionReport,
-      VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal, CandidateVote,
-      ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath>();
+      Stall, StallPlace, StallCause, FeedPosition, HeadRow, Copies, Leader, LogField, LogRecord,
+      LogLevel, Outgoing, Message, MulticastStats, RefusalCounts, CertificateName, TlsStatus,
+      PeerTraffic, NetworkStatus, RefusalReason, TimeHistogram, RunnerStats, PastEvent,
+      NodeActivity, ScrubStatus, DiskStatus, BackupStatus, NodeStatus, OpenOrigin, CloseEntries,
+      EndOrigin, OpenOrdered, EntryFate, ProbeCounts, IdentityRecord, GenesisRecord, PromiseRecord,
+      AcceptedRecord, CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,
+      ReplacementRecord, LeaseRecord, SuccessorRecord, PeerVoteRecord, RecordPart, KnownLoss,
+      Record, PeerStatus, SnapshotStatus, ReplicaStatus, ReplicaView, PeerLink, SnapshotWork,
+      SessionEntry, Consistency, Silence, Snapshot, SavedSnapshot, SnapshotPart, SnapshotRange,
+      ApplyContext, ApplyResult, Eject, SkipReason, FrozenState::Next, WriteBatch, Loaded, Scrubbed,
+      MemoryKind, WriteStart, TcpStats, TlsRole, RefusedConnection, TlsSession::Phase, Traffic,
+      Transit, Cargo, Found, TypedVote<Silence, int>, RoundNum, NodeId, Incarnation, ClusterId,
+      Timestamp, CoordNum, OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange,
+      VersionReport, VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal,
+      CandidateVote, ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath, FailureKind,
+      StateFailure, Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord>();
 }
 
 TEST(Printing, Messages) {
@@ -105,7 +106,8 @@ TEST(Printing, Messages) {
       protocol::Challenge, protocol::Vouch, protocol::GenesisPrepare, protocol::GenesisPromise,
       protocol::GenesisPropose, protocol::GenesisAcceptance, protocol::GenesisConflict,
       protocol::VersionQuery, protocol::VersionAnswer, protocol::VoteQuery, protocol::VoteReminder,
-      protocol::VoteReport, protocol::Waiver, protocol::FloorReport, protocol::Note>();
+      protocol::VoteReport, protocol::Waiver, protocol::FloorReport, protocol::SkipQuery,
+      protocol::SkipStance, protocol::SkipAnswer, protocol::VoidNote, protocol::Note>();
 }
 
 TEST(Printing, ValuesOfTheSimulator) {
@@ -159,8 +161,10 @@ TEST(Printing, APageShowsTheProgramsEntriesIfItCan) {
   struct Mute {
     int number = 0;
   };
-  EXPECT_EQ(streamed(WithRound<double>{RoundNum(3), 0.5}), "{round=3, value=0.5}");
-  EXPECT_EQ(streamed(WithRound<Mute>{RoundNum(3), {}}), "{round=3, value=(has no operator<<)}");
+  EXPECT_EQ(streamed(WithRound<double>{RoundNum(3), 0.5}),
+            "{round=3, value=0.5, cluster=0000000000000000}");
+  EXPECT_EQ(streamed(WithRound<Mute>{RoundNum(3), {}}),
+            "{round=3, value=(has no operator<<), cluster=0000000000000000}");
 }
 
 TEST(Printing, LongBytesAreCut) {

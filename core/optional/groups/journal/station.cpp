@@ -16,9 +16,7 @@ JournalStation::JournalStation(std::unique_ptr<Runtime> runtime, std::unique_ptr
       post_(std::move(post)),
       name_(std::move(name)),
       journal_(*files_, post_, options),
-      log_(*journal_.log_) {
-  log_.watch(this);
-}
+      log_(*journal_.log_) {}
 
 JournalStation::~JournalStation() { log_.watch(nullptr); }
 
@@ -31,6 +29,7 @@ void JournalStation::load(ListDone done) {
     absl::StatusOr<std::vector<GroupId>> listed = std::vector<GroupId>();
     if (loaded.ok()) {
       is_loaded_ = true;
+      log_.watch(this);
       if (!loaded->detail.empty()) log(LogLevel::kWarning, loaded->detail);
       for (const std::uint64_t group : journal_.groups()) listed->emplace_back(group);
       if (hooks_.on_memory != nullptr) hooks_.on_memory(log_.table().memory());
@@ -51,6 +50,7 @@ StorageStatus JournalStation::status() const {
   DiskStatus disk = disk_;
   const Timestamp now = runtime_->now();
   disk.current_write = now.since(std::min(began_at_, now));
+  disk.space_left = log_.journal().space_left();  // An idle journal does not measure it.
   disk.scrub = scrubber_.status();
   disk.writes = log_.journal().write_status();
   return {.live_bytes = journal.live_bytes,
@@ -73,6 +73,16 @@ std::unique_ptr<Storage> JournalStation::storage(GroupId group, bool is_founded,
 
 void JournalStation::open(GroupId group, bool is_founded, OpenDone done) {
   when_steady(group, [this, group, is_founded, done = std::move(done)]() mutable {
+    // A founder with a damaged memory would never vote, although nothing was acknowledged yet.
+    const shared_format::StoredGroup* const stored = log_.table().find(group.value());
+    const bool begins_anew = !is_founded && stored != nullptr && stored->writes.empty() &&
+                             stored->creation.kind == shared_format::ItemKind::kReplacement;
+    if (begins_anew)
+      return erase(group, [weak = weak_from_this(), group,
+                           done = std::move(done)](const absl::Status& erased) mutable {
+        const auto self = weak.lock();
+        if (self != nullptr) erased.ok() ? self->open(group, false, std::move(done)) : done(erased);
+      });
     if (journal_.contains(group.value())) return open_listed(group, std::move(done));
     changing_[group];
     journal_.create(group.value(), is_founded ? GroupPast::kUnknown : GroupPast::kNone,

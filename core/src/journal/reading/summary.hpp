@@ -22,6 +22,8 @@ class Summary {
   // `checkpoint` is the round of the snapshot, if the batch is a checkpoint.
   void add(std::uint64_t batch, std::optional<RoundNum> checkpoint,
            std::span<const Record> records);
+  // As if the batches of `later` were added.
+  void add(const Summary& later);
 
   [[nodiscard]] bool is_known() const { return is_known_; }
   // No record concerns a higher round.
@@ -43,6 +45,7 @@ class Summary {
   void note(const LeaseRecord& lease) { keep_latest(lease); }
   void note(const SuccessorRecord& successor) { keep_latest(successor); }
   void note(const PeerVoteRecord& /*vote*/) {}  // Its loss can only silence an alarm.
+  void note(const SkipRecord& skips) { keep_latest(skips); }
 
   void reach(RoundNum round);
   void keep_latest(const Record& record);

@@ -16,7 +16,7 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   const RoundNum known_to = learner_.applied().plus(rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
   if (const std::string_view fault = state_.fault(); !fault.empty()) {
-    learner_.note_failure();
+    if (!fault.starts_with("its database is damaged")) learner_.note_failure();
     eject(std::string(fault));
     return false;
   }
@@ -31,7 +31,9 @@ inline void Replica::Implementation::apply(RoundNum round) {
   step.placed.round = round;
   step.placed.coord = run.coord;
   step.placed.entry = run.at(round);
-  const ApplyResult result = learner_.apply(step);
+  if (ApplyResult result = learner_.apply(step); result.ejected) {
+    return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
+  }
   if (learner_.upgraded_in() == round) {
     if (learner_.applied() < round) return stop_if_too_old();
     if (!learner_.is_replaying()) shared_.outbox.event(Upgraded{round, learner_.version()});
@@ -48,21 +50,29 @@ inline void Replica::Implementation::apply(RoundNum round) {
       peers_.admitted(readmit.node);
     }
   }
-  if (result.ejected) {
-    learner_.note_failure();
-    return eject("round " + to_string(round) + ": " + result.reason);
-  }
   const std::uint64_t window = window_.concurrency();
   step.concurrency = window;
   if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
   (void)extend_window(window);
 }
 
+// A state on disk takes new void rounds only between two batches, so possibly after this one.
+void Replica::Implementation::apply_ready() {
+  const bool has_voids = !shared_.skips.voids.empty();
+  if (has_voids) obey_voids();
+  shared_.is_on_disk ? apply_prepared() : apply_up_to(RoundNum::max());
+  if (has_voids) obey_voids();
+}
+
 void Replica::Implementation::apply_up_to(RoundNum last) {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
+  last = std::min(last, learner_.last_allowed());
   while (learner_.next() != RoundNum(0) && learner_.applied() < last && !violations_.any()) {
     apply(learner_.next());
+  }
+  if (learner_.is_held()) {
+    fail_at_next(shared_.options.hold->kind, shared_.options.hold->cause, true);
   }
   const RoundNum applied = learner_.applied();
   learner_.saw(applied);
@@ -87,17 +97,22 @@ void Replica::Implementation::leave_old_version() {
 
 void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
+  ejected_ = "the node dropped its state: " + reason;
+  stop_serving();
+  learner_.drop_state();
+  shared_.outbox.event(Ejected{learner_.applied(), reason});
+}
+
+void Replica::Implementation::stop_serving() {
   calm_.reset();
   candidate_.resign({}, AppendErrorKind::kNoState);
-  const AppendError error{.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen};
+  const AppendError error{
+      .kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen, .detail = ejected_};
   proposer_.fail_queue(error);
   reads_.fail_all(error);
   election_.stop();
   snapshots_.saver().abandon();
-  learner_.drop_state();
   fetcher_.lost_state();
-  ejected_ = "the node dropped its state: " + reason;
-  shared_.outbox.event(Ejected{learner_.applied(), reason});
 }
 
 // --- Fetching.
@@ -178,6 +193,8 @@ void Replica::Implementation::replay(Timestamp now, const RecordPart& part) {
     if (part.follows_hole) below_store_->skip_hole();
     for (const Record& record : part.records) below_store_->add(record);
   }
+  // A round that no mark has passed may turn out to be void, or pledged.
+  learner_.limit_replay(part.is_last ? RoundNum::max() : journal_.replayed_mark());
   if (part.is_last) {
     if (!violations_.any()) end_replay();
     return start();
@@ -195,12 +212,15 @@ void Replica::Implementation::end_replay() {
   // The node was stopped after it had saved another node's snapshot, and before the checkpoint:
   // later records depend on that snapshot, and the storage has to know (H19).
   const std::optional<SnapshotName>& saved = snapshots_.saver().saved();
-  if (saved.has_value() && journal_.replayed_mark() < saved->round) {
-    snapshots_.want_checkpoint(saved->round);
-  }
+  const bool lacks_checkpoint = saved.has_value() && journal_.replayed_mark() < saved->round;
+  if (lacks_checkpoint) snapshots_.want_checkpoint(saved->round);
   if (below_store_.has_value()) join_journal_to_store();
   found();
   if (!violations_.any()) apply_ready();
+  // Without a mark, a later program could fail at these rounds, and agree to skip them (H31).
+  const bool is_unmarked = learner_.applied() > journal_.replayed_mark() && !lacks_checkpoint;
+  if (is_unmarked && !shared_.is_on_disk && !violations_.any())
+    shared_.outbox.lazy_record(CommitMarkRecord{learner_.applied()}, shared_.now);
   learner_.saw(std::max({learner_.applied(), acceptor_.accepted_end().previous(), shared_.floor}));
   learner_.end_replay();
   acceptor_.end_replay();

@@ -91,7 +91,7 @@ TEST_F(Station, MarksOnceASecondAndNotAtRest) {
     world_.run_for(std::chrono::milliseconds(50));
   }
   world_.run_for(std::chrono::seconds(5));
-  EXPECT_EQ(marks(), before + 1);
+  EXPECT_EQ(marks(), before + 2) << "the mark, and the inventory";
   world_.run_for(50 * site().tuning.lazy_after);  // The last commits are written lazily.
   const std::uint64_t operations = site().disk.counts().operations;
   world_.run_for(std::chrono::hours(1));
@@ -123,7 +123,7 @@ TEST_F(Station, AScrubHasTheLogAndALargeSnapshotRepairedAtItsRate) {
 TEST_F(Station, GroupsThatFillTheDiskFreeItWithSnapshots) {
   adjust_ = [](Site& each) {
     each.budget_bytes = 1u << 30;
-    each.disk.faults().capacity = 600'000;
+    each.disk.faults().capacity = 700'000;  // Of which the reserve takes about half.
   };
   start(1, 8);
   append_in_step(1, 8, 30, 10'000);
