@@ -18,7 +18,7 @@ import sys
 
 CLASSES_IN_A_RUN = 16
 RUNS_AT_ONCE = 8  # They are planned together, so the runs do not depend on --jobs.
-TRIES_MAX = 60  # For one pair.
+TRIES_MAX = 60  # The runs that are planned for one pair.
 
 Pair = tuple[str, str]
 
@@ -81,7 +81,7 @@ def main() -> int:
             while hopeful and len(runs) < RUNS_AT_ONCE:
                 classes = plan_run(hopeful, prng)
                 hopeful -= pairs_of(classes)
-                tries.update(pairs_of(classes))
+                tries.update(pairs_of(classes[:2]))
                 runs.append(pool.submit(play, simulate, seed, classes))
                 seed += 1
             for text, has_passed in (run.result() for run in runs):
