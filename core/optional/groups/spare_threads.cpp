@@ -31,8 +31,9 @@ SpareThreads::~SpareThreads() {
 absl::Status SpareThreads::start() {
   post_probe();
   absl::StatusOr<std::thread> started = posix::start_thread([this] { supervise(); });
-  if (started.ok()) supervisor_ = *std::move(started);
-  return started.status();
+  if (!started.ok()) return started.status();
+  supervisor_ = *std::move(started);
+  return absl::OkStatus();
 }
 
 void SpareThreads::post_probe() {
