@@ -63,6 +63,8 @@ class Stage {
   void run(Duration duration);
   // Lets time pass and nothing else: no message arrives.
   void pass(Duration duration);
+  // Lets time pass without a turn of any node.
+  void stall(Duration duration) { now_ = now_.after(duration); }
 
   [[nodiscard]] Actor* find(char letter);
   [[nodiscard]] const std::map<char, std::unique_ptr<Actor>>& actors() const { return actors_; }

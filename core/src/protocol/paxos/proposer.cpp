@@ -75,6 +75,8 @@ void Proposer::assume(Mandate mandate) {
   echoed_ = 0;
   withheld_from_.clear();
   waiting_since_ = shared_.now;
+  ticked_at_ = shared_.now;
+  excused_at_ = excused_until_ = Timestamp();
   resend_at_ = Timestamp::max();
   resends_ = 0;
   postpone_renewal();

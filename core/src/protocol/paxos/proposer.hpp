@@ -183,6 +183,9 @@ class Proposer {
   [[nodiscard]] Duration patience() const;
   // When a quorum last answered and, if proposals are open, when they last made progress.
   [[nodiscard]] Timestamp worked_at() const;
+  // When the leader gives up, unless a quorum answers.
+  [[nodiscard]] Timestamp resigns_at() const;
+  void excuse_stall();
   void count_echo(NodeId from, Incarnation incarnation);
   [[nodiscard]] std::vector<NodeId> listening_learners(const Electorate& electorate) const;
   [[nodiscard]] std::vector<NodeId> without_self(std::vector<NodeId> ids) const;
@@ -221,6 +224,9 @@ class Proposer {
   Timestamp presumed_at_ = Timestamp::max();
   AcceptorSet echoed_ = 0;   // Since a quorum last echoed.
   Timestamp waiting_since_;  // For the first round in flight, or the last choice.
+  Timestamp ticked_at_;
+  Timestamp excused_at_;     // The end of the last stall that prolonged the wait for a quorum.
+  Timestamp excused_until_;  // The end of that wait.
   Timestamp resend_at_ = Timestamp::max();
   Timestamp resent_at_;
   std::vector<NodeId> withheld_from_;  // Acceptors that resend() skipped, until they echo.
@@ -236,7 +242,8 @@ class Proposer {
                  unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
                  told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
                  resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
-                 renewals_, gathered_, chosen_, presumed_at_);
+                 renewals_, gathered_, chosen_, presumed_at_, ticked_at_, excused_at_,
+                 excused_until_);
 };
 
 }  // namespace synod::protocol

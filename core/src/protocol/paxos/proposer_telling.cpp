@@ -198,14 +198,31 @@ Duration Proposer::patience() const {
   return shared_.pace.patience(shared_.options.quorum_timeout);
 }
 
+Timestamp Proposer::resigns_at() const {
+  return std::max(worked_at().after(patience()), excused_until_);
+}
+
+// A leader has a turn with each beat. If it had none, it has probably applied a slow entry, and the
+// acceptors will now be silent for as long. So it waits that much longer, but not twice without an
+// answer between (H15). Slowdown does this for nodes that rest.
+void Proposer::excuse_stall() {
+  const Duration stall = shared_.now.since(std::exchange(ticked_at_, shared_.now));
+  if (stall <= shared_.beat() * 3 / 2 || shared_.options.rests) return;
+  // After a longer one, the followers may have another leader.
+  if (stall >= shared_.options.quorum_timeout || worked_at() <= excused_at_) return;
+  excused_at_ = shared_.now;
+  excused_until_ = shared_.now.after(stall).after(patience());
+}
+
 // Beats wait for no sync, so trust is at most one quorum_timeout, even on slow disks.
 Duration Proposer::trust() const {
-  return std::clamp(patience() - shared_.now.since(worked_at()), Duration::zero(),
-                    shared_.options.quorum_timeout);
+  const Timestamp end = std::max(resigns_at(), shared_.now);
+  return std::min(end.since(shared_.now), shared_.options.quorum_timeout);
 }
 
 bool Proposer::tick() {
   if (!leads()) return true;
+  excuse_stall();
   // The leader may be a quorum by itself.
   if (shared_.now >= quorum_at_.after(shared_.beat())) {
     count_echo(shared_.options.id, shared_.options.incarnation);
@@ -231,7 +248,7 @@ Timestamp Proposer::deadline() const {
   Timestamp deadline = Timestamp::max();
   if (!queue_.empty()) deadline = shared_.now.after(kExpireInterval);
   if (!leads()) return deadline;
-  deadline = std::min({deadline, tell_by_, resend_at_, worked_at().after(patience())});
+  deadline = std::min({deadline, tell_by_, resend_at_, resigns_at()});
   if (lacks_promises_) deadline = std::min(deadline, ask_promises_at_);
   return deadline;
 }
