@@ -75,7 +75,7 @@ AppendError CampaignPlanner::why_no_leader() const {
   error.detail = cluster_id_ == ClusterId() ? participant_.detail()
                  : error.abstentions.empty()
                      ? "this node reaches no leader: check that a quorum of the members runs, "
-                       "that their disks work and have space, and "
+                       "that `synod status` names no hang or full disk at any of them, and "
                        "that they can connect to each other. If their disks are lost for good, see "
                        "docs/how-to/recover.md"
                      : "this node reaches no leader, and voters refused its last campaign: check "
