@@ -14,6 +14,8 @@
 
 #include <synod/hash.hpp>
 
+#include "host/watch/used_holds.hpp"
+
 namespace synod::watch {
 namespace {
 
@@ -107,6 +109,7 @@ std::optional<EntryHold> DeathNotes::open(std::string path) {
 
 int DeathNotes::note_death(RoundNum round, int signal) const {
   if (!is_open_) return 0;
+  used_holds::renew_all_before_death();
   Line line = {};
   return write_note(writer_->path().c_str(),
                     format(line, round.value(), deaths_after_one_in(round), signal));
@@ -115,6 +118,7 @@ int DeathNotes::note_death(RoundNum round, int signal) const {
 void DeathNotes::note_hang(RoundNum round) {
   const std::lock_guard lock(mutex_);
   if (!is_open_) return;
+  used_holds::renew_all();
   Line line = {};
   writer_->put(std::string(format(line, round.value(), deaths_after_one_in(round), kHang)));
 }
@@ -122,13 +126,18 @@ void DeathNotes::note_hang(RoundNum round) {
 void DeathNotes::take_back(RoundNum round) {
   const std::lock_guard lock(mutex_);
   if (!is_open_) return;
-  if (round_ == round.value()) round_ = 0;
+  if (round_ == round.value()) {
+    used_holds::remove(*writer_);
+    round_ = 0;
+  }
   store();
 }
 
 absl::Status DeathNotes::order_hold(RoundNum round) {
   const std::lock_guard lock(mutex_);
   if (!is_open_) return absl::FailedPreconditionError("it has no WatchOptions::notes_directory");
+  used_holds::remove(*writer_);
+  used_holds::renew_all();
   round_ = round.value();
   deaths_ = kDeathsForHold;
   signal_ = kHang;
@@ -139,6 +148,8 @@ absl::Status DeathNotes::order_hold(RoundNum round) {
 void DeathNotes::use_up_hold() {
   const std::lock_guard lock(mutex_);
   if (deaths_ < kDeathsForHold) return;
+  Line line = {};
+  if (round_ != 0) used_holds::add(writer_, std::string(format(line, round_, deaths_, signal_)));
   deaths_ = kDeathsForHold - 1;
   store();
 }
@@ -146,6 +157,7 @@ void DeathNotes::use_up_hold() {
 void DeathNotes::renew_hold(RoundNum round) {
   const std::lock_guard lock(mutex_);
   if (round_ != round.value()) return;
+  used_holds::renew_all();
   deaths_ = kDeathsForHold;
   store();
 }
@@ -153,6 +165,7 @@ void DeathNotes::renew_hold(RoundNum round) {
 void DeathNotes::forget_up_to(RoundNum passed) {
   const std::lock_guard lock(mutex_);
   if (round_ == 0 || round_ > passed.value()) return;
+  used_holds::remove(*writer_);
   round_ = 0;
   store();
 }

@@ -65,6 +65,26 @@ TEST_F(DeathNotesTest, TheStartAfterAHoldTriesOnce) {
   EXPECT_FALSE(has_file());
 }
 
+// As with two groups.
+TEST_F(DeathNotesTest, AHoldOutlastsWhatAnotherNodeDoesToTheProcess) {
+  restart();
+  die_in(7);
+  ASSERT_EQ(die_in(7), 7u);
+  DeathNotes other;
+  ASSERT_FALSE(other.open(path_ + "-other").has_value());
+  EXPECT_EQ(other.note_death(RoundNum(3), SIGABRT), 0);
+  EXPECT_EQ(restart(), 7u);
+  other.note_hang(RoundNum(3));
+  EXPECT_EQ(restart(), 7u);
+  EXPECT_TRUE(other.order_hold(RoundNum(3)).ok());
+  EXPECT_EQ(restart(), 7u);
+  notes_->forget_up_to(RoundNum(7));
+  EXPECT_FALSE(has_file());
+  EXPECT_EQ(other.note_death(RoundNum(3), SIGABRT), 0);
+  EXPECT_FALSE(has_file());
+  std::filesystem::remove(path_ + "-other");
+}
+
 TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
   restart();
   die_in(7);
