@@ -200,6 +200,7 @@ class LongHang(Cluster):
             node.process.wait_for(f"apply() for the entry of round {status['stall_round']} has not ended")
             node.wait_to_be_unhealthy(f"round {status['stall_round']}")
             self.assertIn(f'place="apply",cause="blocked",round="{status["stall_round"]}"}}', node.fetch("/metrics")[1])
+            self.assertIn("has not ended", node.synod("backup", self.folder / "backups", "stale")["text"])
             words = re.search(r"`synod (skip \d+)`", status["stall_detail"])[1].split()
             self.assertIn("Restart the node", node.synod(*words)["text"])
             if not seen:

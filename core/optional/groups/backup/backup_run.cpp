@@ -77,7 +77,7 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
 
 void BackupRun::begin_jobs() {
   if (left_.empty()) {
-    return file_.finish(identity_, flaws_ > 0, wish_.options.keep, if_ok(&BackupRun::finish));
+    return file_.finish(identity_, !flaws_.empty(), wish_.options.keep, if_ok(&BackupRun::finish));
   }
   for (; open_.size() < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
     open_.insert(left_.back());
@@ -99,16 +99,18 @@ void BackupRun::on_read(const absl::Status& status, const Job& job) {
   if (status.ok()) {
     return job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_saved, job));
   }
-  const std::uint64_t flaws_before = flaws_;
   note_failure(job.group, status);
-  if (flaws_ == flaws_before) return end_job(job.group);
+  if (!flaws_.contains(job.group)) return end_job(job.group);
   if (has_waited_in_vain(status)) reads_ = false;
   job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_salvaged, job));
 }
 
-// The group has its flaw already. A state that has failed gives the round before that.
+// The group has its flaw already. A state that has failed gives the round before that. If it was
+// dropped, only the node's own backup rebuilds it.
 void BackupRun::on_salvaged(const absl::StatusOr<SavedSnapshot>& saved, const Job& job) {
-  saved.ok() ? on_saved(saved, job) : end_job(job.group);
+  if (saved.ok()) return on_saved(saved, job);
+  if (open_.contains(job.group)) large_.push_back(job);
+  end_job(job.group);
 }
 
 void BackupRun::on_saved(const absl::StatusOr<SavedSnapshot>& saved, const Job& job) {
@@ -166,20 +168,21 @@ void BackupRun::note_failure(GroupId group, const absl::Status& why) {
     const GroupRecord* const record = catalog->find(group);
     if (record != nullptr && !record->has_member(host_.workshop.inherited().id)) return;
   }
+  if (!flaws_.insert(group).second) return;
   const std::string text(why.message());
   file_.encoder().add({BlockKind::kFlaw, group}, std::as_bytes(std::span(text)));
-  if (++flaws_ == 1) {
+  if (flaws_.size() == 1) {
     flawed_ = describe(group) + " (" + text + ")";
-  } else if (flaws_ <= kFlawsNamedMax) {
+  } else if (flaws_.size() <= kFlawsNamedMax) {
     flawed_ += ", " + describe(group);
   }
 }
 
 void BackupRun::finish() {
-  if (flaws_ == 0) return done_(Backup{file_.path(), round_, file_.size()});
+  if (flaws_.empty()) return done_(Backup{file_.path(), round_, file_.size()});
   std::string flawed = flawed_;
-  if (flaws_ > kFlawsNamedMax)
-    flawed += ", and " + std::to_string(flaws_ - kFlawsNamedMax) + " more";
+  if (flaws_.size() > kFlawsNamedMax)
+    flawed += ", and " + std::to_string(flaws_.size() - kFlawsNamedMax) + " more";
   done_(absl::UnavailableError("it could not read or save " + flawed +
                                ". What it could save is in " + file_.path()));
 }

@@ -1,7 +1,6 @@
 // One backup of a machine: the catalog, and then the groups that it gives to this machine.
 #pragma once
 
-#include <cstdint>
 #include <deque>
 #include <memory>
 #include <optional>
@@ -73,7 +72,7 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
   std::deque<Job> large_;
   GroupId streamed_;  // Its node backs it up now; 0: none does.
   bool reads_ = true;
-  std::uint64_t flaws_ = 0;
+  std::set<GroupId> flaws_;
   std::string flawed_;  // The first of these groups, for a person.
 };
 

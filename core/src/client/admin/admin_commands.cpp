@@ -206,6 +206,12 @@ bool needs_no_strand(const std::vector<std::string>& words) {
   return !words.empty() && (words.front() == "status" || words.front() == "skip");
 }
 
+// A state on disk is saved by the thread that applies its entries.
+bool would_wait_for(const Stall& stall, const std::vector<std::string>& words) {
+  if (stall.stops_node) return !needs_no_strand(words);
+  return stall.place == StallPlace::kApply && words.front() == "backup";
+}
+
 // Counts first: a word of one letter already takes 16 times its bytes, with no room to grow.
 std::vector<std::string> admin_words(const std::string& line) {
   const auto split = absl::StrSplit(line, absl::ByAnyChar(" \t\r\n"), absl::SkipEmpty());
@@ -279,7 +285,7 @@ void run_admin_command(const NodeCorePtr& core, const std::string& line,
 void run_admin_words(const NodeCorePtr& core, std::vector<std::string> words,
                      absl::AnyInvocable<void(std::string)> done) {
   if (words.empty()) return done("error the line is empty: try help");
-  if (const auto stall = core->stall(); stall && stall->stops_node && !needs_no_strand(words)) {
+  if (const auto stall = core->stall(); stall && would_wait_for(*stall, words)) {
     return done("failed " + one_line(stall->text));
   }
   for (const OwnCommand& own : kOwnCommands) {

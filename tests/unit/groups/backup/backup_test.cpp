@@ -292,6 +292,20 @@ TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
   EXPECT_EQ(host(1).async_status(asio::use_future).get().machines.backups.failed, 1u);
 }
 
+TEST_F(HostBackup, ItHasAFailedGroupAsItWasBeforeItsEntry) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  EXPECT_FALSE(node(1, 1)->async_append(std::string("throw"), asio::use_future).get().ok());
+  const std::string text(back_up(1).status().message());
+  EXPECT_THAT(text, HasSubstr("a mistake"));
+  stop(1);
+  recover({text.substr(text.rfind(' ') + 1)});
+  start(1);
+  EXPECT_EQ(add(1, 1, "!"), 4u);
+}
+
 TEST_F(HostBackup, EachChangedByteAndEachCutIsFound) {
   machines_.resize(1);
   start(1);

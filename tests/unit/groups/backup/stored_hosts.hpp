@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <mutex>
+#include <stdexcept>
 
 #include <gmock/gmock.h>
 #include <cereal/types/string.hpp>
@@ -28,6 +29,7 @@ struct FixedText {
   using Outcome = std::uint64_t;
 
   Outcome apply(const ApplyContext& /*context*/, const Entry& more) {
+    if (more == "throw") throw std::runtime_error("a mistake");
     return text.append(more).size();
   }
   template <class Archive>
