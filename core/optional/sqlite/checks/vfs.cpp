@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <cerrno>
 #include <cstring>
 #include <mutex>
 #include <new>
@@ -12,6 +13,7 @@
 
 #include <synod/bytes.hpp>
 
+#include "database/file_access.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 
 namespace synod::detail {
@@ -267,12 +269,33 @@ int examine_database(CheckedFile& file) {
   return code;
 }
 
+// If SQLite fails to open a file for writing, it tries for reading. That hides the first cause: a
+// new file "does not exist", and an old one stays read-only after a moment without descriptors.
+int open_named(CheckedFile& file, int flags, int* granted) {
+  int given = 0;
+  const auto open = [&] {
+    const int code = default_vfs()->xOpen(default_vfs(), file.name, file.real(), flags, &given);
+    if (granted != nullptr) *granted = given;
+    return code;
+  };
+  const int code = open();
+  if (code == SQLITE_OK && (flags & ~given & SQLITE_OPEN_READWRITE) != 0) {
+    if (!database::may_write(file.name)) return code;
+    file.real()->pMethods->xClose(file.real());
+    file.real()->pMethods = nullptr;
+    return open();
+  }
+  if (code == SQLITE_OK || errno != ENOENT || (flags & SQLITE_OPEN_CREATE) == 0) return code;
+  return database::can_create(file.name) ? open() : code;
+}
+
 int open_checked(CheckedFile& file, int flags, int* granted) {
   file.buffer = new Bytes();
-  const int code = default_vfs()->xOpen(default_vfs(), file.name, file.real(), flags, granted);
   if (file.name == nullptr) {
+    const int code = default_vfs()->xOpen(default_vfs(), nullptr, file.real(), flags, granted);
     return code == SQLITE_OK ? code : open_beside_a_database(file, flags, granted);
   }
+  const int code = open_named(file, flags, granted);
   if (code != SQLITE_OK) return code;
   if ((flags & SQLITE_OPEN_WAL) != 0)
     file.database = &checked(sqlite3_database_file_object(file.name));
