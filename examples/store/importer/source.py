@@ -94,13 +94,25 @@ class Source(Reader):
         if server.get("redis_mode", server.get("server_mode")) != "standalone":
             raise Stop(f"the source {link.name} is a Sentinel or part of a Redis Cluster: name a single master")
         self.has_expiry_times = int(server["redis_version"].split(".")[0]) >= 7
-        self.at_start = link.info("persistence")
+        self.at_start, self.writes_at_start = link.info("persistence"), self.count_writes()
+
+    def count_writes(self) -> int | None:
+        """The calls of all commands that can write, also from scripts. None if the source does not tell."""
+        lines = self.link.info("commandstats")
+        calls = {name.removeprefix("cmdstat_"): int(line.split(",")[0].partition("=")[2])
+                 for name, line in lines.items()}
+        commands, = self.link.ask_all([("COMMAND", "INFO", *calls)]) if calls else [None]
+        if not isinstance(commands, list):
+            return None
+        return sum(count for count, command in zip(calls.values(), commands) if command and b"write" in command[2])
 
     def has_changed(self) -> bool:
-        """Whether it has counted a write since the start. Each save resets that count."""
-        now, saved, changes = self.link.info("persistence"), "rdb_last_save_time", "rdb_changes_since_last_save"
-        before = self.at_start.get(changes, 0) if now.get(saved) == self.at_start.get(saved) else 0
-        return int(now.get(changes, 0)) > int(before)
+        """Whether it may have taken a write since the start. A save resets the count of changes."""
+        if (writes := self.count_writes()) is not None:
+            return writes != self.writes_at_start
+        now = self.link.info("persistence")
+        return any(now.get(name) != self.at_start.get(name)
+                   for name in ("rdb_last_save_time", "rdb_changes_since_last_save"))
 
     def left_out(self) -> Iterator[str]:
         """Names what the source has beside its keys."""

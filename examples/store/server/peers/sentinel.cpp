@@ -31,6 +31,12 @@ std::uint64_t Sentinel::choose() const {
 void Sentinel::on_hello(std::uint64_t from, Hello hello) {
   if (!outlook_.others.contains(from)) return;
   Peer& sender = peers_[from];
+  // A member that was removed has no address. The news of its failure needs the last one.
+  if (hello.host.empty() && !sender.hello.host.empty()) {
+    hello.host = sender.hello.host;
+    hello.port = sender.hello.port;
+    hello.is_serving = false;
+  }
   sender.hello = std::move(hello);
   sender.silent_ticks = 0;
   // The sender may not have noticed a failure yet.

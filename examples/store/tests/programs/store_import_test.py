@@ -253,6 +253,8 @@ class Refusals(ImportCase):
             node("FLUSHALL")
             relay = self.relay(node, lambda: [server(*words), None][-1])
             self.assertIn(complaint, self.run_import(1, url(self.redis), url(relay)))
+        relay = self.relay(node, lambda: fill(self.redis, "SET k 4", "SAVE"))
+        self.assertIn("source was written to", self.run_import(1, url(self.redis), url(relay), "--flush"))
         fill(self.redis, *(f"SETRANGE {n} 1000000 x" for n in range(5)))
         self.assertIn("--max-memory", self.run_import(2, url(self.redis), url(node), "--flush"))
 

@@ -78,12 +78,18 @@ class Moves(MovesCase):
 
     def test_a_pool_that_asks_each_node_once_and_then_only_listens(self):
         """So does Jedis."""
+        self.expect_switch(lambda master: master.kill())
+
+    def test_listeners_leave_a_member_that_is_removed(self):
+        self.expect_switch(lambda master: master("SYNOD", "MEMBER", "REMOVE", master.id, "FORCE"))
+
+    def expect_switch(self, end):
         self.start_nodes()
         listeners = {node.port: self.enterContext(Connection(node.port)) for node in self.nodes}
         for listener in listeners.values():
             port = int(listener("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")[1])
             listener("SUBSCRIBE", "+switch-master")
-        next(node for node in self.nodes if node.port == port).kill()
+        end(next(node for node in self.nodes if node.port == port))
         del listeners[port]
         for listener in listeners.values():
             *old, _, new_port = listener.receive()[2].split()
