@@ -87,7 +87,8 @@ void DataDirectory::lock() {
   lock_ = ::open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (lock_ >= 0 && ::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
   if (lock_ < 0 || errno != EWOULDBLOCK) {
-    const std::string why = error ? error.message() : std::strerror(errno);
+    std::string why = error ? error.message() : std::strerror(errno);
+    if (error == std::errc::file_exists) why = "it leads through a dead link";
     throw CannotRun("cannot open " + path_.string() + " (" + why + "). Use another --data-dir");
   }
   throw CannotRun("another console uses " + path_.string() + ". End it, or use another --data-dir");

@@ -110,12 +110,18 @@ class Moving(SqlCase):
         self.make_file()
         text = self.folder / "text"
         text.write_text("no database" * 20)
+        (self.folder / "link").symlink_to("absent")
         into = ("--into", self.folder / "new", "--name", "sql", "--cluster")
         for words, status, complaint in [
                 (("found", text, *into, "1=a:1"), 1, "not a database"),
                 (("found", self.folder / "none", *into, "1=a:1"), 1, "does not exist"),
                 (("found", self.file, *into, "1=a:1,1=b:1"), 2, "each id once"),
                 (("found", self.file, *into, "1=a:1", "--into", self.folder), 1, "is not empty"),
+                *((("found", self.file, *into, members), 2, "a list of ID=HOST:PORT")
+                  for members in ("1=a:1;2=b:1", "1=a:1 2=b:1", "1=a:1:3", "1=a:", "1=0.0.0.0:1", "1=a:1,2=a:1")),
+                (("found", self.file, *into, "1=a:1", "--name", '"sql"'), 2, "quotation mark"),
+                (("found", self.file, *into, "1=a:1", "--into", self.folder / "link"), 1, "is a link to"),
+                (("export", self.file, "$OUT"), 2, "has a variable"),
                 (("found", self.file), 2, "usage"), (("export", text, self.folder / "new/plain"), 1, "no SQLite file"),
                 (("export", self.file, self.folder / "new/plain"), 1, "holds no state")]:
             said = tool(*words)

@@ -33,8 +33,8 @@ void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Outpu
   const std::string cluster = to_string(result.old_cluster);
   output.print("\nTogether they hold the log of cluster %s up to round %" PRIu64
                ".\n"
-               "- Entries that existed only on lost disks or in damaged batches are gone, even "
-               "acknowledged ones.\n",
+               "- Later entries are gone, even acknowledged ones. So are those that only damaged "
+               "batches had.\n",
                cluster.c_str(), result.last.value());
   output.set({{"old_cluster_id", cluster}, {"last_round", result.last.value()}});
   print(result.unconfirmed, "are not known to be committed",

@@ -25,6 +25,7 @@ absl::Status cannot_use(const fs::path& directory, const std::string& why) {
 absl::Status lock_directory(const fs::path& directory) {
   std::error_code error;
   fs::create_directories(directory, error);
+  if (error == std::errc::file_exists) return cannot_use(directory, "it leads through a dead link");
   if (error) return cannot_use(directory, error.message());
   // The descriptor stays open, and so keeps the lock.
   const int file = ::open((directory / "owner").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);

@@ -121,6 +121,12 @@ class Calculator(Server):
             self.assertEqual(self.applied("--set", f"peers={value}")["peers"], ["2=a:1", "3=[::1]:2"])
         self.assertEqual(self.applied("--set", "peers=[2=a:1,3=b:2]")["peers"], ["2=a:1", "3=b:2"])
 
+    def test_a_list_or_a_file_that_is_dropped_is_named(self):
+        (self.folder / "node.toml").touch()
+        self.assertEqual(self.call(*self.command("--config=node.toml", "--id=1")).stderr, "")
+        for flag, value, times in ("--config", "node.toml", 2), ("--cluster", "1=a:1", 1):
+            self.assertIn(f"{flag} is given more than once", self.call(*self.command(*[flag, value] * times)).stderr)
+
     def test_the_file_and_the_variable_are_guarded_too(self):
         (self.folder / "node.toml").write_text('backup.directory = "~/backups"')
         self.expect_refusal(self.command("--config=node.toml"), "line 1: backup.directory begins with a ~")
@@ -147,6 +153,11 @@ class Chat(Server):
 
 class Ledger(Server):
     program = LEDGER, "node"
+
+    def test_the_check_refuses_members_that_cannot_form_a_cluster(self):
+        for address in ":7102", "0.0.0.0:7102", "127.0.0.1:0":
+            self.expect_refusal(self.command(f"--cluster=1=127.0.0.1:7101,2={address}"), f'"{address}"')
+        self.expect_refusal(self.command("--set=found_by_quorum=true"), "fixed members")
 
 
 class Shards(Server):
@@ -195,7 +206,14 @@ class Tools(FlagCase):
         for words in ("cert", "init", "~/certs", "sums"), ("password", '"file"'), ("backup", "~/backups"):
             self.expect_refusal((SYNOD, "--admin=absent", *words), "write the plain path")
         self.expect_refusal((SYNOD, "cert", "user", "certs", "ann", "\u2013days", "5"), "two hyphens")
+        self.expect_refusal((SYNOD, "cert", "init", "certs", '"sums"'), "quotation mark")
         self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_a_dead_link_is_named(self):
+        (self.folder / "link").symlink_to("absent")
+        for command in ((SYNOD, "cert", "init", "link", "sums"), (CONSOLE, "--data-dir=link"),
+                        (EXAMPLES / "chat/synod-chat-server", "-i0", "-c1", "--data-dir=link")):
+            self.assertRegex(self.call(*command).stderr, "is a link to|dead link", command)
 
     def test_the_last_founding_rule_counts(self):
         def run(*rules):

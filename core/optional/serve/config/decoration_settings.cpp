@@ -240,6 +240,8 @@ std::string DecorationSettings::finish() {
   };
   if (const auto idle = std::ranges::find_if(keys_, is_idle); idle != keys_.end())
     return idle->first + " has no effect: add " + idle->second + " to decorations.with";
+  if (settings_.only_checks() && has("membership") && settings_.get("found_by_quorum") == "true")
+    return "found_by_quorum needs fixed members, but this program can change them";
   for (const std::function<void()>& set : option_setters_) set();
   return {};
 }

@@ -70,7 +70,8 @@ struct FlagParser::Parser {
     return added;
   }
 
-  CLI::Option* add_value(const Setting& setting, std::vector<std::string>& given) {
+  CLI::Option* add_value(const Setting& setting, SettingType type,
+                         std::vector<std::string>& given) {
     const auto take = [&given](const CLI::results_t& values) {
       given.clear();
       for (const std::string& value : values) given.push_back(unsealed(value));
@@ -81,6 +82,8 @@ struct FlagParser::Parser {
     const std::string help = setting.help + (setting.is_required && has_key ? " (required)" : "");
     CLI::Option* const added = app.add_option(setting.flags, take, help);
     added->type_name(setting.value_name)->required(setting.is_required && !has_key);
+    if (!setting.repeats && (type == SettingType::kList || setting.flags == "--config"))
+      seem_to_add_up.push_back(added);
     return setting.repeats ? added->expected(1, -1)->allow_extra_args()->take_all()
                            : added->take_last();
   }
@@ -158,9 +161,19 @@ struct FlagParser::Parser {
     rest->erase(rest->begin());
   }
 
+  // It is no error, because a later flag may be meant to override that of a script.
+  void warn_of_dropped_values() const {
+    for (const CLI::Option* option : seem_to_add_up) {
+      if (option->count() < 2) continue;
+      std::cerr << app.get_name() + ": warning: " + option->get_name() +
+                       " is given more than once, and only its last value counts\n";
+    }
+  }
+
   CLI::App app;
   std::string heading = "Options";
   std::vector<Switch> switches;
+  std::vector<const CLI::Option*> seem_to_add_up;
   std::vector<std::string>* rest = nullptr;
 };
 
@@ -174,8 +187,8 @@ FlagParser::~FlagParser() = default;
 
 void FlagParser::add(const Setting& setting, SettingType type, std::vector<std::string>& given) {
   const bool has_value = type != SettingType::kSwitch && type != SettingType::kCount;
-  CLI::Option* const added =
-      has_value ? parser_->add_value(setting, given) : parser_->add_switch(setting, type, given);
+  CLI::Option* const added = has_value ? parser_->add_value(setting, type, given)
+                                       : parser_->add_switch(setting, type, given);
   added->group(parser_->heading);
   if (!setting.variable.empty()) added->envname(setting.variable);
 }
@@ -194,6 +207,7 @@ std::optional<std::string> FlagParser::parse(std::vector<std::string> arguments)
     parser_->app.parse(std::move(arguments));
     for (const Switch& each : parser_->switches) each.read();
     if (parser_->rest != nullptr) parser_->take_rest();
+    parser_->warn_of_dropped_values();
   } catch (const CLI::CallForHelp&) {
     std::cout << parser_->app.help();
     return "";

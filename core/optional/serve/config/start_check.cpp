@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <iterator>
 #include <set>
 #include <system_error>
 #include <vector>
@@ -55,6 +56,21 @@ struct OwnPort {
   std::string address;
 };
 
+// Nobody dials the only member.
+std::string trouble_with_addresses(const NodeOptions& node) {
+  if (const std::string address = shared_address(node.members); !address.empty())
+    return "two members have the address " + address;
+  std::vector<Member> dialled = node.peers;
+  if (node.members.size() > 1) std::ranges::copy(node.members, std::back_inserter(dialled));
+  for (const Member& member : dialled) {
+    const OwnPort place{"members", member.address};
+    const std::string host = place.host();
+    if (host.empty() || host == "0.0.0.0" || host == "[::]" || place.port().empty())
+      return "no other node can dial " + quote_text(member.address) + ": give its host and port";
+  }
+  return {};
+}
+
 std::string shared_port(const ServeOptions& options, const std::string& monitor) {
   std::vector<OwnPort> ports = {{"clients", options.clients}, {"monitor", monitor}};
   if (!options.listen.empty()) {
@@ -76,6 +92,12 @@ fs::path resolved(const fs::path& directory) {
   std::error_code error;
   const fs::path whole = fs::weakly_canonical(fs::absolute(directory, error), error);
   return (error ? directory : whole) / "";
+}
+
+// The same without a look at the disk, which may hang.
+fs::path as_written(const fs::path& directory) {
+  std::error_code ignored;
+  return (fs::absolute(directory, ignored) / "").lexically_normal();
 }
 
 std::string why_not_writable(const fs::path& directory) {
@@ -118,9 +140,10 @@ std::string trouble_with_socket(const ServeOptions& options) {
 }  // namespace
 
 std::string foreseen_trouble(const ServeOptions& options, const std::string& monitor) {
-  const std::string address = shared_address(options.node.members);
-  if (!address.empty() && options.communicator == nullptr)
-    return "members: two members have the address " + address;
+  if (options.communicator == nullptr) {
+    if (const std::string why = trouble_with_addresses(options.node); !why.empty())
+      return "members: " + why;
+  }
   if (std::string why = shared_port(options, monitor); !why.empty()) return why;
   const bool has_directory = !options.directory.empty();
   if (has_directory && options.storage == nullptr) {
@@ -131,7 +154,7 @@ std::string foreseen_trouble(const ServeOptions& options, const std::string& mon
     if (const std::string why = trouble_with_socket(options); !why.empty()) return "admin: " + why;
   }
   const std::string& backups = options.node.backup_directory;
-  if (has_directory && !backups.empty() && resolved(backups) == resolved(options.directory))
+  if (has_directory && !backups.empty() && as_written(backups) == as_written(options.directory))
     return "backup.directory is the journal's directory: name another one";
   return {};
 }

@@ -8,6 +8,8 @@
 #include <synod/limits.hpp>
 #include <synod/text.hpp>
 
+#include "host/tcp/dialled_address.hpp"
+#include "serve/config/typed_text.hpp"
 #include "sqlite/tools/verbs.hpp"
 #include "tools/shared/flags.hpp"
 #include "tools/shared/output.hpp"
@@ -45,9 +47,11 @@ bool read_members(std::string_view list, std::vector<Member>& members) {
     const std::size_t sign = each.find('=');
     std::uint64_t id = 0;
     if (sign == std::string::npos || !absl::SimpleAtoi(each.substr(0, sign), &id)) return false;
-    if (id == 0 || each.find(':', sign) == std::string::npos) return false;
+    const std::string address = each.substr(sign + 1);
+    if (id == 0 || !tcp_detail::refusal_to_dial(address).empty()) return false;
     if (std::ranges::count(members, NodeId(id), &Member::id) > 0) return false;
-    members.push_back({.id = NodeId(id), .address = each.substr(sign + 1)});
+    if (std::ranges::count(members, address, &Member::address) > 0) return false;
+    members.push_back({.id = NodeId(id), .address = address});
   }
   return !members.empty() && members.size() <= Limits().members_max;
 }
@@ -63,7 +67,7 @@ tools::Syntax syntax_of(Arguments& given) {
   return {.flags = {
               tools::text_flag("--into", "a new directory", given.into),
               tools::text_flag("--name", "the cluster's name", given.founding.name),
-              {"--cluster", "a list of ID=HOST:PORT, each id once",
+              {"--cluster", "a list of ID=HOST:PORT, each id once and with an address of its own",
                [&](std::string_view list) { return read_members(list, given.founding.members); }},
               {"--state-version", "a number up to 65535",
                [&](std::string_view text) {
@@ -100,10 +104,22 @@ bool run_verb(const tools::Words& words, const Arguments& given, tools::Output& 
   return true;
 }
 
+// What the parser of flags does not see.
+std::string slip_in(const tools::Words& operands, const Arguments& given) {
+  if (const std::string flaw = typed_text::flaw_in_name(given.founding.name); !flaw.empty())
+    return "--name " + flaw;
+  for (std::size_t place = 1; place < operands.size(); ++place) {
+    if (const std::string flaw = typed_text::flaw_in_path(operands[place]); !flaw.empty())
+      return quote_text(operands[place]) + ' ' + flaw;
+  }
+  return {};
+}
+
 int run(const tools::Words& words) {
   tools::StandardOutput output;
   Arguments given;
-  const tools::CommandLine line = tools::parse_flags(words, syntax_of(given));
+  tools::CommandLine line = tools::parse_flags(words, syntax_of(given));
+  if (line.mistake.empty()) line.mistake = slip_in(line.operands, given);
   if (given.wants_help) {
     output.print("%s", kUsage);
     return 0;

@@ -33,6 +33,8 @@ Answer create_authority(const Call& call) {
   const std::string& directory = call.words[2];
   if (const std::string flaw = flaw_in_new_path(directory); !flaw.empty())
     return {kError, "the directory " + flaw};
+  if (const std::string flaw = typed_text::flaw_in_name(call.words[3]); !flaw.empty())
+    return {kError, "the cluster's name " + flaw};
   const auto made = Authority::create(directory, call.words[3], call.days.value_or(10 * kYear));
   if (!made.ok()) return failed(made.status());
   return {kOk,

@@ -8,6 +8,7 @@
 #include "host/shared/system_seed.hpp"
 #include "host/shared/warning_filter.hpp"
 #include "host/tcp/certificate_watch.hpp"
+#include "host/tcp/dialled_address.hpp"
 #include "host/tcp/frame_pool.hpp"
 #include "host/tcp/node_port.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -506,14 +507,7 @@ void TcpCommunicator::become(Incarnation incarnation) { implementation_->become(
 void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }
 void TcpCommunicator::reach(const std::vector<Member>& members) { implementation_->reach(members); }
 std::string TcpCommunicator::address_refusal(const std::string& address) const {
-  const auto where = tcp_detail::parse_address(address);
-  const bool is_sound = where.has_value() && !where->host.empty() && where->port != "0";
-  if (!is_sound) return "the address \"" + address + "\" is not of the form HOST:PORT";
-  const auto number = tcp_detail::numeric_endpoint(*where);
-  if (!number.has_value() || !number->address().is_unspecified()) return {};
-  return "the address \"" + address +
-         "\" is one to listen at, but no other node can dial it: give the name or the address of "
-         "the machine";
+  return tcp_detail::refusal_to_dial(address);
 }
 NetworkStatus TcpCommunicator::status() const { return implementation_->status(); }
 void TcpCommunicator::stop() { implementation_->stop(); }
