@@ -43,7 +43,8 @@ struct Limits {
   std::uint64_t ahead_bytes_max = 128u << 20;
   // The entries of one proposal.
   std::uint32_t batch_entries_max = 1024;
-  std::uint32_t batch_bytes_max = 256u << 10;  // The bytes of one proposal.
+  // The bytes of one proposal, which its last entry may exceed.
+  std::uint32_t batch_bytes_max = 256u << 10;
   // All pending appends of this node. Further ones fail with kOverloaded.
   std::uint64_t appends_max = 262'144;
   std::uint64_t appends_bytes_max = 256u << 20;  // The bytes of the pending appends.

@@ -22,6 +22,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/dangling_link.hpp"
 #include "database/failure.hpp"
 
 namespace synod::database {
@@ -117,7 +118,9 @@ inline void remove_file(const std::string& path) {
 inline void make_directories(const std::string& path) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
-  if (error) fail_on_file("create", path, error.value());
+  if (!error) return;
+  if (const std::string link = explain_dangling_link(path); !link.empty()) refuse_call(link);
+  fail_on_file("create", path, error.value());
 }
 
 inline std::string parent_of(const std::string& path) {

@@ -15,7 +15,7 @@
 
 #include <synod/text.hpp>
 
-#include "host/posix/dangling_link.hpp"
+#include "base/dangling_link.hpp"
 #include "tls/certificate.hpp"
 #include "tls/pem.hpp"
 
@@ -130,7 +130,7 @@ absl::Status write_temporary(const NewFile& file, std::string& temporary) {
 absl::Status replace_files(const std::string& directory, const std::vector<NewFile>& files) {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
-  if (const std::string link = error ? posix::explain_dangling_link(directory) : ""; !link.empty())
+  if (const std::string link = error ? explain_dangling_link(directory) : ""; !link.empty())
     return absl::UnavailableError(printable_text(link));
   if (error) return system_failure("create", directory, error.value());
   absl::Status status;

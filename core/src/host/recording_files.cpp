@@ -12,8 +12,8 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 
+#include "base/dangling_link.hpp"
 #include "host/posix/blocked_signals.hpp"
-#include "host/posix/dangling_link.hpp"
 #include "protocol/recording/recorder.hpp"
 
 namespace synod {
@@ -61,7 +61,7 @@ absl::StatusOr<std::string> save_recording_in(const std::string& directory, Node
     if (error != std::errc::file_exists) ::unlink(path.c_str());
   }
   if (error) {
-    const std::string link = posix::explain_dangling_link(directory);
+    const std::string link = explain_dangling_link(directory);
     return absl::UnavailableError("cannot write " + path.string() + " (" +
                                   (link.empty() ? error.message() : link) +
                                   "): check the directory, and try again");

@@ -315,16 +315,18 @@ int adopt(const std::string& directory, AdoptionMode mode, Output& output) {
   return kNotWhole;
 }
 
+std::string usage_text() {
+  const std::string adopt = "       synod-journal adopt DIR [" + std::string(kVouched) + "]\n";
+  return "usage: synod-journal inspect|verify DIR|BACKUP\n" + adopt +
+         "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n"
+         "         for hosts of groups also [--cluster NAME] [--give-up LIST] [--only "
+         "GROUP=SOURCE]\n"
+         "       synod-journal import DIR|BACKUP... --into HOST_DIR --group N --kind KIND\n"
+         "         [--copies N] [--force]\n";
+}
+
 int usage(const std::string& mistake, Output& output) {
-  output.remark(
-      "synod-journal: %s\n"
-      "usage: synod-journal inspect|verify DIR|BACKUP\n"
-      "       synod-journal adopt DIR [%s]\n"
-      "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n"
-      "         for hosts of groups also [--cluster NAME] [--give-up LIST] [--only GROUP=SOURCE]\n"
-      "       synod-journal import DIR|BACKUP... --into HOST_DIR --group N --kind KIND\n"
-      "         [--copies N] [--force]\n",
-      mistake.c_str(), std::string(kVouched).c_str());
+  output.remark("synod-journal: %s\n%s", mistake.c_str(), usage_text().c_str());
   return kUsage;
 }
 
@@ -443,6 +445,10 @@ int run_on_one_path(const std::string& verb, std::span<const std::string> words,
 
 int synod::tools::run_journal(const Words& words, Output& output) {
   if (words.empty()) return usage("a command is missing", output);
+  if (asks_for_help(words)) {
+    output.print("%s", usage_text().c_str());
+    return 0;
+  }
   const std::string& verb = words[0];
   const Words rest(words.begin() + 1, words.end());
   if (verb == "recover") return recover(rest, output);

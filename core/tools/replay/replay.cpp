@@ -161,6 +161,10 @@ int run(const Request& request, tools::Output& output) {
 
 int synod::tools::run_replay(const Words& words, Output& output) {
   using namespace synod::simulation;
+  if (asks_for_help(words)) {
+    output.print_line(kUsage);
+    return 0;
+  }
   Request request;
   const std::string mistake = parse(words, request);
   return mistake.empty() ? run(request, output) : complain(output, mistake + '\n' + kUsage, 2);

@@ -112,6 +112,11 @@ CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax
   return line;
 }
 
+bool asks_for_help(const Words& words) {
+  return std::any_of(words.begin(), std::ranges::find(words, "--"),
+                     [](const std::string& word) { return word == "--help" || word == "-h"; });
+}
+
 Words arguments_of(int count, const char* const* arguments) {
   return count > 1 ? Words(arguments + 1, arguments + count) : Words();
 }

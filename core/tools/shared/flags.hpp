@@ -44,6 +44,9 @@ struct CommandLine {
 // mistake are still read, because they may say how to report it.
 [[nodiscard]] CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax);
 
+// Whether --help or -h stands before any "--".
+[[nodiscard]] bool asks_for_help(const Words& words);
+
 // The arguments of main(), without the program's name.
 [[nodiscard]] Words arguments_of(int count, const char* const* arguments);
 

@@ -202,6 +202,12 @@ class Tools(FlagCase):
                     paths.add(flag)
         self.assertLessEqual({"--admin", "--diagram", "--html", "--into", "--tls"}, paths)
 
+    def test_each_program_has_a_help(self):
+        for name in "journal", "replay", "simulate":
+            done = self.call(f"{SYNOD}-{name}", "--help")
+            self.assertEqual((done.returncode, done.stderr), (0, ""), name)
+            self.assertRegex(done.stdout, f"(?i)usage: synod.{name}")
+
     def test_operands(self):
         for words in ("cert", "init", "~/certs", "sums"), ("password", '"file"'), ("backup", "~/backups"):
             self.expect_refusal((SYNOD, "--admin=absent", *words), "write the plain path")

@@ -45,6 +45,14 @@ TEST(SqliteFiles, TheLockHoldsThroughALink) {
               ::testing::HasSubstr("is open in another node"));
 }
 
+TEST(SqliteFiles, ALinkToNowhereIsNamed) {
+  const SqliteDriver own({});
+  const std::filesystem::path link = own.folder().path() / "link";
+  std::filesystem::create_symlink(own.folder().path() / "unmounted", link);
+  EXPECT_THAT(sqlite(link / "state.db")->open().status().ToString(),
+              ::testing::HasSubstr("unmounted, which does not exist"));
+}
+
 TEST(SqliteFiles, AForkedChildKeepsNoLockOfADatabaseThatWasClosed) {
   SqliteDriver own = opened_sqlite();
   const pid_t child = ::fork();

@@ -6,8 +6,8 @@
 #include <synod/hash.hpp>
 #include <synod/journal.hpp>
 
+#include "base/dangling_link.hpp"
 #include "disk/tasks.hpp"
-#include "host/posix/dangling_link.hpp"
 #include "host/shared/system_seed.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "sqlite/pages.hpp"
@@ -89,7 +89,7 @@ void copy_for_nodes(const std::string& file, const std::string& target) {
 ClusterId found(const std::string& file, const std::string& directory, const Founding& founding) {
   const GenesisMap genesis = genesis_of(founding);
   const ClusterId name = ClusterId::of(founding.name);
-  if (const std::string link = posix::explain_dangling_link(directory); !link.empty())
+  if (const std::string link = explain_dangling_link(directory); !link.empty())
     database::refuse_call(link);
   Disk disk(directory);
   if (const absl::Status status = check_is_new(disk); !status.ok()) {

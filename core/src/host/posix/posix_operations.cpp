@@ -15,7 +15,7 @@
 #include <system_error>
 #include <utility>
 
-#include "host/posix/dangling_link.hpp"
+#include "base/dangling_link.hpp"
 #include "host/posix/holders.hpp"
 #include "host/posix/retried.hpp"
 #include "host/posix/sector_size.hpp"

@@ -1,10 +1,15 @@
-#include "host/posix/dangling_link.hpp"
+// Says why a directory cannot be created, where the system only says "File exists".
+#pragma once
 
+#include <filesystem>
+#include <string>
 #include <system_error>
 
-namespace synod::posix {
+namespace synod {
 
-std::string explain_dangling_link(const std::filesystem::path& path) {
+// For a path that cannot be created: a sentence, if it leads through a symbolic link to nowhere, as
+// when a disk is not mounted. Otherwise empty.
+[[nodiscard]] inline std::string explain_dangling_link(const std::filesystem::path& path) {
   namespace fs = std::filesystem;
   std::error_code error;
   for (fs::path each = path; each.has_relative_path(); each = each.parent_path()) {
@@ -18,4 +23,4 @@ std::string explain_dangling_link(const std::filesystem::path& path) {
   return {};
 }
 
-}  // namespace synod::posix
+}  // namespace synod
