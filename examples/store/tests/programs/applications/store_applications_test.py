@@ -131,7 +131,7 @@ class WholeBacklog(ApplicationCase):
 
 
 class KeptLead(WholeBacklog):
-    """Only on request: it needs a machine that runs each script in less than half of --leader-timeout."""
+    """Only on request: it needs a machine that runs each script well within --leader-timeout."""
 
     def test_bullmq_removes_200_000_jobs(self):
         super().test_bullmq_removes_200_000_jobs()
