@@ -31,7 +31,7 @@ class LongOldFiles(unittest.TestCase):
         self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=9/0")
         self.assertEqual(snapshot_format(cluster, 1), 6)
         self.assertEqual(cluster.synod(1, "upgrade")["version"], "9/0")
-        self.assertEqual(snapshot_format(cluster, 1), 8)
+        self.assertEqual(snapshot_format(cluster, 1), 9)
         node.kill()
         node.start(*cluster.options_of(node))
         self.assertRegex(cluster.settle("value"), r"^ok \D*15\b")
