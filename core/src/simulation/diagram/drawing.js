@@ -255,7 +255,7 @@ class Drawing extends Margins {
     drawShape(this.context, look.shape, x, y, look.colour, theme.page);
     if (look.label === null || !this.areLinesHigh()) return undefined;
     const { room } = this.model.laneOf.get(moment.node);
-    const text = this.shorten(brief(look.label), look.weight === undefined ? room : room * 0.9);
+    const text = this.shorten(brief(look.label), room, look.weight);
     if (!this.claim(text, x + 13, y)) return undefined;
     return this.write(text, x + 13, y, look.colour, 'left', look.weight ?? '');
   }
@@ -268,7 +268,7 @@ class Drawing extends Margins {
     }
     const who = moment.nodes.map((node) => this.model.name(node)).join(' ');
     const text = `${brief(moment.text)}  (${who})`;
-    const shown = this.shorten(text, this.right - GUTTER - 40);
+    const shown = this.shorten(text, this.right - GUTTER - 40, 'bold ');
     const x = this.x(this.firstLane()) + 13;
     if (!this.claim(shown, x, y)) return;
     this.write(shown, x, y, theme.chosen, 'left', 'bold ', 'chosen-band');
@@ -277,7 +277,7 @@ class Drawing extends Margins {
   firstLane() { return this.model.lanes.find((lane) => lane.shown)?.id ?? 0; }
 
   drawAcross(text, y, colour, weight, ground = 'page') {
-    const shown = this.shorten(text, this.right - GUTTER - 10);
+    const shown = this.shorten(text, this.right - GUTTER - 10, weight);
     if (!this.claim(shown, GUTTER, y)) return;
     this.write(shown, GUTTER, y, colour, 'left', weight, ground);
   }

@@ -85,25 +85,34 @@ class Surface {
 
   mostScale() { return this.model.byTime ? 10 : 80; }
 
-  fits(text, room) { return this.widthOf(text) <= room; }
+  fits(text, room, weight = '') { return this.widthOf(text, weight) <= room; }
 
-  widthOf(text) {
-    let width = this.widths.get(text);
+  widthOf(text, weight = '') {
+    const key = `${weight}:${text}`;
+    let width = this.widths.get(key);
     if (width === undefined) {
       if (this.widths.size > 20000) this.widths.clear();
-      width = this.context.measureText(text).width;
-      this.widths.set(text, width);
+      width = this.measure(text, weight);
+      this.widths.set(key, width);
     }
     return width;
   }
 
-  shorten(text, room) {
-    if (this.fits(text, room)) return text;
+  measure(text, weight) {
+    if (weight === '') return this.context.measureText(text).width;
+    this.context.font = weight + FONT;
+    const { width } = this.context.measureText(text);
+    this.context.font = FONT;
+    return width;
+  }
+
+  shorten(text, room, weight = '') {
+    if (this.fits(text, room, weight)) return text;
     let low = 0;
     let high = Math.min(text.length, Math.ceil(room / 3));
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if (this.context.measureText(text.slice(0, middle) + '…').width <= room) low = middle;
+      if (this.measure(text.slice(0, middle) + '…', weight) <= room) low = middle;
       else high = middle - 1;
     }
     return low < 2 ? '' : text.slice(0, low) + '…';
