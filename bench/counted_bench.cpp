@@ -7,7 +7,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <atomic>
 #include <cinttypes>
 #include <cstdio>
 #include <ctime>
@@ -33,9 +32,10 @@ constexpr std::int64_t kSecond = 1'000'000'000;
 // About what passes between two readings at a node that runs at its usual speed.
 constexpr std::int64_t kReading = 20'000;
 
-// In nanoseconds, for the monotonic clock and the boot clock. 0: the system's clock holds.
-std::atomic<std::int64_t> counted_monotonic_time = 0;
-std::atomic<std::int64_t> counted_boot_time = 0;
+// In nanoseconds, for the monotonic clock and the boot clock. 0: the system's clock holds. Only the
+// node's thread has them: the watchdog's would spin, because its deadlines would lie in the past.
+thread_local std::int64_t counted_monotonic_time = 0;
+thread_local std::int64_t counted_boot_time = 0;
 
 std::int64_t time_of(clockid_t clock) {
   timespec time = {};

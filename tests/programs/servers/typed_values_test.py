@@ -217,7 +217,7 @@ class Tools(FlagCase):
 
     def test_a_dead_link_is_named(self):
         (self.folder / "link").symlink_to("absent")
-        for command in ((SYNOD, "cert", "init", "link", "sums"), (CONSOLE, "--data-dir=link"),
+        for command in ((SYNOD, "cert", "init", "link", "sums"), (CONSOLE, "--data-dir=link", "--exec=start 3"),
                         (EXAMPLES / "chat/synod-chat-server", "-i0", "-c1", "--data-dir=link")):
             self.assertRegex(self.call(*command).stderr, "is a link to|dead link", command)
 
