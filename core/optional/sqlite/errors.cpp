@@ -30,6 +30,9 @@ bool detail::is_inconsistency(int code) {
 }
 
 int detail::refined_sql_error(sqlite3* handle, int code) {
+  // SQLite reports every other lock that it cannot get as busy. This one follows the commit that
+  // gives a new file its log, which can be repeated.
+  if (code == SQLITE_IOERR_RDLOCK) return SQLITE_BUSY;
   const bool is_of_system = (code & 0xff) == SQLITE_CANTOPEN || (code & 0xff) == SQLITE_IOERR;
   if (!is_of_system || code == SQLITE_IOERR_FSYNC) return code;
   const int error = sqlite3_system_errno(handle);

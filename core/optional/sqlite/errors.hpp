@@ -18,7 +18,8 @@ namespace synod::detail {
 [[nodiscard]] bool is_local_sql_error(int code);
 // Whether SQLite has found sound pages whose contents disagree, such as an index and its table.
 [[nodiscard]] bool is_inconsistency(int code);
-// SQLITE_FULL if the call on `handle` has failed for lack of space or descriptors, or else `code`.
+// SQLITE_FULL if the call on `handle` has failed for lack of space or descriptors, SQLITE_BUSY for
+// lack of a lock, or else `code`.
 [[nodiscard]] int refined_sql_error(sqlite3* handle, int code);
 [[nodiscard]] absl::Status status_of_sql_error(int code, const std::string& path,
                                                const std::string& message);
