@@ -119,8 +119,10 @@ TEST_F(GroupServerTest, more_groups_hang_than_there_are_threads_and_cost_only_th
   }
   arrivals->wait();
 
-  const auto other = host.async_open<Account>(create(9, "account"), asio::use_future).get();
-  EXPECT_EQ(other.value()->async_append(Deposit{3}, asio::use_future).get().value_or(0), 3);
+  {  // A node must not outlive serve(), which owns its executor.
+    const auto other = host.async_open<Account>(create(9, "account"), asio::use_future).get();
+    EXPECT_EQ(other.value()->async_append(Deposit{3}, asio::use_future).get().value_or(0), 3);
+  }
   const synod::test::TemporaryDirectory backups;
   const auto backup = async_back_up(host, backups.part(NodeId(1)), {}, asio::use_future).get();
   EXPECT_THAT(backup.status().ToString(),
