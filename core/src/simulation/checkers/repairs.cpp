@@ -30,8 +30,8 @@ bool Simulation::waits_for_a_floor() const {
   return has_floor && has_doubt && !world_.checker.can_carry_on(sure);
 }
 
-// Once a node can apply the entry, the operator must not vouch for it. An attempt then ends only if
-// its parties are there.
+// An attempt ends only if its parties are there, unless the operator begins another and vouches for
+// them. That needs a quorum of the round's members, and that no node can apply the entry.
 std::string Simulation::blocked_skip() const {
   const bool lacks_a_party =
       world_.poison.may_have_lost_a_party || std::ranges::any_of(nodes_, [this](const auto& node) {
@@ -41,7 +41,9 @@ std::string Simulation::blocked_skip() const {
     if (!lacks_a_party || !runs(*node)) continue;
     const ReplicaView view = node->view();
     const RoundNum round = view.failure != nullptr ? view.failure->round : view.pledged;
-    if (view.pledged == RoundNum(0) || !world_.poison.was_corrected(round)) continue;
+    if (view.pledged == RoundNum(0)) continue;
+    const bool has_quorum = world_.checker.form_quorums(*view.cluster, nemesis_->intact_memories());
+    if (has_quorum && !world_.poison.was_corrected(round)) continue;
     return "the attempt to skip round " + to_string(round) + " waits for a party that is gone";
   }
   return {};
