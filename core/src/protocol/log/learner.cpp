@@ -147,8 +147,7 @@ inline ApplyResult Learner::give_to_state(Applied& step) {
   const auto& [round, coord, entry] = step.placed;
   ApplyResult result = state_.apply(round, entry);
   if (result.ejected) return result;
-  (void)origins_.admit(round, entry);
-  if (origins_.is_session(entry.id.origin)) step.outcome = keep_outcome(entry.id);
+  if (origins_.took_effect(round, entry)) step.outcome = keep_outcome(entry.id);
   if (shared_.options.hashes_outcomes) hash_outcome(step);
   return result;
 }

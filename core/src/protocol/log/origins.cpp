@@ -195,6 +195,16 @@ void Origins::close(const EntryId& id) {
   if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
 }
 
+inline bool Origins::use(Row& origin, RoundNum round, const Entry& entry) {
+  origin.idle.use(round);
+  // An origin also releases an entry that has failed. The next one must not take its place.
+  origin.release_below(origin.is_ordered() ? std::min(entry.released_below, origin.next())
+                                           : entry.released_below);
+  if (origin.runs.size() <= kRunsOfRowMax) return true;
+  erase(entry.id.origin);
+  return false;
+}
+
 std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
   const EntryId& id = entry.id;
   if (id.origin.is_nil()) return std::nullopt;
@@ -203,15 +213,19 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
     SYNOD_MARK("origins.entry-without-a-row");
     return SkipReason::kNoOrigin;
   }
-  origin->idle.use(round);
   const std::optional<SkipReason> reason = origin->judge(id.number);
   if (reason == SkipReason::kReleased) SYNOD_MARK("origins.entry-was-released");
   if (!reason.has_value()) origin->add(id.number, true);
-  // An origin also releases an entry that has failed. The next one must not take its place.
-  origin->release_below(origin->is_ordered() ? std::min(entry.released_below, origin->next())
-                                             : entry.released_below);
-  if (origin->runs.size() > kRunsOfRowMax) erase(id.origin);
+  (void)use(*origin, round, entry);
   return reason;
+}
+
+bool Origins::took_effect(RoundNum round, const Entry& entry) {
+  if (entry.id.origin.is_nil()) return false;
+  Row* const origin = row(entry.id.origin);
+  SYNOD_CHECK(origin != nullptr, "an admitted entry has a row");
+  origin->add(entry.id.number, true);
+  return use(*origin, round, entry) && origin->is_session();
 }
 
 bool Origins::admits(const EntryId& id) const {

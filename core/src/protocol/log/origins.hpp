@@ -44,6 +44,8 @@ class Origins {
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
   // Whether admit() would let the entry take effect.
   [[nodiscard]] bool admits(const EntryId& id) const;
+  // As admit(), for an entry that it admits(). Returns whether a session waits for the outcome.
+  [[nodiscard]] bool took_effect(RoundNum round, const Entry& entry);
   // As admit(), for an entry in a void round: closes its number instead.
   void refuse(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends
@@ -137,6 +139,8 @@ class Origins {
   [[nodiscard]] std::uint64_t sessions_max() const {
     return std::max<std::uint64_t>(rows_max_ / 2, 1);
   }
+  // What each entry does to its row, whether or not it takes effect. False if the row has ended.
+  [[nodiscard]] bool use(Row& origin, RoundNum round, const Entry& entry);
   void close(const EntryId& id);
   void erase(const OriginId& name);
 
