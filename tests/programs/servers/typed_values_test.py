@@ -217,8 +217,9 @@ class Tools(FlagCase):
 
     def test_a_dead_link_is_named(self):
         (self.folder / "link").symlink_to("absent")
+        port, = free_ports(1)
         for command in ((SYNOD, "cert", "init", "link", "sums"), (CONSOLE, "--data-dir=link", "--exec=start 3"),
-                        (EXAMPLES / "chat/synod-chat-server", "-i0", "-c1", "--data-dir=link")):
+                        (EXAMPLES / "chat/synod-chat-server", "-i0", "-c1", f"--port={port}", "--data-dir=link")):
             self.assertRegex(self.call(*command).stderr, "is a link to|dead link", command)
 
     def test_the_last_founding_rule_counts(self):
