@@ -47,7 +47,8 @@ set(old_journal_fuzz_sources ${core}/compat/migrate/old_chain.cpp ${core}/compat
                              ${core}/journal/reading/segment_window.cpp ${core}/journal/reuse/sectors.cpp)
 set(shared_items_fuzz_links synod::wire)
 set(shared_items_fuzz_sources ${optional}/groups/journal/group_table.cpp ${optional}/groups/journal/item.cpp
-                              ${optional}/groups/journal/replay.cpp)
+                              ${optional}/groups/journal/group_facts.cpp ${optional}/groups/journal/listing.cpp
+                              ${optional}/groups/journal/replay.cpp ${core}/journal/reading/summary.cpp)
 set(snapshot_content_fuzz_links ${components})
 set(snapshot_content_fuzz_sources ${core}/protocol/snapshots/snapshot_codec.cpp)
 set(tcp_stream_fuzz_links synod::wire)
