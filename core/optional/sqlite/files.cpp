@@ -1,7 +1,11 @@
 #include "sqlite/files.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 #include <utility>
+
+#include <absl/functional/function_ref.h>
 
 #include "sqlite/checks/log_check.hpp"
 #include "sqlite/checks/page_trailer.hpp"
@@ -37,6 +41,20 @@ void remove_unreadable_index(const std::string& path) {
     std::ignore = database::File(path, O_RDONLY).read(0, content);
   } catch (const database::Failure& failure) {
     if (absl::IsDataLoss(failure.status())) database::remove_file(path);
+  }
+}
+
+// For the work after a commit, which the node cannot repeat. It waits up to three seconds for
+// descriptors, locks or space.
+void outwait_shortage(const std::string& path, absl::FunctionRef<void()> work) {
+  constexpr int kAttempts = 30;
+  for (int attempt = 1;; ++attempt) {
+    const absl::Status status = catch_sql_errors(path, [&] {
+      work();
+      return absl::OkStatus();
+    });
+    if (!will_pass(status) || attempt == kAttempts) return database::require(status);
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }
 }
 
@@ -331,8 +349,11 @@ void SqliteFiles::replace_live_file(const std::string& path) {
     throw;
   }
   if (live_ != nullptr) live_->writer().damage().retire();
-  finish_promotion();
-  auto old = std::exchange(live_, make_live(connect_writer(live_file())));
+  std::shared_ptr<SqliteLiveFile> old;
+  outwait_shortage(path_, [&] {
+    database::exists(path_ + "-ready") ? finish_promotion() : sync_directory();
+    old = std::exchange(live_, make_live(connect_writer(live_file())));
+  });
   failure_ = damage_at_open_ = absl::OkStatus();
   if (!options_.simulated) database::close_in_background(std::move(old), closing_);
 }

@@ -66,7 +66,13 @@ void SqliteLiveFile::sync() {
   if (!was_synced_) {
     // The file may be new, or a copy that is still in the page cache.
     checkpointer_->sync_file();
-    database::sync_name(writer_->path());
+    try {
+      database::sync_name(writer_->path());
+    } catch (const database::Failure& failure) {
+      // A directory that does not open has lost nothing, so the node may try again.
+      if (!will_pass(failure.status())) throw;
+      database::require(absl::UnavailableError(failure.what()));
+    }
     was_synced_ = true;
   }
   database::require(checkpointer_->failure());
