@@ -213,6 +213,14 @@ constexpr Mutant kMutantList[] = {
     {"voter-refuses-what-binds", "I16",
      "a voter can refuse what an earlier leader may have settled",
      "--faults stubborn-voter --exactly"},
+    // --- Skipping an entry.
+    {"skip-although-applied", "H31 I30", "a node that has applied the entry does not say so"},
+    {"skip-without-the-word", "H31 I30", "nobody has to vouch for an absent node"},
+    {"skip-without-quorums", "H31 I30", "a minority voids an entry if the operator vouches"},
+    {"void-before-all-pledge", "H31 I30", "a party takes its own pledge for the decision"},
+    {"pledge-with-any-ticket", "H31 I30", "a party pledges although it has restarted or refused"},
+    {"pledge-forgotten", "H31 I30", "a restart releases a party from its pledge"},
+    {"void-forgotten", "H31 I30", "a restart forgets which rounds are void"},
     // --- Learning.
     {"commit-by-id-without-number", "H6 RT-22",
      "told to commit an id, a node commits whatever it holds"},
