@@ -50,6 +50,8 @@ FIXED = (
     # A hole at one node while another has forgotten votes.
     (150, ["--nodes", "3", "--entries", "200", "--exactly", "--faults",
            "loss,crash,slow-disk,rot,volume-rollback,bad-tail,doubt"]),
+    # An entry that no node can apply.
+    (90, ["--nodes", "3", "--entries", "30", "--exactly", "--faults", "poison,loss,partition,crash,unsynced"]),
     # States on disk.
     (50, ["--nodes", "3", "--entries", "100", "--on-disk"]),
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),

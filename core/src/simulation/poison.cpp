@@ -5,13 +5,19 @@ namespace synod::simulation {
 bool Poison::kills(NodeId node, RoundNum round, const Entry& entry) {
   if (round > offered_to_) {
     offered_to_ = round;
-    if (armed_ > 0 && entry.kind == EntryKind::kState) {
-      --armed_;
-      cases_.try_emplace(round);
-    }
+    if (armed_ > 0 && entry.kind == EntryKind::kState) count_down(round);
   }
   const Case* const known = find(round);
   return known != nullptr && !known->is_applied && !known->corrected.contains(node);
+}
+
+void Poison::count_down(RoundNum round) {
+  if (sound_ > 0) {
+    --sound_;
+    return;
+  }
+  --armed_;
+  cases_.try_emplace(round);
 }
 
 void Poison::on_applied(NodeId node, RoundNum round) {

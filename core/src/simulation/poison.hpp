@@ -23,8 +23,11 @@ class Poison {
 
   explicit Poison(Checker& checker) : checker_(checker) {}
 
-  // So many of the next entries are poisonous.
-  void arm(std::uint64_t entries) { armed_ = entries; }
+  // So many entries are poisonous, after `sound` others.
+  void arm(std::uint64_t entries, std::uint64_t sound = 0) {
+    armed_ = entries;
+    sound_ = sound;
+  }
   // Whether the program of `node` fails at this entry, which is about to reach its state.
   [[nodiscard]] bool kills(NodeId node, RoundNum round, const Entry& entry);
   void on_applied(NodeId node, RoundNum round);
@@ -40,8 +43,11 @@ class Poison {
   bool may_have_lost_a_party = false;
 
  private:
+  void count_down(RoundNum round);
+
   Checker& checker_;
   std::uint64_t armed_ = 0;
+  std::uint64_t sound_ = 0;
   RoundNum offered_to_;  // No state has got a later round.
   std::map<RoundNum, Case> cases_;
 };

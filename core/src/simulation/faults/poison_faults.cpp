@@ -15,15 +15,16 @@ class PoisonFaults final : public FaultFamily {
  public:
   using FaultFamily::FaultFamily;
 
+  // A short run may end before any strike draws this class. One that asks for it gets an entry.
+  void begin() override {
+    const SimulationOptions& options = stage_.world.options;
+    if (options.exactly && stage_.plan.faults.has(Fault::kPoison))
+      arm(stage_.prng.below(options.entries / 3 + 1));
+  }
+
   bool strike(Fault fault) override {
-    if (fault != Fault::kPoison) return false;
-    // Each entry stops the cluster for seconds, and the other faults need a cluster that works.
-    constexpr std::uint64_t kEntriesMax = 6;
-    if (poison().count() < kEntriesMax) poison().arm(stage_.prng.chance(0.25) ? 3 : 1);
-    if (std::exchange(is_on_call_, true)) return true;
-    prng_ = stage_.prng.fork();
-    look_later();
-    return true;
+    if (fault == Fault::kPoison) arm(0);
+    return fault == Fault::kPoison;
   }
 
   void heal() override { poison().arm(0); }
@@ -40,6 +41,15 @@ class PoisonFaults final : public FaultFamily {
 
  private:
   Poison& poison() { return stage_.world.poison; }
+
+  void arm(std::uint64_t sound) {
+    // Each entry stops the cluster for seconds, and the other faults need a cluster that works.
+    constexpr std::uint64_t kEntriesMax = 6;
+    if (poison().count() < kEntriesMax) poison().arm(stage_.prng.chance(0.25) ? 3 : 1, sound);
+    if (std::exchange(is_on_call_, true)) return;
+    prng_ = stage_.prng.fork();
+    look_later();
+  }
 
   void on_lost_state(NodeId id, const std::string& text) {
     const Faults& faults = stage_.plan.faults;
