@@ -155,7 +155,7 @@ class Ledger(Server):
     program = LEDGER, "node"
 
     def test_the_check_refuses_members_that_cannot_form_a_cluster(self):
-        for address in ":7102", "0.0.0.0:7102", "127.0.0.1:0":
+        for address in ":7102", "0.0.0.0:7102", "0:7102", "[::0]:7102", "127.0.0.1:0":
             self.expect_refusal(self.command(f"--cluster=1=127.0.0.1:7101,2={address}"), f'"{address}"')
         self.expect_refusal(self.command("--set=found_by_quorum=true"), "fixed members")
 

@@ -11,7 +11,7 @@
 #include <system_error>
 #include <vector>
 
-#include <asio/ip/address_v4.hpp>
+#include <asio/ip/address.hpp>
 
 #include <synod/listener.hpp>
 #include <synod/text.hpp>
@@ -56,7 +56,14 @@ struct OwnPort {
   std::string address;
 };
 
-// Nobody dials the only member.
+bool means_all_interfaces(std::string host) {
+  if (host.starts_with('[')) host = host.substr(1, host.size() - 2);
+  asio::error_code named;
+  const asio::ip::address number = asio::ip::make_address(host, named);
+  return named ? host.empty() || host == "0" : number.is_unspecified();
+}
+
+// The address of the only member is never dialled.
 std::string trouble_with_addresses(const NodeOptions& node) {
   if (const std::string address = shared_address(node.members); !address.empty())
     return "two members have the address " + address;
@@ -64,8 +71,7 @@ std::string trouble_with_addresses(const NodeOptions& node) {
   if (node.members.size() > 1) std::ranges::copy(node.members, std::back_inserter(dialled));
   for (const Member& member : dialled) {
     const OwnPort place{"members", member.address};
-    const std::string host = place.host();
-    if (host.empty() || host == "0.0.0.0" || host == "[::]" || place.port().empty())
+    if (means_all_interfaces(place.host()) || place.port().empty())
       return "no other node can dial " + quote_text(member.address) + ": give its host and port";
   }
   return {};
