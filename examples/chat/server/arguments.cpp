@@ -6,6 +6,8 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include "chat/server/data_directory.hpp"
+
 namespace chat {
 namespace {
 
@@ -142,7 +144,8 @@ std::string ServerSetup::finish() {
     if (line_.only_checks() && !why.empty()) return why;
   }
   synod::ServeOptions& options = config_.options();
-  if (arguments_.switches.is_durable()) options.directory = arguments_.switches.data_dir;
+  if (arguments_.switches.is_durable())
+    options.directory = absl::StrCat(arguments_.switches.data_dir, "/", kJournalFolder);
   options.node.id = synod::NodeId(arguments_.id + 1);
   options.node.cluster = arguments_.name;
   options.node.members = synod::members_at(addresses);

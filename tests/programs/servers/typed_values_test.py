@@ -150,6 +150,13 @@ class Chat(Server):
         self.expect_refusal(self.command("--listen=0.0.0.0:7000"), "without a port")
         self.assertEqual(self.applied("--listen=::")["listen"], "[::]")
 
+    def test_the_check_knows_where_the_journal_is(self):
+        for flag, text in (("--admin=data/journal", "not a socket"), ("--admin=data", "not a socket"),
+                           ("--backups=data/journal", "the journal's directory")):
+            self.expect_refusal(self.command("--data-dir=data", flag), text)
+        for flag in "--admin=data/admin.sock", "--admin=data/journal/admin.sock", "--backups=data":
+            self.applied("--data-dir=data", flag)
+
 
 class Ledger(Server):
     program = LEDGER, "node"
