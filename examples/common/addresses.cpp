@@ -1,8 +1,12 @@
 #include "common/addresses.hpp"
 
+#include <net/if.h>
+
 #include <cstdint>
 
+#include <asio/io_context.hpp>
 #include <asio/ip/address_v4.hpp>
+#include <asio/ip/udp.hpp>
 #include <synod/text.hpp>
 
 #include "common/command_line.hpp"
@@ -59,6 +63,19 @@ std::string refusal_of_address(const std::string& address, const std::string& tr
   if (is_group == (transport == "multicast")) return {};
   return address + (is_group ? " is a multicast group: add --transport multicast"
                              : " is not a multicast group: give one like 239.0.0.1:7000");
+}
+
+std::string refusal_of_interface(const std::string& interface) {
+  if (::if_nametoindex(interface.c_str()) != 0) return {};
+  asio::error_code error;
+  const asio::ip::address_v4 number = asio::ip::make_address_v4(interface, error);
+  asio::io_context io;
+  asio::ip::udp::socket probe(io);
+  if (!error) probe.open(asio::ip::udp::v4(), error);
+  if (!error) probe.bind({number, 0}, error);
+  if (!error) return {};
+  return "this machine has no interface " + synod::quote_text(interface) +
+         ": `ip address` lists them";
 }
 
 }  // namespace examples

@@ -27,5 +27,7 @@ struct HostAndPort {
 // Why a member cannot have `address` with that --transport; empty if it can.
 [[nodiscard]] std::string refusal_of_address(const std::string& address,
                                              const std::string& transport);
+// Why multicast cannot use the interface with that name or IPv4 address; empty if it can.
+[[nodiscard]] std::string refusal_of_interface(const std::string& interface);
 
 }  // namespace examples

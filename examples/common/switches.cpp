@@ -15,6 +15,7 @@
 #include <synod/message.hpp>
 #include <synod/text.hpp>
 
+#include "common/addresses.hpp"
 #include "common/stats_path.hpp"
 
 namespace examples {
@@ -106,6 +107,10 @@ void add_transport_switches(CommandLine& line, Switches& switches,
   line.text({"--interface", "ADDRESS|NAME", "The interface for multicast (default 127.0.0.1)",
              "SYNOD_INTERFACE"},
             switches.interface);
+  line.add_check([&line, &switches] {
+    const bool checks = line.only_checks() && switches.transport == "multicast";
+    return checks ? refusal_of_interface(switches.interface) : "";
+  });
 }
 
 void add_storage_switches(CommandLine& line, Switches& switches) {

@@ -150,6 +150,12 @@ class Chat(Server):
         self.expect_refusal(self.command("--listen=0.0.0.0:7000"), "without a port")
         self.assertEqual(self.applied("--listen=::")["listen"], "[::]")
 
+    def test_the_check_knows_the_interfaces(self):
+        for interface in "absent0", '"lo"', "203.0.113.1":
+            self.expect_refusal(self.command("--transport=multicast", f"--interface={interface}"), "no interface")
+        for interface in "lo", "127.0.0.1":
+            self.applied("--transport=multicast", f"--interface={interface}")
+
     def test_the_check_knows_where_the_journal_is(self):
         for flag, text in (("--admin=data/journal", "not a socket"), ("--admin=data", "not a socket"),
                            ("--backups=data/journal", "the journal's directory")):
