@@ -132,6 +132,14 @@ class Story(DiagramCase):
         self.assertEqual(result["down"], ["crashes", "starts"])
         self.assertEqual(result["leaders"][:2], ["A", "B"])
 
+    def test_a_bold_text_claims_its_whole_width(self):
+        result = look(self.story("h06_commit_by_id_of_another_entry"), """
+            const text = 'r2 is chosen';
+            draw().claim(text, 0, -100, 'left', 'bold ');
+            result.widths = [drawing.taken.at(-1).right, drawing.measure(text, 'bold ')];
+        """)
+        self.assertEqual(*result["widths"])
+
     def test_a_vote_that_waits_for_the_disk_looks_unlike_one_that_counts(self):
         result = look(self.story("h11_counted_before_durable"), """
             const vote = (what, text) => model.moments.find(

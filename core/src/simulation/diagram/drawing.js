@@ -256,7 +256,7 @@ class Drawing extends Margins {
     if (look.label === null || !this.areLinesHigh()) return undefined;
     const { room } = this.model.laneOf.get(moment.node);
     const text = this.shorten(brief(look.label), room, look.weight);
-    if (!this.claim(text, x + 13, y)) return undefined;
+    if (!this.claim(text, x + 13, y, 'left', look.weight)) return undefined;
     return this.write(text, x + 13, y, look.colour, 'left', look.weight ?? '');
   }
 
@@ -270,7 +270,7 @@ class Drawing extends Margins {
     const text = `${brief(moment.text)}  (${who})`;
     const shown = this.shorten(text, this.right - GUTTER - 40, 'bold ');
     const x = this.x(this.firstLane()) + 13;
-    if (!this.claim(shown, x, y)) return;
+    if (!this.claim(shown, x, y, 'left', 'bold ')) return;
     this.write(shown, x, y, theme.chosen, 'left', 'bold ', 'chosen-band');
   }
 
@@ -278,7 +278,7 @@ class Drawing extends Margins {
 
   drawAcross(text, y, colour, weight, ground = 'page') {
     const shown = this.shorten(text, this.right - GUTTER - 10, weight);
-    if (!this.claim(shown, GUTTER, y)) return;
+    if (!this.claim(shown, GUTTER, y, 'left', weight)) return;
     this.write(shown, GUTTER, y, colour, 'left', weight, ground);
   }
 

@@ -123,9 +123,9 @@ class Surface {
   areLinesHigh() { return this.model.byTime || this.scale >= 10; }
 
   // Takes the place of a text; false where another one stands there.
-  claim(text, x, y, align = 'left') {
+  claim(text, x, y, align = 'left', weight = '') {
     if (text === '') return false;
-    const width = this.widthOf(text) * 1.06;  // Bold ones are wider.
+    const width = this.widthOf(text, weight);
     const left = align === 'right' ? x - width : x;
     const bounds = { left, right: left + width, y };
     // The same words for several receivers have one place.
