@@ -5,13 +5,16 @@
 #include <set>
 #include <utility>
 
+#include <asio/ip/address.hpp>
 #include <asio/steady_timer.hpp>
 #include <synod/multicast_communicator.hpp>
 #include <synod/status_line.hpp>
+#include <synod/text.hpp>
 
 #include "broadcast/src/program.hpp"
 #include "broadcast/src/topology.hpp"
 #include "broadcast/src/wording.hpp"
+#include "common/addresses.hpp"
 #include "common/exit_status.hpp"
 
 namespace broadcast {
@@ -58,6 +61,22 @@ std::set<std::string> groups_of(const Config& config, Role role) {
   return groups;
 }
 
+// A start accepts such a name or address, because journals may hold it.
+std::string slip_in_config(const Config& config) {
+  if (config.cluster.find_first_of("\"'$") != std::string::npos)
+    return "the cluster's name has a quotation mark or a variable: write the plain name";
+  if (config.transport == "multicast") return examples::refusal_of_interface(config.interface);
+  for (const synod::Member& member : config.members()) {
+    const auto place = examples::parse_host_and_port(member.address);
+    asio::error_code named;
+    if (place && asio::ip::make_address(place->host, named).is_unspecified() && !named) {
+      return "no other machine can dial " + Process::of(member.id).name() + " at " +
+             synod::quote_text(member.address) + ": give the name or the address of its machine";
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 int run_sniffer(const Arguments& arguments) {
@@ -93,6 +112,8 @@ int check_config(const Arguments& arguments) {
   Setup setup("check-config", "Prints what a configuration file means.", std::nullopt);
   if (const std::optional<int> status = setup.read(arguments)) return *status;
   const Config& config = setup.config;
+  if (const std::string slip = slip_in_config(config); !slip.empty())
+    return setup.line.refuse(slip);
   const bool is_multicast = config.transport == "multicast";
   std::cout << "cluster " << config.cluster << ", over " << config.transport
             << (is_multicast ? " on " + config.interface : "") << '\n';

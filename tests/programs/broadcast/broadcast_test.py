@@ -55,6 +55,10 @@ class Usage(CommandCase):
                             (sound + "acceptor 127.0.0.1:7000 3\n", "is no address"),
                             (sound + "acceptor 10.0.0.010 7000\n", "is no address"),
                             (sound + "voter 239.0.0.1 7000\n", "must begin with"),
+                            (sound + 'cluster "a"\n', "quotation mark"),
+                            (sound + 'interface "lo"\n', "no interface"),
+                            ("transport tcp\nacceptor 0.0.0.0 1\nproposer a 2\nlearner a 3", "can dial acceptor 1"),
+                            ("transport tcp\nacceptor a 1\nproposer :: 2\nlearner a 3", "can dial proposer 1"),
                             (sound + "x" * 5000, "longer than"),
                             ("", "no line begins with acceptors"),
                             ("transport tcp\nacceptor a 1 2\nproposer a 2\nlearner a 3", "proposer 1 cannot")):
