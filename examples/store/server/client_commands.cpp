@@ -1,6 +1,7 @@
 // Who a client is: HELLO, AUTH, ACL and CLIENT.
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_split.h>
 
 #include <synod/text.hpp>
 
@@ -220,10 +221,36 @@ bool is_shown(const Client& client, const ListRequest& request) {
   return request.sees_all || (client.rights != Rights::kNone && client.user == request.user);
 }
 
+// The id of another node's client has that node's number above these bits.
+constexpr int kClientIdBits = 40;
+
+// For the words "ID ID...": the first fields of the lines of other nodes' clients.
+std::set<std::string> foreign_id_fields(Words words) {
+  std::set<std::string> fields;
+  if (words.empty() || !is(words[0], "id")) return {};
+  for (const Text word : words.subspan(1)) {
+    const std::optional<std::int64_t> id = parse_integer(word);
+    if (!id.has_value()) return {};
+    if (*id >> kClientIdBits > 0) fields.insert(absl::StrCat("id=", *id));
+  }
+  return fields;
+}
+
+std::string lines_beginning_with(const std::set<std::string>& fields, const std::string& lines) {
+  std::string chosen;
+  for (const absl::string_view line : absl::StrSplit(lines, '\n')) {
+    if (fields.contains(std::string(line.substr(0, line.find(' ')))))
+      absl::StrAppend(&chosen, line, "\n");
+  }
+  return chosen;
+}
+
 void client_list(Request& request) {
   request.next();
+  std::set<std::string> ids = foreign_id_fields(request.rest());
   const bool is_by_type = request.left() == 2 && is(request[2], "type");
-  const bool asks_others = request.may_suspend && (request.left() == 0 || is_by_type);
+  const bool asks_others =
+      request.may_suspend && (request.left() == 0 || is_by_type || !ids.empty());
   const std::vector<Client*> own = take_clients(request, {}, false);
   const ListRequest question{.user = request.client.user,
                              .sees_all = request.client.rights == Rights::kAdmin,
@@ -238,10 +265,12 @@ void client_list(Request& request) {
   }
   if (nodes.empty()) return request.reply.verbatim(lines);
   request.client.job_bytes = lines.size();
-  auto done = [&client = request.client, first = std::move(lines),
+  auto done = [&client = request.client, first = std::move(lines), ids = std::move(ids),
                resume = request.conversation.suspend()](const std::string& others) {
     client.job_bytes = 0;
-    resume([&](Reply reply) { reply.verbatim(first + others); });
+    resume([&](Reply reply) {
+      reply.verbatim(first + (ids.empty() ? others : lines_beginning_with(ids, others)));
+    });
   };
   request.server.roll_call.ask(nodes, question, std::move(done));
 }
@@ -268,7 +297,7 @@ void client_kill(Request& request) {
 
 // The ids differ from those at the node that asks, so that CLIENT KILL there hits no other client.
 std::string list_named_clients(const Server& server, const ListRequest& request) {
-  const std::uint64_t id_base = (server.backend.overview().node % 4096 + 1) << 40;
+  const std::uint64_t id_base = (server.backend.overview().node % 4096 + 1) << kClientIdBits;
   std::string lines;
   for (const auto& [id, client] : server.clients.by_id()) {
     const bool has_type = request.type.empty() || request.type == type_name_of(*client);

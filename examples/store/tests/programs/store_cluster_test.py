@@ -114,6 +114,16 @@ class Leaving(ClusterCase):
         wait_until(lambda: figure(client, "connected_clients") == 1, "the pop has ended")
         wait_until(lambda: client("LRANGE", "jobs", 0, -1) == ["job"], "the job is back")
 
+    def test_a_client_of_another_node_is_found_by_its_listed_id(self):
+        leader, node, _ = self.start_roles()
+        client, workers = self.connect(node), {name: self.connect(leader) for name in ("one", "two")}
+        for name, worker in workers.items():
+            worker("CLIENT", "SETNAME", name)
+        wait_until(lambda: "name=one" in client("CLIENT", "LIST"), "the nodes know each other")
+        listed = re.search(r"(?m)^id=(\d+) .* name=one ", client("CLIENT", "LIST"))[1]
+        found = client("CLIENT", "LIST", "ID", client("CLIENT", "ID"), listed)
+        self.assertEqual(re.findall(r" name=(\S*)", found), ["", "one"])
+
     def test_sigterm_lets_the_commands_under_way_finish(self):
         leader, node, _ = self.start_roles()
         self.connect(node)("SUBSCRIBE", "room")
