@@ -132,6 +132,10 @@ std::optional<SkipStance> Replica::Implementation::stance_on(const SkipAttempt& 
 
 void Replica::Implementation::on(From from, const SkipQuery& query) {
   if (shared_.is_void(query.attempt.round)) return voids_.tell({from.first}, false);
+  // The cluster has gone on, so some party has not pledged and never will. This node can say so
+  // even if it is no longer the incarnation that the attempt names.
+  if (!query.attempt.parties.empty() && learner_.applied() > query.attempt.window_end)
+    return voids_.send({from.first}, SkipAnswer{query.attempt.id, SkipStance::kNever});
   const std::optional<SkipAnswer> answer = pledges_.answer(query.attempt, stance_on(query.attempt));
   if (answer.has_value()) voids_.send({from.first}, *answer);
 }

@@ -102,9 +102,9 @@ std::string SkipCommand::doubt_about(NodeId node) const {
   if (heard == heard_.end()) return "does not answer";
   if (heard->second.answer.stance != SkipStance::kFailed) return "has not tried the entry yet";
   const Incarnation known = electorates_.last_chosen(node);
-  const bool remembers =
-      known == Incarnation(0) || is_same_journal(known, heard->second.incarnation);
-  return remembers ? "" : "has lost its journal";
+  if (known == Incarnation(0) || known == heard->second.incarnation) return {};
+  return is_same_journal(known, heard->second.incarnation) ? "may have lost part of its journal"
+                                                           : "has lost its journal";
 }
 
 std::string SkipCommand::refusal() const {
