@@ -95,7 +95,8 @@ class Listening(Case):
         members = ask(hosts[0], "members")
         self.assertRegex(members, r"=[abc]:7101")
         self.assertNotIn("0.0.0.0", members)
-        self.assertIn("no other node can dial it", ask(hosts[0], "member add 4=0.0.0.0:7102"))
+        for host in ("0.0.0.0", "0", "[::ffff:0.0.0.0]"):
+            self.assertIn("no other node can dial it", ask(hosts[0], f"member add 4={host}:7102"))
 
 
 class LongNames(Case):
