@@ -77,7 +77,7 @@ THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
                " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"),
     (r"cereal/", "state groups sqlite examples"),
-    (r"asio", "host groups groups_admin groups_client client monitor serve config examples"),
+    (r"asio", "host groups groups_admin groups_client groups_serve client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
     (r"openssl/", "tls examples"),

@@ -138,6 +138,46 @@ TEST_F(GroupServerTest, more_groups_hang_than_there_are_threads_and_cost_only_th
   EXPECT_EQ(status.get(), kServerStopped);
 }
 
+// Runs `operate` beside the server, and then stops that.
+void serve_and(GroupServeOptions options, const std::function<void(Host&)>& operate) {
+  Host* host = nullptr;
+  std::promise<void> opened;
+  GroupServeHooks hooks;
+  hooks.before_start = [&](Host& own) {
+    host = &own;
+    return absl::OkStatus();
+  };
+  hooks.open_port = [&](const std::string& address) {
+    opened.set_value();
+    return address;
+  };
+  auto status = std::async(std::launch::async, [&] { return serve(std::move(options), hooks); });
+  opened.get_future().wait();
+  operate(*host);
+  std::raise(SIGTERM);
+  status.wait();
+}
+
+TEST_F(GroupServerTest, a_shutdown_does_not_wait_long_for_a_group_that_hangs) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");
+  std::promise<void> never;
+  const auto arrivals = std::make_shared<std::latch>(1);
+  options_.kinds = {
+      kind<Gated>("gated", [opened = never.get_future().share(), arrivals](NodeParts parts) {
+        return parts.make<Gated>(arguments(opened, arrivals));
+      })};
+  options_.server.shutdown_max = ServeOptions().shutdown_max;
+  options_.server.node.watch.stall_after = std::chrono::seconds(1);
+  const auto hang = [&](Host& host) {
+    (void)host.async_create(GroupId(1), plan_of("gated", {1}), asio::use_future).get();
+    const auto node = host.async_open<Gated>(GroupId(1), asio::use_future).get();
+    (void)node.value()->async_append(std::uint64_t{1}, asio::use_future);
+    arrivals->wait();
+  };
+  EXPECT_EXIT(serve_and(std::move(options_), hang), ::testing::ExitedWithCode(kServerFailed),
+              "the shutdown waits for a group that hangs");
+}
+
 TEST_F(GroupServerTest, a_shutdown_may_take_longer_than_that_of_one_node) {
   options_.server.shutdown_max = std::chrono::seconds(2);
   EXPECT_EQ(options_.shutdown_limit().count(), 2);
