@@ -6,6 +6,7 @@
 #include <synod/log.hpp>
 
 #include "host/watch/stall_text.hpp"
+#include "host/watch/used_holds.hpp"
 
 namespace synod::watch {
 namespace {
@@ -87,8 +88,11 @@ std::optional<EntryHold> NodeWatch::open_notes(const std::string& directory) {
   const std::string& chosen = wanted.notes_directory.empty() ? directory : wanted.notes_directory;
   if (!is_wanted() || !wanted.notes_deaths || chosen.empty()) return std::nullopt;
   intercept_fatal_signals(note_fatal_signal);
-  return notes_.open(chosen + "/deaths" +
-                     (wanted.group.has_value() ? '-' + std::to_string(*wanted.group) : ""));
+  if (!wanted.group.has_value()) return notes_.open(chosen + "/deaths");
+  // A group that resumes must not end the process that the other groups share.
+  const std::string path = chosen + "/deaths-" + std::to_string(*wanted.group);
+  used_holds::renew_at(path);
+  return notes_.open(path);
 }
 
 void NodeWatch::on_strand() {

@@ -33,6 +33,14 @@ void remove(const NoteWriter& writer) {
   }
 }
 
+void renew_at(const std::string& path) {
+  for (const UsedHold* hold = g_newest_hold; hold != nullptr; hold = hold->next) {
+    if (hold->path != path) continue;
+    if (!hold->is_removed) write_note(path.c_str(), hold->note);
+    return;
+  }
+}
+
 void renew_all() {
   const std::lock_guard lock(g_holds_mutex);
   for (const UsedHold* hold = g_newest_hold; hold != nullptr; hold = hold->next) {

@@ -14,6 +14,8 @@ namespace synod::watch::used_holds {
 // `note` is the content that renews it. The hold ends with its writer, too.
 void add(const std::shared_ptr<NoteWriter>& writer, std::string note);
 void remove(const NoteWriter& writer);
+// Renews the hold of a node that has stopped, before this process starts it again. It blocks.
+void renew_at(const std::string& path);
 void renew_all();
 // The same, for a signal handler.
 void renew_all_before_death();

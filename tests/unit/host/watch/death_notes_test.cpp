@@ -9,6 +9,8 @@
 
 #include <gmock/gmock.h>
 
+#include "host/watch/used_holds.hpp"
+
 namespace synod::watch {
 namespace {
 
@@ -83,6 +85,19 @@ TEST_F(DeathNotesTest, AHoldOutlastsWhatAnotherNodeDoesToTheProcess) {
   EXPECT_EQ(other.note_death(RoundNum(3), SIGABRT), 0);
   EXPECT_FALSE(has_file());
   std::filesystem::remove(path_ + "-other");
+}
+
+TEST_F(DeathNotesTest, AGroupThatResumesInTheSameProcessStillHolds) {
+  restart();
+  die_in(7);
+  ASSERT_EQ(die_in(7), 7u);
+  notes_.reset();
+  used_holds::renew_at(path_);
+  EXPECT_EQ(restart(), 7u);
+  notes_->forget_up_to(RoundNum(7));
+  ASSERT_FALSE(has_file());
+  used_holds::renew_at(path_);
+  EXPECT_EQ(restart(), 0u);
 }
 
 TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
