@@ -37,11 +37,9 @@ const std::vector<Section> kSections = {
        "starts a node."},
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
-       "a working state; and no "
-       "change of members is pending. On a host, all groups must have all their copies. Run it at "
-       "a node "
-       "that you have restarted, before you stop "
-       "the next one."},
+       "a state that has not failed; and no change of members is pending. A state on disk that "
+       "hangs shows only at its own node. On a host, all groups must have all their copies. Run it "
+       "at a node that you have restarted, before you stop the next one."},
       {"leader", "Show the leader."},
       {"leader transfer N", "Make node N the leader."},
       {"members", "List the members, their roles and health."},

@@ -124,7 +124,8 @@ absl::StatusOr<std::string> list_members(const DecorationContext* context,
   if (context == nullptr) return absl::UnavailableError("the node is not running");
   const ReplicaView view = context->replica();
   if (view.cluster == nullptr || view.standing == Standing::kNoState) {
-    return absl::UnavailableError("the node has no state yet: ask another node");
+    return absl::UnavailableError(
+        "the node has no state yet: ask another node, or see why in `synod status`");
   }
   const Roster roster = membership::roster_of(*context);
   const std::vector<PeerStatus> peers = context->peers();

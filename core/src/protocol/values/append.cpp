@@ -91,7 +91,8 @@ std::string reason_of(const AppendError& error) {
       case AppendErrorKind::kInvalid:
         return "it is invalid";
       case AppendErrorKind::kClosed:
-        return "its number was closed before it took effect; a new attempt needs a new number";
+        return "its number was closed before it took effect, or an operator skipped it; a new "
+               "attempt needs a new number";
       case AppendErrorKind::kLost:
         return "another node leads";
       case AppendErrorKind::kNoQuorum:
