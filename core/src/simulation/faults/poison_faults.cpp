@@ -33,7 +33,8 @@ class PoisonFaults final : public FaultFamily {
   void on_event(NodeId id, const Event& event) override {
     if (const auto* const ended = std::get_if<SkipEnded>(&event)) {
       if (ended->failure.empty()) poison().on_void(ended->round);
-      if (ended->failure.find("are no quorum") != std::string::npos) lacks_quorum_ = ended->round;
+      const bool lacks_quorum = ended->failure.find("are no quorum") != std::string::npos;
+      lacks_quorum_[id] = lacks_quorum && !stage_.on ? ended->round : RoundNum(0);
     } else if (const auto* const warning = std::get_if<Warning>(&event)) {
       if (warning->text.starts_with("this node cannot rebuild")) on_lost_state(id, warning->text);
     }
@@ -83,6 +84,11 @@ class PoisonFaults final : public FaultFamily {
     const RoundNum round = view.failure != nullptr ? view.failure->round : view.pledged;
     Poison::Case* const known = poison().find(round);
     if (known == nullptr) return false;
+    if (known->is_void && view.pledged == round) {
+      // The only node that knows the decision may be gone.
+      skip(*known, node, round);
+      return true;
+    }
     if (known->is_void || known->is_applied) {
       const bool is_over =
           known->is_void ? needs_restart_[node.id()] == node.lives() : view.failure != nullptr;
@@ -93,7 +99,7 @@ class PoisonFaults final : public FaultFamily {
       }
       return true;
     }
-    if (std::exchange(lacks_quorum_, RoundNum(0)) == round && is_beyond_skipping()) {
+    if (is_beyond_skipping(round)) {
       known->was_vouched = false;
       known->was_corrected = true;
     }
@@ -109,10 +115,14 @@ class PoisonFaults final : public FaultFamily {
   }
 
   // The members of the failed round may have lost their disks after later members took over. If all
-  // nodes are there and still no quorum, only a corrected program helps.
-  [[nodiscard]] bool is_beyond_skipping() const {
-    return !stage_.on && std::ranges::all_of(stage_.nodes, [](const auto& node) {
-      return !node->in_service() || (is_reachable(*node) && node->view().pledged == RoundNum(0));
+  // nodes are there, and none that has failed finds a quorum, only a corrected program helps.
+  [[nodiscard]] bool is_beyond_skipping(RoundNum round) {
+    return !stage_.on && std::ranges::all_of(stage_.nodes, [&](const auto& node) {
+      if (!node->in_service()) return true;
+      if (!is_reachable(*node)) return false;
+      const ReplicaView view = node->view();
+      const bool has_failed = view.failure != nullptr && view.failure->round == round;
+      return view.pledged == RoundNum(0) && (!has_failed || lacks_quorum_[node->id()] == round);
     });
   }
 
@@ -164,7 +174,7 @@ class PoisonFaults final : public FaultFamily {
   }
 
   Prng prng_{0};
-  RoundNum lacks_quorum_;  // The last command for it was refused for that reason.
+  std::map<NodeId, RoundNum> lacks_quorum_;  // For that reason the node refused its last command.
   bool is_on_call_ = false;
   std::map<NodeId, std::uint64_t> needs_restart_;  // In this life.
   std::map<NodeId, Incarnation> parties_;          // As of the first command.
