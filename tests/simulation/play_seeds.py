@@ -112,6 +112,9 @@ FOUND = (
     (93005311, ["--entries", "30", "--exactly", "--faults",  # Only a node that was cut off found no quorum to skip.
                 "bad-tail,crash,flexible-quorums,isolate-leader,leader-in-only,partition,poison,snapshot-source-dies,"
                 "twin,volume-rollback"]),
+    (93007424, ["--entries", "30", "--exactly", "--faults",  # A node dropped entries while it rebuilt its state.
+                "bad-tail,clock-drift,clock-rates,crash,eject,kill,poison,remove-leader,reservations,slow-apply,"
+                "sluggish-disk,snapshot-cut,stragglers,throwing-voter,window"]),
 )
 
 

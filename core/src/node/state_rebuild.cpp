@@ -48,10 +48,14 @@ auto StateRebuild::while_needed(Work work) {
     const ReplicaView view = shared_.replica->view();
     if (lacks_its_state(view) && view.failure->round == job_->failed)
       return work(std::move(result)...);
-    job_.reset();
-    is_wanted_ = true;  // For a snapshot that is owed, or for another failure.
-    driver_.run_as_turn([] {});
+    start_over();  // For a snapshot that is owed, or for another failure.
   };
+}
+
+void StateRebuild::start_over() {
+  job_.reset();
+  is_wanted_ = true;
+  driver_.run_as_turn([] {});
 }
 
 bool StateRebuild::defers_snapshot() {
@@ -132,7 +136,9 @@ void StateRebuild::replay_retained(RoundNum from) {
   RecordPart part;
   for (RoundNum round = from; round < to; round = round.next()) {
     std::optional<PlacedEntry> placed = shared_.replica->committed(round);
-    if (!placed.has_value()) return end("it has dropped the entries meanwhile");
+    // The node has dropped its oldest entries meanwhile. The next job reads the journal.
+    if (!placed.has_value() && !shared_.replica->committed(job_->from.next())) return start_over();
+    if (!placed.has_value()) return end("it lacks the entry of round " + to_string(round));
     part.records.emplace_back(CommittedRecord{*std::move(placed)});
   }
   part.records.emplace_back(CommitMarkRecord{to.previous()});

@@ -39,6 +39,7 @@ class StateRebuild {
   struct Job;
 
   void begin();
+  void start_over();
   void load_snapshot();
   void begin_replay();
   void replay_retained(RoundNum from);
