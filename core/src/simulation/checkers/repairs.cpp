@@ -103,6 +103,8 @@ std::string Simulation::await_repairs() {
       world_.checker.violation("I16", "a node takes no copy of what it has lost: " + standings());
     return why;
   }
+  // A node with a pledge serves no entries.
+  if (std::string why = blocked_skip(); !why.empty()) return why;
   if (std::ranges::any_of(nodes_, has_source)) {
     world_.checker.violation("I16", "a node does not fetch what it has lost: " + standings());
   }
