@@ -15,9 +15,11 @@ synod_add_benchmark(synod-bench-cluster
   SOURCES cluster_bench.cpp allocation_count.cpp cluster/bare.cpp cluster/client.cpp cluster/echo.cpp
           cluster/nodes.cpp cluster/process.cpp cluster/report.cpp cluster/systems.cpp
   DEPENDS synod::tls synod::state absl::strings)
-synod_add_benchmark(synod-bench-counted
-  SOURCES counted_bench.cpp allocation_count.cpp cluster/process.cpp
-  DEPENDS synod::host synod::state absl::strings)
+if(TARGET synod::outcome_check)
+  synod_add_benchmark(synod-bench-counted
+    SOURCES counted_bench.cpp allocation_count.cpp cluster/process.cpp
+    DEPENDS synod::host synod::state synod::outcome_check absl::strings)
+endif()
 synod_add_benchmark(synod-bench-large-state
   SOURCES large_state_bench.cpp
   DEPENDS synod::host synod::state)

@@ -1,6 +1,6 @@
 // Three nodes, one process each, apply a fixed number of entries, for instructions.py to count.
 //
-// synod-bench-counted CALLS ENTRIES-PER-CALL ENTRIES [DIRECTORY]
+// synod-bench-counted [--check-outcomes] CALLS ENTRIES-PER-CALL ENTRIES [DIRECTORY]
 //
 // With a directory the nodes have journals. Each node prints its id, its process and its
 // allocations between begin_count() and end_count().
@@ -18,6 +18,7 @@
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
 
+#include <synod/decorations/outcome_check.hpp>
 #include <synod/node.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -66,6 +67,7 @@ struct CountPlan {
   std::uint64_t calls = 0;  // That are outstanding.
   std::uint64_t entries_per_call = 0;
   std::uint64_t entries = 0;  // Those that count. Half as many come before them.
+  bool checks_outcomes = false;
   std::string directory;
   std::vector<Member> members;
 };
@@ -156,6 +158,7 @@ void run_counted(const Control& control, const CountPlan& plan, const Member& se
   Node<CountedState> node(
       io, counted_options(plan, self.id), tcp(self.address),
       plan.directory.empty() ? memory() : journal(plan.directory + "/" + to_string(self.id)));
+  if (plan.checks_outcomes) node.decorate<OutcomeCheck>();
   const std::vector<Blob> blobs(plan.entries_per_call);
   asio::steady_timer timer(io);
   // A new journal begins on the buffered path, which would count if the machine were fast.
@@ -203,13 +206,16 @@ bool run_cluster(CountPlan plan) {
 }  // namespace synod::bench
 
 int main(int argc, char** argv) {
-  const std::vector<std::string> words(argv + 1, argv + argc);
+  std::vector<std::string> words(argv + 1, argv + argc);
   synod::bench::CountPlan plan;
+  plan.checks_outcomes = std::erase(words, "--check-outcomes") > 0;
   if (words.size() < 3 || words.size() > 4 || !absl::SimpleAtoi(words[0], &plan.calls) ||
       !absl::SimpleAtoi(words[1], &plan.entries_per_call) ||
       !absl::SimpleAtoi(words[2], &plan.entries) || plan.entries < 2) {
-    (void)std::fputs("usage: synod-bench-counted CALLS ENTRIES-PER-CALL ENTRIES [DIRECTORY]\n",
-                     stderr);
+    (void)std::fputs(
+        "usage: synod-bench-counted [--check-outcomes] CALLS ENTRIES-PER-CALL ENTRIES "
+        "[DIRECTORY]\n",
+        stderr);
     return 2;
   }
   if (words.size() == 4) plan.directory = words[3];

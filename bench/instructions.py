@@ -10,6 +10,8 @@ Unlike a time, a count hardly depends on the machine's load. The budgets are for
 #   lone     one append outstanding, with journals
 #   batched  512 outstanding, in memory
 #   joint    the same as four calls of async_append_all, with 128 entries each
+#   checked  as batched, with the decoration outcome_check, against the same without. It has more entries, because the
+#            decoration hashes all of the first thousand outcomes of each five seconds, and ever fewer of the others.
 # The instructions are those of all threads of the leader, with the load and without the kernel. The allocations are the
 # calls of operator new at all nodes; Asio's handlers do not use it. A node's clock advances only when it is read, so
 # timers expire equally often on any machine. The order of the votes still changes a lone append by a few percent.
@@ -37,10 +39,14 @@ class Load(NamedTuple):
     is_durable: bool
     instructions: int  # At the leader, on all its threads.
     allocations: float  # At all nodes.
+    flags: tuple[str, ...] = ()
 
 
 LOADS = [Load("lone", 1, 1, 200, True, 47500, 35), Load("batched", 512, 1, 8192, False, 6200, 2.3),
          Load("joint", 4, 128, 8192, False, 5800, 1.3)]
+UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
+CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
+CHECKED_PERCENT = 103
 
 
 def instructions(program, size):
@@ -54,7 +60,7 @@ def count_cluster(program, load, profiles):
     with tempfile.TemporaryDirectory() as directory:
         report = subprocess.run(["valgrind", "--quiet", "--tool=callgrind", "--vgdb=no", f"--callgrind-out-file={directory}/%p",
                                  "--zero-before=*begin_count*", "--dump-before=*end_count*",
-                                 program, str(load.calls), str(load.entries_per_call), str(load.entries), *[directory] * load.is_durable],
+                                 program, *load.flags, str(load.calls), str(load.entries_per_call), str(load.entries), *[directory] * load.is_durable],
                                 stdout=subprocess.PIPE, text=True, check=True)
         nodes = sorted(line.split() for line in report.stdout.splitlines())
         dumps = [pathlib.Path(directory, f"{process}.1") for _, process, _ in nodes]
@@ -74,9 +80,13 @@ if len(sys.argv) not in (2, 3):
 step = pathlib.Path(sys.argv[1])
 kept = [report_count(f"batches of {size}, instructions per entry and replica", instructions(step, size), budget)
         for size, budget in BUDGETS.items()]
+counts = {each.name: count_cluster(step.with_name("synod-bench-counted"), each, sys.argv[2] if len(sys.argv) == 3 else None)
+          for each in [*LOADS, UNCHECKED, CHECKED]}
 for each in LOADS:
-    executed, allocated = count_cluster(step.with_name("synod-bench-counted"), each, sys.argv[2] if len(sys.argv) == 3 else None)
+    executed, allocated = counts[each.name]
     kept.append(report_count(f"a {each.name} append, instructions at the leader", executed, each.instructions))
     kept.append(report_count(f"a {each.name} append, allocations in the cluster", allocated, each.allocations))
+kept.append(report_count("a checked append, instructions in percent of an unchecked one",
+                         round(100 * counts["checked"][0] / counts["unchecked"][0], 1), CHECKED_PERCENT))
 if not all(kept):
     sys.exit("A count is 0 or exceeds its budget. Find the cause with callgrind before you raise a budget.")
