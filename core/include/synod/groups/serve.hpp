@@ -74,7 +74,7 @@ struct GroupServeOptions {
   bool clients_change_groups = false;
   // Null: shared_journal(server.directory).
   std::unique_ptr<GroupStorages> storages = nullptr;
-  // Takes the place of `server.shutdown_max` while that has its default, which is for one node. The
+  // Takes the place of `server.shutdown_max` while that has its default and no group hangs. The
   // setting `shutdown_max` overrides both.
   std::chrono::seconds shutdown_max = std::chrono::seconds(60);
 
