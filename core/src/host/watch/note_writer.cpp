@@ -14,10 +14,13 @@
 
 namespace synod::watch {
 
+// Another thread may end the process at any moment, so the file must never be empty in between. A
+// reader ignores what follows the note's line.
 int write_note(const char* path, std::string_view content) {
-  const int file = ::open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  const int file = ::open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
   if (file < 0) return errno;
   const int error = ::write(file, content.data(), content.size()) < 0 ? errno : 0;
+  if (error == 0) (void)!::ftruncate(file, static_cast<off_t>(content.size()));
   ::close(file);
   return error;
 }

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <future>
 
 #include <gmock/gmock.h>
 
@@ -98,6 +99,17 @@ TEST_F(DeathNotesTest, AGroupThatResumesInTheSameProcessStillHolds) {
   ASSERT_FALSE(has_file());
   used_holds::renew_at(path_);
   EXPECT_EQ(restart(), 0u);
+}
+
+// Whatever a reader can see, the end of the process can leave behind.
+TEST_F(DeathNotesTest, ANoteIsNeverEmptyWhileItIsReplaced) {
+  ASSERT_EQ(write_note(path_.c_str(), "7 2 11 1\n"), 0);
+  auto writes = std::async(std::launch::async, [this] {
+    for (int i = 0; i < 500; ++i) write_note(path_.c_str(), i % 2 ? "7 1 6 1\n" : "7 2 11 1\n");
+  });
+  while (writes.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+    ASSERT_GT(std::filesystem::file_size(path_), 0u);
+  EXPECT_EQ(std::filesystem::file_size(path_), 8u);
 }
 
 TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
