@@ -33,7 +33,7 @@ class Node:
         self.process = self.case.spawn(
             "prlimit", "--core=0", program, self.case.state, self.number, self.number, self.clients, self.monitor,
             *(node.address for node in self.case.nodes), log=self.case.folder / f"{self.number}.log",
-            environment=environment)
+            environment={"ASAN_OPTIONS": "handle_segv=0", **environment})  # Else ASan turns SIGSEGV into status 1.
 
     def restart(self, **how):
         self.process.close()
