@@ -79,6 +79,8 @@ class SqliteFiles {
   void replace_live_file(const std::string& path);
   void finish_promotion() const;
   void sync_directory() const;
+  static void remove_logs_of(const std::string& path);
+  static void remove_with_logs(const std::string& path);
 
   std::string path_;
   const SqliteOptions options_;
