@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -39,18 +40,30 @@ class Fifo {
     items_.clear();
     head_ = 0;
   }
-  // These two are cheap near the front.
+  // These are cheap near both ends.
   void insert(std::size_t place, Item&& item) {
-    if (head_ == 0) {
+    if (head_ == 0 || place > size() / 2) {
       items_.insert(at(place), std::move(item));
       return;
     }
     --head_;
     *std::move(at(1), at(place + 1), at(0)) = std::move(item);
   }
-  void erase(std::size_t place) {
-    std::move_backward(at(0), at(place), at(place + 1));
-    pop_front();
+  void erase(std::size_t place, std::size_t count = 1) {
+    if (count == 0) return;
+    if (place > size() - place - count) {
+      items_.erase(at(place), at(place + count));
+      return;
+    }
+    std::move_backward(at(0), at(place), at(place + count));
+    for (; count > 0; --count) pop_front();
+  }
+
+  // Gives back the memory that earlier items needed, if there is room for more than `kept`.
+  void trim(std::size_t kept) {
+    if (items_.capacity() <= kept || size() >= items_.capacity() / 4) return;
+    items_ = std::vector<Item>(std::make_move_iterator(at(0)), std::make_move_iterator(at(size())));
+    head_ = 0;
   }
 
   // As SYNOD_RECORDED.

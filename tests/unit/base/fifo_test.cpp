@@ -26,8 +26,10 @@ TEST(FifoTest, BehavesLikeADeque) {
       fifo.insert(place, int{i});
       model.insert(at, i);
     } else if (action == 2 && place < model.size()) {
-      fifo.erase(place);
-      model.erase(at);
+      const std::size_t count = prng.below(std::min<std::size_t>(model.size() - place, 2) + 1);
+      fifo.erase(place, count);
+      model.erase(at, at + static_cast<std::ptrdiff_t>(count));
+      fifo.trim(2);
     } else {
       fifo.pop_front();
       model.pop_front();

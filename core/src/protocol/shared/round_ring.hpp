@@ -53,31 +53,19 @@ class RoundRing {
     if (cells_.size() > kCellsKept && end_.above(first_) < kCellsKept / 2) resize(kCellsKept);
   }
 
-  // Drops everything from `end` on.
-  void drop_from(RoundNum end) {
-    for (RoundNum round = end < first_ ? first_ : end; round < end_; round = round.next()) {
-      clear(cells_[index(round)]);
-    }
-    if (end < end_) end_ = end < first_ ? first_ : end;
-  }
-
   // Gives back the memory that earlier rounds needed.
   void trim() {
     if (cells_.size() > 16 && end_.above(first_) < cells_.size() / 4) resize(end_.above(first_));
   }
 
-  // As SYNOD_RECORDED, with `pass(cell)` for each cell in turn.
-  template <class Tape, class Pass>
-  void record_on(Tape& tape, Pass pass) {
+  // As SYNOD_RECORDED.
+  template <class Tape>
+  void record_on(Tape& tape) {
     std::size_t capacity = cells_.size();
     tape(first_, end_, count_, capacity);
     if (tape.reads()) cells_ = std::vector<Cell>(capacity);
     if (capacity == 0) return;  // A ring that was moved from keeps its bounds.
-    for (RoundNum round = first_; round < end_; round = round.next()) pass(cells_[index(round)]);
-  }
-  template <class Tape>
-  void record_on(Tape& tape) {
-    record_on(tape, [&tape](auto& cell) { tape(cell); });
+    for (RoundNum round = first_; round < end_; round = round.next()) tape(cells_[index(round)]);
   }
 
  private:

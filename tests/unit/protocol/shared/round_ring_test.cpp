@@ -30,11 +30,10 @@ TEST(RoundRing, KeepsItsValuesWhenItGrows) {
   EXPECT_EQ(ring.count(), 200u);
 }
 
-TEST(RoundRing, DropsBelowAndFrom) {
+TEST(RoundRing, DropsBelow) {
   RoundRing<int> ring;
-  for (std::uint64_t round = 1; round <= 10; ++round) ring.put(r(round), 1);
+  for (std::uint64_t round = 1; round <= 7; ++round) ring.put(r(round), 1);
   ring.drop_below(r(4));
-  ring.drop_from(r(8));
   EXPECT_EQ(ring.first(), r(4));
   EXPECT_EQ(ring.end(), r(8));
   EXPECT_EQ(ring.count(), 4u);
@@ -62,18 +61,12 @@ TEST(RoundRing, AgreesWithAMap) {
   std::uint64_t low = 1;
   for (int step = 0; step < 20'000; ++step) {
     const std::uint64_t round = low + prng.below(300);
-    switch (prng.below(8)) {
-      case 0:
-        low += prng.below(20);
-        ring.drop_below(r(low));
-        model.erase(model.begin(), model.lower_bound(low));
-        break;
-      case 2:
-        ring.drop_from(r(round));
-        model.erase(model.lower_bound(round), model.end());
-        break;
-      default:
-        model[round] = ring.put(r(round), prng.next());
+    if (prng.below(8) == 0) {
+      low += prng.below(20);
+      ring.drop_below(r(low));
+      model.erase(model.begin(), model.lower_bound(low));
+    } else {
+      model[round] = ring.put(r(round), prng.next());
     }
     const std::uint64_t asked = low + prng.below(300);
     const auto known = model.find(asked);

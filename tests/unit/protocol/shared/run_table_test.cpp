@@ -1,5 +1,8 @@
 #include "protocol/shared/run_table.hpp"
 
+#include <map>
+#include <vector>
+
 #include <gtest/gtest.h>
 
 #include "unit/protocol/support.hpp"
@@ -54,6 +57,50 @@ TEST(RunTableTest, ARunThatTwoTablesShareLivesUntilBothHaveDroppedIt) {
   EXPECT_EQ(owner.use_count(), 2);
   learned.drop_below(r(3));
   EXPECT_EQ(owner.use_count(), 1);
+}
+
+// The model has the sequence of the run that holds each round. No two runs have the same one.
+void expect_stretch(const RunTable& table, const std::map<RoundNum, std::uint64_t>& model,
+                    RoundNum round) {
+  const auto [run, end] = table.from(round);
+  auto next = model.lower_bound(round);
+  if (next == model.end() || next->first != round) {
+    ASSERT_EQ(run, nullptr);
+    ASSERT_EQ(end, next == model.end() ? RoundNum::max() : next->first);
+    return;
+  }
+  ASSERT_NE(run, nullptr);
+  ASSERT_EQ(run->at(round), entry(round.value()));
+  for (; next != model.end() && next->first == round && next->second == run->sequence; ++next) {
+    round = round.next();
+  }
+  ASSERT_EQ(end, round);
+}
+
+TEST(RunTableTest, AgreesWithAMapOfRounds) {
+  RunTable table;
+  std::map<RoundNum, std::uint64_t> model;
+  Prng prng(7);
+  for (std::uint64_t step = 1; step <= 10'000; ++step) {
+    const RoundNum round = table.first().plus(prng.below(300));
+    if (const std::uint64_t action = prng.below(100); action < 10) {
+      table.drop_below(table.first().plus(prng.below(20)));
+      model.erase(model.begin(), model.lower_bound(table.first()));
+    } else if (action == 10) {
+      table.drop_from(round);
+      table.trim();
+      model.erase(model.lower_bound(round), model.end());
+    } else {
+      std::vector<Entry> entries(1 + prng.below(8));
+      for (std::size_t place = 0; place < entries.size(); ++place) {
+        entries[place] = entry(round.value() + place);
+        model[round.plus(place)] = step;
+      }
+      table.put({round, c(1), entries}, step);
+    }
+    ASSERT_NO_FATAL_FAILURE(expect_stretch(table, model, table.first().plus(prng.below(320))));
+    ASSERT_EQ(table.count(), model.size());
+  }
 }
 
 }  // namespace
