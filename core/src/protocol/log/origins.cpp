@@ -28,8 +28,12 @@ const Origins::Run* Origins::Row::find(std::uint64_t number) const {
 void Origins::Row::add(std::uint64_t number, bool happened) {
   if (!runs.empty() && runs.back().last + 1 == number && runs.back().happened == happened) {
     runs.back().last = number;
-    return;
+  } else {
+    add_apart(number, happened);
   }
+}
+
+[[gnu::noinline]] void Origins::Row::add_apart(std::uint64_t number, bool happened) {
   const auto after =
       std::upper_bound(runs.begin(), runs.end(), number,
                        [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
@@ -57,20 +61,7 @@ void Origins::Row::release_below(std::uint64_t number) {
   while (first != runs.end() && first->last < low) ++first;
   runs.erase(runs.begin(), first);
   if (!runs.empty()) runs.front().first = std::max(runs.front().first, low);
-  auto kept = outcomes.begin();
-  for (; kept != outcomes.end() && kept->number < low; ++kept) {
-    counted_bytes = outcome_bytes() - kept->bytes.size() - kOutcomeOverhead;
-  }
-  outcomes.erase(outcomes.begin(), kept);
-}
-
-std::size_t Origins::Row::outcome_bytes() const {
-  if (!counted_bytes.has_value()) {
-    counted_bytes = 0;
-    for (const Outcome& outcome : outcomes)
-      *counted_bytes += outcome.bytes.size() + kOutcomeOverhead;
-  }
-  return *counted_bytes;
+  outcomes.release_below(low);
 }
 
 std::uint64_t Origins::Row::next() const {
@@ -105,7 +96,7 @@ Origins::Row* Origins::row(const OriginId& name) {
   return const_cast<Row*>(std::as_const(*this).row(name));
 }
 
-void Origins::erase(const OriginId& name) {
+[[gnu::noinline]] void Origins::erase(const OriginId& name) {
   std::erase_if(rows_, [name](const Row& row) { return row.name == name; });
   sessions_.reset();
 }
@@ -251,19 +242,13 @@ bool Origins::is_process(const OriginId& origin) const {
 
 void Origins::keep_outcome(const EntryId& id, Payload outcome) {
   Row* const origin = row(id.origin);
-  if (origin == nullptr || id.number < origin->low) return;
-  const std::size_t bytes = origin->outcome_bytes() + outcome.size() + kOutcomeOverhead;
-  if (bytes > kOutcomeBytesMax) return;
-  origin->counted_bytes = bytes;
-  const auto after = std::ranges::upper_bound(origin->outcomes, id.number, {}, &Outcome::number);
-  origin->outcomes.insert(after, {id.number, std::move(outcome)});
+  if (origin != nullptr && id.number >= origin->low)
+    origin->outcomes.keep(id.number, std::move(outcome));
 }
 
 const Payload* Origins::outcome_of(const EntryId& id) const {
   const Row* const origin = row(id.origin);
-  if (origin == nullptr) return nullptr;
-  const auto found = std::ranges::lower_bound(origin->outcomes, id.number, {}, &Outcome::number);
-  return found != origin->outcomes.end() && found->number == id.number ? &found->bytes : nullptr;
+  return origin != nullptr ? origin->outcomes.find(id.number) : nullptr;
 }
 
 std::optional<OriginId> Origins::find(std::uint64_t nonce) const {
@@ -295,8 +280,7 @@ bool Origins::is_sound() const {
       if (run.first <= last || run.last < run.first) return false;
       last = run.last;
     }
-    if (row.outcome_bytes() > kOutcomeBytesMax) return false;
-    if (!std::ranges::is_sorted(row.outcomes, {}, &Outcome::number)) return false;
+    if (!row.outcomes.is_sound()) return false;
   }
   return true;
 }

@@ -16,6 +16,8 @@
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 
+#include "protocol/log/kept_outcomes.hpp"
+
 namespace synod::protocol {
 
 struct OpenSessions {
@@ -93,29 +95,21 @@ class Origins {
     friend bool operator==(const Run&, const Run&) = default;
     static auto fields(auto& run) { return std::tie(run.first, run.last, run.happened); }
   };
-  struct Outcome {
-    std::uint64_t number = 0;
-    Payload bytes;
-
-    friend bool operator==(const Outcome&, const Outcome&) = default;
-    static auto fields(auto& outcome) { return std::tie(outcome.number, outcome.bytes); }
-  };
   struct Row {
     OriginId name;
     std::uint64_t nonce = 0;
     // Since the origin's last entry. A process has the time-out zero.
     Countdown idle;
-    std::uint64_t low = 1;          // All lower numbers are released.
-    std::vector<Run> runs;          // From `low` on, ascending, as few as possible.
-    std::vector<Outcome> outcomes;  // By ascending number.
-    mutable std::optional<std::size_t> counted_bytes;  // Of the outcomes, once they were asked for.
+    std::uint64_t low = 1;  // All lower numbers are released.
+    std::vector<Run> runs;  // From `low` on, ascending, as few as possible.
+    KeptOutcomes outcomes;
 
     // Null if `number` is in no run.
     [[nodiscard]] const Run* find(std::uint64_t number) const;
     // Requires: `number` is in no run.
     void add(std::uint64_t number, bool happened);
+    void add_apart(std::uint64_t number, bool happened);
     void release_below(std::uint64_t number);
-    [[nodiscard]] std::size_t outcome_bytes() const;
     [[nodiscard]] bool is_session() const { return idle.timeout > Duration::zero(); }
     [[nodiscard]] bool is_ordered() const { return name.key != key_of_row(nonce, false); }
     // These two are for an ordered row. The number that may take effect next.
