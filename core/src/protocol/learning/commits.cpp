@@ -8,6 +8,18 @@
 #include <synod/probe.hpp>
 
 namespace synod::protocol {
+namespace {
+
+// The first of the rounds [from, to) in which `held` has another id than `run` names; else `to`.
+[[gnu::flatten]] RoundNum end_of_same_ids(const PlacedRun& held, const CommitRun& run,
+                                          RoundNum from, RoundNum to) {
+  const EntryId* id = run.ids.data() + from.above(run.first);
+  const auto entries = entries_in(held, from, to);
+  const auto differs = [&id](const Entry& entry) { return entry.id != *id++; };
+  return from.plus(std::ranges::find_if(entries, differs) - entries.begin());
+}
+
+}  // namespace
 
 void Commits::on(NodeId from, const Commit& message) {
   if (!message.entries.empty() || !message.by_id.empty()) fetcher_.heard();
@@ -26,11 +38,14 @@ void Commits::on(NodeId from, const Commit& message) {
   if (coord.proposer == from) shared_.report_directive(DirectiveKind::kCommit, highest, coord);
 }
 
-inline const HeldRun* Commits::holder_of(const PlacedRun& run, RoundNum round) const {
-  const HeldRun* const held = acceptor_.accepted(round);
-  const Entry& entry = run.at(round);
-  return held != nullptr && (&held->at(round) == &entry || held->at(round) == entry) ? held
-                                                                                     : nullptr;
+RunTable::Stretch Commits::holder_of(const PlacedRun& run, RoundNum from) const {
+  const auto [held, end] = acceptor_.accepted_from(from);
+  const RoundNum to = std::min({run.end(), end, learner_.settled_from(from).end});
+  if (held == nullptr || &held->at(from) == &run.at(from)) return {held, to};
+  const bool is_same = held->at(from) == run.at(from);
+  RoundNum round = from.next();
+  while (round < to && (held->at(round) == run.at(round)) == is_same) round = round.next();
+  return {is_same ? held : nullptr, round};
 }
 
 // Learns each stretch of new rounds with one holder as a whole. Usually that is the whole run.
@@ -39,15 +54,17 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
   const RoundNum end = run.end();
   RoundNum from = run.first;
   const HeldRun* holder = nullptr;
-  for (RoundNum at = from; at < end; at = at.next()) {
-    const HeldRun* const held = holder_of(run, at);
-    const Learner::Learned learned = learner_.admit(run, at, held != nullptr);
-    if (learned == kNew && held == holder) continue;
-    if (from < at) learn(part_to_keep(run, from, at), holder, told_by);
-    if (learned == kContradiction) return violate_by_two_entries(at, run.at(at).id, told_by);
-    if (learned == kTooFar) fetcher_.settled_elsewhere(told_by, learner_.applied().next());
-    from = learned == kNew ? at : at.next();
-    holder = held;
+  for (RoundNum at = from; at < end;) {
+    const auto [held, held_to] = holder_of(run, at);
+    const auto [learned, to] = learner_.admit(run, at, held_to, held != nullptr);
+    if (learned != kNew || held != holder) {
+      if (from < at) learn(part_to_keep(run, from, at), holder, told_by);
+      if (learned == kContradiction) return violate_by_two_entries(at, run.at(at).id, told_by);
+      if (learned == kTooFar) fetcher_.settled_elsewhere(told_by, learner_.applied().next());
+      from = learned == kNew ? at : to;
+      holder = held;
+    }
+    at = to;
   }
   if (from < end) learn(part_to_keep(run, from, end), holder, told_by);
 }
@@ -59,6 +76,11 @@ void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
   learner_.saw(run.last());
   if (run.first == learner_.applied().next()) strangers_.supplied_by(told_by);
   proposer_.settled(run);
+  if (discriminates(voter_)) show_to_voter(run);
+  shared_.outbox.event(Committed{std::move(run)});
+}
+
+void Commits::show_to_voter(const PlacedRun& run) {
   for (RoundNum at = run.first, end = run.end(); at < end; at = at.next()) {
     try {
       voter_.observe_commit({at, run.coord, run.at(at), shared_.now});
@@ -66,29 +88,38 @@ void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
       shared_.outbox.event(Warning{"the voter threw an exception in observe_commit()"});
     }
   }
-  shared_.outbox.event(Committed{std::move(run)});
 }
 
 // Every proposal at the chosen number or above has the chosen entry (Lamport, "Paxos Made Simple",
 // P2b). An acceptance at a lower number proves nothing.
-inline const HeldRun* Commits::resolve(const CommitRun& run, RoundNum round, NodeId told_by) {
+RunTable::Stretch Commits::resolve(const CommitRun& run, RoundNum round, NodeId told_by) {
   const EntryId& id = run.ids[round.above(run.first)];
-  const PlacedRun* const known = learner_.settled(round);
-  if (known != nullptr && known->at(round).id != id) violate_by_two_entries(round, id, told_by);
-  if (known != nullptr || round <= learner_.applied()) return nullptr;
-  const HeldRun* const accepted = acceptor_.accepted(round);
+  const auto [known, known_to] = learner_.settled_from(round);
+  RoundNum to = std::min(run.first.plus(run.ids.size()), known_to);
+  if (known != nullptr) {
+    if (known->at(round).id != id) violate_by_two_entries(round, id, told_by);
+    return {nullptr, end_of_same_ids(*known, run, round.next(), to)};
+  }
+  if (round <= learner_.applied()) return {nullptr, std::min(to, learner_.applied().next())};
+  const auto [accepted, accepted_to] = acceptor_.accepted_from(round);
+  to = std::min(to, accepted_to);
   const bool held = accepted != nullptr && accepted->coord >= run.coord;
-  if (held && accepted->at(round).id == id) return accepted;
+  if (held && accepted->at(round).id == id) {
+    return {accepted, end_of_same_ids(*accepted, run, round.next(), to)};
+  }
   if (held && accepted->coord == run.coord) {
     violations_.report_contradiction("round " + to_string(round) + " is committed at " +
                                      to_string(run.coord) +
                                      " with another entry than this node accepted at that number");
-    return nullptr;
+    return {nullptr, round.next()};
   }
   SYNOD_MARK("replica.commit-of-what-it-does-not-hold");
-  if (held) SYNOD_MARK("replica.commit-of-another-id-than-it-holds");
-  fetcher_.gap_below(round, told_by);
-  return nullptr;
+  if (held) {
+    SYNOD_MARK("replica.commit-of-another-id-than-it-holds");
+    to = round.next();
+  }
+  fetcher_.gap_below(to.previous(), told_by);
+  return {nullptr, to};
 }
 
 void Commits::commit_by_id(const CommitRun& run, NodeId told_by) {
@@ -100,11 +131,12 @@ void Commits::commit_by_id(const CommitRun& run, NodeId told_by) {
       commit({from, run.coord, part_to_keep(*holder, from, to).entries}, told_by);
     from = to;
   };
-  for (RoundNum at = from; at < end; at = at.next()) {
-    const HeldRun* const held = resolve(run, at, told_by);
+  for (RoundNum at = from; at < end;) {
+    const auto [held, to] = resolve(run, at, told_by);
     if (held == nullptr && violations_.any()) return;
     if (held != holder) commit_below(at);
     holder = held;
+    at = to;
   }
   commit_below(end);
 }

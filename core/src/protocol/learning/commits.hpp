@@ -35,10 +35,12 @@ class Commits {
   void commit_by_id(const CommitRun& run, NodeId told_by);
 
  private:
-  // The acceptor's run, if it has the same entry in `round` as `run`. Otherwise null.
-  [[nodiscard]] const HeldRun* holder_of(const PlacedRun& run, RoundNum round) const;
-  // The acceptor's run, if `round` is new and the commit means its entry. Otherwise null.
-  [[nodiscard]] const HeldRun* resolve(const CommitRun& run, RoundNum round, NodeId told_by);
+  // These two return a stretch, from the given round on, that has one answer. The first has the
+  // acceptor's run if that has the same entries as `run`.
+  [[nodiscard]] RunTable::Stretch holder_of(const PlacedRun& run, RoundNum from) const;
+  // Has the acceptor's run if the rounds are new, and the commit means its entries.
+  [[nodiscard]] RunTable::Stretch resolve(const CommitRun& run, RoundNum round, NodeId told_by);
+  void show_to_voter(const PlacedRun& run);
   void learn(PlacedRun run, const HeldRun* holder, NodeId told_by);
   void violate_by_two_entries(RoundNum round, const EntryId& id, NodeId told_by);
 

@@ -9,31 +9,49 @@
 namespace synod::protocol {
 
 RoundNum Learner::known_to() const {
-  RoundNum round = std::max(applied_, ready_to_);
-  while (settled(round.next()) != nullptr) round = round.next();
+  RoundNum round = std::max(applied_, ready_to_).next();
+  for (auto known = log_.from(round); known.run != nullptr; known = log_.from(round)) {
+    round = known.end;
+  }
+  return round.previous();
+}
+
+RoundNum Learner::take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free) {
+  const Limits& limits = shared_.options.limits;
+  to = std::max(from, std::min(to, applied_.plus(limits.accepted_ahead_max).next()));
+  if (is_free) return to;
+  RoundNum round = from;
+  // The next entry always fits: it is how the node catches up.
+  if (round < to && has_state() && round == applied_.next()) round = round.next();
+  while (round < to && ahead_.take(cost(run.at(round)), round, applied_, limits)) {
+    round = round.next();
+  }
   return round;
 }
 
-Learner::Learned Learner::admit(const PlacedRun& run, RoundNum round, bool is_accepted) {
-  if (const HeldRun* known = log_.find(round); known != nullptr) {
-    return known->at(round) == run.at(round) ? Learned::kKnown : Learned::kContradiction;
+Learner::Verdict Learner::admit(const PlacedRun& run, RoundNum from, RoundNum to,
+                                bool is_accepted) {
+  const auto [known, end] = log_.from(from);
+  if (known != nullptr) {
+    const auto told = entries_in(run, from, std::min(to, end));
+    const std::size_t same =
+        std::mismatch(told.begin(), told.end(), &known->at(from)).first - told.begin();
+    return same > 0 ? Verdict{Learned::kKnown, from.plus(same)}
+                    : Verdict{Learned::kContradiction, from.next()};
   }
-  if (round < open_from()) return Learned::kKnown;
+  to = std::min(to, end);
+  if (from < open_from()) return {Learned::kKnown, std::min(to, open_from())};
+  // Entries that can be applied in this turn need no room.
+  const bool is_ready = applies_at_once() && from == std::max(applied_, ready_to_).next();
+  const bool is_free = is_ready || is_accepted || run.coord.proposer == shared_.options.id;
   // The limits do not apply during a replay: the journal's entries have passed them before.
-  const std::uint64_t ahead = round.above(applied_);
-  const Limits& limits = shared_.options.limits;
-  // An entry that can be applied in this turn always fits: it is how the node catches up.
-  const bool is_ready =
-      applies_at_once() ? round == std::max(applied_, ready_to_).next() : has_state() && ahead == 1;
-  const bool fits = ahead <= limits.accepted_ahead_max &&
-                    (is_ready || is_accepted || run.coord.proposer == shared_.options.id ||
-                     ahead_.take(cost(run.at(round)), round, applied_, limits));
-  if (!fits && !replaying_) {
+  const RoundNum new_to = replaying_ ? to : take_room(run, from, to, is_free);
+  if (new_to == from) {
     SYNOD_MARK("learner.too-far-ahead");
-    return Learned::kTooFar;
+    return {Learned::kTooFar, to};
   }
-  if (is_ready && applies_at_once()) ready_to_ = round;
-  return Learned::kNew;
+  if (is_ready) ready_to_ = new_to.previous();
+  return {Learned::kNew, new_to};
 }
 
 void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& held_by,
@@ -66,7 +84,7 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
 
 Learner::Learned Learner::learn(const PlacedRun& one, const std::optional<std::uint64_t>& held_by) {
   SYNOD_CHECK(one.entries.size() == 1, "learn() takes one round");
-  const Learned learned = admit(one, one.first, held_by.has_value());
+  const Learned learned = admit(one, one.first, one.end(), held_by.has_value()).learned;
   if (learned == Learned::kNew) keep(one, held_by);
   return learned;
 }
@@ -121,7 +139,7 @@ Duration Learner::shortest_timeout() const {
   return std::min(origins_.sessions().shortest_timeout, state_.shortest_timeout());
 }
 
-std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
+[[gnu::noinline]] std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
   Bytes bytes;
   if (!state_.save_outcome(bytes)) return std::nullopt;
   Payload outcome = Payload::copy_of(bytes);
@@ -129,7 +147,7 @@ std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
   return outcome;
 }
 
-void Learner::hash_outcome(Applied& step) {
+[[gnu::noinline]] void Learner::hash_outcome(Applied& step) {
   if (replaying_ || step.placed.entry.kind != EntryKind::kState) return;
   if (!sampler_.wants(step.placed.round, shared_.now)) return;
   Bytes bytes;
@@ -152,7 +170,7 @@ inline ApplyResult Learner::give_to_state(Applied& step) {
   return result;
 }
 
-void Learner::pass_over(Applied& step, bool is_void_round) {
+[[gnu::noinline]] void Learner::pass_over(Applied& step, bool is_void_round) {
   const auto& [round, coord, entry] = step.placed;
   step.skipped = skip_reason(origins_, time_step_, round, entry, is_void_round);
   SYNOD_CHECK(step.skipped.has_value(), "the table of origins judges an entry the same twice");
@@ -161,7 +179,7 @@ void Learner::pass_over(Applied& step, bool is_void_round) {
   state_.skip(round, entry, *step.skipped);
 }
 
-ApplyResult Learner::apply(Applied& step) {
+[[gnu::flatten]] ApplyResult Learner::apply(Applied& step) {
   SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
   const auto& [round, coord, entry] = step.placed;
   const bool is_void_round = is_void(round);
@@ -226,12 +244,12 @@ void Learner::emit_mark() {
   if (SYNOD_BUGGIFY("learner.mark-a-turn-later") || marks_wait_for_ != RoundNum(0)) return;
   RoundNum mark = marked_;
   while (mark < applied_) {
-    const HeldRun* const run = log_.find(mark.next());
+    const auto [run, end] = log_.from(mark.next());
     if (run == nullptr || run->sequence > durable_sequence_) {
       SYNOD_MARK("learner.mark-waits-for-a-record");
       break;
     }
-    mark = mark.next();
+    mark = std::min(applied_, end.previous());
   }
   if (mark == marked_) return;
   const Duration wait = shared_.options.rests ? wait_of_mark(mark) : shared_.options.lazy_after;
@@ -252,10 +270,14 @@ Duration Learner::wait_of_mark(RoundNum mark) const {
   constexpr int kTimesAsLazy = 50;
   const Duration usual = shared_.options.lazy_after;
   if (shared_.is_on_disk || usual > Duration::max() / kTimesAsLazy) return usual;
-  for (RoundNum round = marked_.next(); round <= mark; round = round.next()) {
-    const HeldRun& run = *log_.find(round);
-    const EntryKind kind = run.entries[round.above(run.first)].kind;
-    if (kind != EntryKind::kState && kind != EntryKind::kOrigin) return usual;
+  const auto may_wait = [](const Entry& entry) {
+    return entry.kind == EntryKind::kState || entry.kind == EntryKind::kOrigin;
+  };
+  for (RoundNum round = marked_.next(); round <= mark;) {
+    const auto [run, end] = log_.from(round);
+    if (!std::ranges::all_of(entries_in(*run, round, std::min(end, mark.next())), may_wait))
+      return usual;
+    round = end;
   }
   return kTimesAsLazy * usual;
 }
@@ -266,14 +288,10 @@ void Learner::refresh_gaps() {
   if (pending_ == 0 && gaps_.empty()) return;
   constexpr std::size_t kGapsMax = 64;
   std::vector<GapRange> found;
-  RoundNum missing_from;
-  bool missing = false;
-  for (RoundNum round = open_from(); round < log_.end() && found.size() < kGapsMax;
-       round = round.next()) {
-    const bool known = log_.find(round) != nullptr;
-    if (!known && !missing) missing_from = round;
-    if (known && missing) found.push_back({shared_.now, missing_from, round.previous()});
-    missing = !known;
+  for (RoundNum round = open_from(); round < log_.end() && found.size() < kGapsMax;) {
+    const auto [run, end] = log_.from(round);
+    if (run == nullptr && end < log_.end()) found.push_back({shared_.now, round, end.previous()});
+    round = end;
   }
   // A gap that shrinks or splits keeps its age.
   for (GapRange& gap : found) {
@@ -294,9 +312,15 @@ void Learner::forget_old(RoundNum needed_from) {
   const RoundNum end = std::min(marked_.next(), needed_from);
   RoundNum from = retained_from_;
   std::uint64_t bytes = retained_bytes_;
-  for (; from < end && (applied_.above(from) >= entries_max || bytes > limits.retained_bytes_max);
-       from = from.next()) {
-    if (const HeldRun* const run = log_.find(from)) bytes -= cost(run->at(from));
+  const auto is_too_much = [&] {
+    return applied_.above(from) >= entries_max || bytes > limits.retained_bytes_max;
+  };
+  while (from < end && is_too_much()) {
+    const auto [run, run_end] = log_.from(from);
+    for (const RoundNum to = std::min(end, run_end); from < to && is_too_much();
+         from = from.next()) {
+      if (run != nullptr) bytes -= cost(run->at(from));
+    }
   }
   if (from > retained_from_) SYNOD_MARK("learner.forgets-applied-entries");
   retained_from_ = from;
@@ -332,8 +356,9 @@ void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, 
   retained_bytes_ = 0;
   pending_ = log_.count();
   unapplied_bytes_ = 0;
-  for (RoundNum at = log_.first(); shared_.is_on_disk && at < log_.end(); at = at.next()) {
-    if (const HeldRun* const run = log_.find(at)) unapplied_bytes_ += cost(run->at(at));
+  if (shared_.is_on_disk) {
+    log_.visit_from(log_.first(),
+                    [this](RoundNum, const Entry& entry) { unapplied_bytes_ += cost(entry); });
   }
   gaps_stale_ = true;
   marked_ = std::max(marked_, round);
@@ -366,10 +391,9 @@ void Learner::end_replay() {
   marked_ = applied_;
   durably_applied_ = applied_;
   ahead_ = {};
-  for (RoundNum round = open_from(); round < log_.end(); round = round.next()) {
-    const HeldRun* const run = log_.find(round);
-    if (run != nullptr) ahead_.charge(cost(run->at(round)), round, shared_.options.limits);
-  }
+  log_.visit_from(open_from(), [this](RoundNum round, const Entry& entry) {
+    ahead_.charge(cost(entry), round, shared_.options.limits);
+  });
 }
 
 void Learner::write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted) {

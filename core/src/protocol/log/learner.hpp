@@ -62,6 +62,8 @@ class Learner {
   }
   // The run with the committed entry of `round`, applied or not. Null if it is unknown or dropped.
   [[nodiscard]] const PlacedRun* settled(RoundNum round) const { return log_.find(round); }
+  // The same, with the rounds after it for which the answer is the same.
+  [[nodiscard]] RunTable::Stretch settled_from(RoundNum round) const { return log_.from(round); }
   // The lowest applied round whose entry is kept, or applied().next() if none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
   // Bytes of memory: for one entry, for the retained entries, and for all ever applied.
@@ -82,8 +84,13 @@ class Learner {
   void saw(RoundNum round) { highest_seen_ = std::max(highest_seen_, round); }
 
   enum class Learned { kNew, kKnown, kTooFar, kContradiction };
-  // Compares one round of `run` with the log. After kNew, the caller must keep() that round.
-  [[nodiscard]] Learned admit(const PlacedRun& run, RoundNum round, bool is_accepted);
+  struct Verdict {
+    Learned learned;
+    RoundNum end;  // It holds for the rounds up to this one, and for at least one.
+  };
+  // Compares the rounds [from, to) of `run` with the log, as far as they have one verdict. After
+  // kNew, the caller must keep() those rounds.
+  [[nodiscard]] Verdict admit(const PlacedRun& run, RoundNum from, RoundNum to, bool is_accepted);
   // `held_by` is the sequence of the output whose AcceptedRecord contains the entries. If there is
   // none, the learner writes them as lazy records.
   // `holder` is the acceptor's run with these entries, if the caller has it.
@@ -187,6 +194,8 @@ class Learner {
   [[nodiscard]] RoundNum known_to() const;
   // The first round above applied() that the log can hold.
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
+  // The end of the new rounds from `from` on, up to `to`, for which the limits leave room.
+  [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
   [[nodiscard]] ApplyResult give_to_state(Applied& step);

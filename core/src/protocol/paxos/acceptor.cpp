@@ -179,74 +179,106 @@ Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, cons
   }
   // Accepting would raise the promise.
   if (is_barred(coord)) return result;
-  const PlacedRun run(first, coord, entries);
-  RoundNum new_from = first;
+  Hearing hearing{{first, coord, entries}, first.plus(bound), first, result};
   RoundNum round = first;
-  for (const Entry& entry : entries) {
-    const Judged judged = judge(coord, round, entry, round.above(first) < bound, result);
+  for (std::size_t left = entries.size(); left > 0;) {
+    const auto [judged, end] = judge(hearing.run, round, result);
     if (judged == Judged::kStop) break;
-    if (judged != Judged::kNew) keep(run, std::exchange(new_from, round.next()), round);
-    round = round.next();
+    judged == Judged::kOpen ? vote_on(hearing, round, end) : pass_over(hearing, round, end);
+    left -= end.above(std::exchange(round, end));
   }
-  keep(run, new_from, round);
+  pass_over(hearing, round, round);
   return result;
 }
 
-// The answer for these rounds leaves only after their record is durable.
-void Acceptor::keep(const PlacedRun& run, RoundNum from, RoundNum to) {
-  if (from == to) return;
+// The answer for the new rounds leaves only after their record is durable.
+void Acceptor::pass_over(Hearing& hearing, RoundNum from, RoundNum to) {
+  const PlacedRun& run = hearing.run;
+  const RoundNum new_from = std::exchange(hearing.new_from, to);
+  if (new_from == from) return;
   SYNOD_CHECK(run.coord == promised_, "an acceptance raises the promise to its number");
-  PlacedRun part = part_to_keep(run, from, to);
-  note_votes({run.coord, from}, {run.coord, to.previous()});
+  PlacedRun part = part_to_keep(run, new_from, from);
+  note_votes({run.coord, new_from}, {run.coord, from.previous()});
   accepted_.put(part, shared_.outbox.sequence());
   shared_.outbox.record(AcceptedRecord{std::move(part)});
 }
 
-inline Acceptor::Judged Acceptor::judge(const CoordNum& coord, RoundNum round, const Entry& entry,
-                                        bool is_bound, Accepting& result) {
-  if (round <= learner_.applied() || learner_.settled(round) != nullptr) {
+Acceptor::Judgement Acceptor::judge(const PlacedRun& run, RoundNum from, Accepting& result) {
+  const RunTable::Stretch settled = learner_.settled_from(from);
+  RoundNum to = std::min(run.end(), settled.end);
+  if (from <= learner_.applied() || settled.run != nullptr) {
     SYNOD_MARK("acceptor.proposal-for-a-settled-round");
-    if (!result.conflict.has_value()) result.conflict = conflict_with(coord, round);
-    return Judged::kNothingToKeep;
+    if (!result.conflict.has_value()) result.conflict = conflict_with(run.coord, from);
+    if (settled.run == nullptr) to = std::min(to, learner_.applied().next());
+    return {Judged::kNothingToKeep, to};
   }
-  const HeldRun* before = accepted_.find(round);
-  const Limits& limits = shared_.options.limits;
+  const auto [before, end] = accepted_.from(from);
   // A leader's own proposals are bounded by its window, and it would not repeat them to itself.
-  const bool is_free = before != nullptr || round == learner_.applied().next() ||
-                       coord.proposer == shared_.options.id;
-  if (round.above(learner_.applied()) > limits.accepted_ahead_max ||
-      (!is_free && !take_room(round, entry))) {
+  const bool is_free = before != nullptr || run.coord.proposer == shared_.options.id;
+  to = take_room(run, from, std::min(to, end), is_free);
+  if (to == from) {
     SYNOD_MARK("acceptor.proposal-too-far-ahead");
     result.too_far = true;
-    return Judged::kStop;
+    return {Judged::kStop, from};
   }
-  if (before != nullptr && before->coord == coord) {
-    if (before->at(round).id != entry.id || before->at(round).kind != entry.kind) {
-      result.violation = "round " + to_string(round) + " has two entries at " + to_string(coord) +
-                         ": " + to_string(before->at(round).id) + " and " + to_string(entry.id);
-      return Judged::kStop;
+  if (before == nullptr) return {Judged::kOpen, to};
+  if (before->coord == run.coord) return judge_repeat(run, *before, from, to, result);
+  SYNOD_CHECK(before->coord < run.coord, "accepted above the promise");
+  SYNOD_MARK("acceptor.accepts-again-higher");
+  return {Judged::kOpen, to};
+}
+
+Acceptor::Judgement Acceptor::judge_repeat(const PlacedRun& run, const PlacedRun& before,
+                                           RoundNum from, RoundNum to, Accepting& result) {
+  const auto is_same = [](const Entry& a, const Entry& b) {
+    return a.id == b.id && a.kind == b.kind;
+  };
+  const auto again = entries_in(run, from, to);
+  const auto same = static_cast<std::uint32_t>(
+      std::ranges::mismatch(again, entries_in(before, from, to), is_same).in1 - again.begin());
+  if (same == 0) {
+    result.violation = "round " + to_string(from) + " has two entries at " + to_string(run.coord) +
+                       ": " + to_string(before.at(from).id) + " and " + to_string(run.at(from).id);
+    return {Judged::kStop, from};
+  }
+  SYNOD_MARK("acceptor.proposal-repeated");
+  add_acceptance({run.coord, from, same, {}}, result);
+  return {Judged::kNothingToKeep, from.plus(same)};
+}
+
+void Acceptor::vote_on(Hearing& hearing, RoundNum from, RoundNum to) {
+  const CoordNum& coord = hearing.run.coord;
+  const auto count = static_cast<std::uint32_t>(discriminates(voter_) ? 1 : to.above(from));
+  for (RoundNum round = from; round < to; round = round.plus(count)) {
+    const Entry& entry = hearing.run.at(round);
+    ProposalVote vote = ask_voter(round, coord, entry);
+    // The voter may refuse neither a built-in entry nor one that may be chosen already. No node can
+    // apply later rounds before this one, so a refusal would stall the cluster.
+    const bool is_refusable =
+        entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
+    const bool is_bound = round < hearing.bound_end;
+    const bool may_refuse = is_refusable && !is_bound;
+    if (!vote.yea && may_refuse) {
+      hearing.result.rejected.push_back({coord, round, std::move(vote.sections)});
+      pass_over(hearing, round, round.plus(count));
+      continue;
     }
-    SYNOD_MARK("acceptor.proposal-repeated");
-    add_acceptance(coord, round, {}, result);
-    return Judged::kNothingToKeep;
+    if (!vote.yea) vote.sections.clear();  // They explain a refusal.
+    // This node may have missed the Prepare. Without the promise, a lower number could later
+    // replace this acceptance, although a quorum has counted it.
+    promised_ = coord;
+    add_acceptance({coord, round, count, std::move(vote.sections)}, hearing.result);
   }
-  SYNOD_CHECK(before == nullptr || before->coord < coord, "accepted above the promise");
-  ProposalVote vote = ask_voter(round, coord, entry);
-  // The voter may refuse neither a built-in entry nor one that may be chosen already. No node can
-  // apply later rounds before this one, so a refusal would stall the cluster.
-  const bool is_refusable = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
-  const bool may_refuse = is_refusable && !is_bound;
-  if (!vote.yea && may_refuse) {
-    result.rejected.push_back({coord, round, std::move(vote.sections)});
-    return Judged::kNothingToKeep;
-  }
-  if (!vote.yea) vote.sections.clear();  // They explain a refusal.
-  if (before != nullptr) SYNOD_MARK("acceptor.accepts-again-higher");
-  // This node may have missed the Prepare. Without the promise, a lower number could later replace
-  // this acceptance, although a quorum has counted it.
-  promised_ = coord;
-  add_acceptance(coord, round, std::move(vote.sections), result);
-  return Judged::kNew;
+}
+
+[[gnu::flatten]] RoundNum Acceptor::take_room(const PlacedRun& run, RoundNum from, RoundNum to,
+                                              bool is_free) {
+  const RoundNum next = learner_.applied().next();
+  to = std::max(from, std::min(to, next.plus(shared_.options.limits.accepted_ahead_max)));
+  if (is_free) return to;
+  RoundNum round = from;
+  while (round < to && (round == next || take_room(round, run.at(round)))) round = round.next();
+  return round;
 }
 
 // 1. Some proposals are lost. 2. Later ones use up the budget. 3. Without a reserve for the next
@@ -270,16 +302,15 @@ inline ProposalVote Acceptor::ask_voter(RoundNum round, const CoordNum& coord, c
   }
 }
 
-inline void Acceptor::add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
-                                     Accepting& result) const {
+inline void Acceptor::add_acceptance(Acceptance&& acceptance, Accepting& result) {
   if (!result.accepted.empty()) {
     Acceptance& last = result.accepted.back();
-    if (last.first.plus(last.count) == round && last.vote == vote) {
-      ++last.count;
+    if (last.first.plus(last.count) == acceptance.first && last.vote == acceptance.vote) {
+      last.count += acceptance.count;
       return;
     }
   }
-  result.accepted.emplace_back(coord, round, 1u, std::move(vote));
+  result.accepted.push_back(std::move(acceptance));
 }
 
 void Acceptor::installed(RoundNum round) { drop_applied(round); }
@@ -302,11 +333,9 @@ void Acceptor::restore(const AcceptedRecord& record) {
 void Acceptor::end_replay() {
   lessor_.end_replay(promised_);
   at_start_ = {promised_, std::max(votes_end().previous(), shared_.floor)};
-  for (RoundNum round = accepted_.first(); round < accepted_.end(); round = round.next()) {
-    const HeldRun* const held = accepted_.find(round);
-    if (held != nullptr)
-      ahead_.charge(Learner::cost(held->at(round)), round, shared_.options.limits);
-  }
+  accepted_.visit_from(accepted_.first(), [this](RoundNum round, const Entry& entry) {
+    ahead_.charge(Learner::cost(entry), round, shared_.options.limits);
+  });
 }
 
 void Acceptor::write_anew() {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <typeinfo>
 #include <variant>
 #include <vector>
 
@@ -27,6 +28,11 @@ struct VoteSpan {
     return lowest <= vote && vote <= highest;
   }
 };
+
+// Whether a voter may tell one entry from another. Only then does the node show it each of them.
+[[nodiscard]] inline bool discriminates(const Voter& voter) {
+  return typeid(voter) != typeid(IndiscriminateVoter);
+}
 
 // Invariants (docs/protocol/invariants.md): the promise never falls; nothing is accepted below it;
 // accepting raises it (I5); one entry per round and coordination number (I4). The acceptor records
@@ -77,6 +83,10 @@ class Acceptor {
 
   // The run in which this node last accepted `round`, or null.
   [[nodiscard]] const HeldRun* accepted(RoundNum round) const { return accepted_.find(round); }
+  // The same, with the rounds after it for which the answer is the same.
+  [[nodiscard]] RunTable::Stretch accepted_from(RoundNum round) const {
+    return accepted_.from(round);
+  }
   // Beyond the highest round in which anything is accepted.
   [[nodiscard]] RoundNum accepted_end() const { return accepted_.end(); }
   // Beyond the highest round in which this node may ever have accepted an entry. Committed rounds
@@ -106,16 +116,31 @@ class Acceptor {
   [[nodiscard]] bool is_outranked(const CoordNum& coord) const;
   // Whether a master lease bars `coord`. If so, the lessor lets that lease run out.
   [[nodiscard]] bool is_barred(const CoordNum& coord);
+  // A proposal, while the acceptor works through it.
+  struct Hearing {
+    PlacedRun run;
+    RoundNum bound_end;
+    RoundNum new_from;  // The rounds from here to the present one are accepted, but not kept yet.
+    Accepting& result;
+  };
+  // kOpen: the voter decides. kStop: the acceptor ignores the rest of the run.
+  enum class Judged : std::uint8_t { kOpen, kNothingToKeep, kStop };
+  struct Judgement {
+    Judged judged;
+    RoundNum end;  // It holds for the rounds up to this one.
+  };
+  [[nodiscard]] Judgement judge(const PlacedRun& run, RoundNum from, Accepting& result);
+  [[nodiscard]] static Judgement judge_repeat(const PlacedRun& run, const PlacedRun& before,
+                                              RoundNum from, RoundNum to, Accepting& result);
+  // The end of the rounds from `from` on, up to `to`, for which the limits leave room.
+  [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
   [[nodiscard]] bool take_room(RoundNum round, const Entry& entry);
+  void vote_on(Hearing& hearing, RoundNum from, RoundNum to);
   [[nodiscard]] ProposalVote ask_voter(RoundNum round, const CoordNum& coord, const Entry& entry);
-  // kNew: the acceptor must remember the entry. kStop: it ignores the rest of the run.
-  enum class Judged { kNew, kNothingToKeep, kStop };
   void note_votes(const VoteMark& first, const VoteMark& last);
-  void keep(const PlacedRun& run, RoundNum from, RoundNum to);
-  [[nodiscard]] Judged judge(const CoordNum& coord, RoundNum round, const Entry& entry,
-                             bool is_bound, Accepting& result);
-  void add_acceptance(const CoordNum& coord, RoundNum round, VoteSections&& vote,
-                      Accepting& result) const;
+  // Keeps the new rounds below `from`. The rounds [from, to) are not new.
+  void pass_over(Hearing& hearing, RoundNum from, RoundNum to);
+  static void add_acceptance(Acceptance&& acceptance, Accepting& result);
   [[nodiscard]] Conflict conflict_with(CoordNum coord, RoundNum round) const;
 
   Shared& shared_;

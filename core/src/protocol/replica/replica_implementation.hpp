@@ -211,7 +211,7 @@ class Replica::Implementation {
   void apply_ready();
   void apply_up_to(RoundNum last);
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
-  void apply(RoundNum round);
+  void apply(const PlacedRun& run, RoundNum round);
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);

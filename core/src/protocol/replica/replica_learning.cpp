@@ -25,12 +25,9 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
 }
 
 // Applies the next round, with what its entry says of the members.
-inline void Replica::Implementation::apply(RoundNum round) {
-  const PlacedRun& run = *learner_.settled(round);
-  Applied step;
-  step.placed.round = round;
-  step.placed.coord = run.coord;
-  step.placed.entry = run.at(round);
+[[gnu::always_inline]] inline void Replica::Implementation::apply(const PlacedRun& run,
+                                                                  RoundNum round) {
+  Applied step{.placed = {round, run.coord, run.at(round)}, .skipped = {}, .concurrency = 0};
   if (ApplyResult result = learner_.apply(step); result.ejected) {
     return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
   }
@@ -68,8 +65,13 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
   // No electorate is known before the genesis: nothing can have been chosen.
   if (learner_.next() == RoundNum(0) || !electorates_.genesis().has_value()) return;
   last = std::min(last, learner_.last_allowed());
-  while (learner_.next() != RoundNum(0) && learner_.applied() < last && !violations_.any()) {
-    apply(learner_.next());
+  const auto goes_on = [&] {
+    return learner_.has_state() && learner_.applied() < last && !violations_.any();
+  };
+  for (RoundNum round = learner_.next(); round != RoundNum(0) && goes_on();
+       round = learner_.next()) {
+    const auto [run, end] = learner_.settled_from(round);
+    for (; round < end && goes_on(); round = learner_.applied().next()) apply(*run, round);
   }
   if (learner_.is_held()) {
     fail_at_next(shared_.options.hold->kind, shared_.options.hold->cause, true);
