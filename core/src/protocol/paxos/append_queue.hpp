@@ -42,7 +42,7 @@ class AppendQueue {
 
   // Overtakes the entries of the state, and no others. It leaves one of them before itself, so they
   // get at least half of the rounds.
-  void push_early(Append append) {
+  [[gnu::noinline]] void push_early(Append append) {
     std::size_t behind = 0;  // The last entry that came early, plus one.
     for (std::size_t i = 0; i < size() && i <= behind + 1; ++i) {
       if (waiting_[head_ + i].entry.kind != EntryKind::kState) behind = i + 1;

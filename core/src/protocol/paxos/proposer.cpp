@@ -36,7 +36,7 @@ void Proposer::enqueue_built_in(EntryKind kind, Payload payload) {
   enqueue_first(std::move(append));
 }
 
-void Proposer::fail(const Append& append, AppendErrorKind kind, Fate fate) {
+[[gnu::noinline]] void Proposer::fail(const Append& append, AppendErrorKind kind, Fate fate) {
   shared_.outbox.event(AppendFailed{append.entry.id, {.kind = kind, .fate = fate}});
 }
 
@@ -149,7 +149,7 @@ bool Proposer::is_expected(RoundNum round) const {
   return round <= settle_to_ || round < learner_.end() || is_below_bound;
 }
 
-bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
+[[gnu::noinline]] bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
   if (is_expected(round)) return true;
   return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
     return append.rounds.first > round && append.rounds.first <= window_end;
@@ -222,38 +222,26 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   return batch;
 }
 
-std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t entries_max) {
+bool Proposer::has_room(std::size_t entries_max, std::size_t bytes) const {
   const Limits& limits = shared_.options.limits;
-  Batch batch;
+  return gathered_.size() < entries_max && bytes < limits.batch_bytes_max &&
+         unchosen_bytes_ <= limits.window_bytes_max;
+}
+
+// Only the first round of a batch may have a new electorate, and a settled round ends the batch.
+std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t entries_max) {
+  if (!has_room(entries_max, 0)) return std::nullopt;
+  RunTable::Stretch open = learner_.settled_from(next_);
+  for (; open.run != nullptr && next_ <= window_end; open = learner_.settled_from(next_)) {
+    SYNOD_MARK("proposer.round-settled-elsewhere");
+    next_ = std::min(open.end, window_end.next());
+  }
+  if (next_ > window_end) return std::nullopt;
+  Batch batch{.first = next_, .entries = {}, .electorate = electorates_.at(next_)};
+  if (batch.electorate == nullptr || !covers(batch.electorate, next_)) return std::nullopt;
   std::vector<Entry>& entries = gathered_;
   provenances_.clear();
-  std::size_t bytes = 0;
-  while (next_ <= window_end && entries.size() < entries_max && bytes < limits.batch_bytes_max &&
-         unchosen_bytes_ <= limits.window_bytes_max) {
-    if (learner_.settled(next_) != nullptr) {
-      SYNOD_MARK("proposer.round-settled-elsewhere");
-      if (!entries.empty()) break;
-      next_ = next_.next();
-      continue;
-    }
-    const ElectoratePtr& electorate = electorates_.at(next_);
-    if (electorate == nullptr) break;
-    if (batch.electorate != nullptr && batch.electorate != electorate) break;
-    if ((entries.empty() && !covers(electorate, next_)) || waits_for_open_rounds()) break;
-    const std::optional<Provenance> provenance = add_entry(entries, window_end);
-    if (!provenance.has_value()) break;
-    if (entries.size() == 1) {
-      batch.first = next_;
-      batch.electorate = electorate;
-      entries.reserve(std::min(queue_.size() + 1, entries_max));
-    }
-    provenances_.push_back(*provenance);
-    if (provenance->is_bound) ++batch.bound;
-    bytes += room_of(entries.back());
-    if (unchosen_++ == 0) waiting_since_ = shared_.now;
-    unchosen_bytes_ += entries.back().payload.size();
-    next_ = next_.next();
-  }
+  fill(batch, std::min(open.end, window_end.next()), window_end, entries_max);
   if (entries.empty()) return std::nullopt;
   // A lone entry needs no vector, so the next batch can use this one.
   batch.entries = entries.size() == 1 ? EntryRun(std::move(entries[0])) : std::move(entries);
@@ -261,6 +249,23 @@ std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t
   batch.listeners = listening_learners(*batch.electorate);
   launch(batch);
   return batch;
+}
+
+[[gnu::flatten]] void Proposer::fill(Batch& batch, RoundNum end, RoundNum window_end,
+                                     std::size_t entries_max) {
+  const bool has_one_electorate = electorates_.at(end.previous()) == batch.electorate;
+  for (std::size_t bytes = 0; next_ < end && has_room(entries_max, bytes); next_ = next_.next()) {
+    if (!has_one_electorate && electorates_.at(next_) != batch.electorate) return;
+    if (waits_for_open_rounds()) return;
+    const std::optional<Provenance> provenance = add_entry(gathered_, window_end);
+    if (!provenance.has_value()) return;
+    if (gathered_.size() == 1) gathered_.reserve(std::min(queue_.size() + 1, entries_max));
+    provenances_.push_back(*provenance);
+    if (provenance->is_bound) ++batch.bound;
+    bytes += room_of(gathered_.back());
+    if (unchosen_++ == 0) waiting_since_ = shared_.now;
+    unchosen_bytes_ += gathered_.back().payload.size();
+  }
 }
 
 // Makes one flight of each stretch of rounds with the same provenance.

@@ -161,6 +161,10 @@ class Proposer {
   // Whether the next round needs neither an entry nor more promises.
   [[nodiscard]] bool is_idle() const;
   [[nodiscard]] std::optional<Batch> gather(RoundNum window_end, std::size_t entries_max);
+  // Whether a batch that has gathered `bytes` so far may take another entry.
+  [[nodiscard]] bool has_room(std::size_t entries_max, std::size_t bytes) const;
+  // Gathers entries for the open rounds below `end`, as far as they have the batch's electorate.
+  void fill(Batch& batch, RoundNum end, RoundNum window_end, std::size_t entries_max);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
   // Whether the next entry changes who votes while earlier rounds are open. Such an entry waits.
   // Then, if only its leader holds it and stops, the next leader's first entry replaces it. Behind

@@ -5,7 +5,7 @@
 
 namespace synod::protocol {
 
-void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
+[[gnu::flatten]] void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
   const EntryId id = append.entry.id;
   if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, ejected);
@@ -36,7 +36,7 @@ std::optional<AppendErrorKind> Intake::refusal(const Append& append, Standing st
 }
 
 // Fetches the next round, which keeps this node in touch although it cannot append.
-void Intake::ask_a_peer() {
+[[gnu::noinline]] void Intake::ask_a_peer() {
   const std::vector<NodeId>& others = sources_.all();
   if (others.empty()) return;
   const NodeId peer = others[static_cast<std::size_t>(shared_.prng.below(others.size()))];
@@ -44,7 +44,8 @@ void Intake::ask_a_peer() {
   shared_.outbox.send(peer, Fetch{shared_.prng.next(), next, next});
 }
 
-void Intake::fail(const EntryId& id, AppendErrorKind kind, const std::string& ejected) {
+[[gnu::noinline]] void Intake::fail(const EntryId& id, AppendErrorKind kind,
+                                    const std::string& ejected) {
   AppendError error{.kind = kind, .fate = Fate::kDidNotHappen};
   if (kind == AppendErrorKind::kPassive) error.detail = participant_.detail();
   if (kind == AppendErrorKind::kNoState) error.detail = ejected;
