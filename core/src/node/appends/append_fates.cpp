@@ -119,7 +119,7 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
   }
 }
 
-void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
+[[gnu::flatten]] void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
   if (waiters_[slot].own) row_.release(receipt.id);
   if (AppendDone done = waiters_.finish(slot))
     completions_.emplace_back(std::move(done), std::move(receipt));

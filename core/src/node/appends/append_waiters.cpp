@@ -10,26 +10,12 @@ namespace {
 
 constexpr std::size_t kTableMin = 64;
 
-// Fibonacci hashing spreads the consecutive numbers of one origin evenly, so they hardly collide.
-std::size_t home_of(const EntryId& id, std::size_t places) {
-  const std::uint64_t origin = id.origin.round.value() * 0xc2b2ae3d27d4eb4fu;
-  return (origin + id.number * 0x9e3779b97f4a7c15u) >> (64 - std::countr_zero(places));
-}
-
 }  // namespace
 
-AppendWaiters::AppendWaiters() : table_(kTableMin, kNoWaiter) {}
+AppendWaiters::AppendWaiters()
+    : table_(kTableMin, kNoWaiter), shift_(64 - std::countr_zero(kTableMin)) {}
 
-std::size_t AppendWaiters::place_of(const EntryId& id) const {
-  const std::size_t mask = table_.size() - 1;
-  std::size_t place = home_of(id, table_.size());
-  while (table_[place] != kNoWaiter && slots_[table_[place]].request.entry.id != id) {
-    place = (place + 1) & mask;
-  }
-  return place;
-}
-
-WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
+[[gnu::flatten]] WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
   if (8 * (chains_ + 1) > table_.size()) {
     grow();
@@ -52,7 +38,7 @@ WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   return slot;
 }
 
-AppendDone AppendWaiters::finish(WaiterSlot slot) {
+[[gnu::flatten]] AppendDone AppendWaiters::finish(WaiterSlot slot) {
   AppendWaiter& waiter = unlink(slot);
   waiter.request.entry.payload = {};
   waiter.request.retry.reset();
@@ -98,7 +84,7 @@ void AppendWaiters::erase_place(std::size_t place) {
   table_[hole] = kNoWaiter;
   --chains_;
   for (std::size_t at = (hole + 1) & mask; table_[at] != kNoWaiter; at = (at + 1) & mask) {
-    const std::size_t home = home_of(slots_[table_[at]].request.entry.id, table_.size());
+    const std::size_t home = home_of(slots_[table_[at]].request.entry.id);
     if (((at - home) & mask) >= ((at - hole) & mask)) {
       table_[hole] = std::exchange(table_[at], kNoWaiter);
       hole = at;
@@ -106,9 +92,10 @@ void AppendWaiters::erase_place(std::size_t place) {
   }
 }
 
-void AppendWaiters::grow() {
+[[gnu::noinline]] void AppendWaiters::grow() {
   const std::vector<WaiterSlot> before = std::move(table_);
   table_.assign(before.size() * 2, kNoWaiter);
+  --shift_;
   for (const WaiterSlot head : before) {
     if (head != kNoWaiter) {
       table_[place_of(slots_[head].request.entry.id)] = head;

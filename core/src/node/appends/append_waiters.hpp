@@ -92,7 +92,18 @@ class AppendWaiters {
   }
 
  private:
-  [[nodiscard]] std::size_t place_of(const EntryId& id) const;
+  // Fibonacci hashing spreads the consecutive numbers of one origin evenly, so they hardly collide.
+  [[nodiscard]] std::size_t home_of(const EntryId& id) const {
+    const std::uint64_t origin = id.origin.round.value() * 0xc2b2ae3d27d4eb4fu;
+    return (origin + id.number * 0x9e3779b97f4a7c15u) >> shift_;
+  }
+  [[nodiscard, gnu::always_inline]] std::size_t place_of(const EntryId& id) const {
+    std::size_t place = home_of(id);
+    while (table_[place] != kNoWaiter && slots_[table_[place]].request.entry.id != id) {
+      place = (place + 1) & (table_.size() - 1);
+    }
+    return place;
+  }
   AppendWaiter& unlink(WaiterSlot slot);
   void erase_place(std::size_t place);
   void grow();
@@ -102,6 +113,7 @@ class AppendWaiters {
   std::size_t size_ = 0;
   std::uint64_t payload_bytes_ = 0;
   std::vector<WaiterSlot> table_;  // Heads of chains; a power of two, at most an eighth full.
+  int shift_ = 0;                  // Leaves as many bits of a hash as the table needs.
   std::size_t chains_ = 0;
 };
 

@@ -70,39 +70,36 @@ void Appends::hand_over(DiskLoad disk) {
   queued_at_hand_.clear();
 }
 
-std::optional<AppendError> Appends::overload(const AppendRequest& request, DiskLoad disk) {
-  const std::size_t copies = copies_of(request.entry.id, waiters_);
-  const auto refused = [&](AppendErrorKind kind, const char* why) {
-    const Fate fate = fate_of_all(Fate::kDidNotHappen, copies > 0 || may_be_elsewhere(request));
-    return AppendError{.kind = kind, .fate = fate, .detail = why};
-  };
-  if (disk != DiskLoad::kKeepsUp) {
-    // A client waits for a node that is overloaded, but leaves one whose disk does not work.
-    return disk == DiskLoad::kBehindInTrouble
-               ? refused(AppendErrorKind::kStorage, "the node's disk is full or hangs")
-               : refused(AppendErrorKind::kOverloaded, "the disk does not keep up");
-  }
-  if (copies >= kCopiesMax) {
-    return refused(AppendErrorKind::kOverloaded,
-                   "too many repeats of this entry are waiting: wait for their answer");
-  }
+inline Appends::Overload Appends::overload(const AppendRequest& request, DiskLoad disk) {
+  // A client waits for a node that is overloaded, but leaves one whose disk does not work.
+  if (disk == DiskLoad::kBehindInTrouble)
+    return {"the node's disk is full or hangs", AppendErrorKind::kStorage};
+  if (disk != DiskLoad::kKeepsUp) return {"the disk does not keep up"};
+  if (copies_of(request.entry.id, waiters_) >= kCopiesMax)
+    return {"too many repeats of this entry are waiting: wait for their answer"};
   if (held_bytes() >= shared_.memory.bytes_max) {
-    return refused(AppendErrorKind::kOverloaded,
-                   "this node has used up its share of a budget of memory: wait for earlier "
-                   "appends, or raise the budget");
+    return {
+        "this node has used up its share of a budget of memory: wait for earlier appends, or raise "
+        "the budget"};
   }
   const Limits& limits = shared_.options.replica.limits;
   if (waiters_.size() < limits.appends_max && waiters_.payload_bytes() < limits.appends_bytes_max) {
-    return std::nullopt;
+    return {};
   }
-  return refused(AppendErrorKind::kOverloaded,
-                 "wait for earlier appends, or raise Limits::appends_max and appends_bytes_max");
+  return {"wait for earlier appends, or raise Limits::appends_max and appends_bytes_max"};
 }
 
-void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
+[[gnu::noinline]] void Appends::refuse(AppendRequest&& request, const Overload& why) {
+  const bool has_copy = copies_of(request.entry.id, waiters_) > 0 || may_be_elsewhere(request);
+  fates_.refuse(
+      std::move(request.done),
+      {.kind = why.kind, .fate = fate_of_all(Fate::kDidNotHappen, has_copy), .detail = why.detail});
+}
+
+inline void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
   AppendRequest& request = waiter.request;
-  if (const auto error = overload(request, disk); error.has_value() && !waiter.is_awaited) {
-    return fates_.refuse(std::move(request.done), *error);
+  if (const Overload why = overload(request, disk); why.detail != nullptr && !waiter.is_awaited) {
+    return refuse(std::move(request), why);
   }
   const EntryKind kind = request.entry.kind;
   if (request.entry.id.is_nil()) {
@@ -147,7 +144,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
   const bool is_too_large =
       waiter.request.entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
-  if (is_too_large || !offer(waiter)) {
+  if (is_too_large || waiter.below == 0 || !offer(waiter)) {
     step_or_share(std::move(waiter));
   }
 }

@@ -95,9 +95,14 @@ class Appends {
     EntryId id;
     AppendError error;
   };
+  // Why the node cannot take an append now.
+  struct Overload {
+    const char* detail = nullptr;  // Null: it can.
+    AppendErrorKind kind = AppendErrorKind::kOverloaded;
+  };
 
-  // Why the node cannot take this append now.
-  [[nodiscard]] std::optional<AppendError> overload(const AppendRequest& request, DiskLoad disk);
+  [[nodiscard]] Overload overload(const AppendRequest& request, DiskLoad disk);
+  void refuse(AppendRequest&& request, const Overload& why);
   void accept(AppendWaiter&& waiter, DiskLoad disk);
   void attempt(AppendWaiter&& waiter);
   [[nodiscard]] bool offer(AppendWaiter& waiter);
