@@ -130,8 +130,8 @@ std::string ListState::command(const Cluster& cluster) {
   std::string text(kMembers);
   for (const Member& member : cluster.members) {
     text.append(" ").append(to_string(member.id));
-    if (member.weight != 1) text += "*" + std::to_string(member.weight);
-    if (member.roles != Roles{}) text += ":" + letters_of(member.roles);
+    if (member.weight != 1) text.append("*").append(std::to_string(member.weight));
+    if (member.roles != Roles{}) text.append(":").append(letters_of(member.roles));
   }
   const QuorumPolicy& policy = cluster.policy;
   if (policy == QuorumPolicy{}) return text;
