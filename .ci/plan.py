@@ -101,8 +101,9 @@ PARTS = [
     Group("short-tls", f"core/optional/tls {headers('tls authority users')} {cases('tls certificates')}"),
     Group("short-monitor", f"core/optional/monitor {headers('monitor')} {cases('live_page')}"),
     Group("short-serve", f"core/optional/serve {headers('serve config settings')} {cases('config service')}"),
-    Group("short-ledger", "core/optional/follow core/optional/sqlite core/optional/database examples/ledger"
-                          f" examples/sql examples/common/*.sh {headers('feed sql sql_state sqlite database')}"
+    Group("short-ledger", "core/optional/follow core/src/journal/follow core/optional/sqlite core/optional/database"
+                          " examples/ledger examples/sql examples/common/*.sh"
+                          f" {headers('feed sql sql_state sqlite database')}"
                           f" {cases('ledger sql')}"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
                            f" {headers('rocksdb database')}"),

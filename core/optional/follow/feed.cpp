@@ -12,9 +12,9 @@
 #include <synod/journal.hpp>
 #include <synod/status.hpp>
 
-#include "follow/entry_window.hpp"
-#include "follow/kept_files.hpp"
-#include "follow/past_entries.hpp"
+#include "journal/follow/entry_window.hpp"
+#include "journal/follow/kept_files.hpp"
+#include "journal/follow/past_entries.hpp"
 
 namespace synod {
 namespace {

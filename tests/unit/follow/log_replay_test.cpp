@@ -1,4 +1,4 @@
-#include "follow/log_replay.hpp"
+#include "journal/follow/log_replay.hpp"
 
 #include <string>
 

@@ -9,8 +9,8 @@
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
 
-#include "follow/kept_files.hpp"
-#include "follow/log_replay.hpp"
+#include "journal/follow/kept_files.hpp"
+#include "journal/follow/log_replay.hpp"
 #include "journal/reading/segment_window.hpp"
 
 namespace synod::follow {

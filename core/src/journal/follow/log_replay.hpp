@@ -7,7 +7,7 @@
 
 #include <synod/record.hpp>
 
-#include "follow/entry_window.hpp"
+#include "journal/follow/entry_window.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::follow {

@@ -1,4 +1,4 @@
-#include "follow/kept_format.hpp"
+#include "journal/follow/kept_format.hpp"
 
 #include <charconv>
 

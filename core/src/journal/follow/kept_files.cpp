@@ -1,11 +1,11 @@
-#include "follow/kept_files.hpp"
+#include "journal/follow/kept_files.hpp"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "follow/catalog_survey.hpp"
-#include "follow/kept_format.hpp"
+#include "journal/follow/catalog_survey.hpp"
+#include "journal/follow/kept_format.hpp"
 #include "journal/steps.hpp"
 #include "node/shared/descriptors.hpp"
 

@@ -1,4 +1,4 @@
-#include "follow/catalog.hpp"
+#include "journal/follow/catalog.hpp"
 
 #include <algorithm>
 #include <iterator>

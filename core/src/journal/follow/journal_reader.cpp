@@ -1,10 +1,10 @@
-#include "follow/journal_reader.hpp"
+#include "journal/follow/journal_reader.hpp"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "follow/kept_format.hpp"
+#include "journal/follow/kept_format.hpp"
 
 namespace synod::follow {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "follow/log_replay.hpp"
+#include "journal/follow/log_replay.hpp"
 
 namespace synod::follow {
 

@@ -8,8 +8,8 @@
 
 #include <absl/status/statusor.h>
 
-#include "follow/journal_reader.hpp"
-#include "follow/kept_files.hpp"
+#include "journal/follow/journal_reader.hpp"
+#include "journal/follow/kept_files.hpp"
 
 namespace synod::follow {
 

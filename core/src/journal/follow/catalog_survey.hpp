@@ -6,7 +6,7 @@
 
 #include <absl/functional/any_invocable.h>
 
-#include "follow/catalog.hpp"
+#include "journal/follow/catalog.hpp"
 #include "journal/survey.hpp"
 
 namespace synod::follow {

@@ -9,8 +9,8 @@
 
 #include <synod/detail/snapshot_loader.hpp>
 
-#include "follow/catalog.hpp"
 #include "journal/custody/custodian.hpp"
+#include "journal/follow/catalog.hpp"
 #include "journal/sweeper.hpp"
 
 namespace synod::follow {

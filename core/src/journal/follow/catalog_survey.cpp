@@ -1,9 +1,9 @@
-#include "follow/catalog_survey.hpp"
+#include "journal/follow/catalog_survey.hpp"
 
 #include <memory>
 #include <utility>
 
-#include "follow/kept_format.hpp"
+#include "journal/follow/kept_format.hpp"
 #include "journal/steps.hpp"
 
 namespace synod::follow {

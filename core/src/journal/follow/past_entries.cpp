@@ -1,4 +1,4 @@
-#include "follow/past_entries.hpp"
+#include "journal/follow/past_entries.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "follow/entry_window.hpp"
+#include "journal/follow/entry_window.hpp"
 
 #include <algorithm>
 
