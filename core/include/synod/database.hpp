@@ -130,6 +130,8 @@ class Database {
   [[nodiscard]] virtual std::string status_word() const { return {}; }
   // For the log. Empty if there is no news.
   [[nodiscard]] virtual std::string take_warning() { return {}; }
+  // About how large the data is; 0 if unknown. The node keeps old entries in proportion to it.
+  [[nodiscard]] virtual std::uint64_t stored_bytes() const { return 0; }
 };
 
 }  // namespace synod

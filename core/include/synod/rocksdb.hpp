@@ -104,6 +104,7 @@ class RocksDb final : public Database, public RocksDbReads {
   [[nodiscard]] bool can_scrub() const override;
   [[nodiscard]] absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
   [[nodiscard]] std::string status_word() const override;
+  [[nodiscard]] std::uint64_t stored_bytes() const override;
 
  private:
   [[nodiscard]] detail::RocksSession& session() const override;

@@ -3,6 +3,7 @@
 // SQLite as the database of a state on disk: docs/how-to/databases.md. Link synod::sqlite.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -125,11 +126,13 @@ class Sqlite final : public Database, public SqlQueries {
   void apply_stamp(std::span<const std::byte> stamp) override;
   [[nodiscard]] std::string status_word() const override;
   [[nodiscard]] std::string take_warning() override;
+  [[nodiscard]] std::uint64_t stored_bytes() const override { return stored_bytes_; }
 
  private:
   [[nodiscard]] detail::SqlConnection& connection() const override;
 
   std::unique_ptr<detail::SqliteFiles> files_;
+  std::atomic<std::uint64_t> stored_bytes_ = 0;  // Of the file, without its log.
 };
 
 // Undoes all changes since its construction when it is destroyed, unless keep() was called.

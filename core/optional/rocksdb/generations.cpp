@@ -60,7 +60,9 @@ std::vector<HeadRow> RocksGenerations::open() {
   rocks_options_ = rocks_options_of(options_);
   try {
     lock_.emplace(path_, O_RDONLY).lock(path_);
-    return open_newest();
+    std::vector<HeadRow> rows = open_newest();
+    if (live_ != nullptr) measure(*live_);
+    return rows;
   } catch (const std::exception&) {
     lock_.reset();
     throw;
@@ -277,7 +279,16 @@ std::shared_ptr<RocksInstance> RocksGenerations::shared_live() {
 }
 
 void RocksGenerations::sync() {
-  if (const std::shared_ptr<RocksInstance> instance = shared_live()) instance->sync();
+  const std::shared_ptr<RocksInstance> instance = shared_live();
+  if (instance == nullptr) return;
+  instance->sync();
+  measure(*instance);
+}
+
+void RocksGenerations::measure(const RocksInstance& instance) {
+  const std::string& property = ::rocksdb::DB::Properties::kLiveSstFilesSize;
+  std::uint64_t bytes = 0;
+  if (instance.handle().GetIntProperty(instance.values(), property, &bytes)) stored_bytes_ = bytes;
 }
 
 absl::Status RocksGenerations::known_damage() {

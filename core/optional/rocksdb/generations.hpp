@@ -3,6 +3,7 @@
 // Which directory is the database, and how another takes its place.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <future>
 #include <memory>
@@ -43,6 +44,8 @@ class RocksGenerations {
   [[nodiscard]] absl::Status known_damage();
   [[nodiscard]] bool can_scrub() const { return !options_.simulated; }
   [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes);
+  // Of the tables, at the opening or at the last sync.
+  [[nodiscard]] std::uint64_t stored_bytes() const { return stored_bytes_; }
 
   // The session that has the transaction.
   [[nodiscard]] RocksSession& writer() const;
@@ -57,6 +60,7 @@ class RocksGenerations {
   [[nodiscard]] std::vector<HeadRow> open_sound_generation();
   // Null if the database was damaged when it opened.
   [[nodiscard]] std::shared_ptr<RocksInstance> shared_live();
+  void measure(const RocksInstance& instance);
   void require_open() const;
   void require_transaction() const;
   void start_successor(std::shared_ptr<RocksInstance> instance);
@@ -73,6 +77,7 @@ class RocksGenerations {
   ::rocksdb::Options rocks_options_;
   std::optional<database::File> lock_;
   std::uint64_t generation_ = 0;
+  std::atomic<std::uint64_t> stored_bytes_ = 0;
   std::mutex mutex_;  // Other threads hold it to read the next three.
   std::shared_ptr<RocksInstance> live_;
   absl::Status damage_at_open_;

@@ -124,6 +124,8 @@ std::string RocksDb::status_word() const {
   return "rocksdb-" + ::rocksdb::GetRocksVersionAsString();
 }
 
+std::uint64_t RocksDb::stored_bytes() const { return generations_->stored_bytes(); }
+
 RocksDb::Savepoint::Savepoint(RocksDb& database) : session_(database.session()) {
   session_.batch().SetSavePoint();
 }

@@ -1,5 +1,7 @@
 #include <synod/sqlite.hpp>
 
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "sqlite/errors.hpp"
@@ -15,6 +17,12 @@ absl::Status call_files(detail::SqliteFiles& files, Member member, Arguments... 
     (files.*member)(arguments...);
     return absl::OkStatus();
   });
+}
+
+std::uint64_t size_of_live_file(const detail::SqliteFiles& files) {
+  std::error_code error;
+  const std::uint64_t bytes = std::filesystem::file_size(files.path(), error);
+  return error ? 0 : bytes;
 }
 
 }  // namespace
@@ -37,6 +45,7 @@ SqlTable Sqlite::table(std::string_view sql, std::span<const SqlValue> parameter
 std::uint64_t Sqlite::digest() { return detail::digest_sql_tables(connection()); }
 
 absl::StatusOr<std::vector<HeadRow>> Sqlite::open() {
+  stored_bytes_ = size_of_live_file(*files_);
   return detail::catch_sql_errors(
       files_->path(), [&]() -> absl::StatusOr<std::vector<HeadRow>> { return files_->open(); });
 }
@@ -44,7 +53,9 @@ absl::StatusOr<std::vector<HeadRow>> Sqlite::open() {
 absl::Status Sqlite::begin() { return call_files(*files_, &detail::SqliteFiles::begin); }
 
 absl::Status Sqlite::commit(std::span<const HeadRow> rows) {
-  return call_files(*files_, &detail::SqliteFiles::commit, rows);
+  absl::Status status = call_files(*files_, &detail::SqliteFiles::commit, rows);
+  stored_bytes_ = size_of_live_file(*files_);
+  return status;
 }
 
 void Sqlite::roll_back() { files_->roll_back(); }

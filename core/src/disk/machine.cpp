@@ -96,6 +96,7 @@ std::optional<Entry> Machine::take_stamp() {
 StoreHealth Machine::health() const {
   StoreHealth result = health_.counts();
   if (is_open_) result.database = database_->status_word();
+  if (is_open_) result.stored_bytes = database_->stored_bytes();
   return result;
 }
 

@@ -47,6 +47,7 @@ struct StoreHealth {
   std::uint64_t scrubbed_bytes = 0;
   std::uint64_t damage_found = 0;
   std::uint64_t damage_repaired = 0;
+  std::uint64_t stored_bytes = 0;  // Database::stored_bytes().
 };
 
 // What the runner needs of a store. All calls and callbacks are on the node's thread.
