@@ -7,6 +7,7 @@
 
 #include <concepts>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -120,6 +121,13 @@ struct Scrubbed {
 };
 using ScrubDone = absl::AnyInvocable<void(Scrubbed)>;
 
+// How much of the records that checkpoints have replaced a storage should keep for nodes that lag.
+struct PastSize {
+  std::uint64_t bytes = 0;      // At least so many of the latest ones. 0: none.
+  std::uint64_t bytes_max = 0;  // But never more than this.
+  SYNOD_PRINTED(bytes, bytes_max);
+};
+
 SYNOD_OLD_NAMES_BEGIN
 namespace compat {
 
@@ -207,6 +215,19 @@ class Storage : public compat::OldSave {
   // read_records() begins anew, and returns at least all that is durable now; an error there stops
   // nothing. Writes may be under way. If false, the node may need a restart after a skip.
   [[nodiscard]] virtual bool rewind_records() { return false; }
+
+  // Holds until the next call. A node that works calls this once in each Tuning::idle_interval.
+  virtual void keep_past(const PastSize& /*size*/) {}
+  // For a node that lags: the committed entries from round `first` on, at most `count_max`, without
+  // a gap. **Return only what the records prove to be chosen** (H18). Must not block.
+  // No entry: the storage is reading. It later calls the last `on_progress` that it was given.
+  // NotFound: it lacks that round. ResourceExhausted: it cannot read now. Any other error is
+  // damage.
+  [[nodiscard]] virtual absl::StatusOr<std::vector<PlacedEntry>> read_past(
+      RoundNum /*first*/, std::uint64_t /*count_max*/,
+      const std::function<void()>& /*on_progress*/) {
+    return absl::NotFoundError("this storage does not read old entries");
+  }
 
   // A new function of this class must be passed on by compat::StorageAdapter, which calls these
   // two.

@@ -91,7 +91,7 @@ TEST(Printing, ValuesOfANode) {
       Timestamp, CoordNum, OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange,
       VersionReport, VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal,
       CandidateVote, ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath, FailureKind,
-      StateFailure, Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord>();
+      StateFailure, Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord, PastSize>();
 }
 
 TEST(Printing, Messages) {

@@ -53,6 +53,11 @@ class StorageAdapter final : public Storage {
   }
   void allow_format(std::uint8_t format) override { inner_->allow_format(format); }
   [[nodiscard]] WriteStatus write_status() const override { return inner_->write_status(); }
+  void keep_past(const PastSize& size) override { inner_->keep_past(size); }
+  [[nodiscard]] absl::StatusOr<std::vector<PlacedEntry>> read_past(
+      RoundNum first, std::uint64_t count_max, const std::function<void()>& on_progress) override {
+    return inner_->read_past(first, count_max, on_progress);
+  }
 
  private:
   [[nodiscard]] LoadDone after_load(LoadDone done);

@@ -66,6 +66,11 @@ class WatchedStorage final : public Storage {
   }
   void allow_format(std::uint8_t format) override { storage_.allow_format(format); }
   [[nodiscard]] WriteStatus write_status() const override { return storage_.write_status(); }
+  void keep_past(const PastSize& size) override { storage_.keep_past(size); }
+  [[nodiscard]] absl::StatusOr<std::vector<PlacedEntry>> read_past(
+      RoundNum first, std::uint64_t count_max, const std::function<void()>& on_progress) override {
+    return storage_.read_past(first, count_max, on_progress);
+  }
   // keep_violation() is not passed on: the checker hears of each violation, and does not forget it.
 
  private:
