@@ -89,5 +89,36 @@ TEST_F(LogReplayTest, TheDigestOfASnapshotProvesAcceptancesWithoutAMark) {
   EXPECT_EQ(letters(), "ab");
 }
 
+TEST_F(LogReplayTest, ANodeThatLagsGetsEveryChosenRoundWithItsNumber) {
+  LogReplay replay({}, digests_, LogReplay::kAllApplied, Selection::kAllRounds);
+  PlacedEntry noop = placed(1, 'a');
+  noop.entry.kind = EntryKind::kNoop;
+  noop.coord.proposer = NodeId(2);
+  const std::vector<Record> records = {GenesisRecord{},
+                                       AcceptedRecord{placed(1, 'x')},
+                                       AcceptedRecord{noop},
+                                       AcceptedRecord{placed(2, 'x')},
+                                       CommittedRecord{placed(2, 'b')},
+                                       AcceptedRecord{placed(3, 'x')},
+                                       CommitMarkRecord{RoundNum(2)}};
+  for (const Record& record : records) replay.add(record);
+  EXPECT_EQ(replay.window().rounds(), (std::deque{noop, placed(2, 'b')}));
+}
+
+// The chosen copy of the entry may have released other outcomes, which the digest does not show.
+TEST_F(LogReplayTest, ASnapshotProvesNoAcceptanceToANodeThatLags) {
+  snapshot_of("a");
+  for (const bool is_marked : {false, true}) {
+    LogReplay replay({}, digests_, LogReplay::kAllApplied, Selection::kAllRounds);
+    replay.add(GenesisRecord{});
+    replay.add(AcceptedRecord{placed(1, 'a')});
+    if (is_marked) replay.add(CommitMarkRecord{RoundNum(1)});
+    replay.add_checkpoint(RoundNum(1));
+    replay.add(CommitMarkRecord{RoundNum(1)});
+    EXPECT_NE(replay.has_gap(), is_marked);
+    EXPECT_NE(replay.window().rounds().empty(), is_marked);
+  }
+}
+
 }  // namespace
 }  // namespace synod::follow

@@ -33,4 +33,12 @@ std::uint64_t Catalog::bytes() const {
   return sum;
 }
 
+std::uint64_t Catalog::bytes_behind(std::uint64_t segment) const {
+  const auto is_start = [](const auto& each) { return each.second.begins_after.has_value(); };
+  std::uint64_t sum = 0;
+  auto later = std::find_if(segments.upper_bound(segment), segments.end(), is_start);
+  for (; later != segments.end(); ++later) sum += later->second.kept_bytes;
+  return sum;
+}
+
 }  // namespace synod::follow

@@ -39,6 +39,8 @@ struct Catalog {
   [[nodiscard]] std::uint64_t end_of(std::uint64_t segment) const;
   // Beyond the journal's own files.
   [[nodiscard]] std::uint64_t bytes() const;
+  // Of the kept segments from the first checkpoint after `segment` on.
+  [[nodiscard]] std::uint64_t bytes_behind(std::uint64_t segment) const;
 };
 
 }  // namespace synod::follow

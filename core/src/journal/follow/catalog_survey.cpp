@@ -96,15 +96,21 @@ void survey_catalog(const journal_format::JournalParts& parts, const journal_for
                     absl::AnyInvocable<void(Surveyed)> done) {
   const auto survey = std::make_shared<CatalogSurvey>(CatalogSurvey{parts.owner, tail.incarnation});
   survey->found.catalog.last_batch = tail.batch;
-  parts.files.list([&files = parts.files, last = tail.segment, survey, done = std::move(done)](
-                       absl::StatusOr<std::vector<std::string>> names) mutable {
-    auto steps =
-        read_starts(files, std::move(names).value_or(std::vector<std::string>()), last, survey);
-    journal_format::run_in_turn(
-        std::move(steps), [survey, done = std::move(done)](const absl::Status& /*ok*/) mutable {
-          done(std::move(survey->found));
-        });
-  });
+  parts.files.list(
+      [&files = parts.files, own = parts.segments, last = tail.segment, survey,
+       done = std::move(done)](absl::StatusOr<std::vector<std::string>> names) mutable {
+        // A journal that runs already may be removing some segments.
+        const auto is_going = [&own](const std::string& name) {
+          return journal_format::segment_sequence(name).has_value() && !own->files().contains(name);
+        };
+        if (names.ok()) std::erase_if(*names, is_going);
+        auto steps =
+            read_starts(files, std::move(names).value_or(std::vector<std::string>()), last, survey);
+        journal_format::run_in_turn(
+            std::move(steps), [survey, done = std::move(done)](const absl::Status& /*ok*/) mutable {
+              done(std::move(survey->found));
+            });
+      });
 }
 
 }  // namespace synod::follow

@@ -1,6 +1,7 @@
 #include "journal/follow/entry_window.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <synod/detail/check.hpp>
 
@@ -13,6 +14,11 @@ void EntryWindow::add(const Entry& entry, bool is_skipped) {
   bytes_ += cost(entries_.back());
 }
 
+void EntryWindow::add_round(PlacedEntry placed) {
+  through_ = through_.next();
+  rounds_.push_back(std::move(placed));
+}
+
 void EntryWindow::drop_first() {
   after_ = entries_.front().round;
   bytes_ -= cost(entries_.front());
@@ -21,6 +27,7 @@ void EntryWindow::drop_first() {
 
 void EntryWindow::drop_through(RoundNum round) {
   while (!entries_.empty() && entries_.front().round <= round) drop_first();
+  while (!rounds_.empty() && rounds_.front().round <= round) rounds_.pop_front();
   after_ = std::clamp(round, after_, through_);
 }
 

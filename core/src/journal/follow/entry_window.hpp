@@ -9,6 +9,12 @@
 
 namespace synod::follow {
 
+// What a reader takes from the log.
+enum class Selection : std::uint8_t {
+  kEffects,    // For a consumer of the feed.
+  kAllRounds,  // For a node that lags.
+};
+
 // Invariant: it holds every such entry of the rounds above after(), up to through().
 class EntryWindow {
  public:
@@ -22,6 +28,9 @@ class EntryWindow {
 
   // Adds the next round. The window keeps only entries for the state that were not skipped.
   void add(const Entry& entry, bool is_skipped);
+  // For Selection::kAllRounds, instead of add().
+  void add_round(PlacedEntry placed);
+  [[nodiscard]] const std::deque<PlacedEntry>& rounds() const { return rounds_; }
   // after() rises to `round`, or to through() if that is lower.
   void drop_through(RoundNum round);
   void shrink_to(std::uint64_t bytes_max);
@@ -39,6 +48,7 @@ class EntryWindow {
   RoundNum through_;
   std::deque<Followed<Payload>> entries_;
   std::uint64_t bytes_ = 0;
+  std::deque<PlacedEntry> rounds_;
 };
 
 }  // namespace synod::follow

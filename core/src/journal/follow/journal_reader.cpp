@@ -4,18 +4,31 @@
 #include <utility>
 #include <vector>
 
+#include <absl/strings/cord.h>
+
 #include "journal/follow/kept_format.hpp"
 
 namespace synod::follow {
+namespace {
 
-JournalReader::JournalReader(const KeptFiles& kept, ReplayStart start)
+constexpr char kDamagedFilePayload[] = "synod/damaged-file";
+
+}  // namespace
+
+std::optional<std::string> damaged_file(const absl::Status& failure) {
+  const auto name = failure.GetPayload(kDamagedFilePayload);
+  return name.has_value() ? std::optional(std::string(*name)) : std::nullopt;
+}
+
+JournalReader::JournalReader(const KeptFiles& kept, ReplayStart start, Selection selection)
     : kept_(kept),
+      selection_(selection),
       has_head_(start.round == RoundNum(0)),
       segment_(start.segment),
       batch_(kept.catalog().segments.at(start.segment).first_batch) {
   protocol::SnapshotHead empty;
   empty.round = start.round;
-  replay_.emplace(std::move(empty), kept.catalog().digests, kept.applied());
+  replay_.emplace(std::move(empty), kept.catalog().digests, kept.applied(), selection_);
 }
 
 bool JournalReader::may_read() const {
@@ -31,7 +44,7 @@ void JournalReader::read_head(Done done) {
         auto head = file.ok() ? head_in(*file, round) : std::nullopt;
         has_head_ = head.has_value();
         if (has_head_) {
-          replay_.emplace(*std::move(head), kept_.catalog().digests, kept_.applied());
+          replay_.emplace(*std::move(head), kept_.catalog().digests, kept_.applied(), selection_);
         } else {
           failure_ =
               file.ok() ? absl::DataLossError(head_name(round) + " is damaged") : file.status();
@@ -46,6 +59,10 @@ void JournalReader::find_segment() {
     segment_ = catalog.segments.upper_bound(segment_)->first;
     offset_ = journal_format::kSegmentHeaderBytes;
   }
+}
+
+void JournalReader::blame_segment() {
+  failure_.SetPayload(kDamagedFilePayload, absl::Cord(kept_.catalog().segments.at(segment_).name));
 }
 
 // The read bypasses the journal's queue and the page cache, so no write waits for it.
@@ -71,6 +88,7 @@ void JournalReader::read(Done done) {
       take({segment_, offset_, *piece, piece->size() < size}, last);
     } else if (now->second.name == name) {  // Otherwise the next read takes the new name.
       failure_ = piece.status();
+      if (!absl::IsResourceExhausted(failure_) && !absl::IsNotFound(failure_)) blame_segment();
     }
     done();
   };
@@ -89,6 +107,9 @@ void JournalReader::take(journal_format::SegmentWindow window, std::uint64_t las
     if (!take(found)) {
       failure_ = absl::DataLossError("batch " + std::to_string(batch_) +
                                      " of its journal is missing or damaged");
+      // Otherwise the batch may have been in a segment that is gone.
+      const auto later = kept_.catalog().segments.upper_bound(segment_);
+      if (later == kept_.catalog().segments.end() || later->first == segment_ + 1) blame_segment();
     } else if (replay_->has_gap()) {
       failure_ = absl::DataLossError("it has skipped them with a snapshot");
     }

@@ -15,13 +15,16 @@
 
 namespace synod::follow {
 
+// The segment that has caused a reader's failure, if that is damaged or cannot be read.
+[[nodiscard]] std::optional<std::string> damaged_file(const absl::Status& failure);
+
 // It takes only durable batches, and checks that each follows from the one before.
 class JournalReader : public std::enable_shared_from_this<JournalReader> {
  public:
   using Done = absl::AnyInvocable<void()>;
 
   // `kept` must outlive the reader, and have the start's segment.
-  JournalReader(const KeptFiles& kept, ReplayStart start);
+  JournalReader(const KeptFiles& kept, ReplayStart start, Selection selection);
 
   // Whether read() has work. Only a new batch changes that from false to true.
   [[nodiscard]] bool may_read() const;
@@ -38,10 +41,12 @@ class JournalReader : public std::enable_shared_from_this<JournalReader> {
  private:
   void read_head(Done done);
   void find_segment();
+  void blame_segment();
   void take(journal_format::SegmentWindow window, std::uint64_t last_batch);
   [[nodiscard]] bool take(const journal_format::Sighting& found);
 
   const KeptFiles& kept_;
+  Selection selection_;
   std::optional<LogReplay> replay_;  // Never empty.
   bool has_head_;
   std::uint64_t segment_;

@@ -41,7 +41,12 @@ void KeptFiles::on_durable(const journal_format::Tail& tail, std::optional<Round
         journal_format::segment_name(tail.segment), tail.batch,
         tail.batch == 1 ? checkpoint.value_or(RoundNum(0)) : checkpoint};
   }
+  tell_listeners();
+}
+
+void KeptFiles::tell_listeners() const {
   if (listener_) listener_();
+  if (peers_listener_) peers_listener_();
 }
 
 // --- Heads ---------------------------------------------------------------------------------------
@@ -152,7 +157,7 @@ void KeptFiles::end_copy(RoundNum round, Done done) {
   if (catalog_.head_bytes.contains(round)) uncopied_.reset();
   prune();
   if (after_copy_) std::exchange(after_copy_, nullptr)();
-  if (listener_) listener_();
+  tell_listeners();
   done();
 }
 
@@ -204,6 +209,16 @@ void KeptFiles::release(RoundNum through) {
   prune();
 }
 
+void KeptFiles::keep_for_peers(const PastSize& size) {
+  for_peers_ = size;
+  prune();
+}
+
+void KeptFiles::give_up_through(std::uint64_t segment) {
+  if (feed_bytes_max_.has_value() || !is_ready()) return;
+  while (has_kept_segment() && catalog_.segments.begin()->first <= segment) drop_to_next_start();
+}
+
 void KeptFiles::make_room() {
   if (parts_.has_value() && has_kept_segment()) drop_to_next_start();
 }
@@ -225,8 +240,11 @@ void KeptFiles::prune() {
   const std::uint64_t needed = catalog_.start_for(released_).value_or(ReplayStart()).segment;
   while (has_kept_segment()) {
     const auto& [sequence, first] = *catalog_.segments.begin();
-    const bool is_useful = first.begins_after.has_value() && sequence >= needed;
-    if (is_useful && catalog_.bytes() <= bytes_max_) break;
+    const std::uint64_t bytes = catalog_.bytes();
+    const bool is_wanted = (feed_bytes_max_.has_value() && sequence >= needed) ||
+                           (is_for_peers(sequence) && bytes <= for_peers_.bytes_max);
+    const bool is_useful = first.begins_after.has_value() && is_wanted;
+    if (is_useful && bytes <= feed_bytes_max_.value_or(bytes)) break;
     drop_to_next_start();
   }
 }

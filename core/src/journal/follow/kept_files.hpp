@@ -21,12 +21,23 @@ namespace synod::follow {
 class KeptFiles final : public journal_format::Custodian,
                         public std::enable_shared_from_this<KeptFiles> {
  public:
-  explicit KeptFiles(std::uint64_t bytes_max) : bytes_max_(bytes_max) {}
+  // A feed's bound holds for all files. Without one, they serve only the nodes that lag.
+  explicit KeptFiles(std::optional<std::uint64_t> feed_bytes_max)
+      : feed_bytes_max_(feed_bytes_max) {}
 
   // Calls `listener` whenever readers may get further. Null: no more calls.
-  void listen(std::function<void()> listener) { listener_ = std::move(listener); }
-  // No reader needs the rounds up to this one.
+  void listen(Selection readers, std::function<void()> listener) {
+    (readers == Selection::kEffects ? listener_ : peers_listener_) = std::move(listener);
+  }
+  // No consumer of the feed needs the rounds up to this one.
   void release(RoundNum through);
+  // What to keep for the nodes that lag.
+  void keep_for_peers(const PastSize& size);
+  [[nodiscard]] bool is_for_peers(std::uint64_t segment) const {
+    return catalog_.bytes_behind(segment) < for_peers_.bytes;
+  }
+  // No node can read past this damaged segment. Consumers of a feed may still want the part before.
+  void give_up_through(std::uint64_t segment);
 
   // False while the catalog lacks the newest head, and while the journal is not open.
   [[nodiscard]] bool is_ready() const { return parts_.has_value() && !is_copying_; }
@@ -60,6 +71,7 @@ class KeptFiles final : public journal_format::Custodian,
   void end_copy(RoundNum round, Done done);
   void give_up_below(RoundNum round);
   void prune();
+  void tell_listeners() const;
   [[nodiscard]] bool has_kept_segment() const;
   void drop_to_next_start();
   void drop_heads_below(RoundNum round);
@@ -75,9 +87,11 @@ class KeptFiles final : public journal_format::Custodian,
     };
   }
 
-  const std::uint64_t bytes_max_;
+  const std::optional<std::uint64_t> feed_bytes_max_;
+  PastSize for_peers_;
   AppliedLog applied_;
   std::function<void()> listener_;
+  std::function<void()> peers_listener_;
   std::optional<journal_format::JournalParts> parts_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;
   Incarnation memory_;

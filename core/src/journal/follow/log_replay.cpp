@@ -8,9 +8,11 @@
 
 namespace synod::follow {
 
-LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests, const AppliedLog& applied)
+LogReplay::LogReplay(protocol::SnapshotHead head, const Digests& digests, const AppliedLog& applied,
+                     Selection selection)
     : digests_(digests),
-      applied_(applied),
+      applied_(selection == Selection::kEffects ? applied : kAllApplied),
+      selection_(selection),
       window_(head.round),
       origins_(std::move(head.origins)),
       time_step_(head.time_step),
@@ -21,9 +23,9 @@ void LogReplay::add(const Record& record) {
   if (has_gap_) return;
   if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
     const PlacedRun& run = accepted->run;
-    for (RoundNum at = run.first; at < run.end(); at = at.next()) hold(at, run.at(at), false);
+    for (RoundNum at = run.first; at < run.end(); at = at.next()) hold(run.placed(at), false);
   } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
-    hold(committed->placed.round, committed->placed.entry, true);
+    hold(committed->placed, true);
   } else if (const auto* const mark = std::get_if<CommitMarkRecord>(&record)) {
     cross_snapshots(mark->round);
     apply_through(mark->round);
@@ -35,10 +37,18 @@ void LogReplay::add(const Record& record) {
   }
 }
 
-void LogReplay::hold(RoundNum round, const Entry& entry, bool is_committed) {
-  if (round <= window_.through()) return;
-  Held& held = held_.try_emplace(held_.end(), round)->second;
-  if (!held.is_committed) held = {entry, is_committed};
+// The snapshot may hold rounds of another node's state. Its digest covers only the ids, and two
+// copies of an entry may differ in what they release. A node that lags needs the very copy that was
+// chosen, so for it only a mark before the checkpoint proves an acceptance (H18).
+void LogReplay::add_checkpoint(RoundNum round) {
+  if (selection_ == Selection::kAllRounds && window_.through() < round) has_gap_ = true;
+  cross_snapshots(round);
+}
+
+void LogReplay::hold(PlacedEntry placed, bool is_committed) {
+  if (placed.round <= window_.through()) return;
+  Held& held = held_.try_emplace(held_.end(), placed.round)->second;
+  if (!held.is_committed) held = {placed.coord, std::move(placed.entry), is_committed};
 }
 
 // 1. The node accepts an entry, but another one is chosen. 2. It installs a snapshot above that
@@ -75,8 +85,13 @@ const LogReplay::Held* LogReplay::next() const {
 void LogReplay::apply_next() {
   const auto& [round, held] = *held_.begin();
   const bool is_void = std::ranges::binary_search(applied_.voids, round);
-  window_.add(held.entry,
-              protocol::skip_reason(origins_, time_step_, round, held.entry, is_void).has_value());
+  if (selection_ == Selection::kAllRounds) {
+    window_.add_round({round, held.coord, held.entry});
+  } else {
+    window_.add(
+        held.entry,
+        protocol::skip_reason(origins_, time_step_, round, held.entry, is_void).has_value());
+  }
   digest_ = protocol::Learner::digest_after(digest_, round, held.entry);
   held_.erase(held_.begin());
 }

@@ -30,11 +30,11 @@ class LogReplay {
   // Both references must outlive it. The records must begin with a checkpoint at or below the
   // head's round. For round 0 they begin with the journal's first batch, and the head is empty.
   LogReplay(protocol::SnapshotHead head, const Digests& digests,
-            const AppliedLog& applied = kAllApplied);
+            const AppliedLog& applied = kAllApplied, Selection selection = Selection::kEffects);
 
   void add(const Record& record);
   // The next records are those of a checkpoint.
-  void add_checkpoint(RoundNum round) { cross_snapshots(round); }
+  void add_checkpoint(RoundNum round);
 
   // The journal lacks the round after window().through().
   [[nodiscard]] bool has_gap() const { return has_gap_; }
@@ -43,11 +43,12 @@ class LogReplay {
 
  private:
   struct Held {
+    CoordNum coord;
     Entry entry;
     bool is_committed = false;
   };
 
-  void hold(RoundNum round, const Entry& entry, bool is_committed);
+  void hold(PlacedEntry placed, bool is_committed);
   void cross_snapshots(RoundNum up_to);
   [[nodiscard]] bool leads_to(RoundNum round, std::uint64_t digest) const;
   void apply_through(RoundNum round);
@@ -56,6 +57,7 @@ class LogReplay {
 
   const Digests& digests_;
   const AppliedLog& applied_;
+  Selection selection_;
   EntryWindow window_;
   protocol::Origins origins_;
   RoundNum time_step_;

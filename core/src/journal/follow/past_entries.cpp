@@ -6,11 +6,12 @@
 namespace synod::follow {
 
 PastEntries::PastEntries(std::shared_ptr<KeptFiles> kept, std::size_t readers_max,
-                         std::function<void()> on_progress)
+                         std::function<void()> on_progress, Selection selection)
     : kept_(std::move(kept)),
+      selection_(selection),
       readers_max_(std::max<std::size_t>(readers_max, 1)),
       on_progress_(std::move(on_progress)) {
-  kept_->listen(on_progress_);
+  kept_->listen(selection_, on_progress_);
 }
 
 // A reader that is further behind belongs to another consumer, which would have to begin anew.
@@ -33,9 +34,26 @@ absl::StatusOr<const EntryWindow*> PastEntries::look(RoundNum after) {
     place->reader->drop_through(after);
     if (place->reader->window().through() > after) return &place->reader->window();
   }
-  if (is_reading_ || !kept_->is_ready()) return nullptr;
+  if (is_busy()) return nullptr;
   if (absl::Status failure = go_on(place, after); !failure.ok()) return failure;
   return nullptr;
+}
+
+// A node that asks its peers in turn leaves out rounds at each. A copy of the nearest reader saves
+// the way from the start.
+std::shared_ptr<JournalReader> PastEntries::make_reader(ReplayStart start, RoundNum after) const {
+  const JournalReader* nearest = nullptr;
+  RoundNum reached = start.round;
+  for (const Place& place : places_) {
+    const JournalReader& reader = *place.reader;
+    const RoundNum through = reader.window().through();
+    const bool is_on_the_way = reached < through && through <= after;
+    if (!is_on_the_way || reader.segment() < start.segment || !reader.failure().ok()) continue;
+    nearest = &reader;
+    reached = through;
+  }
+  return nearest != nullptr ? std::make_shared<JournalReader>(*nearest)
+                            : std::make_shared<JournalReader>(*kept_, start, selection_);
 }
 
 absl::Status PastEntries::go_on(Places::iterator place, RoundNum after) {
@@ -47,8 +65,8 @@ absl::Status PastEntries::go_on(Places::iterator place, RoundNum after) {
   }
   if (place == places_.end()) {
     if (!start.has_value()) return absl::DataLossError("it has removed them, or never had them");
-    if (places_.size() == readers_max_) places_.pop_front();
-    place = places_.insert(places_.end(), {std::make_shared<JournalReader>(*kept_, *start), after});
+    place = places_.insert(places_.end(), {make_reader(*start, after), after});
+    if (places_.size() > readers_max_) places_.pop_front();
   }
   if (absl::Status failure = place->reader->failure(); !failure.ok()) {
     places_.erase(place);

@@ -18,8 +18,8 @@ class PastEntries {
  public:
   // `on_progress` is called whenever look() may get further, never inside that call.
   PastEntries(std::shared_ptr<KeptFiles> kept, std::size_t readers_max,
-              std::function<void()> on_progress);
-  ~PastEntries() { kept_->listen(nullptr); }
+              std::function<void()> on_progress, Selection selection = Selection::kEffects);
+  ~PastEntries() { kept_->listen(selection_, nullptr); }
   PastEntries(const PastEntries&) = delete;
   PastEntries& operator=(const PastEntries&) = delete;
 
@@ -27,6 +27,8 @@ class PastEntries {
   // next call. Null: not yet; the caller that asks first after on_progress gets the next read.
   // DataLoss, with the reason: the node lacks the round after `after`.
   [[nodiscard]] absl::StatusOr<const EntryWindow*> look(RoundNum after);
+  // If not, a look() that has returned null waits for the journal's next batch.
+  [[nodiscard]] bool is_busy() const { return is_reading_ || !kept_->is_ready(); }
 
  private:
   struct Place {
@@ -37,8 +39,10 @@ class PastEntries {
 
   [[nodiscard]] Places::iterator find(RoundNum after);
   [[nodiscard]] absl::Status go_on(Places::iterator place, RoundNum after);
+  [[nodiscard]] std::shared_ptr<JournalReader> make_reader(ReplayStart start, RoundNum after) const;
 
   std::shared_ptr<KeptFiles> kept_;
+  Selection selection_;
   std::size_t readers_max_;
   std::function<void()> on_progress_;
   Places places_;  // The last one was used last.
