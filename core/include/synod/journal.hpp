@@ -93,6 +93,11 @@ class Journal : public Storage {
   [[nodiscard]] bool rewind_records() override;
   void allow_format(std::uint8_t format) override;
   [[nodiscard]] WriteStatus write_status() const override;
+  // Keeps at most a quarter of the disk's free space. For a class that derives from Journal this
+  // does nothing, because that class may change the records on their way.
+  void keep_past(const PastSize& size) override;
+  [[nodiscard]] absl::StatusOr<std::vector<PlacedEntry>> read_past(
+      RoundNum first, std::uint64_t count_max, const std::function<void()>& on_progress) override;
   // Not for applications: they use synod/feed.hpp. Requires: the journal is not loaded yet.
   void entrust(std::shared_ptr<journal_format::Custodian> custodian);
   // Not for applications. As load(), but it keeps a damaged journal if `finder` can tell what is
@@ -105,6 +110,8 @@ class Journal : public Storage {
   // What load_in_parts() does for a plain Journal. Unlike load(), it keeps a damaged journal if it
   // can tell what is lost (Loaded::loss).
   void open_for_parts(LoadDone done);
+  // What keep_past() does for a plain Journal. Requires: the class writes the records as they are.
+  void keep_past_records(const PastSize& size);
 
  private:
   class Implementation;

@@ -31,6 +31,7 @@ class JournalInDirectory final : private OwnFiles, public Journal, public watch:
 
   void load(LoadDone done) override { Journal::load(naming_directory(std::move(done))); }
   void load_in_parts(LoadDone done) override { open_for_parts(naming_directory(std::move(done))); }
+  void keep_past(const PastSize& size) override { keep_past_records(size); }
   [[nodiscard]] const std::string& directory() const override { return directory_; }
 
  private:

@@ -126,6 +126,7 @@ void Journal::Implementation::repair_mark(bool needs_file) {
 
 // Removes the segments before the last marked checkpoint whose snapshot, or a newer one, is saved.
 void Journal::Implementation::remove_what_is_replaced() {
+  if (custody_ != nullptr && custody_->is_opening()) return;
   const RoundNum saved = snapshots_->newest();
   const auto replaces = [&](const WrittenCheckpoint& checkpoint) {
     return checkpoint.batch <= marked_ && checkpoint.round <= saved;
@@ -169,6 +170,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
   SYNOD_CHECK(loaded_, "load() comes first");
   SYNOD_CHECK(tail_.incarnation != Incarnation(), "the identity is written before any snapshot");
   auto saved = [this, part, done = std::move(done)](const absl::Status& status) mutable {
+    is_saving_ = false;
     if (absl::IsResourceExhausted(status)) spares_->release();
     if (!status.ok() && !absl::IsResourceExhausted(status)) fail(status);
     if (part.is_last) scrub_->end_change(journal_format::snapshot_name(part.round), status.ok());
@@ -185,6 +187,7 @@ void Journal::Implementation::save(const SnapshotPart& part, WriteDone done) {
     (void)files_.space_left();  // Measures anew: the next segment must not count on this space.
     done(status);
   };
+  is_saving_ = true;
   if (part.is_last) scrub_->begin_change(journal_format::snapshot_name(part.round));
   if (custody_ != nullptr) {
     return custody_->save(*snapshots_, part, tail_.incarnation, guarded(std::move(saved)));

@@ -10,14 +10,29 @@ constexpr int kAwaitedWritesMax = 20;
 
 }  // namespace
 
+void Custody::open_late(const JournalParts& parts, const Tail& tail,
+                        std::optional<SavedSnapshot> snapshot, Custodian::Done done) {
+  opening_ = Opening{};
+  // The custodian drops this call if it is closed before.
+  open(parts, tail, std::move(snapshot), [this, done = std::move(done)]() mutable {
+    Opening missed = *std::exchange(opening_, std::nullopt);
+    for (const auto& [after, checkpoint] : missed.batches)
+      custodian_->on_durable(after, checkpoint);
+    done();
+    if (missed.save) missed.save();
+  });
+}
+
 void Custody::close() {
   is_closed_ = true;
+  opening_.reset();
   name_it_ = nullptr;
   custodian_->close();
 }
 
 void Custody::on_durable(const Tail& tail, std::optional<RoundNum> checkpoint, bool lacks_space) {
   checkpoint_ = checkpoint.value_or(checkpoint_);
+  if (opening_.has_value()) return opening_->batches.push_back({tail, checkpoint});
   if (lacks_space) custodian_->make_room();
   custodian_->on_durable(tail, checkpoint);
 }
@@ -51,6 +66,12 @@ void Custody::let_snapshot_pass() {
 
 void Custody::save(SnapshotFiles& snapshots, const SnapshotPart& part, Incarnation memory,
                    WriteDone done) {
+  if (opening_.has_value()) {
+    opening_->save = [this, &snapshots, part, memory, done = std::move(done)]() mutable {
+      save(snapshots, part, memory, std::move(done));
+    };
+    return;
+  }
   Step before_naming = [self = shared_from_this(), round = part.round](FileSystem::Done next) {
     if (self->is_closed_) return;
     self->custodian_->on_replacing([self, round, next = std::move(next)]() mutable {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <synod/storage.hpp>
 
@@ -23,6 +24,11 @@ class Custody : public std::enable_shared_from_this<Custody> {
             Custodian::Done done) {
     custodian_->open(parts, tail, std::move(snapshot), std::move(done));
   }
+  // The same for a journal that runs already. Until `done`, the journal must remove no segment,
+  // and a save waits. Requires: no save is under way.
+  void open_late(const JournalParts& parts, const Tail& tail, std::optional<SavedSnapshot> snapshot,
+                 Custodian::Done done);
+  [[nodiscard]] bool is_opening() const { return opening_.has_value(); }
   void close();
   [[nodiscard]] bool take(const std::string& name, std::uint64_t bytes) {
     return custodian_->take(name, bytes);
@@ -38,11 +44,18 @@ class Custody : public std::enable_shared_from_this<Custody> {
   void save(SnapshotFiles& snapshots, const SnapshotPart& part, Incarnation memory, WriteDone done);
 
  private:
+  // What the journal has done, or wants to do, while the custodian surveys its files.
+  struct Opening {
+    std::vector<std::pair<Tail, std::optional<RoundNum>>> batches;
+    Custodian::Done save;
+  };
+
   void note(const absl::Status& status);
   void await_records(RoundNum round, FileSystem::Done name_it);
   void let_snapshot_pass();
 
   std::shared_ptr<Custodian> custodian_;
+  std::optional<Opening> opening_;
   bool is_closed_ = false;
   bool is_writing_ = false;
   RoundNum checkpoint_;  // Of the last durable one.

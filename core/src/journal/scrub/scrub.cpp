@@ -15,6 +15,10 @@ void Scrub::end_change(const std::string& name, bool is_whole) {
   if (is_whole && damage_.has_value() && damage_->name == name) damage_.reset();
 }
 
+void Scrub::note_damage(const std::string& name, const std::string& text) {
+  if (!damage_.has_value() && is_needed(name)) damage_ = {name, text};
+}
+
 // An older snapshot may stay while it is held.
 bool Scrub::is_needed(const std::string& name) const {
   const RoundNum newest = snapshots_.newest();
@@ -58,6 +62,7 @@ void Scrub::visit_next() {
 
 void Scrub::step(std::uint64_t bytes_max, ScrubDone done) {
   if (damage_.has_value() && !is_needed(damage_->name)) damage_.reset();
+  if (damage_.has_value()) visit_.reset();
   if (!damage_.has_value() && !visit_.has_value()) visit_mark();
   if (!visit_.has_value()) return answer_later(std::move(done));
   // Most of the last segment is reserved space.
@@ -73,6 +78,7 @@ void Scrub::step(std::uint64_t bytes_max, ScrubDone done) {
 
 Scrubbed Scrub::on_read(const absl::StatusOr<Bytes>& read, std::uint64_t wanted) {
   const std::uint64_t bytes = read.ok() ? read->size() : 0;
+  if (damage_.has_value()) return {.bytes = bytes, .damage = damage_->text};
   if (absl::IsResourceExhausted(read.status())) return {};  // No file descriptor, for now.
   if (!visit_->is_overtaken && may_check(visit_->name)) {
     FileCheck& check = std::visit([](auto& each) -> FileCheck& { return each; }, visit_->check);

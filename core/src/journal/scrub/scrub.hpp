@@ -46,6 +46,8 @@ class Scrub : public std::enable_shared_from_this<Scrub> {
   // of a snapshot's last part. `is_whole`: the file is now as the journal meant it to be.
   void begin_change(const std::string& name);
   void end_change(const std::string& name, bool is_whole);
+  // Another reader has found this file damaged.
+  void note_damage(const std::string& name, const std::string& text);
   // The disk must have a mark of this batch, or of a later one.
   void marked(std::uint64_t batch) { marked_ = batch; }
 

@@ -1,4 +1,5 @@
-// The state of a journal. batches.cpp writes its batches, and journal.cpp does the rest.
+// The state of a journal. batches.cpp writes its batches, past.cpp serves nodes that lag, and
+// journal.cpp does the rest.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@
 #include <synod/journal.hpp>
 
 #include "journal/custody/custody.hpp"
+#include "journal/follow/past_log.hpp"
 #include "journal/loader.hpp"
 #include "journal/mark_file.hpp"
 #include "journal/reading/second_reading.hpp"
@@ -59,9 +61,14 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
            spares_->bytes() + (custody_ != nullptr ? custody_->bytes() : 0);
   }
   void entrust(std::shared_ptr<journal_format::Custodian> custodian) {
+    kept_ = std::dynamic_pointer_cast<follow::KeptFiles>(custodian);
     custody_ = std::make_shared<journal_format::Custody>(std::move(custodian));
   }
+  void keep_past(PastSize size);
+  [[nodiscard]] absl::StatusOr<std::vector<PlacedEntry>> read_past(
+      RoundNum first, std::uint64_t count_max, const std::function<void()>& on_progress);
   void keep_free(std::uint64_t bytes) {
+    kept_free_ = bytes;
     segments_->keep_free(bytes);
     spares_->keep_free(bytes);
   }
@@ -83,6 +90,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
     return {files_, owner_, segments_, mark_, snapshots_, custody_ != nullptr};
   }
   void open_custody(journal_format::Opened opened, LoadDone done);
+  void begin_custody();
   void check_batch(const WriteBatch& batch);
   void begin_segment();
   void on_no_segment(const absl::Status& status);
@@ -135,7 +143,11 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::shared_ptr<journal_format::MarkFile> mark_;
   std::shared_ptr<journal_format::SnapshotFiles> snapshots_;
   std::shared_ptr<journal_format::Sweeper> sweeper_;
-  std::shared_ptr<journal_format::Custody> custody_;  // Null without a feed.
+  std::shared_ptr<journal_format::Custody> custody_;  // Null while nobody wants replaced segments.
+  std::shared_ptr<follow::KeptFiles> kept_;           // Its custodian.
+  std::unique_ptr<follow::PastLog> past_;             // Null until the node wants them.
+  std::uint64_t kept_free_ = 0;
+  bool is_saving_ = false;
   bool loaded_ = false;
   bool is_read_in_parts_ = false;
   absl::Status failure_;  // The first failure, which is permanent.
