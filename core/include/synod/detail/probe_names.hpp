@@ -84,6 +84,8 @@ inline constexpr std::string_view kMarkNames[] = {
     "origins.silent-session-ends",
     "origins.too-many-sessions",
     "origins.unused-row-goes",
+    "past.lacks-the-entries",
+    "past.serves-entries",
     "proposer.deadline-in-the-queue",
     "proposer.fills-a-hole",
     "proposer.late-promise",
