@@ -135,7 +135,7 @@ endif()
 if(TARGET synod-sql AND TARGET synod::delegation)
   add_custom_target(sql_programs ALL DEPENDS synod-sql)
   synod_add_integration_tests(sql_test
-    CASES Moving Differential LongScript
+    CASES Moving Differential LongAbsence LongScript
     ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)
 endif()
 

@@ -33,8 +33,8 @@ class SqlCase(ProcessCase):
         with contextlib.closing(sqlite3.connect(self.file)) as database:
             database.executescript(script)
 
-    def found(self):
-        self.cluster = Cluster(self, program=PROGRAM)
+    def found(self, settings=None):
+        self.cluster = Cluster(self, settings, program=PROGRAM)
         self.nodes = self.cluster.nodes
         members = ",".join(f"{node.number}={node.for_nodes}" for node in self.nodes)
         status, said = tool("found", self.file, "--into", self.nodes[0].directory, "--name", "sql",
@@ -170,6 +170,30 @@ class Differential(SqlCase):
         self.assertEqual(self.dumps(), [dump_of(plain.database)] * 3)
         for node in self.nodes:
             self.assertEqual(node.status()["damage_found"], "0")
+
+
+class LongAbsence(SqlCase):
+    def installs_after_an_absence(self, megabytes):
+        """Whether node 3 fetches a database of this size, after the others have taken some snapshots."""
+        self.make_file(f"""CREATE TABLE counter (n); INSERT INTO counter VALUES (0);
+                           CREATE TABLE ballast (b); INSERT INTO ballast VALUES (zeroblob({megabytes} << 20))""")
+        self.found({"limits.retained_entries_max": 16, "tuning.snapshot_every_bytes": "32KiB"})
+        *others, absent = self.nodes
+        self.assertEqual(self.sql("UPDATE counter SET n = 1 RETURNING n", nodes=[absent]), (0, "1\n", ""))
+        absent.process.stop()
+        self.assertEqual(self.sql("UPDATE counter SET n = n + 1;\n" * 300, nodes=others), (0, "", ""))
+        absent.start()
+        self.assertEqual(self.sql("SELECT n FROM counter", nodes=[absent]), (0, "301\n", ""))
+        self.assertEqual([node.status()["damage_found"] for node in self.nodes], ["0"] * 3)
+        return "installed" in absent.process.output()
+
+    def test_a_large_database_catches_up_from_the_journals(self):
+        self.assertFalse(self.installs_after_an_absence(megabytes=33))
+        self.assertGreater(len(list(self.nodes[0].directory.glob("kept-segment-*"))), 1)
+
+    def test_a_small_database_is_copied(self):
+        self.assertTrue(self.installs_after_an_absence(megabytes=1))
+        self.assertEqual(list(self.nodes[0].directory.glob("kept-*")), [])
 
 
 class LongScript(SqlCase):

@@ -57,8 +57,8 @@ struct Limits {
   // false number near the maximum would end all campaigns.
   std::uint64_t counter_jump_max = 1ull << 32;
 
-  // Applied entries kept in memory to serve nodes that fetch; a node further behind gets a
-  // snapshot.
+  // Applied entries kept in memory to serve nodes that fetch; a node further behind gets them
+  // from the journal, or a snapshot.
   std::uint64_t retained_entries_max = 65'536;
   std::uint64_t retained_bytes_max = 64u << 20;  // The bytes of the retained entries.
   // The entries of one answer to a fetch.
@@ -91,6 +91,13 @@ struct Limits {
 
   SYNOD_OLD("ignored, as snapshots have no limit: remove it")
   std::uint64_t snapshot_bytes_max = 1ull << 30;
+
+  // Beyond its last snapshot, the journal keeps entries for nodes that lag: half the size of a
+  // state of 32 MiB or more, and at least this many bytes.
+  std::uint64_t journaled_bytes_min = 0;
+  // The most that it keeps so. 0: a node that needs more than the retained entries gets a snapshot.
+  std::uint64_t journaled_bytes_max = 64ull << 30;
+
   SYNOD_BINDS(entry_bytes_max, frame_bytes_max, window_max, window_bytes_max, accepted_ahead_max,
               ahead_bytes_max, batch_entries_max, batch_bytes_max, appends_max, appends_bytes_max,
               queue_entries_max, queue_bytes_max, reads_max, counter_jump_max, retained_entries_max,

@@ -162,7 +162,7 @@ struct Entries {
   RoundNum first;
   std::vector<PlacedEntry> entries;
   RoundNum settled_to;     // Every round up to this one is settled here.
-  RoundNum retained_from;  // Below it there is only a snapshot.
+  RoundNum retained_from;  // Below it there is only a snapshot, or the journal.
   RoundNum durable_to;     // Applied here, and durably so (H20).
   friend bool operator==(const Entries&, const Entries&) = default;
   static auto fields(auto& m) {

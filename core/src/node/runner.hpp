@@ -4,7 +4,8 @@
 // turns. In each turn it steps every waiting input, takes one output, sends its messages and writes
 // its records. Messages that wait for the records leave when these are durable.
 //
-// It routes requests and events to its parts: Appends, StorageWork, StateRebuild and Hooks.
+// It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
+// Hooks.
 // runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
 // runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
@@ -30,6 +31,7 @@
 #include "node/address_book.hpp"
 #include "node/appends/appends.hpp"
 #include "node/hook_context.hpp"
+#include "node/past_server.hpp"
 #include "node/read_waiters.hpp"
 #include "node/shared/hooks.hpp"
 #include "node/shared/runner_shared.hpp"
@@ -284,6 +286,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped = stepped_,
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
+  PastServer past_{shared_, *this, runtime_, storage_, store_, storage_work_, leaving_};
   ReadWaiters read_waiters_;
   SkipCallers skip_callers_{runtime_};
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};

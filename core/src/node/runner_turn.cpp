@@ -113,6 +113,8 @@ void Runner::receive(std::span<Received> received) {
       } else if (brings_entries(one.message) && storage_work_.is_behind()) {
         SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
       } else {
+        if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
+          past_.hear(one.from, *fetch);
         shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
                      std::move(one.message), one.cluster, one.reached);
       }
@@ -225,6 +227,7 @@ void Runner::run_timers() {
     return;
   }
   appends_.run_timers();
+  past_.run_timers();
   storage_work_.run_timers();
   // The journal's scrubber causes turns for this, also at rest.
   if (store_ != nullptr) {
@@ -267,6 +270,7 @@ void Runner::take_output() {
     if (!shared_.has_ended() && !is_too_old) storage_.keep_violation(violation);
     fail(is_too_old ? absl::FailedPreconditionError(violation) : absl::InternalError(violation));
   }
+  if (active()) past_.take_answers(output_.messages);
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks) {
     if (leaving_.empty()) leaving_.swap(output_.messages);

@@ -112,6 +112,8 @@ void add_limits(const SectionOf& add, Limits& limits) {
   add("counter_jump_max", number_setting(limits.counter_jump_max, 1));
   add("retained_entries_max", number_setting(limits.retained_entries_max));
   add("retained_bytes_max", bytes_setting(limits.retained_bytes_max));
+  add("journaled_bytes_min", bytes_setting(limits.journaled_bytes_min));
+  add("journaled_bytes_max", bytes_setting(limits.journaled_bytes_max));
   add("fetch_entries_max", number_setting(limits.fetch_entries_max, 1));
   add("fetch_bytes_max", bytes_setting(limits.fetch_bytes_max, 1));
   add("promise_page_entries_max", number_setting(limits.promise_page_entries_max, 1));

@@ -62,6 +62,7 @@ class StorageWork {
   void start_scrubbing() { scrubber_.start(); }
   void note_damage() { scrubber_.note_damage(); }
 
+  [[nodiscard]] std::uint64_t snapshot_bytes() const { return schedule_.last_size(); }
   [[nodiscard]] DiskStatus status(Timestamp now) const;
   // More waits for the disk than this node may hold in memory.
   [[nodiscard]] bool is_behind() const {

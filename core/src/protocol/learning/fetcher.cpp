@@ -181,6 +181,8 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   const bool has_arrived = entries.first.plus(entries.entries.size()) > entries.settled_to;
   if (has_arrived && !receiver_.is_fetching()) receiver_.end();
   if (!entries.entries.empty()) {
+    // This peer reads its journal. Another one would have to find the place first, or may lack it.
+    if (entries.first < entries.retained_from) ask_next_ = from;
     outstanding_ = false;
     attempts_ = 0;
     return;

@@ -437,6 +437,14 @@ TEST_F(FetcherTest, APeerThatLacksTheEntriesAfterAllDelaysTheSnapshotOnce) {
   EXPECT_EQ(receiver_.sender(), n(2));
 }
 
+TEST_F(FetcherTest, APeerThatReadsItsJournalGetsTheNextQuestionToo) {
+  fetcher_.settled_elsewhere(n(2), r(60));
+  fetcher_.on(n(2), answer(settle(4).value(), 60, 40, {placed(5, c(1), entry(5))}));
+  fetcher_.settled_elsewhere(n(3), r(61));
+  ASSERT_TRUE(settle(5).has_value());
+  EXPECT_EQ(asked_, n(2));
+}
+
 TEST_F(FetcherTest, ChunksThatDoNotFitAreIgnored) {
   need_snapshot();
   SnapshotChunk longer = chunk(0);
