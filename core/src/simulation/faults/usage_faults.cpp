@@ -1,4 +1,5 @@
 // Legal but unusual ways to set up and use a cluster. Healing does not undo them.
+#include <algorithm>
 #include <iterator>
 
 #include <synod/hash.hpp>
@@ -60,6 +61,15 @@ class UsageFaults final : public FaultFamily {
                            &options.lazy_after}) {
       *time /= kDivisors[prng.below(std::size(kDivisors))];
     }
+    vary_retention(prng, options.limits);
+  }
+
+  // As with a large state, a node that lags gets its entries from the journal, across snapshots.
+  static void vary_retention(Prng& prng, Limits& limits) {
+    if (prng.chance(0.1)) return;
+    limits.retained_entries_max = std::min(limits.retained_entries_max, 1 + prng.below(8));
+    limits.journaled_bytes_min = std::uint64_t{4096} << prng.below(7);
+    if (prng.chance(0.2)) limits.journaled_bytes_max = limits.journaled_bytes_min;
   }
 
   [[nodiscard]] bool is_on(Fault fault) const { return stage_.plan.faults.has(fault); }
