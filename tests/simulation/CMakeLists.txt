@@ -32,6 +32,10 @@ synod_add_test(on_disk_test LABEL simulation
   SOURCES on_disk_test.cpp
   DEPENDS synod::simulation)
 
+synod_add_test(journal_catch_up_test LABEL simulation
+  SOURCES catch_up_test.cpp
+  DEPENDS synod::simulation)
+
 if(TARGET synod::sqlite)
   synod_add_test(check_on_disk_test LABEL simulation
     SOURCES check_on_disk_test.cpp
