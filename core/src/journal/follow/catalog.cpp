@@ -1,4 +1,4 @@
-#include "follow/catalog.hpp"
+#include "journal/follow/catalog.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -30,6 +30,14 @@ std::uint64_t Catalog::bytes() const {
   std::uint64_t sum = 0;
   for (const auto& [sequence, segment] : segments) sum += segment.kept_bytes;
   for (const auto& [round, size] : head_bytes) sum += size;
+  return sum;
+}
+
+std::uint64_t Catalog::bytes_behind(std::uint64_t segment) const {
+  const auto is_start = [](const auto& each) { return each.second.begins_after.has_value(); };
+  std::uint64_t sum = 0;
+  auto later = std::find_if(segments.upper_bound(segment), segments.end(), is_start);
+  for (; later != segments.end(); ++later) sum += later->second.kept_bytes;
   return sum;
 }
 
