@@ -22,6 +22,9 @@ constexpr const char* kNoStatistics = "with the statistics of ANALYZE, plans dif
 constexpr const char* kNoPragma =
     "only pragmas that describe the schema may run: see SqliteOptions::configure";
 
+constexpr const char* kChecksOneFile =
+    "this pragma checks one node's file: run it with `sqlite3 -readonly FILE`";
+
 bool is_head_table(std::string_view name) { return is_word(name, "synod_head"); }
 
 bool is_statistics_table(std::string_view name) {
@@ -40,7 +43,8 @@ bool may_run_pragma(const SqlAction& action, SqlRules rules) {
   if (rules != SqlRules::kView && is_word(action.first, "quick_check")) return true;
   const bool is_of_file = is_among(action.first, {"user_version", "application_id"});
   if (rules == SqlRules::kEntry &&
-      (is_of_file || is_among(action.first, {"defer_foreign_keys", "foreign_key_check"}) ||
+      (is_of_file || is_sql_switch(action.first) ||
+       is_among(action.first, {"defer_foreign_keys", "foreign_key_check"}) ||
        (action.second.empty() && is_word(action.first, "foreign_keys")))) {
     return true;
   }
@@ -87,6 +91,12 @@ std::string_view name_defined_at(const std::vector<std::string_view>& tokens, st
 // What entries say instead of an earlier refusal.
 const char* advice_for(const SqlAction& action, const char* refusal) {
   if (is_of_command(action)) return "this does not work through handle(): use execute()";
+  if (action.code == SQLITE_PRAGMA && is_word(action.first, "integrity_check"))
+    return kChecksOneFile;
+  if (action.code == SQLITE_PRAGMA && is_word(action.first, "writable_schema")) {
+    return "an entry cannot edit the schema's table: use CREATE and ALTER. If this is a dump with "
+           "virtual tables, load it with sqlite3, and give that file to `synod-sqlite found`";
+  }
   if (action.code == SQLITE_PRAGMA) {
     return "this pragma concerns one node's file or connection: leave it out, or set it in "
            "SqliteOptions::configure";
@@ -290,7 +300,9 @@ const char* refusal_of_text(std::string_view sql, SqlRules rules) {
     if (is_word(name, is_pragma ? "data_version" : "pragma_data_version")) {
       return "data_version differs between nodes";
     }
-    if (is_word(name, is_pragma ? "quick_check" : "pragma_quick_check")) return kNoPragma;
+    if (is_word(name, is_pragma ? "quick_check" : "pragma_quick_check")) {
+      return is_early ? kNoPragma : kChecksOneFile;
+    }
   }
   return nullptr;
 }

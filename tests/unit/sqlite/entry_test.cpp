@@ -257,9 +257,45 @@ TEST(SqliteEntry, ATableIsRebuiltWithoutItsKeysAndLosesNoChildren) {
   EXPECT_THAT(own.run(rebuild("1")), HasSubstr("run PRAGMA foreign_keys = OFF"));
   EXPECT_THAT(own.run("PRAGMA foreign_keys=0;" + rebuild("0")), HasSubstr("FOREIGN KEY"));
   EXPECT_THAT(own.run("PRAGMA foreign_keys=0; DROP TABLE users"), HasSubstr("FOREIGN KEY"));
+  EXPECT_THAT(own.run("PRAGMA foreign_keys=0; DROP TABLE users"), HasSubstr("in one transaction"));
   EXPECT_EQ(own.run("PRAGMA foreign_keys = OFF;" + rebuild("1")), "");
   EXPECT_EQ(own.value("SELECT count(*) FROM orders"), "2");
   EXPECT_EQ(own.value_after({"DELETE FROM users", "SELECT count(*) FROM orders"}), "0");
+}
+
+TEST(SqliteEntry, ATableUnderAViewIsRebuiltWithAPragmaThatEndsWithItsEntry) {
+  EntryDriver own("CREATE TABLE t(a); INSERT INTO t VALUES(5); CREATE VIEW v AS SELECT a FROM t");
+  const auto rebuild = [&](const std::string& pragma) {
+    return own.run(pragma +
+                   "BEGIN; CREATE TABLE fresh(a, b); INSERT INTO fresh SELECT a, 0 FROM t;"
+                   "DROP TABLE t; ALTER TABLE fresh RENAME TO t; COMMIT");
+  };
+  for (int twice = 0; twice < 2; ++twice) {
+    EXPECT_EQ(rebuild("PRAGMA legacy_alter_table = ON;"), "");
+    EXPECT_THAT(rebuild(""), HasSubstr("error in view v"));
+  }
+  EXPECT_EQ(own.value("SELECT a FROM v"), "5");
+}
+
+TEST(SqliteEntry, TriggersRecurseOnlyInTheEntryThatAsksForIt) {
+  EntryDriver own(
+      "CREATE TABLE t(a); CREATE TRIGGER down AFTER INSERT ON t WHEN new.a > 0 "
+      "BEGIN INSERT INTO t VALUES(new.a - 1); END");
+  const auto rows_after = [&](const std::string& first) {
+    return own.value_after(
+        {first, "DELETE FROM t", "INSERT INTO t VALUES(4)", "SELECT count(*) FROM t"});
+  };
+  for (int twice = 0; twice < 2; ++twice) {
+    EXPECT_EQ(rows_after("SELECT 1"), "2");
+    EXPECT_EQ(rows_after("PRAGMA recursive_triggers = ON"), "5");
+  }
+}
+
+TEST(SqliteEntry, PragmasOfDumpsAndChecksSayWhatToDoInstead) {
+  EntryDriver own("CREATE TABLE t(a)");
+  EXPECT_THAT(own.run("PRAGMA writable_schema = ON"), HasSubstr("synod-sqlite found"));
+  EXPECT_THAT(own.run("PRAGMA integrity_check"), HasSubstr("sqlite3 -readonly"));
+  EXPECT_THAT(own.run("PRAGMA quick_check"), HasSubstr("sqlite3 -readonly"));
 }
 
 TEST(SqliteEntry, TransactionsAndSavepointsEndWithinTheirEntry) {

@@ -2,6 +2,8 @@
 
 #include <sqlite3.h>
 
+#include <algorithm>
+
 #include <synod/sql.hpp>
 
 #include "sqlite/tokens.hpp"
@@ -59,6 +61,10 @@ SqlCommand vacuum_in(std::string_view rest) {
 }
 
 }  // namespace
+
+bool is_sql_switch(std::string_view pragma) {
+  return std::ranges::any_of(kSqlSwitches, [&](auto name) { return is_word(pragma, name); });
+}
 
 CommandKind kind_of_pragma(std::string_view name, bool has_value) {
   if (is_word(name, "optimize")) return CommandKind::kOptimize;

@@ -3,6 +3,7 @@
 // The statements that the library runs in SQLite's place, or prepares for, in an entry.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -37,5 +38,10 @@ struct SqlCommand {
 [[nodiscard]] SqlCommand command_in(std::string_view sql);
 // Of a pragma; kOther if it is none of these.
 [[nodiscard]] SqlCommand::Kind kind_of_pragma(std::string_view name, bool has_value);
+
+// An entry may set these pragmas, until its end.
+inline constexpr std::array<std::string_view, 2> kSqlSwitches = {"legacy_alter_table",
+                                                                 "recursive_triggers"};
+[[nodiscard]] bool is_sql_switch(std::string_view pragma);
 
 }  // namespace synod::detail

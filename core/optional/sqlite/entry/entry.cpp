@@ -34,6 +34,11 @@ std::uint64_t steps_max_in(const std::string& text) {
 SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
     : writer_(writer), is_simulated_(is_simulated) {
   has_size_limit_ = first_number(writer_, "PRAGMA max_page_count") < kDefaultPagesMaxMin;
+  for (const std::string_view name : kSqlSwitches) {
+    const std::string pragma = "PRAGMA " + std::string(name);
+    absl::StrAppend(&switches_as_configured_, pragma, " = ",
+                    first_number(writer_, pragma).value_or(0), ";");
+  }
   sqlite3_progress_handler(
       writer_.handle(), kStepsPerCount,
       [](void* self) { return static_cast<SqlEntry*>(self)->has_spent_budget() ? 1 : 0; }, this);
@@ -82,7 +87,7 @@ void SqlEntry::finish() {
   if (unended && !now_.has_failed) return condemn({*unended, SQLITE_AUTH, kUnendedTransaction});
   if (const std::optional<std::uint64_t> culprit = keys_.culprit()) {
     return condemn({*culprit, SQLITE_CONSTRAINT_FOREIGNKEY,
-                    absl::StrCat(kViolatedKey, " at the end of the entry")});
+                    absl::StrCat(kViolatedKey, " at the end of the entry", keys_.advice())});
   }
   if (now_.has_deferred_all_keys) writer_.run_own("PRAGMA defer_foreign_keys = OFF");
   if (now_.has_analyzed) tidy_statistics();
@@ -108,6 +113,7 @@ void SqlEntry::leave() {
   verdicts_ = nullptr;
   if (now_.ban) writer_.force("PRAGMA query_only = OFF");
   if (now_.ban && now_.has_deferred_all_keys) writer_.force("PRAGMA defer_foreign_keys = OFF");
+  if (now_.has_switched) writer_.force(switches_as_configured_.c_str());
   keys_.reset();
 }
 
@@ -236,6 +242,7 @@ void SqlEntry::note(const SqlAction& action) {
     used_by_schema_.clear();
     if (!is_open()) schema_.reset();
   }
+  if (action.code == SQLITE_PRAGMA && is_sql_switch(action.first)) now_.has_switched = true;
   if (action.code == SQLITE_ANALYZE) now_.has_analyzed = true;
   if (action.code == SQLITE_PRAGMA && is_word(action.first, "defer_foreign_keys")) {
     now_.has_deferred_all_keys = true;
@@ -243,7 +250,8 @@ void SqlEntry::note(const SqlAction& action) {
 }
 
 void SqlEntry::check_foreign_keys() {
-  if (is_open() && keys_.culprit()) throw SqlError(SQLITE_CONSTRAINT_FOREIGNKEY, kViolatedKey);
+  if (!is_open() || !keys_.culprit()) return;
+  throw SqlError(SQLITE_CONSTRAINT_FOREIGNKEY, absl::StrCat(kViolatedKey, keys_.advice()));
 }
 
 // --- Failures.

@@ -93,6 +93,7 @@ class SqlEntry {
     bool is_analyzing = false;
     bool has_analyzed = false;
     bool has_deferred_all_keys = false;
+    bool has_switched = false;  // It has used one of kSqlSwitches.
     bool must_repeat = false;
   };
 
@@ -112,6 +113,7 @@ class SqlEntry {
   SqlConnection& writer_;
   const bool is_simulated_;
   bool has_size_limit_ = false;
+  std::string switches_as_configured_;  // Pragmas.
   SqlSavepoints savepoints_{writer_};
   SqlForeignKeys keys_{writer_};
   SqlVerdicts* verdicts_ = nullptr;

@@ -89,6 +89,12 @@ std::optional<std::uint64_t> SqlForeignKeys::culprit() {
   return std::nullopt;
 }
 
+const char* SqlForeignKeys::advice() const {
+  if (has_deferred_violation()) return "";
+  return ": even with the keys off, DROP and ALTER TABLE must leave no new violation. Make the "
+         "whole change in one transaction, or drop the child tables first";
+}
+
 // SQLite only counts violations. If an entry has also mended older ones, the count is negative, and
 // would hide those of later entries in this node's transaction. Orphans raise it to zero.
 void SqlForeignKeys::end_entry(bool has_deferred_keys) {

@@ -29,6 +29,8 @@ class SqlForeignKeys {
   // Of the statement that has begun a violation which still stands; 0 if that is not known.
   // Nothing if there is none. After a change of the schema without the keys, it reads all tables.
   [[nodiscard]] std::optional<std::uint64_t> culprit();
+  // What to do about it, to follow the error's text. Requires: there is a culprit.
+  [[nodiscard]] const char* advice() const;
   // Requires: there is no culprit.
   void end_entry(bool has_deferred_keys);
   // Back to the configuration. It does not throw.
