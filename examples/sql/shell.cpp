@@ -4,14 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iostream>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 #include <asio/io_context.hpp>
 #include <synod/client.hpp>
@@ -20,36 +19,44 @@
 #include "common/exit_status.hpp"
 #include "common/prompt.hpp"
 #include "sql/service.hpp"
+#include "sql/words.hpp"
 
 namespace sql {
 namespace {
 
+using namespace std::string_view_literals;
 using Answer = absl::StatusOr<synod::SqlOutcome>;
 using Statements = std::vector<synod::SqlStatement>;
 
 constexpr int kNoAnswer = 3;
 constexpr std::size_t kPartBytes = 256 << 10;
+constexpr std::string_view kKeys = "foreign_keys";
 
-// Up to three words at the beginning of a statement, in lower case, with blanks between them.
-std::string first_words(std::string_view text) {
-  std::vector<std::string> words;
-  while (!text.empty() && words.size() < 3) {
-    const auto is_in_word = [](char each) { return absl::ascii_isalnum(each) || each == '_'; };
-    std::size_t size = std::ranges::find_if_not(text, is_in_word) - text.begin();
-    if (size > 0) words.push_back(absl::AsciiStrToLower(std::string(text.substr(0, size))));
-    if (text.starts_with("--")) size = text.find('\n');
-    if (text.starts_with("/*")) size = text.find("*/", 2);
-    text.remove_prefix(std::clamp<std::size_t>(size, 1, text.size()));
+// The name of the pragma, if the statement sets one that lasts for a connection.
+std::string_view setting_in(const std::string& statement) {
+  const std::string words = words_of(statement);
+  const bool has_value = statement.find_first_of("=(") != std::string::npos;
+  if (!words.starts_with("pragma ") || !has_value) return {};
+  for (const std::string_view name : {kKeys, "legacy_alter_table"sv, "recursive_triggers"sv}) {
+    if (words.find(' ' + std::string(name) + ' ') != std::string::npos) return name;
   }
-  return absl::StrJoin(words, " ");
+  return {};
 }
+
+struct Transaction {
+  bool has_begin = true;       // Or else a SAVEPOINT has begun it.
+  bool was_split = false;      // By --in-parts.
+  Statements statements = {};  // That have not run yet.
+  std::size_t bytes = 0;       // Of these.
+  Savepoints savepoints = {};
+};
 
 struct Field {
   std::string operator()(std::monostate /*null*/) const { return ""; }
   std::string operator()(std::int64_t number) const { return std::to_string(number); }
   std::string operator()(double number) const {
     std::array<char, 32> digits = {};
-    return {digits.data(), std::to_chars(digits.begin(), digits.end(), number).ptr};
+    return sqlite3_snprintf(int(digits.size()), digits.data(), "%!.15g", number);  // As in sqlite3.
   }
   std::string operator()(const std::string& text) const { return synod::escape_text(text, "|"); }
   std::string operator()(const synod::Bytes& bytes) const {
@@ -111,41 +118,61 @@ class Shell {
   }
 
   void take(const std::string& statement) {
-    const std::string words = first_words(statement) + ' ';
-    if (words == " ") return;
+    const std::string words = words_of(statement);
+    if (words.empty()) return;
+    if (!transaction_ && words.starts_with("savepoint "))
+      transaction_ = Transaction{.has_begin = false};
     if (transaction_) return take_in_transaction(statement, words);
     if (words.starts_with("begin ")) {
       transaction_.emplace();
-    } else if (words.starts_with("pragma foreign_keys ") && words != "pragma foreign_keys ") {
-      if (show(append({{statement}}))) keys_ = statement;
-    } else if (words.starts_with("select ") || words.starts_with("with ")) {
+    } else if ((words.starts_with("select ") || words.starts_with("with ")) &&
+               !asks_for_changes(words)) {
       const auto answer = wait_for<Answer>(
           [&](auto done) { client_.async_ask(synod::SqlStatement{statement}, done); });
-      const bool may_write = answer.ok() && answer->error_code == SQLITE_AUTH;
-      show(may_write ? append({{statement}}) : answer);
+      answer.ok() && answer->error_code == SQLITE_AUTH ? run_entry({{statement}})
+                                                       : (void)show(answer);
     } else {
-      show(append({{statement}}));
+      run_entry({{statement}});
     }
   }
 
   void take_in_transaction(const std::string& statement, const std::string& words) {
+    Transaction& open = *transaction_;
+    if (words == "rollback " || words == "rollback transaction ") return roll_back();
     const bool commits = words.starts_with("commit ") || words.starts_with("end ");
-    const bool is_undone = words == "rollback " || words == "rollback transaction ";
-    if (!commits && !is_undone) {
-      transaction_->push_back({statement});
-      bytes_ += statement.size();
-      if (!in_parts_ || bytes_ < kPartBytes) return;
-    }
-    const Statements statements = std::exchange(*transaction_, {});
-    bytes_ = 0;
-    if (commits || is_undone) transaction_.reset();
-    if (!is_undone) show(append(statements));
+    if (!commits) open.statements.push_back({statement});
+    open.savepoints.follow(words);
+    open.bytes += statement.size();
+    const bool ends = commits || (!open.has_begin && !open.savepoints.are_open());
+    if (!ends && (!in_parts_ || open.bytes < kPartBytes || open.savepoints.are_open())) return;
+    run_entry(std::exchange(open.statements, {}));
+    open.bytes = 0;
+    open.was_split = true;
+    if (ends) transaction_.reset();
   }
 
-  Answer append(const Statements& statements) {
-    synod::SqlTransaction entry(synod::SqlStatement{keys_});
+  // The statements run nevertheless, for their rows and errors.
+  void roll_back() {
+    Transaction undone = *std::exchange(transaction_, std::nullopt);
+    undone.statements.push_back({"ROLLBACK TO synod_shell"});
+    run_entry(undone.statements, {{"SAVEPOINT synod_shell"}});
+    if (undone.was_split) complain(examples::kFailed, "ROLLBACK has undone only the last part");
+  }
+
+  void run_entry(const Statements& statements, Statements before = {}) {
+    if (!statements.empty() && asks_for_changes(words_of(statements.front().sql))) {
+      return complain(examples::kFailed,
+                      "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
+                      "before the statement that they ask about, or use RETURNING");
+    }
+    for (const auto& [name, pragma] : settings_) before.push_back({pragma});
+    synod::SqlTransaction entry(std::move(before));
     entry.statements.insert(entry.statements.end(), statements.begin(), statements.end());
-    return wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
+    if (!show(wait_for<Answer>([&](auto done) { client_.async_append(entry, done); }))) return;
+    for (const synod::SqlStatement& each : statements) {
+      if (const std::string_view name = setting_in(each.sql); !name.empty())
+        settings_[name] = each.sql;
+    }
   }
 
   // Returns whether all went well.
@@ -167,10 +194,9 @@ class Shell {
   asio::io_context io_;
   synod::Client<Service> client_;
   bool in_parts_;
-  // An entry forgets its pragmas, so each begins with this one. SQLite's default is off.
-  std::string keys_ = "PRAGMA foreign_keys = OFF";
-  std::optional<Statements> transaction_;  // Since BEGIN.
-  std::size_t bytes_ = 0;                  // Of those statements.
+  // An entry forgets its pragmas, so each begins with these. SQLite's default for the keys is off.
+  std::map<std::string_view, std::string> settings_ = {{kKeys, "PRAGMA foreign_keys = OFF"}};
+  std::optional<Transaction> transaction_;
   int status_ = examples::kFine;
 };
 
