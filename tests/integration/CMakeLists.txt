@@ -137,6 +137,9 @@ if(TARGET synod-sql AND TARGET synod::delegation)
   synod_add_integration_tests(sql_test
     CASES Moving Differential LongScript
     ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)
+  synod_add_integration_tests(sql_shell_test
+    CASES Session
+    ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)
 endif()
 
 if(TARGET synod-ledger AND TARGET synod::delegation)
