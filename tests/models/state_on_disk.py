@@ -5,7 +5,7 @@ The log is fixed and chosen. The state is not idempotent, has a session with a r
 changes the members that it wants. A kill keeps the database's commits; a power cut keeps any prefix
 of those that were not synced. The journal is its newest snapshot, and all entries above it.
 """
-# Five rounds are chosen. Besides kills, power cuts, installs and ejections, one accident may happen: the journal is
+# Five rounds are chosen. Besides kills, power cuts, installs, streams and ejections, one accident may happen: the journal is
 # lost, the database is replaced, or the state computes wrongly. Checked: the node never runs with a state that is known
 # to be wrong, never loses its state by a crash alone, and never changes another cluster's database.
 # Not covered: votes, commit marks, versions, and a snapshot of a wrong state.
@@ -14,7 +14,7 @@ import sys
 
 LOG = [("add", 1), ("wish", "ABD"), ("add", 1), ("add", 2), ("wish", "ABC")]  # Round 3 repeats 1.
 UNSYNCED_MAX = 3
-STATES = 26_910
+STATES = 31_392
 
 Data = collections.namedtuple("Data", "total wish")
 Head = collections.namedtuple("Head", "cluster round outcomes members")
@@ -140,13 +140,21 @@ def accidents(w):
         yield "a foreign database", w._replace(store=(content,), meddled="foreign")
 
 
-def fetches(w):
+def fetches(w, broken):
     held = w.open if w.phase == "runs" else w.store[-1]
     lowest = max(held.head.round + (w.phase == "runs") if held.head else 0, w.file.content.head.round)
     # A node that fetches after verification has acted on it.
     meddled = "caught" if w.phase == "distrusts" else w.meddled
     for content in RIGHT[lowest:]:
         yield "saves a fetched snapshot", idle(w, "clears")._replace(file=File(False, content), meddled=meddled)
+        # The staged pieces count for nothing until this commit.
+        if len(w.store) <= UNSYNCED_MAX:
+            switched = commit(idle(w, "switches"), content)._replace(meddled=meddled)
+            if broken == "a stub for a stream before its sync":
+                switched = switched._replace(file=stub(content.head))
+            if broken == "a switch keeps the old rows":
+                switched = commit(idle(w, "switches"), content._replace(head=RIGHT[0].head))
+            yield "switches to a stream", switched
 
 
 def moves(w, broken):
@@ -163,12 +171,14 @@ def moves(w, broken):
         yield from running(w, broken, has_room)
     if w.phase == "distrusts":
         yield "the mark is synced", w._replace(store=w.store[-1:], phase="no state", meddled="caught")
+    if w.phase == "switches":
+        yield "the switch is synced", w._replace(store=w.store[-1:], phase="runs", synced=w.open.head.round)
     if w.syncing is not None:
         yield "sync ends", w._replace(store=w.store[w.syncing[1]:], syncing=None, synced=w.syncing[0])
     if w.phase == "runs" and w.synced is not None and w.synced >= w.file.content.head.round:
         yield "stub", w._replace(file=stub(RIGHT[w.synced].head))
     if w.phase in ("runs", "no state", "ejected") or (w.phase, broken) == ("distrusts", "a fetch before the mark"):
-        yield from fetches(w)
+        yield from fetches(w, broken)
     if w.phase in ("clears", "piece 1", "piece 2"):
         yield from loading(w, broken) if has_room else [("the database syncs", w._replace(store=w.store[1:]))]
 
@@ -208,7 +218,7 @@ VARIANTS = {
     "no sync at the start": LOST, "clearing leaves the old rows": WRONG, "the rows before the last piece": WRONG,
     "a failed apply is committed": WRONG, "distrust is forgotten": WRONG, "a fetch before the mark": WRONG,
     "a database without a state wins a tie": LOST, "an older database goes on": WRONG,
-    "no check of the cluster": WRONG,
+    "no check of the cluster": WRONG, "a stub for a stream before its sync": LOST, "a switch keeps the old rows": WRONG,
 }
 
 if __name__ == "__main__":
