@@ -110,6 +110,29 @@ class Database {
   // Checks about so many further bytes, and returns how many. Zero ends a pass through all data.
   [[nodiscard]] virtual absl::StatusOr<std::uint64_t> scrub(std::uint64_t /*bytes*/) { return 0; }
 
+  // --- Optional: streams. A node then fetches a snapshot without saving it first. ---
+  // Whether the next three work. The answer must never change.
+  [[nodiscard]] virtual bool can_stage() const { return false; }
+  // Like restore(), but it collects the pieces beside the database, whatever becomes of a
+  // transaction. After an error the node calls drop_staged(). open() and clear() drop them too.
+  [[nodiscard]] virtual absl::Status stage(std::span<const std::byte> /*piece*/) {
+    return absl::UnimplementedError("this database stages no pieces");
+  }
+  virtual void drop_staged() {}
+  // In a transaction: its commit replaces all data by the staged pieces, and all rows by its own.
+  // It must work in a damaged database, and again after a roll_back().
+  [[nodiscard]] virtual absl::Status switch_to_staged() {
+    return absl::UnimplementedError("this database stages no pieces");
+  }
+  // The space beyond its own limits that it takes for old views. The node ends a stream that lets
+  // this grow by a quarter of its size. Called on the node's own thread, so it must not block.
+  [[nodiscard]] virtual std::uint64_t bytes_kept_for_views() const { return 0; }
+
+  // --- Optional: many groups. ---
+  // False: any thread may make the next call, also within a transaction, so groups share threads.
+  // The answer must never change.
+  [[nodiscard]] virtual bool needs_own_thread() const { return true; }
+
   // --- Optional: entries. ---
   // The cluster's format (synod/version.hpp), for what follows. All nodes have the same in a round.
   virtual void set_format(std::uint8_t /*format*/) {}

@@ -147,7 +147,10 @@ StoreProgress Machine::progress() const {
   return {.prepared_to = prepared_to_,
           .is_busy = is_writing_ || !tasks_.empty() || (waits_for_sync_ && exports_.is_syncing()),
           .is_stuck = failures_ >= kFailuresWorthAWarning,
-          .has_room = tasks_.empty()};
+          .has_room = tasks_.empty(),
+          .can_stage = is_open_ && database_->can_stage(),
+          .staged = staged_,
+          .bytes_kept_for_views = is_open_ ? database_->bytes_kept_for_views() : 0};
 }
 
 void Machine::flush(Timestamp now) {
@@ -193,6 +196,13 @@ void Machine::take_results(Job& job) {
     answers_.assign(std::move_iterator(job.answers.begin()), std::move_iterator(job.answers.end()));
   } else {
     show_fields();
+  }
+  staged_ = job.staged.value_or(staged_);
+  if (!job.staging_trouble.ok()) {
+    warning_ =
+        "this node cannot write another node's snapshot beside its database, and begins "
+        "again: " +
+        std::string(job.staging_trouble.message());
   }
   if (job.committed.has_value()) set_committed(job.committed);
   for (Reached& reached : job.reached) exports_.on(std::move(reached));
@@ -275,8 +285,13 @@ void Machine::read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)
 
 void Machine::drop() {
   ++drops_;
-  tasks_.clear();
-  tasks_.emplace_back(Discard{});
+  // A task that removes the staged pieces stays.
+  std::erase_if(tasks_, [](const Task& task) {
+    const auto* const stage = std::get_if<Stage>(&task);
+    return stage == nullptr || stage->first > 0 || !stage->pieces.empty();
+  });
+  tasks_.emplace_front(Discard{});
+  staged_ = 0;
   mirror_.drop();
   is_initial_ = waits_for_sync_ = false;
   prepared_to_ = RoundNum(0);
@@ -306,6 +321,15 @@ std::unique_ptr<FrozenState> Machine::freeze() {
 void Machine::begin_load(HeadRow head) {
   format_ = format_in(head);
   tasks_.emplace_back(Clear{std::move(head), mirror_.version()});
+}
+
+void Machine::stage(std::uint64_t first, std::vector<Payload> pieces) {
+  tasks_.emplace_back(Stage{first, std::move(pieces)});
+}
+
+void Machine::begin_switch(HeadRow head) {
+  format_ = format_in(head);
+  tasks_.emplace_back(Switch{{format_, mirror_.version()}});
 }
 
 bool Machine::load_piece(std::span<const std::byte> bytes) {

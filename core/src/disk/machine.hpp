@@ -33,6 +33,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
     work_.set_lanes(std::move(lanes));
   }
   void set_limits(const DiskReadLimits& limits) override { readers_.set_limits(limits); }
+  [[nodiscard]] bool needs_own_threads() const override { return database_->needs_own_thread(); }
   void read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
             absl::AnyInvocable<void(absl::Status)> done) override;
 
@@ -83,6 +84,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   }
   void commit(RoundNum round, std::vector<HeadRow> rows) override;
   void begin_load(HeadRow head) override;
+  void stage(std::uint64_t first, std::vector<Payload> pieces) override;
+  void begin_switch(HeadRow head) override;
   void distrust() override;
   std::unique_ptr<FrozenState> sync(RoundNum round) override { return exports_.add_sync(round); }
   void flush(Timestamp now) override;
@@ -129,6 +132,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   bool is_writing_ = false;
   std::uint64_t drops_ = 0;  // A job from before a drop has no results.
   int failures_ = 0;         // Of jobs in a row, by errors that will pass.
+  std::uint64_t staged_ = 0;
   Timestamp now_;
 
   RoundNum applied_;

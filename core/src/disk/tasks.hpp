@@ -65,13 +65,22 @@ struct Restore {
 struct Load {
   Payload rest;  // Empty: the fields are those of a new state, as after `synod-sqlite found`.
 };
+// As StateStore::stage(). Its errors cost only the staged pieces.
+struct Stage {
+  std::uint64_t first = 0;
+  std::vector<Payload> pieces = {};
+};
+// Stands for Clear and Restore. Load and Commit follow, in the same transaction.
+struct Switch {
+  Version version;
+};
 // Reports that all earlier tasks are done, and with `needs_view` also a view of their last commit.
 struct Mark {
   bool needs_view = false;
   std::uint64_t number = 0;
 };
-using Task =
-    std::variant<Begin, Resume, Apply, Commit, Discard, Distrust, Clear, Restore, Load, Mark>;
+using Task = std::variant<Begin, Resume, Apply, Commit, Discard, Distrust, Clear, Restore, Load,
+                          Stage, Switch, Mark>;
 
 // What the state has answered in one round.
 struct Answers {
@@ -97,6 +106,8 @@ struct Job {
   Payload fields;  // After an Apply or a Load; otherwise empty.
   std::optional<RoundNum> committed;
   std::vector<Reached> reached;
+  std::optional<std::uint64_t> staged;  // The number of pieces, if that has changed.
+  absl::Status staging_trouble;
   // Not OK: if it will pass, the tasks may be tried again. Otherwise the state is lost.
   absl::Status trouble;
 };

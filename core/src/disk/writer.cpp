@@ -9,6 +9,7 @@
 #include <synod/detail/whereabouts.hpp>
 #include <synod/probe.hpp>
 
+#include "disk/work.hpp"
 #include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
@@ -17,6 +18,10 @@ namespace {
 absl::Status cannot_read_memory_state() {
   return absl::FailedPreconditionError(
       "a state in memory has written it, and this state names none as its `Previous`");
+}
+
+bool is_first_piece(const Payload& piece) {
+  return std::ranges::equal(piece.bytes(), std::as_bytes(std::span(kFirstPiece)));
 }
 
 }  // namespace
@@ -47,20 +52,24 @@ void Writer::run(Job& job) {
     }
     if (!job.trouble.ok()) {
       give_up(job.trouble);
+      // The transaction may be waiting for the space that they take.
+      const bool frees = absl::IsResourceExhausted(job.trouble) && staged_ > 0 && !is_switching_;
+      if (frees) drop_staged(job.trouble, job);
       if (std::exchange(repeats_at_once_, false)) job.trouble = absl::OkStatus();
       continue;
     }
-    if (is_in_transaction_ && !std::holds_alternative<Mark>(task)) {
-      uncommitted_.push_back(std::move(task));
-    }
+    const bool stands_apart =
+        std::holds_alternative<Mark>(task) || std::holds_alternative<Stage>(task);
+    if (is_in_transaction_ && !stands_apart) uncommitted_.push_back(std::move(task));
     job.tasks.pop_front();
   }
 }
 
 absl::Status Writer::perform(const Task& task, Job& job) {
-  const bool needs_no_state = std::holds_alternative<Clear>(task) ||
-                              std::holds_alternative<Distrust>(task) ||
-                              std::holds_alternative<Mark>(task);
+  const bool needs_no_state =
+      std::holds_alternative<Clear>(task) || std::holds_alternative<Stage>(task) ||
+      std::holds_alternative<Switch>(task) || std::holds_alternative<Distrust>(task) ||
+      std::holds_alternative<Mark>(task);
   if (is_lost_ && !needs_no_state) return absl::OkStatus();
   absl::Status status;
   const std::string thrown = adapter::caught("the state's constructor, or its database", [&] {
@@ -105,6 +114,7 @@ void Writer::give_up(const absl::Status& status) {
   if (must_redo_) return;
   uncommitted_.clear();
   previous_.reset();
+  is_switching_ = false;
   is_lost_ = true;
 }
 
@@ -247,8 +257,17 @@ absl::Status Writer::on(const Commit& commit, Job& job) {
   std::vector<HeadRow> rows = commit.rows;
   Job saved;
   if (absl::Status status = report_fields(saved); !status.ok()) return status;
-  if (saved.fields != committed_fields_) rows.push_back({kFieldsRow, saved.fields});
-  if (absl::Status status = commit_transaction(rows); !status.ok()) return status;
+  if (saved.fields != committed_fields_ || is_switching_)
+    rows.push_back({kFieldsRow, saved.fields});
+  RowSeal fresh;
+  if (absl::Status status = commit_sealed(rows, is_switching_ ? fresh : seal_); !status.ok()) {
+    return status;
+  }
+  if (std::exchange(is_switching_, false)) {
+    seal_ = std::move(fresh);
+    has_damaged_rows_ = false;
+    staged_ = 0;
+  }
   committed_fields_ = std::move(saved.fields);
   previous_.reset();
   job.committed = commit.round;
@@ -290,14 +309,13 @@ absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
   version_ = clear.version;
   database_.set_format(format_in(clear.head));
   is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
+  staged_ = 0;
   return commit_empty(std::array{clear.head, protocol::name_row(name_)});
 }
 
 absl::Status Writer::on(const Restore& restore, Job& /*job*/) {
   std::span<const Payload> pieces = restore.pieces;
-  const auto first_piece = std::as_bytes(std::span(kFirstPiece));
-  const bool is_first =
-      previous_ == nullptr && std::ranges::equal(pieces.front().bytes(), first_piece);
+  const bool is_first = previous_ == nullptr && is_first_piece(pieces.front());
   if (is_first) pieces = pieces.subspan(1);
   is_from_disk_ = is_from_disk_ || is_first;
   if (!is_from_disk_) {
@@ -321,7 +339,7 @@ absl::Status Writer::on(const Load& load, Job& job) {
     return status.ok() ? report_fields(job) : status;
   }
   absl::Status status = begin_transaction();
-  if (status.ok()) status = database_.end_restore();
+  if (status.ok() && !is_switching_) status = database_.end_restore();
   if (!status.ok()) return status;
   Bytes rest(load.rest.bytes().begin(), load.rest.bytes().end());
   if (rest.empty()) {
@@ -335,6 +353,42 @@ absl::Status Writer::on(const Load& load, Job& job) {
   state_->set_version(version_);
   if (state_->load(rest)) return report_fields(job);
   return absl::DataLossError(std::string(state_->snapshot_failure()));
+}
+
+absl::Status Writer::on(const Stage& stage, Job& job) {
+  if (stage.first == 0 && (staged_ > 0 || !stage.pieces.empty())) drop_staged({}, job);
+  if (stage.first != staged_) return absl::OkStatus();
+  for (const Payload& piece : stage.pieces) {
+    if (const absl::Status status = stage_piece(piece); !status.ok()) {
+      drop_staged(status, job);
+      break;
+    }
+    job.staged = ++staged_;
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Writer::stage_piece(const Payload& piece) {
+  if (staged_ > 0) return without_exception([&] { return database_.stage(piece.bytes()); });
+  return is_first_piece(piece) ? absl::OkStatus() : absl::DataLossError("it is not of a database");
+}
+
+void Writer::drop_staged(const absl::Status& why, Job& job) {
+  job.staged = staged_ = 0;
+  job.staging_trouble = why;
+  job.staging_trouble.Update(without_exception([this] {
+    database_.drop_staged();
+    return absl::OkStatus();
+  }));
+}
+
+absl::Status Writer::on(const Switch& change, Job& /*job*/) {
+  version_ = change.version.state;
+  database_.set_format(change.version.format);
+  is_lost_ = false;
+  is_from_disk_ = is_switching_ = true;
+  const absl::Status status = begin_transaction();
+  return status.ok() ? database_.switch_to_staged() : status;
 }
 
 absl::Status Writer::make_previous() {

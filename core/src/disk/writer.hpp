@@ -47,7 +47,11 @@ class Writer {
   absl::Status on(const Clear& clear, Job& job);
   absl::Status on(const Restore& restore, Job& job);
   absl::Status on(const Load& load, Job& job);
+  absl::Status on(const Stage& stage, Job& job);
+  absl::Status on(const Switch& change, Job& job);
   absl::Status on(const Mark& mark, Job& job);
+  absl::Status stage_piece(const Payload& piece);
+  void drop_staged(const absl::Status& why, Job& job);
 
   absl::Status begin_transaction();
   absl::Status commit_transaction(std::span<const HeadRow> rows);
@@ -87,6 +91,8 @@ class Writer {
   bool is_from_disk_ = false;               // It began with kFirstPiece.
   std::unique_ptr<StateMachine> previous_;  // Otherwise this has its pieces.
   bool has_loaded_previous_ = false;
+  std::uint64_t staged_ = 0;   // With kFirstPiece.
+  bool is_switching_ = false;  // The open transaction is in the staged pieces.
 };
 
 }  // namespace synod::disk

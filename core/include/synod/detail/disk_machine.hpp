@@ -80,6 +80,8 @@ class DiskMachine : public StateMachine {
   // Call it once, before the node starts.
   virtual void set_lanes(std::unique_ptr<DatabaseLanes> lanes) = 0;
   virtual void set_limits(const DiskReadLimits& limits) = 0;
+  // As Database::needs_own_thread().
+  [[nodiscard]] virtual bool needs_own_threads() const { return true; }
   // Calls `function` on a reader's lane, with a commit that has all that the node has applied. Then
   // calls `done` on the node's thread, with an error if the function's result is of no use or if it
   // was not called. Waits for `timeout` at most before the function begins.

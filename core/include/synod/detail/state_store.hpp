@@ -39,6 +39,9 @@ struct StoreProgress {
   bool is_busy = false;   // Some work is not done yet, apart from freeze() and sync().
   bool is_stuck = false;  // By an error that should pass, and has not.
   bool has_room = true;   // For more pieces.
+  bool can_stage = false;
+  std::uint64_t staged = 0;  // The pieces beside the database. An error or a drop() leaves none.
+  std::uint64_t bytes_kept_for_views = 0;
 };
 
 // The counts are those of a ScrubStatus.
@@ -94,6 +97,10 @@ class StateStore {
   virtual void commit(RoundNum round, std::vector<HeadRow> rows) = 0;
   // Empties the database for a snapshot, and leaves only this row.
   virtual void begin_load(HeadRow head) = 0;
+  // Collects pieces beside the database. `first` counts the earlier ones; 0 discards these.
+  virtual void stage(std::uint64_t /*first*/, std::vector<Payload> /*pieces*/) {}
+  // Like begin_load(), but the staged pieces replace the database, and only with the commit().
+  virtual void begin_switch(HeadRow /*head*/) {}
   // Marks the database as wrong, durably. Requires: the state was dropped.
   virtual void distrust() = 0;
   // Has no piece, and ends when a commit of `round` or a later one is durable. Waits for no other

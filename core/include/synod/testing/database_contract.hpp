@@ -166,6 +166,31 @@ TEST_P(DatabaseContract, ThePiecesAreThoseOfTheViewsCommit) {
   EXPECT_EQ(target.digest(), digest);
 }
 
+TEST_P(DatabaseContract, StagedPiecesReplaceDataAndRowsOnlyWithTheCommitOfTheSwitch) {
+  DatabaseDriver own = opened();
+  if (!own->can_stage()) return;
+  DatabaseDriver source = filled();
+  const Pieces pieces = source.pieces();
+  DatabaseDriver::expect(own->stage(pieces.front()));
+  own->drop_staged();
+  for (const Bytes& piece : pieces) {
+    own.write("stale", "value", {head(2, "old")});
+    own.begin();
+    DatabaseDriver::expect(own->stage(piece));
+    own->roll_back();
+  }
+  own.begin();
+  DatabaseDriver::expect(own->switch_to_staged());
+  own->roll_back();
+  EXPECT_EQ(own.committed("stale"), "value");
+  own.begin();
+  DatabaseDriver::expect(own->switch_to_staged());
+  own.commit({head(3, "new")});
+  EXPECT_EQ(own.digest(), source.digest());
+  EXPECT_EQ(own.reopen(), Rows{head(3, "new")});
+  EXPECT_EQ(own.digest(), source.digest());
+}
+
 TEST_P(DatabaseContract, AnEmptyDatabaseCanBeSent) {
   DatabaseDriver source = opened();
   DatabaseDriver target = opened();

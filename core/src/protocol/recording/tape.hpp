@@ -16,6 +16,7 @@
 namespace synod::protocol {
 
 class LogBelowStore;
+class StreamStager;
 class TapedApplication;
 
 // Unlike FieldWriter, it keeps every value exactly, and only the same release can read its bytes.
@@ -93,6 +94,7 @@ class Tape {
   void pass(ReplicaOptions& options);
   void pass(Output& /*empty_between_turns*/) {}
   void pass(std::optional<LogBelowStore>& /*empty_after_the_start*/) {}
+  void pass(StreamStager*& /*set_by_the_constructor*/) {}
   void pass(StateMachine*& state);
   void pass(const StateMachine*& state);
   void pass(std::unique_ptr<FrozenState>& pieces);

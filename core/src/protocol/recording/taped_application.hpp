@@ -85,6 +85,12 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
   void begin_load(HeadRow head) override {
     if (state_ != nullptr) state_->state_store()->begin_load(std::move(head));
   }
+  void stage(std::uint64_t first, std::vector<Payload> pieces) override {
+    if (state_ != nullptr) state_->state_store()->stage(first, std::move(pieces));
+  }
+  void begin_switch(HeadRow head) override {
+    if (state_ != nullptr) state_->state_store()->begin_switch(std::move(head));
+  }
   void distrust() override {
     if (state_ != nullptr) state_->state_store()->distrust();
   }

@@ -259,7 +259,12 @@ class Replica::Implementation {
   void on(From from, const SnapshotChunk& chunk);
   void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);
+  void leave_state_for(RoundNum snapshot);
+  // For a state on disk, in each turn.
+  void go_on_installing();
   void install(const LoadedSnapshot& loaded);
+  void install_stream(const LoadedSnapshot& switched);
+  void serve_installed_state();
   [[nodiscard]] bool go_on_from(const LoadedSnapshot& loaded);
   void drop_unusable_state(const LoadedSnapshot& loaded);
 

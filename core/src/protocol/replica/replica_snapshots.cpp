@@ -28,14 +28,48 @@ void Replica::Implementation::on(const PartSaved& saved) {
 
 void Replica::Implementation::load(const SnapshotRead& read) {
   if (!snapshots_.goes_on_loading(read.range.round)) return;
-  if (read.range.offset == 0) {
-    candidate_.resign({}, AppendErrorKind::kLost);
-    election_.stop();
-    learner_.drop_state();
-    clear_failure();
-    ejected_ = "the node is loading the snapshot of round " + to_string(read.range.round);
-  }
+  if (read.range.offset == 0) leave_state_for(read.range.round);
   if (const std::optional<LoadedSnapshot> loaded = snapshots_.load(read.bytes)) install(*loaded);
+}
+
+void Replica::Implementation::leave_state_for(RoundNum snapshot) {
+  calm_.reset();
+  candidate_.resign({}, AppendErrorKind::kLost);
+  election_.stop();
+  learner_.drop_state();
+  clear_failure();
+  ejected_ = "the node is loading the snapshot of round " + to_string(snapshot);
+}
+
+void Replica::Implementation::go_on_installing() {
+  if (const std::optional<LoadedSnapshot> loaded = snapshots_.go_on_loading()) install(*loaded);
+  StreamStager& stager = snapshots_.stager();
+  if (stager.is_idle()) return;
+  if (snapshots_.may_switch()) {
+    leave_state_for(stager.round());
+    stager.begin_switch();
+  }
+  if (const std::optional<LoadedSnapshot> switched = stager.end_switch()) install_stream(*switched);
+}
+
+// The database is now ahead of the journal, as after join_journal_to_store().
+void Replica::Implementation::install_stream(const LoadedSnapshot& switched) {
+  calm_.reset();
+  if (!switched.has_state) {
+    const std::string reason = "it cannot switch to the snapshot of round " +
+                               to_string(switched.saved.round) + in_brackets(state_.fault()) +
+                               ", and fetches another one";
+    ejected_ = "the node dropped its state: " + reason;
+    stop_serving();
+    learner_.drop_state();
+    return shared_.outbox.event(Ejected{learner_.applied(), reason});
+  }
+  if (!go_on_from(switched)) return;
+  SYNOD_MARK("replica.switches-to-a-stream");
+  learner_.hold_marks();
+  snapshots_.switched();
+  feeder_.restart(true);
+  serve_installed_state();
 }
 
 void Replica::Implementation::on(From from, const SnapshotChunk& chunk) {
@@ -71,6 +105,11 @@ void Replica::Implementation::install(const LoadedSnapshot& loaded) {
   if (!loaded.has_state || (shared_.is_on_disk && !state_.fault().empty())) {
     return drop_unusable_state(loaded);
   }
+  serve_installed_state();
+}
+
+void Replica::Implementation::serve_installed_state() {
+  const RoundNum round = learner_.applied();
   ejected_.clear();
   drop_state_if_misapplied();
   if (!learner_.has_state()) return;

@@ -18,6 +18,15 @@ HeadRow name_row(ClusterId name) {
   return {kNameRow, Payload::of(std::move(bytes))};
 }
 
+std::vector<HeadRow> rows_of(SnapshotHead head, ClusterId name) {
+  const Origins origins = std::exchange(head.origins, Origins(head.origins.rows_max()));
+  std::vector<HeadRow> rows = {head_row(head.round, encode_head(head)), name_row(name)};
+  for (const RoundNum origin : origins.rounds()) {
+    rows.push_back({key_of_origin(origin), origins.bytes_of_row(origin)});
+  }
+  return rows;
+}
+
 std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
   if (rows.empty() || rows.front().key != kHeadRow) return std::nullopt;
   ByteReader in(rows.front().value.bytes());

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <span>
+#include <vector>
 
 #include <synod/detail/state_store.hpp>
 
@@ -16,6 +17,9 @@ namespace synod::protocol {
 [[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
   return kOriginRows + round.value();
 }
+
+// All rows but the fields.
+[[nodiscard]] std::vector<HeadRow> rows_of(SnapshotHead head, ClusterId name);
 
 struct StoredHead {
   SnapshotHead head;

@@ -9,6 +9,7 @@
 namespace synod::protocol {
 
 void SnapshotKeeper::settle() {
+  if (!stager_.is_idle()) settle_stager();
   receiver_.settle(useful_from());
   // A stub would wait for a commit, and that for the space which the whole snapshot takes.
   const bool frees_first =
@@ -21,7 +22,7 @@ void SnapshotKeeper::settle() {
   const auto is_marking = [this] {
     return shared_.is_on_disk && !learner_.has_state() && feeder_.progress().is_busy;
   };
-  if (given_ != nullptr && saver_.is_idle() && !loader_.has_value() && !is_marking()) {
+  if (given_ != nullptr && saver_.is_idle() && !is_installing() && !is_marking()) {
     const SnapshotPart whole = as_part(std::exchange(given_, nullptr));
     if (whole.round >= useful_from()) {
       receiver_.end();
@@ -30,12 +31,33 @@ void SnapshotKeeper::settle() {
     }
   }
   saver_.settle();
+  if (sender_.wants_streams() && learner_.keeps_state() && feeder_.is_between_batches()) {
+    sender_.begin_streams(head_of_state());
+  }
   sender_.settle();
+}
+
+void SnapshotKeeper::settle_stager() {
+  if (stager_.has_all()) receiver_.made_progress(learner_.applied());
+  if (stager_.is_switching()) return;
+  stager_.round() < useful_from() ? stager_.abandon() : stager_.watch();
+}
+
+// A snapshot of the old state must not be saved after the switch, and bring its checkpoint.
+bool SnapshotKeeper::may_switch() const {
+  return stager_.is_staged() && stager_.round() >= useful_from() && saver_.is_idle() &&
+         !checkpoint_wanted_.has_value() && !loader_.has_value() && !shared_.is_shut_down;
+}
+
+// The saved snapshot may be of the same round, and wrong.
+void SnapshotKeeper::switched() {
+  saver_.set_saved(std::nullopt);
+  want();
 }
 
 // The checkpoint of an installed snapshot goes first: only it says that the journal needs that one.
 bool SnapshotKeeper::may_take() const {
-  if (!saver_.is_idle() || loader_.has_value() || checkpoint_wanted_.has_value()) return false;
+  if (!saver_.is_idle() || is_loading() || checkpoint_wanted_.has_value()) return false;
   if (!shared_.is_on_disk || !learner_.keeps_state() || !electorates_.genesis()) return true;
   return needs_state_ ? feeder_.is_between_batches() : feeder_.has_committed();
 }
@@ -70,6 +92,17 @@ void SnapshotKeeper::installed(const LoadedSnapshot& loaded) {
   whole_used_at_ = shared_.now;
 }
 
+SnapshotHead SnapshotKeeper::head_of_state() const {
+  const RoundNum round = learner_.applied();
+  return {round,
+          learner_.digest(),
+          electorates_.content(round),
+          learner_.time_step(),
+          learner_.origins(),
+          learner_.version(),
+          learner_.voided()};
+}
+
 void SnapshotKeeper::take() {
   is_wanted_ = false;
   const bool needs_state = std::exchange(needs_state_, false);
@@ -87,13 +120,7 @@ void SnapshotKeeper::take() {
     checkpoint_wanted_ = round;
     return shared_.outbox.event(SnapshotTaken{*saver_.saved()});
   }
-  const SnapshotHead head{round,
-                          learner_.digest(),
-                          electorates_.content(round),
-                          learner_.time_step(),
-                          learner_.origins(),
-                          learner_.version(),
-                          learner_.voided()};
+  const SnapshotHead head = head_of_state();
   if (shared_.is_on_disk && !needs_state) {
     take_stub(head);
   } else if (!saver_.take(head, state_)) {
@@ -188,6 +215,7 @@ SnapshotStatus SnapshotKeeper::status() const {
   if (receiver_.is_fetching()) status.work = SnapshotWork::kFetching;
   saver_.show(status);
   sender_.show(status);
+  stager_.show(status);
   if (!loader_.has_value()) return status;
   status.work = SnapshotWork::kLoading;
   status.bytes_done = loader_->next(0).offset;

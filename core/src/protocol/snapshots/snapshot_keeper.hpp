@@ -15,7 +15,8 @@
 namespace synod::protocol {
 
 // The storage saves one snapshot at a time: the node's own, a fetched one, or one that the user
-// gave it. The node loads another node's snapshot only once it is saved (H18).
+// gave it. The node loads another node's snapshot only once it is saved, and goes on from a
+// stream only once the database has synced it (H18).
 class SnapshotKeeper {
  public:
   SnapshotKeeper(Shared& shared, StateMachine& state, const ClusterId& cluster,
@@ -26,10 +27,12 @@ class SnapshotKeeper {
         learner_(learner),
         feeder_(feeder),
         saver_(shared, cluster),
-        sender_(shared, electorates, learner, saver_),
-        receiver_(shared, saver_) {}
+        stager_(shared, state, saver_),
+        sender_(shared, electorates, learner, saver_, state),
+        receiver_(shared, saver_, &stager_) {}
 
   [[nodiscard]] SnapshotSaver& saver() { return saver_; }
+  [[nodiscard]] StreamStager& stager() { return stager_; }
   [[nodiscard]] SnapshotSender& sender() { return sender_; }
   [[nodiscard]] const SnapshotSender& sender() const { return sender_; }
   [[nodiscard]] SnapshotReceiver& receiver() { return receiver_; }
@@ -53,6 +56,10 @@ class SnapshotKeeper {
   void on(const SnapshotLent& lent) { is_lent_ = lent.is_lent; }
   // The node goes on from this saved snapshot.
   void installed(const LoadedSnapshot& loaded);
+  // The same from a stream, which only the database has.
+  void switched();
+  // The caller must drop the state, and call StreamStager::begin_switch().
+  [[nodiscard]] bool may_switch() const;
 
   // Call it before each load(). False if entries have overtaken the snapshot: the loading ends.
   [[nodiscard]] bool goes_on_loading(RoundNum round);
@@ -60,17 +67,18 @@ class SnapshotKeeper {
   [[nodiscard]] std::optional<LoadedSnapshot> load(const Payload& bytes);
   // A state on disk takes its time: call this in each turn while it loads. The result is as above.
   [[nodiscard]] std::optional<LoadedSnapshot> go_on_loading();
-  [[nodiscard]] bool is_loading() const { return loader_.has_value(); }
+  [[nodiscard]] bool is_loading() const { return loader_.has_value() || stager_.is_switching(); }
   // The node has all bytes of another node's snapshot.
   [[nodiscard]] bool is_installing() const {
-    return is_loading() || (saver_.is_receiving() && !receiver_.is_fetching());
+    return is_loading() || stager_.has_all() || (saver_.is_receiving() && !receiver_.is_fetching());
   }
 
   // No state of an earlier round is of use, because the node cannot apply this one. 0: any is.
   void set_failed_round(RoundNum round) { failed_round_ = round; }
   // The highest round of which the node has a snapshot, or is getting one; 0 if none.
   [[nodiscard]] RoundNum highest_round() const {
-    return std::max(saver_.highest_round(), given_ != nullptr ? given_->round : RoundNum(0));
+    return std::max(
+        {saver_.highest_round(), stager_.round(), given_ != nullptr ? given_->round : RoundNum(0)});
   }
 
   void want_checkpoint(RoundNum round) { checkpoint_wanted_ = round; }
@@ -81,6 +89,8 @@ class SnapshotKeeper {
  private:
   void take();
   [[nodiscard]] bool may_take() const;
+  [[nodiscard]] SnapshotHead head_of_state() const;
+  void settle_stager();
   [[nodiscard]] bool has_whole() const;
   [[nodiscard]] bool is_in_use() const { return is_lent_ || sender_.has_receivers(); }
   void replace_whole_by_stub();
@@ -93,6 +103,7 @@ class SnapshotKeeper {
   const Learner& learner_;
   const StoreFeeder& feeder_;
   SnapshotSaver saver_;
+  StreamStager stager_;
   SnapshotSender sender_;
   SnapshotReceiver receiver_;
 
@@ -113,7 +124,7 @@ class SnapshotKeeper {
 
   SYNOD_RECORDED(saver_, sender_, receiver_, is_wanted_, saved_since_request_, given_, loader_,
                  checkpoint_wanted_, checkpoint_round_, checkpoint_lacks_snapshot_, needs_state_,
-                 waits_for_store_, whole_head_, whole_used_at_, is_lent_, failed_round_);
+                 waits_for_store_, whole_head_, whole_used_at_, is_lent_, failed_round_, stager_);
 };
 
 }  // namespace synod::protocol

@@ -31,7 +31,9 @@ void SnapshotReceiver::forget() {
 }
 
 void SnapshotReceiver::release_saver() {
-  if (is_fetching() && transfer_->has_saver && saver_.is_receiving()) saver_.abandon();
+  if (!is_fetching() || !transfer_->has_saver) return;
+  if (transfer_->is_stream()) return stager_->abandon();
+  if (saver_.is_receiving()) saver_.abandon();
 }
 
 void SnapshotReceiver::ask_anew() {
@@ -109,14 +111,31 @@ void SnapshotReceiver::feed_saver() {
   if (transfer.is_whole) give_ups_ = 0;
 }
 
+void SnapshotReceiver::feed_stager() {
+  Transfer& transfer = *transfer_;
+  if (transfer.ready.empty()) return;
+  if (!std::exchange(transfer.has_saver, true)) stager_->begin(transfer.name.round);
+  if (!stager_->has_room()) return;
+  stager_->add(std::exchange(transfer.ready, {}));
+  transfer.is_whole = stager_->has_all();
+  if (!transfer.is_whole) return;
+  give_ups_ = 0;
+  question_.reset();
+}
+
+// The sender's next offer is a saved snapshot.
+bool SnapshotReceiver::was_refused() const {
+  if (!transfer_->is_stream()) return transfer_->has_saver && !saver_.is_receiving();
+  return stager_ == nullptr || !stager_->is_able() || (transfer_->has_saver && stager_->is_idle());
+}
+
 void SnapshotReceiver::settle(RoundNum useful_from) {
   if (!is_fetching()) return;
-  const bool was_refused = transfer_->has_saver && !saver_.is_receiving();
-  if (was_refused || (transfer_->name.size > 0 && transfer_->name.round < useful_from)) {
+  if (was_refused() || (transfer_->name.size > 0 && transfer_->name.round < useful_from)) {
     SYNOD_MARK("receiver.snapshot-leads-nowhere");
     return end();
   }
-  feed_saver();
+  transfer_->is_stream() ? feed_stager() : feed_saver();
   if (!question_.has_value()) {
     if (transfer_->ready.empty() && !transfer_->is_whole) ask_anew();
     return;

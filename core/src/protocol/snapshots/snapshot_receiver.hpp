@@ -8,13 +8,17 @@
 
 #include "protocol/shared/shared.hpp"
 #include "protocol/snapshots/snapshot_saver.hpp"
+#include "protocol/snapshots/stream_stager.hpp"
 
 namespace synod::protocol {
 
 // Asks for more chunks only when the saver has taken the last ones, so it holds a few megabytes.
+// The chunks of a stream go to the stager instead.
 class SnapshotReceiver {
  public:
-  SnapshotReceiver(Shared& shared, SnapshotSaver& saver) : shared_(shared), saver_(saver) {}
+  // Without a stager, it refuses streams.
+  SnapshotReceiver(Shared& shared, SnapshotSaver& saver, StreamStager* stager = nullptr)
+      : shared_(shared), saver_(saver), stager_(stager) {}
 
   // Asks `sender` for a snapshot of `round` or a later one.
   void begin(NodeId sender, RoundNum round);
@@ -42,8 +46,10 @@ class SnapshotReceiver {
     std::uint64_t received = 0;                   // Without a hole.
     std::deque<Payload> ready = {};               // For the saver.
     std::map<std::uint64_t, Payload> early = {};  // By offset.
-    bool has_saver = false;
+    bool has_saver = false;                       // Or the stager.
     bool is_whole = false;
+
+    [[nodiscard]] bool is_stream() const { return name.size == kStreamSize; }
   };
   struct Question {
     Timestamp asked_at;
@@ -58,10 +64,13 @@ class SnapshotReceiver {
   void forget();
   void take(const SnapshotChunk& chunk);
   void feed_saver();
+  void feed_stager();
+  [[nodiscard]] bool was_refused() const;
   void release_saver();
 
   Shared& shared_;
   SnapshotSaver& saver_;
+  StreamStager* stager_;
   std::optional<Transfer> transfer_;
   std::optional<Question> question_;
   std::uint32_t window_ = 1;          // Chunks in one answer.
@@ -70,7 +79,7 @@ class SnapshotReceiver {
   Timestamp progress_at_;
   Timestamp tell_at_;
 
-  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, tell_at_);
+  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, tell_at_, stager_);
 };
 
 }  // namespace synod::protocol

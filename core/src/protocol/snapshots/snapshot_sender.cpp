@@ -26,6 +26,7 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
     tell(!shared_.hangs(reading->second.since.value_or(shared_.now)));
     return false;
   }
+  if (takes_for_stream(from, request)) return false;
   if (has_room_for(from) && serve(from, request)) return false;
   const std::optional<RoundNum> taking = saver_.taking_whole();
   const bool is_under_way = taking.has_value() && suits(*taking, request);
@@ -59,7 +60,8 @@ bool SnapshotSender::suits(RoundNum snapshot, const SnapshotRequest& request) co
 }
 
 bool SnapshotSender::is_fetching(const Receiver& receiver) const {
-  return offered_.has_value() && !receiver.waiting && receiver.needs_from == offered_->round.next();
+  return offered_.has_value() && !receiver.waiting && !receiver.stream &&
+         receiver.needs_from == offered_->round.next();
 }
 
 bool SnapshotSender::is_heard(const Receiver& receiver) const {
@@ -150,7 +152,12 @@ void SnapshotSender::start_reads() {
 }
 
 Timestamp SnapshotSender::deadline() const {
-  return waiting_reads_.empty() ? Timestamp::max() : sent_bytes_.left_at();
+  const auto waits = [](const auto& row) {
+    const Receiver& receiver = row.second;
+    return receiver.unanswered.has_value() && receiver.stream->has(receiver.unanswered->offset);
+  };
+  const bool is_held_back = !waiting_reads_.empty() || std::ranges::any_of(receivers_, waits);
+  return is_held_back ? sent_bytes_.left_at() : Timestamp::max();
 }
 
 bool SnapshotSender::on(const SnapshotRead& read) {
@@ -204,6 +211,7 @@ void SnapshotSender::settle() {
            shared_.now.since(row.second.heard_at) > kSilenceMax * shared_.options.idle_interval;
   });
   drop_hopeless();
+  settle_streams();
   for (auto& [node, receiver] : receivers_) {
     if (receiver.waiting.has_value()) serve(node, *receiver.waiting);
     slow_for(node, receiver);

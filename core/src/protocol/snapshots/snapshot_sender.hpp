@@ -12,16 +12,24 @@
 #include "protocol/shared/shared.hpp"
 #include "protocol/snapshots/brake.hpp"
 #include "protocol/snapshots/snapshot_saver.hpp"
+#include "protocol/snapshots/snapshot_stream.hpp"
 
 namespace synod::protocol {
 
 // Sends one snapshot at a time, and has at most one read under way for each receiver. With a rate
 // limit, these reads wait for their turn.
+//
+// A state on disk gives each member a stream of its own instead (ADR 57). If a member asks anew
+// soon after a stream, that has failed, for whatever reason, and it gets a saved snapshot.
 class SnapshotSender {
  public:
   SnapshotSender(Shared& shared, const Electorates& electorates, const Learner& learner,
-                 SnapshotSaver& saver)
-      : shared_(shared), electorates_(electorates), learner_(learner), saver_(saver) {}
+                 SnapshotSaver& saver, StateMachine& state)
+      : shared_(shared),
+        electorates_(electorates),
+        learner_(learner),
+        saver_(saver),
+        state_(state) {}
 
   // Both return true if this node should take a new snapshot.
   [[nodiscard]] bool on(NodeId from, const SnapshotRequest& request);
@@ -29,6 +37,10 @@ class SnapshotSender {
   void on(NodeId from, const Retain& retain);
   // Serves the receivers that wait, and drops those that are silent or too far behind.
   void settle();
+
+  // A receiver waits for begin_streams(), which requires that the state can be frozen at `head`.
+  [[nodiscard]] bool wants_streams() const;
+  void begin_streams(const SnapshotHead& head);
 
   [[nodiscard]] bool has_receivers() const { return !receivers_.empty(); }
   // The lowest round whose entry a receiver needs.
@@ -49,6 +61,8 @@ class SnapshotSender {
     std::optional<SnapshotRequest> waiting = {};  // For a snapshot that is not saved yet.
     std::uint64_t rate_max = 0;
     bool was_reported = false;
+    std::optional<SnapshotStream> stream = {};
+    std::optional<SnapshotRequest> unanswered = {};  // Of the stream.
   };
   struct Reading {
     SnapshotName name;
@@ -71,6 +85,14 @@ class SnapshotSender {
   bool serve(NodeId node, SnapshotRequest request);
   [[nodiscard]] std::uint64_t answer_bytes_max(const SnapshotRequest& request) const;
   void start_reads();
+  // snapshot_sender_streams.cpp. The first one returns false if a saved snapshot must answer.
+  [[nodiscard]] bool takes_for_stream(NodeId node, const SnapshotRequest& request);
+  [[nodiscard]] bool may_stream_to(NodeId node, const SnapshotRequest& request) const;
+  [[nodiscard]] bool continues(const SnapshotStream& stream, const SnapshotRequest& request) const;
+  void settle_streams();
+  [[nodiscard]] bool goes_on(SnapshotStream& stream);
+  void answer_from_stream(NodeId node, Receiver& receiver);
+
   void slow_for(NodeId node, Receiver& receiver);
   void drop_hopeless();
   [[nodiscard]] std::uint64_t backlog() const;
@@ -79,6 +101,8 @@ class SnapshotSender {
   const Electorates& electorates_;
   const Learner& learner_;
   SnapshotSaver& saver_;
+  StateMachine& state_;
+  std::map<NodeId, Timestamp> streamed_at_;
   std::optional<SnapshotName> offered_;
   std::map<NodeId, Receiver> receivers_;
   std::optional<Kept> kept_;
@@ -91,7 +115,7 @@ class SnapshotSender {
   bool warned_of_guest_ = false;
 
   SYNOD_RECORDED(offered_, receivers_, kept_, readings_, waiting_reads_, sent_bytes_, brakes_,
-                 snapshots_for_guests_, warned_of_guest_);
+                 snapshots_for_guests_, warned_of_guest_, streamed_at_);
 };
 
 }  // namespace synod::protocol

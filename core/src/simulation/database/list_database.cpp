@@ -25,6 +25,17 @@ class ListFiles final : public DatabaseFiles {
   std::shared_ptr<const StoredList> last_commit_;
 };
 
+absl::Status add_piece_to(StoredList& list, std::span<const std::byte> piece) {
+  ByteReader reader(piece);
+  const bool is_row = reader.u8() != 0;
+  const std::uint64_t number = reader.u64();
+  const Payload rest = Payload::copy_of(reader.raw(reader.left()));
+  if (!reader.done()) return absl::DataLossError("a piece of the list is malformed");
+  if (is_row) list.restored_rows[number] = rest;
+  if (!is_row) list.add(number, std::string(rest.text()));
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 std::unique_ptr<DatabaseFiles> make_list_files(bool sends_rows) {
@@ -91,17 +102,21 @@ absl::Status ListDatabase::commit(std::span<const HeadRow> rows) {
 
 absl::Status ListDatabase::clear() {
   list() = {};
+  drop_staged();
   return absl::OkStatus();
 }
 
 absl::Status ListDatabase::restore(std::span<const std::byte> piece) {
-  ByteReader reader(piece);
-  const bool is_row = reader.u8() != 0;
-  const std::uint64_t number = reader.u64();
-  const Payload rest = Payload::copy_of(reader.raw(reader.left()));
-  if (!reader.done()) return absl::DataLossError("a piece of the list is malformed");
-  if (is_row) list().restored_rows[number] = rest;
-  if (!is_row) list().add(number, std::string(rest.text()));
+  return add_piece_to(list(), piece);
+}
+
+absl::Status ListDatabase::stage(std::span<const std::byte> piece) {
+  return add_piece_to(staged_, piece);
+}
+
+absl::Status ListDatabase::switch_to_staged() {
+  list() = staged_;
+  list().restored_rows.clear();
   return absl::OkStatus();
 }
 

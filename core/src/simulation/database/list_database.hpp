@@ -71,11 +71,16 @@ class ListDatabase final : public Database {
   absl::Status end_restore() override;
   absl::Status sync() override { return absl::OkStatus(); }
   absl::StatusOr<std::unique_ptr<DatabaseView>> view() override;
+  [[nodiscard]] bool can_stage() const override { return true; }
+  absl::Status stage(std::span<const std::byte> piece) override;
+  void drop_staged() override { staged_ = {}; }
+  absl::Status switch_to_staged() override;
 
  private:
   std::shared_ptr<const StoredList>& last_commit_;
   bool sends_rows_;
   std::shared_ptr<StoredList> transaction_;
+  StoredList staged_;
 };
 
 [[nodiscard]] std::unique_ptr<DatabaseFiles> make_list_files(bool sends_rows);

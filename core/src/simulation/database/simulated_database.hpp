@@ -105,6 +105,7 @@ class SimulatedDatabase {
   RoundNum soundly_synced_to;
   // The longest time that a job of the writer takes besides; see Fault::kSlowApply.
   Duration slowness = Duration::zero();
+  std::uint64_t bytes_kept_for_views = 0;
   std::uint64_t passing_errors = 0;
   std::uint64_t lasting_errors = 0;
 

@@ -1,5 +1,6 @@
 #include "simulation/database/watched_database.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/detail/check.hpp>
@@ -129,9 +130,12 @@ absl::Status WatchedDatabase::commit(std::span<const HeadRow> rows) {
   });
   if (!status.ok()) return status;
   is_in_transaction_ = false;
+  // Like a write-ahead log, which starts again only without a view.
+  constexpr std::uint64_t kBytesOfCommit = 64;
+  files_.bytes_kept_for_views = views_ > 0 ? files_.bytes_kept_for_views + kBytesOfCommit : 0;
   if (std::exchange(has_cleared_, false)) {
     rows_.clear();
-    is_restoring_ = false;
+    is_restoring_ = is_restoring_ && std::ranges::count(rows, kFieldsRow, &HeadRow::key) > 0;
     files_.cleared();
     // The node has emptied a wrong database, because it could not mark it.
     if (rows.empty() && files_.has_failed) files_.may_not_fit = true;
@@ -172,6 +176,15 @@ absl::Status WatchedDatabase::end_restore() {
     files_.before_commit();
     return database_->end_restore();
   });
+}
+
+absl::Status WatchedDatabase::stage(std::span<const std::byte> piece) {
+  return attempt(DatabaseCall::kRestore, [&] { return database_->stage(piece); });
+}
+
+absl::Status WatchedDatabase::switch_to_staged() {
+  has_cleared_ = is_restoring_ = true;
+  return attempt(DatabaseCall::kEndRestore, [this] { return database_->switch_to_staged(); });
 }
 
 absl::Status WatchedDatabase::sync() {

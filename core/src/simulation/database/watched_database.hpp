@@ -48,6 +48,13 @@ class WatchedDatabase final : public Database {
     return files_.damage() != SimulatedDatabase::Damage::kNone;
   }
   absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  [[nodiscard]] bool can_stage() const override { return database_->can_stage(); }
+  absl::Status stage(std::span<const std::byte> piece) override;
+  void drop_staged() override { database_->drop_staged(); }
+  absl::Status switch_to_staged() override;
+  [[nodiscard]] std::uint64_t bytes_kept_for_views() const override {
+    return files_.bytes_kept_for_views;
+  }
   void set_format(std::uint8_t format) override { database_->set_format(format); }
   void begin_entry(RoundNum round, bool is_migration) override {
     database_->begin_entry(round, is_migration);

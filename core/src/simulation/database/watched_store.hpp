@@ -55,6 +55,10 @@ class WatchedStore final : public StateStore, public WatchedStorage::Listener {
     store().commit(round, std::move(rows));
   }
   void begin_load(HeadRow head) override { store().begin_load(std::move(head)); }
+  void stage(std::uint64_t first, std::vector<Payload> pieces) override {
+    store().stage(first, std::move(pieces));
+  }
+  void begin_switch(HeadRow head) override { store().begin_switch(std::move(head)); }
   void distrust() override;
   std::unique_ptr<FrozenState> sync(RoundNum round) override { return store().sync(round); }
   void flush(Timestamp now) override { store().flush(now); }
