@@ -178,7 +178,7 @@ void Replica::Implementation::take_output(Output& output) {
 void Replica::Implementation::settle() {
   tick();
   if (shared_.is_on_disk) {
-    if (const std::optional<LoadedSnapshot> loaded = snapshots_.go_on_loading()) install(*loaded);
+    go_on_installing();
     if (shared_.state_hangs) leave_lead_to_a_quicker_state();
   }
   if (skip_command_.runs() || !shared_.skips.pledges.empty()) settle_skips();
