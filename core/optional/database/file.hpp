@@ -99,6 +99,11 @@ class File {
   pid_t locked_by_ = 0;
 };
 
+// Of the process. An unknown limit counts as none.
+inline std::uint64_t descriptors_max() {
+  return static_cast<std::uint64_t>(::sysconf(_SC_OPEN_MAX));
+}
+
 inline bool exists(const std::string& path) {
   if (::access(path.c_str(), F_OK) == 0) return true;
   if (errno != ENOENT) fail_on_file("look for", path);

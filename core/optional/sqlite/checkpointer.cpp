@@ -26,8 +26,8 @@ SqliteCheckpointer::SqliteCheckpointer(SqlConnection& writer, const SqliteOption
       has_only_recent_views_(std::move(has_only_recent_views)),
       warn_(std::move(warn)) {
   connection_.scan_own("PRAGMA page_size", {}, [&](const SqlRow& row) {
-    const std::size_t frames = options.wal_bytes_max / (row.as<std::size_t>() + kFrameHeaderBytes);
-    frames_max_ = std::max<std::int64_t>(std::int64_t(frames), 2);
+    frame_bytes_ = row.as<std::size_t>() + kFrameHeaderBytes;
+    frames_max_ = std::max<std::int64_t>(std::int64_t(options.wal_bytes_max / frame_bytes_), 2);
     return true;
   });
   // This also turns SQLite's own checkpoints off.

@@ -40,6 +40,11 @@ class SqliteCheckpointer {
   // Between transactions. The file gets its size only from a checkpoint of the whole log.
   void after_shrinking() { std::ignore = restart_log(false); }
 
+  // Of the log, beyond twice its limit.
+  [[nodiscard]] std::uint64_t bytes_beyond_bound() const {
+    return frames_ > 2 * frames_max_ ? std::uint64_t(frames_ - 2 * frames_max_) * frame_bytes_ : 0;
+  }
+
   // Any thread. It uses SQLite's descriptor: closing another would drop the process's locks.
   void sync_file();
   // Any thread. The first error of a checkpoint that does not pass.
@@ -64,6 +69,7 @@ class SqliteCheckpointer {
   const std::chrono::milliseconds view_patience_;
   const std::function<bool()> has_only_recent_views_;
   const SqliteWarn warn_;
+  std::size_t frame_bytes_ = 0;
   std::int64_t frames_max_ = 0;
   std::int64_t frames_ = 0;       // In the log, after the last commit.
   std::int64_t frames_held_ = 0;  // When a reader last kept the full log from starting again.

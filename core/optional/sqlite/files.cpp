@@ -1,6 +1,7 @@
 #include "sqlite/files.hpp"
 
 #include <algorithm>
+#include <thread>
 #include <utility>
 
 #include "sqlite/checks/log_check.hpp"
@@ -40,6 +41,7 @@ SqliteFiles::SqliteFiles(std::string path, SqliteOptions options)
                                                                    : options_.stamp_interval) {}
 
 SqliteFiles::~SqliteFiles() {
+  if (!options_.simulated) SqliteOpenFiles::of_process().forget(*this);
   if (live_ != nullptr && failure_.ok() && live_->check_files().ok())
     live_->writer().tidy_on_close();
 }
@@ -47,21 +49,22 @@ SqliteFiles::~SqliteFiles() {
 // --- Opening.
 
 std::vector<HeadRow> SqliteFiles::open() {
-  if (lock_.has_value()) database::refuse_call(path_ + " is open already");
+  const std::lock_guard lock(mutex_);
+  if (lock_.has_value() || closed_.has_value()) database::refuse_call(path_ + " is open already");
   path_ = database::resolved(path_);
   if (std::filesystem::is_directory(path_)) {
     database::refuse_call(path_ + " is a directory: name a file in it");
   }
-  database::make_directories(database::parent_of(path_));
+  used_at_ = SqliteOpenFiles::Clock::now();
   try {
-    lock_.emplace(path_ + "-lock", O_RDWR | O_CREAT).lock(path_);
+    lock_files();
     return open_live_file();
   } catch (const SqlError& error) {
-    lock_.reset();
+    unlock_files();
     if (error.code() != SQLITE_NOTADB) throw;
     database::refuse_call(path_ + " is not a SQLite database: move it away, or use another path");
   } catch (const std::exception&) {
-    lock_.reset();
+    unlock_files();
     throw;
   }
 }
@@ -138,31 +141,36 @@ void SqliteFiles::require_open() const {
   if (live_ == nullptr && damage_at_open_.ok()) database::refuse_call(path_ + " is not open");
 }
 
-void SqliteFiles::require_transaction() const {
+void SqliteFiles::require_transaction() {
   if (!writer().is_in_transaction()) database::refuse_call(path_ + " has no transaction");
   database::require(trouble());
 }
 
-SqlConnection& SqliteFiles::writer() const {
+SqlConnection& SqliteFiles::writer() {
+  hold();
   require_open();
   if (successor_ != nullptr) return *successor_;
   database::require(damage_at_open_);
   return live_->writer();
 }
 
-SqlConnection* SqliteFiles::active_writer() const {
-  if (!failure_.ok() || (live_ == nullptr && successor_ == nullptr)) return nullptr;
+SqlConnection* SqliteFiles::active_writer() {
+  if (!is_held_ || !failure_.ok() || (live_ == nullptr && successor_ == nullptr)) return nullptr;
   return writer().is_in_transaction() ? &writer() : nullptr;
 }
 
-absl::Status SqliteFiles::trouble() const {
+absl::Status SqliteFiles::trouble() {
+  std::unique_lock lock(mutex_, std::defer_lock);
+  if (!is_held_) lock.lock();
   if (!failure_.ok()) return failure_;
-  return live_ == nullptr && successor_ == nullptr ? damage_at_open_ : writer().trouble();
+  if (successor_ != nullptr) return successor_->trouble();
+  return live_ == nullptr ? damage_at_open_ : live_->writer().trouble();
 }
 
 void SqliteFiles::begin() {
+  hold();
   require_open();
-  roll_back();
+  undo();
   if (live_ == nullptr) return;
   // Only now is it known that no earlier release will write to the file.
   if (is_blank_ && format_ >= kEntryRulesFormat) return start_empty_successor();
@@ -179,6 +187,7 @@ void SqliteFiles::begin() {
 
 void SqliteFiles::commit(std::span<const HeadRow> rows) {
   require_transaction();
+  may_need_sync_ = true;
   write_sql_head(writer(), rows);
   if (successor_ == nullptr) {
     live_->commit();
@@ -189,9 +198,17 @@ void SqliteFiles::commit(std::span<const HeadRow> rows) {
   if (receiver_) receiver_->commit();
   is_blank_ = false;
   verdicts_.clear();
+  bytes_kept_for_views_ = live_->bytes_kept_for_views();
+  release();
 }
 
 void SqliteFiles::roll_back() {
+  if (!is_held_) return;
+  undo();
+  release();
+}
+
+void SqliteFiles::undo() {
   successor_.reset();
   if (live_ != nullptr) live_->writer().roll_back();
   if (receiver_) receiver_->roll_back();
@@ -230,28 +247,51 @@ std::string SqliteFiles::take_warning() {
 
 // --- From other threads.
 
-std::shared_ptr<SqliteLiveFile> SqliteFiles::shared_live() {
-  const std::lock_guard lock(mutex_);
-  require_open();
-  return live_;
-}
-
 void SqliteFiles::sync() {
-  if (const std::shared_ptr<SqliteLiveFile> file = shared_live()) file->sync();
+  std::unique_lock lock(mutex_);
+  if (closed_.has_value()) return;
+  require_open();
+  database::require(sync_failure_);
+  const std::shared_ptr<SqliteLiveFile> file = live_;
+  lock.unlock();
+  if (file != nullptr) file->sync();
 }
 
 absl::Status SqliteFiles::known_damage() {
   const std::lock_guard lock(mutex_);
+  if (closed_.has_value()) return check_closed_file();
   return live_ == nullptr ? damage_at_open_ : live_->check_files();
 }
 
 std::uint64_t SqliteFiles::scrub(std::uint64_t bytes) {
-  const std::shared_ptr<SqliteLiveFile> file = shared_live();
+  std::unique_lock lock(mutex_);
+  const bool was_closed = closed_.has_value();
+  use();
+  require_open();
+  if (was_closed) database::require(damage_at_open_);
+  const std::shared_ptr<SqliteLiveFile> file = live_;
+  lock.unlock();
   return file == nullptr ? 0 : file->scrub(bytes);
+}
+
+// The node does not repeat a read, so this waits up to a second for other databases to close.
+absl::Status SqliteFiles::use_for_view(std::unique_lock<std::mutex>& lock) {
+  constexpr int kAttempts = 100;
+  for (int attempt = 1;; ++attempt) {
+    absl::Status status = catch_sql_errors(path_, [this] {
+      use();
+      return absl::OkStatus();
+    });
+    if (status.ok() || attempt == kAttempts) return status;
+    lock.unlock();
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    lock.lock();
+  }
 }
 
 std::unique_ptr<DatabaseView> SqliteFiles::view() {
   std::unique_lock lock(mutex_);
+  database::require(use_for_view(lock));
   require_open();
   database::require(damage_at_open_);
   std::shared_ptr<SqliteLiveFile> file = live_;

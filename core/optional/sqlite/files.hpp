@@ -14,18 +14,23 @@
 
 #include "sqlite/entry/entry.hpp"
 #include "sqlite/live_file.hpp"
+#include "sqlite/open_files.hpp"
 #include "sqlite/pages.hpp"
 
 namespace synod::detail {
 
 // The members of Sqlite, with exceptions for errors.
 //
-// clear() and end_restore() never touch the live file. They move the transaction to a successor,
-// PATH-empty or PATH-incoming. The commit syncs that and renames it to PATH-ready, which decides:
-// from then on this object, or the next open(), removes the old log and renames PATH-ready to PATH.
+// clear(), end_restore() and switch_to_staged() never touch the live file. They move the
+// transaction to a successor, PATH-empty or PATH-incoming. The commit syncs that and renames it to
+// PATH-ready, which decides: from then on this object, or the next open(), removes the old log and
+// renames PATH-ready to PATH.
 //
 // If open() finds the file damaged, there is no live file until the first such commit.
-class SqliteFiles {
+//
+// Another thread may close the files while no transaction, view or other call uses them. They are
+// synced then, and count as damaged unless the next use finds them unchanged.
+class SqliteFiles final : private SqliteOpenFiles::Member {
  public:
   SqliteFiles(std::string path, SqliteOptions options);
   SqliteFiles(const SqliteFiles&) = delete;
@@ -36,10 +41,14 @@ class SqliteFiles {
   void begin();
   void commit(std::span<const HeadRow> rows);
   void roll_back();
-  [[nodiscard]] absl::Status trouble() const;
+  [[nodiscard]] absl::Status trouble();
   void clear();
   void restore(std::span<const std::byte> piece);
   void end_restore();
+  void stage(std::span<const std::byte> piece);
+  void drop_staged();
+  void switch_to_staged();
+  [[nodiscard]] std::uint64_t bytes_kept_for_views() const { return bytes_kept_for_views_; }
   void sync();
   [[nodiscard]] std::unique_ptr<DatabaseView> view();
   [[nodiscard]] absl::Status known_damage();
@@ -54,23 +63,47 @@ class SqliteFiles {
   [[nodiscard]] std::string take_warning();
 
   // The connection that has the transaction.
-  [[nodiscard]] SqlConnection& writer() const;
+  [[nodiscard]] SqlConnection& writer();
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
+  struct Closed {
+    std::vector<HeadRow> rows;
+    std::shared_ptr<database::Damage> damage;
+    database::OpenedFile identity;
+    std::filesystem::file_time_type written_at = {};
+  };
+
+  // files_closing.cpp. The files stay open from the writer's hold() to its release().
+  void hold();
+  void release();
+  void try_to_close() override;
+  [[nodiscard]] SqliteOpenFiles::Clock::time_point used_at() const override { return used_at_; }
+  void lock_files();
+  void unlock_files();
+  // The callers of these four hold the mutex. The first opens the files if they are closed.
+  void use();
+  [[nodiscard]] absl::Status close_files();
+  [[nodiscard]] absl::Status check_closed_file() const;
+  [[nodiscard]] absl::Status open_closed_file();
+
   [[nodiscard]] std::vector<HeadRow> open_live_file();
   [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file);
   [[nodiscard]] SqlFile live_file() const;
   [[nodiscard]] std::shared_ptr<SqliteLiveFile> make_live(std::unique_ptr<SqlConnection> writer);
   [[nodiscard]] std::unique_ptr<SqlConnection> connect_writer(SqlFile file) const;
   // Null if no connection has a transaction.
-  [[nodiscard]] SqlConnection* active_writer() const;
-  // Null if the file was damaged when it opened.
-  [[nodiscard]] std::shared_ptr<SqliteLiveFile> shared_live();
+  [[nodiscard]] SqlConnection* active_writer();
+  void undo();
+  // The caller holds the mutex, as `lock`.
+  [[nodiscard]] absl::Status use_for_view(std::unique_lock<std::mutex>& lock);
+  void start_incoming_successor();
+  // Also in a damaged file.
+  void require_begin();
   void start_empty_successor();
   void warn(std::string text);
   void require_open() const;
-  void require_transaction() const;
+  void require_transaction();
   void start_successor(std::unique_ptr<SqlConnection> successor);
   // Closes and syncs the committed successor, and returns its path. After an error it is gone.
   [[nodiscard]] std::string seal_successor();
@@ -90,10 +123,17 @@ class SqliteFiles {
   SqlStamper stamper_;
   bool is_blank_ = false;  // The live file has had no commit.
   std::atomic<bool> has_checksums_ = false;
+  std::atomic<std::uint64_t> bytes_kept_for_views_ = 0;
+  std::atomic<SqliteOpenFiles::Clock::time_point> used_at_ = SqliteOpenFiles::Clock::now();
   std::mutex warning_mutex_;
   std::string warning_;
-  // Other threads hold it to read the next three, and to open a connection by the file's name.
+  // Other threads hold it to use the next seven, and to open a connection by the file's name. The
+  // writer needs it only to change them, or while it does not hold the files.
   std::mutex mutex_;
+  bool is_held_ = false;
+  std::optional<Closed> closed_;
+  std::atomic<bool> may_need_sync_ = true;
+  absl::Status sync_failure_;  // Of an attempt to close.
   std::shared_ptr<SqliteLiveFile> live_;
   absl::Status damage_at_open_;
   absl::Status failure_;     // A promotion failed halfway, so only a new open() can go on.

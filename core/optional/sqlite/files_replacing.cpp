@@ -37,11 +37,16 @@ void SqliteFiles::remove_with_logs(const std::string& path) {
   database::remove_file(path);
 }
 
-void SqliteFiles::clear() {
+void SqliteFiles::require_begin() {
+  hold();
   require_open();
   if (live_ != nullptr && active_writer() == nullptr) {
     database::refuse_call(path_ + " has no transaction");
   }
+}
+
+void SqliteFiles::clear() {
+  require_begin();
   successor_.reset();
   receiver_.reset();
   remove_with_logs(path_ + "-incoming");
@@ -68,18 +73,46 @@ void SqliteFiles::restore(std::span<const std::byte> piece) {
 
 void SqliteFiles::end_restore() {
   require_transaction();
+  const std::vector<HeadRow> rows = read_sql_head(writer());
+  start_incoming_successor();
+  write_sql_head(*successor_, rows);
+}
+
+void SqliteFiles::stage(std::span<const std::byte> piece) {
+  hold();
+  require_open();
+  if (!receiver_) receiver_.emplace(path_ + "-incoming", !options_.simulated);
+  receiver_->add(piece);
+  receiver_->commit();
+}
+
+void SqliteFiles::drop_staged() {
+  if (!is_held_) return;
+  receiver_.reset();
+  is_cleared_ = false;
+  remove_with_logs(path_ + "-incoming");
+  if (active_writer() == nullptr) release();
+}
+
+void SqliteFiles::switch_to_staged() {
+  require_begin();
+  start_incoming_successor();
+  remove_with_logs(path_ + "-empty");
+}
+
+void SqliteFiles::start_incoming_successor() {
   if (!receiver_ || !receiver_->is_complete()) database::refuse_piece("its last piece is missing");
   const std::string path = path_ + "-incoming";
-  if (writer().path() == path) database::refuse_call("end_restore() was called twice");
+  if (successor_ != nullptr && successor_->path() == path) {
+    database::refuse_call("the restore has ended already");
+  }
   receiver_->sync();
-  const std::vector<HeadRow> rows = read_sql_head(writer());
   remove_logs_of(path);
   std::unique_ptr<SqlConnection> incoming = connect_writer({path});
   if (!has_sql_head_table(*incoming)) database::refuse_piece("it lacks the table synod_head");
   start_successor(std::move(incoming));
   // Only the node's commits decide which rows there are.
   successor_->run_own("DELETE FROM synod_head WHERE key >= 0");
-  write_sql_head(*successor_, rows);
 }
 
 void SqliteFiles::start_successor(std::unique_ptr<SqlConnection> successor) {

@@ -27,6 +27,9 @@ class SqliteLiveFile {
   [[nodiscard]] SqlConnection& writer() { return *writer_; }
   void begin();
   void commit();
+  [[nodiscard]] std::uint64_t bytes_kept_for_views() const {
+    return checkpointer_ ? checkpointer_->bytes_beyond_bound() : 0;
+  }
 
   // Any thread may call these.
   void sync();
