@@ -103,6 +103,11 @@ class RocksDb final : public Database, public RocksDbReads {
   [[nodiscard]] absl::Status known_damage() const override;
   [[nodiscard]] bool can_scrub() const override;
   [[nodiscard]] absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  [[nodiscard]] bool can_stage() const override { return true; }
+  [[nodiscard]] absl::Status stage(std::span<const std::byte> piece) override;
+  void drop_staged() override;
+  [[nodiscard]] absl::Status switch_to_staged() override;
+  [[nodiscard]] bool needs_own_thread() const override { return false; }
   [[nodiscard]] std::string status_word() const override;
 
  private:

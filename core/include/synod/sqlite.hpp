@@ -118,6 +118,12 @@ class Sqlite final : public Database, public SqlQueries {
   [[nodiscard]] absl::Status known_damage() const override;
   [[nodiscard]] bool can_scrub() const override;
   [[nodiscard]] absl::StatusOr<std::uint64_t> scrub(std::uint64_t bytes) override;
+  [[nodiscard]] bool can_stage() const override { return true; }
+  [[nodiscard]] absl::Status stage(std::span<const std::byte> piece) override;
+  void drop_staged() override;
+  [[nodiscard]] absl::Status switch_to_staged() override;
+  [[nodiscard]] std::uint64_t bytes_kept_for_views() const override;
+  [[nodiscard]] bool needs_own_thread() const override { return false; }
   void set_format(std::uint8_t format) override;
   void begin_entry(RoundNum round, bool is_migration) override;
   [[nodiscard]] bool end_entry() override;
@@ -188,6 +194,9 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
 // PATH; after a crash, the next start removes them or finishes the replacement. If the rename or a
 // later step fails, the node needs a restart. A reader outside the node must open the file again
 // after a replacement. PATH-damaged says why the node will not use PATH again.
+//
+// A process with more than 16 open databases closes those that have been idle for two seconds, and
+// opens them again at their next use. It does so at once if it would run out of descriptors.
 [[nodiscard]] std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options = {});
 
 }  // namespace synod

@@ -192,14 +192,32 @@ void RocksGenerations::restore(std::span<const std::byte> piece) {
 
 void RocksGenerations::end_restore() {
   require_transaction();
-  if (!receiver_) database::refuse_piece("it has no pieces");
   const std::vector<HeadRow> rows = writer().rows();
+  switch_to_staged();
+  successor_->write_rows(rows);
+}
+
+void RocksGenerations::stage(std::span<const std::byte> piece) {
+  require_open();
+  if (!receiver_) receiver_.emplace(path_of("incoming"), rocks_options_, options_.simulated);
+  receiver_->add(piece);
+  receiver_->commit();
+}
+
+void RocksGenerations::drop_staged() {
+  receiver_.reset();
+  is_cleared_ = false;
+  remove_directory(path_of("incoming"));
+}
+
+void RocksGenerations::switch_to_staged() {
+  if (damage_at_open_.ok()) std::ignore = writer().batch();
+  if (!receiver_) database::refuse_piece("it has no pieces");
   start_successor(receiver_->result());
   // Only the node's commits decide which rows there are.
   std::vector<HeadRow> senders = successor_->rows();
   for (HeadRow& row : senders) row.value = {};
   successor_->write_rows(senders);
-  successor_->write_rows(rows);
 }
 
 void RocksGenerations::start_successor(std::shared_ptr<RocksInstance> instance) {

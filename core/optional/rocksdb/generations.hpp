@@ -38,6 +38,9 @@ class RocksGenerations {
   void clear();
   void restore(std::span<const std::byte> piece);
   void end_restore();
+  void stage(std::span<const std::byte> piece);
+  void drop_staged();
+  void switch_to_staged();
   void sync();
   [[nodiscard]] std::unique_ptr<DatabaseView> view();
   [[nodiscard]] absl::Status known_damage();

@@ -104,6 +104,19 @@ absl::Status RocksDb::end_restore() {
   return catch_rocks_errors([&] { generations_->end_restore(); });
 }
 
+absl::Status RocksDb::stage(std::span<const std::byte> piece) {
+  return catch_rocks_errors([&] { generations_->stage(piece); });
+}
+
+// The next open() removes what is left.
+void RocksDb::drop_staged() {
+  std::ignore = catch_rocks_errors([&] { generations_->drop_staged(); });
+}
+
+absl::Status RocksDb::switch_to_staged() {
+  return catch_rocks_errors([&] { generations_->switch_to_staged(); });
+}
+
 absl::Status RocksDb::sync() {
   return catch_rocks_errors([&] { generations_->sync(); });
 }

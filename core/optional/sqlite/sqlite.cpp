@@ -61,6 +61,19 @@ absl::Status Sqlite::end_restore() {
   return call_files(*files_, &detail::SqliteFiles::end_restore);
 }
 
+absl::Status Sqlite::stage(std::span<const std::byte> piece) {
+  return call_files(*files_, &detail::SqliteFiles::stage, piece);
+}
+
+// The next open() removes what is left.
+void Sqlite::drop_staged() { std::ignore = call_files(*files_, &detail::SqliteFiles::drop_staged); }
+
+absl::Status Sqlite::switch_to_staged() {
+  return call_files(*files_, &detail::SqliteFiles::switch_to_staged);
+}
+
+std::uint64_t Sqlite::bytes_kept_for_views() const { return files_->bytes_kept_for_views(); }
+
 absl::Status Sqlite::sync() { return call_files(*files_, &detail::SqliteFiles::sync); }
 
 absl::StatusOr<std::unique_ptr<DatabaseView>> Sqlite::view() {
