@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "protocol/snapshots/snapshot_stream.hpp"
 #include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation::on_disk_test {
@@ -43,7 +44,7 @@ TEST(OnDiskSeeds, ReachTheRareStarts) {
        {"keeper.takes-a-stub", "keeper.replaces-a-whole-snapshot", "machine.error-will-pass",
         "writer.repeats-a-transaction", "replica.starts-from-its-database",
         "replica.database-is-ahead-of-the-journal", "replica.database-proves-the-acceptances",
-        "replica.stub-without-its-database"}) {
+        "replica.stub-without-its-database", "replica.switches-to-a-stream"}) {
     EXPECT_TRUE(has_reached(counts, mark)) << mark;
   }
 }
@@ -216,6 +217,130 @@ TEST_F(OnDisk, AWrongDatabaseDoesNotWinAgainstASnapshotThatTheOperatorInstalls) 
   EXPECT_FALSE(node(3).view().snapshots.saved.has_value());
   node(3).database().faults().writer_stalls = false;
   EXPECT_TRUE(catches_up(3));
+}
+
+// Node 3 has a state, but lacks entries that only the others' databases have.
+class Streams : public OnDisk {
+ protected:
+  void fall_behind(std::uint64_t seed = 1) {
+    SimulationOptions options = on_disk(seed);
+    options.snapshot_every_bytes = 2048;
+    options.replica.limits.retained_entries_max = 4;
+    options.replica.limits.snapshot_chunk_bytes = 256;
+    cluster_.emplace(options);
+    cluster_->world.program = [format = format_](NodeId, VersionRange own) {
+      own.newest.format = format;
+      return own;
+    };
+    ASSERT_TRUE(cluster_->found());
+    ASSERT_TRUE(cluster_->append_now(1));
+    cluster_->run(1s);
+    node(3).kill();
+    for (int i = 0; i < 60; ++i) ASSERT_TRUE(cluster_->append_now(1, std::string(300, 'x')));
+    for (const std::uint64_t id : {1, 2}) node(id).take_snapshot();
+    cluster_->run(2s);
+    streamed_ = from_saved_ = 0;
+    cluster_->lose([this](NodeId, NodeId, const Message& message) {
+      const auto* const chunk = std::get_if<protocol::SnapshotChunk>(&message);
+      if (chunk == nullptr) return false;
+      (chunk->size == protocol::kStreamSize ? streamed_ : from_saved_) += chunk->bytes.size();
+      return is_cut_ && chunk->size == protocol::kStreamSize && chunk->offset > 0;
+    });
+    node(3).start();
+  }
+  bool is_loading() {
+    return node(3).ready() && node(3).view().snapshots.work == SnapshotWork::kLoading;
+  }
+
+  std::uint64_t streamed_ = 0;
+  std::uint64_t from_saved_ = 0;
+  bool is_cut_ = false;
+  std::uint8_t format_ = kNewestFormat;
+};
+
+TEST_F(Streams, NeitherEndSavesAWholeSnapshot) {
+  fall_behind();
+  const RoundNum last = node(1).applied();
+  ASSERT_TRUE(cluster_->step_until([&] {
+    if (!node(3).ready()) return false;
+    for (auto& each : cluster_->nodes) {
+      const auto saved = each->view().snapshots.saved;
+      EXPECT_TRUE(!saved || saved->is_stub);
+    }
+    return node(3).view().snapshots.saved.value_or(SavedSnapshot()).round >= last;
+  }));
+  EXPECT_GT(streamed_, 60U * 300);
+  EXPECT_EQ(from_saved_, 0U);
+  EXPECT_TRUE(cluster_->append_now(3));
+}
+
+TEST_F(Streams, AClusterOfAnOlderFormatSendsNone) {
+  format_ = protocol::kStreamFormat - 1;
+  fall_behind();
+  EXPECT_TRUE(catches_up(3));
+  EXPECT_EQ(streamed_, 0U);
+  EXPECT_GT(from_saved_, 60U * 300);
+}
+
+TEST_F(Streams, APowerCutAtAnyStepOfTheSwitchLeavesAState) {
+  for (int steps = 0; steps < 40; steps += 2) {
+    fall_behind(1 + steps);
+    ASSERT_TRUE(cluster_->step_until([&] { return is_loading(); }));
+    cluster_->step_until([left = steps]() mutable { return left-- <= 0; });
+    const RoundNum claimed = node(3).view().durably_applied;
+    node(3).crash();
+    cluster_->isolate(3);
+    node(3).start();
+    ASSERT_TRUE(cluster_->run_until(5s, [&] { return node(3).ready(); }));
+    EXPECT_TRUE(node(3).has_state());
+    EXPECT_GE(node(3).applied(), claimed);
+    cluster_->isolate(3, false);
+    EXPECT_TRUE(catches_up(3, 30s));
+    EXPECT_EQ(cluster_->violations(), "");
+  }
+}
+
+TEST_F(Streams, TheJournalGetsNoMarkBeforeItsStub) {
+  fall_behind();
+  ASSERT_TRUE(cluster_->step_until([&] { return is_loading(); }));
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).has_state(); }));
+  node(3).database().faults().background_stalls = true;
+  for (int i = 0; i < 3; ++i) ASSERT_TRUE(cluster_->append_now(3));
+  cluster_->run(1s);
+  node(3).database().faults().background_stalls = false;
+  lose_database(3);
+  EXPECT_TRUE(catches_up(3, 30s));
+}
+
+TEST_F(Streams, DamageThatTheSenderMeetsLeavesTheReceiverAsItWas) {
+  fall_behind();
+  for (const std::uint64_t id : {1, 2}) {
+    node(id).database().faults().broken = bit_of(DatabaseCall::kNextPiece);
+  }
+  EXPECT_FALSE(cluster_->step_until([&] { return is_loading(); }, 10s));
+  EXPECT_GT(streamed_, 0U);
+  EXPECT_TRUE(node(3).has_state());
+}
+
+TEST_F(Streams, ASavedSnapshotFollowsOneThatTheReceiverCannotWrite) {
+  fall_behind();
+  node(3).database().faults().broken = bit_of(DatabaseCall::kRestore);
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).database().has_failed; }));
+  EXPECT_TRUE(node(3).has_state());
+  EXPECT_TRUE(catches_up(3, 30s));
+  EXPECT_GT(streamed_, 0U);
+}
+
+TEST_F(Streams, OneThatMakesTheSendersDatabaseGrowGivesWayToASavedSnapshot) {
+  is_cut_ = true;
+  fall_behind();
+  ASSERT_TRUE(cluster_->step_until([&] { return streamed_ > 0; }));
+  EXPECT_FALSE(has_reached(probes_.counts(), "sender.stream-fails"));
+  for (const std::uint64_t id : {1, 2}) node(id).database().bytes_kept_for_views = 1 << 20;
+  cluster_->run(500ms);
+  EXPECT_TRUE(has_reached(probes_.counts(), "sender.stream-fails"));
+  EXPECT_TRUE(catches_up(3, 30s));
+  EXPECT_GT(from_saved_, 60U * 300);
 }
 
 TEST_F(OnDisk, AStartWaitsUntilItsDatabaseSyncs) {

@@ -37,12 +37,15 @@ TEST(SqliteLog, AnOldViewMakesItGrowButStopsNoCommit) {
   SqliteDriver own = opened_sqlite({.wal_bytes_max = kShortLog, .view_patience = {}});
   own.write("key", "value");
   auto view = own.view();
+  EXPECT_EQ(own->bytes_kept_for_views(), 0U);
   EXPECT_GT(write_logs_full(own, 2), 2 * kShortLog);
+  EXPECT_GT(own->bytes_kept_for_views(), 0U);
   EXPECT_THAT(own->take_warning(), ::testing::HasSubstr("write-ahead log"));
   EXPECT_EQ(own.get(*view, "0"), std::nullopt);
   view.reset();
   write_logs_full(own, 2);
   EXPECT_LT(log_size(own), kShortLog * 5 / 4);
+  EXPECT_EQ(own->bytes_kept_for_views(), 0U);
 }
 
 TEST(SqliteLog, StaysShortUnderViewsThatOverlap) {
