@@ -1,53 +1,45 @@
 #include "host/database_threads.hpp"
 
+#include <condition_variable>
+#include <deque>
+#include <mutex>
 #include <string>
-#include <thread>
 #include <utility>
-#include <vector>
 
-#include <asio/executor_work_guard.hpp>
-#include <asio/io_context.hpp>
-#include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 
 #include <synod/detail/bound_handler.hpp>
 #include <synod/log.hpp>
 
-#include "host/posix/start_thread.hpp"
-
 namespace synod {
 
-// The queue and the threads of one lane. Asio's pool would throw at a lack of threads.
+// The queue of one lane. It has `size` turns in its pool at most, and each runs one job. So a lane
+// that hangs keeps only so many threads, and a busy one lets the others take turns.
 class DatabaseThreads::Crew {
  public:
-  explicit Crew(std::size_t size) : size_(size) {}
+  Crew(std::size_t size, std::shared_ptr<JobPool> pool) : size_(size), pool_(std::move(pool)) {
+    if (pool_ == nullptr) pool_ = std::make_shared<JobPool>(JobPool::Size{size, size});
+  }
   ~Crew() {
-    jobs_.stop();
-    for (std::thread& thread : threads_) thread.join();
+    std::unique_lock lock(queue_->mutex);
+    const auto dropped = std::exchange(queue_->jobs, {});
+    queue_->job_ended.wait(lock, [this] { return queue_->running == 0; });
+    lock.unlock();
   }
   Crew(const Crew&) = delete;
   Crew& operator=(const Crew&) = delete;
 
   // Returns whether a thread will take the job.
   [[nodiscard]] bool add(absl::AnyInvocable<void()> job) {
-    asio::post(jobs_, std::move(job));
-    while (threads_.size() < size_) {
-      absl::StatusOr<std::thread> thread = posix::start_thread([this] { jobs_.run(); });
-      if (!thread.ok()) return manage_without(thread.status());
-      threads_.push_back(*std::move(thread));
+    std::unique_lock lock(queue_->mutex);
+    queue_->jobs.push_back(std::move(job));
+    if (queue_->turns < size_) {
+      ++queue_->turns;
+      add_turn(*pool_, queue_);
     }
-    return true;
-  }
-
-  // Runs the next job on the caller's thread, unless the lane has got a thread meanwhile.
-  void stand_in() {
-    if (threads_.empty()) jobs_.poll_one();
-  }
-
- private:
-  [[nodiscard]] bool manage_without(const absl::Status& lack) {
-    if (!threads_.empty()) return true;
-    if (std::exchange(has_warned_, true)) return false;
+    lock.unlock();
+    const absl::Status lack = pool_->staff();
+    if (lack.ok() || std::exchange(has_warned_, true)) return lack.ok();
     write_log({.level = LogLevel::kWarning,
                .text = "the database works on the node's thread, which delays the node: " +
                        std::string(lack.message()),
@@ -55,15 +47,53 @@ class DatabaseThreads::Crew {
     return false;
   }
 
+  // Runs the next job on the caller's thread, unless the pool has got a thread meanwhile.
+  void stand_in() {
+    if (pool_->staff().ok()) return;
+    std::unique_lock lock(queue_->mutex);
+    if (queue_->running == 0) run_next(*queue_, lock);
+  }
+
+ private:
+  // A turn may outlive its crew. It then finds no job.
+  struct Queue {
+    std::mutex mutex;
+    std::condition_variable job_ended;
+    std::deque<absl::AnyInvocable<void()>> jobs;
+    std::size_t turns = 0;
+    std::size_t running = 0;
+  };
+
+  static void add_turn(JobPool& pool, std::shared_ptr<Queue> queue) {
+    pool.add([&pool, queue = std::move(queue)] {
+      std::unique_lock lock(queue->mutex);
+      run_next(*queue, lock);
+      if (!queue->jobs.empty()) return add_turn(pool, queue);
+      --queue->turns;
+    });
+  }
+
+  static void run_next(Queue& queue, std::unique_lock<std::mutex>& lock) {
+    if (queue.jobs.empty()) return;
+    absl::AnyInvocable<void()> job = std::move(queue.jobs.front());
+    queue.jobs.pop_front();
+    ++queue.running;
+    lock.unlock();
+    std::exchange(job, nullptr)();
+    lock.lock();
+    --queue.running;
+    queue.job_ended.notify_all();
+  }
+
   std::size_t size_;
+  std::shared_ptr<JobPool> pool_;
+  std::shared_ptr<Queue> queue_ = std::make_shared<Queue>();
   bool has_warned_ = false;
-  asio::io_context jobs_;  // It has no timer and no socket, so it needs no descriptor.
-  asio::executor_work_guard<asio::io_context::executor_type> at_work_{jobs_.get_executor()};
-  std::vector<std::thread> threads_;
 };
 
-DatabaseThreads::DatabaseThreads(asio::any_io_executor strand, std::size_t readers)
-    : strand_(std::move(strand)), readers_(readers) {}
+DatabaseThreads::DatabaseThreads(asio::any_io_executor strand, std::size_t readers,
+                                 std::shared_ptr<JobPool> shared)
+    : strand_(std::move(strand)), readers_(readers), shared_(std::move(shared)) {}
 
 DatabaseThreads::~DatabaseThreads() = default;
 
@@ -101,7 +131,7 @@ absl::AnyInvocable<void()> DatabaseThreads::keep(absl::AnyInvocable<void()> done
 
 void DatabaseThreads::begin(Lane lane, absl::AnyInvocable<void()> work) {
   std::unique_ptr<Crew>& crew = crews_.at(static_cast<std::size_t>(lane));
-  if (crew == nullptr) crew = std::make_unique<Crew>(lane == Lane::kRead ? readers_ : 1);
+  if (crew == nullptr) crew = std::make_unique<Crew>(lane == Lane::kRead ? readers_ : 1, shared_);
   if (!crew->add(std::move(work))) answer([&crew] { crew->stand_in(); });
 }
 

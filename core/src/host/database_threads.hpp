@@ -11,13 +11,18 @@
 
 #include <synod/detail/disk_machine.hpp>
 
+#include "host/job_pool.hpp"
+
 namespace synod {
 
-// One thread writes, one syncs, and `readers` read. A job counts as work of the node's strand.
-// While the system gives a lane no thread, its jobs run on that strand, as all do in the simulator.
+// One job writes, one syncs, and `readers` read at a time. A job counts as work of the node's
+// strand. While the system gives a lane no thread, its jobs run on that strand, as all do in the
+// simulator.
 class DatabaseThreads final : public DatabaseLanes {
  public:
-  DatabaseThreads(asio::any_io_executor strand, std::size_t readers);
+  // Without a `shared` pool, each lane has threads of its own.
+  DatabaseThreads(asio::any_io_executor strand, std::size_t readers,
+                  std::shared_ptr<JobPool> shared = nullptr);
   ~DatabaseThreads() override;
 
   void run(Lane lane, Duration delay, absl::AnyInvocable<void()> job,
@@ -36,6 +41,7 @@ class DatabaseThreads final : public DatabaseLanes {
 
   asio::any_io_executor strand_;
   std::size_t readers_;
+  std::shared_ptr<JobPool> shared_;
   std::uint64_t last_number_ = 0;
   std::shared_ptr<Pending> pending_ = std::make_shared<Pending>();  // On the strand only.
   std::array<std::unique_ptr<Crew>, 3> crews_;

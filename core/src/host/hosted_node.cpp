@@ -60,7 +60,10 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
                 [this](LogRecord record) { log_for(options_, std::move(record)); }) {
   state_->set_watched(watch_.marks());
   if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
-    disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers));
+    // A node that rests is one of many.
+    const bool shares = options_.tuning.rests && !disk->needs_own_threads();
+    disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers,
+                                                      shares ? JobPool::of_process() : nullptr));
     disk->set_limits(
         {options_.database_readers, options_.limits.reads_max, options_.tuning.append_timeout});
   }

@@ -78,6 +78,42 @@ TEST_F(GroupsOnDiskTest, only_databases_count_against_the_limits_of_the_process)
   EXPECT_EQ(add(1), 1);
 }
 
+// The entries of a folder of /proc, whose links lead below `target`.
+std::ptrdiff_t count_in(const char* folder, const std::string& target = {}) {
+  const auto leads_there = [&](const std::filesystem::path& entry) {
+    std::error_code is_no_link;
+    return std::filesystem::read_symlink(entry, is_no_link).string().starts_with(target);
+  };
+  return std::count_if(std::filesystem::directory_iterator(folder), {}, leads_there);
+}
+
+TEST_F(GroupsOnDiskTest, LongIdleDatabasesKeepNoThreadsAndFewFiles) {
+  constexpr std::uint64_t kGroups = 40;
+  prepare_ = [this](std::uint64_t id, Host& host) {
+    host.define("tally", [folder = folder_of(id)](NodeParts parts) {
+      Node<Tally> node =
+          parts.make<Tally>(sqlite(folder + "/" + std::to_string(parts.group.value())));
+      decorate_recommended(node);
+      return node;
+    });
+  };
+  start_all();
+  const std::ptrdiff_t threads = count_in("/proc/self/task");
+  const auto add_to = [this](std::uint64_t group) {
+    return try_open<Tally>(1, group).value()->async_append(1, asio::use_future).get().value();
+  };
+  for (std::uint64_t group = 1; group <= kGroups; ++group) {
+    ASSERT_EQ(create(1, group, plan_of("tally", {1})), ok());
+    EXPECT_EQ(add_to(group), 1);
+  }
+  const std::string folder = std::filesystem::canonical(folder_of(1));
+  await(1, [&](const HostStatus& /*now*/) {
+    return count_in("/proc/self/fd", folder) <= 16 * 7 &&
+           count_in("/proc/self/task") < threads + 30;
+  });
+  for (std::uint64_t group = 1; group <= kGroups; ++group) EXPECT_EQ(add_to(group), 2);
+}
+
 TEST_F(GroupsOnDiskTest, a_database_moves_away_and_back_and_leaves_nothing_behind) {
   start_all();
   ASSERT_EQ(create(1, 1, plan_of("tally", {1})), ok());
