@@ -9,8 +9,10 @@
 #   restart      from the start of a process that was killed with SIGKILL until it has answered a linearizable read;
 #                twice a follower, and once the leader
 #   arrival      the same for a follower whose journal and database were deleted, until it also votes; the control is
-#                cp and fsync of the filled database, without load
+#                cp and fsync of the filled database, without load. The bytes are write_bytes of the processes
 #   peak memory  the highest VmHWM of a node's processes, including those of the filling; without the page cache
+#
+# `arrival` measures only that, for both followers, each right after its control.
 #
 # `writes` makes transfers between 10,000 small accounts: first of 256 bytes, then of 64, like those of the ledger.
 #   beside the database  written_bytes of the node that writes most, in the second half of the run
@@ -105,12 +107,34 @@ def time_restart(node: Node, role: str) -> float:
 
 
 def time_arrival(node: Node) -> float:
+    peers = [peer for peer in node.cluster.nodes if peer is not node]
+    written = sum(peer.figure("io", "write_bytes") for peer in peers)
     node.start()
     began = time.monotonic()
-    wait_until(node.takes_part, "the node arrives", 0.05)
+    wait_until(node.takes_part, "the node arrives", 0.02)
     print(f"  a node without files takes part after {time.monotonic() - began:.2f} s")
     node.read()
-    return time.monotonic() - began
+    seconds = time.monotonic() - began
+    if "installed r" not in node.log.read_text():
+        raise Failure("the node has arrived without a snapshot")
+    size = bytes_in(peers[0].database)
+    written = sum(peer.figure("io", "write_bytes") for peer in peers) - written
+    print(f"  bytes written meanwhile, to those of the database: {node.figure('io', 'write_bytes') / size:.2f} by it, "
+          f"and {written / size:.2f} by its peers")
+    return seconds
+
+
+def measure_arrivals(options: argparse.Namespace) -> None:
+    with cluster_of(options, options.megabytes * 10**6 // FILLER_BYTES) as cluster:
+        fill_and_seed(cluster)
+        leader, *joiners = cluster.leader_first()
+        for joiner in joiners:
+            joiner.kill()
+            copy = copy_database(leader, joiner)
+            joiner.wipe()
+            arrival = time_arrival(joiner)
+            report(f"arrival in {arrival:.2f} s, to a plain copy in {copy:.2f} s", arrival / copy, 2)
+        cluster.check()
 
 
 def measure_size(options: argparse.Namespace, megabytes: int) -> float:
@@ -139,10 +163,8 @@ def measure_size(options: argparse.Namespace, megabytes: int) -> float:
         time.sleep(options.seconds / 10)
         arrival = time_arrival(joiner)
         load.terminate()
-        if "installed r" not in joiner.log.read_text():
-            raise Failure("the node has arrived without a snapshot")
         report(f"arrival in {arrival:.2f} s, at {cluster.finish_load(load):.0f} transfers/s, to a plain copy",
-               arrival / copy, 3)
+               arrival / copy, 2)
 
         cluster.check()
         for node in cluster.nodes:
@@ -243,6 +265,9 @@ def parse_options() -> argparse.Namespace:
     size.add_argument("--seconds", type=positive, default=20, help="of full load before the first restart")
     size.add_argument("--rate", type=int, default=500, help="transfers a second afterwards; 0: full load")
     size.set_defaults(measure=measure_sizes)
+    arrival = kinds.add_parser("arrival", help="a node that arrives, without load")
+    arrival.add_argument("megabytes", type=positive)
+    arrival.set_defaults(measure=measure_arrivals)
     writes = kinds.add_parser("writes", help="the bytes that a node writes, and the size of its journal")
     writes.add_argument("--entries", type=positive, default=1_500_000)
     writes.add_argument("--clients", type=positive, default=64)

@@ -5,9 +5,9 @@ The log is fixed and chosen. The state is not idempotent, has a session with a r
 changes the members that it wants. A kill keeps the database's commits; a power cut keeps any prefix
 of those that were not synced. The journal is its newest snapshot, and all entries above it.
 """
-# Five rounds are chosen. Besides kills, power cuts, installs, streams and ejections, one accident may happen: the journal is
-# lost, the database is replaced, or the state computes wrongly. Checked: the node never runs with a state that is known
-# to be wrong, never loses its state by a crash alone, and never changes another cluster's database.
+# Five rounds are chosen. Besides kills, power cuts, installs, streams and ejections, one accident may happen: the
+# journal is lost, the database is replaced, or the state computes wrongly. Checked: the node never runs with a state
+# that is known to be wrong, never loses its state by a crash alone, and never changes another cluster's database.
 # Not covered: votes, commit marks, versions, and a snapshot of a wrong state.
 import collections
 import sys
