@@ -60,12 +60,12 @@ def sync_files(directory: pathlib.Path) -> None:
             os.fsync(file.fileno())
 
 
-def copy_database(source: Node, target: Node) -> float:
+def copy_database(source: Node, target: pathlib.Path) -> float:
     """The seconds of a plain copy with a sync."""
-    shutil.rmtree(target.database)
+    shutil.rmtree(target, ignore_errors=True)
     began = time.monotonic()
-    subprocess.run(["cp", "-r", "--reflink=never", source.database, target.database], check=True)
-    sync_files(target.database)
+    subprocess.run(["cp", "-r", "--reflink=never", source.database, target], check=True)
+    sync_files(target)
     return time.monotonic() - began
 
 
@@ -84,7 +84,7 @@ def fill_and_seed(cluster: Cluster) -> float:
     for node in cluster.nodes:
         node.stop()
     sync_files(first.database)
-    copies = [copy_database(first, node) for node in others]
+    copies = [copy_database(first, node.database) for node in others]
     print(f"{sum(path.stat().st_size for path in files_in(first.database)) / 1e6:.0f} MB in {cluster.database}; "
           f"a plain copy takes {copies[0]:.2f} and {copies[1]:.2f} s")
     cluster.start()
@@ -127,10 +127,10 @@ def time_arrival(node: Node) -> float:
 def measure_arrivals(options: argparse.Namespace) -> None:
     with cluster_of(options, options.megabytes * 10**6 // FILLER_BYTES) as cluster:
         fill_and_seed(cluster)
-        leader, *joiners = cluster.leader_first()
-        for joiner in joiners:
-            joiner.kill()
-            copy = copy_database(leader, joiner)
+        for joiner in cluster.leader_first()[1:]:
+            joiner.stop()
+            copy = copy_database(joiner, cluster.folder / "copy")
+            shutil.rmtree(cluster.folder / "copy")
             joiner.wipe()
             arrival = time_arrival(joiner)
             report(f"arrival in {arrival:.2f} s, to a plain copy in {copy:.2f} s", arrival / copy, 2)
