@@ -27,14 +27,18 @@ namespace {
 constexpr std::uint32_t kFewGroups = 10;
 constexpr std::uint32_t kSpreadOutstanding = 1000;
 constexpr int kRepeats = 3;
+constexpr std::size_t kVictim = 2;  // The place of the process that is killed.
 // The last timers of a group run about a second after its work.
 constexpr double kSettlingSeconds = 1.5;
+// After a machine's return, the others tell their groups of it within this time, and a millisecond
+// for each group. A member that has not called by then is called.
+constexpr double kReturnSeconds = 9;
 // The threads that scrub the journals begin after five seconds.
 constexpr double kFirstScrubSeconds = 6;
 
 using Parts = std::set<std::string, std::less<>>;
-constexpr std::array<std::string_view, 6> kParts = {"idle",  "kill",   "blackout",
-                                                    "burst", "spread", "busy"};
+constexpr std::array<std::string_view, 8> kParts = {"idle",  "restart", "kill", "blackout",
+                                                    "burst", "spread",  "busy", "move"};
 
 void print_row(const std::string& name, double figure, const char* unit = "") {
   std::printf("%-60s %10.*f %s\n", name.c_str(),
@@ -145,14 +149,40 @@ void measure_empty_groups(const Machines& hosts, std::uint32_t groups, double se
             (resident_kib(hosts) - memory) / (groups - kFewGroups), "KiB");
 }
 
+double of_survivors(const Machines& hosts) {
+  return static_cast<double>(hosts[0].processor_time() + hosts[1].processor_time()) / 1e9;
+}
+
+void restart_victim(Machines& hosts, std::uint32_t groups) {
+  hosts.start(kVictim);
+  hosts[kVictim].send({Order::kOpen, groups});
+  (void)hosts[kVictim].answer();
+}
+
+// No group has work, apart from one read at the process that restarts.
+void measure_idle_restart(Machines& hosts, std::uint32_t groups) {
+  settle(hosts);
+  const Machines::Samples before = hosts.ask_all({Order::kSample});
+  hosts.kill(kVictim);
+  pause_for(kSettlingSeconds);
+  bool is_back = false;
+  const auto used = [&] { return is_back ? processor_seconds(hosts) : of_survivors(hosts); };
+  print_times("restart of an idle process, until all groups answer a read", used, [&] {
+    is_back = true;
+    restart_victim(hosts, groups);
+  });
+  print_settling(hosts);
+  pause_for(kReturnSeconds + groups / 1000.0);
+  const double frames = total(hosts.ask_all({Order::kSample}), &Sample::messages) -
+                        total(before, &Sample::messages) +
+                        static_cast<double>(before[kVictim].messages);
+  print_row("frames for each group in that restart, with 4 for the read", frames / groups);
+}
+
 void measure_failure(Machines& hosts, std::uint32_t groups) {
-  constexpr std::size_t kVictim = 2;
   const auto led = static_cast<double>(settle(hosts)[kVictim].completed);
   bool is_back = false;
-  const auto used = [&] {
-    const auto of_survivors = hosts[0].processor_time() + hosts[1].processor_time();
-    return is_back ? processor_seconds(hosts) : static_cast<double>(of_survivors) / 1e9;
-  };
+  const auto used = [&] { return is_back ? processor_seconds(hosts) : of_survivors(hosts); };
   print_times("after a kill, until all groups have taken an append", used, [&] {
     hosts.kill(kVictim);
     hosts.tell_all({Order::kRecover, kVictim + 1});
@@ -160,10 +190,8 @@ void measure_failure(Machines& hosts, std::uint32_t groups) {
   print_row("  groups that lost their leader", led);
   pause_for(2 * kSettlingSeconds);
   print_times("restart, until all groups answer a read there", used, [&] {
-    hosts.start(kVictim);
     is_back = true;
-    hosts[kVictim].send({Order::kOpen, groups});
-    (void)hosts[kVictim].answer();
+    restart_victim(hosts, groups);
   });
   print_settling(hosts);
 }
@@ -180,6 +208,52 @@ void measure_blackout(Machines& hosts, std::uint32_t groups) {
         hosts.tell_all({Order::kOpen, groups});
       });
   print_settling(hosts);
+  print_row("frames for each group in that restart, with 12 for the reads",
+            total(hosts.ask_all({Order::kSample}), &Sample::messages) / groups);
+}
+
+// Waits until these two machines have all groups, at rest. Returns the survey of the first.
+Sample settle_on(const Machines& hosts, std::size_t second, std::uint32_t groups) {
+  for (const std::int64_t began = monotonic_now(); seconds_since(began) < 3600; pause_for(0.5)) {
+    const Machines::Samples survey = hosts.ask_all({Order::kSurvey});
+    const bool are_there = survey[0].groups == groups && survey[second].groups == groups;
+    if (are_there && total(survey, &Sample::groups) == 2.0 * groups) return settle(hosts)[0];
+  }
+  (void)std::fputs("the groups do not reach their machines\n", stderr);
+  _exit(1);
+}
+
+// Empty groups have copies on the first two machines, and the third takes over from the second.
+void measure_moves(const std::string& directory, std::uint32_t groups) {
+  const Machines hosts(directory, false);
+  const auto create = [&hosts](std::uint32_t count) {
+    hosts[0].send({Order::kCreateMovable, count});
+    (void)hosts[0].answer();
+    return settle_on(hosts, 1, count);
+  };
+  const auto kib_at = [&hosts](std::size_t place) {
+    return static_cast<double>(hosts[place].resident_bytes()) / 1024;
+  };
+  create(kFewGroups);
+  pause_for(kFirstScrubSeconds);
+  const double few = kib_at(0);
+  const auto kib_for_each = [&](std::size_t place) {
+    return (kib_at(place) - few) / (groups - kFewGroups);
+  };
+  const Sample before = create(groups);
+  print_row("memory for each empty group that can move", kib_for_each(0), "KiB");
+  Sample after;
+  print_times(
+      "moving one copy of each", [&hosts] { return processor_seconds(hosts); },
+      [&] {
+        hosts[0].send({Order::kDrain, 2});
+        (void)hosts[0].answer();
+        after = settle_on(hosts, 2, groups);
+      });
+  pause_for(kSettlingSeconds);
+  print_row("  rounds for each move", static_cast<double>(after.rounds - before.rounds) / groups);
+  print_row("  memory for each group where it has stayed", kib_for_each(0), "KiB");
+  print_row("  and where it has arrived", kib_for_each(2), "KiB");
 }
 
 void measure_burst(const Machines& hosts) {
@@ -278,9 +352,12 @@ void measure_loads(const std::string& directory, const Machines& hosts, const Pa
 
 void measure_groups(const std::string& directory, std::uint32_t groups, const Parts& parts,
                     double seconds) {
+  if (parts.contains("move")) measure_moves(directory + "/movable", groups);
+  if (parts == Parts{"move"}) return;
   Machines hosts(directory + "/hosts", false);
   parts.contains("idle") ? measure_empty_groups(hosts, groups, seconds)
                          : measure_creation(hosts, groups);
+  if (parts.contains("restart")) measure_idle_restart(hosts, groups);
   if (parts.contains("kill")) measure_failure(hosts, groups);
   if (parts.contains("blackout")) measure_blackout(hosts, groups);
   if (parts.contains("burst")) measure_burst(hosts);
@@ -305,7 +382,7 @@ int main(int argc, char** argv) {
       !std::ranges::all_of(parts, synod::bench::is_part)) {
     (void)std::fputs(
         "usage: synod-bench-groups GROUPS [SECONDS [PART...]], with more than 10 groups\n"
-        "parts: idle kill blackout burst spread busy\n",
+        "parts: idle restart kill blackout burst spread busy move\n",
         stderr);
     return 2;
   }

@@ -30,6 +30,8 @@ enum class Order : std::uint32_t {
   kRecover,
   kBurst,
   kSpread,
+  kCreateMovable,
+  kDrain,
 };
 struct Command {
   Order order = Order::kSample;
@@ -56,6 +58,8 @@ struct Sample {
   std::uint64_t unsettled = 0;  // Groups that are awake, or have another leader than intended.
   std::uint64_t elections = 0;  // Changes of the leader, as the groups saw them.
   std::uint64_t elections_of_machines = 0;  // The same for group 0.
+  std::uint64_t groups = 0;
+  std::uint64_t rounds = 0;  // That the groups have applied.
 };
 
 [[nodiscard]] std::int64_t monotonic_now();

@@ -7,11 +7,13 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include <asio/io_context.hpp>
 
+#include <synod/decorations/membership.hpp>
 #include <synod/decorations/recommended.hpp>
 #include <synod/groups/host.hpp>
 #include <synod/log.hpp>
@@ -23,6 +25,19 @@
 
 namespace synod::bench {
 namespace {
+
+struct MovableCount : BlobCount {
+  auto components() { return std::tie(members); }
+
+  Membership members;
+};
+
+template <class State>
+Node<State> make_node(groups::NodeParts parts) {
+  Node<State> node = parts.make<State>();
+  decorate_recommended(node);
+  return node;
+}
 
 using GroupNode = Node<BlobCount>;
 using Next = std::function<void()>;
@@ -92,18 +107,19 @@ class Machine {
     host_.emplace(io.get_executor(), groups::HostOptions{.machines = machine_options(plan)},
                   std::move(port), groups::shared_journal(plan.directory));
     decorate_recommended(*host_);
-    host_->define("blobs", [](groups::NodeParts parts) {
-      GroupNode node = parts.make<BlobCount>();
-      decorate_recommended(node);
-      return node;
-    });
+    host_->define("blobs", &make_node<BlobCount>);
+    host_->define("movable", &make_node<MovableCount>);
     host_->async_start(started);
   }
 
  private:
   void obey(const Command& command) {
     if (command.order == Order::kSample) return sample();
-    if (command.order == Order::kCreate) return create(command.value);
+    if (command.order == Order::kCreate) return create(command.value, {"blobs", plan_.machines});
+    if (command.order == Order::kCreateMovable) {
+      return create(command.value, {"movable", {plan_.machines[0], plan_.machines[1]}});
+    }
+    if (command.order == Order::kDrain) return drain(NodeId(command.value));
     if (command.order == Order::kOpen) return open(command.value);
     if (command.order == Order::kBurst) return burst();
     if (command.order == Order::kSurvey) return survey();
@@ -128,13 +144,21 @@ class Machine {
     walk->go_on();
   }
 
-  void create(std::size_t groups) {
+  void create(std::size_t groups, const groups::GroupPlan& plan) {
     std::vector<groups::GroupId> ids;
-    for (std::size_t place = nodes_.size(); place < groups; ++place) ids.emplace_back(place + 1);
-    host_->async_create_all(ids, {"blobs", plan_.machines}, [this](const absl::Status& status) {
+    while (created_ < groups) ids.emplace_back(++created_);
+    host_->async_create_all(ids, plan, [this](const absl::Status& status) {
       require_ok(status, "a creation");
       control_.answer({});
     });
+  }
+
+  // It answers at once, because the parent waits only so long.
+  void drain(NodeId machine) {
+    host_->async_drain(machine, [](const absl::StatusOr<groups::Remainder>& remainder) {
+      require_ok(remainder.status(), "a drain");
+    });
+    control_.answer({});
   }
 
   void open(std::size_t groups) {
@@ -182,9 +206,11 @@ class Machine {
         const bool is_settled = group.node.is_resting && group.node.leader == group.intended_leader;
         sample.unsettled += is_settled ? 0 : 1;
         sample.elections += group.node.leader_changes;
+        sample.rounds += group.node.applied.value();
       }
       sample.completed = places_led_by(plan_.id).size();
-      sample.leader = leaders_.front().value();
+      sample.groups = leaders_.size();
+      sample.leader = leaders_.empty() ? 0 : leaders_.front().value();
       control_.answer(sample);
     });
   }
@@ -255,6 +281,7 @@ class Machine {
   std::optional<groups::Host> host_;
   std::vector<std::shared_ptr<GroupNode>> nodes_;  // By their groups' ids.
   std::vector<NodeId> leaders_;                    // Likewise, as of the last survey.
+  std::size_t created_ = 0;
   Blob blob_;
   ClosedLoop loop_;
   Places loaded_;

@@ -28,6 +28,9 @@ struct MachinePlan {
 // kBurst     appends to all groups that it leads, at once
 // kLoad      keeps `value` appends outstanding in group 1
 // kSpread    the same in the groups that it leads, one after the other
+// kDrain     moves all copies away from machine `value`
+//
+// kCreateMovable is as kCreate, for groups on machines 1 and 2 that can move. No load reaches them.
 void run_machine(Control& control, const MachinePlan& plan);
 
 }  // namespace synod::bench
