@@ -56,15 +56,16 @@ Timestamp Readiness::tell_members(bool may_pause) {
   const bool is_learner =
       report.has_state && !votes && roster_of(context_).cluster.find(view.id) != nullptr;
   if (!votes && !is_learner && report.has_state) return Timestamp::max();
+  const bool pauses = may_pause && view.is_resting;
+  has_paused_ = has_paused_ || pauses;
+  if (!std::exchange(is_asked_, false) && pauses) return Timestamp::max();
   for (const PeerStatus& peer : context_.peers()) {
     if (peer.link == PeerLink::kUp) report.reached.push_back(peer.id);
   }
   context_.send(report.reached, to_payload(report).bytes());
   reaches_[view.id] = {now, report.has_state, std::move(report.reached)};
   tell_at_ = now.after(is_learner ? kLearnerTellsEvery : kVoterTellsEvery);
-  if (!may_pause || !view.is_resting) return tell_at_;
-  has_paused_ = true;
-  return Timestamp::max();
+  return pauses ? Timestamp::max() : tell_at_;
 }
 
 void Readiness::ask_members(absl::AnyInvocable<void()> then) {
@@ -92,6 +93,7 @@ void Readiness::resume_at_once() {
 }
 
 void Readiness::on_note(NodeId from, std::span<const std::byte> bytes) {
+  is_asked_ = is_asked_ || bytes.empty();
   Report report;
   if (!from_bytes(bytes, report) || report.reached.size() > Limits().members_max) return;
   const Timestamp now = context_.now();

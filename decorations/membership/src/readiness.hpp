@@ -61,6 +61,7 @@ class Readiness {
   std::map<NodeId, Reach> reaches_;  // By member, including this node.
   Timestamp tell_at_;
   bool has_paused_ = false;
+  bool is_asked_ = false;  // For a note, since the last one.
   std::vector<absl::AnyInvocable<void()>> askers_;
   Timestamp asks_until_ = Timestamp::max();
 };
