@@ -5,7 +5,8 @@ A setting names the faults that may strike, and how many. From every state that 
 be able to lead to a state without a flaw(), with no further append, fault or repair. So a group whose steps come in
 random order gets there. A beat and its echoes are one step, unless a fault loses or delays a part of it. As in the
 replica, a node rests as soon as it may. The leader's roll may come at any time of its rest, or never, so it does not
-count among the own steps. Values and safety are left out: a promise is the highest one, or not.
+count among the own steps. Values and safety are left out: a promise is the highest one, or not. So is the time for
+which a member that starts is excused.
 """
 # That is weaker than "in every order". A cut takes one direction of a link. A node hangs if it is dead while its
 # machine is heard. Not covered: clocks, reads, master leases, snapshots, changes of members, more than three faults,
@@ -33,11 +34,12 @@ class Node(NamedTuple):
     accepted: int = 0
     heard_of: int = 0
     admission: int = 0
+    summary: str = ""  # While it starts at rest: "due", then "sent".
     level: frozenset[int] = frozenset()
 
 
 class Late(NamedTuple):
-    kind: str  # "beat", "echo", "proposal" or "roll".
+    kind: str  # "beat", "echo", "proposal", "roll" or "summary".
     sender: int
     receiver: int
     report: Node
@@ -62,6 +64,7 @@ class Setting(NamedTuple):
     keeps_leader: bool = False  # Any campaign is a flaw.
     has_stale_leader: bool = False
     dead: int = 0  # How many followers are dead from the start.
+    starts_at_rest: bool = False
 
 
 Moves = Iterator[tuple[str, World]]
@@ -146,6 +149,7 @@ class Turn:
         if (self.nodes[j].leader == j and self.broken != "a beat does not wake the leader"
                 or report.leader == NOBODY and self.broken != "a search for a leader wakes no node"):
             self.wake(j)
+            self.set(j, summary="")
         if is_recent:
             self.follow(j, i, report)
         self.want(j, "heard_of", report.applied)
@@ -154,6 +158,12 @@ class Turn:
         self.want(i, "heard_of", report.applied)
         level = self.nodes[i].level - {j}
         self.set(i, level=level | {j} if report.applied == self.nodes[i].applied else level)
+
+    def on_summary(self, j: int, i: int, report: Node) -> "Turn":
+        """It counts as an echo, although it does not show how old it is."""
+        self.open(j)
+        self.on_echo(j, i, report)
+        return self
 
     def on_proposal(self, j: int, i: int, report: Node, is_recent: bool = True) -> bool:
         """Whether `j` accepts."""
@@ -183,7 +193,7 @@ class Turn:
             if self.is_busy(i):
                 self.wake(i)
             elif not self.nodes[i].rests and (not self.nodes[i].presumes or self.broken == "rest on a presumption"):
-                self.set(i, rests=True, presumes=False)
+                self.set(i, rests=True, presumes=False, summary="")
                 if self.broken == "a return wakes no node":
                     self.set(i, level=frozenset(self.ids) - {i})
         return self.world._replace(nodes=tuple(self.nodes), **fields)
@@ -214,6 +224,36 @@ def beat(t: Turn, i: int, missed: int = NOBODY, unanswered: int = NOBODY) -> Tur
     return t
 
 
+def summarise(t: Turn, i: int, missed: int = NOBODY) -> Turn:
+    """With its echoes. It wakes no node by itself."""
+    for j in t.ids:
+        if t.reaches(i, j) and j != missed:
+            t.on_summary(j, i, t.nodes[i])
+            if t.reaches(j, i):
+                t.on_echo(i, j, t.nodes[j])
+                t.follow(i, j, t.nodes[j])
+    return t.set(i, summary="sent")
+
+
+def start_steps(w: World, i: int, broken: str) -> Moves:
+    look, n = Turn(w, broken), w.nodes[i]
+    if n.summary == "due":
+        yield f"{i} sends its summary", summarise(Turn(w, broken), i).end()
+        return
+    if broken != "a start has no end":
+        yield f"{i} has waited in vain", Turn(w, broken).set(i, summary="").end()
+    if n.heard_of and any(w.nodes[j].applied >= n.heard_of for j in look.around(i)):
+        t = Turn(w, broken)
+        t.apply(i, n.heard_of)
+        yield f"{i} catches up", t.set(i, summary="due").end()
+    unmoved = [j for j in look.around(i) if w.nodes[j].promised]
+    if (i == w.highest or broken == "every start takes the lead") and look.is_quorum(unmoved):
+        yield from campaign(Turn(w, broken).set(i, summary=""), i, unmoved, "reclaims the lead")
+    if broken == "the echo of a summary is a pre-vote" and n.leader == NOBODY:
+        sleepers = [j for j in look.around(i) if j == i or w.nodes[j].rests and w.nodes[j].leader != j]
+        yield from campaign(Turn(w, broken).set(i, summary=""), i, sleepers, "reclaims the lead")
+
+
 def propose(t: Turn, i: int, missed: int = NOBODY, is_answered: bool = True) -> Turn:
     accepting = {j for j in t.ids if (j == i or t.reaches(i, j) and j != missed) and t.on_proposal(j, i, t.nodes[i])}
     if is_answered and i == t.world.highest and t.is_quorum(set(t.around(i)) - {missed}):
@@ -227,33 +267,43 @@ def has_proposal(n: Node, i: int) -> bool:
     return n.leader == i and bool(n.work or n.accepted)
 
 
-def campaign(t: Turn, i: int) -> Moves:
+def canvass(t: Turn, i: int) -> Moves:
     # Trust runs out during a rest. But the beats of the candidate wake the node before it answers.
     sleepers_agree = t.broken == "a search for a leader wakes no node"
     free = [j for j in t.around(i) if t.nodes[j].leader == NOBODY or t.nodes[j].rests and sleepers_agree]
+    return campaign(t, i, free, "campaigns")
+
+
+def campaign(t: Turn, i: int, free: list[int], verb: str) -> Moves:
     if not t.votes(i) or not t.is_quorum(free):
         return
     t.apply(i, max(t.nodes[j].applied for j in free))
     t.want(i, "work", max(t.nodes[j].accepted for j in free))
     for j in t.ids:
         t.set(j, promised=j in free, **({"leader": i, "presumes": False} if j in free else {}))
-    yield f"{i} campaigns", t.end(highest=i)
+    yield f"{i} {verb}", t.end(highest=i)
 
 
 def own_steps(w: World, setting: Setting, broken: str) -> Moves:
     look = Turn(w, broken)
     for i, n in enumerate(w.nodes):
+        if n.life == "empty" and setting.starts_at_rest and broken != "an empty node does not call":
+            t = Turn(w, broken)
+            t.open(i)
+            yield f"{i} calls", t.end()
         if n.life != "runs":
             continue
         if n.applied < setting.lease > n.work and (n.leader == i or broken != "only the leader keeps time"):
             yield f"time is due at {i}", Turn(w, broken).set(i, work=setting.lease).end()
-        if n.rests:
+        if n.summary:
+            yield from start_steps(w, i, broken)
+        if n.rests or n.summary:
             continue
         yield f"{i} beats", beat(Turn(w, broken), i).end()
         if has_proposal(n, i):
             yield f"{i} proposes", propose(Turn(w, broken), i).end()
         if n.leader == NOBODY:
-            yield from campaign(Turn(w, broken), i)
+            yield from canvass(Turn(w, broken), i)
         elif not (look.is_quorum(look.around(i)) if n.leader == i else look.talks(i, n.leader)):
             yield f"{i} times out", Turn(w, broken).set(i, leader=NOBODY, presumes=False).end()
     if w.late is not None:
@@ -268,6 +318,8 @@ def arrive(t: Turn, late: Late) -> Turn:
         t.on_proposal(j, late.sender, late.report, is_recent=False)
     elif late.kind == "roll":
         return t.on_roll(j, late.sender, late.report) if t.nodes[j].life == "runs" else t
+    elif late.kind == "summary":
+        return t.on_summary(j, late.sender, late.report) if t.nodes[j].life == "runs" else t
     elif t.nodes[j].life == "runs" and (not late.is_outdated or t.broken == "an old echo counts"):
         t.on_echo(j, late.sender, late.report)
     return t
@@ -276,10 +328,11 @@ def arrive(t: Turn, late: Late) -> Turn:
 def message_faults(w: World, kinds: list[str], broken: str) -> Moves:
     look = Turn(w, broken)
     for (i, n), j in itertools.product(enumerate(w.nodes), look.ids):
-        if n.life != "runs" or n.rests or not look.reaches(i, j):
+        if n.life != "runs" or n.rests or n.summary == "sent" or not look.reaches(i, j):
             continue
-        struck = [("beat", i, j, beat(Turn(w, broken), i, missed=j))]
-        if look.reaches(j, i):
+        struck = [("summary", i, j, summarise(Turn(w, broken), i, missed=j)) if n.summary else
+                  ("beat", i, j, beat(Turn(w, broken), i, missed=j))]
+        if look.reaches(j, i) and not n.summary:
             struck.append(("echo", j, i, beat(Turn(w, broken), i, unanswered=j)))
         if has_proposal(n, i):
             struck.append(("proposal", i, j, propose(Turn(w, broken), i, missed=j)))
@@ -308,6 +361,8 @@ def empty_disk(w: World, i: int, broken: str) -> World:
     for j in t.ids if broken != "a new journal stays level" else ():
         t.set(j, level=t.nodes[j].level - {i})
     is_from_it = w.late is not None and w.late.sender == i
+    if is_from_it and w.late.kind == "summary":
+        return arrive(t, w.late).end(late=None)  # The worst moment: while the new member is excused.
     return t.end(late=w.late._replace(is_outdated=True) if is_from_it else w.late)
 
 
@@ -337,7 +392,8 @@ def faults(w: World, kinds: list[str], broken: str) -> Moves:
 def outside_events(w: World, setting: Setting, broken: str) -> Moves:
     for i, n in enumerate(w.nodes):
         if n.life == "down":
-            yield f"{i} starts", Turn(w, broken).set(i, life="runs").end()
+            summary = "due" if setting.starts_at_rest and not n.admission else ""
+            yield f"{i} starts", Turn(w, broken).set(i, life="runs", summary=summary).end()
         elif n.life == "runs" and w.appends:
             work = max(each.applied for each in w.nodes) + 1
             yield f"append at {i}", Turn(w, broken).set(i, work=work).end(appends=w.appends - 1)
@@ -367,6 +423,11 @@ def flaw(w: World, setting: Setting) -> str:
         if not is_disturbed and not all(n.rests for n in nodes):
             return AWAKE
     return "a message is on its way" if w.late else ""
+
+
+def has_working_leader(w: World) -> bool:
+    t, n = Turn(w, ""), w.nodes[w.highest]
+    return n.life == "runs" and n.leader == w.highest and t.is_quorum(t.around(w.highest))
 
 
 def first_world(setting: Setting) -> World:
@@ -406,6 +467,8 @@ def explore(setting: Setting, broken: str) -> tuple[str, int]:
         flaws[number] = flaw(w, setting)
         if setting.keeps_leader and any(name.endswith("campaigns") for name, _ in own):
             return f"{UNSEATED}: {path[2:]}", len(found)
+        if has_working_leader(w) and any(name.endswith("reclaims the lead") for name, _ in own):
+            return f"{UNSEATED}: {path[2:]}", len(found)
         if flaws[number] and not own:
             return f"{flaws[number]}: {path[2:]}", len(found)
         for place, (name, after) in enumerate((*own, *outside_events(w, setting, broken))):
@@ -437,6 +500,9 @@ SETTINGS = {
     "five, a crash": Setting(5, ("crash",), 1, 6_638, dead=1),
     "five, a cut": Setting(5, ("cut",), 1, 3_189, dead=1, keeps_leader=True),
     "five, a stale leader": Setting(5, (), 0, 425, has_stale_leader=True),
+    "two starts at rest": Setting(3, ("crash", "crash"), 1, 20_978, starts_at_rest=True),
+    "a start at rest and a cut": Setting(3, ("crash", "cut loss"), 0, 167, starts_at_rest=True),
+    "a late summary": Setting(3, ("crash", "delay", "wipe"), 0, 645, dead=1, starts_at_rest=True),
 }
 VARIANTS = {
     "work does not wake": ("one cut", WAITS),
@@ -459,6 +525,10 @@ VARIANTS = {
     "a waking leader resigns": ("one cut", UNSEATED),
     "a waking follower distrusts": ("one cut", UNSEATED),
     "rest on a presumption": ("a stop", WAITS),
+    "a start has no end": ("two starts at rest", AWAKE),
+    "every start takes the lead": ("two starts at rest", UNSEATED),
+    "the echo of a summary is a pre-vote": ("a start at rest and a cut", UNSEATED),
+    "an empty node does not call": ("a late summary", LAGS),
 }
 
 

@@ -1,4 +1,6 @@
 // Rest (ADR 64), with the recommended decorations. The tests play the host.
+#include <array>
+
 #include <gtest/gtest.h>
 
 #include <synod/decorations/leases.hpp>
@@ -10,6 +12,8 @@ namespace synod::simulation {
 namespace {
 
 using namespace std::chrono_literals;
+
+using Counts = std::map<std::string, std::uint64_t>;
 
 struct Locked : CountingBase {
   auto components() { return std::tie(members, leases); }
@@ -54,6 +58,29 @@ class RestingCluster : public ComponentCluster<Locked> {
     node(id).replace_disk({}, NodeId(id));
   }
 
+  // The others hear of the end and of the return, as from a host.
+  void stop(std::uint64_t id) {
+    node(id).crash();
+    world.network.close_connections(NodeId(id), NodeId(id));
+    report(id, Presence::kUnheard);
+    run(1s);
+  }
+  void restart(std::uint64_t id) {
+    report(id, Presence::kAnew);
+    node(id).start();
+  }
+  // From now on, `kinds` counts the messages.
+  void count_kinds() {
+    lose([this](NodeId /*from*/, NodeId /*to*/, const Message& message) {
+      ++kinds[std::string(type_of(message))];
+      return false;
+    });
+  }
+  // Whether that node leaves its rest within `time`.
+  [[nodiscard]] bool wakes(std::uint64_t id, Duration time) {
+    return run_until(time, [&] { return !rests(id); });
+  }
+
   [[nodiscard]] std::uint64_t sent() const { return world.network.stats().sent; }
   [[nodiscard]] bool rests(std::uint64_t id) { return node(id).view().is_resting; }
   // Whether, after the timers that run once, no node that runs has a deadline.
@@ -73,6 +100,8 @@ class RestingCluster : public ComponentCluster<Locked> {
     node(id).read({.done = [answer](const absl::Status& status) { *answer = status.ok(); }});
     return wait(answer) ? now().since(began) : Duration::max();
   }
+
+  Counts kinds;
 };
 
 TEST(Rest, IsOffByDefault) {
@@ -477,6 +506,144 @@ TEST(Rest, AMemberCanRemoveItselfOnlyWhileTheOthersRun) {
   cluster.run(100ms);
   cluster.world.network.clog(NodeId(2), NodeId(3), false);
   EXPECT_EQ(cluster.wait(left), absl::OkStatus());
+}
+
+// --- Starting at rest.
+
+TEST(RestingStart, AFollowerNeedsTwoMessagesOnEachLinkAndWakesNoNode) {
+  for (const std::uint64_t size : {3, 5}) {
+    RestingCluster cluster(size);
+    const CoordNum mandate = cluster.node(1).view().mandate;
+    cluster.stop(3);
+    cluster.count_kinds();
+    cluster.restart(3);
+    EXPECT_FALSE(cluster.wakes(1, 10s));
+    EXPECT_TRUE(cluster.falls_silent());
+    EXPECT_EQ(cluster.kinds, (Counts{{"beat", size - 1}, {"echo", size - 1}}));
+    EXPECT_EQ(cluster.node(3).view().leader.coord, mandate);
+    const std::string members = cluster.command<MemberControl>(1, "members");
+    EXPECT_NE(members.find("3=,voter,up"), std::string::npos) << members;
+    EXPECT_LT(cluster.time_of_append(3), 30ms);
+  }
+}
+
+TEST(RestingStart, TheHostMayNoticeTheReturnLater) {
+  RestingCluster cluster;
+  cluster.stop(3);
+  cluster.count_kinds();
+  cluster.node(3).start();
+  cluster.run(5s);
+  cluster.report(3, Presence::kAnew);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.kinds, (Counts{{"beat", 2}, {"echo", 2}}));
+}
+
+TEST(RestingStart, ASummaryDoesNotSpeakForALaterProcess) {
+  RestingCluster cluster;
+  cluster.stop(3);
+  cluster.node(3).start();
+  cluster.run(1s);
+  cluster.node(3).crash();
+  cluster.world.network.close_connections(NodeId(3), NodeId(3));
+  cluster.run(1s);
+  cluster.report(3, Presence::kAnew);
+  EXPECT_TRUE(cluster.wakes(1, 5s));
+}
+
+TEST(RestingStart, TheLeaderTakesANewNumberWithoutABeat) {
+  RestingCluster cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  cluster.stop(1);
+  cluster.count_kinds();
+  cluster.restart(1);
+  EXPECT_TRUE(cluster.run_until(200ms, [&] { return cluster.node(1).view().mandate > mandate; }));
+  EXPECT_TRUE(cluster.falls_silent());
+  const Counts expected = {{"beat", 2},        {"echo", 2},       {"prepare", 2},
+                           {"promise", 2},     {"vote-query", 2}, {"vote-reminder", 2},
+                           {"propose", 4},     {"acceptance", 2}, {"commit", 2},
+                           {"vote-report", 2}, {"membership", 4}};
+  EXPECT_EQ(cluster.kinds, expected);
+  EXPECT_EQ(cluster.node(2).view().leader.coord, cluster.node(1).view().mandate);
+}
+
+TEST(RestingStart, ALeaderThatWasReplacedFollows) {
+  RestingCluster cluster;
+  cluster.stop(1);
+  ASSERT_TRUE(cluster.count_at(2));
+  ASSERT_TRUE(cluster.falls_silent());
+  const std::uint64_t leader = cluster.leader();
+  const CoordNum mandate = cluster.node(leader).view().mandate;
+  cluster.restart(1);
+  EXPECT_FALSE(cluster.wakes(leader, 10s)) << "The node catches up by itself.";
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(1).view().leader.coord, mandate);
+  EXPECT_EQ(cluster.node(1).applied(), cluster.node(2).applied());
+}
+
+TEST(RestingStart, AMemberThatDoesNotCatchUpIsCalled) {
+  RestingCluster cluster;
+  cluster.stop(3);
+  ASSERT_TRUE(cluster.count_at(1));
+  ASSERT_TRUE(cluster.falls_silent());
+  cluster.lose([](NodeId from, NodeId /*to*/, const Message& message) {
+    const auto* const beat = std::get_if<protocol::Beat>(&message);
+    return from == NodeId(3) && (beat == nullptr || beat->unheard.empty());
+  });
+  cluster.restart(3);
+  EXPECT_TRUE(cluster.wakes(1, 5s));
+  cluster.lose(nullptr);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(3).applied(), cluster.node(1).applied());
+}
+
+TEST(RestingStart, AllMembersMayStartInAnyOrder) {
+  for (const auto& order :
+       {std::array{1u, 2u, 3u}, std::array{3u, 1u, 2u}, std::array{2u, 3u, 1u}}) {
+    RestingCluster cluster;
+    for (const std::uint64_t id : order) cluster.node(id).crash();
+    cluster.count_kinds();
+    for (const std::uint64_t id : order) {
+      cluster.node(id).start();
+      cluster.run(700ms);
+    }
+    EXPECT_EQ(cluster.leader(), 1u);
+    EXPECT_TRUE(cluster.falls_silent());
+    EXPECT_LE(cluster.kinds["beat"], 6u) << "the summaries";
+  }
+}
+
+TEST(RestingStart, ASingleMemberLeadsAtOnce) {
+  RestingCluster cluster(1);
+  cluster.node(1).crash();
+  cluster.node(1).start();
+  EXPECT_TRUE(cluster.run_until(200ms, [&] { return cluster.leader() == 1; }));
+}
+
+// The trust of node 2 has run out during its rest.
+TEST(RestingStart, TheEchoOfASummaryIsNoPreVote) {
+  RestingCluster cluster;
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  cluster.stop(2);
+  cluster.world.network.cut(NodeId(1), NodeId(2));
+  cluster.world.network.cut(NodeId(2), NodeId(1));
+  cluster.restart(2);
+  EXPECT_FALSE(cluster.run_until(10s, [&] { return cluster.node(3).view().promised > mandate; }));
+}
+
+TEST(RestingStart, ADeadLeaderIsReplacedAsSoonAsEver) {
+  RestingCluster cluster;
+  cluster.stop(1);
+  cluster.stop(3);
+  cluster.restart(3);
+  EXPECT_TRUE(cluster.run_until(600ms, [&] { return cluster.leader() != 0; }));
+}
+
+TEST(RestingStart, AnAppendDoesNotWaitForALeaderThatStaysDown) {
+  RestingCluster cluster;
+  for (const std::uint64_t id : {1, 2, 3}) cluster.node(id).crash();
+  for (const std::uint64_t id : {2, 3}) cluster.node(id).start();
+  cluster.run(500ms);
+  EXPECT_LT(cluster.time_of_append(3), 200ms);
 }
 
 // Each run demands that the members converge and rest once the faults have ended.

@@ -29,6 +29,14 @@ void Beats::send(const PeerReport& report, bool leads) {
   shared_.outbox.send(std::move(members), std::move(beat));
 }
 
+void Beats::send_summary(const PeerReport& report) {
+  std::vector<NodeId> members = electorates_.members_left();
+  std::erase(members, shared_.options.id);
+  last_beat_ = shared_.now;
+  const auto sent_at = static_cast<std::uint64_t>(shared_.now.microseconds());
+  shared_.outbox.send(std::move(members), Beat{sent_at, report, {shared_.options.id}});
+}
+
 // At once if this node stops: it gets no further turn.
 void Beats::send_soon() {
   has_news_ = true;
@@ -39,7 +47,7 @@ void Beats::send_soon() {
 void Beats::begin_pause() {
   woke_at_ = shared_.now;
   // The time-outs may have shrunk since the last pause was planned.
-  if (!has_news_) beat_at_ = shared_.now;
+  plan(shared_.now);
   extend_pause();
 }
 

@@ -11,6 +11,11 @@
 
 namespace synod::protocol {
 
+// The first beat of a node that starts at rest (ADR 64). No other beat names its own sender.
+[[nodiscard]] inline bool is_summary(NodeId sender, const Beat& beat) {
+  return beat.unheard.size() == 1 && beat.unheard.front() == sender;
+}
+
 // A follower that hears its leader, and a node that is no member, beat more slowly than the others.
 class Beats {
  public:
@@ -21,6 +26,12 @@ class Beats {
   [[nodiscard]] Timestamp deadline() const { return beat_at_; }
   // To the members of all known rounds. A leader adds which of them it does not hear.
   void send(const PeerReport& report, bool leads);
+  // It leaves the time of the next beat to plan().
+  void send_summary(const PeerReport& report);
+  // The next beat is due then, unless there is news.
+  void plan(Timestamp due) {
+    if (!has_news_) beat_at_ = due;
+  }
   // There is news: the next beat is due after a short pause.
   void send_soon();
   [[nodiscard]] bool has_news() const { return has_news_; }

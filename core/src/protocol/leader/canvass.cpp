@@ -83,6 +83,7 @@ std::optional<int> Canvass::rank(const Electorate& electorate, RoundNum applied)
     const Leader& known = leadership_.view();
     if (known.is_known() && row.reached_at < known.since) continue;
     if (row.reached_at < asked_from_) continue;
+    if (row.reached_at < counts_from_) continue;
     vacant |= electorate.bit_of(node, row.memory);
     const bool is_ahead = report.applied > applied || (report.applied == applied && node < self);
     if (report.may_campaign && is_ahead) ++better;

@@ -28,6 +28,8 @@ class Canvass {
   void gone(NodeId node);
   // The node rests, so the last election has succeeded. The next one need not wait for it.
   void begin_rest();
+  // The echo of an earlier beat is no pre-vote.
+  void count_echoes_from(Timestamp time) { counts_from_ = time; }
   // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the
   // round after `applied`; null if this node cannot campaign now.
   [[nodiscard]] bool take_turn(const Electorate* electorate, RoundNum applied);
@@ -48,6 +50,7 @@ class Canvass {
   NodeId waits_for_;  // Until then.
   // The echo of an earlier beat may predate that candidate's victory.
   Timestamp asked_from_;
+  Timestamp counts_from_;
   CoordNum rival_;  // The last campaign of which this node heard through a peer.
   // After a campaign, the node lets all others go first for a while: it may be unable to lead.
   Timestamp goes_last_until_;
@@ -56,7 +59,7 @@ class Canvass {
   Timestamp turn_ = Timestamp::max();
 
   SYNOD_RECORDED(not_before_, waits_for_, asked_from_, rival_, goes_last_until_, places_back_,
-                 vacant_since_, turn_);
+                 vacant_since_, turn_, counts_from_);
 };
 
 }  // namespace synod::protocol

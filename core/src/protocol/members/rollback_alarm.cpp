@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/leader/beats.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
@@ -17,9 +19,22 @@ bool RollbackAlarm::is_in_use() const {
 
 std::uint64_t RollbackAlarm::own_start() const { return mix(shared_.options.seed) | 1; }
 
-void RollbackAlarm::ask(NodeId node) {
+bool RollbackAlarm::shows_nothing_new(NodeId node, const Message& message) const {
+  const auto is_covered = [this](const PeerReport& report) {
+    return report.promised <= at_start_->coord && report.applied <= at_start_->round;
+  };
+  if (const auto* const echo = std::get_if<Echo>(&message)) return is_covered(echo->report);
+  if (const auto* const beat = std::get_if<Beat>(&message)) {
+    return is_summary(node, *beat) && is_covered(beat->report);
+  }
+  const auto* const answer = std::get_if<ReadAnswer>(&message);
+  return answer != nullptr && answer->untouched_from <= at_start_->round.next();
+}
+
+void RollbackAlarm::ask(NodeId node, const Message& message) {
   if (!at_start_.has_value() || answered_.contains(node) || !is_in_use()) return;
   if (!electorates_.has_member(node)) return;
+  if (has_sent_summary_ && shows_nothing_new(node, message)) return;
   const auto [asked, is_first] = asked_at_.try_emplace(node, shared_.now);
   if (!is_first && shared_.now.since(asked->second) < shared_.options.retransmit_after) return;
   asked->second = shared_.now;
@@ -54,6 +69,12 @@ void RollbackAlarm::on(NodeId from, Incarnation incarnation, const VoteQuery& qu
     note(from, incarnation, {});
   }
   shared_.outbox.send(from, VoteReminder{query.start, known.before});
+}
+
+void RollbackAlarm::check(NodeId node, Incarnation incarnation, const PeerReport& report) {
+  const auto known = peers_.find(node);
+  if (known == peers_.end() || !is_same_journal(known->second.incarnation, incarnation)) return;
+  if (known->second.last > VoteMark{report.promised, report.applied}) shared_.outbox.call({node});
 }
 
 void RollbackAlarm::restore(const PeerVoteRecord& record) {

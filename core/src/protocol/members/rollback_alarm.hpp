@@ -31,13 +31,18 @@ class RollbackAlarm {
   void start(const VoteMark& found) { at_start_ = found; }
   // Asks `node` unless it has answered. Call it before the answer to any of its messages, so that
   // the question is ahead of this process's votes.
-  void ask(NodeId node);
+  void ask(NodeId node, const Message& message);
+  // The node has sent a summary, which each member checks. So it does not ask at a message that
+  // leads to no vote, and shows nothing that its journal lacked.
+  void rely_on_summaries() { has_sent_summary_ = true; }
   // The proof, for a person; empty if there is none.
   [[nodiscard]] std::optional<std::string> on(NodeId from, const VoteReminder& reminder);
 
   // --- The votes of the others.
   void note(NodeId node, Incarnation incarnation, const VoteMark& vote);
   void on(NodeId from, Incarnation incarnation, const VoteQuery& query);
+  // Makes a node that starts ask, if this one remembers a later vote than its `report` shows.
+  void check(NodeId node, Incarnation incarnation, const PeerReport& report);
   void restore(const PeerVoteRecord& record);
   void write_anew();
 
@@ -61,6 +66,7 @@ class RollbackAlarm {
 
   void record_peers();
   void report(bool are_durable);
+  [[nodiscard]] bool shows_nothing_new(NodeId node, const Message& message) const;
   [[nodiscard]] bool is_in_use() const;
   [[nodiscard]] std::uint64_t own_start() const;
 
@@ -72,11 +78,12 @@ class RollbackAlarm {
   std::optional<VoteMark> at_start_;  // Empty before the start, and after an alarm.
   std::set<NodeId> answered_;
   std::map<NodeId, Timestamp> asked_at_;
+  bool has_sent_summary_ = false;
   VoteMark reported_;
   Timestamp report_at_;
   std::map<NodeId, Remembered> peers_;
 
-  SYNOD_RECORDED(at_start_, answered_, asked_at_, reported_, report_at_, peers_);
+  SYNOD_RECORDED(at_start_, answered_, asked_at_, reported_, report_at_, peers_, has_sent_summary_);
 };
 
 }  // namespace synod::protocol

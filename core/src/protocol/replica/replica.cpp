@@ -155,7 +155,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   shared_.now = now;
   if (violations_.any()) return;
   if (!is_steady(input)) calm_.reset();
-  if (shared_.options.rests) begin_step_among_many();
+  if (shared_.options.rests) rest_.begin_step();
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
@@ -165,7 +165,7 @@ void Replica::Implementation::take_output(Output& output) {
   output.held_snapshot = snapshots_.sender().held();
   if (!output.records.empty()) {
     shared_.pace.handed_over(output.sequence, shared_.now);
-    awaited_sequence_ = output.sequence;
+    rest_.handed_over(output.sequence);
   }
   if (!violations_.any()) return;
   // After a violation, the node sends no messages and writes no records.
@@ -184,7 +184,7 @@ void Replica::Implementation::settle() {
   if (skip_command_.runs() || !shared_.skips.pledges.empty()) settle_skips();
   apply_ready();
   if (violations_.any()) return;
-  if (is_resting_) wake_for_work();
+  if (!rest_.is_awake()) wake_for_work();
   if (!stays_calm()) review_roles();
   pass_time();
   if (!calm_.has_value()) campaign_if_due();
@@ -196,7 +196,7 @@ void Replica::Implementation::settle() {
   if (!shared_.is_shut_down) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
-  if (may_fetch() && !is_resting_) {
+  if (may_fetch() && !rest_.is_resting()) {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
     const std::vector<NodeId> callers =
         sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
@@ -211,7 +211,7 @@ void Replica::Implementation::settle() {
   learner_.refresh_gaps();
   proposer_.tell_origins();
   if (!stays_calm()) report_roles();
-  if (!is_resting_) {
+  if (!rest_.is_resting()) {
     beat();
     greeter_.greet();
   }
@@ -223,10 +223,7 @@ void Replica::Implementation::settle() {
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   if (shared_.is_on_disk) feeder_.feed();
   calm_.has_value() ? check_calm() : calm_down();
-  if (shared_.options.rests) {
-    review_rest();
-    slowdown_.expect_turn(deadline());
-  }
+  if (shared_.options.rests) review_rest();
   // This comes last, because a checkpoint needs the entries above its snapshot.
   learner_.forget_old(snapshots_.sender().needed_from());
 }
@@ -265,7 +262,7 @@ void Replica::Implementation::on(const Deliver& deliver) {
   }
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
-  alarm_.ask(from.first);
+  alarm_.ask(from.first, deliver.message);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
 }
 
@@ -275,7 +272,7 @@ void Replica::Implementation::on(const FetchRange& range) {
 
 void Replica::Implementation::on(const Written& written) {
   shared_.pace.written(written.sequence, shared_.now);
-  if (written.sequence >= awaited_sequence_) awaited_sequence_ = 0;
+  rest_.written(written.sequence);
   learner_.written(written.sequence);
   founding_.written(written.sequence);
   participant_.written(written.sequence);
@@ -347,7 +344,8 @@ void Replica::Implementation::tick() {
   if (violations_.any()) return Timestamp::max();
   // Never return a past time: this turn has handled everything that was due.
   constexpr Duration kBreath = Duration(200);
-  return std::max(is_resting_ ? deadline_at_rest() : deadline_awake(), shared_.now.after(kBreath));
+  return std::max(rest_.is_resting() ? rest_.deadline() : deadline_awake(),
+                  shared_.now.after(kBreath));
 }
 
 Timestamp Replica::Implementation::task_deadline() const {

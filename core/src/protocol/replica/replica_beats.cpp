@@ -45,17 +45,19 @@ void Replica::Implementation::limit_rate() {
 void Replica::Implementation::follow_leader() {
   lease_.follow(proposer_.coord());
   // A node keeps its leader while it rests, so that it can forward an append at once.
-  if (is_resting_ && leader().is_another() && leadership_.trust() == Duration::zero()) return;
-  const bool has_led = leadership_.view().is_self();
+  if (rest_.is_resting() && leader().is_another() && leadership_.trust() == Duration::zero())
+    return;
+  const Leader before = leadership_.view();
   if (!leadership_.update(proposer_.coord())) return;
-  if (has_led && !proposer_.leads()) canvass_.stand_back();
-  beats_.send_soon();
+  if (before.is_self() && !proposer_.leads()) canvass_.stand_back();
+  if (rest_.must_announce(before)) beats_.send_soon();
 }
 
 void Replica::Implementation::beat() {
+  if (rest_.is_starting()) rest_.go_on_starting(report());
   if (!beats_.is_due()) return;
   beats_.send(report(), proposer_.leads());
-  if (shared_.options.rests && !peers_.rows().empty()) slowdown_.note_beat(shared_.now);
+  if (shared_.options.rests) rest_.note_beat();
   limit_rate();
   warn_if_out_of_touch();
 }
@@ -72,29 +74,32 @@ void Replica::Implementation::warn_if_out_of_touch() {
 // A node that this one does not know gets its echo, too: it may have been removed without hearing
 // of it.
 void Replica::Implementation::on(From from, const Beat& beat) {
-  if (knows(from.first)) {
-    if (is_resting_ && electorates_.has_member(from.first)) wake_for(beat);
-    const bool seeks = leadership_.out_of_touch_since().has_value();
-    if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
-    take(from, beat.report);
-    if (recency_.admit({from.first, from.second, cluster_id_}, beat)) {
-      leadership_.on(from.first, from.second, beat.report);
-      leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
-    } else if (from.first == leader().id() && beat.report.leader.proposer != from.first) {
-      // The leader may have restarted with another clock or memory. Its echo will tell.
-      beats_.send_soon();
-    }
-  }
+  if (knows(from.first)) heed(from, beat);
   follow_leader();
   shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
+}
+
+void Replica::Implementation::heed(From from, const Beat& beat) {
+  if (shared_.options.rests && electorates_.has_member(from.first)) {
+    rest_.on(from.first, from.second, beat);
+    if (!rest_.is_awake() && is_summary(from.first, beat)) return take(from, beat.report);
+  }
+  const bool seeks = leadership_.out_of_touch_since().has_value();
+  if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();
+  take(from, beat.report);
+  if (recency_.admit({from.first, from.second, cluster_id_}, beat)) {
+    leadership_.on(from.first, from.second, beat.report);
+    leadership_.heard_by(from.first, std::ranges::count(beat.unheard, shared_.options.id) == 0);
+  } else if (from.first == leader().id() && beat.report.leader.proposer != from.first) {
+    // The leader may have restarted with another clock or memory. Its echo will tell.
+    beats_.send_soon();
+  }
 }
 
 void Replica::Implementation::on(From from, const Echo& echo) {
   if (peers_.on(from.first, echo, learner_.applied())) {
     proposer_.on(from.first, from.second, echo);
-    if (shared_.options.rests) {
-      slowdown_.note_echo(peers_.rows().at(from.first).round_trip, shared_.now, shared_.options);
-    }
+    if (shared_.options.rests) rest_.on(from.first, from.second, echo);
   }
   take(from, echo.report);
   if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);
@@ -102,15 +107,17 @@ void Replica::Implementation::on(From from, const Echo& echo) {
     fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
   }
   limit_rate();
-  // No commit is on its way to a node that does not hear a leader.
+  // No commit is on its way to a node that does not hear a leader, or has just started.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();
-  if (!hears_commits) fetcher_.settled_elsewhere(from.first, echo.report.applied);
+  if (!hears_commits || rest_.is_starting())
+    fetcher_.settled_elsewhere(from.first, echo.report.applied);
 }
 
 void Replica::Implementation::on(const PeerGone& gone) {
   peers_.gone(gone.node);
   leadership_.gone(gone.node);
   canvass_.gone(gone.node);
+  rest_.gone(gone.node);
 }
 
 // Large messages that are on their way (ADR 50). Reports only postpone repeats and time-outs.
@@ -191,10 +198,7 @@ std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {
   std::vector<PeerStatus> peers = peers_.status(now);
   for (PeerStatus& peer : peers) {
     peer.could_lead = succession_.could_lead(peer.id);
-    if (roll_call_.hears(peer.id)) continue;
-    peer.link = PeerLink::kDown;
-    peer.round_trip.reset();
-    peer.votes = peer.has_caught_up = peer.could_lead = false;
+    rest_.amend(peer);
   }
   return peers;
 }

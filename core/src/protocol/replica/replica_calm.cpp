@@ -22,7 +22,7 @@ void Replica::Implementation::review_roles() {
 }
 
 void Replica::Implementation::campaign_if_due() {
-  if (!is_resting_ && campaign_planner_.decide(leader())) candidate_.campaign();
+  if (!rest_.is_resting() && campaign_planner_.decide(leader())) candidate_.campaign();
 }
 
 void Replica::Implementation::resign_if_unfit() {

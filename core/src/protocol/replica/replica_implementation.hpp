@@ -16,7 +16,6 @@
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/recency.hpp"
-#include "protocol/leader/roll_call.hpp"
 #include "protocol/leader/succession.hpp"
 #include "protocol/learning/commits.hpp"
 #include "protocol/learning/fetch_server.hpp"
@@ -55,10 +54,10 @@
 #include "protocol/replica/read_server.hpp"
 #include "protocol/replica/repair.hpp"
 #include "protocol/replica/vote_server.hpp"
+#include "protocol/rest/rest.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
-#include "protocol/shared/slowdown.hpp"
 #include "protocol/shared/violations.hpp"
 #include "protocol/skipping/pledges.hpp"
 #include "protocol/skipping/skip_command.hpp"
@@ -128,23 +127,12 @@ class Replica::Implementation {
   [[nodiscard]] Timestamp task_deadline() const;
   [[nodiscard]] Timestamp deadline_awake() const;
 
-  // replica_rest.cpp: when the node rests, and what wakes it.
+  // replica_rest.cpp: the routes to Rest.
   void on(const PeerSeen& seen);
-  void on(const Demand& demand) { has_demand_ = demand.exists; }
-  // These three require that the node rests.
-  void wake_for(const Beat& beat);
+  void on(const Demand& demand) { rest_.on(demand); }
   void wake_for_work();
-  void wake();
-  void begin_step_among_many();
   void review_rest();
-  void call_the_roll();
-  void on_roll(NodeId leader, const Propose& roll);
-  [[nodiscard]] bool seems_to_run(NodeId node) const;
   [[nodiscard]] bool has_work() const;
-  [[nodiscard]] bool has_open_rounds() const;
-  [[nodiscard]] bool is_settled_member() const;
-  [[nodiscard]] Timestamp next_step_of_time() const;
-  [[nodiscard]] Timestamp deadline_at_rest() const;
 
   // replica_calm.cpp: the work on roles, and when a turn does without it.
   struct Calm {
@@ -181,6 +169,7 @@ class Replica::Implementation {
 
   // replica_beats.cpp: beats and echoes, and who leads.
   void on(From from, const Beat& beat);
+  void heed(From from, const Beat& beat);
   void on(From from, const Echo& echo);
   void on(const PeerGone& gone);
   void on(const Transit& transit);
@@ -369,12 +358,9 @@ class Replica::Implementation {
 
   std::optional<Calm> calm_;
 
-  // Rest.
-  RollCall roll_call_{shared_, peers_};
-  Slowdown slowdown_{shared_.options};
-  bool has_demand_ = false;
-  bool is_resting_ = false;
-  std::uint64_t awaited_sequence_ = 0;  // Of the last records that are not lazy; 0 once written.
+  Rest rest_{shared_,     electorates_, learner_, participant_, acceptor_,
+             reads_,      timekeeper_,  peers_,   leadership_,  canvass_,
+             succession_, proposer_,    fetcher_, beats_,       alarm_};
 
   // Standing.
   Standing standing_ = Standing::kNoState;
@@ -393,8 +379,8 @@ class Replica::Implementation {
                  window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
-                 below_store_, journal_snapshot_, calm_, roll_call_, has_demand_, is_resting_,
-                 awaited_sequence_, slowdown_, voids_, pledges_, skip_command_, failure_);
+                 below_store_, journal_snapshot_, calm_, rest_, voids_, pledges_, skip_command_,
+                 failure_);
 };
 
 }  // namespace synod::protocol

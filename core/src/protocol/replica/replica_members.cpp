@@ -87,7 +87,7 @@ void Replica::Implementation::update_participation() {
   if (!participant_.update()) return;
   if (participant_.participation() == Participation::kPassive) election_.stop();
   // The others learn this node's incarnation at once, and their answers show what it missed.
-  if (may_vote()) greeter_.ask_for_signs_of_life();
+  if (may_vote() && !rest_.starts_at_rest()) greeter_.ask_for_signs_of_life();
 }
 
 // A memory is replaced only if a quorum without it lives. Otherwise the proposal would wait for the

@@ -59,7 +59,7 @@ ReplicaView Replica::Implementation::view() const {
   view.is_unsure = participant_.is_unsure();
   view.applied = learner_.applied();
   view.is_state_stuck = shared_.is_on_disk && (shared_.state_hangs || feeder_.progress().is_stuck);
-  view.is_resting = is_resting_;
+  view.is_resting = rest_.is_resting();
   view.is_on_disk = shared_.is_on_disk;
   view.settled_to = learner_.settled_to();
   view.durably_applied = learner_.durably_applied();

@@ -57,11 +57,11 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
   if (recency_.admit(propose)) {
     leadership_.shown(propose.coord, propose.trust);
-    if (shared_.options.rests && !is_resting_ && leader().hops == 1) beats_.extend_pause();
+    if (shared_.options.rests && rest_.is_awake() && leader().hops == 1) beats_.extend_pause();
   }
   for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
   if (propose.entries.empty()) {
-    if (shared_.options.rests) on_roll(from.first, propose);
+    if (shared_.options.rests) rest_.on_roll(from.first, propose);
     return;
   }
   const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
@@ -103,7 +103,7 @@ void Replica::Implementation::count_own_votes(std::uint64_t sequence) {
 void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   const RoundNum last = acceptance.first.plus(acceptance.count).previous();
   note_vote(from, {acceptance.coord, last});
-  if (shared_.options.rests) roll_call_.holds(from.first, last);
+  if (shared_.options.rests) rest_.roll_call().holds(from.first, last);
   if (acceptance.coord.proposer == shared_.options.id) {
     shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
                           acceptance.count, from.first, from.second, shared_.now);

@@ -1,0 +1,166 @@
+// When a node with nothing to do sends no beats, polls no peer and holds no election (ADR 64).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include <synod/replica.hpp>
+
+#include "protocol/leader/beats.hpp"
+#include "protocol/leader/canvass.hpp"
+#include "protocol/leader/leadership.hpp"
+#include "protocol/leader/roll_call.hpp"
+#include "protocol/leader/succession.hpp"
+#include "protocol/learning/fetcher.hpp"
+#include "protocol/log/learner.hpp"
+#include "protocol/log/log_time.hpp"
+#include "protocol/members/participant.hpp"
+#include "protocol/members/rollback_alarm.hpp"
+#include "protocol/paxos/acceptor.hpp"
+#include "protocol/paxos/proposer.hpp"
+#include "protocol/reads/reads.hpp"
+#include "protocol/shared/electorates.hpp"
+#include "protocol/shared/peers.hpp"
+#include "protocol/shared/shared.hpp"
+#include "protocol/shared/slowdown.hpp"
+
+namespace synod::protocol {
+
+// Without Tuning::rests a node is always awake. In every state it answers each message as usual, so
+// no vote, read or lease depends on this part.
+//
+//   kStarting -> kResting  it has found a leader, and all members are level
+//   kStarting -> kAwake    it leads, has news, hears a search for a leader, or has waited in vain
+//   kAwake   <-> kResting  its work ends, or new work comes
+//
+// At rest, members do not call former founders (H26), and a leader that shuts down names no
+// successor. ReplicaStatus::leader and `silent` stay as they were. A node that was removed while it
+// was cut off learns of that only when it has work.
+class Rest {
+ public:
+  enum class State : std::uint8_t {
+    kStarting,  // It sends summaries instead of beats, and takes no pre-vote (rest_start.cpp).
+    kAwake,
+    kResting,
+  };
+
+  Rest(Shared& shared, const Electorates& electorates, const Learner& learner,
+       const Participant& participant, const Acceptor& acceptor, const Reads& reads,
+       const Timekeeper& timekeeper, Peers& peers, Leadership& leadership, Canvass& canvass,
+       Succession& succession, Proposer& proposer, Fetcher& fetcher, Beats& beats,
+       RollbackAlarm& alarm)
+      : shared_(shared),
+        electorates_(electorates),
+        learner_(learner),
+        participant_(participant),
+        acceptor_(acceptor),
+        reads_(reads),
+        timekeeper_(timekeeper),
+        peers_(peers),
+        leadership_(leadership),
+        canvass_(canvass),
+        succession_(succession),
+        proposer_(proposer),
+        fetcher_(fetcher),
+        beats_(beats),
+        alarm_(alarm),
+        state_(shared.options.rests ? State::kStarting : State::kAwake) {}
+
+  [[nodiscard]] bool is_starting() const { return state_ == State::kStarting; }
+  [[nodiscard]] bool is_awake() const { return state_ == State::kAwake; }
+  [[nodiscard]] bool is_resting() const { return state_ == State::kResting; }
+
+  // --- Inputs. Only the first four may be called without Tuning::rests.
+  void on(const Demand& demand) { has_demand_ = demand.exists; }
+  void handed_over(std::uint64_t sequence) { awaited_sequence_ = sequence; }
+  void written(std::uint64_t sequence) {
+    if (sequence >= awaited_sequence_) awaited_sequence_ = 0;
+  }
+  void gone(NodeId node) { roll_call_.gone(node); }
+  // Call it before each input.
+  void begin_step();
+  void on(const PeerSeen& seen);
+  // Of a member.
+  void on(NodeId from, Incarnation incarnation, const Beat& beat);
+  // The echo of this node's latest beat.
+  void on(NodeId from, Incarnation incarnation, const Echo& echo);
+  // A proposal without entries.
+  void on_roll(NodeId leader, const Propose& roll);
+  [[nodiscard]] RollCall& roll_call() { return roll_call_; }
+
+  // --- A turn. The node has work if has_work() says so, or if another part has a task.
+  [[nodiscard]] bool has_work() const;
+  // Requires: it rests, and has work.
+  void wake_for_work();
+  // Requires: it is awake or starting, and has no work.
+  void begin_rest();
+  void note_beat();
+  // The node's timer should fire then.
+  void expect_turn(Timestamp due) { slowdown_.expect_turn(due); }
+  // Requires: it rests.
+  [[nodiscard]] Timestamp deadline() const;
+  // Whether the members need a beat, now that another leader or route has replaced `before`.
+  [[nodiscard]] bool must_announce(const Leader& before) const;
+  // Corrects the row by what the host and the summaries have said.
+  void amend(PeerStatus& peer) const;
+
+  // --- The start. The last two require is_starting(), and belong to each turn.
+  // Whether it is starting, and its journal lets it go on with a summary.
+  [[nodiscard]] bool starts_at_rest() const;
+  // Before the campaigns.
+  void reclaim_lead();
+  // Before the beats.
+  void go_on_starting(const PeerReport& report);
+
+ private:
+  // Only while the node is starting, from its first summary on.
+  struct Start {
+    Timestamp at;
+    RoundNum told;                     // By the last summary.
+    RoundNum goal = {};                // The furthest that a member has applied.
+    std::vector<NodeId> unmoved = {};  // These have this node's promise, and no later round.
+  };
+
+  void wake();
+  void call_the_roll();
+  [[nodiscard]] bool seems_to_lead(const Leader& leader) const;
+  [[nodiscard]] bool has_callers() const { return has_demand_ || !proposer_.has_finished(); }
+  [[nodiscard]] bool has_open_rounds() const;
+  [[nodiscard]] bool is_settled_member() const;
+  [[nodiscard]] bool follows_directly() const;
+  // Whether this node has sent no beat since that member's summary, which then stands for an echo.
+  [[nodiscard]] bool has_fresh_summary(NodeId node) const;
+  [[nodiscard]] Timestamp next_step_of_time() const;
+
+  void compare(NodeId node, Incarnation incarnation, const PeerReport& report);
+  [[nodiscard]] Timestamp end_of_start() const;
+  void end_start();
+
+  Shared& shared_;
+  const Electorates& electorates_;
+  const Learner& learner_;
+  const Participant& participant_;
+  const Acceptor& acceptor_;
+  const Reads& reads_;
+  const Timekeeper& timekeeper_;
+  Peers& peers_;
+  Leadership& leadership_;
+  Canvass& canvass_;
+  Succession& succession_;
+  Proposer& proposer_;
+  Fetcher& fetcher_;
+  Beats& beats_;
+  RollbackAlarm& alarm_;
+
+  State state_;
+  std::optional<Start> start_;
+  RollCall roll_call_{shared_, peers_};
+  Slowdown slowdown_{shared_.options};
+  bool has_demand_ = false;
+  std::uint64_t awaited_sequence_ = 0;  // Of the last records that are not lazy; 0 once written.
+
+  SYNOD_RECORDED(state_, start_, roll_call_, slowdown_, has_demand_, awaited_sequence_);
+};
+
+}  // namespace synod::protocol

@@ -1,0 +1,87 @@
+// The start of a node that may rest. Its first beat is a *summary*: the members echo it without
+// waking, and take it for an echo of their own. So an idle group needs two frames on each link.
+//
+// A node that differs, or gets no answer, wakes and goes on with ordinary beats. A program that
+// knows no summary takes it for a search for a leader, and wakes.
+#include <algorithm>
+#include <utility>
+
+#include "protocol/rest/rest.hpp"
+
+namespace synod::protocol {
+
+// An unsure or passive node needs the log to admit it, and so a group that is awake.
+bool Rest::starts_at_rest() const {
+  return is_starting() && is_settled_member() && acceptor_.at_start().coord != CoordNum();
+}
+
+void Rest::go_on_starting(const PeerReport& report) {
+  if (!starts_at_rest() || beats_.has_news()) return end_start();
+  if (proposer_.leads()) {
+    end_start();
+    return beats_.begin_pause();
+  }
+  const RoundNum applied = learner_.applied();
+  if (!start_.has_value()) {
+    start_ = Start{shared_.now, applied};
+    // The trust of a resting follower has run out, and only an ordinary beat makes it presume.
+    canvass_.count_echoes_from(Timestamp::max());
+    alarm_.rely_on_summaries();
+    beats_.send_summary(report);
+  } else if (shared_.now >= end_of_start()) {
+    return end_start();
+  } else if (start_->told < start_->goal && start_->goal <= applied) {
+    start_->told = applied;
+    beats_.send_summary(report);
+  }
+  beats_.plan(end_of_start());
+}
+
+// After a restart of all machines, the other members may start much later.
+Timestamp Rest::end_of_start() const {
+  const bool misses_leader =
+      has_callers() || has_open_rounds() || leadership_.latest() != CoordNum();
+  const bool is_urgent = misses_leader && !follows_directly();
+  return start_->at.after(is_urgent ? shared_.beat() : roll_call_.time_to_start());
+}
+
+void Rest::end_start() {
+  state_ = State::kAwake;
+  if (!std::exchange(start_, std::nullopt).has_value()) return;
+  canvass_.count_echoes_from(shared_.now);
+  beats_.plan(shared_.now);
+}
+
+// `report` is from a summary, or answers one.
+void Rest::compare(NodeId node, Incarnation incarnation, const PeerReport& report) {
+  alarm_.check(node, incarnation, report);
+  if (!start_.has_value()) return;
+  start_->goal = std::max(start_->goal, report.applied);
+  const VoteMark& found = acceptor_.at_start();
+  std::erase(start_->unmoved, node);
+  if (report.may_vote && report.promised == found.coord && report.applied <= found.round) {
+    start_->unmoved.push_back(node);
+  }
+}
+
+// No other leader can work while quorums have promised this node's old number, so that replaces the
+// pre-vote. The node waits for all members that are heard: any one may know that it has lost votes.
+void Rest::reclaim_lead() {
+  const NodeId self = shared_.options.id;
+  const CoordNum& last = acceptor_.at_start().coord;
+  if (last.proposer != self || acceptor_.promised() != last || !starts_at_rest()) return;
+  const Electorate& electorate = *electorates_.newest();
+  AcceptorSet unmoved = 0;
+  for (const NodeId node : electorate.acceptors()) {
+    if (node == self || (start_.has_value() && std::ranges::count(start_->unmoved, node) > 0)) {
+      unmoved |= electorate.bit_of(node);
+    } else if (roll_call_.hears(node)) {
+      return;
+    }
+  }
+  if (electorate.is_phase1_quorum(unmoved) && electorate.is_phase2_quorum(unmoved)) {
+    succession_.designate();
+  }
+}
+
+}  // namespace synod::protocol
