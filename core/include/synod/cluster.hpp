@@ -93,6 +93,9 @@ struct GenesisMap {
   // count.
   std::optional<GenesisMember> survivor = {};
   Version version = {};  // Until an entry raises it.
+  // The window begins small, and again after each change of incarnations, and grows with the log
+  // (docs/protocol/membership.md). A founder with Tuning::rests sets it, from format 9 on.
+  bool window_grows = false;
 
   [[nodiscard]] Cluster cluster() const;
   [[nodiscard]] Incarnation incarnation_of(NodeId id) const;  // 0 for a non-member.
@@ -105,11 +108,11 @@ struct GenesisMap {
   friend bool operator==(const GenesisMap&, const GenesisMap&) = default;
   // FieldWriter and FieldReader encode this struct by hand: change them too.
   static auto fields(auto& m) {
-    return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version);
+    return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version, m.window_grows);
   }
   SYNOD_GONE("use origins_max") static const int remembered_rounds;
   SYNOD_GONE("use NodeOptions::found_by_quorum") static const int founding;
-  SYNOD_PRINTED(members, policy, origins_max, survivor, version);
+  SYNOD_PRINTED(members, policy, origins_max, survivor, version, window_grows);
 };
 
 // The identity of the cluster that was founded with `map` under the name whose id is `name`. It

@@ -50,6 +50,8 @@ inline constexpr std::uint8_t kEntrySettlesBit = 0x20;
 // Which of the optional fields of a genesis map follow.
 inline constexpr std::uint8_t kMapSurvivorBit = 1;
 inline constexpr std::uint8_t kMapVersionBit = 2;
+// GenesisMap::window_grows. No field follows.
+inline constexpr std::uint8_t kMapWindowBit = 4;
 
 template <class Struct>
 concept Listed = requires(Struct& value) {
@@ -110,7 +112,8 @@ class FieldWriter {
     put(map.policy);
     put(map.origins_max);
     out_.u8(static_cast<std::uint8_t>((map.survivor ? kMapSurvivorBit : 0) |
-                                      (names_version ? kMapVersionBit : 0)));
+                                      (names_version ? kMapVersionBit : 0) |
+                                      (map.window_grows ? kMapWindowBit : 0)));
     if (map.survivor) put(*map.survivor);
     if (names_version) put(map.version);
   }

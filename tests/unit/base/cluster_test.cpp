@@ -111,6 +111,9 @@ TEST(GenesisMap, HasAnIdentityThatNoOtherFoundingHas) {
   moved.members[0].member.address = "elsewhere:1";
   EXPECT_EQ(identity_of(name, moved), identity_of(name, map));
   EXPECT_NE(identity_of(ClusterId::of("two"), map), identity_of(name, map));
+  GenesisMap growing = map;
+  growing.window_grows = true;
+  EXPECT_NE(identity_of(ClusterId(1), growing), identity_of(ClusterId(1), map));
   GenesisMap again = map;
   again.members[1].incarnation = Incarnation(23);
   EXPECT_NE(identity_of(name, again), identity_of(name, map));

@@ -10,6 +10,7 @@ namespace {
 
 GenesisMap terms_of(GenesisMap map) {
   map.version = {};
+  map.window_grows = false;
   for (GenesisMember& each : map.members) {
     each.member.address.clear();
     each.incarnation = Incarnation(0);

@@ -82,6 +82,14 @@ GenesisMap Founding::gathered() const {
   return map;
 }
 
+// Older programs cannot read a map whose window grows. They promise no bid of this format, so only
+// its proposal says so.
+GenesisMap Founding::proposal() const {
+  GenesisMap map = gathered();
+  map.window_grows = shared_.options.rests && map.version.format >= kGrowingWindowFormat;
+  return map;
+}
+
 GenesisMap Founding::terms() const {
   GenesisMap map = gathered();
   for (GenesisMember& each : map.members) each.incarnation = Incarnation(0);
@@ -136,7 +144,7 @@ void Founding::start() {
 // Takes the next step: to wait for this node's turn, to bid, or to complete the map.
 void Founding::consider() {
   if (!may_bid()) return;
-  if (std::optional<GenesisMap> decided = vote_.advance(gathered())) {
+  if (std::optional<GenesisMap> decided = vote_.advance(proposal())) {
     has_won_ = true;
     complete_founding(*std::move(decided));
     return tell(others(), false);

@@ -95,6 +95,7 @@ class Founding {
   void consider();
   void tell(std::vector<NodeId> to, bool answer_wanted);
   [[nodiscard]] GenesisMap gathered() const;
+  [[nodiscard]] GenesisMap proposal() const;
   [[nodiscard]] GenesisMap terms() const;
   [[nodiscard]] std::vector<NodeId> others() const;
 

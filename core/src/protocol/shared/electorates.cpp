@@ -88,6 +88,14 @@ const std::shared_ptr<const Cluster>& Electorates::newest_cluster() const {
   return epochs_.empty() ? first_cluster_ : epochs_.back().electorate->cluster();
 }
 
+// A change waits for a window of no-ops. A window that grows keeps them about as few as the entries
+// since the last change, and doubles in each round trip under load.
+RoundNum Electorates::window_end(RoundNum applied, std::uint64_t concurrency) const {
+  if (!genesis_->window_grows) return applied.plus(concurrency);
+  const RoundNum since = changes_.empty() ? RoundNum(0) : changes_.back().from;
+  return applied.plus(std::min(concurrency, kFirstWindow + applied.above(since)));
+}
+
 // A state may keep one object and change it in place, so values are compared, and copied.
 void Electorates::extend(RoundNum known_to, const std::shared_ptr<const Cluster>& wanted) {
   if (!genesis_.has_value()) return;

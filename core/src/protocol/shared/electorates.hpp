@@ -20,6 +20,9 @@
 
 namespace synod::protocol {
 
+// From this format on, founders may decide on GenesisMap::window_grows.
+inline constexpr std::uint8_t kGrowingWindowFormat = 9;
+
 // From round `from` on, `incarnation` is the memory of `node` that counts.
 struct IncarnationChange {
   NodeId node;
@@ -61,11 +64,16 @@ class Electorates {
  public:
   // How far known_to() may be ahead of what is applied.
   static constexpr std::uint64_t kWindowMax = 1u << 20;
+  // Where a window that grows begins.
+  static constexpr std::uint64_t kFirstWindow = 4;
 
   // Requires: called once, before the first extend().
   void found(const GenesisMap& genesis);
   [[nodiscard]] const std::optional<GenesisMap>& genesis() const { return genesis_; }
 
+  // The last round of the window after `applied`, if the state allows `concurrency` rounds. It
+  // depends only on replicated state.
+  [[nodiscard]] RoundNum window_end(RoundNum applied, std::uint64_t concurrency) const;
   // Settles the electorates of every round up to `known_to`, with the members that there are.
   // `wanted` is the cluster that the state wants now, null for the founders'. Requires: every node
   // calls it after each round, with the same arguments.

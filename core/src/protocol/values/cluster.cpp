@@ -136,6 +136,7 @@ ClusterId identity_of(ClusterId name, const GenesisMap& map) {
     out.u64(map.survivor->member.id.value());
     out.u64(map.survivor->incarnation.value());
   }
+  if (map.window_grows) out.u8(1);
   const std::uint64_t value = fingerprint(bytes);
   return ClusterId(value != 0 ? value : 1);
 }

@@ -69,7 +69,8 @@ void FieldReader::get(GenesisMap& map) {
   const bool names_version = (bits & kMapVersionBit) != 0;
   if ((bits & kMapSurvivorBit) != 0) get(map.survivor.emplace());
   if (names_version) get(map.version);
-  if (bits > (kMapSurvivorBit | kMapVersionBit) ||
+  map.window_grows = (bits & kMapWindowBit) != 0;
+  if (bits > (kMapSurvivorBit | kMapVersionBit | kMapWindowBit) ||
       names_version == (map.version == kUnnamedVersion))
     in_.fail();
   if (map.members.size() > limits_.founders) in_.fail();

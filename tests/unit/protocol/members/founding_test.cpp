@@ -62,6 +62,26 @@ TEST_F(FoundingTest, BidsOnceAllFoundersWereHeardOf) {
   EXPECT_EQ(all_of<GenesisPrepare>(write()), (std::vector<GenesisPrepare>{{c(1), terms_}}));
 }
 
+TEST(GrowingWindow, OnlyTheProposalOfAFounderThatRestsHasOneAndOnlyInFormat9) {
+  for (const auto& [rests, format] :
+       {std::pair(true, 9), std::pair(true, 8), std::pair(false, 9)}) {
+    Parts parts;
+    parts.shared.options.rests = rests;
+    parts.shared.versions.newest.format = static_cast<std::uint8_t>(format);
+    Founding founding(parts.shared);
+    founding.start();
+    for (const std::uint64_t id : {2, 3})
+      founding.on(founder(id), note_of(terms_of(genesis_of({1, 2, 3})), false));
+    const Output& bid = parts.take();
+    EXPECT_FALSE(all_of<GenesisPrepare>(bid.after_records).at(0).terms.window_grows);
+    founding.written(bid.sequence);
+    for (const std::uint64_t id : {2, 3}) founding.on(founder(id), GenesisPromise{c(1), {}, {}});
+    const GenesisMap map = all_of<GenesisPropose>(parts.take().after_records).at(0).map;
+    EXPECT_EQ(map.window_grows, rests && format == 9);
+    EXPECT_TRUE(same_terms(map, genesis_of({1, 2, 3})));
+  }
+}
+
 TEST_F(FoundingTest, TheMapNamesTheMemoriesThatWereHeardLast) {
   hear(2);
   hear(3, Incarnation(7));

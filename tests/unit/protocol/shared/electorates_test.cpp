@@ -35,6 +35,34 @@ TEST_F(ElectoratesTest, TheGenesisMapHoldsWhereTheStateNamesNoCluster) {
   EXPECT_EQ(electorates_.at(r(1))->members(), (std::vector{n(1), n(2), n(3)}));
 }
 
+TEST_F(ElectoratesTest, AWindowGrowsOnlyIfTheFoundersHaveDecidedThat) {
+  EXPECT_EQ(electorates_.window_end(r(0), 100), r(100));
+  GenesisMap map = genesis_of({1, 2, 3});
+  map.window_grows = true;
+  electorates_.found(map);
+  EXPECT_EQ(electorates_.window_end(r(0), 100), r(4));
+  EXPECT_EQ(electorates_.window_end(r(0), 2), r(2));
+  EXPECT_EQ(electorates_.window_end(r(10), 100), r(24));
+  EXPECT_EQ(electorates_.window_end(r(500), 100), r(600));
+}
+
+TEST_F(ElectoratesTest, AWindowGrowsAnewAfterAChangeAlsoFromASnapshot) {
+  GenesisMap map = genesis_of({1, 2, 3});
+  map.window_grows = true;
+  electorates_.found(map);
+  extend(50);
+  want(cluster_of({1, 2}));
+  ASSERT_TRUE(change(cluster_of({1, 2})));
+  extend(electorates_.window_end(r(20), 100).value());
+  EXPECT_EQ(electorates_.known_to(), r(51)) << "no round leaves the window";
+  extend(electorates_.window_end(r(60), 100).value());
+  EXPECT_EQ(electorates_.known_to(), r(73));
+  electorates_.forget_below(r(60));
+  Electorates loaded;
+  loaded.restart(r(60), electorates_.content(r(60)));
+  EXPECT_EQ(loaded.window_end(r(61), 100), electorates_.window_end(r(61), 100));
+}
+
 TEST_F(ElectoratesTest, AChangeBindsAboveEveryRoundThatIsSettled) {
   extend(4);
   want(cluster_of({1, 2}));
