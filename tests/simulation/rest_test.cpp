@@ -484,6 +484,18 @@ TEST(Rest, TheMembersCanChange) {
   EXPECT_TRUE(cluster.node(1).view().cluster->find(NodeId(4))->roles.accept);
 }
 
+TEST(Rest, TheFirstBurstOpensTheWindowInAFewRoundTrips) {
+  RestingCluster cluster;
+  cluster.world.network.set_conditions({.delay_min = 5ms});
+  std::uint64_t done = 0;
+  for (int append = 0; append < 2000; ++append) {
+    cluster.count_later(1, [&done](bool ok) { done += ok ? 1 : 0; });
+  }
+  cluster.run(1ms);
+  EXPECT_LT(cluster.node(1).view().rounds_in_flight, 16u);
+  EXPECT_TRUE(cluster.run_until(150ms, [&done] { return done == 2000; })) << done;
+}
+
 TEST(Rest, AMemberCanRemoveItselfOnlyWhileTheOthersRun) {
   RestingCluster cluster;
   const auto leave = [&cluster] {

@@ -13,7 +13,7 @@ namespace synod::protocol {
 
 bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   if (!learner_.has_state() || !electorates_.genesis().has_value()) return true;
-  const RoundNum known_to = learner_.applied().plus(rounds);
+  const RoundNum known_to = electorates_.window_end(learner_.applied(), rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
   if (const std::string_view fault = state_.fault(); !fault.empty()) {
     if (!fault.starts_with("its database is damaged")) learner_.note_failure();

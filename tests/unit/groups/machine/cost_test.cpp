@@ -49,5 +49,18 @@ TEST_F(CostTest, the_restart_of_all_machines_takes_one_election_for_each_group) 
   EXPECT_LE(frames_of({1, 2, 3}), 40 * kGroups);
 }
 
+TEST_F(CostTest, each_move_of_an_empty_group_takes_a_few_rounds) {
+  found(4);
+  ASSERT_EQ(create(1, 1, on({1, 2, 3}, "wide")), ok());
+  ASSERT_TRUE(calms_down());
+  const auto applied = [this] { return at(1).node(GroupId(1))->runner().view().applied; };
+  for (std::uint64_t count = 0; count < 6; ++count) {
+    const RoundNum before = applied();
+    ASSERT_EQ(move(1, 3 + count % 2, 4 - count % 2), ok());
+    ASSERT_TRUE(calms_down());
+    EXPECT_LE(applied().above(before), 16u) << "move " << count;
+  }
+}
+
 }  // namespace
 }  // namespace synod::groups::test

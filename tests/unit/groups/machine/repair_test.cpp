@@ -164,15 +164,20 @@ TEST_F(RepairTest, no_copy_goes_to_a_machine_without_space_for_it) {
 TEST_F(RepairTest, a_group_at_rest_holds_nothing_of_its_move) {
   found(4);
   populate(1, 1, on({1, 2, 3}, "wide"));
+  // The window grows with the log.
+  for (std::uint64_t entry = 1; entry < kDefaultConcurrency; ++entry) {
+    begin_add(*at(1).node(GroupId(1)), [](const absl::StatusOr<AppendReceipt>& /*result*/) {});
+  }
+  ASSERT_TRUE(calms_down());
   ASSERT_EQ(move(1, 3, 4), ok());
   ASSERT_TRUE(calms_down());
   run(seconds(1));
   for (const std::uint64_t id : {1u, 2u, 4u}) {
     const NodeSummary node = status(id).groups.at(0).node;
-    EXPECT_GT(node.applied.value(), kDefaultConcurrency);
+    EXPECT_GT(node.applied.value(), 2 * kDefaultConcurrency);
     EXPECT_LT(node.held_bytes, 1024u);
   }
-  EXPECT_EQ(add(1), 2u);
+  EXPECT_EQ(add(1), kDefaultConcurrency + 1);
 }
 
 }  // namespace
