@@ -131,9 +131,11 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
     held_.pop_front();
   }
   bytes_ -= memory_of(*in_flight_);
-  // An idle node would otherwise keep the entries of its last batch.
-  if (in_flight_.use_count() == 1) in_flight_->batch.records.clear();
-  spare_ = std::move(in_flight_);
+  // An idle node would otherwise keep the buffer of its largest batch, and the entries of its last.
+  std::vector<Record>& records = in_flight_->batch.records;
+  const bool is_oversized = records.capacity() > 64 && records.size() < records.capacity() / 16;
+  if (in_flight_.use_count() == 1) records.clear();
+  spare_ = is_oversized ? nullptr : std::move(in_flight_);
   in_flight_ = nullptr;
 }
 

@@ -43,6 +43,21 @@ TEST_F(WriteQueueTest, HoldsAVoteUntilItsRecordIsDurable) {
   EXPECT_TRUE(queue_.idle());
 }
 
+TEST_F(WriteQueueTest, KeepsTheBufferOfALargeBatchOnlyWhileItIsNeeded) {
+  const auto capacity_for = [this](std::size_t records) {
+    protocol::Output output;
+    output.records.assign(records, promise(1));
+    gather(std::move(output));
+    const std::size_t capacity = queue_.begin(now_)->batch.records.capacity();
+    queue_.written(leaving_);
+    return capacity;
+  };
+  const std::size_t large = capacity_for(1000);
+  EXPECT_EQ(capacity_for(200), large);
+  EXPECT_EQ(capacity_for(1), large);
+  EXPECT_LT(capacity_for(1), 16u);
+}
+
 protocol::Output learned(std::uint64_t round) {
   protocol::Output output;
   output.lazy_records.push_back(CommittedRecord{{RoundNum(round), {}, {}}});
