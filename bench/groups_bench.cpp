@@ -1,6 +1,22 @@
-// What many groups cost on three machines, one process each. README.md describes the method.
+// What many groups cost on three machines, one process each.
 //
 // synod-bench-groups GROUPS [SECONDS [PART…]]
+//
+// Each process has one thread, and one shared journal for all groups. Every group has all three as
+// members, and the load comes from inside the processes. Creation lasts until each group answers a
+// linearizable read in each process. Memory is the growth of the resident set since 10 groups.
+//
+// idle      the processor time of all three processes, once all groups rest
+// restart   one process is killed and started, and no group has work
+// kill      from the SIGKILL of one process until each group has taken an append; from its restart
+//           until each has answered a read there. The logs are short, and in the page cache
+// blackout  the restart after a SIGKILL of all three
+// burst     each process appends to all groups that it leads at once; changes of leader show
+//           expired time-outs
+// busy      the rate of one group among the resting ones, divided by that of three ordinary nodes
+// spread    each process keeps 333 appends outstanding, one group after the other. The costs
+//           include all work until the groups rest again
+// move      other groups, empty and with two copies, each move one copy to the third machine
 #include <unistd.h>
 
 #include <algorithm>
