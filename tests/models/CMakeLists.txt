@@ -13,7 +13,8 @@ add_test(NAME models.reused_segment COMMAND Python3::Interpreter -B ${CMAKE_CURR
 add_test(NAME models.rest COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/rest.py)
 add_test(NAME models.placement COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/placement.py)
 add_test(NAME models.refounding COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refounding.py)
+add_test(NAME models.recovery COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery.py)
 add_test(NAME models.skip COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/skip.py)
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
-                     models.placement models.refounding models.skip PROPERTIES LABELS models TIMEOUT 600)
+                     models.placement models.refounding models.recovery models.skip PROPERTIES LABELS models TIMEOUT 600)
