@@ -82,8 +82,9 @@ absl::Status Survivors::add(const std::string& source) {
   return about(source, is_backup ? add_backup(source) : add_directory(source));
 }
 
-protocol::Salvage::Result Survivors::finish(NodeId survivor) const {
-  return salvage_->finish(survivor, Incarnation(system_seed() | 1));
+protocol::Salvage::Result Survivors::finish(NodeId survivor,
+                                            std::optional<RoundNum> leap_to) const {
+  return salvage_->finish(survivor, Incarnation(system_seed() | 1), leap_to);
 }
 
 absl::Status Survivors::add_owner(const Owner& owner) {

@@ -35,8 +35,9 @@ class Survivors {
   [[nodiscard]] const journal_format::Owner& first() const { return first_; }
   [[nodiscard]] RoundNum marked() const { return marked_; }
   [[nodiscard]] const RollCall& roll_call() const { return roll_call_; }
-  // Requires: something was added. Each call draws another identity.
-  [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor) const;
+  // As Salvage::finish(). Requires: something was added. Each call draws another identity.
+  [[nodiscard]] protocol::Salvage::Result finish(NodeId survivor,
+                                                 std::optional<RoundNum> leap_to = {}) const;
 
  private:
   absl::Status add_directory(const std::string& directory);

@@ -12,9 +12,10 @@
 namespace synod::protocol {
 namespace {
 
-// The same state, with the members of the new cluster.
-SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis) {
+// The same state after `round`, with the members of the new cluster.
+SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis, RoundNum round) {
   SnapshotHead head = *head_of(snapshot);
+  head.round = round;
   head.membership = {genesis, {}, head.round, {}, 0};
   return with_head(snapshot, head);
 }
@@ -207,7 +208,15 @@ std::map<RoundNum, Entry> Salvage::repairs() const {
   return entries;
 }
 
-Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const {
+RoundNum Salvage::first_snapshot_round(std::optional<RoundNum> leap_to) const {
+  constexpr std::uint64_t kFar = std::uint64_t{1} << 40;
+  const bool is_last = snapshot_ != nullptr && log_.upper_bound(base()) == log_.end();
+  if (!leap_to.has_value() || !is_last) return base();
+  return *leap_to > base() ? *leap_to : base().plus(kFar);
+}
+
+Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
+                                std::optional<RoundNum> leap_to) const {
   Result result;
   result.refusal = refusal();
   if (!result.refusal.empty()) return result;
@@ -215,7 +224,8 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   genesis.survivor = {{.id = survivor, .address = address_of(survivor)}, incarnation};
   result.old_cluster = identity_of(name_, *genesis_);
   result.new_cluster = identity_of(name_, genesis);
-  if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis);
+  const RoundNum start = first_snapshot_round(leap_to);
+  if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis, start);
   std::vector<Record>& records = result.memory.records;
   records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};
   std::map<RoundNum, Entry> repaired = repairs();
@@ -240,7 +250,9 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation) const 
   const std::vector<RoundNum> voids(voids_.begin(), voids_.upper_bound(result.last));
   if (!voids.empty()) records.insert(records.begin() + 2, SkipRecord{voids, {}});
   // A mark says that the round was applied, which would rule out a skip.
-  records.push_back(CommitMarkRecord{std::min(std::max(marked_, needed_), result.last)});
+  const RoundNum mark = std::min(std::max(marked_, needed_), result.last);
+  records.push_back(CommitMarkRecord{start > base() ? start : mark});
+  result.next = std::max(start, result.last).next();
   result.without_effect = without_effect(result.memory, genesis.origins_max, voids_);
   return result;
 }

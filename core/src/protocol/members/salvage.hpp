@@ -42,9 +42,13 @@ class Salvage {
     std::vector<RoundRange> unconfirmed;     // Entries that no memory knows to be committed.
     std::vector<RoundRange> without_effect;  // The table of origins refuses these entries.
     std::vector<RoundRange> holes;           // No memory has an entry for these rounds.
+    RoundNum next;                           // The first round that the new cluster fills.
   };
-  // `incarnation` must be random: the new identity depends on it.
-  [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation) const;
+  // `incarnation` must be random: the new identity depends on it. With `leap_to`, a snapshot that
+  // no entry follows moves to that round, or far on if it has passed that. Entries cannot move:
+  // their outcomes may depend on their rounds.
+  [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation,
+                              std::optional<RoundNum> leap_to = {}) const;
 
  private:
   struct Found {
@@ -58,6 +62,7 @@ class Salvage {
   [[nodiscard]] std::string add(const Found& found);
   [[nodiscard]] std::string refusal() const;
   [[nodiscard]] std::map<RoundNum, Entry> repairs() const;
+  [[nodiscard]] RoundNum first_snapshot_round(std::optional<RoundNum> leap_to) const;
   [[nodiscard]] std::string address_of(NodeId node) const;
   [[nodiscard]] RoundNum base() const {
     return snapshot_ != nullptr ? snapshot_->round : RoundNum();

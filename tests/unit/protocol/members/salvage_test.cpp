@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "protocol/snapshots/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::protocol::testing {
@@ -39,6 +40,25 @@ TEST_F(SalvageTest, ACommittedEntryWinsAndOtherwiseTheHighestNumber) {
   EXPECT_EQ(log(), "ayc");
   EXPECT_EQ(result().unconfirmed, (std::vector<RoundRange>{{r(2), r(3)}}));
   EXPECT_NE(result().new_cluster, result().old_cluster);
+}
+
+TEST_F(SalvageTest, OnlyASnapshotThatNoEntryFollowsLeaps) {
+  const SnapshotHead head{r(9), 0, {genesis_of({1, 2, 3}), {}, r(9), {}, 0}, {}, Origins(8)};
+  const auto snapshot =
+      std::make_shared<const Snapshot>(Snapshot{r(9), sealed(begin_snapshot(head))});
+  ASSERT_EQ(salvage_.add(Salvage::Memory{{}, snapshot}).refusal, "");
+  const auto leap = [this](std::uint64_t to) {
+    return salvage_.finish(n(3), Incarnation(7), r(to));
+  };
+  EXPECT_EQ(result().next, r(10));
+  EXPECT_EQ(leap(500).last, r(9));
+  EXPECT_EQ(leap(500).next, r(501));
+  EXPECT_EQ(head_of(*leap(500).memory.snapshot).value().round, r(500));
+  EXPECT_EQ(all_of<CommitMarkRecord>(leap(500).memory.records).at(0).round, r(500));
+  EXPECT_GT(leap(9).next, r(1'000'000'000'000)) << "the clock is behind";
+  add({accepted(10, 1, 'a')}, r(9));
+  EXPECT_EQ(leap(500).next, r(11));
+  EXPECT_EQ(leap(500).memory.snapshot->round, r(9));
 }
 
 TEST_F(SalvageTest, NamesTheRoundsThatNoMemoryHolds) {
