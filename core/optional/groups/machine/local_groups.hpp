@@ -47,6 +47,8 @@ class LocalGroups {
   // A caller waits for the group, so it starts before the others, unless it is new.
   void hurry(GroupId group);
   [[nodiscard]] bool was_stored(GroupId group) const { return stored_.contains(group); }
+  // Whether its node is being stopped, or its storage may be being erased.
+  [[nodiscard]] bool is_leaving(GroupId group) const { return leaving_.contains(group); }
   [[nodiscard]] bool has_given_up_leads() const;
   // It sets what concerns the groups.
   [[nodiscard]] Bulletin bulletin() const;

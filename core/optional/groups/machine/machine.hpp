@@ -49,6 +49,9 @@ class Machine {
 
   // It sets `groups`, `placement` and `machines`.
   void status(Reply<HostStatus> reply);
+  // For a recovery.
+  [[nodiscard]] const MachineShared& shared() const { return shared_; }
+  [[nodiscard]] bool is_leaving(GroupId group) const { return groups_.is_leaving(group); }
 
  private:
   // --- machine.cpp ---
