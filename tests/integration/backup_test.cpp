@@ -202,7 +202,7 @@ TEST_F(Backups, ARestoredClusterHasBackupsOfItsOwn) {
   for (int i = 0; i < 20; ++i) deposit(1, 1);
   const Backup second = back_up().value();
   stop(1);
-  start(1, path("new"), recover(first.path, "new"));
+  start(1, path("new"), recover(first.path + " --keep-rounds", "new"));
   ASSERT_EQ(deposit(1, 5), 15);
   const Backup third = back_up(1, 1).value();
   EXPECT_LT(third.round, second.round);

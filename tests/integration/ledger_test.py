@@ -134,6 +134,26 @@ class Feed(LedgerCase):
         self.assertEqual((status, output), (4, ""))
         self.assertIn("restored", complaints)
 
+    def test_refuses_a_bare_round_from_before_a_restore(self):
+        self.start()
+        first = self.cluster.nodes[0]
+        backup = re.search(r"backup=(\S+)", first.tell(f"backup {self.folder}/backups"))[1]
+        for generation in "ab":  # The second restore, from the same backup, must pass the rounds of the first.
+            self.assertEqual(self.ledger(lines="".join(f"transfer {n} ann bob 1\n" for n in range(3)))[0], 0)
+            last = self.ledger("view")[1].splitlines()[0].split()[-1]
+            for node in self.cluster.nodes:
+                node.kill()
+                node.directory = node.directory.with_suffix("." + generation)
+            made = subprocess.run([os.environ["SYNOD_JOURNAL"], "recover", backup, "--into", first.directory],
+                                  capture_output=True, text=True, check=True)
+            self.cluster.settings["cluster_id"] = made.stdout.split("cluster_id=")[1].strip()
+            self.cluster.start()
+            start = self.ledger("view")[1].splitlines()[0].split()[-1]
+            transfers = [f"transfer {generation}{n} ann bob 1" for n in range(20)]
+            self.assertEqual(self.ledger(lines="\n".join(transfers) + "\n")[0], 0)
+            self.assertEqual(self.ledger("history", last)[:2], (4, ""))
+            self.assertEqual(without_rounds(self.ledger("history", start)[1]), transfers)
+
     def test_waits_for_a_cluster_that_is_down(self):
         self.start()
         for node in self.cluster.nodes:

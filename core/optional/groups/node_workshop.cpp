@@ -38,7 +38,7 @@ void reword_for_group(std::string& text) {
       "runs with a wrong, an older or an empty directory, restart it with the directory that it "
       "used last. If the directories were copied, stop their machines, run `synod-journal adopt "
       "DIR` for each journal, and follow what it prints. If the copies are lost for good, remove "
-      "the group, or recover all groups to keep its data (docs/how-to/groups-backups.md)";
+      "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)";
 }
 
 }  // namespace

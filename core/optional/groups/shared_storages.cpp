@@ -118,6 +118,9 @@ class SharedStorages final : public GroupStorages {
   [[nodiscard]] bool has_violation(GroupId group) const override {
     return station_->has_violation(group);
   }
+  [[nodiscard]] std::optional<StoredRecords> records_of(GroupId group) const {
+    return station_->records_of(group);
+  }
   [[nodiscard]] bool scrubs() const override { return true; }
   [[nodiscard]] StorageStatus status() const override {
     return station_ != nullptr ? station_->status() : StorageStatus();
@@ -135,6 +138,11 @@ class SharedStorages final : public GroupStorages {
 };
 
 }  // namespace
+
+std::optional<StoredRecords> records_in(const GroupStorages& storages, GroupId group) {
+  const auto* const shared = dynamic_cast<const SharedStorages*>(&storages);
+  return shared != nullptr ? shared->records_of(group) : std::nullopt;
+}
 
 std::unique_ptr<GroupStorages> shared_journal(const std::string& directory, Copies copies) {
   return std::make_unique<SharedStorages>(directory, copies);

@@ -100,6 +100,14 @@ const std::vector<Section> kSections = {
       {"groups copies ID[..ID] N", "Change the number of a group's copies."},
       {"groups suspend ID", "Stop a group, and keep its data."},
       {"groups resume ID", "Let a suspended group run again."},
+      {"groups recover ID [BACKUP...]", "Make a group go on from this machine's copy.",
+       "This is the last resort after a lost quorum. The other groups keep serving. Without "
+       "`force` "
+       "at the end, it only says what would be lost. A group that has its quorum needs `force "
+       "despite-quorum`. After --timeout the work goes on."},
+      {"groups restore ID BACKUP...", "Take a group back to a backup.",
+       "It works as `groups recover`, but ignores this machine's copy. With `deferred` for the id, "
+       "it restores the groups that `synod restore --defer` has left out."},
       {"groups upgrade", "Upgrade all groups of this machine.",
        "It runs `upgrade` for group 0, and then for one group after another. Run it at each "
        "machine, once all have the new program. It lists the groups that fail, and gives up if "
@@ -113,13 +121,14 @@ const std::vector<Section> kSections = {
       {"restore BACKUP [--into DIR]", "Make a new cluster from a backup.",
        "All later entries are lost. Stop all nodes first. Without --into, the command only "
        "reports. If a quorum still has its disks, do not restore: start the other nodes with empty "
-       "directories."},
+       "directories. The new cluster goes on at a much higher round, unless you add "
+       "--keep-rounds."},
       {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
        "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "
        "Without --into, the command only reports. It also takes the directories and backups of "
-       "hosts of groups, with --cluster NAME, --give-up LIST and --only GROUP=SOURCE."},
+       "hosts of groups, with --cluster NAME, --give-up LIST, --only GROUP=SOURCE and --defer."},
       {"migrate DIR... [--into DIR]", "Make a new cluster from one of Synod 0.1.",
        "Stop all nodes, and name their directories, which stay unchanged. The node whose directory "
        "you list first starts the new cluster. Without --into, the command only reports. It needs "

@@ -11,6 +11,8 @@
 
 #include <absl/status/status.h>
 
+#include <synod/types.hpp>
+
 #include "tools/shared/output.hpp"
 
 namespace synod::tools {
@@ -22,6 +24,8 @@ struct GroupRecovery {
   std::set<std::uint64_t> given_up;
   bool gives_up_missing = false;
   std::map<std::uint64_t, std::string> only;  // The one source of these groups.
+  bool defers_missing = false;      // Groups that no source holds wait for `synod groups restore`.
+  std::optional<RoundNum> leap_to;  // As in Salvage::finish(), for groups that only backups give.
 };
 
 struct GroupImport {

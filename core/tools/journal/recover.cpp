@@ -36,7 +36,13 @@ void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Outpu
                "- Later entries are gone, even acknowledged ones. So are those that only damaged "
                "batches had.\n",
                cluster.c_str(), result.last.value());
-  output.set({{"old_cluster_id", cluster}, {"last_round", result.last.value()}});
+  output.set({{"old_cluster_id", cluster},
+              {"last_round", result.last.value()},
+              {"next_round", result.next.value()}});
+  if (result.next > result.last.next()) {
+    output.print_line("- The new cluster goes on at round " + to_string(result.next) +
+                      ", so that nobody takes an old round for a new one.");
+  }
   print(result.unconfirmed, "are not known to be committed",
         ". They are kept, but other entries may have been chosen.", output);
   print(result.without_effect, "have no effect",
@@ -70,14 +76,16 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
 }  // namespace
 
 absl::Status recover_cluster(const std::vector<std::string>& sources,
-                             const std::optional<std::string>& into, Output& output) {
+                             const std::optional<std::string>& into,
+                             std::optional<RoundNum> leap_to, Output& output) {
   Survivors survivors(output);
   for (const std::string& source : sources) {
     if (absl::Status status = survivors.add(source); !status.ok()) return status;
     print_violation(source, output);
     output.flush();
   }
-  protocol::Salvage::Result result = survivors.finish(survivors.first().node);
+  if (survivors.roll_call().has_directories()) leap_to.reset();
+  protocol::Salvage::Result result = survivors.finish(survivors.first().node, leap_to);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked(), output);
   // A backup alone is meant to take the cluster back.

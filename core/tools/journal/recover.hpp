@@ -8,11 +8,14 @@
 
 #include <absl/status/status.h>
 
+#include <synod/types.hpp>
+
 #include "tools/shared/output.hpp"
 
 // A source is the directory of a journal, or the file of a backup. Prints what the sources hold,
 // and changes none of them. With `into`, writes there the journal with which the node of the first
-// source begins the new cluster.
+// source begins the new cluster. `leap_to` is as in Salvage::finish(), if all sources are backups.
 [[nodiscard]] absl::Status recover_cluster(const std::vector<std::string>& sources,
                                            const std::optional<std::string>& into,
+                                           std::optional<synod::RoundNum> leap_to,
                                            synod::tools::Output& output);

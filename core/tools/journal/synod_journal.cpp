@@ -17,6 +17,7 @@
 
 #include <synod/replica.hpp>
 
+#include "host/shared/clock_round.hpp"
 #include "journal/adoption.hpp"
 #include "journal/image.hpp"
 #include "journal/migration_advice.hpp"
@@ -318,9 +319,9 @@ int adopt(const std::string& directory, AdoptionMode mode, Output& output) {
 std::string usage_text() {
   const std::string adopt = "       synod-journal adopt DIR [" + std::string(kVouched) + "]\n";
   return "usage: synod-journal inspect|verify DIR|BACKUP\n" + adopt +
-         "       synod-journal recover DIR|BACKUP... [--into NEW_DIR]\n"
+         "       synod-journal recover DIR|BACKUP... [--into NEW_DIR] [--keep-rounds]\n"
          "         for hosts of groups also [--cluster NAME] [--give-up LIST] [--only "
-         "GROUP=SOURCE]\n"
+         "GROUP=SOURCE] [--defer]\n"
          "       synod-journal import DIR|BACKUP... --into HOST_DIR --group N --kind KIND\n"
          "         [--copies N] [--force]\n";
 }
@@ -391,8 +392,11 @@ int recover(const Words& words, Output& output) {
   const auto read_into = [&into](std::string_view text) {
     return !std::exchange(into, std::string(text)).has_value();
   };
+  bool keeps_rounds = false;
   const auto [sources, mistake] = parse_flags(
       words, {.flags = {{"--into", "one new directory", read_into},
+                        switch_flag("--keep-rounds", keeps_rounds),
+                        switch_flag("--defer", call.defers_missing),
                         text_flag("--cluster", "the cluster's name", call.cluster),
                         {"--give-up", "the ids of groups, such as 7,8, or `missing`",
                          [&](std::string_view text) { return read_given_up(text, call); }},
@@ -400,17 +404,21 @@ int recover(const Words& words, Output& output) {
                          [&](std::string_view text) { return read_only_source(text, call); }}}});
   if (!mistake.empty()) return usage(mistake, output);
   if (sources.empty()) return usage("recover needs a directory or a backup", output);
+  if (call.defers_missing && call.gives_up_missing) {
+    return usage("--defer and `--give-up missing` contradict each other", output);
+  }
   if (!are_there(sources, output)) return kCannotOpen;
+  if (!keeps_rounds) call.leap_to = synod::round_by_clock();
   if (std::ranges::any_of(sources, is_host_directory) ||
       std::ranges::any_of(sources, is_archive_of_groups)) {
     call.sources = sources;
     return exit_status_of(recover_groups(call, output), output);
   }
   if (!call.cluster.empty() || !call.given_up.empty() || call.gives_up_missing ||
-      !call.only.empty()) {
-    return usage("--cluster, --give-up and --only are for the hosts of groups", output);
+      !call.only.empty() || call.defers_missing) {
+    return usage("--cluster, --defer, --give-up and --only are for the hosts of groups", output);
   }
-  return exit_status_of(recover_cluster(sources, into, output), output);
+  return exit_status_of(recover_cluster(sources, into, call.leap_to, output), output);
 }
 
 // `verb` is inspect, verify or adopt.

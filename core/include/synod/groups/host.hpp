@@ -75,7 +75,7 @@ class Host {
     return reference;
   }
   // Erases what the application keeps of a group on this machine, such as its database. The host
-  // calls it when the group is removed or has moved away, after the node has stopped, and again
+  // calls it when the group is removed, moved or recovered, after the node has stopped, and again
   // after an error or a crash, until it has erased the storage. It runs on a strand of its own, for
   // one group at a time, and at the same time as the functions of define(). If it blocks, it takes
   // one thread of the executor. A shutdown waits for the call that runs, and leaves the other

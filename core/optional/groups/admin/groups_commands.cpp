@@ -162,6 +162,46 @@ void suspend_group(const HostCorePtr& host, Arguments words, Answer done) {
   host->suspend(group, kSuspends, answering(key + number_of(group), std::move(done)));
 }
 
+// --- Recovering ----------------------------------------------------------------------------------
+
+// Takes its words from the end.
+RecoveryWish::Consent take_consent(Arguments& words) {
+  const auto takes = [&words](std::string_view word) {
+    const bool is_last = !words.empty() && words.back() == word;
+    words = words.first(words.size() - (is_last ? 1 : 0));
+    return is_last;
+  };
+  const bool ignores_quorum = takes("despite-quorum");
+  if (!takes("force")) return RecoveryWish::Consent::kNone;
+  return ignores_quorum ? RecoveryWish::Consent::kDespiteQuorum : RecoveryWish::Consent::kLoss;
+}
+
+std::string pairs_of(const RecoveryReport& report, bool is_of_one) {
+  std::string pairs = "recovered=" + std::to_string(report.groups);
+  if (!is_of_one) return pairs;
+  return pairs + " cluster_id=" + to_string(report.identity) +
+         " last_round=" + to_string(report.last) + " next_round=" + to_string(report.next) +
+         " loss=" + quote_text(report.loss);
+}
+
+template <bool kUsesOwnCopy>
+void recover_group(const HostCorePtr& host, Arguments words, Answer done) {
+  RecoveryWish wish{.group = {}, .uses_own_copy = kUsesOwnCopy, .consent = take_consent(words)};
+  if (words.size() < (kUsesOwnCopy ? 1 : 2)) return done(senseless());
+  const bool is_of_one = kUsesOwnCopy || words[0] != "deferred";
+  if (is_of_one && !read_id(words[0], wish.group)) return done(senseless());
+  for (const std::string& path : words.subspan(1)) {
+    if (!path.starts_with('/')) {
+      return done(absl::InvalidArgumentError("a backup needs an absolute path"));
+    }
+    wish.backups.push_back(path);
+  }
+  host->recover(std::move(wish), [is_of_one, done = std::move(done)](
+                                     const absl::StatusOr<RecoveryReport>& report) mutable {
+    report.ok() ? done(pairs_of(*report, is_of_one)) : done(report.status());
+  });
+}
+
 // --- Placing -------------------------------------------------------------------------------------
 
 void set_copies_of_groups(const HostCorePtr& host, Arguments words, Answer done) {
@@ -279,6 +319,9 @@ constexpr GroupsCommand kGroupsCommands[] = {
     {"remove", "groups remove ID force", remove_group},
     {"suspend", "groups suspend ID", suspend_group<true>},
     {"resume", "groups resume ID", suspend_group<false>},
+    {"recover", "groups recover ID [BACKUP...] [force [despite-quorum]]", recover_group<true>},
+    {"restore", "groups restore ID|deferred BACKUP... [force [despite-quorum]]",
+     recover_group<false>},
     {"copies", "groups copies ID[..ID] N", set_copies_of_groups},
     {"move", "groups move ID FROM TO [SECONDS]", move_group},
     {"drain", "groups drain MACHINE [SECONDS]", drain_machine},

@@ -1,4 +1,4 @@
-// The file of a machine's backup, and that of an import. docs/formats/groups-backup.md shows it.
+// The file of a machine's backup, an import or a recovery (docs/formats/groups-backup.md).
 #pragma once
 
 #include <cstdint>
@@ -23,6 +23,7 @@ enum class BlockKind : std::uint32_t {
   kRemoval,  // The group was removed while the backup was made.
   kFlaw,     // Why the group is missing, or may be old.
   kEnd,
+  kRecoveryLabel,
 };
 
 struct BlockHead {

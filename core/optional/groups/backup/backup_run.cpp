@@ -61,15 +61,20 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
   OfflineCatalog saved;
   if (const absl::Status status = saved.load({{}, *snapshot}); !status.ok()) return done_(status);
   const NodeOptions& own = host_.workshop.inherited();
+  std::vector<GroupId> awaited;
   for (const auto& [group, record] : saved.catalog().groups()) {
     const bool has_data = record.identity != ClusterId() && record.import_attempt == 0;
     if (has_data && record.has_member(own.id)) left_.push_back(group);
+    if (record.awaits_recovery() && record.has_member(own.id)) awaited.push_back(group);
   }
   identity_ = host_.core.machines()->view().cluster_id;
   round_ = (*snapshot)->round;
   const BackupLabel label{own.id, Payload::copy_of(std::string_view(own.cluster)), identity_};
   file_.encoder().add({BlockKind::kBackupLabel}, to_payload(label).bytes());
   file_.encoder().add({BlockKind::kSnapshot, GroupId(0), round_}, (*snapshot)->bytes);
+  for (const GroupId group : awaited) {
+    note_failure(group, absl::UnavailableError("it waits for its recovery"));
+  }
   begin_jobs();
 }
 

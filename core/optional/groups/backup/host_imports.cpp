@@ -29,20 +29,16 @@ void HostImports::start() {
        each.increment(error)) {
     if (const auto group = group_of_import(each->path().filename())) waiting_.push_back(*group);
   }
+  recoveries_.start();
   runtime_.on_wake([this] { begin_attempt(); });
   begin_attempt();
 }
 
-template <class Result>
-Reply<Result> HostImports::then(void (HostImports::*method)()) {
-  return back_at_host<Result>(host_, weak_from_this(), [this, method](const Result& result) {
-    if (result.ok()) return (this->*method)();
-    if constexpr (std::same_as<Result, absl::Status>) {
-      retry(result);
-    } else {
-      retry(result.status());
-    }
-  });
+Reply<absl::Status> HostImports::then(void (HostImports::*method)()) {
+  return back_at_host<absl::Status>(host_, weak_from_this(),
+                                    [this, method](const absl::Status& status) {
+                                      status.ok() ? (this->*method)() : retry(status);
+                                    });
 }
 
 std::string HostImports::path() const {
@@ -66,7 +62,8 @@ absl::Status HostImports::take_file() {
   if (!file.ok()) return file.status();
   const NodeOptions& own = host_.workshop.inherited();
   const ImportLabel& label = file->label;
-  if (label.cluster != ClusterId::of(own.cluster) || label.genesis.survivor->member.id != own.id) {
+  if (file->recovery.has_value() || label.cluster != ClusterId::of(own.cluster) ||
+      label.genesis.survivor->member.id != own.id) {
     return absl::FailedPreconditionError("it was made for another machine");
   }
   if (absl::Status known = host_.workshop.check_kind(label.kind); !known.ok()) return known;
@@ -79,15 +76,13 @@ absl::Status HostImports::take_file() {
                .identity = identity_of(name, label.genesis),
                .groups_max = UINT64_MAX,
                .members = label.genesis.cluster().members};
-  snapshot_ = file->memory.snapshot;
-  batch_ = WriteBatch{std::move(file->memory.records), snapshot_ != nullptr,
-                      snapshot_ != nullptr ? snapshot_->round : RoundNum()};
+  filler_ = std::make_shared<StorageFiller>(host_, storages_, std::move(file->memory));
   return absl::OkStatus();
 }
 
 void HostImports::begin_attempt() {
   if (waiting_.empty()) return;
-  if (!batch_.has_value()) {
+  if (filler_ == nullptr) {
     if (!has_read_file())
       return runtime_.wake_at(runtime_.now().after(std::chrono::milliseconds(10)));
     if (const absl::Status taken = take_file(); !taken.ok()) return end_file(taken);
@@ -118,38 +113,19 @@ void HostImports::on_recorded(const absl::Status& status) {
   if (!is_own || adoption_.is_stored || known->import_attempt != adoption_.attempt) {
     return retry(absl::AbortedError("the catalog has changed meanwhile"));
   }
-  storages_.erase(adoption_.group, then(&HostImports::load_storage));
+  storages_.erase(adoption_.group, then(&HostImports::fill_storage));
 }
 
-void HostImports::load_storage() {
-  const NodeOptions& own = host_.workshop.inherited();
-  const HostContext context{host_.strand, runtime_,      own.id, ClusterId::of(own.cluster),
-                            own.limits,   own.write_path};
-  auto made = storages_.of(adoption_.group, /*is_founded=*/false)(context);
-  if (!made.ok()) return retry(made.status());
-  storage_ = *std::move(made);
-  storage_->load_in_parts(then<absl::StatusOr<Loaded>>(&HostImports::write_records));
-}
-
-void HostImports::write_records() {
-  if (storage_->write(*batch_, then(&HostImports::save_snapshot)) == WriteStart::kWritten) {
-    save_snapshot();
-  }
-}
-
-void HostImports::save_snapshot() {
-  if (snapshot_ == nullptr) return record_as_stored();
-  storage_->save(as_part(snapshot_), then(&HostImports::record_as_stored));
+void HostImports::fill_storage() {
+  filler_->fill(adoption_.group, then(&HostImports::record_as_stored));
 }
 
 void HostImports::record_as_stored() {
-  storage_.reset();
   adoption_.is_stored = true;
   record();
 }
 
 void HostImports::retry(const absl::Status& why) {
-  storage_.reset();
   if (!std::exchange(has_warned_, true)) {
     host_.workshop.log(waiting_.front(), LogLevel::kWarning,
                        "the import of " + path() + " waits: " + std::string(why.message()));
@@ -167,8 +143,7 @@ void HostImports::end_file(const absl::Status& refusal) {
                        path() + " is not imported, and stays: " + std::string(refusal.message()));
   }
   waiting_.pop_front();
-  batch_.reset();
-  snapshot_ = nullptr;
+  filler_.reset();
   has_warned_ = false;
   runtime_.wake_at(runtime_.now());
 }

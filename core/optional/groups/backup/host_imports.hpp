@@ -4,11 +4,12 @@
 #include <deque>
 #include <future>
 #include <memory>
-#include <optional>
 #include <string>
 
 #include "groups/backup/host_parts.hpp"
+#include "groups/backup/host_recoveries.hpp"
 #include "groups/backup/import_file.hpp"
+#include "groups/backup/storage_filler.hpp"
 #include "groups/catalog/changes.hpp"
 #include "host/posix/side_thread.hpp"
 
@@ -22,20 +23,19 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   // `storages` have started, and outlive this object.
   HostImports(HostParts host, GroupStorages& storages);
 
+  // It also resumes the recoveries, whose files lie in the same folder.
   void start();
+  [[nodiscard]] HostRecoveries& recoveries() { return recoveries_; }
 
  private:
-  template <class Result = absl::Status>
-  [[nodiscard]] Reply<Result> then(void (HostImports::*method)());
+  [[nodiscard]] Reply<absl::Status> then(void (HostImports::*method)());
   [[nodiscard]] std::string path() const;
   // Begins to read it, unless that is under way.
   [[nodiscard]] bool has_read_file();
   [[nodiscard]] absl::Status take_file();
   void begin_attempt();
   void on_recorded(const absl::Status& status);
-  void load_storage();
-  void write_records();
-  void save_snapshot();
+  void fill_storage();
   void record_as_stored();
   void record();
   void retry(const absl::Status& why);
@@ -48,10 +48,9 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   posix::SideThread file_thread_;  // Reads and removes the files.
   std::future<absl::StatusOr<ImportFile>> reading_;
   Adoption adoption_;
-  std::optional<WriteBatch> batch_;
-  SnapshotPtr snapshot_;
-  std::unique_ptr<Storage> storage_;
+  std::shared_ptr<StorageFiller> filler_;  // Null until the file is read.
   bool has_warned_ = false;
+  HostRecoveries recoveries_{host_, storages_};
 };
 
 }  // namespace synod::groups

@@ -11,12 +11,15 @@
 
 namespace synod::groups {
 
+class Machine;
+
 // They outlive their users, which run on the strand of group 0.
 struct HostParts {
   HostCore& core;
   Environment& environment;
   const NodeWorkshop& workshop;
   Strand strand;
+  Machine& machine;
 };
 
 // A completion for any thread. It calls `work(result)` on the strand of group 0, later, if `owner`

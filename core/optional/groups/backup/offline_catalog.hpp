@@ -22,8 +22,8 @@ class OfflineCatalog {
   [[nodiscard]] const Catalog& catalog() const { return *state_.state(); }
   // The machines that group 0 wants as its members.
   [[nodiscard]] Cluster machines() const;
-  // The memory of a recovered group 0 after one more round, with these changes. Requires: load()
-  // got a result of Salvage.
+  // The memory of a recovered group 0 after one more round, with these changes, and with the format
+  // that they need. Requires: load() got a result of Salvage.
   [[nodiscard]] protocol::Salvage::Memory after(const CatalogChanges& changes);
 
  private:

@@ -23,6 +23,7 @@ bool Balancer::is_settled(GroupId group, const GroupRecord& record) const {
 
 const char* Balancer::obstacle(GroupId group, const GroupRecord& record) const {
   if (record.identity == ClusterId()) return "is not founded yet";
+  if (record.awaits_recovery()) return "waits for its recovery";
   if (!record.can_move) return "has a state without a synod::Membership";
   if (record.annex.is_suspended) return "is suspended";
   std::vector<NodeId> left = ids_of(record.members);

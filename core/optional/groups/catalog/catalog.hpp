@@ -34,7 +34,8 @@ using Loads = std::map<NodeId, Load>;
 
 // A group goes from unknown to created, perhaps to founded, to removed, and never back. It has at
 // most one move at a time. catalog_groups.cpp has the changes of its life, catalog_foundings.cpp
-// those of its founding, and catalog_moves.cpp those of its place.
+// those of its founding, catalog_moves.cpp those of its place, and catalog_recoveries.cpp those of
+// its history.
 class Catalog {
  public:
   // Removed groups with consecutive ids share a range. Past so many ranges, creations are refused.
@@ -76,6 +77,8 @@ class Catalog {
   // Null if the group was never created, or is removed.
   [[nodiscard]] const GroupRecord* find(GroupId group) const;
   [[nodiscard]] bool is_removed(GroupId group) const;
+  // Whether the history that the machine may hold has ended, by a removal or a recovery.
+  [[nodiscard]] bool has_given_up(GroupId group, NodeId machine) const;
   // NotFound, with the reason why find() gives null.
   [[nodiscard]] absl::Status absence_of(GroupId group) const;
   // Ok if `machine` has a copy. Otherwise an error of Host::async_open().
@@ -110,6 +113,8 @@ class Catalog {
   absl::Status on(const Refounding& refounding);
   absl::Status on(const Clearance& clearance);
   absl::Status on(const LaterFoundation& later);
+  absl::Status on(const Recovery& recovery);
+  absl::Status on(const Deferral& deferral);
 
   [[nodiscard]] absl::Status check_id(GroupId group) const;
   [[nodiscard]] absl::Status choose_members(GroupId group, const Creation& creation, Loads& loads,
@@ -117,6 +122,7 @@ class Catalog {
   [[nodiscard]] absl::Status check_departure(const Departure& departure) const;
   [[nodiscard]] absl::Status check_resizing(GroupId group) const;
   void note_removed(GroupId group);
+  void restore(const Restoration& restoration, GroupRecord& record) const;
 
   // Only these change `groups_`, and what is derived from it.
   void add(GroupId group, GroupRecord record);

@@ -162,27 +162,4 @@ absl::Status Catalog::on(const Adoption& adoption) {
   return absl::OkStatus();
 }
 
-// A state without the component goes on wanting its founders, so these must run the group again.
-absl::Status Catalog::on(const Restoration& restoration) {
-  const GroupRecord* const known = find(restoration.group);
-  if (known == nullptr) return absence_of(restoration.group);
-  const bool is_founded = restoration.identity != ClusterId();
-  if (is_founded && known->identity == restoration.identity) return absl::OkStatus();
-  edit(restoration.group, [&](GroupRecord& record) {
-    if (record.can_move || !restoration.members.empty()) record.members = restoration.members;
-    if (!record.has_member(restoration.survivor) && (is_founded || record.members.empty())) {
-      record.members.push_back({restoration.survivor});
-    }
-    std::ranges::sort(record.members, {}, &Member::id);
-    record.identity = restoration.identity;
-    record.founders = is_founded ? std::vector<Member>() : record.members;
-    record.leader = choose_leader(record.members, loads_);
-    record.move.reset();
-    record.import_attempt = 0;
-    record.annex.uncleared.clear();  // Or the survivor could erase the only copy.
-  });
-  drains_.clear();
-  return absl::OkStatus();
-}
-
 }  // namespace synod::groups

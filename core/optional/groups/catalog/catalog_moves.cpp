@@ -12,6 +12,7 @@ namespace {
 // Null if its members can change.
 const char* why_members_are_fixed(const GroupRecord& record) {
   if (record.identity == ClusterId()) return "it is not founded yet";
+  if (record.awaits_recovery()) return "it waits for its recovery";
   if (record.can_move) return nullptr;
   return "its state lacks a synod::Membership: add one, and list it in components()";
 }

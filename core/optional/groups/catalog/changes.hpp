@@ -185,13 +185,41 @@ struct LaterFoundation {
   static auto fields(auto& m) { return std::tie(m.foundation, m.attempt); }
 };
 
+enum class RecoveryStep : std::uint8_t {
+  kBegin,   // The old history ends. Only the command itself appends this.
+  kResume,  // Another attempt fills the storage. A recovery that has not begun never will.
+  kFinish,  // This attempt has filled it.
+};
+constexpr RecoveryStep last_of(RecoveryStep /*step*/) { return RecoveryStep::kFinish; }
+
+// Gives one group a new history while the others serve. catalog_recoveries.cpp has the rules.
+struct Recovery {
+  Restoration restoration;
+  std::uint32_t number = 0;           // It counts the group's recoveries.
+  std::vector<NodeId> machines = {};  // Any of them may have an old copy.
+  RecoveryStep step = RecoveryStep::kBegin;
+  std::uint64_t attempt = 0;  // Random; not 0.
+
+  static auto fields(auto& m) {
+    return std::tie(m.restoration, m.number, m.machines, m.step, m.attempt);
+  }
+};
+
+// The cluster was recovered offline without this group, which waits for a Recovery.
+struct Deferral {
+  GroupId group;
+
+  static auto fields(auto& m) { return std::tie(m.group); }
+};
+
 // FieldReader's limit. No machine could apply an entry with a longer name.
 inline constexpr std::size_t kClusterBytesMax = 256;
 
 // New kinds go at the end. The first must be the shortest: FieldReader bounds a list by it.
-using CatalogChange = std::variant<Removal, Creation, Foundation, Adoption, Restoration, Departure,
-                                   Abandonment, Arrival, Appointment, Drain, Siting, Suspension,
-                                   Resizing, Reduction, Refounding, Clearance, LaterFoundation>;
+using CatalogChange =
+    std::variant<Removal, Creation, Foundation, Adoption, Restoration, Departure, Abandonment,
+                 Arrival, Appointment, Drain, Siting, Suspension, Resizing, Reduction, Refounding,
+                 Clearance, LaterFoundation, Recovery, Deferral>;
 using CatalogChanges = std::vector<CatalogChange>;
 
 // Each change takes effect by itself. The entry's outcome is the first refusal.

@@ -14,6 +14,16 @@ std::vector<NodeId> ids_of(const std::vector<Member>& members) {
 
 std::string machine_name(NodeId machine) { return "machine " + to_string(machine); }
 
+std::string machine_names(const std::vector<NodeId>& machines) {
+  std::string ids;
+  for (const NodeId machine : machines) ids += (ids.empty() ? "" : ", ") + to_string(machine);
+  return (machines.size() == 1 ? "machine " : "machines ") + ids;
+}
+
+std::string GroupRecord::name(GroupId group, const std::string& hosts) const {
+  return cluster.empty() ? hosts + "/" + std::to_string(group.value()) : cluster;
+}
+
 std::size_t GroupRecord::copies_wanted() const {
   if (annex.copies != 0) return annex.copies;
   return plan.copies != 0 ? plan.copies : plan.members.size();

@@ -27,10 +27,14 @@ struct RecordAnnex {
   std::uint32_t attempt = 0;           // To found the group. Only this one can be recorded.
   std::vector<NodeId> uncleared = {};  // They may have a storage of an earlier attempt.
   bool needs_all = false;              // Its state cannot move, so it could never grow.
+  std::uint32_t recoveries = 0;        // The number of the last one, which may have been withdrawn.
+  NodeId survivor = {};                // Not 0: a recovery is filling the storage of this machine.
+  bool is_deferred = false;            // No machine has its data, and none is about to.
 
   friend bool operator==(const RecordAnnex&, const RecordAnnex&) = default;
   static auto fields(auto& m) {
-    return std::tie(m.copies, m.is_suspended, m.attempt, m.uncleared, m.needs_all);
+    return std::tie(m.copies, m.is_suspended, m.attempt, m.uncleared, m.needs_all, m.recoveries,
+                    m.survivor, m.is_deferred);
   }
 };
 
@@ -47,7 +51,8 @@ struct GroupRecord {
   std::uint32_t moves = 0;        // The number of the last move.
   std::optional<Move> move = {};
   RoundNum created_after = {};  // It orders the foundings.
-  // Not 0: this attempt of an import fills the storage, and no node may start (ADR 71).
+  // Not 0: this attempt of an import or a recovery fills the storage, and no node may start (ADR
+  // 71).
   std::uint64_t import_attempt = 0;
   RecordAnnex annex = {};  // Not in fields().
 
@@ -57,6 +62,12 @@ struct GroupRecord {
   [[nodiscard]] bool has_copy_on(NodeId machine) const;
   // Whether the machine must erase its storage before it starts a node.
   [[nodiscard]] bool is_uncleared(NodeId machine) const;
+  // Whether it runs nowhere until a recovery has ended.
+  [[nodiscard]] bool awaits_recovery() const {
+    return annex.is_deferred || annex.survivor != NodeId();
+  }
+  // That of its nodes' cluster. `hosts` is the name of group 0.
+  [[nodiscard]] std::string name(GroupId group, const std::string& hosts) const;
   [[nodiscard]] Cluster founding() const { return cluster_of(founders); }
   [[nodiscard]] Cluster present() const { return cluster_of(members); }
   [[nodiscard]] Cluster after(const Move& change) const;
@@ -74,5 +85,7 @@ struct GroupRecord {
 [[nodiscard]] std::vector<NodeId> ids_of(const std::vector<Member>& members);
 // "machine 3".
 [[nodiscard]] std::string machine_name(NodeId machine);
+// "machine 3", or "machines 3, 4".
+[[nodiscard]] std::string machine_names(const std::vector<NodeId>& machines);
 
 }  // namespace synod::groups

@@ -9,6 +9,10 @@ namespace {
 
 // Empty if the group has all its copies, and each works.
 std::string what_group_lacks(GroupId group, const GroupRecord& record, const Machines& machines) {
+  if (record.annex.is_deferred) return "waits for `synod groups restore deferred BACKUP`";
+  if (record.awaits_recovery()) {
+    return "is being recovered on " + machine_name(record.annex.survivor);
+  }
   if (record.annex.is_suspended) return "is suspended";
   if (record.identity == ClusterId()) return "is not founded yet";
   if (record.members.size() < record.copies_wanted()) {
@@ -83,6 +87,7 @@ bool is_stranded(const std::vector<NodeId>& going, GroupId group, const GroupRec
   const auto loses_copy = [&](NodeId machine) {
     return machines.members.contains(machine) && record.has_copy_on(machine);
   };
+  if (record.awaits_recovery()) return std::ranges::count(going, record.annex.survivor) > 0;
   if (std::ranges::none_of(going, loses_copy)) return false;
   if (record.identity == ClusterId()) return !machines.is_upgraded;  // It gets other founders.
   return !goes_on_without(going, group, record.present(), machines) ||

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "groups/journal/history.hpp"
 #include "groups/journal/remote_storage.hpp"
 #include "journal/migration_advice.hpp"
 
@@ -120,6 +121,16 @@ void JournalStation::erase(GroupId group, WriteDone done) {
 
 bool JournalStation::has_violation(GroupId group) const {
   return !log_.violations().check(group.value()).ok();
+}
+
+std::optional<StoredRecords> JournalStation::records_of(GroupId group) const {
+  const shared_format::StoredGroup* const stored = log_.table().find(group.value());
+  if (stored == nullptr || stored->writes.empty()) return std::nullopt;
+  std::optional<shared_format::History> history = shared_format::read_history(stored->writes);
+  if (!history.has_value()) return std::nullopt;
+  StoredRecords result{.snapshot = history->snapshot, .has_holes = history->parts.size() > 1};
+  result.records = std::move(*history).records();
+  return result;
 }
 
 void JournalStation::when_steady(GroupId group, absl::AnyInvocable<void()> work) {

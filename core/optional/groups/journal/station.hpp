@@ -16,6 +16,7 @@
 #include "groups/journal/group_storage.hpp"
 #include "groups/journal/shared_log.hpp"
 #include "groups/journal/shared_scrubber.hpp"
+#include "groups/journal/stored_records.hpp"
 
 namespace synod::groups {
 
@@ -47,6 +48,8 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   void load(ListDone done);
   void erase(GroupId group, WriteDone done);
   [[nodiscard]] bool has_violation(GroupId group) const;
+  // As records_in().
+  [[nodiscard]] std::optional<StoredRecords> records_of(GroupId group) const;
   // For a node on the strand of `post_to_node`. Its load creates the group if there is none.
   [[nodiscard]] std::unique_ptr<Storage> storage(GroupId group, bool is_founded, Post post_to_node);
 

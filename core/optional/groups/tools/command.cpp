@@ -1,5 +1,6 @@
 // `synod groups`: turns a host's answers into tables, waits for moves and drains, and upgrades.
 #include <algorithm>
+#include <filesystem>
 #include <iostream>
 
 #include <absl/strings/ascii.h>
@@ -226,6 +227,17 @@ Answer upgrade_groups(const Call& call) {
   return answer;
 }
 
+// The host reads the backups, and has another working directory.
+Answer ask_to_recover(Call call) {
+  for (std::size_t place = 3; place < call.words.size() && call.connect.empty(); ++place) {
+    std::string& word = call.words[place];
+    if (std::error_code ignored; !word.empty() && word != "force" && word != "despite-quorum") {
+      word = std::filesystem::absolute(word, ignored);
+    }
+  }
+  return ask_node(call);
+}
+
 }  // namespace
 
 Answer run_groups(const Call& call) {
@@ -233,6 +245,7 @@ Answer run_groups(const Call& call) {
   if (words.size() == 1) return show_groups(call);
   if (words[1] == "list") return list_groups(call);
   if (words[1] == "upgrade") return upgrade_groups(call);
+  if (words[1] == "recover" || words[1] == "restore") return ask_to_recover(call);
   const bool waits =
       (words[1] == "drain" && words.size() == 3) || (words[1] == "move" && words.size() == 5);
   return waits ? see_through(call) : ask_node(call);

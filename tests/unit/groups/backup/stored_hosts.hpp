@@ -1,4 +1,4 @@
-// Three hosts in real directories, and the command synod-journal.
+// Hosts in real directories, and the command synod-journal.
 #pragma once
 
 #include <array>
@@ -84,6 +84,7 @@ class StoredHosts : public ::testing::Test {
       log_ += describe(record) + "\n";
     };
     options.placement.spreads_leaders = false;
+    if (!racks_.empty()) options.rack = racks_.at(id - 1);
     adjust_(options.machines);
     const std::string databases = data(id) + "-databases/";
     fs::create_directories(databases);
@@ -96,6 +97,7 @@ class StoredHosts : public ::testing::Test {
       const std::string file = databases + std::to_string(parts.group.value());
       return decorated(parts.make<StoredText>(sqlite(file)));
     });
+    if (eraser_ != nullptr) host(id).on_erase(std::bind_front(eraser_, id, databases));
     return host(id).async_start(asio::use_future).get();
   }
   template <class S>
@@ -188,7 +190,10 @@ class StoredHosts : public ::testing::Test {
   }
 
   std::function<void(NodeOptions&)> adjust_ = [](NodeOptions& /*options*/) {};
+  // Gets the machine, the folder of its databases, and the group.
+  std::function<absl::Status(std::uint64_t, const std::string&, GroupId)> eraser_;
   std::vector<Member> machines_ = synod::test::members_on_free_ports(3);
+  std::vector<std::string> racks_;  // By machine, or empty.
   int generation_ = 1;
   ClusterId identity_;
   std::string printed_;
@@ -196,7 +201,7 @@ class StoredHosts : public ::testing::Test {
   std::mutex mutex_;
   std::string log_;
   synod::test::Threads threads_;
-  std::array<std::unique_ptr<Host>, 3> hosts_;
+  std::array<std::unique_ptr<Host>, 5> hosts_;
 };
 
 }  // namespace synod::groups::test

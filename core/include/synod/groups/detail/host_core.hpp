@@ -32,6 +32,28 @@ inline constexpr bool kIsNodeOnDisk = false;
 template <class S>
 inline constexpr bool kIsNodeOnDisk<Node<S>> = OnDisk<S>;
 
+// As `synod groups recover` and `synod groups restore`.
+struct RecoveryWish {
+  enum class Consent : std::uint8_t {
+    kNone,  // The call fails, and says what would be lost.
+    kLoss,
+    kDespiteQuorum,
+  };
+
+  GroupId group;  // 0: each deferred group that the backups hold.
+  bool uses_own_copy = false;
+  std::vector<std::string> backups = {};
+  Consent consent = Consent::kNone;
+};
+struct RecoveryReport {
+  std::uint64_t groups = 0;
+  // The rest is of the last group.
+  ClusterId identity = {};
+  RoundNum last = {};  // Of the old history, it has the rounds up to this one.
+  RoundNum next = {};
+  std::string loss = {};  // For a person.
+};
+
 // All calls may come from any thread. Host describes them. Each `done` is called once, on the
 // strand of group 0.
 class HostCore {
@@ -83,6 +105,9 @@ class HostCore {
   // FailedPrecondition if a group could not go on without these machines.
   virtual void check_removal(std::vector<NodeId> /*machines*/, Done<absl::Status> done) {
     done(absl::UnimplementedError("this host cannot check a removal"));
+  }
+  virtual void recover(RecoveryWish /*wish*/, Done<absl::StatusOr<RecoveryReport>> done) {
+    done(absl::UnimplementedError("this host cannot recover a group"));
   }
   // NOLINTEND(performance-unnecessary-value-param)
 };

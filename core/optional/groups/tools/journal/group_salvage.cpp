@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <functional>
 #include <optional>
+#include <tuple>
 #include <utility>
 #include <variant>
 
+#include "groups/backup/first_memory.hpp"
 #include "host/shared/system_seed.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "protocol/values/lineage.hpp"
@@ -83,14 +85,16 @@ absl::Status add_logs(groups::GroupId group, const std::vector<const MachineSour
 }
 
 // The members of a group that cannot move never change, so the survivor must be one of them.
-Cluster with_survivor(groups::GroupId group, const groups::GroupRecord& record, NodeId survivor) {
+Cluster with_survivor(groups::GroupId group, const groups::Catalog& catalog, NodeId survivor) {
+  const groups::GroupRecord& record = *catalog.find(group);
   Cluster cluster = record.present();
   if (record.has_member(survivor)) return cluster;
   std::vector<Member>& members = cluster.members;
   std::ranges::rotate(
       members, members.begin() + static_cast<std::ptrdiff_t>(group.value() % members.size()));
-  std::ranges::min_element(members, {}, [](const Member& member) {
-    return std::pair(!member.roles.accept, !member.roles.propose);
+  std::ranges::min_element(members, {}, [&](const Member& member) {
+    return std::tuple(!member.roles.accept, !member.roles.propose,
+                      groups::crowding_of(survivor, record.members, catalog.domains(), member.id));
   })->id = survivor;
   std::ranges::sort(members, {}, &Member::id);
   return cluster;
@@ -107,34 +111,41 @@ bool has_settled_copy(groups::GroupId group, const std::vector<const MachineSour
   return false;
 }
 
-// Beside a survivor, the incarnations of the members count for nothing.
-GenesisMap replace_founders(Salvage::Memory& memory, const Cluster& cluster) {
-  GenesisMap genesis = std::get<GenesisRecord>(memory.records.at(1)).map;
-  genesis.survivor->member.address.clear();
-  genesis.policy = cluster.policy;
-  genesis.members.clear();
-  for (const Member& member : cluster.members) genesis.members.push_back({member, Incarnation(1)});
-  memory.records.at(1) = GenesisRecord{genesis};
-  if (memory.snapshot == nullptr) return genesis;
-  protocol::SnapshotHead head = *protocol::head_of(*memory.snapshot);
-  head.membership.genesis = genesis;
-  memory.snapshot = protocol::with_head(*memory.snapshot, head);
-  return genesis;
+// The stray records of a damaged journal may begin in an earlier history.
+void drop_other_histories(ClusterId name, ClusterId identity, GroupRemains& remains) {
+  const auto is_genesis = [](const Record& record) {
+    return std::get_if<GenesisRecord>(&record) != nullptr;
+  };
+  const auto is_own_genesis = [&](const Record& record) {
+    return is_genesis(record) && identity_of(name, std::get<GenesisRecord>(record).map) == identity;
+  };
+  for (GroupRemains::Log& log : remains.logs) {
+    const auto own = std::ranges::find_if(log.records, is_own_genesis);
+    if (own == log.records.end() || std::any_of(log.records.begin(), own, is_genesis)) {
+      log.records.erase(log.records.begin(), own);
+    }
+  }
+  std::erase_if(remains.logs, [](const GroupRemains::Log& log) { return log.records.empty(); });
+  std::erase_if(remains.snapshots, [&](const GroupRemains::Saved& saved) {
+    const absl::StatusOr<SnapshotPtr> loaded = saved.load();
+    const auto head = loaded.ok() ? protocol::head_of(**loaded) : std::nullopt;
+    return head.has_value() && identity_of(name, head->membership.genesis) != identity;
+  });
 }
 
-absl::StatusOr<SalvagedGroup> salvage_group(groups::GroupId group,
-                                            const groups::GroupRecord& record,
+absl::StatusOr<SalvagedGroup> salvage_group(groups::GroupId group, const groups::Catalog& catalog,
                                             const std::string& cluster, NodeId survivor,
-                                            const std::vector<const MachineSource*>& sources) {
-  const ClusterId name = ClusterId::of(
-      record.cluster.empty() ? cluster + "/" + std::to_string(group.value()) : record.cluster);
+                                            const std::vector<const MachineSource*>& sources,
+                                            std::optional<RoundNum> leap_to) {
+  const groups::GroupRecord& record = *catalog.find(group);
+  const ClusterId name = ClusterId::of(record.name(group, cluster));
   BestSnapshot best = best_snapshot(group, sources);
   Salvage salvage(name);
   if (absl::Status status = add_logs(group, sources, best.snapshot, salvage); !status.ok()) {
     return status;
   }
   SalvagedGroup result{{group, survivor, {}},
-                       salvage.finish(survivor, Incarnation(system_seed() | 1)),
+                       salvage.finish(survivor, Incarnation(system_seed() | 1), leap_to),
                        std::move(best.skipped)};
   if (!result.log.refusal.empty()) {
     if (best.follows_stub) {
@@ -143,13 +154,16 @@ absl::StatusOr<SalvagedGroup> salvage_group(groups::GroupId group,
     return absl::DataLossError(result.skipped.empty() ? result.log.refusal
                                                       : result.skipped.front());
   }
-  if (record.identity != ClusterId() && record.identity != result.log.old_cluster) {
+  // After a recovery of this group, the caller has chosen the history.
+  const bool is_named = record.identity != ClusterId() && record.annex.recoveries == 0;
+  if (is_named && record.identity != result.log.old_cluster) {
     return absl::DataLossError("what " + sources.front()->path + " holds is of another cluster");
   }
   result.restoration.identity = result.log.new_cluster;
   if (record.can_move) return result;
-  const Cluster fixed = with_survivor(group, record, survivor);
-  result.restoration.identity = identity_of(name, replace_founders(result.log.memory, fixed));
+  const Cluster fixed = with_survivor(group, catalog, survivor);
+  result.restoration.identity =
+      identity_of(name, groups::replace_founders(result.log.memory, fixed));
   result.restoration.members = fixed.members;
   return result;
 }

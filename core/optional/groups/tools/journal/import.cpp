@@ -3,12 +3,13 @@
 #include <filesystem>
 #include <utility>
 
+#include "groups/backup/first_memory.hpp"
 #include "groups/backup/import_file.hpp"
 #include "groups/backup/offline_catalog.hpp"
-#include "groups/tools/journal/group_salvage.hpp"
 #include "tools/journal/disk.hpp"
 #include "tools/journal/group_commands.hpp"
 #include "tools/journal/shared_journal.hpp"
+#include "tools/journal/survivors.hpp"
 #include "tools/journal/violation.hpp"
 
 namespace synod::tools {
@@ -138,8 +139,12 @@ Cluster ClusterImport::choose_members() const {
     by_load.emplace(load != catalog.loads().end() ? load->second.copies : 0, machine.id);
   }
   Cluster cluster;
-  for (const auto& [copies, machine] : by_load) {
-    if (cluster.members.size() < call_.copies) cluster.members.push_back({machine});
+  const auto crowding = [&](const auto& each) {
+    return groups::crowding_of(each.second, cluster.members, catalog.domains());
+  };
+  while (cluster.members.size() < call_.copies && !by_load.empty()) {
+    const auto best = std::ranges::min_element(by_load, {}, crowding);
+    cluster.members.push_back({by_load.extract(best).value().second});
   }
   std::ranges::sort(cluster.members, {}, &Member::id);
   return cluster;
@@ -185,8 +190,8 @@ absl::Status ClusterImport::run() {
   absl::StatusOr<protocol::Salvage::Result> log = read_cluster(silent);
   if (!log.ok()) return log.status();
   groups::ImportFile file{{host_.cluster, call_.kind, call_.copies}, std::move(log->memory)};
-  file.label.genesis = replace_founders(file.memory, choose_members());
-  absl::Status status = write_whole_file(folder_, name, groups::encode_import(file).bytes());
+  file.label.genesis = groups::replace_founders(file.memory, choose_members());
+  absl::Status status = about(folder_, groups::write_import(folder_, name, file));
   if (!status.ok()) return status;
   output_.print_line("\nTogether they hold the log up to round " + to_string(log->last) +
                      ". The group begins with " +

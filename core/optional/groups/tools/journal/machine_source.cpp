@@ -222,6 +222,22 @@ absl::Status read_shared_journal(const std::string& folder, bool is_named, Machi
   return absl::OkStatus();
 }
 
+// While a recovery fills the storage, only its file has the group.
+void add_recoveries(MachineSource& source, Output& output) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  for (fs::directory_iterator each(fs::path(source.path) / groups::kImportsFolder, error), end;
+       !error && each != end; each.increment(error)) {
+    if (!each->path().filename().string().starts_with(groups::kRecoveryPrefix)) continue;
+    absl::StatusOr<groups::ImportFile> file = groups::read_import(each->path());
+    if (!file.ok() || !file->recovery.has_value()) {
+      output.print_line("  skipped " + each->path().string() + ": it cannot be read");
+    } else {
+      source.recoveries.push_back(*std::move(file));
+    }
+  }
+}
+
 // The groups of a machine may be sound although its catalog is lost.
 absl::Status with_advice_on_groups(const std::string& path, const absl::Status& status) {
   std::error_code error;
@@ -243,6 +259,7 @@ absl::Status read_host_directory(MachineSource& source, Survivors& machines, Out
     if (!status.ok()) return with_advice_on_groups(path, status);
   }
   print_imports(path, output);
+  add_recoveries(source, output);
   if (!std::filesystem::is_directory(path + "/groups", error)) return absl::OkStatus();
   return about(path + "/groups", read_shared_journal(path + "/groups", false, source, output));
 }
@@ -268,7 +285,8 @@ bool is_archive_of_groups(const std::string& path) {
 absl::Status examine_archive(const std::string& path, bool lists, Output& output) {
   auto blocks = groups::read_archive(path);
   if (!blocks.ok()) return about(path, blocks.status());
-  if (blocks->front().kind == BlockKind::kImportLabel) {
+  const BlockKind first = blocks->front().kind;
+  if (first == BlockKind::kImportLabel || first == BlockKind::kRecoveryLabel) {
     output.print_line(path + ": an import: whole");
     output.set({{"condition", "whole"}});
     return absl::OkStatus();

@@ -9,6 +9,7 @@
 
 #include <synod/groups/group_id.hpp>
 
+#include "groups/backup/import_file.hpp"
 #include "tools/journal/survivors.hpp"
 
 namespace synod::tools {
@@ -35,6 +36,7 @@ struct MachineSource {
   std::map<groups::GroupId, GroupRemains> groups = {};
   std::set<groups::GroupId> removed = {};
   std::set<groups::GroupId> violated = {};
+  std::vector<groups::ImportFile> recoveries = {};  // Only the catalog knows which have begun.
 };
 
 // `path` is a backup, a host's directory, or its folder `groups` alone. Adds group 0 to `machines`.

@@ -79,6 +79,8 @@ class HostRecovery {
   absl::Status run() {
     absl::Status status = read_sources();
     if (status.ok()) status = check_call();
+    if (status.ok()) take_recoveries();
+    if (status.ok()) keep_present_histories();
     if (status.ok()) status = plan();
     if (!status.ok()) return status;
     if (call_.into.has_value()) return about(*call_.into, write(*call_.into));
@@ -94,6 +96,8 @@ class HostRecovery {
 
   absl::Status read_sources();
   [[nodiscard]] absl::Status check_call() const;
+  void take_recoveries();
+  void keep_present_histories();
   // The first source that holds the group, or null.
   [[nodiscard]] const MachineSource* holder_of(GroupId group) const;
   // The sources that hold the group, unless --only excludes them.
@@ -106,6 +110,7 @@ class HostRecovery {
   [[nodiscard]] absl::StatusOr<SalvagedGroup> salvage(GroupId group) const;
   void report(GroupId group, const SalvagedGroup& salvaged);
   void begin_empty(GroupId group, const std::string& machines);
+  void defer(GroupId group);
   absl::Status write(const std::string& into);
 
   const GroupRecovery& call_;
@@ -118,6 +123,7 @@ class HostRecovery {
   groups::OfflineCatalog catalog_;
   groups::CatalogChanges changes_;
   std::vector<GroupId> kept_;
+  std::uint64_t deferred_ = 0;
 };
 
 absl::Status HostRecovery::read_sources() {
@@ -146,6 +152,43 @@ absl::Status HostRecovery::read_sources() {
   return about(call_.sources.front(), catalog_.load(result.memory));
 }
 
+void HostRecovery::take_recoveries() {
+  for (MachineSource& source : sources_) {
+    for (groups::ImportFile& file : source.recoveries) {
+      const groups::Restoration& restoration = file.recovery->restoration;
+      const groups::GroupRecord* const record = catalog_.catalog().find(restoration.group);
+      if (record == nullptr || record->identity != restoration.identity) continue;
+      GroupRemains& remains = source.groups[restoration.group];
+      const SnapshotPtr snapshot = file.memory.snapshot;
+      const RoundNum round = snapshot != nullptr ? snapshot->round : RoundNum();
+      remains.logs.push_back({std::move(file.memory.records), round});
+      if (snapshot == nullptr) continue;
+      remains.snapshots.push_back(
+          {round, [snapshot] { return absl::StatusOr<SnapshotPtr>(snapshot); }});
+    }
+  }
+}
+
+// With --only, a source that has nothing of the present history gives its own.
+void HostRecovery::keep_present_histories() {
+  for (const auto& [group, record] : catalog_.catalog().groups()) {
+    if (record.annex.recoveries == 0) continue;
+    for (MachineSource& source : sources_) {
+      const auto found = source.groups.find(group);
+      if (found == source.groups.end()) continue;
+      GroupRemains present = found->second;
+      drop_other_histories(ClusterId::of(record.name(group, cluster_)), record.identity, present);
+      if (!present.logs.empty() || !present.snapshots.empty()) {
+        found->second = std::move(present);
+      } else if (!call_.only.contains(group.value())) {
+        output_.print_line("- " + source.path + " has " + groups::describe(group) +
+                           " from before its recovery: only --only takes that.");
+        source.groups.erase(found);
+      }
+    }
+  }
+}
+
 const MachineSource* HostRecovery::holder_of(GroupId group) const {
   const auto found = std::ranges::find_if(
       sources_, [group](const MachineSource& source) { return source.groups.contains(group); });
@@ -159,8 +202,9 @@ std::vector<const MachineSource*> HostRecovery::sources_of(GroupId group) const 
   for (const MachineSource& source : sources_) {
     // What it has belongs to a founding that was given up.
     const NodeId machine = source.machine;
-    if (record != nullptr && record->is_uncleared(machine) && !record->has_member(machine))
-      continue;
+    const bool is_left_over = record != nullptr && record->annex.recoveries == 0 &&
+                              record->is_uncleared(machine) && !record->has_member(machine);
+    if (is_left_over) continue;
     const bool is_used = only == call_.only.end() || source.path == only->second;
     if (is_used && source.groups.contains(group)) holders.push_back(&source);
   }
@@ -207,13 +251,15 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
   const auto outsider = std::ranges::find_if(
       holders, [&record](const MachineSource* each) { return !record.has_member(each->machine); });
   if (!is_trusted && outsider != holders.end() &&
-      has_no_entries(salvage_group(group, record, cluster_, survivor_, members))) {
+      has_no_entries(salvage_group(group, catalog_.catalog(), cluster_, survivor_, members))) {
     return absl::FailedPreconditionError("no source of a member has its entries, and the copy in " +
                                          (*outsider)->path +
                                          " may be far behind: --only takes that");
   }
+  const bool is_restored = std::ranges::all_of(holders, &MachineSource::is_backup);
   absl::StatusOr<SalvagedGroup> salvaged =
-      salvage_group(group, record, cluster_, survivor_, holders);
+      salvage_group(group, catalog_.catalog(), cluster_, survivor_, holders,
+                    is_restored ? call_.leap_to : std::nullopt);
   if (!is_trusted && salvaged.ok() && has_no_entries(salvaged)) {
     return absl::FailedPreconditionError("the copy in " + holders.front()->path +
                                          " is new, and had fetched nothing yet: --only takes that");
@@ -238,7 +284,9 @@ void HostRecovery::report_age(GroupId group, RoundNum last) {
 
 void HostRecovery::report(GroupId group, const SalvagedGroup& salvaged) {
   const protocol::Salvage::Result& log = salvaged.log;
-  output_.add("groups", {{"group", group.value()}, {"last_round", log.last.value()}});
+  output_.add("groups", {{"group", group.value()},
+                         {"last_round", log.last.value()},
+                         {"next_round", log.next.value()}});
   report_age(group, log.last);
   for (const std::string& why : salvaged.skipped) output_.print_line("- Skipped " + why);
   const auto print = [&](const std::vector<RoundRange>& ranges, const char* what) {
@@ -267,6 +315,12 @@ void HostRecovery::begin_empty(GroupId group, const std::string& machines) {
   changes_.emplace_back(groups::Restoration{group, survivor_, ClusterId()});
 }
 
+void HostRecovery::defer(GroupId group) {
+  ++deferred_;
+  output_.add("deferred", {{"group", group.value()}});
+  changes_.emplace_back(groups::Deferral{group});
+}
+
 std::string HostRecovery::plan_group(GroupId group) {
   const groups::GroupRecord* const record = catalog_.catalog().find(group);
   bool is_missing = false;
@@ -286,6 +340,10 @@ std::string HostRecovery::plan_group(GroupId group) {
     for (const Member& member : record->members) machines += " " + to_string(member.id);
     if (is_absent && record->identity == ClusterId() && !call_.gives_up_missing) {
       begin_empty(group, machines);
+      return {};
+    }
+    if (is_missing && call_.defers_missing && record->identity != ClusterId()) {
+      defer(group);
       return {};
     }
     why = std::string(salvaged.status().message()) + ". " + machines;
@@ -323,12 +381,18 @@ absl::Status HostRecovery::plan() {
   }
   output_.print_line("The sources hold " + std::to_string(kept_.size()) +
                      " groups. Entries that none of them has are gone, even acknowledged ones.");
+  if (deferred_ > 0) {
+    output_.print_line(std::to_string(deferred_) +
+                       " groups are deferred. Once the new cluster runs, give each machine a "
+                       "backup with `synod groups restore deferred BACKUP force`.");
+  }
   output_.flush();
   if (lacking == 0) return absl::OkStatus();
   return absl::DataLossError(
       "nothing was written, because " + std::to_string(lacking) +
       " groups cannot be recovered. Add the backups or directories of other machines, choose a "
-      "source with --only GROUP=SOURCE, or lose the groups with --give-up LIST");
+      "source with --only GROUP=SOURCE, leave them to other machines with --defer, or lose the "
+      "groups with --give-up LIST");
 }
 
 // Group 0 comes last: a machine without it founds nothing, and starts no group.
@@ -358,7 +422,7 @@ absl::Status HostRecovery::write(const std::string& into) {
   output_.print_line(
       "\n1. Start " + groups::machine_name(survivor_) + " with " + into + " and the cluster id " +
       id +
-      ". It serves all groups.\n"
+      ". It serves the groups.\n"
       "2. Start every other machine with an empty directory and this id. They join once all of\n"
       "   them run, and the groups grow. Until then, new entries are on one disk only.\n"
       "3. Restart the clients.\n"

@@ -1,0 +1,49 @@
+// The snapshots of groups in the backups that an operator has named.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <absl/status/statusor.h>
+
+#include "groups/backup/archive.hpp"
+
+namespace synod::groups {
+
+// A backup is that of a machine, or one that was made with --group. The calls that read block the
+// caller, and their errors name the file.
+class BackupShelf {
+ public:
+  struct Found {
+    std::string path;
+    SnapshotPtr snapshot;
+  };
+
+  // Checks the backups of machines. `hosts` is the name of group 0.
+  [[nodiscard]] static absl::StatusOr<BackupShelf> read(const std::vector<std::string>& paths,
+                                                        const std::string& hosts);
+
+  // `name` is the id of the group's name.
+  [[nodiscard]] bool holds(GroupId group, ClusterId name) const;
+  // The one with the highest round. NotFound if there is none. FailedPrecondition if the snapshots
+  // are of several histories, or of another one than `identity`, unless that is 0.
+  [[nodiscard]] absl::StatusOr<Found> newest(GroupId group, ClusterId name,
+                                             ClusterId identity) const;
+
+ private:
+  struct Place {
+    std::string path;
+    std::optional<ArchiveBlock> block;  // Empty: the whole file.
+  };
+
+  [[nodiscard]] absl::Status add_archive(const std::string& path, const std::string& hosts);
+  [[nodiscard]] absl::Status add_single(const std::string& path);
+  [[nodiscard]] std::vector<Place> places_of(GroupId group, ClusterId name) const;
+
+  std::multimap<GroupId, Place> by_group_;
+  std::multimap<ClusterId, Place> by_name_;
+};
+
+}  // namespace synod::groups

@@ -1,0 +1,166 @@
+#!/usr/bin/env python3
+"""examples/shards loses racks, quorums and all its disks, and the command `synod` brings its groups back."""
+import collections
+import json
+import random
+import shutil
+import signal
+import subprocess
+import unittest
+
+from shards_cluster import COMMAND, Cluster
+
+from integration.forgetful_disk import ForgetfulDisk
+from support.processes import PATIENCE, ProcessCase, wait_until
+
+HASTY = ("tuning.idle_interval=100ms", "tuning.quorum_timeout=400ms", "tuning.retransmit_after=30ms",
+         "tuning.campaign_timeout=200ms", "tuning.back_off=20ms")
+
+
+class Operated(ProcessCase):
+    def synod(self, *words, at=None):
+        place = ("--admin", at.admin, "--timeout", PATIENCE) if at else ()
+        done = subprocess.run([COMMAND, "--json", *map(str, (*place, *words))], cwd=self.folder, capture_output=True,
+                              text=True, timeout=2 * PATIENCE, check=False)
+        return json.loads(done.stdout)
+
+    def succeed(self, *words, at=None):
+        answer = self.synod(*words, at=at)
+        self.assertEqual(answer["result"], "ok", answer["text"])
+        return answer
+
+
+class LongRecovery(Operated):
+    def recover_with_a_power_cut(self, group, syncs):
+        """The survivor dies in that sync of the recovery, or else after it. Returns what its next start finds."""
+        survivor = self.cluster.machines[0]
+        self.disk.set_trap("/imports/", syncs)
+        answer = survivor.ask(f"groups recover {group} force").answer()
+        survivor.process.kill()
+        self.assertEqual(survivor.process.close(), -signal.SIGKILL)
+        self.disk.remove_trap()
+        self.disk.lose_unsynced(random.Random(syncs))
+        has_file = any(survivor.directory.glob("imports/recovery-*"))
+        survivor.start()
+        wait_until(lambda: survivor.groups() and not any(survivor.directory.glob("imports/*recovery-*")),
+                   "the file is gone")
+        if answer.startswith("ok"):
+            return "finished"
+        if survivor.groups()[group]["members"] == "1":
+            return "resumed"
+        self.assertEqual(self.succeed("groups", "recover", group, "force", at=survivor)["recovered"], 1)
+        return "withdrawn" if has_file else "no file"
+
+    def test_groups_that_have_lost_two_copies_go_on_while_another_serves(self):
+        self.cluster = cluster = Cluster(self, 5, HASTY)
+        survivor, second, third, *lost = cluster.machines
+        self.disk = ForgetfulDisk(survivor.directory, self.folder / "undo")
+        survivor.environment = self.disk.environment
+        cluster.start()
+        groups = range(1, 41)
+        everything = f"1-{groups[-1]}"
+        survivor.insist(f"groups create 1..{groups[-1]} counter on 1,4,5")
+        survivor.insist("groups create 100 counter on 2,3")
+        self.assertEqual(cluster.run("add", everything), (0, "1\n" * len(groups)))
+        self.succeed("wait", at=survivor)
+        self.assertIn("still has a quorum", self.synod("groups", "recover", 1, "force", at=survivor)["text"])
+        worker = self.spawn(*cluster.client("work", "100-100"), log=self.folder / "worker")
+
+        # The survivor has the first increment, but only the others have the second.
+        self.succeed("backup", "backups", at=survivor)
+        survivor.process.close()
+        self.assertEqual(cluster.run("add", everything), (0, "2\n" * len(groups)))
+        for machine in lost:
+            machine.process.close()
+        survivor.start()
+        wait_until(lambda: len(survivor.groups("no-quorum")) == len(groups), "all groups have lost their quorums")
+        self.assertIn("Later entries are lost", self.synod("groups", "recover", 1, at=survivor)["text"])
+
+        found, passes = collections.Counter(), worker.output().count("\n")
+        for group in groups:
+            if found["finished"]:
+                self.succeed("groups", "recover", group, "force", at=survivor)
+            else:
+                found[self.recover_with_a_power_cut(group, group - 1)] += 1
+        print(dict(found))
+        self.assertEqual(set(found), {"no file", "withdrawn", "resumed", "finished"})
+        self.assertEqual(cluster.run("get", everything), (0, "1\n" * len(groups)))
+        self.assertEqual(worker.stop(), 0, worker.output()[-1000:])
+        self.assertGreater(worker.output().count("\n"), passes + len(groups))
+
+        # The old copies are a quorum, but start nothing while they cannot read the catalog.
+        for machine in survivor, second, third:
+            machine.process.close()
+        for machine in lost:
+            machine.start()
+        self.assertEqual(cluster.run("--timeout", "2s", "get", 1)[0], 1)
+        for machine in survivor, second, third:
+            machine.start()
+        self.succeed("wait", at=lost[0])
+        survivor.process.close()
+        self.assertEqual(cluster.run("add", everything), (0, "2\n" * len(groups)))
+
+
+class LongRestore(Operated):
+    def test_a_cluster_returns_from_one_backup_at_each_machine(self):
+        cluster = Cluster(self, 4, HASTY)
+        first = cluster.machines[0]
+        cluster.start()
+        first.insist("groups create 1..24 counter copies 2")
+        self.assertEqual(cluster.run("add", "1-24"), (0, "1\n" * 24))
+        self.succeed("wait", at=first)
+        backups = [self.succeed("backup", f"backups-{each.number}", at=each)["backup"] for each in cluster.machines]
+        self.assertEqual(cluster.run("add", "1-24"), (0, "2\n" * 24))
+        for machine in cluster.machines:
+            machine.process.close()
+            shutil.rmtree(machine.directory)
+
+        made = self.succeed("restore", backups[0], "--defer", "--into", first.directory)
+        self.assertEqual((len(made["groups"]), len(made["deferred"])), (12, 12))
+        for machine in cluster.machines:
+            machine.flags = ["--cluster-id", made["cluster_id"]]
+        cluster.start()
+        restored = [self.succeed("groups", "restore", "deferred", backup, "force", at=machine)["recovered"]
+                    for machine, backup in zip(cluster.machines, backups, strict=True)]
+        self.assertEqual((restored[0], sum(restored)), (0, 12))
+        self.succeed("wait", at=first)
+        self.assertEqual(cluster.run("add", "1-24"), (0, "2\n" * 24))
+
+
+class LongRacks(Operated):
+    def test_six_machines_lose_a_rack_and_heal_without_a_person(self):
+        cluster = Cluster(self, 6, (*HASTY, "placement.replace_after=3s"))
+        first, *_, fifth, sixth = cluster.machines
+        for machine in cluster.machines:
+            machine.flags = ["--rack", f"rack{(machine.number + 1) // 2}"]
+        cluster.start()
+        wait_until(lambda: all("rack" in each for each in self.succeed("groups", at=first)["machines"]),
+                   "the catalog has all racks")
+        first.insist("groups create 1..12 counter")
+        self.assertEqual(cluster.run("add", "1-12"), (0, "1\n" * 12))
+
+        def has_healed(copies):
+            fields = self.succeed("groups", at=first)
+            return [each["copies"] for each in fields["machines"]] == copies and not (
+                fields.get("groups_incomplete") or fields["moves_open"])
+
+        sixth.process.close()
+        wait_until(lambda: has_healed([6, 6, 6, 6, 12, 0]), "the other machine of the rack has the copies")
+        self.assertIsNone(self.succeed("groups", at=first).get("groups_crowded"))
+        sixth.start()
+        wait_until(lambda: has_healed([6] * 6), "the machine has its share again")
+        for machine in fifth, sixth:
+            machine.process.close()
+        self.assertEqual(cluster.run("add", "1-12"), (0, "2\n" * 12))
+        wait_until(lambda: has_healed([9, 9, 9, 9, 0, 0]), "two racks have all copies")
+        self.assertIn("2 copies in rack", self.succeed("groups", at=first)["groups_crowded"])
+        for machine in fifth, sixth:
+            machine.start()
+        wait_until(lambda: has_healed([6] * 6), "the rack has its share again")
+        self.assertIsNone(self.succeed("groups", at=first).get("groups_crowded"))
+        self.succeed("wait", at=first)
+        self.assertEqual(cluster.run("add", "1-12"), (0, "3\n" * 12))
+
+
+if __name__ == "__main__":
+    unittest.main()
