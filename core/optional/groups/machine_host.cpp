@@ -180,7 +180,7 @@ void MachineHost::end_start(const absl::StatusOr<std::vector<GroupId>>& stored,
     return done(failure_);
   }
   machine_->start(*stored);
-  const HostParts parts{*this, *this, workshop_, runtime_->strand()};
+  const HostParts parts{*this, *this, workshop_, runtime_->strand(), *machine_};
   backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
   imports_ = std::make_shared<HostImports>(parts, *storages_);
   imports_->start();
@@ -221,6 +221,7 @@ void MachineHost::wait_stopped(Done<absl::Status> done) {
 void MachineHost::stop_parts() {
   phase_ = Phase::kStopping;
   is_stopping_ = true;
+  if (imports_ != nullptr) imports_->recoveries().stop();
   imports_.reset();
   if (backups_ != nullptr) backups_->stop();
   machine_->close([self = shared_from_this()] {
@@ -343,6 +344,13 @@ void MachineHost::check_removal(std::vector<NodeId> machines, Done<absl::Status>
   ask(&Machine::check_removal, std::move(done), std::move(machines));
 }
 
+void MachineHost::recover(RecoveryWish wish, Done<absl::StatusOr<RecoveryReport>> done) {
+  run([this, wish = std::move(wish), done = std::move(done)]() mutable {
+    if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));
+    imports_->recoveries().recover(std::move(wish), std::move(done));
+  });
+}
+
 void MachineHost::back_up(std::string directory, BackupOptions options, Consistency consistency,
                           Done<absl::StatusOr<Backup>> done) {
   run([this, wish = BackupWish{std::move(directory), options, consistency},
@@ -428,8 +436,9 @@ void MachineHost::on_stall(GroupId group, const std::string& text) {
 
 // The storage goes last: while it is listed, each start tries again.
 void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
-  const bool is_removed = catalog() != nullptr && catalog()->is_removed(group);
-  if (!is_removed && storages_->has_violation(group)) {
+  const bool is_given_up =
+      catalog() != nullptr && catalog()->has_given_up(group, workshop_.inherited().id);
+  if (!is_given_up && storages_->has_violation(group)) {
     return reply(absl::FailedPreconditionError(
         describe(group) +
         " has moved away, but its copy here has had a violation, and stays until the group is "

@@ -57,6 +57,7 @@ class MachineHost final : public HostCore,
   void set_copies(std::vector<GroupId> groups, std::uint32_t copies,
                   Done<absl::Status> done) override;
   void check_removal(std::vector<NodeId> machines, Done<absl::Status> done) override;
+  void recover(RecoveryWish wish, Done<absl::StatusOr<RecoveryReport>> done) override;
   void drop() override;
 
  private:
