@@ -143,10 +143,10 @@ if(TARGET synod-ledger AND TARGET synod::delegation)
   add_library(forgetful_disk MODULE forgetful_disk.cpp)
   synod_compile_options(forgetful_disk)
   set_target_properties(forgetful_disk PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-  add_custom_target(ledger_programs ALL DEPENDS synod-ledger forgetful_disk)
+  add_custom_target(ledger_programs ALL DEPENDS synod-ledger synod-journal forgetful_disk)
   synod_add_integration_tests(ledger_test
     CASES Commands Feed LongScript
-    ENVIRONMENT SYNOD_LEDGER=$<TARGET_FILE:synod-ledger>)
+    ENVIRONMENT SYNOD_LEDGER=$<TARGET_FILE:synod-ledger> SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>)
   synod_add_integration_tests(ledger_crash_test
     CASES LongStrikes HEAVY LongStrikes
     ENVIRONMENT SYNOD_LEDGER=$<TARGET_FILE:synod-ledger> SYNOD_FORGETFUL_DISK=$<TARGET_FILE:forgetful_disk>)
