@@ -91,7 +91,7 @@ class LongCommand(unittest.TestCase):
         backup = self.cluster.synod(1, "backup", self.enterContext(tempfile.TemporaryDirectory()))
         file, last, cluster = backup["backup"], backup["round"], self.cluster.synod(1, "status")["cluster_id"]
         self.assert_fields(["journal", "verify", file], node=1, cluster_id=cluster, last_round=last, condition="whole")
-        self.assertGreater(self.assert_fields(["restore", file], last_round=last)["next_round"], 2 ** 40)
+        self.assertIn(self.assert_fields(["restore", file], last_round=last)["next_round"], range(2 ** 40, 2 ** 48))
         self.assert_fields(["restore", file, "--into", "made", "--keep-rounds"], old_cluster_id=cluster,
                            last_round=last, next_round=last + 1)
         made = self.assert_fields(["journal", "inspect", "made"], node=1, condition="whole", origin=None, problems=None)

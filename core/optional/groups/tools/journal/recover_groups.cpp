@@ -79,8 +79,6 @@ class HostRecovery {
   absl::Status run() {
     absl::Status status = read_sources();
     if (status.ok()) status = check_call();
-    if (status.ok()) take_recoveries();
-    if (status.ok()) keep_present_histories();
     if (status.ok()) status = plan();
     if (!status.ok()) return status;
     if (call_.into.has_value()) return about(*call_.into, write(*call_.into));
@@ -96,8 +94,8 @@ class HostRecovery {
 
   absl::Status read_sources();
   [[nodiscard]] absl::Status check_call() const;
-  void take_recoveries();
-  void keep_present_histories();
+  void take_recoveries(MachineSource& source) const;
+  void keep_present_histories(MachineSource& source);
   // The first source that holds the group, or null.
   [[nodiscard]] const MachineSource* holder_of(GroupId group) const;
   // The sources that hold the group, unless --only excludes them.
@@ -152,39 +150,34 @@ absl::Status HostRecovery::read_sources() {
   return about(call_.sources.front(), catalog_.load(result.memory));
 }
 
-void HostRecovery::take_recoveries() {
-  for (MachineSource& source : sources_) {
-    for (groups::ImportFile& file : source.recoveries) {
-      const groups::Restoration& restoration = file.recovery->restoration;
-      const groups::GroupRecord* const record = catalog_.catalog().find(restoration.group);
-      if (record == nullptr || record->identity != restoration.identity) continue;
-      GroupRemains& remains = source.groups[restoration.group];
-      const SnapshotPtr snapshot = file.memory.snapshot;
-      const RoundNum round = snapshot != nullptr ? snapshot->round : RoundNum();
-      remains.logs.push_back({std::move(file.memory.records), round});
-      if (snapshot == nullptr) continue;
-      remains.snapshots.push_back(
-          {round, [snapshot] { return absl::StatusOr<SnapshotPtr>(snapshot); }});
-    }
+void HostRecovery::take_recoveries(MachineSource& source) const {
+  for (groups::ImportFile& file : source.recoveries) {
+    const groups::Restoration& restoration = file.recovery->restoration;
+    const groups::GroupRecord* const record = catalog_.catalog().find(restoration.group);
+    if (record == nullptr || record->identity != restoration.identity) continue;
+    GroupRemains& remains = source.groups[restoration.group];
+    const SnapshotPtr snapshot = file.memory.snapshot;
+    const RoundNum round = snapshot != nullptr ? snapshot->round : RoundNum();
+    remains.logs.push_back({std::move(file.memory.records), round});
+    if (snapshot == nullptr) continue;
+    remains.snapshots.push_back(
+        {round, [snapshot] { return absl::StatusOr<SnapshotPtr>(snapshot); }});
   }
 }
 
 // With --only, a source that has nothing of the present history gives its own.
-void HostRecovery::keep_present_histories() {
+void HostRecovery::keep_present_histories(MachineSource& source) {
   for (const auto& [group, record] : catalog_.catalog().groups()) {
-    if (record.annex.recoveries == 0) continue;
-    for (MachineSource& source : sources_) {
-      const auto found = source.groups.find(group);
-      if (found == source.groups.end()) continue;
-      GroupRemains present = found->second;
-      drop_other_histories(ClusterId::of(record.name(group, cluster_)), record.identity, present);
-      if (!present.logs.empty() || !present.snapshots.empty()) {
-        found->second = std::move(present);
-      } else if (!call_.only.contains(group.value())) {
-        output_.print_line("- " + source.path + " has " + groups::describe(group) +
-                           " from before its recovery: only --only takes that.");
-        source.groups.erase(found);
-      }
+    const auto found = source.groups.find(group);
+    if (record.annex.recoveries == 0 || found == source.groups.end()) continue;
+    GroupRemains present = found->second;
+    drop_other_histories(ClusterId::of(record.name(group, cluster_)), record.identity, present);
+    if (!present.logs.empty() || !present.snapshots.empty()) {
+      found->second = std::move(present);
+    } else if (!call_.only.contains(group.value())) {
+      output_.print_line("- " + source.path + " has " + groups::describe(group) +
+                         " from before its recovery: only --only takes that.");
+      source.groups.erase(found);
     }
   }
 }
@@ -360,6 +353,10 @@ std::string HostRecovery::plan_group(GroupId group) {
 }
 
 absl::Status HostRecovery::plan() {
+  for (MachineSource& source : sources_) {
+    take_recoveries(source);
+    keep_present_histories(source);
+  }
   const groups::Catalog& catalog = catalog_.catalog();
   std::set<GroupId> all;
   for (const auto& [group, record] : catalog.groups()) all.insert(group);
