@@ -28,6 +28,11 @@ absl::Status feed_error(AppendErrorKind kind, std::string detail = {}) {
   return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(detail)});
 }
 
+// Not kNoState: its code, FailedPrecondition, tells a consumer to give up its position.
+absl::Status not_ready(std::string why) {
+  return feed_error(AppendErrorKind::kPassive, std::move(why));
+}
+
 absl::Status entries_are_gone(RoundNum after, const std::string& why) {
   AppendError error{.kind = AppendErrorKind::kRangeFull, .fate = Fate::kDidNotHappen};
   error.id.origin.round = after;
@@ -112,9 +117,7 @@ void Feed::Implementation::stop() {
 
 void Feed::Implementation::follow(RoundNum after, FollowOptions options, PageDone done) {
   if (has_stopped_) return done(feed_error(AppendErrorKind::kShutDown));
-  if (context_ == nullptr) {
-    return done(feed_error(AppendErrorKind::kNoState, "the node has not finished its start"));
-  }
+  if (context_ == nullptr) return done(not_ready("the node has not finished its start"));
   if (calls_.size() + arrivals_.size() >= options_.calls_max) {
     return done(feed_error(AppendErrorKind::kOverloaded,
                            "too many consumers are waiting (Feed::Options::calls_max)"));
@@ -205,8 +208,8 @@ Feed::Implementation::Answer Feed::Implementation::answer_from_journal(Call& cal
     const absl::StatusOr<const follow::EntryWindow*> found = past_->look(call.after);
     if (!found.ok()) {
       const std::string why(found.status().message());
-      return absl::IsDataLoss(found.status()) ? entries_are_gone(call.after, why)
-                                              : feed_error(AppendErrorKind::kStorage, why);
+      const bool lasts = absl::IsDataLoss(found.status()) || is_unreadable(found.status());
+      return lasts ? entries_are_gone(call.after, why) : feed_error(AppendErrorKind::kStorage, why);
     }
     if (*found == nullptr) {
       waits_for_journal_ = true;
@@ -231,6 +234,7 @@ Feed::Implementation::Answer Feed::Implementation::answer_without_entries(std::u
                     }});
   }
   if (!call.read.has_value()) return std::nullopt;
+  if (absl::IsFailedPrecondition(*call.read)) return not_ready("the node has no state");
   if (!call.read->ok()) return *call.read;
   if (call.after <= recent_.through()) return recent_.page(call.after, call.options.bytes_max);
   return feed_error(AppendErrorKind::kInvalid,

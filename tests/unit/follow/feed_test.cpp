@@ -428,6 +428,36 @@ TEST(FeedTest, DamageInAKeptFileIsAGapAndNeverAnotherEntry) {
   }
 }
 
+// No further call would get past it.
+TEST(FeedTest, AnUnreadableSectorInAKeptFileIsAGap) {
+  for (const std::string_view kind : {"kept-segment-", "kept-head-"}) {
+    FeedCluster cluster;
+    cluster.start_all();
+    cluster.append(1, 300);
+    for (const std::string& name : cluster.kept(2, kind)) {
+      cluster.disk(2).make_unreadable(name, cluster.disk(2).content(name)->size() / 2);
+    }
+    Consumer consumer{.after = std::next(cluster.effects.begin(), 100)->first, .entries = {}};
+    const absl::Status status = cluster.consume(2, consumer);
+    EXPECT_TRUE(absl::IsOutOfRange(status)) << kind << ": " << status;
+    EXPECT_THAT(std::string(status.message()), HasSubstr("unreadable"));
+  }
+}
+
+// FailedPrecondition would tell the consumer to give up its position.
+TEST(FeedTest, ANodeThatStartsOrHasNoStateIsUnavailable) {
+  FeedCluster cluster;
+  cluster.start(1);
+  EXPECT_EQ(cluster.page_after(1, RoundNum(0)).status().code(), absl::StatusCode::kUnavailable);
+  cluster.start_all();
+  cluster.end(2, false);
+  cluster.end(3, false);
+  cluster.node(1).runner.eject("by the test");
+  const absl::Status status = cluster.page_after(1, cluster.node(1).runner.view().applied).status();
+  EXPECT_EQ(status.code(), absl::StatusCode::kUnavailable);
+  EXPECT_THAT(std::string(status.message()), HasSubstr("no state"));
+}
+
 TEST(FeedTest, ANewMemoryRemovesTheFilesOfTheOldOne) {
   FeedCluster cluster;
   cluster.start_all();
