@@ -4,12 +4,10 @@
 #include <limits>
 #include <utility>
 
+#include "node/storage/scrub_pace.hpp"
+
 namespace synod::groups::shared_format {
 namespace {
-
-// A smaller read costs the disk as much as the first of these.
-constexpr std::uint64_t kCheckBytesMin = 4u << 10;
-constexpr std::uint64_t kCheckBytesMax = 256u << 10;
 
 std::string snapshot_of(std::uint64_t group) {
   return "the snapshot of " + describe(GroupId(group));
@@ -18,14 +16,12 @@ std::string snapshot_of(std::uint64_t group) {
 }  // namespace
 
 void SharedScrubber::start() {
-  if (hooks_.tuning.scrub_bytes_per_second > 0)
-    driver_.scrub_after(5 * hooks_.tuning.idle_interval);
+  if (const ScrubPace rule(hooks_.tuning); rule.is_on()) driver_.scrub_after(rule.pause());
 }
 
 void SharedScrubber::step() {
   if (!log_.failure().ok()) return;
-  const std::uint64_t bytes_max =
-      std::clamp(hooks_.tuning.scrub_bytes_per_second, kCheckBytesMin, kCheckBytesMax);
+  const std::uint64_t bytes_max = ScrubPace(hooks_.tuning).step_bytes();
   if (!next_group_.has_value()) {
     return log_.scrub(bytes_max, [this](const Scrubbed& scrubbed) { on_log_checked(scrubbed); });
   }
@@ -93,8 +89,7 @@ void SharedScrubber::note_repair(const std::string& what) {
 
 void SharedScrubber::pace(std::uint64_t bytes) {
   status_.bytes += bytes;
-  const std::uint64_t cost = std::max(bytes, kCheckBytesMin);
-  driver_.scrub_after(Duration(cost * 1'000'000 / hooks_.tuning.scrub_bytes_per_second));
+  driver_.scrub_after(ScrubPace(hooks_.tuning).wait_after(bytes));
 }
 
 }  // namespace synod::groups::shared_format

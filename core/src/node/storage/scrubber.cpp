@@ -5,20 +5,19 @@
 
 #include <synod/probe.hpp>
 
+#include "node/storage/scrub_pace.hpp"
+
 namespace synod {
 namespace {
 
-// A smaller read costs the disk as much as the first of these.
-constexpr std::uint64_t kScrubBytesMin = 4u << 10;
-constexpr std::uint64_t kScrubBytesMax = 256u << 10;
 constexpr int kRepairDoublingsMax = 8;
 
 }  // namespace
 
-Duration Scrubber::pause() const { return 5 * shared_.options.replica.idle_interval; }
+Duration Scrubber::pause() const { return ScrubPace(shared_.options.replica).pause(); }
 
 void Scrubber::start() {
-  if (shared_.options.replica.scrub_bytes_per_second > 0) check_at_ = shared_.now.after(pause());
+  if (ScrubPace(shared_.options.replica).is_on()) check_at_ = shared_.now.after(pause());
 }
 
 void Scrubber::note_damage() {
@@ -35,8 +34,7 @@ void Scrubber::run_timers() {
   const auto done = [this, alive = std::weak_ptr<bool>(alive_)](const Scrubbed& scrubbed) {
     if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on(scrubbed); });
   };
-  const std::uint64_t bytes_max =
-      std::clamp(shared_.options.replica.scrub_bytes_per_second, kScrubBytesMin, kScrubBytesMax);
+  const std::uint64_t bytes_max = ScrubPace(shared_.options.replica).step_bytes();
   if (!storage_.scrub(bytes_max, done)) check_snapshot(bytes_max, done);
 }
 
@@ -64,8 +62,7 @@ void Scrubber::on(const Scrubbed& scrubbed) {
     ++status_.damage_repaired;
     driver_.show(Warning{"this node has repaired its storage"});
   }
-  const std::uint64_t cost = std::max(scrubbed.bytes, kScrubBytesMin);
-  Duration wait(cost * 1'000'000 / shared_.options.replica.scrub_bytes_per_second);
+  Duration wait = ScrubPace(shared_.options.replica).wait_after(scrubbed.bytes);
   if (scrubbed.is_last) {
     ++status_.passes;
     repairs_ = 0;
