@@ -113,7 +113,7 @@ void MachineHost::run(Task work) {
 // --- Life ----------------------------------------------------------------------------------------
 
 void MachineHost::require_new() const {
-  SYNOD_CHECK(phase_ == Phase::kNew, "Call define() and on_erase() before the host starts.");
+  SYNOD_CHECK(life_.phase() == Phase::kNew, "Call define() and on_erase() before the host starts.");
 }
 
 void MachineHost::define(std::string kind, NodeMaker maker) {
@@ -142,111 +142,70 @@ void MachineHost::on_erase(absl::AnyInvocable<absl::Status(GroupId)> eraser) {
 
 void MachineHost::start(Done<absl::Status> done) {
   was_started_ = true;
-  run([this, done = std::move(done)]() mutable {
-    if (phase_ != Phase::kNew) return done(absl::FailedPreconditionError("a host is started once"));
-    phase_ = Phase::kStarting;
-    if (!refusal_.empty()) return end_start(absl::InvalidArgumentError(refusal_), std::move(done));
-    if (!has_member_control_) machines()->add(std::make_unique<MemberControl>());
-    node_.async_start(
-        [self = shared_from_this(), done = std::move(done)](const absl::Status& status) mutable {
-          status.ok() ? self->start_storages(std::move(done))
-                      : self->end_start(status, std::move(done));
-        });
-  });
-}
-
-void MachineHost::start_storages(Done<absl::Status> done) {
-  StorageHooks hooks = hooks_of(workshop_.budget());
-  hooks.tuning = workshop_.inherited().tuning;
-  hooks.log = workshop_.inherited().log;
-  hooks.on_failure = [this, post = way_back()](const absl::Status& why) {
-    post([this, why] { fail(why); });
-  };
-  hooks.on_hang = [hangs = hangs_](bool now) { *hangs = now; };
-  storages_->attach(std::move(hooks));
-  storages_->start([self = shared_from_this(), done = std::move(done)](
-                       const absl::StatusOr<std::vector<GroupId>>& stored) mutable {
-    self->end_start(stored, std::move(done));
-  });
-}
-
-// A machine that cannot run groups must not count as one that is heard.
-void MachineHost::end_start(const absl::StatusOr<std::vector<GroupId>>& stored,
-                            Done<absl::Status> done) {
-  phase_ = Phase::kRunning;
-  failure_.Update(stored.status());
-  if (!failure_.ok() || !shut_down_waiters_.empty()) {
-    stop_parts();
-    return done(failure_);
-  }
-  machine_->start(*stored);
-  const HostParts parts{*this, *this, workshop_, runtime_->strand()};
-  backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
-  imports_ = std::make_shared<HostImports>(parts, *storages_);
-  imports_->start();
-  machines()->post(&NodeCore::wait_stopped, [this, post = way_back()](const absl::Status& status) {
-    post([this, status] { fail(status); });
-  });
-  done(absl::OkStatus());
-}
-
-// Ok means that the node of group 0 was shut down, perhaps through its admin port.
-void MachineHost::fail(const absl::Status& failure) {
-  if (phase_ == Phase::kStopping || phase_ == Phase::kStopped) return;
-  failure_.Update(failure);
-  if (!failure.ok()) {
-    workshop_.log(GroupId(0), LogLevel::kError,
-                  "the host stops all groups: " + std::string(failure.message()));
-  }
-  if (phase_ == Phase::kRunning) stop_parts();
+  run([this, done = std::move(done)]() mutable { life_.start(std::move(done)); });
 }
 
 void MachineHost::shut_down(Done<absl::Status> done) {
   is_stopping_ = true;
-  run([this, done = std::move(done)]() mutable {
-    if (phase_ == Phase::kStopped) return done(absl::OkStatus());
-    shut_down_waiters_.push_back(std::move(done));
-    if (phase_ == Phase::kNew || phase_ == Phase::kRunning) stop_parts();
-  });
+  run([this, done = std::move(done)]() mutable { life_.shut_down(std::move(done)); });
 }
 
 void MachineHost::wait_stopped(Done<absl::Status> done) {
-  run([this, done = std::move(done)]() mutable {
-    if (phase_ == Phase::kStopped) return done(failure_);
-    stop_waiters_.push_back(std::move(done));
-  });
+  run([this, done = std::move(done)]() mutable { life_.wait_stopped(std::move(done)); });
 }
 
-// Group 0 stops last, because it carries the last messages of the others.
-void MachineHost::stop_parts() {
-  phase_ = Phase::kStopping;
+void MachineHost::start_machines(Reply<absl::Status> reply) {
+  if (!refusal_.empty()) return reply(absl::InvalidArgumentError(refusal_));
+  if (!has_member_control_) machines()->add(std::make_unique<MemberControl>());
+  node_.async_start([self = shared_from_this(), reply = std::move(reply)](
+                        const absl::Status& status) mutable { reply(status); });
+}
+
+void MachineHost::start_storages(MachineLife::Alarm on_failure, Reply<MachineLife::Stored> reply) {
+  StorageHooks hooks = hooks_of(workshop_.budget());
+  hooks.tuning = workshop_.inherited().tuning;
+  hooks.log = workshop_.inherited().log;
+  hooks.on_failure = std::move(on_failure);
+  hooks.on_hang = [hangs = hangs_](bool now) { *hangs = now; };
+  storages_->attach(std::move(hooks));
+  storages_->start([self = shared_from_this(), reply = std::move(reply)](
+                       const MachineLife::Stored& stored) mutable { reply(stored); });
+}
+
+void MachineHost::start_groups(const std::vector<GroupId>& stored, MachineLife::Alarm on_stopped) {
+  machine_->start(stored);
+  const HostParts parts{*this, *this, workshop_, runtime_->strand()};
+  backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
+  imports_ = std::make_shared<HostImports>(parts, *storages_);
+  imports_->start();
+  machines()->post(&NodeCore::wait_stopped, std::move(on_stopped));
+}
+
+void MachineHost::stop_groups(Task done) {
   is_stopping_ = true;
   imports_.reset();
   if (backups_ != nullptr) backups_->stop();
-  machine_->close([self = shared_from_this()] {
-    self->node_.async_shut_down(
-        [self](const absl::Status& status) { self->stop_storages(status); });
-  });
+  machine_->close([self = shared_from_this(), done = std::move(done)]() mutable { done(); });
   runtime_.reset();
 }
 
-void MachineHost::stop_storages(const absl::Status& status) {
-  storages_.reset();
-  if (backups_ == nullptr) return end_stop(status);
-  backups_->wait_stopped([self = shared_from_this(), status] { self->end_stop(status); });
+void MachineHost::stop_machines(Reply<absl::Status> reply) {
+  node_.async_shut_down([self = shared_from_this(), reply = std::move(reply)](
+                            const absl::Status& status) mutable { reply(status); });
 }
 
-void MachineHost::end_stop(const absl::Status& status) {
-  backups_.reset();
-  phase_ = Phase::kStopped;
-  for (auto& waiter : std::exchange(shut_down_waiters_, {})) waiter(status);
-  for (auto& waiter : std::exchange(stop_waiters_, {})) waiter(failure_);
+void MachineHost::stop_storages(Task done) {
+  storages_.reset();
+  if (backups_ == nullptr) return done();
+  backups_->wait_stopped([self = shared_from_this(), done = std::move(done)]() mutable {
+    self->backups_.reset();
+    done();
+  });
 }
 
 void MachineHost::drop() {
   const std::shared_ptr<MachineHost> self = shared_from_this();
-  shut_down_waiters_.clear();
-  stop_waiters_.clear();
+  life_.drop();
   backups_.reset();
   imports_.reset();
   machine_.reset();
@@ -256,8 +215,8 @@ void MachineHost::drop() {
 // --- Requests ------------------------------------------------------------------------------------
 
 absl::Status MachineHost::check_running() const {
-  if (phase_ == Phase::kRunning) return absl::OkStatus();
-  if (phase_ != Phase::kNew && phase_ != Phase::kStarting) return host_is_shut_down();
+  if (life_.phase() == Phase::kRunning) return absl::OkStatus();
+  if (life_.phase() != Phase::kNew && life_.phase() != Phase::kStarting) return host_is_shut_down();
   return absl::UnavailableError("the host does not run yet: wait for async_start()");
 }
 
@@ -421,7 +380,7 @@ absl::StatusOr<GroupNodePtr> MachineHost::make_node(const NodeRecipe& recipe,
 }
 
 void MachineHost::on_stall(GroupId group, const std::string& text) {
-  if (phase_ != Phase::kRunning) return;
+  if (life_.phase() != Phase::kRunning) return;
   machine_->note_stall(group);
   if (!text.empty()) backups_->give_up(group, absl::UnavailableError(text));
 }

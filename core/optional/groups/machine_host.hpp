@@ -15,18 +15,19 @@
 #include "groups/backup/host_backups.hpp"
 #include "groups/backup/host_imports.hpp"
 #include "groups/machine/machine.hpp"
+#include "groups/machine/machine_life.hpp"
 #include "groups/network/switchboard.hpp"
 #include "groups/node_workshop.hpp"
 #include "host/shared/context_member.hpp"
 
 namespace synod::groups {
 
-// Runs a Machine on Asio. It owns the node of group 0, moves each call to its strand, and starts
-// and stops the parts in order.
+// Runs a Machine on Asio. It owns the node of group 0, and moves each call to its strand.
 class MachineHost final : public HostCore,
                           public std::enable_shared_from_this<MachineHost>,
                           public ContextMember,
-                          public Environment {
+                          public Environment,
+                          private MachineLife::Parts {
  public:
   MachineHost(const asio::any_io_executor& executor, HostOptions options,
               CommunicatorFactory communicator, std::unique_ptr<GroupStorages> storages);
@@ -60,7 +61,7 @@ class MachineHost final : public HostCore,
   void drop() override;
 
  private:
-  enum class Phase : std::uint8_t { kNew, kStarting, kRunning, kStopping, kStopped };
+  using Phase = MachineLife::Phase;
 
   [[nodiscard]] Post way_back() override;
   [[nodiscard]] const Catalog* catalog() const override;
@@ -83,13 +84,13 @@ class MachineHost final : public HostCore,
   [[nodiscard]] absl::Status check_running() const;
   void require_new() const;
 
-  void start_storages(Done<absl::Status> done);
-  void end_start(const absl::StatusOr<std::vector<GroupId>>& stored, Done<absl::Status> done);
-  void fail(const absl::Status& failure);
-  void stop_parts();
-  // `status` is that of the shutdown of group 0.
-  void stop_storages(const absl::Status& status);
-  void end_stop(const absl::Status& status);
+  void start_machines(Reply<absl::Status> reply) override;
+  void start_storages(MachineLife::Alarm on_failure, Reply<MachineLife::Stored> reply) override;
+  void start_groups(const std::vector<GroupId>& stored, MachineLife::Alarm on_stopped) override;
+  void stop_groups(Task done) override;
+  void stop_machines(Reply<absl::Status> reply) override;
+  void stop_storages(Task done) override;
+
   void on_stall(GroupId group, const std::string& text);
   [[nodiscard]] absl::Status call_eraser(GroupId group);
 
@@ -113,10 +114,7 @@ class MachineHost final : public HostCore,
   std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning and kStopping.
   std::shared_ptr<HostImports> imports_;  // In Phase::kRunning.
   bool has_read_ = false;                 // No group starts before the catalog was read.
-  Phase phase_ = Phase::kNew;
-  absl::Status failure_;
-  std::vector<Done<absl::Status>> shut_down_waiters_;
-  std::vector<Done<absl::Status>> stop_waiters_;
+  MachineLife life_{*this, *this};
 };
 
 }  // namespace synod::groups

@@ -125,6 +125,7 @@ void NodeWatch::on_event(const Event& event, const Runner& runner) {
 // --- The clients ---------------------------------------------------------------------------------
 
 void NodeWatch::watch(AppendRequest& request) {
+  if (request.entry.kind != EntryKind::kState) return;  // The checker counts no other as an effect.
   request.done = [&checker = checker_, done = std::move(request.done)](
                      const absl::StatusOr<AppendReceipt>& result) mutable {
     if (result.ok()) checker.on_acknowledged(result->id, result->round);

@@ -33,10 +33,16 @@ NodeStatus RunnerNode::present_status() const {
 }
 
 void RunnerNode::append(Payload entry, Duration timeout, AppendDone done) {
+  Entry plain;
+  plain.kind = EntryKind::kState;
+  plain.payload = std::move(entry);
+  append(std::move(plain), timeout, std::move(done));
+}
+
+void RunnerNode::append(Entry entry, Duration timeout, AppendDone done) {
   if (runner_ == nullptr) return done(host_is_shut_down());
   AppendRequest request;
-  request.entry.kind = EntryKind::kState;
-  request.entry.payload = std::move(entry);
+  request.entry = std::move(entry);
   request.deadline = runtime_.now().after(timeout);
   request.done = std::move(done);
   if (watch_ != nullptr) watch_->watch(request);

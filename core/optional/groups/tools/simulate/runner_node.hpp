@@ -29,7 +29,8 @@ class RunnerNode final : public GroupNode {
   [[nodiscard]] bool has_stopped() const { return stopped_.has_value() || runner_ == nullptr; }
   [[nodiscard]] NodeStatus present_status() const;
 
-  // Both act at once, and may answer inside a turn.
+  // These act at once, and may answer inside a turn.
+  void append(Entry entry, Duration timeout, AppendDone done);
   void append(Payload entry, Duration timeout, AppendDone done);
   void read(Duration timeout, Reply<absl::Status> reply);
 

@@ -44,8 +44,11 @@ void SimulatedMachine::start() {
                      domain, site_.disk_groups_max},
       *life_->runtime, static_cast<Environment&>(*this));
   make_zero();
-  life_->zero->start([this](const absl::Status& status) {
-    way_back()([this, status] { status.ok() ? load_groups() : fail(status); });
+  life_->course =
+      std::make_unique<MachineLife>(static_cast<Parts&>(*this), static_cast<Environment&>(*this));
+  life_->course->wait_stopped([this](const absl::Status& /*failure*/) { end_process_soon(); });
+  life_->course->start([this](const absl::Status& status) {
+    if (!status.ok()) report(GroupId(0), status);
   });
 }
 
@@ -77,7 +80,12 @@ void SimulatedMachine::make_zero() {
   life_->zero->build(std::move(options), GroupId(0), std::move(parts), site_.audit);
 }
 
-void SimulatedMachine::load_groups() {
+void SimulatedMachine::start_machines(Reply<absl::Status> reply) {
+  life_->zero->start(outside_turns(std::move(reply)));
+}
+
+void SimulatedMachine::start_storages(MachineLife::Alarm on_failure,
+                                      Reply<MachineLife::Stored> reply) {
   life_->station = std::make_shared<JournalStation>(
       make_runtime(), files_on(groups_disk_), way_back(),
       SharedJournalOptions{.journal = {ClusterId::of(kSiteName), id_, site_.segment_bytes},
@@ -87,37 +95,35 @@ void SimulatedMachine::load_groups() {
   StorageHooks hooks = hooks_of(life_->budget);
   hooks.tuning = site_.tuning;
   hooks.log = [this](const LogRecord& record) { site_.tell(id_, GroupId(0), record.text); };
-  hooks.on_failure = [this](const absl::Status& why) { fail(why); };
+  hooks.on_failure = std::move(on_failure);
   hooks.on_hang = [hangs = life_->hangs](bool now) { *hangs = now; };
   life_->station->attach(std::move(hooks));
-  life_->station->load([this](const absl::StatusOr<std::vector<GroupId>>& stored) {
-    stored.ok() ? begin(*stored) : fail(stored.status());
+  life_->station->load([this, reply = std::move(reply)](const MachineLife::Stored& stored) mutable {
+    if (stored.ok()) life_->stored.insert(stored->begin(), stored->end());
+    if (stored.ok() && site_.audit != nullptr) site_.audit->on_listed(id_, life_->stored);
+    reply(stored);
   });
 }
 
-void SimulatedMachine::begin(const std::vector<GroupId>& stored) {
-  life_->stored.insert(stored.begin(), stored.end());
-  if (site_.audit != nullptr) site_.audit->on_listed(id_, life_->stored);
-  if (life_->stops) return;
-  life_->is_ready = true;
+void SimulatedMachine::start_groups(const std::vector<GroupId>& stored,
+                                    MachineLife::Alarm on_stopped) {
   life_->machine->start(stored);
-  life_->zero->wait_stopped([this](const absl::Status& status) { fail(status); });
+  life_->zero->wait_stopped(std::move(on_stopped));
 }
 
 // --- Ending --------------------------------------------------------------------------------------
 
-void SimulatedMachine::fail(const absl::Status& failure) {
-  if (life_->stops) return;
-  report(GroupId(0), failure);
-  stop();
+void SimulatedMachine::stop() {
+  life_->course->shut_down([](const absl::Status& /*status*/) {});
 }
 
-void SimulatedMachine::stop() {
-  if (std::exchange(life_->stops, true)) return;
+void SimulatedMachine::stop_groups(Task done) {
   site_.tell(id_, GroupId(0), "the host shuts down");
-  life_->machine->close([this] {
-    life_->zero->shut_down([this](const absl::Status& /*status*/) { end_process_soon(); });
-  });
+  life_->machine->close(std::move(done));
+}
+
+void SimulatedMachine::stop_machines(Reply<absl::Status> reply) {
+  life_->zero->shut_down(outside_turns(std::move(reply)));
 }
 
 void SimulatedMachine::end_process_soon() {
@@ -195,6 +201,12 @@ Environment::Post SimulatedMachine::way_to(simulation::Lane& lane) {
   };
 }
 
+Reply<absl::Status> SimulatedMachine::outside_turns(Reply<absl::Status> reply) {
+  return [this, reply = std::move(reply)](const absl::Status& status) mutable {
+    way_back()([status, reply = std::move(reply)]() mutable { reply(status); });
+  };
+}
+
 std::unique_ptr<Runtime> SimulatedMachine::make_runtime() {
   return std::make_unique<simulation::SimulatedRuntime>(site_.scheduler, lane_, drift_);
 }
@@ -252,10 +264,7 @@ void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
 }
 
 void SimulatedMachine::read(Reply<absl::Status> reply) {
-  life_->zero->read(site_.tuning.append_timeout,
-                    [this, reply = std::move(reply)](const absl::Status& status) mutable {
-                      way_back()([status, reply = std::move(reply)]() mutable { reply(status); });
-                    });
+  life_->zero->read(site_.tuning.append_timeout, outside_turns(std::move(reply)));
 }
 
 // --- The other groups ----------------------------------------------------------------------------

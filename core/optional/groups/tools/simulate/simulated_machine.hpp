@@ -13,6 +13,7 @@
 
 #include "groups/journal/station.hpp"
 #include "groups/machine/machine.hpp"
+#include "groups/machine/machine_life.hpp"
 #include "groups/memory/memory_budget.hpp"
 #include "groups/network/switchboard.hpp"
 #include "groups/tools/simulate/runner_node.hpp"
@@ -25,9 +26,10 @@ struct NarrowCatalog : Catalog {
   [[nodiscard]] static std::uint64_t concurrency() { return 16; }
 };
 
-// It does what MachineHost does, with a lane of the scheduler for each strand. The disks outlive
-// the process. Before you destroy it, call crash() and empty the scheduler.
-class SimulatedMachine final : private Environment {
+// As in MachineHost, a MachineLife starts and stops the parts. Each strand is a lane of the
+// scheduler. The disks outlive the process. Before you destroy it, call crash() and empty the
+// scheduler.
+class SimulatedMachine final : private Environment, private MachineLife::Parts {
  public:
   SimulatedMachine(Site& site, NodeId id, simulation::ClockDrift drift = {});
 
@@ -36,7 +38,7 @@ class SimulatedMachine final : private Environment {
   void crash();
   // The process dies, and what it has written stays.
   void kill();
-  // Begins a clean shutdown, as after a failure. The process then ends by itself.
+  // Asks for a clean shutdown, also during a start. The process then ends by itself.
   void stop();
   // Requires: it is down.
   void lose(JournalOf journal);
@@ -51,7 +53,9 @@ class SimulatedMachine final : private Environment {
   [[nodiscard]] NodeId id() const { return id_; }
   [[nodiscard]] bool is_up() const { return life_ != nullptr; }
   // Whether machine() takes calls.
-  [[nodiscard]] bool is_ready() const { return is_up() && life_->is_ready && !life_->stops; }
+  [[nodiscard]] bool is_ready() const {
+    return is_up() && life_->course->phase() == MachineLife::Phase::kRunning;
+  }
   // It changes whenever the process ends.
   [[nodiscard]] std::uint64_t life() const { return lane_.life(); }
   [[nodiscard]] Machine& machine() { return *life_->machine; }
@@ -89,9 +93,8 @@ class SimulatedMachine final : private Environment {
     std::map<GroupId, simulation::Lane*> lanes;  // Of the newest of these.
     std::unique_ptr<Runtime> runtime;
     std::unique_ptr<Machine> machine;
+    std::unique_ptr<MachineLife> course;
     std::set<GroupId> stored;
-    bool is_ready = false;
-    bool stops = false;
     bool has_failed_group = false;
   };
 
@@ -108,10 +111,16 @@ class SimulatedMachine final : private Environment {
   void erase(GroupId group, Reply<absl::Status> reply) override;
   void report(GroupId group, const absl::Status& failure) override;
 
+  void start_machines(Reply<absl::Status> reply) override;
+  void start_storages(MachineLife::Alarm on_failure, Reply<MachineLife::Stored> reply) override;
+  void start_groups(const std::vector<GroupId>& stored, MachineLife::Alarm on_stopped) override;
+  void stop_groups(Task done) override;
+  void stop_machines(Reply<absl::Status> reply) override;
+  // The station ends with the process, because the scheduler has pointers to its runtime.
+  void stop_storages(Task done) override { done(); }
+
   void make_zero();
-  void load_groups();
-  void begin(const std::vector<GroupId>& stored);
-  void fail(const absl::Status& failure);
+  [[nodiscard]] Reply<absl::Status> outside_turns(Reply<absl::Status> reply);
   void end_process_soon();
   void end_life();
   [[nodiscard]] std::vector<simulation::Lane*> lanes();

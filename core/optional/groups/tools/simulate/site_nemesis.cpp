@@ -126,12 +126,22 @@ void SiteNemesis::heal() {
   }
 }
 
+// A start is too short for a strike to meet it by chance.
+void SiteNemesis::start(SimulatedMachine& machine) {
+  machine.start();
+  if (!is_active_ || !plan_.faults.has(Fault::kCleanStop) || !prng_.chance(0.3)) return;
+  site_.after(prng_.between(Duration(1), 20 * plan_.disk_delay_max), lane_,
+              [&machine, life = machine.life()] {
+                if (machine.life() == life) machine.stop();
+              });
+}
+
 // Once the faults have ended, the operator restarts a machine on which a group has failed for good.
 void SiteNemesis::look_after_machines() {
   for (const auto& machine : machines_) {
     const auto held = held_until_.find(machine->id());
     if (held != held_until_.end() && site_.scheduler.now() < held->second) continue;
-    machine->is_up() ? machine->resume() : machine->start();
+    machine->is_up() ? machine->resume() : start(*machine);
     if (!is_active_ && machine->is_ready() && machine->has_failed_group()) machine->stop();
   }
 }
@@ -247,7 +257,6 @@ bool SiteNemesis::strike_process(Fault fault, SimulatedMachine& victim) {
       victim.kill();
       break;
     case Fault::kCleanStop:
-      if (!victim.is_ready()) return false;
       victim.stop();
       break;
     case Fault::kPause:

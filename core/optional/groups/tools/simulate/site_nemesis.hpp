@@ -39,6 +39,7 @@ class SiteNemesis {
  private:
   using Fault = simulation::Fault;
 
+  void start(SimulatedMachine& machine);
   void strike_again();
   void strike();
   // Each returns whether the fault is one of its own, and has struck.

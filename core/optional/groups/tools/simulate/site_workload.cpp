@@ -7,7 +7,6 @@
 namespace synod::groups::simulated {
 namespace {
 
-constexpr Duration kCallTimeout = std::chrono::seconds(3);
 constexpr std::uint64_t kBurstMax = 12;
 constexpr Duration kOutagesSeenWithin = std::chrono::milliseconds(20);
 constexpr std::uint64_t kCreationsInOutagesMax = 3;
@@ -21,7 +20,8 @@ SiteWorkload::SiteWorkload(Site& site, SimulatedMachines& machines, SiteNemesis&
       nemesis_(nemesis),
       prng_(prng),
       copies_min_(copies_min),
-      padding_max_(std::uint64_t{128} << prng_.below(5)) {}
+      padding_max_(std::uint64_t{128} << prng_.below(5)),
+      sessions_share_(static_cast<double>(Prng(prng_).below(3)) / 3) {}
 
 void SiteWorkload::begin(Duration span, std::uint64_t appends, std::uint64_t commands) {
   const auto some_time = [&](simulation::Work work) {
@@ -132,7 +132,10 @@ void SiteWorkload::use(bool is_busy, std::uint64_t appends) {
     });
   };
   if (!writer.is_ready()) return then_read(false);
-  for (; appends > 1; --appends) append(writer, group, nullptr);
+  for (; appends > 1; --appends) {
+    const bool has_session = sessions_share_ > 0 && prng_.chance(sessions_share_);
+    has_session ? append_in_session(writer, group) : append(writer, group, nullptr);
+  }
   append(writer, group, prng_.chance(0.5) ? then_read : nullptr);
   if (prng_.chance(0.1)) nemesis_.strike_soon();
 }

@@ -7,12 +7,15 @@
 #include <set>
 #include <string>
 
+#include <synod/origin.hpp>
+
 #include "groups/tools/simulate/site_nemesis.hpp"
 
 namespace synod::groups::simulated {
 
 inline constexpr const char* kMovableKind = "movable";
 inline constexpr const char* kFixedKind = "fixed";
+inline constexpr Duration kCallTimeout = std::chrono::seconds(3);
 
 // It must last until the scheduler is empty.
 class SiteWorkload {
@@ -56,6 +59,10 @@ class SiteWorkload {
   void with_node(SimulatedMachine& machine, GroupId group, const Answer& answer,
                  std::function<void(RunnerNode&)> work);
   void use(bool is_busy, std::uint64_t appends);
+  // site_sessions.cpp. Copies of the entry reach other members later.
+  void append_in_session(SimulatedMachine& machine, GroupId group);
+  void open_session(SimulatedMachine& machine, GroupId group);
+  void send_copy(SimulatedMachine& machine, GroupId group, const Entry& entry);
   void watch_outages(Timestamp end);
   void ask_for_status(SimulatedMachine& machine);
   void command();
@@ -74,6 +81,8 @@ class SiteWorkload {
   Prng prng_;
   std::uint32_t copies_min_;
   std::uint64_t padding_max_;
+  double sessions_share_;  // Of the appends.
+  std::map<GroupId, Origin> sessions_;
   simulation::Lane lane_;
   GroupId last_group_;
   NodeId drained_;
