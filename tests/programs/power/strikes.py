@@ -52,6 +52,10 @@ def has_started_empty(node):
     return any(node.directory.glob("damaged-*-segment-*"))
 
 
+def has_lost_journal_or_database(node):
+    return has_started_empty(node) or node.status().get("status") == "no-state"
+
+
 def round_needed_by(node):
     """What another node must have applied to repair this one."""
     if has_started_empty(node):
@@ -221,6 +225,11 @@ class StrikesCase(DisksCase):
         applied = int(third.status()["round"].lstrip("r"))
         return len(damaged) == 2 and all(round_needed_by(node) > applied for node in damaged)
 
+    def has_lost_a_quorum(self, damaged):
+        """docs/guarantees.md allows only a minority to lose a journal or a database."""
+        return (len(damaged) == 2 and any(map(has_started_empty, damaged))
+                and all(map(has_lost_journal_or_database, damaged)))
+
     def wait_for_recovery(self, damaged):
         """Each answer on the way is checked."""
         silent = set(self.nodes)
@@ -238,6 +247,8 @@ class StrikesCase(DisksCase):
         except AssertionError as failure:
             if str(failure).startswith("not in") and self.has_lost_all_copies(damaged):
                 raise Stopped("no node has a lost round") from None
+            if str(failure).startswith("not in") and self.has_lost_a_quorum(damaged):
+                raise Stopped("one node has lost its journal, and another its database") from None
             raise
 
     def check_everything(self, node):
