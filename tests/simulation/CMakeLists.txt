@@ -6,6 +6,7 @@ synod_add_test(simulation_test LABEL simulation
     checker_test.cpp
     fault_classes_test.cpp
     faults_test.cpp
+    feed_checker_test.cpp
     linearizability_test.cpp
     list_state_test.cpp
     liveness_test.cpp

@@ -78,6 +78,11 @@ TEST(FaultsTest, AllMayHaveOthersBesideThem) {
   ASSERT_TRUE(faults.parse("volume-rollback,all"));
   EXPECT_EQ(faults.text(), Faults::everything().text());
   EXPECT_FALSE(faults.parse("all,rain"));
+  EXPECT_FALSE(faults.parse("all,no-rain"));
+  ASSERT_TRUE(faults.parse("all,no-feed"));
+  EXPECT_FALSE(faults.has(Fault::kFeed));
+  faults.set(Fault::kFeed);
+  EXPECT_EQ(faults.text(), Faults::everything().text());
 }
 
 }  // namespace

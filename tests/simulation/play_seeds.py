@@ -52,6 +52,8 @@ FIXED = (
            "loss,crash,slow-disk,rot,volume-rollback,bad-tail,doubt"]),
     # An entry that no node can apply.
     (90, ["--nodes", "3", "--entries", "30", "--exactly", "--faults", "poison,loss,partition,crash,unsynced"]),
+    # Consumers of the feed, beside damage, snapshots from elsewhere and void rounds.
+    (30, ["--nodes", "3", "--entries", "200", "--exactly", "--faults", "feed,crash,rot,isolate-one,poison"]),
     # States on disk.
     (50, ["--nodes", "3", "--entries", "100", "--on-disk"]),
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
@@ -69,7 +71,7 @@ FIXED = (
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
 )
 # Others that found something once, which has a test of its own by now: their histories change with the
-# code.
+# code. The feed would change them too, so it is off unless they name it.
 FOUND = (
     (60009219, ["--nodes", "5", "--entries", "60"]),  # A damaged volume returned after an empty one.
     (70023495, ["--roles", "--decorations", "--entries", "60"]),  # A leader on bad links let an append time out.
@@ -104,6 +106,8 @@ FOUND = (
     (6021391, ["--nodes", "3", "--entries", "60", "--decorations"]),
     (6107871, ["--nodes", "3", "--entries", "60", "--decorations"]),  # A late request for a transfer counted.
     (298, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),  # Each repeat settled one round.
+    (41004007, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--faults",  # A leader kept resigning.
+                "delay,crowded-turns,mixed-options,acceptances-to-learners"]),
     (7001183, ["--groups", "4"]),  # A disk's trap sprang in a later life, and no crash followed.
     (7007703, ["--groups", "4"]),  # One sprang just as the faults ended.
     (152, ["--groups", "4", "--entries", "60"]),  # A hole hit a group that was not founded yet.
@@ -182,7 +186,7 @@ def main():
         plays = [(first, max(1, seeds // 10), options) for seeds, options in FIXED]
     else:
         plays = [(first, seeds * arguments.times // (3 if arguments.third else 1), options) for seeds, options in FIXED]
-        plays += [(seed, 1, options) for seed, options in FOUND]
+        plays += [(seed, 1, ["--faults", "all,no-feed", *options]) for seed, options in FOUND]
     for start, seeds, options in plays:
         command = [simulate, "--seed", str(start), "--seeds", str(seeds), "--processes",
                    str(arguments.jobs), "--limit", "60", "--quiet", "--probes", "--totals", *options]

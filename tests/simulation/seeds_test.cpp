@@ -33,10 +33,11 @@ TEST_P(Seeds, KeepEveryInvariant) {
 
 INSTANTIATE_TEST_SUITE_P(Fixed, Seeds, testing::Range<std::uint64_t>(1, 16));
 
-// Seeds that once failed, each with what it had found.
+// Seeds that once failed, each with what it had found. They were found without the feed.
 TEST(FoundSeedsTest, AReadOfANodeThatStartedFromItsOwnSnapshotAndAppliedNothingSince) {
   SimulationOptions options;
   options.seed = 1882443810359503;
+  options.faults.set(Fault::kFeed, false);
   const Report report = simulate(options);
   EXPECT_TRUE(report.ok()) << report.text();
 }
@@ -75,6 +76,7 @@ TEST(RegressionTest, SeedsThatFoundSomething) {
   for (const std::uint64_t seed : {17u, 34u, 49u, 73u, 113u, 168u}) {
     SimulationOptions options = options_of(seed, 3);
     options.entries = 300;
+    options.faults.set(Fault::kFeed, false);
     const Report report = simulate(options);
     EXPECT_TRUE(report.ok()) << report.text();
   }

@@ -26,7 +26,7 @@ BELOW = {
     "database": ["base", "node"],  # Only headers, which the next two share.
     "sqlite": ["base", "node", "wire", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
-    "simulation": ["disk", "base", "protocol", "node", "wire", "requests", "journal", "state"],
+    "simulation": ["disk", "follow", "base", "protocol", "node", "wire", "requests", "journal", "state"],
     "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],

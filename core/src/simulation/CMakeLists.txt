@@ -1,7 +1,7 @@
 add_subdirectory(disk)
 
-file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp database/*.cpp faults/*.cpp minimize/*.cpp
-     timeline/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp database/*.cpp faults/*.cpp feed/*.cpp
+     minimize/*.cpp timeline/*.cpp)
 synod_add_library(simulation
   SOURCES ${sources}
   DEPENDS
@@ -11,6 +11,7 @@ synod_add_library(simulation
     synod::simulated_disk
     synod::state
     synod::wire
-    synod::journal)
+    synod::journal
+    synod::follow)
 
 add_subdirectory(diagram)

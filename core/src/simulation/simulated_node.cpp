@@ -7,6 +7,7 @@
 
 #include "protocol/recording/recorder.hpp"
 #include "simulation/database/watched_store.hpp"
+#include "simulation/feed/feed_checker.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -136,10 +137,19 @@ void SimulatedNode::start() {
   make_runner();
 }
 
+void SimulatedNode::add_feed(std::vector<std::unique_ptr<Decoration>>& decorations) {
+  std::unique_ptr<FeedSource> feed = world_.make_feed(process(), lives_);
+  has_late_feed_ = has_late_feed_ || feed == nullptr;
+  if (feed == nullptr) return;
+  feed->attach(*life_->journal);
+  decorations.push_back(std::move(feed));
+}
+
 void SimulatedNode::make_runner() {
   const SimulationOptions& options = world_.options;
   std::vector<std::unique_ptr<Decoration>> decorations;
   if (options.decorations) decorations = options.decorations(id_);
+  if (world_.feeds != nullptr) add_feed(decorations);
   for (const auto& each : decorations) life_->decorations.push_back(each.get());
   if (decoration("delegation") != nullptr) world_.has_delegation = true;
   life_->runner = std::make_unique<Runner>(
@@ -321,6 +331,7 @@ void SimulatedNode::on_memory(MemoryKind kind, bool has_loss) {
   }
   has_memory_ = kind == MemoryKind::kIntact;
   if (has_memory_) return;
+  if (world_.feeds != nullptr) world_.feeds->on_emptied(process());
   // The identity of the next memory is the first thing that becomes durable.
   life_->storage->on_first_durable([this] {
     has_memory_ = true;
@@ -451,6 +462,11 @@ void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
   world_.surroundings.stamp(fingerprint(entry) ^ mix(round.value()) ^ site_.place.value());
   world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency_before());
   if (world_.reference != nullptr) world_.reference->follow(round, entry, skipped);
+  if (world_.feeds != nullptr) {
+    world_.feeds->on_applied(process(), round, entry, skipped.has_value());
+    // The state may fail in a round that it has reported, and fetch a snapshot of it.
+    if (has_late_feed_ || defect_.exists()) world_.feeds->allow_gaps(process(), round);
+  }
   if (!skipped) take_time_to_apply();
 }
 
@@ -458,6 +474,7 @@ void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
 void SimulatedNode::on_loaded(RoundNum round) {
   life_->state->loaded_after(round);
   world_.checker.on_installed(process(), round);
+  if (world_.feeds != nullptr) world_.feeds->on_loaded(process(), round);
 }
 
 // A node may report damage only if a fault has struck its disk.
@@ -490,6 +507,8 @@ void SimulatedNode::on_event(const Event& event) {
     if (is_on_disk()) world_.checker.on_checkpoint(id_, memory(), life_->store->opened_at());
   } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
     life_->snapshot_failed = !taken->snapshot.has_value();
+    const bool has_rounds = taken->snapshot.has_value() && taken->snapshot->round > RoundNum(0);
+    has_late_feed_ = has_late_feed_ && !(has_rounds && decoration("feed") != nullptr);
   } else if (const auto* heard = std::get_if<VersionsHeard>(&event)) {
     life_->upgrades->on(*heard);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {

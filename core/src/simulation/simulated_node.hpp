@@ -167,6 +167,8 @@ class SimulatedNode {
   void append(AppendRequest request) { life_->upgrades->append(std::move(request)); }
   [[nodiscard]] Upgrades& upgrades() { return *life_->upgrades; }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
+  // After a call of a decoration. Requires only: up().
+  void run_turn() { life_->runner->run_turn(); }
   // The decoration with this name; null if the node has none.
   [[nodiscard]] Decoration* decoration(std::string_view name) const;
   // Makes the node drop its state.
@@ -229,6 +231,7 @@ class SimulatedNode {
   void replace_journal_of_database(bool is_wiped);
 
   void make_runner();
+  void add_feed(std::vector<std::unique_ptr<Decoration>>& decorations);
   void list_members();
   void check_doubt();
   void tell(Moment moment) const;
@@ -276,6 +279,7 @@ class SimulatedNode {
   std::optional<Doubt> needed_doubt_;
   std::optional<Incarnation> forgetful_;  // The last incarnation that lost votes.
   enum class Damage : std::uint8_t { kNone, kUnseen, kDetected } damage_ = Damage::kNone;
+  bool has_late_feed_ = false;  // It has run without one, and taken no snapshot with one since.
   bool warned_of_losses_ = false;
   Duration apply_max_ = Duration::zero();
   Timestamp applying_until_;

@@ -62,7 +62,8 @@ enum class Stream : std::uint64_t {
   kObserver,
   kBuggify,
   kLimits,
-  kSiege
+  kSiege,
+  kConsumers
 };
 
 std::uint64_t stream(std::uint64_t seed, Stream kind, std::uint64_t index = 0) {
@@ -78,7 +79,8 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
-    if (fault == Fault::kFailingState || fault == Fault::kPoison) faults.set(fault, false);
+    if (fault == Fault::kFailingState || fault == Fault::kPoison || fault == Fault::kFeed)
+      faults.set(fault, false);
   }
   for (std::size_t i = 0; !options.on_disk && i < kFaultCount; ++i) {
     if (needs_a_database(static_cast<Fault>(i))) faults.set(static_cast<Fault>(i), false);
@@ -130,6 +132,8 @@ Simulation::Simulation(const SimulationOptions& options)
   workload_ = std::make_unique<Workload>(world_, nodes_, stream(options.seed, Stream::kWorkload),
                                          options.entries,
                                          plan_.faults.has_any(Fault::kJoin, Fault::kWindow));
+  consumers_ = std::make_unique<Consumers>(world_, nodes_, plan_.faults,
+                                           stream(options.seed, Stream::kConsumers));
   nemesis_ = std::make_unique<Nemesis>(world_, nodes_, *workload_, plan_,
                                        stream(options.seed, Stream::kFaults));
   make_progress_watch();
@@ -289,6 +293,7 @@ void Simulation::warm_up() {
 
 void Simulation::suffer() {
   workload_->begin();
+  consumers_->begin();
   nemesis_->begin();
   trouble_ = Trouble::kEverywhere;
   // Under a harsh plan, time may run out with entries left.
@@ -354,6 +359,7 @@ Report Simulation::report() {
   report.checked = world_.observer->counts();
   report.struck = nemesis_->counts();
   report.struck[static_cast<std::size_t>(Fault::kLoss)] -= lost_at_rest_;
+  report.struck[static_cast<std::size_t>(Fault::kFeed)] = consumers_->pages();
   report.strikes = nemesis_->strikes();
   report.damage = world_.damage;
   report.probes = probes_.counts();

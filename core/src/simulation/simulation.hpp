@@ -10,6 +10,7 @@
 
 #include "simulation/checkers/progress_watch.hpp"
 #include "simulation/faults/nemesis.hpp"
+#include "simulation/feed/consumers.hpp"
 #include "simulation/machine_watch.hpp"
 #include "simulation/simulated_node.hpp"
 #include "simulation/workload.hpp"
@@ -130,6 +131,7 @@ class Simulation {
   Workload::Nodes nodes_;
   MachineWatch machines_{world_, nodes_};
   std::unique_ptr<Workload> workload_;
+  std::unique_ptr<Consumers> consumers_;
   std::unique_ptr<Nemesis> nemesis_;
   std::unique_ptr<ProgressWatch> progress_;
   // Where faults strike, after the founding.

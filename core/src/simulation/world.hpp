@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include <synod/detail/feed_source.hpp>
 #include <synod/simulation/checker.hpp>
 #include <synod/simulation/cluster.hpp>
 #include <synod/simulation/scheduler.hpp>
@@ -16,6 +17,7 @@
 
 namespace synod::simulation {
 
+class FeedChecker;
 class ReferenceCopy;
 
 // Nodes by their ids, which are below 64.
@@ -108,6 +110,9 @@ struct World {
   std::map<EntryId, StateVersion> versions_needed;
   Observer* observer = nullptr;              // Set before the first node starts.
   std::shared_ptr<ReferenceCopy> reference;  // Null unless the state is on disk.
+  // Both are null without Fault::kFeed. A node may get no feed in its first life.
+  std::shared_ptr<FeedChecker> feeds;
+  std::function<std::unique_ptr<FeedSource>(NodeId, std::uint64_t life)> make_feed;
 };
 
 }  // namespace synod::simulation

@@ -28,7 +28,7 @@ const char* const kUsage =
     "  --founding RULE     all: all founders found the cluster; quorum: the same as --roles (all)\n"
     "  --entries N         number of appends before the cluster is healed (500)\n"
     "  --concurrency N     rounds in progress at once (8)\n"
-    "  --faults LIST       fault classes that may strike: a,b,c, all or none (all)\n"
+    "  --faults LIST       fault classes that may strike: a,b,c, all,no-a or none (all)\n"
     "  --exactly           turn on all of these classes; otherwise each seed draws some\n"
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
     "  --decorations       give every node all decorations that are built\n"

@@ -4,9 +4,9 @@
 // ("swarm"): a run in which everything fails at once finds less than many that differ.
 //
 // With a state of your own, the classes that change the members are off, and so are kTwin,
-// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState and kPoison. kUpgrade
-// needs the built-in state, or a typed state under check<State>(). No class makes the wall clock
-// jump, because Synod reads it only for timestamps.
+// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState, kPoison and kFeed.
+// kUpgrade needs the built-in state, or a typed state under check<State>(). No class makes the wall
+// clock jump, because Synod reads it only for timestamps.
 #pragma once
 
 #include <array>
@@ -147,8 +147,9 @@ enum class Fault : std::uint8_t {
   // Clients and their entries.
   kOrderedStreams,  // A client's entries must take effect in the order of its calls.
   kPoison,  // apply() fails for an entry, until an operator skips it or corrects the program.
+  kFeed,    // Consumers follow the log, at any node and from any round.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kPoison) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kFeed) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.
@@ -177,7 +178,8 @@ class Faults {
   [[nodiscard]] static Faults none() { return {}; }
   // The names, with commas; "none" for none of them.
   [[nodiscard]] std::string text() const;
-  // Parses the output of text(), and "all". Otherwise returns false and changes nothing.
+  // Parses the output of text(), "all", and exceptions as in "all,no-feed". Otherwise returns false
+  // and changes nothing.
   [[nodiscard]] bool parse(std::string_view text);
 
  private:

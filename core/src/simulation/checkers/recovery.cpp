@@ -156,6 +156,7 @@ void Simulation::make_progress_watch() {
 
 void Simulation::recover() {
   workload_->end();
+  consumers_->end();
   core_ = choose_core();
   if (core_ == 0) return demand_standstill();
   heal();
@@ -228,13 +229,25 @@ void Simulation::demand_liveness() {
     });
   };
   if (!demand(patience(kEqualTimeouts), "I16: a node gets no state", have_states)) return;
+  consumers_->sweep(core_);
+  const auto have_swept = [this] { return consumers_->have_swept(); };
+  if (!have_swept() && !demand(patience(kEqualTimeouts), "I31: a feed stalls", have_swept)) return;
   demand_appends();
   if (!world_.checker.ok() || !unrecoverable_.empty()) return;
-  const auto answered = [this] { return workload_->outstanding_at(core_) == 0; };
+  const auto answered = [this] {
+    return workload_->outstanding_at(core_) == 0 && !consumers_->waits_at(core_);
+  };
   if (!demand(patience(kStartTimeouts), "I17: an operation has no answer", answered,
               Awaits::kAnswers))
     return;
   demand_equal_rounds();
+  const auto have_all = [this] {
+    return std::ranges::all_of(nodes_, [this](const auto& node) {
+      return !is_voter(*node) || consumers_->has_caught_up(*node);
+    });
+  };
+  if (!have_all()) (void)demand(patience(kEqualTimeouts), "I31: a feed never ends", have_all);
+  consumers_->end();
   if (world_.checker.ok() && unrecoverable_.empty()) demand_calm(kCalmRepeats);
   if (world_.checker.ok() && unrecoverable_.empty()) demand_snapshots();
 }

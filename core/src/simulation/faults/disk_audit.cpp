@@ -56,6 +56,17 @@ std::vector<std::string> files_in_use(const SimulatedDisk::Image& image) {
   return names;
 }
 
+bool is_kept_by_a_feed(const std::string& name) { return name.starts_with("kept-"); }
+
+// Sometimes those of a feed, if there are any.
+std::vector<std::string> files_for_rot(Prng& prng, const SimulatedDisk::Image& image) {
+  std::vector<std::string> kept;
+  for (const auto& [name, content] : image) {
+    if (is_kept_by_a_feed(name) && used_bytes(content) > 0) kept.push_back(name);
+  }
+  return !kept.empty() && prng.chance(0.4) ? kept : files_in_use(image);
+}
+
 std::uint64_t without_zeros(std::span<const std::byte> content) {
   constexpr std::size_t kBlock = 256;
   constexpr std::array<std::byte, kBlock> kZeros{};
@@ -74,6 +85,7 @@ std::uint64_t used_bytes(const Bytes& content) { return without_zeros(content); 
 
 std::uint64_t used_bytes(const std::string& name, const Bytes& content) {
   std::uint64_t used = used_bytes(content);
+  if (is_kept_by_a_feed(name)) return used;
   const std::uint64_t segment = journal_format::segment_sequence(name).value_or(0);
   // A reused segment has no header until its first batch, so this tries the simulator's sizes.
   for (const std::uint16_t sector : {std::uint16_t{512}, std::uint16_t{128}}) {
@@ -129,7 +141,7 @@ bool is_noticed(const DiskVerdict& before, const DiskVerdict& after) {
 }
 
 Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image, std::uint64_t bytes_max) {
-  const std::vector<std::string> names = files_in_use(image);
+  const std::vector<std::string> names = files_for_rot(prng, image);
   if (names.empty()) return {};
   Damage damage;
   damage.name = names[prng.below(names.size())];

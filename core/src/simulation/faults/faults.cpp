@@ -41,7 +41,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
     "stalled-database",
     // Clients and their entries.
-    "ordered-streams", "poison"};
+    "ordered-streams", "poison", "feed"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -91,6 +91,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kUpgrade:
     case Fault::kDoubt:
     case Fault::kOrderedStreams:
+    case Fault::kFeed:
       return false;
     default:
       return true;
@@ -160,6 +161,8 @@ bool Faults::parse(std::string_view text) {
       std::ranges::transform(parsed.on_, all.on_, parsed.on_.begin(), std::logical_or<>());
     } else if (find(name, fault)) {
       parsed.set(fault);
+    } else if (name.starts_with("no-") && find(name.substr(3), fault)) {
+      parsed.set(fault, false);
     } else {
       return false;
     }
