@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <concepts>
 #include <cstdint>
 #include <limits>
@@ -147,7 +148,7 @@ class Measure {
   void u8(std::uint8_t /*value*/) { size_ += 1; }
   void u64(std::uint64_t /*value*/) { size_ += sizeof(std::uint64_t); }
   void varint(std::uint64_t value) {
-    for (++size_; value >= 0x80; value >>= 7) ++size_;
+    size_ += (static_cast<unsigned>(std::bit_width(value | 1)) + 6) / 7;
   }
   void raw(std::span<const std::byte> bytes) { size_ += bytes.size(); }
 
