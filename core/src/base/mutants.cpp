@@ -358,6 +358,15 @@ constexpr Mutant kMutantList[] = {
      "a node that only campaigns is reported as the leader"},
     {"copy-is-a-witness", "verification", "a copied state counts as an independent one"},
     {"old-marker-ejects", "verification", "a node ejects its state for an earlier marker"},
+    // The feed.
+    {"feed-leaps-over-a-gap", "I31", "an error sends the consumer on behind the gap",
+     "--faults feed,wipe --exactly --entries 200"},
+    {"feed-shows-skipped-entries", "I31", "a consumer gets repeats and void entries",
+     "--faults feed,poison --exactly --entries 100"},
+    {"feed-forgets-void-rounds", "I31", "after a restart, a consumer gets a void entry",
+     "--faults feed,poison,kill --exactly --entries 100"},
+    {"feed-releases-too-much", "I31", "entries go that a consumer still needs",
+     "--faults feed --exactly --entries 300"},
     // Many groups.
     {"group-starts-without-a-read", "I27", "a machine starts a removed group", "--groups 4"},
     {"erase-writes-no-removal", "I27", "an erased storage returns", "--groups 4"},
