@@ -106,7 +106,7 @@ FOUND = (
     (6021391, ["--nodes", "3", "--entries", "60", "--decorations"]),
     (6107871, ["--nodes", "3", "--entries", "60", "--decorations"]),  # A late request for a transfer counted.
     (298, ["--nodes", "3", "--entries", "150", "--concurrency", "1024"]),  # Each repeat settled one round.
-    (41004007, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--faults",  # A leader kept resigning.
+    (41004007, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--faults",  # It resigned.
                 "delay,crowded-turns,mixed-options,acceptances-to-learners"]),
     (7001183, ["--groups", "4"]),  # A disk's trap sprang in a later life, and no crash followed.
     (7007703, ["--groups", "4"]),  # One sprang just as the faults ended.
