@@ -70,6 +70,9 @@ void Rest::reclaim_lead() {
   const NodeId self = shared_.options.id;
   const CoordNum& last = acceptor_.at_start().coord;
   if (last.proposer != self || acceptor_.promised() != last || !starts_at_rest()) return;
+  // Each leader writes its open rounds again. If all groups of a machine did so in the same moment,
+  // the copies could take the space that a nearly full disk has left.
+  if (acceptor_.accepted_end() > learner_.applied().next()) return;
   const Electorate& electorate = *electorates_.newest();
   AcceptorSet unmoved = 0;
   for (const NodeId node : electorate.acceptors()) {
