@@ -144,7 +144,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
   const bool is_too_large =
       waiter.request.entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
-  if (is_too_large || waiter.below == 0 || !offer(waiter)) {
+  if (is_too_large || !offer(waiter)) {
     step_or_share(std::move(waiter));
   }
 }

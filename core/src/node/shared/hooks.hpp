@@ -34,7 +34,6 @@ class Hooks {
   void shut_down();
 
   void show(const Event& event) {
-    if (hooks_.empty()) return;
     old_.hides_labels() ? show_without_label(event) : show_as_it_is(event);
   }
   // Delivers to the decoration with the note's name, if there is one.

@@ -8,7 +8,7 @@
 
 namespace synod::protocol {
 
-RoundNum Learner::known_to() const {
+[[gnu::noinline]] RoundNum Learner::known_to() const {
   RoundNum round = std::max(applied_, ready_to_).next();
   for (auto known = log_.from(round); known.run != nullptr; known = log_.from(round)) {
     round = known.end;
@@ -148,8 +148,6 @@ Duration Learner::shortest_timeout() const {
 }
 
 [[gnu::noinline]] void Learner::hash_outcome(Applied& step) {
-  if (replaying_ || step.placed.entry.kind != EntryKind::kState) return;
-  if (!sampler_.wants(step.placed.round, shared_.now)) return;
   Bytes bytes;
   const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
   // An outcome that cannot be saved costs its budget, too.
@@ -166,7 +164,9 @@ inline ApplyResult Learner::give_to_state(Applied& step) {
   ApplyResult result = state_.apply(round, entry);
   if (result.ejected) return result;
   if (origins_.took_effect(round, entry)) step.outcome = keep_outcome(entry.id);
-  if (shared_.options.hashes_outcomes) hash_outcome(step);
+  const bool may_hash =
+      shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState;
+  if (may_hash && sampler_.wants(round, shared_.now)) hash_outcome(step);
   return result;
 }
 
