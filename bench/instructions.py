@@ -25,7 +25,7 @@ import tempfile
 from typing import NamedTuple
 
 # For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 12600, 64: 1800, 512: 1620}
+BUDGETS = {1: 12600, 64: 1170, 512: 1020}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
@@ -42,8 +42,8 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 47500, 35), Load("batched", 512, 1, 8192, False, 6200, 2.3),
-         Load("joint", 4, 128, 8192, False, 5800, 1.3)]
+LOADS = [Load("lone", 1, 1, 200, True, 47500, 35), Load("batched", 512, 1, 8192, False, 5700, 2.3),
+         Load("joint", 4, 128, 8192, False, 5100, 1.3)]
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
 CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
 CHECKED_PERCENT = 103
