@@ -182,9 +182,15 @@ class LongAbsence(SqlCase):
         self.assertEqual(self.sql("UPDATE counter SET n = 1 RETURNING n", nodes=[absent]), (0, "1\n", ""))
         absent.process.stop()
         self.assertEqual(self.sql("UPDATE counter SET n = n + 1;\n" * 300, nodes=others), (0, "", ""))
+        for node in others:  # Otherwise their queues may still hold all proposals for node 3.
+            node.process.stop()
+        for node in others:
+            node.start()
+        self.assertEqual(self.sql("SELECT n FROM counter", nodes=others), (0, "301\n", ""))
         absent.start()
         self.assertEqual(self.sql("SELECT n FROM counter", nodes=[absent]), (0, "301\n", ""))
         self.assertEqual([node.status()["damage_found"] for node in self.nodes], ["0"] * 3)
+        absent.process.stop()  # Only then is its log complete.
         return "installed" in absent.process.output()
 
     def test_a_large_database_catches_up_from_the_journals(self):
