@@ -78,8 +78,10 @@ void PastServer::hold(Answer answer) {
 void PastServer::serve() {
   for (Answer& answer : std::exchange(held_, {})) {
     const Progress progress = fill(answer);
-    if (progress == Progress::kWaits) held_.push_back(std::move(answer));
-    if (progress != Progress::kReady) continue;
+    if (progress != Progress::kReady) {
+      if (progress == Progress::kWaits) held_.push_back(std::move(answer));
+      continue;
+    }
     answer.message.entries.empty() ? SYNOD_MARK("past.lacks-the-entries")
                                    : SYNOD_MARK("past.serves-entries");
     leaving_.emplace_back(std::vector<NodeId>{answer.asker}, std::move(answer.message));

@@ -40,10 +40,11 @@ TEST(JobPool, ManyDatabasesShareItsThreads) {
     const std::lock_guard lock(mutex);
     threads.insert(std::this_thread::get_id());
   };
+  const auto count_end = [&] { ++ended; };
   for (int i = 0; i < 100; ++i) {
     databases.push_back(std::make_unique<DatabaseThreads>(io.get_executor(), 2, pool));
     for (const Lane lane : {Lane::kWrite, Lane::kBackground, Lane::kRead}) {
-      databases.back()->run(lane, Duration::zero(), job, [&] { ++ended; });
+      databases.back()->run(lane, Duration::zero(), job, count_end);
     }
   }
   io.run();

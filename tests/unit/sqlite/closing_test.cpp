@@ -24,7 +24,7 @@ class SqliteClosing : public ::testing::Test {
     own_->set_format(9);
     own_.write("key", "first");
   }
-  ~SqliteClosing() override { ::setrlimit(RLIMIT_NOFILE, &usual_); }
+  void TearDown() override { ::setrlimit(RLIMIT_NOFILE, &usual_); }
 
   void crowd_out() {
     others_.clear();

@@ -59,11 +59,10 @@ void MachineLife::wait_stopped(Reply<absl::Status> reply) {
 // Group 0 stops after the others, because it carries their last messages.
 void MachineLife::stop() {
   phase_ = Phase::kStopping;
-  parts_.stop_groups([this] {
-    parts_.stop_machines([this](const absl::Status& status) {
-      parts_.stop_storages([this, status] { end_stop(status); });
-    });
-  });
+  const auto stop_storages = [this](const absl::Status& status) {
+    parts_.stop_storages([this, status] { end_stop(status); });
+  };
+  parts_.stop_groups([this, stop_storages] { parts_.stop_machines(stop_storages); });
 }
 
 void MachineLife::end_stop(const absl::Status& status) {

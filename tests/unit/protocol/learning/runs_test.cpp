@@ -87,6 +87,12 @@ bool tell_node(RunsNode& node, std::uint64_t action, const PlacedRun& run) {
   return true;
 }
 
+void tell_one_by_one(RunsNode& node, std::uint64_t action, const PlacedRun& run) {
+  for (const PlacedEntry& one : entries_of(run)) {
+    if (!tell_node(node, action, one)) break;
+  }
+}
+
 TEST(RunsTest, ARunLeavesANodeAsItsRoundsDoOneByOne) {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     Prng prng(seed);
@@ -96,9 +102,7 @@ TEST(RunsTest, ARunLeavesANodeAsItsRoundsDoOneByOne) {
       const std::uint64_t action = prng.below(5);
       const PlacedRun run = random_run(prng, action < 3 ? 1 + step / 10 : 3);
       tell_node(whole, action, run);
-      for (const PlacedEntry& one : entries_of(run)) {
-        if (!tell_node(single, action, one)) break;
-      }
+      tell_one_by_one(single, action, run);
       const std::uint64_t applied = prng.below(10);
       whole.apply_some(applied);
       single.apply_some(applied);

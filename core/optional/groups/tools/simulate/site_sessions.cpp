@@ -40,9 +40,8 @@ void SiteWorkload::open_session(SimulatedMachine& machine, GroupId group) {
     const auto done = [this, group, open, answer,
                        &node](const absl::StatusOr<AppendReceipt>& result) {
       Origin& session = sessions_.at(group);
-      if (result.ok() && session.nonce() == open.nonce && session.row().is_nil()) {
+      if (result.ok() && session.nonce() == open.nonce && session.row().is_nil())
         session.found(node.runner().origin_of(open.nonce).value_or(OriginId()));
-      }
       answer(result.status());
     };
     node.append(entry_of(open), kCallTimeout, done);
