@@ -118,6 +118,7 @@ class Database {
   [[nodiscard]] virtual absl::Status stage(std::span<const std::byte> /*piece*/) {
     return absl::UnimplementedError("this database stages no pieces");
   }
+  // Discards the pieces that stage() has collected.
   virtual void drop_staged() {}
   // In a transaction: its commit replaces all data by the staged pieces, and all rows by its own.
   // It must work in a damaged database, and again after a roll_back().

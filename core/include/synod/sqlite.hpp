@@ -20,7 +20,7 @@
 
 namespace synod {
 namespace detail {
-class SqliteFiles;
+class SqliteFiles;  // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final.
 class SqliteLiveFile;
 class SqlitePageSender;
 }  // namespace detail

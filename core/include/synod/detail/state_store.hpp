@@ -98,10 +98,12 @@ class StateStore {
   virtual void commit(RoundNum round, std::vector<HeadRow> rows) = 0;
   // Empties the database for a snapshot, and leaves only this row.
   virtual void begin_load(HeadRow head) = 0;
+  // NOLINTBEGIN(performance-unnecessary-value-param): an override keeps them.
   // Collects pieces beside the database. `first` counts the earlier ones; 0 discards these.
   virtual void stage(std::uint64_t /*first*/, std::vector<Payload> /*pieces*/) {}
   // Like begin_load(), but the staged pieces replace the database, and only with the commit().
   virtual void begin_switch(HeadRow /*head*/) {}
+  // NOLINTEND(performance-unnecessary-value-param)
   // Marks the database as wrong, durably. Requires: the state was dropped.
   virtual void distrust() = 0;
   // Has no piece, and ends when a commit of `round` or a later one is durable. Waits for no other
