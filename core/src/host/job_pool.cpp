@@ -1,30 +1,16 @@
 #include "host/job_pool.hpp"
 
-#include <unistd.h>
-
 #include <iterator>
 #include <utility>
 
 #include "host/posix/start_thread.hpp"
+#include "host/shared/one_for_process.hpp"
 
 namespace synod {
 
 std::shared_ptr<JobPool> JobPool::of_process() {
-  struct Present {
-    std::mutex mutex;
-    std::weak_ptr<JobPool> pool;
-    pid_t process = 0;
-  };
-  static auto* const present = new Present();  // A node may start after the static objects' end.
-  const std::lock_guard lock(present->mutex);
-  // The child of a fork does not have its parent's threads.
-  if (const pid_t own = ::getpid(); std::exchange(present->process, own) != own) {
-    present->pool.reset();
-  }
-  std::shared_ptr<JobPool> pool = present->pool.lock();
-  if (pool == nullptr) pool = std::make_shared<JobPool>(Size{.jobs_max = 16, .threads_max = 256});
-  present->pool = pool;
-  return pool;
+  return *one_for_process<JobPool>(
+      [] { return std::make_shared<JobPool>(Size{.jobs_max = 16, .threads_max = 256}); });
 }
 
 JobPool::~JobPool() {

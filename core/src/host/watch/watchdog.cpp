@@ -14,6 +14,7 @@
 #include <synod/detail/bound_handler.hpp>
 
 #include "host/posix/start_thread.hpp"
+#include "host/shared/one_for_process.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/watch/node_watch.hpp"
 #include "host/watch/watched_threads.hpp"
@@ -73,24 +74,12 @@ class Watchdog::Patrol {
 };
 
 absl::StatusOr<std::shared_ptr<Watchdog>> Watchdog::shared() {
-  struct Present {
-    std::mutex mutex;
-    std::weak_ptr<Watchdog> watchdog;
-    pid_t process = 0;
-  };
-  static auto* const present = new Present();  // A node may start after the static objects' end.
-  const std::lock_guard lock(present->mutex);
-  // The child of a fork does not have its parent's thread.
-  if (const pid_t own = ::getpid(); std::exchange(present->process, own) != own) {
-    present->watchdog.reset();
-  }
-  if (std::shared_ptr<Watchdog> running = present->watchdog.lock()) return running;
-  auto patrol = std::make_shared<Patrol>();
-  absl::StatusOr<std::thread> thread = posix::start_thread([patrol] { patrol->run(); });
-  if (!thread.ok()) return thread.status();
-  std::shared_ptr<Watchdog> made(new Watchdog(std::move(patrol), *std::move(thread)));
-  present->watchdog = made;
-  return made;
+  return one_for_process<Watchdog>([]() -> absl::StatusOr<std::shared_ptr<Watchdog>> {
+    auto patrol = std::make_shared<Patrol>();
+    absl::StatusOr<std::thread> thread = posix::start_thread([patrol] { patrol->run(); });
+    if (!thread.ok()) return thread.status();
+    return std::shared_ptr<Watchdog>(new Watchdog(std::move(patrol), *std::move(thread)));
+  });
 }
 
 absl::StatusOr<std::shared_ptr<Watchdog>> Watchdog::shared_for_io() {
