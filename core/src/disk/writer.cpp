@@ -1,7 +1,5 @@
 #include "disk/writer.hpp"
 
-#include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
@@ -13,18 +11,6 @@
 #include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
-namespace {
-
-absl::Status cannot_read_memory_state() {
-  return absl::FailedPreconditionError(
-      "a state in memory has written it, and this state names none as its `Previous`");
-}
-
-bool is_first_piece(const Payload& piece) {
-  return std::ranges::equal(piece.bytes(), std::as_bytes(std::span(kFirstPiece)));
-}
-
-}  // namespace
 
 absl::StatusOr<std::vector<HeadRow>> Writer::open() {
   absl::StatusOr<std::vector<HeadRow>> rows = database_.open();
@@ -53,7 +39,8 @@ void Writer::run(Job& job) {
     if (!job.trouble.ok()) {
       give_up(job.trouble);
       // The transaction may be waiting for the space that they take.
-      const bool frees = absl::IsResourceExhausted(job.trouble) && staged_ > 0 && !is_switching_;
+      const bool frees =
+          absl::IsResourceExhausted(job.trouble) && staged_ > 0 && source_ != Source::kStaged;
       if (frees) drop_staged(job.trouble, job);
       if (std::exchange(repeats_at_once_, false)) job.trouble = absl::OkStatus();
       continue;
@@ -114,7 +101,7 @@ void Writer::give_up(const absl::Status& status) {
   if (must_redo_) return;
   uncommitted_.clear();
   previous_.reset();
-  is_switching_ = false;
+  source_ = Source::kMemory;
   is_lost_ = true;
 }
 
@@ -257,13 +244,14 @@ absl::Status Writer::on(const Commit& commit, Job& job) {
   std::vector<HeadRow> rows = commit.rows;
   Job saved;
   if (absl::Status status = report_fields(saved); !status.ok()) return status;
-  if (saved.fields != committed_fields_ || is_switching_)
-    rows.push_back({kFieldsRow, saved.fields});
+  const bool switches = source_ == Source::kStaged;
+  if (saved.fields != committed_fields_ || switches) rows.push_back({kFieldsRow, saved.fields});
   RowSeal fresh;
-  if (absl::Status status = commit_sealed(rows, is_switching_ ? fresh : seal_); !status.ok()) {
+  if (absl::Status status = commit_sealed(rows, switches ? fresh : seal_); !status.ok()) {
     return status;
   }
-  if (std::exchange(is_switching_, false)) {
+  source_ = Source::kMemory;
+  if (switches) {
     seal_ = std::move(fresh);
     has_damaged_rows_ = false;
     staged_ = 0;
@@ -301,112 +289,6 @@ absl::Status Writer::on(const Mark& mark, Job& job) {
   }
   job.reached.push_back(std::move(reached));
   return absl::OkStatus();
-}
-
-// --- Snapshots.
-
-absl::Status Writer::on(const Clear& clear, Job& /*job*/) {
-  version_ = clear.version;
-  database_.set_format(format_in(clear.head));
-  is_lost_ = is_from_disk_ = has_loaded_previous_ = false;
-  staged_ = 0;
-  return commit_empty(std::array{clear.head, protocol::name_row(name_)});
-}
-
-absl::Status Writer::on(const Restore& restore, Job& /*job*/) {
-  std::span<const Payload> pieces = restore.pieces;
-  const bool is_first = previous_ == nullptr && is_first_piece(pieces.front());
-  if (is_first) pieces = pieces.subspan(1);
-  is_from_disk_ = is_from_disk_ || is_first;
-  if (!is_from_disk_) {
-    if (absl::Status status = make_previous(); !status.ok()) return status;
-    const auto loads = [this](const Payload& piece) {
-      return previous_->load_piece(piece.bytes());
-    };
-    if (std::ranges::all_of(pieces, loads)) return absl::OkStatus();
-    return absl::DataLossError(std::string(previous_->snapshot_failure()));
-  }
-  absl::Status status = begin_transaction();
-  for (const Payload& piece : pieces) {
-    if (status.ok()) status = database_.restore(piece.bytes());
-  }
-  return status.ok() ? commit_transaction({}) : status;
-}
-
-absl::Status Writer::on(const Load& load, Job& job) {
-  if (!is_from_disk_) {
-    const absl::Status status = import(load);
-    return status.ok() ? report_fields(job) : status;
-  }
-  absl::Status status = begin_transaction();
-  if (status.ok() && !is_switching_) status = database_.end_restore();
-  if (!status.ok()) return status;
-  Bytes rest(load.rest.bytes().begin(), load.rest.bytes().end());
-  if (rest.empty()) {
-    // Without the database, because the data has this version already.
-    const std::unique_ptr<StateMachine> fresh = type_.make(nullptr);
-    fresh->set_version(version_);
-    if (!fresh->save(rest)) return absl::DataLossError(std::string(fresh->snapshot_failure()));
-  }
-  state_ = type_.make(&database_);
-  state_->drop();
-  state_->set_version(version_);
-  if (state_->load(rest)) return report_fields(job);
-  return absl::DataLossError(std::string(state_->snapshot_failure()));
-}
-
-absl::Status Writer::on(const Stage& stage, Job& job) {
-  if (stage.first == 0 && (staged_ > 0 || !stage.pieces.empty())) drop_staged({}, job);
-  if (stage.first != staged_) return absl::OkStatus();
-  for (const Payload& piece : stage.pieces) {
-    if (const absl::Status status = stage_piece(piece); !status.ok()) {
-      drop_staged(status, job);
-      break;
-    }
-    job.staged = ++staged_;
-  }
-  return absl::OkStatus();
-}
-
-absl::Status Writer::stage_piece(const Payload& piece) {
-  if (staged_ > 0) return without_exception([&] { return database_.stage(piece.bytes()); });
-  return is_first_piece(piece) ? absl::OkStatus() : absl::DataLossError("it is not of a database");
-}
-
-void Writer::drop_staged(const absl::Status& why, Job& job) {
-  job.staged = staged_ = 0;
-  job.staging_trouble = why;
-  job.staging_trouble.Update(without_exception([this] {
-    database_.drop_staged();
-    return absl::OkStatus();
-  }));
-}
-
-absl::Status Writer::on(const Switch& change, Job& /*job*/) {
-  version_ = change.version.state;
-  database_.set_format(change.version.format);
-  is_lost_ = false;
-  is_from_disk_ = is_switching_ = true;
-  const absl::Status status = begin_transaction();
-  return status.ok() ? database_.switch_to_staged() : status;
-}
-
-absl::Status Writer::make_previous() {
-  if (previous_ != nullptr) return absl::OkStatus();
-  previous_ = type_.make_previous();
-  if (previous_ == nullptr) return cannot_read_memory_state();
-  previous_->drop();
-  previous_->set_version(version_);
-  return absl::OkStatus();
-}
-
-absl::Status Writer::import(const Load& load) {
-  SYNOD_MARK("writer.imports-a-state-from-memory");
-  if (absl::Status status = make_previous(); !status.ok()) return status;
-  if (!std::exchange(has_loaded_previous_, true) && !previous_->load(load.rest.bytes())) {
-    return absl::DataLossError(std::string(previous_->snapshot_failure()));
-  }
-  return make_initial_state(version_, previous_.get());
 }
 
 }  // namespace synod::disk

@@ -33,6 +33,14 @@ class Writer {
   void run(Job& job);
 
  private:
+  // Of the snapshot that is being loaded (writer_loading.cpp).
+  enum class Source {
+    kMemory,        // Unless kFirstPiece comes: a state in memory, whose pieces go to `previous_`.
+    kLoadedMemory,  // `previous_` has all of it.
+    kPieces,        // A database, whose pieces go into the emptied one.
+    kStaged,        // A database. The open transaction is in the staged pieces.
+  };
+
   absl::Status perform(const Task& task, Job& job);
   absl::Status redo();
   absl::Status undo_failed_entry(Apply& apply, Job& job);
@@ -88,11 +96,9 @@ class Writer {
 
   // The snapshot that is being loaded.
   StateVersion version_ = 0;
-  bool is_from_disk_ = false;               // It began with kFirstPiece.
-  std::unique_ptr<StateMachine> previous_;  // Otherwise this has its pieces.
-  bool has_loaded_previous_ = false;
-  std::uint64_t staged_ = 0;   // With kFirstPiece.
-  bool is_switching_ = false;  // The open transaction is in the staged pieces.
+  Source source_ = Source::kMemory;
+  std::unique_ptr<StateMachine> previous_;
+  std::uint64_t staged_ = 0;  // Pieces beside the database, with kFirstPiece.
 };
 
 }  // namespace synod::disk
