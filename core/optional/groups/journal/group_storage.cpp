@@ -128,7 +128,12 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
                         group_.last_index + (is_replacing ? 2 : 1),
                         encoded.checkpoint.value_or(RoundNum(0))};
   // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
-  const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round;
+  // And no snapshot replaces the entries that the group holds until they are chosen, which can take
+  // another promise and another vote.
+  const bool reaches_no_new_round = group_.last_index > 0 && encoded.facts.summary.last_round() <=
+                                                                 group_.facts.summary.last_round();
+  const bool frees_space =
+      is_checkpoint || group_.saved_round() > group_.checkpoint_round || reaches_no_new_round;
   GroupFacts facts = std::move(encoded.facts);
   log_->submit(make_item(label, std::move(encoded)), begin_operation(std::move(done)), frees_space,
                std::move(facts));

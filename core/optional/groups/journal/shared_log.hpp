@@ -35,7 +35,7 @@ namespace synod::groups::shared_format {
 // writes, and then compacts the log.
 //
 // Work that frees space may use the reserve: first a compaction that is due, and then removals,
-// small snapshots and checkpoints.
+// small snapshots, checkpoints, and the writes that these wait for.
 class SharedLog : public std::enable_shared_from_this<SharedLog> {
  public:
   using Work = absl::AnyInvocable<void()>;

@@ -120,10 +120,15 @@ TEST_F(Station, AScrubHasTheLogAndALargeSnapshotRepairedAtItsRate) {
   expect_all_after_a_restart(3);
 }
 
-TEST_F(Station, GroupsThatFillTheDiskFreeItWithSnapshots) {
+// The capacity decides which write is the first that finds no space.
+class SmallDisk : public Station, public ::testing::WithParamInterface<std::uint64_t> {};
+INSTANTIATE_TEST_SUITE_P(Station, SmallDisk,
+                         ::testing::Values(700'000, 740'000, 780'000, 820'000, 860'000));
+
+TEST_P(SmallDisk, GroupsThatFillItFreeItWithSnapshots) {
   adjust_ = [](Site& each) {
     each.budget_bytes = 1u << 30;
-    each.disk.faults().capacity = 700'000;  // Of which the reserve takes about half.
+    each.disk.faults().capacity = GetParam();  // Of which the reserve takes about half.
   };
   start(1, 8);
   append_in_step(1, 8, 30, 10'000);
