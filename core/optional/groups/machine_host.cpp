@@ -178,6 +178,8 @@ void MachineHost::start_groups(const std::vector<GroupId>& stored, MachineLife::
   backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
   imports_ = std::make_shared<HostImports>(parts, *storages_);
   imports_->start();
+  const ScrubPace pace(workshop_.inherited().tuning);
+  if (storages_->scrubs() && pace.is_on() && !disk_kinds_.empty()) scrubber_.emplace(parts, pace);
   machines()->post(&NodeCore::wait_stopped, std::move(on_stopped));
 }
 
@@ -185,6 +187,7 @@ void MachineHost::stop_groups(Task done) {
   is_stopping_ = true;
   if (imports_ != nullptr) imports_->recoveries().stop();
   imports_.reset();
+  scrubber_.reset();
   if (backups_ != nullptr) backups_->stop();
   machine_->close([self = shared_from_this(), done = std::move(done)]() mutable { done(); });
   runtime_.reset();
@@ -209,6 +212,7 @@ void MachineHost::drop() {
   life_.drop();
   backups_.reset();
   imports_.reset();
+  scrubber_.reset();
   machine_.reset();
   storages_.reset();
 }

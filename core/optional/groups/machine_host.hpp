@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,6 +15,7 @@
 
 #include "groups/backup/host_backups.hpp"
 #include "groups/backup/host_imports.hpp"
+#include "groups/host_scrubber.hpp"
 #include "groups/machine/machine.hpp"
 #include "groups/machine/machine_life.hpp"
 #include "groups/network/switchboard.hpp"
@@ -114,6 +116,7 @@ class MachineHost final : public HostCore,
   std::unique_ptr<Machine> machine_;      // Until drop().
   std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning and kStopping.
   std::shared_ptr<HostImports> imports_;  // In Phase::kRunning.
+  std::optional<HostScrubber> scrubber_;  // Likewise, if the nodes do not scrub by themselves.
   bool has_read_ = false;                 // No group starts before the catalog was read.
   MachineLife life_{*this, *this};
 };

@@ -1,6 +1,5 @@
 #include "disk/health.hpp"
 
-#include <algorithm>
 #include <memory>
 
 namespace synod::disk {
@@ -26,28 +25,20 @@ void Health::on_drop() {
   fault_.clear();
 }
 
-void Health::scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause) {
-  // Syncs share the lane, and wait for a step.
-  constexpr double kStepBytesMax = 8 << 20;
-  static constexpr int kPausesAfterAPass = 5;
-  if (now < scrub_at_ || is_scrubbing_ || !has_commit_ || bytes_per_second == 0) return;
-  scrub_at_ = now.after(pause);
-  if (!database_.can_scrub()) return;
-  const std::chrono::duration<double> passed =
-      std::min(now.since(std::exchange(scrubbed_at_, now)), kPausesAfterAPass * pause);
-  const auto bytes = static_cast<std::uint64_t>(
-      std::clamp(passed.count() * static_cast<double>(bytes_per_second), 1.0, kStepBytesMax));
+bool Health::scrub(std::uint64_t bytes, const StoreLife::ScrubStepDone& done) {
+  if (is_scrubbing_ || !has_commit_ || !database_.can_scrub()) return false;
   const auto result = std::make_shared<absl::StatusOr<std::uint64_t>>();
   const auto job = [this, result, bytes] {
     *result = without_exception([&] { return database_.scrub(bytes); });
   };
   is_scrubbing_ = true;
-  work_.run(Lane::kBackground, Duration::zero(), job, [this, result, pause, era = era_] {
+  work_.run(Lane::kBackground, Duration::zero(), job, [this, result, done, era = era_] {
     is_scrubbing_ = false;
     counts_.scrubbed_bytes += result->value_or(0);
-    if (result->ok() && **result == 0) scrub_at_ = scrubbed_at_.after(kPausesAfterAPass * pause);
     report(era, result->status());
+    done(result->value_or(0));
   });
+  return true;
 }
 
 }  // namespace synod::disk

@@ -26,7 +26,7 @@ class Health {
   void on_commit();
   void on_drop();
   // As StoreLife::scrub().
-  void scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause);
+  [[nodiscard]] bool scrub(std::uint64_t bytes, const StoreLife::ScrubStepDone& done);
 
   // Why the state is lost; empty if it is not.
   [[nodiscard]] const std::string& fault() const { return fault_; }
@@ -39,8 +39,6 @@ class Health {
   std::uint64_t era_ = 0;
   bool has_commit_ = false;  // In this era.
   bool is_scrubbing_ = false;
-  Timestamp scrubbed_at_;
-  Timestamp scrub_at_;
   StoreHealth counts_;
   std::string fault_;
   std::string warning_;

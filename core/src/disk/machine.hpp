@@ -102,8 +102,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   }
   std::string take_warning() override;
   std::optional<Entry> take_stamp() override;
-  void scrub(Timestamp now, std::uint64_t bytes_per_second, Duration pause) override {
-    if (is_open_) health_.scrub(now, bytes_per_second, pause);
+  [[nodiscard]] bool scrub(std::uint64_t bytes, const ScrubStepDone& done) override {
+    return is_open_ && !is_closing_ && health_.scrub(bytes, done);
   }
   [[nodiscard]] StoreHealth health() const override;
   void close(std::function<void()> done) override;

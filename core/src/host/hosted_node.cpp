@@ -319,6 +319,12 @@ void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
   runner_->take_snapshot(std::move(done));
 }
 
+void HostedNode::scrub_database(std::uint64_t bytes, Done<std::uint64_t> done) {
+  const auto answer = [kept = std::make_shared<Done<std::uint64_t>>(std::move(done))](
+                          std::uint64_t read) { (*kept)(read); };
+  if (!runs() || !runner_->scrub_database(bytes, answer)) answer(0);
+}
+
 void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
   if (!runs()) return done(does_not_run());
   runner_->copy_snapshot(std::move(done));

@@ -71,6 +71,7 @@ class HostedNode final : public NodeCore,
   void ask_versions(Upgrades::Done done) override;
   void upgrade(Upgrades::Done done) override;
   void found(Done<absl::StatusOr<ClusterId>> done) override;
+  void scrub_database(std::uint64_t bytes, Done<std::uint64_t> done) override;
   void save_recording(RecordingFiles::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;
   void shut_down(Done<absl::Status> done) override;

@@ -39,6 +39,7 @@
 #include "node/state_rebuild.hpp"
 #include "node/storage/storage_driver.hpp"
 #include "node/storage/storage_work.hpp"
+#include "node/storage/store_scrubber.hpp"
 
 namespace synod {
 
@@ -81,6 +82,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // at a time.
   [[nodiscard]] std::optional<SavedSnapshot> hold_snapshot();
   void release_snapshot();
+  // As StoreLife::scrub(), for a host that paces many databases.
+  [[nodiscard]] bool scrub_database(std::uint64_t bytes, const StoreLife::ScrubStepDone& done) {
+    return active() && store_ != nullptr && store_->life()->scrub(bytes, done);
+  }
   void install_snapshot(SnapshotPtr snapshot) {
     queue(protocol::InstallSnapshot{std::move(snapshot)});
   }
@@ -287,6 +292,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
   PastServer past_{shared_, *this, runtime_, storage_, store_, storage_work_, leaving_};
+  StoreScrubber store_scrubber_{shared_, *this};
   ReadWaiters read_waiters_;
   SkipCallers skip_callers_{runtime_};
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};

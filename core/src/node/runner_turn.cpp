@@ -4,6 +4,7 @@
 #include <synod/probe.hpp>
 
 #include "node/runner.hpp"
+#include "node/shared/buffers.hpp"
 
 namespace synod {
 namespace {
@@ -18,12 +19,6 @@ bool brings_entries(const Message& message) {
   return std::holds_alternative<protocol::Propose>(message) ||
          std::holds_alternative<protocol::Entries>(message) ||
          (commit != nullptr && !commit->entries.empty());
-}
-
-// Among thousands of groups, none may keep the buffer of its busiest turn.
-template <class Item>
-void release_if_oversized(std::vector<Item>& items) {
-  if (items.capacity() > 64 && items.size() < items.capacity() / 16) items = std::vector<Item>();
 }
 
 }  // namespace
@@ -229,11 +224,7 @@ void Runner::run_timers() {
   appends_.run_timers();
   past_.run_timers();
   storage_work_.run_timers();
-  // The journal's scrubber causes turns for this, also at rest.
-  if (store_ != nullptr) {
-    store_->life()->scrub(now_, options_.replica.scrub_bytes_per_second,
-                          options_.replica.idle_interval);
-  }
+  if (store_ != nullptr) store_scrubber_.run_timers(*store_->life());
 }
 
 void Runner::hand_over_requests() {
@@ -343,8 +334,8 @@ Timestamp Runner::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  return std::min(
-      {replica_->deadline(), storage_work_.deadline(), appends_.deadline(), hooks_.deadline()});
+  return std::min({replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
+                   hooks_.deadline(), store_scrubber_.deadline()});
 }
 
 void Runner::arm() {

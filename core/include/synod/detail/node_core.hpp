@@ -128,6 +128,8 @@ class NodeCore {
   virtual void found(Done<absl::StatusOr<ClusterId>> done) {
     done(absl::UnimplementedError("this node cannot found a cluster"));
   }
+  // As Database::scrub(), for a host that paces many databases.
+  virtual void scrub_database(std::uint64_t /*bytes*/, Done<std::uint64_t> done) { done(0); }
   virtual void save_recording(Done<absl::StatusOr<std::string>> done) = 0;
   virtual void on_event(absl::AnyInvocable<void(const Event&)> observer) = 0;
   virtual void status(Done<NodeStatus> done) = 0;

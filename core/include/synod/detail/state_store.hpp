@@ -75,8 +75,12 @@ class StoreLife {
   [[nodiscard]] virtual std::string take_warning() = 0;
   // The entry to append before the next one for the state, if any.
   [[nodiscard]] virtual std::optional<Entry> take_stamp() { return std::nullopt; }
-  // Call it in each turn. Begins a check of the database at most once in each `pause`.
-  virtual void scrub(Timestamp /*now*/, std::uint64_t /*bytes_per_second*/, Duration /*pause*/) {}
+  // As Database::scrub(). Damage ends the pass, and shows in fault(). False: nothing can be checked
+  // now, and `done` is not called.
+  using ScrubStepDone = std::function<void(std::uint64_t bytes)>;
+  [[nodiscard]] virtual bool scrub(std::uint64_t /*bytes*/, const ScrubStepDone& /*done*/) {
+    return false;
+  }
   [[nodiscard]] virtual StoreHealth health() const { return {}; }
   // Finishes the work that is under way, closes the database, and calls `done`.
   virtual void close(std::function<void()> done) = 0;

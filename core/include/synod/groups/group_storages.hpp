@@ -43,8 +43,8 @@ class GroupStorages {
   // Called once, before start().
   // NOLINTNEXTLINE(performance-unnecessary-value-param): an override keeps them.
   virtual void attach(StorageHooks /*hooks*/) {}
-  // Whether it checks the data of all groups by itself, so that their nodes need not. If not, each
-  // node scrubs its own storage, also at rest.
+  // Whether it checks the data of all groups by itself. The host then checks their databases in
+  // turn. If not, each node scrubs its own storage and database, also at rest.
   [[nodiscard]] virtual bool scrubs() const { return false; }
   // For HostStatus::storage.
   [[nodiscard]] virtual StorageStatus status() const { return {}; }

@@ -82,7 +82,8 @@ void LocalGroup::start(const Catalog& catalog) {
   ++lives_;
   life_.is_new = record.identity == ClusterId();
   life_.attempt = record.annex.attempt;
-  if (shared_.environment.disk_kinds().contains(record.plan.kind)) {
+  life_.is_on_disk = shared_.environment.disk_kinds().contains(record.plan.kind);
+  if (life_.is_on_disk) {
     life_.room_on_disk = shared_.take_room_on_disk();
     // A member may have come before the limit, and its group counts on it.
     if (life_.room_on_disk == nullptr && (life_.is_new || !record.has_member(shared_.options.id))) {

@@ -47,6 +47,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   // Its node votes, and has not failed.
   [[nodiscard]] bool works() const { return runs() && life_.news.votes && !is_ailing(); }
   [[nodiscard]] std::uint64_t snapshot_bytes() const { return life_.news.snapshot_bytes; }
+  [[nodiscard]] bool runs_on_disk() const { return runs() && life_.is_on_disk; }
   // Null unless it has one.
   [[nodiscard]] const GroupNodePtr& node() const { return life_.node; }
   // Whether it leads, or may be about to, although it should give the lead away.
@@ -71,6 +72,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
     std::string stall;
     std::uint32_t attempt = 0;
     bool is_new = false;
+    bool is_on_disk = false;
     bool has_started = false;
     bool is_founding = false;
     bool awaits_identity = false;

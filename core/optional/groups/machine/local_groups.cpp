@@ -39,6 +39,13 @@ void LocalGroups::touch(std::optional<GroupId> group) {
   work_later();
 }
 
+std::pair<GroupId, GroupNodePtr> LocalGroups::next_on_disk(GroupId after) const {
+  const auto next = std::find_if(groups_.upper_bound(after), groups_.end(),
+                                 [](const auto& each) { return each.second->runs_on_disk(); });
+  if (next == groups_.end()) return {};
+  return {next->first, next->second->node()};
+}
+
 LocalGroup* LocalGroups::find(GroupId group) {
   if (const auto found = groups_.find(group); found != groups_.end()) return found->second.get();
   const Catalog* const catalog = shared_.catalog();

@@ -44,6 +44,9 @@ class LocalGroups {
 
   // Null if the catalog has no copy on this machine, and none is left.
   [[nodiscard]] LocalGroup* find(GroupId group);
+  // The first group above `after` that has a node with a state on disk. The node is null if none
+  // has.
+  [[nodiscard]] std::pair<GroupId, GroupNodePtr> next_on_disk(GroupId after) const;
   // A caller waits for the group, so it starts before the others, unless it is new.
   void hurry(GroupId group);
   [[nodiscard]] bool was_stored(GroupId group) const { return stored_.contains(group); }

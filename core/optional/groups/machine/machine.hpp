@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include <synod/groups/host_status.hpp>
@@ -49,6 +50,10 @@ class Machine {
 
   // It sets `groups`, `placement` and `machines`.
   void status(Reply<HostStatus> reply);
+  // For the scrub.
+  [[nodiscard]] std::pair<GroupId, GroupNodePtr> next_on_disk(GroupId after) const {
+    return groups_.next_on_disk(after);
+  }
   // For a recovery.
   [[nodiscard]] const MachineShared& shared() const { return shared_; }
   [[nodiscard]] bool is_leaving(GroupId group) const { return groups_.is_leaving(group); }

@@ -1,4 +1,4 @@
-// How fast a scrub reads, for a node's journal and for the one that groups share.
+// How fast a scrub reads, in a journal or in a database, of one node or of many groups.
 #pragma once
 
 #include <algorithm>

@@ -6,6 +6,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "node/shared/buffers.hpp"
+
 namespace synod {
 namespace {
 
@@ -132,11 +134,11 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
   }
   bytes_ -= memory_of(*in_flight_);
   // An idle node would otherwise keep the buffer of its largest batch, and the entries of its last.
-  std::vector<Record>& records = in_flight_->batch.records;
-  const bool is_oversized = records.capacity() > 64 && records.size() < records.capacity() / 16;
-  if (in_flight_.use_count() == 1) records.clear();
-  spare_ = is_oversized ? nullptr : std::move(in_flight_);
-  in_flight_ = nullptr;
+  if (in_flight_.use_count() == 1) {
+    release_if_oversized(in_flight_->batch.records);
+    in_flight_->batch.records.clear();
+  }
+  spare_ = std::exchange(in_flight_, nullptr);
 }
 
 void WriteQueue::drop_replaced(RoundNum saved) {

@@ -114,6 +114,27 @@ TEST_F(GroupsOnDiskTest, LongIdleDatabasesKeepNoThreadsAndFewFiles) {
   for (std::uint64_t group = 1; group <= kGroups; ++group) EXPECT_EQ(add_to(group), 2);
 }
 
+TEST_F(GroupsOnDiskTest, the_scrub_finds_damage_in_the_database_of_an_idle_group) {
+  adjust_ = [](HostOptions& options) {
+    options.machines.tuning.idle_interval = std::chrono::milliseconds(200);
+    options.machines.tuning.scrub_bytes_per_second = 16u << 20;
+  };
+  start_all();
+  ASSERT_EQ(create(1, 1, plan_of("account")), ok());
+  ASSERT_EQ(create(1, 2, plan_of("tally")), ok());
+  const std::shared_ptr<Node<Tally>> node = try_open<Tally>(3, 2).value();
+  const auto await_scrub = [&](const auto& holds) {
+    await(3, [&](const HostStatus& /*now*/) {
+      return holds(node->async_status(asio::use_future).get().disk.scrub);
+    });
+  };
+  ASSERT_EQ(node->async_append(5, asio::use_future).get().value(), 5);
+  await_scrub([](const ScrubStatus& scrub) { return scrub.bytes > 0; });
+  ASSERT_TRUE(std::filesystem::remove(folder_of(3) + "/tally.db"));
+  await_scrub([](const ScrubStatus& scrub) { return scrub.damage_repaired == 1; });
+  EXPECT_EQ(node->async_append(1, asio::use_future).get().value(), 6);
+}
+
 TEST_F(GroupsOnDiskTest, a_database_moves_away_and_back_and_leaves_nothing_behind) {
   start_all();
   ASSERT_EQ(create(1, 1, plan_of("tally", {1})), ok());

@@ -1,0 +1,40 @@
+#include "groups/host_scrubber.hpp"
+
+#include <tuple>
+#include <utility>
+
+#include "groups/hosted_group.hpp"
+#include "groups/machine/machine.hpp"
+
+namespace synod::groups {
+
+HostScrubber::HostScrubber(HostParts host, ScrubPace pace)
+    : host_(std::move(host)), pace_(pace), runtime_(host_.strand) {
+  runtime_.on_wake([this] { step(); });
+  step_after(pace_.pause());
+}
+
+void HostScrubber::step() {
+  if (std::exchange(step_, nullptr) != nullptr) done_to_ = current_;
+  step_after(pace_.pause());
+  GroupNodePtr node;
+  std::tie(current_, node) = host_.machine.next_on_disk(done_to_);
+  if (node == nullptr) {
+    done_to_ = GroupId();
+    return;
+  }
+  step_ = std::make_shared<bool>();
+  static_cast<const HostedGroup&>(*node).node().core->post(
+      &NodeCore::scrub_database, pace_.step_bytes(),
+      back_at_host<std::uint64_t>(host_, step_,
+                                  [this](std::uint64_t bytes) { on_step_done(bytes); }));
+}
+
+// To open a small database costs more than to read it, so each one counts as a whole step.
+void HostScrubber::on_step_done(std::uint64_t bytes) {
+  step_ = nullptr;
+  if (bytes == 0) done_to_ = current_;
+  step_after(pace_.wait_after(bytes == 0 ? pace_.step_bytes() : bytes));
+}
+
+}  // namespace synod::groups
