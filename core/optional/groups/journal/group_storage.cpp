@@ -12,7 +12,7 @@
 namespace synod::groups::shared_format {
 
 GroupStorage::GroupStorage(std::shared_ptr<SharedLog> log, StoredGroup& group)
-    : log_(std::move(log)), group_(group) {
+    : log_(std::move(log)), group_(group), bytes_of_rounds_(group.bytes) {
   group_.is_open = true;
 }
 
@@ -127,16 +127,24 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
                         group_.creation.group, log_->take_number(),
                         group_.last_index + (is_replacing ? 2 : 1),
                         encoded.checkpoint.value_or(RoundNum(0))};
-  // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
-  // And no snapshot replaces the entries that the group holds until they are chosen, which can take
-  // another promise and another vote.
-  const bool reaches_no_new_round = group_.last_index > 0 && encoded.facts.summary.last_round() <=
-                                                                 group_.facts.summary.last_round();
-  const bool frees_space =
-      is_checkpoint || group_.saved_round() > group_.checkpoint_round || reaches_no_new_round;
   GroupFacts facts = std::move(encoded.facts);
-  log_->submit(make_item(label, std::move(encoded)), begin_operation(std::move(done)), frees_space,
-               std::move(facts));
+  Item item = make_item(label, std::move(encoded));
+  const bool frees = frees_space(item, facts.summary.last_round());
+  log_->submit(std::move(item), begin_operation(std::move(done)), frees, std::move(facts));
+}
+
+bool GroupStorage::frees_space(const Item& write, RoundNum last_round) {
+  constexpr std::uint64_t kBytesOfPromises = 512;
+  const bool is_checkpoint = write.kind == ItemKind::kCheckpoint;
+  const std::uint64_t bytes = write.cost() + (is_checkpoint ? 0 : group_.bytes);
+  if (is_checkpoint || group_.last_index == 0 || last_round > group_.facts.summary.last_round()) {
+    bytes_of_rounds_ = bytes;
+  } else if (bytes <= 2 * bytes_of_rounds_ + kBytesOfPromises) {
+    // No snapshot replaces entries before they are chosen, which can take another vote for each.
+    return true;
+  }
+  // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
+  return is_checkpoint || group_.saved_round() > group_.checkpoint_round;
 }
 
 WriteDone GroupStorage::begin_operation(WriteDone done) {
