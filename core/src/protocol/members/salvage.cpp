@@ -208,11 +208,13 @@ std::map<RoundNum, Entry> Salvage::repairs() const {
   return entries;
 }
 
-RoundNum Salvage::first_snapshot_round(std::optional<RoundNum> leap_to) const {
+RoundNum Salvage::first_snapshot_round(std::optional<RoundNum> leap_to,
+                                       Incarnation incarnation) const {
   constexpr std::uint64_t kFar = std::uint64_t{1} << 40;
   const bool is_last = snapshot_ != nullptr && log_.upper_bound(base()) == log_.end();
   if (!leap_to.has_value() || !is_last) return base();
-  return *leap_to > base() ? *leap_to : base().plus(kFar);
+  // At random, or two restores of one backup would share their rounds.
+  return *leap_to > base() ? *leap_to : base().plus(kFar + incarnation.value() % kFar);
 }
 
 Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
@@ -224,7 +226,7 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
   genesis.survivor = {{.id = survivor, .address = address_of(survivor)}, incarnation};
   result.old_cluster = identity_of(name_, *genesis_);
   result.new_cluster = identity_of(name_, genesis);
-  const RoundNum start = first_snapshot_round(leap_to);
+  const RoundNum start = first_snapshot_round(leap_to, incarnation);
   if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis, start);
   std::vector<Record>& records = result.memory.records;
   records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};

@@ -62,7 +62,8 @@ class Salvage {
   [[nodiscard]] std::string add(const Found& found);
   [[nodiscard]] std::string refusal() const;
   [[nodiscard]] std::map<RoundNum, Entry> repairs() const;
-  [[nodiscard]] RoundNum first_snapshot_round(std::optional<RoundNum> leap_to) const;
+  [[nodiscard]] RoundNum first_snapshot_round(std::optional<RoundNum> leap_to,
+                                              Incarnation incarnation) const;
   [[nodiscard]] std::string address_of(NodeId node) const;
   [[nodiscard]] RoundNum base() const {
     return snapshot_ != nullptr ? snapshot_->round : RoundNum();

@@ -56,6 +56,7 @@ TEST_F(SalvageTest, OnlyASnapshotThatNoEntryFollowsLeaps) {
   EXPECT_EQ(head_of(*leap(500).memory.snapshot).value().round, r(500));
   EXPECT_EQ(all_of<CommitMarkRecord>(leap(500).memory.records).at(0).round, r(500));
   EXPECT_GT(leap(9).next, r(1'000'000'000'000)) << "the clock is behind";
+  EXPECT_NE(leap(9).next, salvage_.finish(n(3), Incarnation(9), r(9)).next);
   add({accepted(10, 1, 'a')}, r(9));
   EXPECT_EQ(leap(500).next, r(11));
   EXPECT_EQ(leap(500).memory.snapshot->round, r(9));
