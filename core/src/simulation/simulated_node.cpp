@@ -331,6 +331,8 @@ void SimulatedNode::on_memory(MemoryKind kind, bool has_loss) {
   }
   has_memory_ = kind == MemoryKind::kIntact;
   if (has_memory_) return;
+  // As after a wipe, the snapshot that the database was loading has gone with the journal.
+  if (damaged) replace_journal_of_database(/*is_wiped=*/false);
   if (world_.feeds != nullptr) world_.feeds->on_emptied(process());
   // The identity of the next memory is the first thing that becomes durable.
   life_->storage->on_first_durable([this] {
