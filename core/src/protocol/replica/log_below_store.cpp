@@ -57,6 +57,7 @@ void LogBelowStore::walk_to(RoundNum round) {
 
 LogBelowStore::Verdict LogBelowStore::finish() {
   const bool is_marked = reached_.round == store_.round;
+  if (is_copy_ && !is_marked) return Verdict::kHasGap;
   walk_to(store_.round);
   if (has_gap_) return Verdict::kHasGap;
   if (reached_.digest == store_.digest) return Verdict::kLeadsThere;

@@ -13,6 +13,8 @@ namespace synod::protocol {
 
 // The node keeps the last of them for nodes that lag, which would otherwise need a snapshot. The
 // digest of the log tells whether the journal leads to the database, even beyond its commit mark.
+// But it covers only the ids, and two attempts at one entry can differ in Entry::released_below. So
+// it proves nothing of an acceptance unless this node's own entries have made the database.
 class LogBelowStore {
  public:
   struct Point {
@@ -32,6 +34,8 @@ class LogBelowStore {
   void add(const Record& record);
   // Records before the next ones are lost.
   void skip_hole() { has_gap_ = has_gap_ || reached_.round < store_.round; }
+  // The database has come from another node since the snapshot.
+  void note_copy() { is_copy_ = true; }
   [[nodiscard]] RoundNum store_round() const { return store_.round; }
   [[nodiscard]] Verdict finish();
   // After kLeadsThere: the last entries up to the database's round.
@@ -48,6 +52,7 @@ class LogBelowStore {
   RunTable committed_;
   std::uint64_t bytes_ = 0;  // Of the committed entries up to `reached_`.
   bool has_gap_ = false;
+  bool is_copy_ = false;
 };
 
 }  // namespace synod::protocol

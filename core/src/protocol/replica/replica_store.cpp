@@ -5,6 +5,7 @@
 #include <synod/probe.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"
+#include "protocol/snapshots/store_start.hpp"
 
 namespace synod::protocol {
 
@@ -23,6 +24,7 @@ void Replica::Implementation::start_from_store(const Recovered& recovered) {
   if (recovered.loss.has_value() && recovered.loss->snapshot > begin.round) {
     below_store_->skip_hole();
   }
+  if (is_recent_copy(stored)) below_store_->note_copy();
   feeder_.restart(true);
   if (stored.has_state) return (void)extend_window(window_.concurrency());
   eject("its database is not whole, or verification has found it wrong");

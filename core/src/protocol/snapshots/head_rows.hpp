@@ -11,9 +11,13 @@
 
 namespace synod::protocol {
 
+// The round at which the database came as a stream. The other keys are in state_store.hpp.
+inline constexpr std::uint64_t kCopyRow = 4;
+
 // `section` is as in a snapshot.
 [[nodiscard]] HeadRow head_row(RoundNum round, std::span<const std::byte> section);
 [[nodiscard]] HeadRow name_row(ClusterId name);
+[[nodiscard]] HeadRow copy_row(RoundNum round);
 [[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
   return kOriginRows + round.value();
 }
@@ -26,6 +30,7 @@ struct StoredHead {
   std::optional<ClusterId> name = {};  // Earlier releases write none while a snapshot is loaded.
   Payload fields = {};                 // Absent while a snapshot is loaded.
   bool is_distrusted = false;
+  RoundNum copied_at = {};  // 0 without kCopyRow.
 };
 
 // Empty if the rows are damaged, or of a later release. Requires: they ascend.

@@ -9,7 +9,7 @@
 namespace synod::protocol::stream_test {
 namespace {
 
-using enum StreamSections::Verdict;
+using Verdict = StreamSections::Verdict;
 
 Bytes sound_stream() {
   Bytes bytes;
@@ -28,11 +28,11 @@ TEST(StreamSections, DoNotDependOnWhereTheChunksEnd) {
     StreamSections stream;
     std::string found;
     for (const auto chunk : {std::span(bytes).first(cut), std::span(bytes).subspan(cut)}) {
-      EXPECT_EQ(stream.verdict(), kGoesOn);
+      EXPECT_EQ(stream.verdict(), Verdict::kGoesOn);
       for (const Payload& section : stream.add(chunk)) found += std::string(section.text()) + ";";
     }
     EXPECT_EQ(found, "head;;a piece;");
-    EXPECT_EQ(stream.verdict(), kSound);
+    EXPECT_EQ(stream.verdict(), Verdict::kSound);
   }
 }
 
@@ -45,11 +45,11 @@ TEST(StreamSections, NoFlippedBitAndNoFurtherByteIsSound) {
   };
   for (std::size_t bit = 0; bit < 8 * bytes.size(); ++bit) {
     bytes[bit / 8] ^= std::byte{1} << bit % 8;
-    EXPECT_NE(verdict(), kSound) << bit;
+    EXPECT_NE(verdict(), Verdict::kSound) << bit;
     bytes[bit / 8] ^= std::byte{1} << bit % 8;
   }
   bytes.emplace_back();
-  EXPECT_EQ(verdict(), kDamaged);
+  EXPECT_EQ(verdict(), Verdict::kDamaged);
 }
 
 }  // namespace
