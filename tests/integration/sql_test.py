@@ -4,6 +4,7 @@ import contextlib
 import os
 import pathlib
 import re
+import shutil
 import signal
 import sqlite3
 import subprocess
@@ -76,6 +77,30 @@ class Moving(SqlCase):
         backup.write_bytes(backup.read_bytes()[:-1])
         self.assertEqual(tool("export", backup, self.folder / "plain-2.db")[0], 1)
         self.assertEqual(sorted(path.name for path in self.folder.glob("plain-*")), ["plain-0.db", "plain-1.db"])
+
+    def test_a_file_with_a_collation_and_a_function_of_its_own_moves_in_and_out(self):
+        def connect(path):
+            database = sqlite3.connect(path)
+            database.create_collation("backwards", lambda one, other: (one < other) - (one > other))
+            database.create_function("twice", 1, lambda value: value * 2, deterministic=True)
+            return contextlib.closing(database)
+
+        for number, key in enumerate(("a COLLATE backwards", "twice(a)")):
+            file, plain = self.folder / f"own-{number}.db", self.folder / f"plain-{number}.db"
+            with connect(file) as database:
+                database.executescript(f"CREATE TABLE t (a); CREATE INDEX i ON t ({key}); "
+                                       "INSERT INTO t VALUES ('x'), ('y'); CREATE TABLE u (b)")
+            self.file = file
+            self.found()
+            self.assertEqual(self.sql("INSERT INTO u VALUES (1) RETURNING b", nodes=self.nodes[1:2]), (0, "1\n", ""))
+            self.assertEqual(self.sql("SELECT b FROM u", nodes=self.nodes[1:2]), (0, "1\n", ""))
+            self.assertEqual(tool("export", self.nodes[1].directory / "sql.db", plain), (0, ""))
+            with connect(plain) as database:
+                self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
+                self.assertEqual(database.execute("SELECT a, b FROM t, u ORDER BY a").fetchall(), [("x", 1), ("y", 1)])
+            for node in self.nodes:
+                node.process.stop()
+                shutil.rmtree(node.directory)
 
     def test_an_edited_database_is_refused_until_it_is_rewritten(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t (rowid, a) VALUES (7, 'first')")

@@ -100,6 +100,9 @@ int SqlConnection::authorize(int code, const char* first, const char* second, co
   const SqlAction action{code, name_or_empty(first), name_or_empty(second), name_or_empty(schema)};
   if (is_preparing_ && rules() == SqlRules::kEntry && is_of_command(action)) return SQLITE_IGNORE;
   const char* refusal = refusal_of_action(action, rules());
+  if (refusal == nullptr && rules() == SqlRules::kEntry && !is_preparing_ && running_ == 0) {
+    refusal = entry_->refusal_for_handle(action);
+  }
   if (refusal == nullptr && entry_ != nullptr) entry_->note(action);
   if (changes_schema(action)) may_stay_prepared_ = false;
   if (refusal == nullptr) return SQLITE_OK;

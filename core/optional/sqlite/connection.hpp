@@ -67,6 +67,8 @@ class SqlConnection {
   // SQLITE_TOOBIG, and no trouble.
   [[nodiscard]] Statement prepare_within_limits(std::string_view sql);
   void step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters, Visit visit);
+  // Call it if one of them throws.
+  void note_failure();
   // Whether a statement is between two of its rows, also one that was made through the handle.
   [[nodiscard]] bool has_running_statement(bool counts_reads) const;
 
@@ -121,7 +123,6 @@ class SqlConnection {
   void run_prepared(sqlite3_stmt* statement, const SqlCommand& command,
                     std::span<const SqlParameter> parameters, Visit visit);
   void step_to_end(sqlite3_stmt* statement, const SqlSource& source, Visit visit);
-  void note_failure();
   void bind(sqlite3_stmt* statement, std::span<const SqlParameter> parameters);
 
   SqlFile file_;

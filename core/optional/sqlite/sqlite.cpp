@@ -4,6 +4,8 @@
 #include <system_error>
 #include <utility>
 
+#include <absl/cleanup/cleanup.h>
+
 #include "sqlite/errors.hpp"
 #include "sqlite/files.hpp"
 #include "sqlite/tables.hpp"
@@ -38,8 +40,11 @@ void Sqlite::execute_script(std::string_view sql) { connection().run_script(sql)
 
 SqlTable Sqlite::table(std::string_view sql, std::span<const SqlValue> parameters,
                        std::size_t bytes_max) {
-  return detail::collect_sql_table(connection(), connection().prepare(sql).get(), parameters,
-                                   bytes_max);
+  absl::Cleanup on_error = [this] { connection().note_failure(); };
+  SqlTable table = detail::collect_sql_table(connection(), connection().prepare(sql).get(),
+                                             parameters, bytes_max);
+  std::move(on_error).Cancel();
+  return table;
 }
 
 std::uint64_t Sqlite::digest() { return detail::digest_sql_tables(connection()); }

@@ -62,7 +62,7 @@ void adopt_sqlite_file(SqlConnection& writer) {
     if (row.as<std::string>() == "wal") return true;
     database::refuse_call(writer.path() + " cannot have a write-ahead log: use a local disk");
   });
-  writer.run_own("CREATE TABLE IF NOT EXISTS synod_head(key INTEGER PRIMARY KEY, value BLOB)");
+  writer.run_own(kCreateHeadTable);
 }
 
 bool has_sql_head_table(SqlConnection& connection) {

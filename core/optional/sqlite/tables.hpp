@@ -16,6 +16,9 @@
 
 namespace synod::detail {
 
+inline constexpr const char* kCreateHeadTable =
+    "CREATE TABLE IF NOT EXISTS synod_head(key INTEGER PRIMARY KEY, value BLOB)";
+
 // The first column of the first row, of one of the library's own statements.
 [[nodiscard]] std::optional<std::int64_t> first_number(SqlConnection& connection,
                                                        std::string_view sql);

@@ -263,6 +263,22 @@ TEST(SqliteEntry, ATableIsRebuiltWithoutItsKeysAndLosesNoChildren) {
   EXPECT_EQ(own.value_after({"DELETE FROM users", "SELECT count(*) FROM orders"}), "0");
 }
 
+TEST(SqliteEntry, NoDropThroughTheHandleCascades) {
+  EntryDriver own(std::string(kShop) +
+                  "; CREATE TABLE tree(id INTEGER PRIMARY KEY AUTOINCREMENT,"
+                  "up REFERENCES tree ON DELETE CASCADE);"
+                  "CREATE VIRTUAL TABLE f USING fts5(a); CREATE TABLE log(a); ANALYZE");
+  const auto through_handle = [&](const char* sql) {
+    return own.apply([sql](Sqlite& db) {
+      return db.check(sqlite3_exec(db.handle(), sql, nullptr, nullptr, nullptr)), "";
+    });
+  };
+  EXPECT_THAT(through_handle("DROP TABLE users"), HasSubstr("use execute()"));
+  EXPECT_EQ(own.value("SELECT count(*) FROM orders"), "2");
+  EXPECT_EQ(through_handle("DROP TABLE tree; DELETE FROM log; DROP TABLE f; DELETE FROM log"), "");
+  EXPECT_EQ(through_handle("DROP TABLE orders; DROP TABLE users"), "");
+}
+
 TEST(SqliteEntry, ATableUnderAViewIsRebuiltWithAPragmaThatEndsWithItsEntry) {
   EntryDriver own("CREATE TABLE t(a); INSERT INTO t VALUES(5); CREATE VIEW v AS SELECT a FROM t");
   const auto rebuild = [&](const std::string& pragma) {

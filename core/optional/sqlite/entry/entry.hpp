@@ -57,6 +57,10 @@ class SqlEntry {
   void judge(int code, const std::string& message, const SqlSource& source);
   // From the authorizer, and so for any statement. It does not throw.
   void note(const SqlAction& action);
+  // Likewise, for a statement that is prepared through the handle. Null if it may run.
+  [[nodiscard]] const char* refusal_for_handle(const SqlAction& action) {
+    return keys_.refusal_of_cascade(action);
+  }
   [[nodiscard]] SqlSavepoints& savepoints() { return savepoints_; }
   void check_foreign_keys();
   // A statement that is cached would fail only when it runs, and so have a number.

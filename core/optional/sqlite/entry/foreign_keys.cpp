@@ -53,6 +53,18 @@ void SqlForeignKeys::before_drop(const std::string& table) {
   }
 }
 
+// SQLite announces the drop, then the actions of the keys, and then a write to the schema's table.
+const char* SqlForeignKeys::refusal_of_cascade(const SqlAction& action) {
+  if (action.code == SQLITE_DROP_TABLE) being_dropped_ = action.first;
+  if (!being_dropped_ || (action.code != SQLITE_DELETE && action.code != SQLITE_UPDATE) ||
+      action.first == *being_dropped_ || action.first.starts_with("sqlite_stat")) {
+    return nullptr;
+  }
+  being_dropped_.reset();
+  if (action.first.starts_with("sqlite_")) return nullptr;
+  return "dropping this table could delete or change rows of another: use execute(), not handle()";
+}
+
 void SqlForeignKeys::before_alter() {
   if (is_configured_ && !is_enforced_ && !violations_) violations_ = count_violations();
 }
@@ -112,6 +124,7 @@ void SqlForeignKeys::end_entry(bool has_deferred_keys) {
 void SqlForeignKeys::reset() {
   enforce(is_configured_);
   turned_off_by_ = violated_by_ = 0;
+  being_dropped_.reset();
   violations_.reset();
 }
 

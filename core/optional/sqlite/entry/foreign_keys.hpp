@@ -11,6 +11,7 @@
 namespace synod::detail {
 
 class SqlConnection;
+struct SqlAction;
 
 // SQLite checks deferred keys, and forgets pragmas, only at the end of its transaction. Here an
 // entry leaves nothing behind for the next one. Errors throw SqlError.
@@ -23,6 +24,9 @@ class SqlForeignKeys {
   void set_enforced(std::string_view value, std::uint64_t statement);
   // Refuses to drop a table if that would change the rows of another one.
   void before_drop(const std::string& table);
+  // The same for the actions of a statement that the library does not run, and so cannot look at
+  // rows for. Null if there is no objection.
+  [[nodiscard]] const char* refusal_of_cascade(const SqlAction& action);
   void before_alter();
   void after_write(std::uint64_t statement);
 
@@ -46,6 +50,7 @@ class SqlForeignKeys {
   bool is_enforced_ = false;
   std::uint64_t turned_off_by_ = 0;
   std::uint64_t violated_by_ = 0;
+  std::optional<std::string> being_dropped_;  // As refusal_of_cascade() has seen.
   // Before the first change of the schema without the keys. Older violations are not the entry's.
   std::optional<std::int64_t> violations_;
 };

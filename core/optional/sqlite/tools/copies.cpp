@@ -47,7 +47,7 @@ std::string PlainConnection::first(const std::string& sql) {
 }
 
 // VACUUM in place may change hidden row ids, but VACUUM INTO keeps them.
-void PlainConnection::copy_to(const std::string& target, bool is_for_node) {
+bool PlainConnection::copy_to(const std::string& target, bool is_for_node) {
   run("SELECT 1 FROM sqlite_schema LIMIT 1");
   int reserved = is_for_node ? detail::kPageTrailerBytes : -1;
   check(sqlite3_file_control(handle_.get(), "main", SQLITE_FCNTL_RESERVE_BYTES, &reserved));
@@ -57,7 +57,28 @@ void PlainConnection::copy_to(const std::string& target, bool is_for_node) {
                            is_for_node ? "PRAGMA auto_vacuum = 2" : "PRAGMA auto_vacuum = 0", -1,
                            &pragma, nullptr));
   sqlite3_finalize(pragma);
-  run("VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'");
+  const std::string vacuum =
+      "VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'";
+  const int code = sqlite3_exec(handle_.get(), vacuum.c_str(), nullptr, nullptr, nullptr);
+  const std::string_view error = sqlite3_errmsg(handle_.get());
+  const bool lacks_code = error.starts_with("no such collation") ||
+                          error.starts_with("no such function") ||
+                          error.starts_with("unknown function");
+  lacks_code ? copy_pages_to(target) : check(code);
+  return !lacks_code;
+}
+
+void PlainConnection::copy_pages_to(const std::string& target) {
+  ::unlink(target.c_str());
+  database::File(target, O_RDWR | O_CREAT).sync();
+  const PlainConnection copy(target, Use::kWrite);
+  sqlite3_backup* const backup =
+      sqlite3_backup_init(copy.handle_.get(), "main", handle_.get(), "main");
+  if (backup == nullptr) copy.check(SQLITE_ERROR);
+  const int code = sqlite3_backup_step(backup, -1);
+  sqlite3_backup_finish(backup);
+  database::require(damage_.status());
+  if (code != SQLITE_DONE) database::refuse_call(path_ + ": " + sqlite3_errstr(code));
 }
 
 void write_trailers(const std::string& path, bool has_checksums) {

@@ -22,11 +22,13 @@ class PlainConnection {
   // The first value of the result, as bytes; empty if there is none.
   [[nodiscard]] std::string first(const std::string& sql);
   // One commit, laid out for a node or for plain SQLite. The pages of the result have wrong
-  // trailers, until write_trailers().
-  void copy_to(const std::string& target, bool is_for_node);
+  // trailers, until write_trailers(). Returns false if the copy keeps this file's layout, because
+  // only the program that owns the data could build its indexes anew.
+  bool copy_to(const std::string& target, bool is_for_node);
 
  private:
   void check(int code) const;
+  void copy_pages_to(const std::string& target);
 
   std::string path_;
   database::Damage damage_;

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include <synod/detail/snapshot_loader.hpp>
+#include <synod/detail/state_store.hpp>
 
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/pages.hpp"
@@ -63,8 +64,10 @@ void export_plain(const std::string& source, const std::string& target) {
     PlainConnection copy(plain.path(), PlainConnection::Use::kWrite);
     const bool is_of_node =
         !copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head'").empty();
-    if (!is_of_node || copy.first("SELECT 1 FROM synod_head WHERE key = 1").empty() ||
-        !copy.first("SELECT 1 FROM synod_head WHERE key = 2").empty()) {
+    const auto has_row = [&](std::uint64_t key) {
+      return !copy.first("SELECT 1 FROM synod_head WHERE key = " + std::to_string(key)).empty();
+    };
+    if (!is_of_node || !has_row(kFieldsRow) || has_row(kDistrustRow)) {
       database::refuse_call(source + " holds no state that a node trusts: use another node's");
     }
     copy.run("PRAGMA secure_delete = ON; DROP TABLE synod_head");

@@ -11,6 +11,7 @@
 #include "host/shared/system_seed.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "sqlite/pages.hpp"
+#include "sqlite/tables.hpp"
 #include "sqlite/tools/copies.hpp"
 #include "sqlite/tools/verbs.hpp"
 #include "tools/journal/new_journal.hpp"
@@ -81,7 +82,7 @@ void copy_for_nodes(const std::string& file, const std::string& target) {
   if (!copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head' COLLATE NOCASE").empty()) {
     database::refuse_call(file + " has a table synod_head. If it is a node's, export it first");
   }
-  copy.run("CREATE TABLE synod_head(key INTEGER PRIMARY KEY, value BLOB)");
+  copy.run(detail::kCreateHeadTable);
 }
 
 }  // namespace

@@ -33,7 +33,10 @@ void make_ready(const std::string& path, bool trusts) {
   const ScratchFile copy(path + "-rewritten");
   PlainConnection source(path, trusts ? kRead : kReadChecked);
   require_format(source, path);
-  source.copy_to(copy.path(), /*is_for_node=*/true);
+  if (!source.copy_to(copy.path(), /*is_for_node=*/true)) {
+    database::refuse_call(path +
+                          " uses a collation or a function of its program, which this tool lacks");
+  }
   write_trailers(copy.path(), /*has_checksums=*/true);
   database::rename_file(copy.path(), path + "-ready");
 }
