@@ -300,6 +300,36 @@ TEST_F(Streams, APowerCutAtAnyStepOfTheSwitchLeavesAState) {
   }
 }
 
+TEST_F(Streams, AReceiverThatRestartsGetsAnotherOneButNotForEver) {
+  for (const int restarts : {1, 3}) {
+    fall_behind();
+    cluster_->isolate(2);
+    for (int restart = 0; restart < restarts; ++restart) {
+      ASSERT_TRUE(cluster_->step_until([&, before = streamed_ + from_saved_] {
+        return streamed_ + from_saved_ > before + 8000;
+      }));
+      node(3).kill();
+      node(3).start();
+    }
+    EXPECT_TRUE(catches_up(3, 30s));
+    EXPECT_EQ(from_saved_ > 0, restarts > 1);
+  }
+}
+
+TEST_F(Streams, AJournalThatIsLostWhileItsSnapshotLoadsCostsOnlyAnotherTransfer) {
+  format_ = protocol::kStreamFormat - 1;
+  fall_behind();
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).ready() && !node(3).has_state(); }));
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).view().snapshots.bytes_done > 4000; }));
+  node(3).kill();
+  node(3).expect_memory_loss();
+  for (const std::string& name : node(3).disk().names()) node(3).disk().rot(name, 10);
+  node(3).start();
+  ASSERT_TRUE(cluster_->run_until(5s, [&] { return node(3).ready(); }));
+  EXPECT_FALSE(node(3).has_state());
+  EXPECT_TRUE(catches_up(3, 30s));
+}
+
 TEST_F(Streams, TheJournalGetsNoMarkBeforeItsStub) {
   fall_behind();
   ASSERT_TRUE(cluster_->step_until([&] { return is_loading(); }));

@@ -119,7 +119,7 @@ FOUND = (
     (93007424, ["--entries", "30", "--exactly", "--faults",  # A node dropped entries while it rebuilt its state.
                 "bad-tail,clock-drift,clock-rates,crash,eject,kill,poison,remove-leader,reservations,slow-apply,"
                 "sluggish-disk,snapshot-cut,stragglers,throwing-voter,window"]),
-    (477, ["--entries", "600", "--exactly", "--on-disk", "--faults",  # Rot took the snapshot that a node was loading.
+    (477, ["--entries", "600", "--exactly", "--on-disk", "--faults",  # A snapshot brought a row of its sender.
            "suspend,crash,rot,disk-full,busy-database"]),
 )
 

@@ -19,8 +19,9 @@ namespace synod::protocol {
 // Sends one snapshot at a time, and has at most one read under way for each receiver. With a rate
 // limit, these reads wait for their turn.
 //
-// A state on disk gives each member a stream of its own instead (ADR 57). If a member asks anew
-// soon after a stream, that has failed, for whatever reason, and it gets a saved snapshot.
+// A state on disk gives each member a stream of its own instead (ADR 57). A member that asks anew
+// may only have restarted. It gets a saved snapshot, which takes more space at both ends, after a
+// few streams in a row, or after one that has failed here.
 class SnapshotSender {
  public:
   SnapshotSender(Shared& shared, const Electorates& electorates, const Learner& learner,
@@ -68,6 +69,10 @@ class SnapshotSender {
     SnapshotName name;
     std::optional<Timestamp> since = {};  // Empty while it waits for the rate limit.
   };
+  struct RecentStreams {
+    Timestamp heard_at = {};
+    std::uint32_t count = 0;
+  };
   // The entries above a snapshot that is slow to save, for receivers that may ask again.
   struct Kept {
     RoundNum from;
@@ -88,8 +93,10 @@ class SnapshotSender {
   // snapshot_sender_streams.cpp. The first one returns false if a saved snapshot must answer.
   [[nodiscard]] bool takes_for_stream(NodeId node, const SnapshotRequest& request);
   [[nodiscard]] bool may_stream_to(NodeId node, const SnapshotRequest& request) const;
+  [[nodiscard]] std::uint32_t recent_streams(NodeId node) const;
   [[nodiscard]] bool continues(const SnapshotStream& stream, const SnapshotRequest& request) const;
   void settle_streams();
+  void end_streams(NodeId node);
   [[nodiscard]] bool goes_on(SnapshotStream& stream);
   void answer_from_stream(NodeId node, Receiver& receiver);
 
@@ -102,7 +109,7 @@ class SnapshotSender {
   const Learner& learner_;
   SnapshotSaver& saver_;
   StateMachine& state_;
-  std::map<NodeId, Timestamp> streamed_at_;
+  std::map<NodeId, RecentStreams> streams_;
   std::optional<SnapshotName> offered_;
   std::map<NodeId, Receiver> receivers_;
   std::optional<Kept> kept_;
@@ -115,7 +122,7 @@ class SnapshotSender {
   bool warned_of_guest_ = false;
 
   SYNOD_RECORDED(offered_, receivers_, kept_, readings_, waiting_reads_, sent_bytes_, brakes_,
-                 snapshots_for_guests_, warned_of_guest_, streamed_at_);
+                 snapshots_for_guests_, warned_of_guest_, streams_);
 };
 
 }  // namespace synod::protocol

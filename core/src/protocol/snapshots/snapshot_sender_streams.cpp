@@ -10,28 +10,32 @@
 namespace synod::protocol {
 namespace {
 
-// In idle_intervals. So long after a stream, its receiver gets no other one.
-constexpr int kPauseAfterStream = 60;
+// After so many in a row, a receiver gets no stream for so many idle_intervals.
+constexpr std::uint32_t kStreamsInARowMax = 3;
+constexpr int kPauseAfterStreams = 60;
 
 }  // namespace
 
 bool SnapshotSender::takes_for_stream(NodeId node, const SnapshotRequest& request) {
   const auto row = receivers_.find(node);
-  if (row == receivers_.end() || !row->second.stream.has_value()) {
+  bool has_stream = row != receivers_.end() && row->second.stream.has_value();
+  if (has_stream) {
+    const SnapshotStream& stream = *row->second.stream;
+    streams_[node].heard_at = row->second.heard_at = shared_.now;
+    // A later request has overtaken this one.
+    if (request.offset > 0 && request.round == stream.round() &&
+        stream.has_dropped(request.offset)) {
+      return true;
+    }
+    has_stream = continues(stream, request);
+    if (!has_stream) receivers_.erase(row);
+  }
+  if (!has_stream) {
     if (!may_stream_to(node, request)) return false;
+    streams_[node] = {shared_.now, recent_streams(node) + 1};
     enter(node, learner_.applied()).stream.emplace();
   }
   Receiver& receiver = receivers_.at(node);
-  streamed_at_[node] = receiver.heard_at = shared_.now;
-  // A later request has overtaken this one.
-  if (request.offset > 0 && request.round == receiver.stream->round() &&
-      receiver.stream->has_dropped(request.offset)) {
-    return true;
-  }
-  if (!continues(*receiver.stream, request)) {
-    receivers_.erase(node);
-    return false;
-  }
   receiver.stream->drop_before(request.offset);
   receiver.unanswered = request;
   answer_from_stream(node, receiver);
@@ -47,13 +51,17 @@ bool SnapshotSender::may_stream_to(NodeId node, const SnapshotRequest& request) 
     return false;
   }
   const auto row = receivers_.find(node);
-  const auto last = streamed_at_.find(node);
   const bool gets_saved =
       row != receivers_.end() && (row->second.waiting.has_value() || is_fetching(row->second));
-  const bool has_had_one =
-      last != streamed_at_.end() &&
-      shared_.now.since(last->second) < kPauseAfterStream * shared_.options.idle_interval;
-  return !gets_saved && !has_had_one && state_.state_store()->progress().can_stage;
+  return !gets_saved && recent_streams(node) < kStreamsInARowMax &&
+         state_.state_store()->progress().can_stage;
+}
+
+std::uint32_t SnapshotSender::recent_streams(NodeId node) const {
+  const auto found = streams_.find(node);
+  if (found == streams_.end()) return 0;
+  const Duration pause = kPauseAfterStreams * shared_.options.idle_interval;
+  return shared_.now.since(found->second.heard_at) < pause ? found->second.count : 0;
 }
 
 bool SnapshotSender::continues(const SnapshotStream& stream, const SnapshotRequest& request) const {
@@ -69,14 +77,13 @@ bool SnapshotSender::wants_streams() const {
 }
 
 void SnapshotSender::begin_streams(const SnapshotHead& head) {
-  std::erase_if(streamed_at_,
-                [this](const auto& row) { return !electorates_.welcomes(row.first); });
+  std::erase_if(streams_, [this](const auto& row) { return !electorates_.welcomes(row.first); });
   for (auto row = receivers_.begin(); row != receivers_.end();) {
     auto& [node, receiver] = *row;
     const bool waits = receiver.stream.has_value() && !receiver.stream->has_begun();
     if (waits) receiver.needs_from = head.round.next();
     const bool fails = waits && !receiver.stream->begin(head, state_, shared_.prng.next());
-    if (fails) shared_.outbox.send(node, SnapshotChunk{});
+    if (fails) end_streams(node);
     row = fails ? receivers_.erase(row) : std::next(row);
   }
 }
@@ -90,9 +97,15 @@ void SnapshotSender::settle_streams() {
       continue;
     }
     SYNOD_MARK("sender.stream-fails");
-    shared_.outbox.send(node, SnapshotChunk{});
+    end_streams(node);
     row = receivers_.erase(row);
   }
+}
+
+// Another one would probably fail as well.
+void SnapshotSender::end_streams(NodeId node) {
+  streams_[node].count = kStreamsInARowMax;
+  shared_.outbox.send(node, SnapshotChunk{});
 }
 
 // A state that the node has dropped may be wrong, or damaged.
