@@ -141,6 +141,7 @@ class Feed(LedgerCase):
         for generation in "ab":  # The second restore, from the same backup, must pass the rounds of the first.
             self.assertEqual(self.ledger(lines="".join(f"transfer {n} ann bob 1\n" for n in range(3)))[0], 0)
             last = self.ledger("view")[1].splitlines()[0].split()[-1]
+            position = self.ledger("position")[1].split()[1]
             for node in self.cluster.nodes:
                 node.kill()
                 node.directory = node.directory.with_suffix("." + generation)
@@ -152,6 +153,7 @@ class Feed(LedgerCase):
             transfers = [f"transfer {generation}{n} ann bob 1" for n in range(20)]
             self.assertEqual(self.ledger(lines="\n".join(transfers) + "\n")[0], 0)
             self.assertEqual(self.ledger("history", last)[:2], (4, ""))
+            self.assertIn("restored", self.ledger("history", position)[2])
             self.assertEqual(without_rounds(self.ledger("history", start)[1]), transfers)
 
     def test_waits_for_a_cluster_that_is_down(self):

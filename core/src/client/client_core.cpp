@@ -310,10 +310,10 @@ ClusterId cluster_of(const ClientCore* core) { return core->cluster(); }
 
 absl::StatusOr<FeedPage<Payload>> page_of(ClusterId named, const ClientCore* core,
                                           absl::StatusOr<Payload> answer) {
+  // First, because the rounds of another history are usually gone too.
+  if (absl::Status wrong = check_history(named, core->cluster()); !wrong.ok()) return wrong;
   absl::StatusOr<FeedPage<Payload>> page = page_in(std::move(answer));
-  if (!page.ok()) return page;
-  page->cluster = core->cluster();
-  if (absl::Status wrong = check_history(named, page->cluster); !wrong.ok()) return wrong;
+  if (page.ok()) page->cluster = core->cluster();
   return page;
 }
 
