@@ -30,7 +30,14 @@ PlainConnection::PlainConnection(std::string path, Use use) : path_(std::move(pa
 void PlainConnection::check(int code) const {
   database::require(damage_.status());
   if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) return;
-  database::refuse_call(path_ + ": " + sqlite3_errmsg(handle_.get()));
+  std::string text = path_ + ": " + sqlite3_errmsg(handle_.get());
+  if (sqlite3_db_readonly(handle_.get(), "main") != 0 &&
+      (code == SQLITE_READONLY || code == SQLITE_CANTOPEN)) {
+    text +=
+        ". If you may read the file, copy it with its -journal or -wal to a place where you can "
+        "write, and open that copy once with sqlite3";
+  }
+  database::refuse_call(text);
 }
 
 void PlainConnection::run(const std::string& sql) {
@@ -60,6 +67,7 @@ bool PlainConnection::copy_to(const std::string& target, bool is_for_node) {
   const std::string vacuum =
       "VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'";
   const int code = sqlite3_exec(handle_.get(), vacuum.c_str(), nullptr, nullptr, nullptr);
+  if (code == SQLITE_FULL) database::refuse_call("no space is left for " + target);
   const std::string_view error = sqlite3_errmsg(handle_.get());
   const bool lacks_code = error.starts_with("no such collation") ||
                           error.starts_with("no such function") ||
@@ -78,7 +86,8 @@ void PlainConnection::copy_pages_to(const std::string& target) {
   const int code = sqlite3_backup_step(backup, -1);
   sqlite3_backup_finish(backup);
   database::require(damage_.status());
-  if (code != SQLITE_DONE) database::refuse_call(path_ + ": " + sqlite3_errstr(code));
+  if (code == SQLITE_DONE) return;
+  database::refuse_call("cannot copy " + path_ + " to " + target + ": " + sqlite3_errstr(code));
 }
 
 void write_trailers(const std::string& path, bool has_checksums) {

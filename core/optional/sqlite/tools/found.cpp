@@ -1,7 +1,10 @@
 // The new cluster begins as one does that was recovered from a backup (ADR 32). So no node can
 // begin with an empty database: the log starts after a snapshot.
 #include <algorithm>
+#include <filesystem>
 #include <utility>
+
+#include <absl/cleanup/cleanup.h>
 
 #include <synod/hash.hpp>
 #include <synod/journal.hpp>
@@ -85,22 +88,8 @@ void copy_for_nodes(const std::string& file, const std::string& target) {
   copy.run(detail::kCreateHeadTable);
 }
 
-}  // namespace
-
-ClusterId found(const std::string& file, const std::string& directory, const Founding& founding) {
-  const GenesisMap genesis = genesis_of(founding);
-  const ClusterId name = ClusterId::of(founding.name);
-  if (const std::string link = explain_dangling_link(directory); !link.empty())
-    database::refuse_call(link);
-  Disk disk(directory);
-  if (const absl::Status status = check_is_new(disk); !status.ok()) {
-    database::refuse_call(directory + " " + std::string(status.message()));
-  }
-  database::make_directories(directory);
-  const ScratchFile copy(directory + "/founding.db");
-  copy_for_nodes(file, copy.path());
-  write_trailers(copy.path(), /*has_checksums=*/true);
-
+void write_founding_journal(Disk& disk, ClusterId name, const GenesisMap& genesis,
+                            const std::string& copy) {
   // The records come first, as in write_new_journal().
   Journal journal(disk.files(), {.cluster = name, .node = genesis.survivor->member.id});
   database::require(
@@ -120,7 +109,41 @@ ClusterId found(const std::string& file, const std::string& directory, const Fou
                                     RoundNum(),
                                     protocol::Origins(genesis.origins_max),
                                     genesis.version};
-  save_snapshot(copy.path(), SnapshotStream(disk, journal, head));
+  save_snapshot(copy, SnapshotStream(disk, journal, head));
+}
+
+// Requires: it was empty.
+void empty_again(const std::string& directory) {
+  std::error_code ignored;
+  for (const auto& each : std::filesystem::directory_iterator(directory, ignored)) {
+    if (each.is_regular_file(ignored)) std::filesystem::remove(each, ignored);
+  }
+}
+
+}  // namespace
+
+ClusterId found(const std::string& file, const std::string& directory, const Founding& founding) {
+  const GenesisMap genesis = genesis_of(founding);
+  const ClusterId name = ClusterId::of(founding.name);
+  if (const std::string link = explain_dangling_link(directory); !link.empty())
+    database::refuse_call(link);
+  const std::string scratch = directory + "/founding.db";
+  if (database::exists(scratch)) {
+    database::refuse_call(directory +
+                          " holds a founding that has not ended. Unless that still runs, "
+                          "empty the directory, and repeat the command");
+  }
+  Disk disk(directory);
+  if (const absl::Status status = check_is_new(disk); !status.ok()) {
+    database::refuse_call(directory + " " + std::string(status.message()));
+  }
+  database::make_directories(directory);
+  const ScratchFile copy(scratch);
+  copy_for_nodes(file, copy.path());
+  write_trailers(copy.path(), /*has_checksums=*/true);
+  absl::Cleanup on_error = [&] { empty_again(directory); };
+  write_founding_journal(disk, name, genesis, copy.path());
+  std::move(on_error).Cancel();
   return identity_of(name, genesis);
 }
 

@@ -31,6 +31,7 @@ constexpr const char* kUsage = R"(usage: synod-sqlite VERB ...
       user. --trust takes a damaged or edited database as it is, and the node may then pass it on:
       use that only if no sound copy is left.
 
+New files, also those of the nodes, get the modes that the umask allows, not those of FILE.
 The exit status is 0, 1 after a failure, or 2 for wrong arguments.
 )";
 
