@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 #include <asio/io_context.hpp>
 #include <synod/client.hpp>
@@ -31,21 +32,25 @@ using Statements = std::vector<synod::SqlStatement>;
 constexpr int kNoAnswer = 3;
 constexpr std::size_t kPartBytes = 256 << 10;
 constexpr std::string_view kKeys = "foreign_keys";
+constexpr std::string_view kDeferral = "defer_foreign_keys";
 
-// The name of the pragma, if the statement sets one that lasts for a connection.
+// The name of the pragma, if the statement sets one that outlasts it in SQLite.
 std::string_view setting_in(const std::string& statement) {
   const std::string words = words_of(statement);
   const bool has_value = statement.find_first_of("=(") != std::string::npos;
   if (!words.starts_with("pragma ") || !has_value) return {};
-  for (const std::string_view name : {kKeys, "legacy_alter_table"sv, "recursive_triggers"sv}) {
+  for (const std::string_view name :
+       {kKeys, kDeferral, "legacy_alter_table"sv, "recursive_triggers"sv, "synod_steps_max"sv}) {
     if (words.find(' ' + std::string(name) + ' ') != std::string::npos) return name;
   }
   return {};
 }
 
 struct Transaction {
+  enum class Parts { kNone, kSomeHaveRun, kOneHasFailed };
+
   bool has_begin = true;       // Or else a SAVEPOINT has begun it.
-  bool was_split = false;      // By --in-parts.
+  Parts parts = Parts::kNone;  // With --in-parts.
   Statements statements = {};  // That have not run yet.
   std::size_t bytes = 0;       // Of these.
   Savepoints savepoints = {};
@@ -127,28 +132,51 @@ class Shell {
       transaction_.emplace();
     } else if ((words.starts_with("select ") || words.starts_with("with ")) &&
                !asks_for_changes(words)) {
-      const auto answer = wait_for<Answer>(
-          [&](auto done) { client_.async_ask(synod::SqlStatement{statement}, done); });
-      answer.ok() && answer->error_code == SQLITE_AUTH ? run_entry({{statement}})
-                                                       : (void)show(answer);
+      ask(statement);
     } else {
       run_entry({{statement}});
     }
   }
 
+  // An entry may write, and has wider limits.
+  void ask(const std::string& query) {
+    auto answer =
+        wait_for<Answer>([&](auto done) { client_.async_ask(synod::SqlStatement{query}, done); });
+    const int code = answer.ok() ? answer->error_code : 0;
+    if (code == SQLITE_INTERRUPT) {
+      answer->error += ": between BEGIN and COMMIT it may take longer, but holds up all writes";
+    }
+    code == SQLITE_AUTH || code == SQLITE_TOOBIG ? run_entry({{query}}) : show(answer);
+  }
+
   void take_in_transaction(const std::string& statement, const std::string& words) {
+    using enum Transaction::Parts;
     Transaction& open = *transaction_;
     if (words == "rollback " || words == "rollback transaction ") return roll_back();
     const bool commits = words.starts_with("commit ") || words.starts_with("end ");
-    if (!commits) open.statements.push_back({statement});
+    // As in SQLite, a transaction cannot turn the keys on or off.
+    const bool runs = !commits && open.parts != kOneHasFailed && setting_in(statement) != kKeys;
+    if (runs) open.statements.push_back({statement});
     open.savepoints.follow(words);
     open.bytes += statement.size();
     const bool ends = commits || (!open.has_begin && !open.savepoints.are_open());
     if (!ends && (!in_parts_ || open.bytes < kPartBytes || open.savepoints.are_open())) return;
-    run_entry(std::exchange(open.statements, {}));
+    if (open.parts != kOneHasFailed) run_part(open, ends);
+    if (!ends) return;
+    transaction_.reset();
+    settings_.erase(kDeferral);
+  }
+
+  void run_part(Transaction& open, bool is_last) {
+    using enum Transaction::Parts;
+    const Statements part = std::exchange(open.statements, {});
+    const bool is_split = !is_last || open.parts != kNone;
     open.bytes = 0;
-    open.was_split = true;
-    if (ends) transaction_.reset();
+    open.parts = run_entry(part) ? kSomeHaveRun : kOneHasFailed;
+    if (!is_split || open.parts != kOneHasFailed || status_ == kNoAnswer) return;
+    complain(examples::kFailed,
+             "earlier parts stay, but the transaction has no effect from here on: " +
+                 std::string(absl::StripAsciiWhitespace(part.front().sql).substr(0, 200)));
   }
 
   // The statements run nevertheless, for their rows and errors.
@@ -156,26 +184,34 @@ class Shell {
     Transaction undone = *std::exchange(transaction_, std::nullopt);
     undone.statements.push_back({"ROLLBACK TO synod_shell"});
     run_entry(undone.statements, {{"SAVEPOINT synod_shell"}});
-    if (undone.was_split) complain(examples::kFailed, "ROLLBACK has undone only the last part");
+    settings_.erase(kDeferral);
+    if (undone.parts == Transaction::Parts::kNone) return;
+    complain(examples::kFailed, "ROLLBACK has undone only the last part");
   }
 
-  void run_entry(const Statements& statements, Statements before = {}) {
-    if (!statements.empty() && asks_for_changes(words_of(statements.front().sql))) {
-      return complain(examples::kFailed,
-                      "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
-                      "before the statement that they ask about, or use RETURNING");
+  // Returns whether all went well, as does the next.
+  bool run_entry(const Statements& statements, Statements before = {}) {
+    Changes changes;
+    const auto is_sound = [&](const auto& each) { return changes.follow(words_of(each.sql)); };
+    if (!std::ranges::all_of(statements, is_sound)) {
+      complain(examples::kFailed,
+               "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
+               "before the statement that they ask about, or use RETURNING");
+      return false;
     }
     for (const auto& [name, pragma] : settings_) before.push_back({pragma});
+    if (!transaction_) settings_.erase(kDeferral);
     synod::SqlTransaction entry(std::move(before));
     entry.statements.insert(entry.statements.end(), statements.begin(), statements.end());
-    if (!show(wait_for<Answer>([&](auto done) { client_.async_append(entry, done); }))) return;
+    if (!show(wait_for<Answer>([&](auto done) { client_.async_append(entry, done); })))
+      return false;
     for (const synod::SqlStatement& each : statements) {
       if (const std::string_view name = setting_in(each.sql); !name.empty())
         settings_[name] = each.sql;
     }
+    return true;
   }
 
-  // Returns whether all went well.
   bool show(const Answer& answer) {
     if (!answer.ok()) {
       const auto error = synod::append_error(answer.status()).value_or(synod::AppendError());

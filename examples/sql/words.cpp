@@ -27,6 +27,15 @@ bool skip(std::string_view& words, std::string_view word) {
   return true;
 }
 
+bool defines(std::string_view words) {
+  return words.starts_with("create ") || words.starts_with("alter ");
+}
+
+bool calls(std::string_view words, const std::string& name) {
+  const auto has = [words](const std::string& part) { return words.find(part) != words.npos; };
+  return !defines(words) && has(" " + name + " ( ") && !has("into " + name) && !has("with " + name);
+}
+
 }  // namespace
 
 std::string words_of(std::string_view statement) {
@@ -42,15 +51,18 @@ std::string words_of(std::string_view statement) {
 }
 
 bool asks_for_changes(std::string_view words) {
-  const auto calls = [words](const std::string& name) {
-    const auto is_table = [&](const char* before) {
-      return words.find(before + name) != std::string_view::npos;
-    };
-    return words.find(" " + name + " ( ") != std::string_view::npos && !is_table("into ") &&
-           !is_table("with ");
-  };
-  return !words.starts_with("create ") && !words.starts_with("alter ") &&
-         (calls("last_insert_rowid") || calls("changes") || calls("total_changes"));
+  return calls(words, "last_insert_rowid") || calls(words, "changes") ||
+         calls(words, "total_changes");
+}
+
+bool Changes::follow(std::string_view words) {
+  if (seen_ < Seen::kInsert && calls(words, "last_insert_rowid")) return false;
+  if (seen_ < Seen::kChange && asks_for_changes(words)) return false;
+  if (defines(words)) return true;
+  const auto has = [words](std::string_view word) { return words.find(word) != words.npos; };
+  if (has("update ") || has("delete ")) seen_ = std::max(seen_, Seen::kChange);
+  if (has("insert ") || has("replace into ")) seen_ = Seen::kInsert;
+  return true;
 }
 
 void Savepoints::follow(std::string_view words) {

@@ -14,6 +14,17 @@ namespace sql {
 // Whether the statement asks what earlier ones have inserted or changed.
 [[nodiscard]] bool asks_for_changes(std::string_view words);
 
+// Follows the statements of one entry.
+class Changes {
+ public:
+  // False if the statement asks for what only an earlier entry could have done.
+  [[nodiscard]] bool follow(std::string_view words);
+
+ private:
+  enum class Seen { kNothing, kChange, kInsert };
+  Seen seen_ = Seen::kNothing;
+};
+
 // Follows the savepoints of a transaction, as SQLite will.
 class Savepoints {
  public:

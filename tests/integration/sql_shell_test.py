@@ -40,12 +40,25 @@ class Session(SqlCase):
         for text, advice in [("INSERT INTO changes VALUES (Last_Insert_RowId ())", "put BEGIN before"),
                              ("SELECT changes()", "put BEGIN before"),
                              ("BEGIN; DELETE FROM parents WHERE id > last_insert_rowid(); COMMIT", "put BEGIN before"),
+                             ("BEGIN; DELETE FROM changes; SELECT last_insert_rowid(); COMMIT", "put BEGIN before"),
                              ("SAVEPOINT a; DELETE FROM changes", "has no COMMIT"),
                              ("DROP TABLE parents", "in one transaction")]:
             status, output, complaint = self.sql(text)
             self.assertEqual((status, output), (1, ""), text)
             self.assertIn(advice, complaint)
         self.assertEqual(self.dumps(), before)
+
+    def test_pragmas_of_the_keys_last_as_long_as_in_plain_sqlite(self):
+        defer = "PRAGMA defer_foreign_keys = ON; "
+        child_first = "BEGIN; INSERT INTO changes VALUES (7); INSERT INTO parents (id) VALUES (7); COMMIT"
+        for text, status in [("BEGIN; PRAGMA foreign_keys = OFF; COMMIT; " + child_first, 1),
+                             (defer + "BEGIN; COMMIT; " + child_first, 1), (defer + child_first, 0)]:
+            self.assertEqual(self.sql("PRAGMA foreign_keys = ON; " + text)[0], status, text)
+
+    def test_a_query_may_look_at_a_large_value_and_at_the_list_of_tables(self):
+        text = """UPDATE parents SET name = hex(zeroblob(1e5)) WHERE id = 2; SELECT id FROM parents WHERE name LIKE '0%';
+                  SELECT type FROM pragma_table_list WHERE name = 'names'"""
+        self.assertEqual(self.sql(text), (0, "2\nview\n", ""))
 
     def test_a_long_transaction_is_not_split_in_a_savepoint_and_says_what_a_rollback_leaves(self):
         rows = f"INSERT INTO parents (name) VALUES ('{'x' * 100_000}');" * 4

@@ -4,6 +4,7 @@ import contextlib
 import os
 import pathlib
 import re
+import resource
 import shutil
 import signal
 import sqlite3
@@ -130,6 +131,22 @@ class Moving(SqlCase):
         node.process.wait_for("has replaced its damaged database")
         self.assertEqual(self.sql("SELECT a FROM t", nodes=[node]), (0, "balance 100\n", ""))
         self.assertRegex(node.tell("versions"), r"^ok (?!.*failed)")
+
+    def test_a_founding_that_fails_can_be_repeated(self):
+        self.make_file()
+        words = ("found", self.file, "--into", self.folder / "new", "--name", "sql", "--cluster", "1=a:1")
+
+        def limit_files():  # The copy fits, and the journal does not.
+            signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+            resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 17, 1 << 17))
+
+        done = subprocess.run([TOOL, *words], capture_output=True, text=True, preexec_fn=limit_files, restore_signals=False)
+        self.assertIn("segment", done.stderr)
+        self.assertEqual(list((self.folder / "new").iterdir()), [])
+        (self.folder / "new/founding.db").touch()  # As after a kill.
+        self.assertIn("empty the directory, and repeat", tool(*words)[1])
+        (self.folder / "new/founding.db").unlink()
+        self.assertEqual(tool(*words)[0], 0)
 
     def test_wrong_arguments_change_nothing(self):
         self.make_file()
@@ -258,6 +275,10 @@ class LongScript(SqlCase):
             dump = "\n".join([*database.iterdump(), "SELECT count(*) FROM a JOIN b ON a.b = b.id"])
         self.assertIn("see --in-parts", self.run_with(dump, "--nodes", 1)[1])
         self.assertEqual(self.run_with(dump, "--nodes", 1, "--in-parts"), (0, "300\n"))
+        wrong = dump.replace('INSERT INTO "a" VALUES(100,', 'INSERT INTO "a" VALUES(99,')
+        said = self.run_with(wrong + "; SELECT count(*) + 1 FROM a", "--nodes", 1, "--in-parts")[1]
+        first_lost, next_id = re.search(r'from here on: INSERT INTO "a" VALUES\((\d+),.*\n(\d+)\n$', said, re.S).groups()
+        self.assertEqual(first_lost, next_id)
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@ INSERT INTO teams VALUES (1, 'first', 1);
 INSERT INTO people VALUES (1, 1, 0, 0, 'long ago', NULL);
 """
 WORDS = "amber birch cedar delta ember fjord grove".split()
+COUNTS = "SELECT last_insert_rowid(), changes()"
 # {n} is a small number, {w} a word, and {t} one of the tables that come and go. Only one statement draws, and shows it.
 STATEMENTS = [
     "INSERT INTO teams (name) VALUES ('{w}{n}') RETURNING id", "INSERT OR ROLLBACK INTO teams (name) VALUES ('{w}')",
@@ -32,7 +33,7 @@ STATEMENTS = [
     "INSERT INTO notes (person, body) SELECT id, '{w} {w} {w}' FROM people ORDER BY id LIMIT {n}",
     "SELECT rowid FROM search WHERE search MATCH '{w}' ORDER BY rank, rowid LIMIT 3",
     "SELECT count(*) FROM search WHERE search MATCH '{w} AND'", "INSERT INTO search (search) VALUES ('optimize')",
-    "SELECT last_insert_rowid(), changes()", "SAVEPOINT s", "ROLLBACK TO s", "PRAGMA user_version = {n}",
+    COUNTS, "SAVEPOINT s", "ROLLBACK TO s", "PRAGMA user_version = {n}",
     "ANALYZE people",
     "CREATE TABLE IF NOT EXISTS {t} (id INTEGER PRIMARY KEY, a UNIQUE, team REFERENCES teams ON UPDATE CASCADE)",
     "CREATE TABLE IF NOT EXISTS {t} (id, a PRIMARY KEY, team) WITHOUT ROWID", "DROP TABLE IF EXISTS {t}",
@@ -61,6 +62,8 @@ class Workload:
         is_migration = self.draw.random() < 0.03
         chosen = REBUILD if is_migration else self.draw.choices(STATEMENTS, k=self.draw.randint(1, 4))
         chosen = sorted(chosen, key=lambda each: each.startswith("ANALYZE"))  # On a cluster, it resets changes().
+        while COUNTS in chosen and not any(each.startswith("INSERT") for each in chosen[:chosen.index(COUNTS)]):
+            chosen.remove(COUNTS)  # The shell would refuse it.
         return not is_migration, ["SELECT datetime('now')", *map(self.fill, chosen)]
 
 

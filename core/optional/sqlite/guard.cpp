@@ -48,8 +48,8 @@ bool may_run_pragma(const SqlAction& action, SqlRules rules) {
        (action.second.empty() && is_word(action.first, "foreign_keys")))) {
     return true;
   }
-  if (rules == SqlRules::kView &&
-      ((is_of_file && action.second.empty()) || is_word(action.first, "foreign_key_check"))) {
+  if (rules == SqlRules::kView && ((is_of_file && action.second.empty()) ||
+                                   is_among(action.first, {"foreign_key_check", "table_list"}))) {
     return true;
   }
   if (is_among(action.first, {"table_info", "table_xinfo", "index_list", "index_info",
@@ -98,8 +98,8 @@ const char* advice_for(const SqlAction& action, const char* refusal) {
            "virtual tables, load it with sqlite3, and give that file to `synod-sqlite found`";
   }
   if (action.code == SQLITE_PRAGMA) {
-    return "this pragma concerns one node's file or connection: leave it out, or set it in "
-           "SqliteOptions::configure";
+    return "this pragma concerns one node's file or connection: leave it out, set it in "
+           "SqliteOptions::configure, or read it with `sqlite3 -readonly FILE`";
   }
   if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
     return "an attached database would not be replicated: move its tables into this one";

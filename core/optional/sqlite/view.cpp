@@ -88,6 +88,10 @@ SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
     return collect_sql_table(*reader_, reader_->prepare_within_limits(sql).get(), parameters,
                              limits.bytes_max);
   } catch (const SqlError& error) {
+    if (error.code() == SQLITE_TOOBIG &&
+        error.what() == std::string(sqlite3_errstr(SQLITE_TOOBIG))) {
+      throw SqlError(SQLITE_TOOBIG, std::string(error.what()) + " for SqlLimits::value_bytes_max");
+    }
     if (error.code() != SQLITE_INTERRUPT) throw;
     throw SqlError(SQLITE_INTERRUPT,
                    "the query took more than " + std::to_string(limits.time_max.count()) + " ms");
