@@ -10,9 +10,24 @@
 #include <synod/detail/check.hpp>
 
 namespace synod::groups::shared_format {
+namespace {
+
+std::uint64_t bytes_of_writes(const StoredGroup& group) {
+  return group.bytes - (group.small_snapshot.has_value() ? group.small_snapshot->cost() : 0);
+}
+
+// What so many bytes of writes become if the node takes part in an election, and votes again.
+std::uint64_t after_votes(std::uint64_t bytes) {
+  constexpr std::uint64_t kElectionBytes = 512;
+  return 2 * bytes + kElectionBytes;
+}
+
+}  // namespace
 
 GroupStorage::GroupStorage(std::shared_ptr<SharedLog> log, StoredGroup& group)
-    : log_(std::move(log)), group_(group), bytes_of_rounds_(group.bytes) {
+    : log_(std::move(log)),
+      group_(group),
+      bytes_after_votes_(group.writes.empty() ? 0 : after_votes(bytes_of_writes(group))) {
   group_.is_open = true;
 }
 
@@ -129,22 +144,12 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
                         encoded.checkpoint.value_or(RoundNum(0))};
   GroupFacts facts = std::move(encoded.facts);
   Item item = make_item(label, std::move(encoded));
-  const bool frees = frees_space(item, facts.summary.last_round());
-  log_->submit(std::move(item), begin_operation(std::move(done)), frees, std::move(facts));
-}
-
-bool GroupStorage::frees_space(const Item& write, RoundNum last_round) {
-  constexpr std::uint64_t kBytesOfPromises = 512;
-  const bool is_checkpoint = write.kind == ItemKind::kCheckpoint;
-  const std::uint64_t bytes = write.cost() + (is_checkpoint ? 0 : group_.bytes);
-  if (is_checkpoint || group_.last_index == 0 || last_round > group_.facts.summary.last_round()) {
-    bytes_of_rounds_ = bytes;
-  } else if (bytes <= 2 * bytes_of_rounds_ + kBytesOfPromises) {
-    // No snapshot replaces entries before they are chosen, which can take another vote for each.
-    return true;
-  }
   // A node writes in order, so the checkpoint of a saved snapshot may be waiting behind this write.
-  return is_checkpoint || group_.saved_round() > group_.checkpoint_round;
+  // And no snapshot replaces an entry before it is chosen, which can take another vote.
+  if (is_checkpoint) bytes_after_votes_ = after_votes(item.cost());
+  const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round ||
+                           bytes_of_writes(group_) + item.cost() <= bytes_after_votes_;
+  log_->submit(std::move(item), begin_operation(std::move(done)), frees_space, std::move(facts));
 }
 
 WriteDone GroupStorage::begin_operation(WriteDone done) {

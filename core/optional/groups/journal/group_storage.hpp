@@ -52,8 +52,6 @@ class GroupStorage final : public Storage {
   [[nodiscard]] absl::StatusOr<Loaded> describe_memory(bool is_in_parts);
   [[nodiscard]] absl::Status describe_loss(History history, bool is_in_parts, Loaded& loaded);
   [[nodiscard]] absl::StatusOr<RecordPart> take_part();
-  // As in SharedLog::submit(). No record of the write concerns a round above `last_round`.
-  [[nodiscard]] bool frees_space(const Item& write, RoundNum last_round);
   void save_small(RoundNum round, WriteDone done);
   void save_large(const SnapshotPart& part, WriteDone done);
   [[nodiscard]] absl::StatusOr<Payload> read_small(const SnapshotRange& range) const;
@@ -73,7 +71,8 @@ class GroupStorage final : public Storage {
 
   std::shared_ptr<SharedLog> log_;
   StoredGroup& group_;
-  std::uint64_t bytes_of_rounds_;  // The group's, when a write last reached a new round.
+  // Of the writes that the group had when it opened, or of its last checkpoint.
+  std::uint64_t bytes_after_votes_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::uint64_t last_batch_ = 0;
   std::list<RecordPart> unread_;  // After a load that has reported a loss.
