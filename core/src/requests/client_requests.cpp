@@ -299,8 +299,9 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   const auto found = operations_.find(answer.number);
   if (found == operations_.end()) return;  // The client gave it up.
   Operation& operation = found->second;
+  const bool is_of_the_log = !answer.error || answer.error->kind == AppendErrorKind::kRangeFull;
+  if (cluster_ == ClusterId() && is_of_the_log) cluster_ = answer.cluster;
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
-  if (cluster_ == ClusterId()) cluster_ = answer.cluster;
   wrong_nodes_ = 0;
   overloaded_since_.reset();
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
