@@ -320,7 +320,10 @@ TEST_F(Streams, AJournalThatIsLostWhileItsSnapshotLoadsCostsOnlyAnotherTransfer)
   format_ = protocol::kStreamFormat - 1;
   fall_behind();
   ASSERT_TRUE(cluster_->step_until([&] { return node(3).ready() && !node(3).has_state(); }));
-  ASSERT_TRUE(cluster_->step_until([&] { return node(3).view().snapshots.bytes_done > 4000; }));
+  ASSERT_TRUE(cluster_->step_until([&] {
+    const auto rows = node(3).database().connect()->open();
+    return std::ranges::count(*rows, kFieldsRow, &HeadRow::key) == 0;
+  }));
   node(3).kill();
   node(3).expect_memory_loss();
   for (const std::string& name : node(3).disk().names()) node(3).disk().rot(name, 10);

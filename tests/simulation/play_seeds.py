@@ -121,6 +121,10 @@ FOUND = (
                 "sluggish-disk,snapshot-cut,stragglers,throwing-voter,window"]),
     (477, ["--entries", "600", "--exactly", "--on-disk", "--faults",  # A snapshot brought a row of its sender.
            "suspend,crash,rot,disk-full,busy-database"]),
+    (67, ["--entries", "150", "--exactly", "--on-disk", "--faults",  # A removal ended before a stream had its stub.
+          "isolate-one,leader-out-only,chain,grow,two-changes,snapshot-source-dies,snapshot-newer,crash,slow-disk,"
+          "misdirected-write,read-error,hung-disk,founder-wiped,false-death,leases,acceptances-to-learners,"
+          "swapped-database"]),
 )
 
 

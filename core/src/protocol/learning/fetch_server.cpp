@@ -13,7 +13,8 @@ std::uint64_t FetchServer::serve(NodeId asker, const Fetch& fetch) {
   answer.first = fetch.first;
   answer.settled_to = learner_.settled_to();
   answer.retained_from = learner_.retained_from();
-  answer.durable_to = learner_.durably_applied();
+  // A removed node ends on this word, so the journal must know of these rounds too (H20).
+  if (!learner_.holds_marks()) answer.durable_to = learner_.durably_applied();
   std::size_t bytes = 0;
   for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
     const PlacedRun* const run = learner_.settled(round);

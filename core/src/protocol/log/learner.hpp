@@ -133,6 +133,7 @@ class Learner {
   void emit_mark();
   // The journal lacks applied rounds, so it gets no mark until a snapshot replaces them.
   void hold_marks() { marks_wait_for_ = applied_; }
+  [[nodiscard]] bool holds_marks() const { return marks_wait_for_ != RoundNum(0); }
   void snapshot_saved(RoundNum round) {
     if (round >= marks_wait_for_) marks_wait_for_ = RoundNum(0);
   }
