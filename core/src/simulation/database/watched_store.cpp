@@ -3,6 +3,8 @@
 #include <string>
 #include <variant>
 
+#include "simulation/feed/feed_checker.hpp"
+
 namespace synod::simulation {
 
 std::unique_ptr<StateMachine> WatchedStore::make_machine() {
@@ -64,6 +66,9 @@ void WatchedStore::on_open(const HeadRows& rows) {
     state_->resumes_at(static_cast<StateVersion>(ByteReader(rows.at(kFieldsRow).bytes()).u32()));
   }
   if (opened_at_ <= journal_to_) return;
+  // A fault has left the journal behind the database.
+  if (database_.may_not_fit && world_.feeds != nullptr)
+    world_.feeds->allow_gaps(process_, opened_at_);
   world_.checker.on_state_loaded(process_);
   world_.checker.on_installed(process_, opened_at_);
 }
