@@ -188,7 +188,7 @@ template <bool kUsesOwnCopy>
 void recover_group(const HostCorePtr& host, Arguments words, Answer done) {
   RecoveryWish wish{.group = {}, .uses_own_copy = kUsesOwnCopy, .consent = take_consent(words)};
   if (words.size() < (kUsesOwnCopy ? 1 : 2)) return done(senseless());
-  const bool is_of_one = kUsesOwnCopy || words[0] != "deferred";
+  const bool is_of_one = words[0] != "deferred" || kUsesOwnCopy;
   if (is_of_one && !read_id(words[0], wish.group)) return done(senseless());
   for (const std::string& path : words.subspan(1)) {
     if (!path.starts_with('/')) {
