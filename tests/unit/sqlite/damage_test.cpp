@@ -92,6 +92,20 @@ TEST(SqliteChecksums, AnotherProgramRecoversAndCheckpointsTheLog) {
   EXPECT_EQ(killed.digest(), own.digest());
 }
 
+TEST(SqliteChecksums, FramesThatWereRolledBackDoNotHarmTheNextCommit) {
+  EntryDriver own = checked_sqlite({.cache_bytes = 20 * kPage});
+  for (int rows = 100; rows < 200; rows += 25) {
+    own.begin();
+    for (int i = 0; i < rows; ++i) own.put(std::to_string(mix(i)), std::string(900, 'x'));
+    own.sql().roll_back();
+    own.write("key " + std::to_string(rows), std::string(3 * kPage, 'y'));
+    SqliteDriver killed({}, own.folder().copy());
+    killed.open();
+    killed.expect(scrub_all(killed));
+    EXPECT_EQ(killed.digest(), own.digest());
+  }
+}
+
 // SQLite moves root pages when it creates and drops tables, and does not write what it leaves.
 TEST(SqliteChecksums, NoMixOfStatementsLeavesAPageWithoutOne) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {

@@ -14,6 +14,7 @@
 #include <synod/bytes.hpp>
 
 #include "database/file_access.hpp"
+#include "sqlite/checks/gathered_frames.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 
 namespace synod::detail {
@@ -39,6 +40,7 @@ struct CheckedFile {
   // Of a log: the last header of a frame that was written.
   std::int64_t frame_offset = -1;
   std::array<std::byte, kFrameHeaderBytes> frame = {};
+  GatheredFrames* gathered = nullptr;  // Null unless it is a log.
 
   [[nodiscard]] sqlite3_file* real() { return reinterpret_cast<sqlite3_file*>(this + 1); }
   [[nodiscard]] bool is_log() const { return database != nullptr && database != this; }
@@ -71,9 +73,21 @@ OpenDatabases& open_databases() {
   return *kAll;
 }
 
+int count_if_full(int code) {
+  if (code == SQLITE_FULL) ++full_writes;
+  return code;
+}
+
+int flush_log(CheckedFile& file) {
+  return file.gathered == nullptr ? SQLITE_OK : count_if_full(file.gathered->flush(file.real()));
+}
+
 // --- Reading.
 
 int read_plain(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset) {
+  if (file.gathered != nullptr && file.gathered->has_any_of(offset, std::ssize(bytes))) {
+    if (const int flushed = flush_log(file); flushed != SQLITE_OK) return flushed;
+  }
   const int code =
       file.real()->pMethods->xRead(file.real(), bytes.data(), int(bytes.size()), offset);
   if (code == SQLITE_OK || file.database == nullptr) return code;
@@ -130,10 +144,9 @@ int read_checked(CheckedFile& file, std::span<std::byte> bytes, std::int64_t off
 // --- Writing.
 
 int write_plain(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
-  const int code =
-      file.real()->pMethods->xWrite(file.real(), bytes.data(), int(bytes.size()), offset);
-  if (code == SQLITE_FULL) ++full_writes;
-  return code;
+  sqlite3_file* const real = file.real();
+  if (file.gathered != nullptr) return count_if_full(file.gathered->write(real, bytes, offset));
+  return count_if_full(real->pMethods->xWrite(real, bytes.data(), int(bytes.size()), offset));
 }
 
 int write_page(CheckedFile& file, std::span<const std::byte> page, std::int64_t offset,
@@ -193,6 +206,12 @@ auto pass_to_file(sqlite3_file* file, Arguments... arguments) {
   return (real->pMethods->*kMethod)(real, arguments...);
 }
 
+template <auto kMethod, class... Arguments>
+int flush_and_pass(sqlite3_file* file, Arguments... arguments) {
+  const int code = flush_log(checked(file));
+  return code == SQLITE_OK ? pass_to_file<kMethod>(file, arguments...) : code;
+}
+
 int close_checked(sqlite3_file* base) {
   CheckedFile& file = checked(base);
   if (file.database == &file) {
@@ -202,6 +221,7 @@ int close_checked(sqlite3_file* base) {
   const sqlite3_io_methods* const methods = file.real()->pMethods;
   const int code = methods == nullptr ? SQLITE_OK : methods->xClose(file.real());
   delete file.buffer;
+  delete file.gathered;
   return code;
 }
 
@@ -218,9 +238,9 @@ sqlite3_io_methods checking_methods() {
     const std::span span(static_cast<const std::byte*>(bytes), std::size_t(size));
     return without_bad_alloc([&] { return write_checked(checked(file), span, offset); });
   };
-  methods.xTruncate = pass_to_file<&Methods::xTruncate, sqlite3_int64>;
-  methods.xSync = pass_to_file<&Methods::xSync, int>;
-  methods.xFileSize = pass_to_file<&Methods::xFileSize, sqlite3_int64*>;
+  methods.xTruncate = flush_and_pass<&Methods::xTruncate, sqlite3_int64>;
+  methods.xSync = flush_and_pass<&Methods::xSync, int>;
+  methods.xFileSize = flush_and_pass<&Methods::xFileSize, sqlite3_int64*>;
   methods.xLock = pass_to_file<&Methods::xLock, int>;
   methods.xUnlock = pass_to_file<&Methods::xUnlock, int>;
   methods.xCheckReservedLock = pass_to_file<&Methods::xCheckReservedLock, int*>;
@@ -297,8 +317,10 @@ int open_checked(CheckedFile& file, int flags, int* granted) {
   }
   const int code = open_named(file, flags, granted);
   if (code != SQLITE_OK) return code;
-  if ((flags & SQLITE_OPEN_WAL) != 0)
+  if ((flags & SQLITE_OPEN_WAL) != 0) {
     file.database = &checked(sqlite3_database_file_object(file.name));
+    file.gathered = new GatheredFrames();
+  }
   return (flags & SQLITE_OPEN_MAIN_DB) != 0 ? examine_database(file) : code;
 }
 
