@@ -56,7 +56,8 @@ class Session(SqlCase):
             self.assertEqual(self.sql("PRAGMA foreign_keys = ON; " + text)[0], status, text)
 
     def test_a_query_may_look_at_a_large_value_and_at_the_list_of_tables(self):
-        text = """UPDATE parents SET name = hex(zeroblob(1e5)) WHERE id = 2; SELECT id FROM parents WHERE name LIKE '0%';
+        text = """UPDATE parents SET name = hex(zeroblob(1e5)) WHERE id = 2;
+                  SELECT id FROM parents WHERE name LIKE '0%';
                   SELECT type FROM pragma_table_list WHERE name = 'names'"""
         self.assertEqual(self.sql(text), (0, "2\nview\n", ""))
 

@@ -140,7 +140,7 @@ class Moving(SqlCase):
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
             resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 17, 1 << 17))
 
-        done = subprocess.run([TOOL, *words], capture_output=True, text=True, preexec_fn=limit_files, restore_signals=False)
+        done = subprocess.run([TOOL, *words], capture_output=True, text=True, preexec_fn=limit_files)
         self.assertIn("segment", done.stderr)
         self.assertEqual(list((self.folder / "new").iterdir()), [])
         (self.folder / "new/founding.db").touch()  # As after a kill.
@@ -277,8 +277,8 @@ class LongScript(SqlCase):
         self.assertEqual(self.run_with(dump, "--nodes", 1, "--in-parts"), (0, "300\n"))
         wrong = dump.replace('INSERT INTO "a" VALUES(100,', 'INSERT INTO "a" VALUES(99,')
         said = self.run_with(wrong + "; SELECT count(*) + 1 FROM a", "--nodes", 1, "--in-parts")[1]
-        first_lost, next_id = re.search(r'from here on: INSERT INTO "a" VALUES\((\d+),.*\n(\d+)\n$', said, re.S).groups()
-        self.assertEqual(first_lost, next_id)
+        lost, following = re.search(r'from here on: INSERT INTO "a" VALUES\((\d+),.*\n(\d+)\n$', said, re.S).groups()
+        self.assertEqual(lost, following)
 
 
 if __name__ == "__main__":

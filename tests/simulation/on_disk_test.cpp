@@ -301,13 +301,15 @@ TEST_F(Streams, APowerCutAtAnyStepOfTheSwitchLeavesAState) {
 }
 
 TEST_F(Streams, AReceiverThatRestartsGetsAnotherOneButNotForEver) {
+  const auto receives_some = [this] {
+    const std::uint64_t before = streamed_ + from_saved_;
+    return cluster_->step_until([&] { return streamed_ + from_saved_ > before + 8000; });
+  };
   for (const int restarts : {1, 3}) {
     fall_behind();
     cluster_->isolate(2);
     for (int restart = 0; restart < restarts; ++restart) {
-      ASSERT_TRUE(cluster_->step_until([&, before = streamed_ + from_saved_] {
-        return streamed_ + from_saved_ > before + 8000;
-      }));
+      ASSERT_TRUE(receives_some());
       node(3).kill();
       node(3).start();
     }
