@@ -24,10 +24,9 @@ void HostScrubber::step() {
     return;
   }
   step_ = std::make_shared<bool>();
-  static_cast<const HostedGroup&>(*node).node().core->post(
-      &NodeCore::scrub_database, pace_.step_bytes(),
-      back_at_host<std::uint64_t>(host_, step_,
-                                  [this](std::uint64_t bytes) { on_step_done(bytes); }));
+  node_in(node).core->post(&NodeCore::scrub_database, pace_.step_bytes(),
+                           back_at_host<std::uint64_t>(
+                               host_, step_, [this](std::uint64_t bytes) { on_step_done(bytes); }));
 }
 
 // To open a small database costs more than to read it, so each one counts as a whole step.

@@ -46,4 +46,9 @@ class HostedGroup final : public GroupNode {
   AnyNode node_;
 };
 
+// Requires: a MachineHost has made it.
+[[nodiscard]] inline const AnyNode& node_in(const GroupNodePtr& node) {
+  return static_cast<const HostedGroup&>(*node).node();
+}
+
 }  // namespace synod::groups

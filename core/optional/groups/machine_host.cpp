@@ -66,10 +66,6 @@ class CatalogFinder final : public Decoration {
   std::shared_ptr<const StateAdapter<Catalog>*> state_;
 };
 
-const AnyNode& node_in(const GroupNodePtr& node) {
-  return static_cast<const HostedGroup&>(*node).node();
-}
-
 }  // namespace
 
 Host::Host(const asio::any_io_executor& executor, HostOptions options,
