@@ -151,5 +151,21 @@ TEST(SqliteLog, AfterAFailedCheckpointOnlyClearCommits) {
   EXPECT_EQ(own.committed("key"), "new");
 }
 
+// Rolled-back frames that reached the file later would overwrite another commit. On a full disk,
+// they would fail each later write, even one at the log's beginning.
+TEST(SqliteLog, FramesThatWereRolledBackAreNeverWritten) {
+  SqliteDriver own = opened_sqlite();
+  own.write("key", "value");
+  const std::string undone(1000, 'u');
+  own.begin();
+  own.put("key", undone);
+  ASSERT_EQ(sqlite3_db_cacheflush(own.sql().handle()), SQLITE_OK);
+  own->roll_back();
+  Outsider(own.path()).run("PRAGMA wal_checkpoint(TRUNCATE)");
+  own.write("key", "new");
+  EXPECT_EQ(content_of(own.path() + "-wal").find(undone), std::string::npos);
+  EXPECT_EQ(own.committed("key"), "new");
+}
+
 }  // namespace
 }  // namespace synod::testing

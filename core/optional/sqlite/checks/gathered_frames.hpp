@@ -17,6 +17,10 @@ class GatheredFrames {
  public:
   [[nodiscard]] int write(sqlite3_file* log, std::span<const std::byte> bytes, std::int64_t offset);
   [[nodiscard]] int flush(sqlite3_file* log);
+  void discard() {
+    bytes_.clear();
+    is_gathering_ = false;
+  }
   [[nodiscard]] bool has_any_of(std::int64_t offset, std::int64_t size) const {
     return !bytes_.empty() && offset < end() && offset + size > offset_;
   }

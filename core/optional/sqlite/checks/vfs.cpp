@@ -1,8 +1,5 @@
 #include "sqlite/checks/vfs.hpp"
 
-#include <algorithm>
-#include <array>
-#include <atomic>
 #include <cerrno>
 #include <cstring>
 #include <mutex>
@@ -14,40 +11,13 @@
 #include <synod/bytes.hpp>
 
 #include "database/file_access.hpp"
-#include "sqlite/checks/gathered_frames.hpp"
+#include "sqlite/checks/checked_file.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 
 namespace synod::detail {
 namespace {
 
-std::atomic<std::uint64_t> full_writes;
 thread_local std::optional<std::int64_t> fixed_time;
-
-// The default file system's own struct follows this one in memory.
-struct CheckedFile {
-  sqlite3_file base = {};
-  const char* name = nullptr;       // SQLite keeps it until the file is closed.
-  CheckedFile* database = nullptr;  // Itself, or that of this log. Null for other files.
-  Bytes* buffer = nullptr;          // For a page, or for the name of a temporary file.
-
-  // Of a database.
-  std::size_t page_bytes = 0;  // Zero: no trailers.
-  bool is_new = false;         // It is empty, so the first page that is written decides.
-  database::Damage* damage = nullptr;
-  std::uint32_t committed_pages = UINT32_MAX;
-  bool has_read_unwritten = false;
-
-  // Of a log: the last header of a frame that was written.
-  std::int64_t frame_offset = -1;
-  std::array<std::byte, kFrameHeaderBytes> frame = {};
-  GatheredFrames* gathered = nullptr;  // Null unless it is a log.
-
-  [[nodiscard]] sqlite3_file* real() { return reinterpret_cast<sqlite3_file*>(this + 1); }
-  [[nodiscard]] bool is_log() const { return database != nullptr && database != this; }
-  [[nodiscard]] std::int64_t checked_bytes() const {
-    return database == nullptr ? 0 : std::int64_t(database->page_bytes);
-  }
-};
 
 CheckedFile& checked(sqlite3_file* file) { return *reinterpret_cast<CheckedFile*>(file); }
 
@@ -73,122 +43,6 @@ OpenDatabases& open_databases() {
   return *kAll;
 }
 
-int count_if_full(int code) {
-  if (code == SQLITE_FULL) ++full_writes;
-  return code;
-}
-
-int flush_log(CheckedFile& file) {
-  return file.gathered == nullptr ? SQLITE_OK : count_if_full(file.gathered->flush(file.real()));
-}
-
-// --- Reading.
-
-int read_plain(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset) {
-  if (file.gathered != nullptr && file.gathered->has_any_of(offset, std::ssize(bytes))) {
-    if (const int flushed = flush_log(file); flushed != SQLITE_OK) return flushed;
-  }
-  const int code =
-      file.real()->pMethods->xRead(file.real(), bytes.data(), int(bytes.size()), offset);
-  if (code == SQLITE_OK || file.database == nullptr) return code;
-  return note_unreadable(code, file.name, file.database->damage);
-}
-
-int refuse_page(const CheckedFile& file, const std::string& cause) {
-  database::Damage* const damage = file.database->damage;
-  if (damage != nullptr) damage->note(cause, database::Damage::Kind::kLasts);
-  return SQLITE_IOERR_DATA;
-}
-
-int read_page(CheckedFile& file, std::span<std::byte> page, std::int64_t offset) {
-  const int code = read_plain(file, page, offset);
-  if (code != SQLITE_OK && code != SQLITE_IOERR_SHORT_READ) return code;
-  if (file.is_log()) {
-    if (is_intact(page)) return code;
-    return refuse_page(file, std::string(file.name) + ": a page does not match its checksum");
-  }
-  const auto number = std::uint32_t(offset / std::ssize(page) + 1);
-  if (number > file.committed_pages) {
-    file.has_read_unwritten = true;
-  } else if (number_of_intact(page) != number) {
-    return refuse_page(file, damaged_page(file.name, number));
-  }
-  return code;
-}
-
-bool is_page_of_frame(const CheckedFile& file, std::int64_t size, std::int64_t offset) {
-  return size == file.checked_bytes() &&
-         (offset - kLogHeaderBytes) % (size + kFrameHeaderBytes) == kFrameHeaderBytes;
-}
-
-int read_checked(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset) {
-  const std::int64_t page_bytes = file.checked_bytes();
-  const std::int64_t size = std::ssize(bytes);
-  if (page_bytes == 0) return read_plain(file, bytes, offset);
-  if (file.is_log()) {
-    // A read of a whole frame is that of a recovery, which has SQLite's own checksum.
-    return is_page_of_frame(file, size, offset) ? read_page(file, bytes, offset)
-                                                : read_plain(file, bytes, offset);
-  }
-  const std::int64_t within = offset % page_bytes;
-  if (within == 0 && size == page_bytes) return read_page(file, bytes, offset);
-  // SQLite glances at the header without a lock, while a checkpoint may write it.
-  if (offset < page_bytes || within + size > page_bytes) return read_plain(file, bytes, offset);
-  // Newer releases read a part of an overflow page.
-  file.buffer->resize(page_bytes);
-  const int code = read_page(file, *file.buffer, offset - within);
-  std::memcpy(bytes.data(), file.buffer->data() + within, bytes.size());
-  return code;
-}
-
-// --- Writing.
-
-int write_plain(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
-  sqlite3_file* const real = file.real();
-  if (file.gathered != nullptr) return count_if_full(file.gathered->write(real, bytes, offset));
-  return count_if_full(real->pMethods->xWrite(real, bytes.data(), int(bytes.size()), offset));
-}
-
-int write_page(CheckedFile& file, std::span<const std::byte> page, std::int64_t offset,
-               std::uint32_t number, PageBirth birth) {
-  file.buffer->assign(page.begin(), page.end());
-  write_trailer(*file.buffer, number, birth);
-  return write_plain(file, *file.buffer, offset);
-}
-
-// The log has the pages as the database will, so any program's checkpoint leaves them intact.
-int write_to_log(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
-  const std::int64_t size = std::ssize(bytes);
-  if (size == kFrameHeaderBytes) {
-    file.frame_offset = offset;
-    std::ranges::copy(bytes, file.frame.begin());
-  }
-  if (!is_page_of_frame(file, size, offset)) return write_plain(file, bytes, offset);
-  const std::int64_t at = offset - kFrameHeaderBytes;
-  // A transaction overwrites a page that it has written before. From then on, the headers of its
-  // frames have no salt until it commits.
-  int code =
-      std::exchange(file.frame_offset, -1) == at ? SQLITE_OK : read_plain(file, file.frame, at);
-  const std::span salt = std::span(file.frame).subspan(12, 4);
-  if (code == SQLITE_OK && big_endian(salt) == 0) code = read_plain(file, salt, 20);
-  if (code != SQLITE_OK) return code;
-  const auto frame = std::uint32_t(at / (size + kFrameHeaderBytes) + 1);
-  return write_page(file, bytes, offset, big_endian(std::span(file.frame).first(4)),
-                    {big_endian(salt), frame});
-}
-
-int write_checked(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
-  if (file.is_new && offset == 0 && bytes.size() > kSqliteHeaderBytes) {
-    file.is_new = false;
-    if (reserves_trailers(bytes)) file.page_bytes = page_bytes_in(bytes);
-  }
-  const std::int64_t page_bytes = file.checked_bytes();
-  if (page_bytes == 0) return write_plain(file, bytes, offset);
-  if (file.is_log()) return write_to_log(file, bytes, offset);
-  if (std::ssize(bytes) != page_bytes || offset % page_bytes != 0) return SQLITE_IOERR_WRITE;
-  return write_page(file, bytes, offset, std::uint32_t(offset / page_bytes + 1), birth_of(bytes));
-}
-
 // --- The methods of a file.
 
 template <class Work>
@@ -212,8 +66,20 @@ int flush_and_pass(sqlite3_file* file, Arguments... arguments) {
   return code == SQLITE_OK ? pass_to_file<kMethod>(file, arguments...) : code;
 }
 
+// Frames that are still gathered when the writer's lock ends were rolled back. They may lie beyond
+// the space that the disk has, and then would keep the log from starting again.
+int lock_log_index(sqlite3_file* base, int first, int count, int flags) {
+  constexpr int kWriterLock = 0;
+  const CheckedFile* const log = checked(base).log;
+  if (log != nullptr && first == kWriterLock && (flags & SQLITE_SHM_UNLOCK) != 0) {
+    log->gathered->discard();
+  }
+  return pass_to_file<&sqlite3_io_methods::xShmLock>(base, first, count, flags);
+}
+
 int close_checked(sqlite3_file* base) {
   CheckedFile& file = checked(base);
+  if (file.is_log()) file.database->log = nullptr;  // SQLite closes the log first.
   if (file.database == &file) {
     const std::lock_guard lock(open_databases().mutex);
     open_databases().files.erase(&file);
@@ -248,7 +114,7 @@ sqlite3_io_methods checking_methods() {
   methods.xSectorSize = pass_to_file<&Methods::xSectorSize>;
   methods.xDeviceCharacteristics = pass_to_file<&Methods::xDeviceCharacteristics>;
   methods.xShmMap = pass_to_file<&Methods::xShmMap, int, int, int, void volatile**>;
-  methods.xShmLock = pass_to_file<&Methods::xShmLock, int, int, int>;
+  methods.xShmLock = lock_log_index;
   methods.xShmBarrier = pass_to_file<&Methods::xShmBarrier>;
   methods.xShmUnmap = pass_to_file<&Methods::xShmUnmap, int>;
   return methods;
@@ -320,6 +186,7 @@ int open_checked(CheckedFile& file, int flags, int* granted) {
   if ((flags & SQLITE_OPEN_WAL) != 0) {
     file.database = &checked(sqlite3_database_file_object(file.name));
     file.gathered = new GatheredFrames();
+    file.database->log = &file;
   }
   return (flags & SQLITE_OPEN_MAIN_DB) != 0 ? examine_database(file) : code;
 }
@@ -395,8 +262,6 @@ int note_unreadable(int code, const std::string& path, database::Damage* damage)
   }
   return code;
 }
-
-std::uint64_t writes_without_space() { return full_writes; }
 
 FixedSqlTime::FixedSqlTime(std::int64_t unix_milliseconds) { fixed_time = unix_milliseconds; }
 
