@@ -133,10 +133,16 @@ if(TARGET synod-calculator)
 endif()
 
 if(TARGET synod-sql AND TARGET synod::delegation)
+  add_library(sql_extension MODULE sql_extension.cpp)
+  synod_compile_options(sql_extension)
+  target_link_libraries(sql_extension PRIVATE SQLite::SQLite3)
+  set_target_properties(sql_extension PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  add_dependencies(synod-sql sql_extension)
   add_custom_target(sql_programs ALL DEPENDS synod-sql)
   synod_add_integration_tests(sql_test
     CASES Moving Differential LongAbsence LongScript
-    ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)
+    ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>
+                SYNOD_SQL_EXTENSION=$<TARGET_FILE:sql_extension>)
   synod_add_integration_tests(sql_shell_test
     CASES Session
     ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>)

@@ -24,6 +24,13 @@ def dump_at(path):
         return dump_of(database)
 
 
+def connect_with_own_code(path):
+    database = sqlite3.connect(path)
+    database.create_collation("backwards", lambda one, other: (one < other) - (one > other))
+    database.create_function("twice", 1, lambda value: value * 2, deterministic=True)
+    return contextlib.closing(database)
+
+
 def tool(*words):
     done = subprocess.run([TOOL, *map(str, words)], capture_output=True, text=True, timeout=2 * PATIENCE)
     return done.returncode, done.stdout + done.stderr
@@ -35,15 +42,17 @@ class SqlCase(ProcessCase):
         with contextlib.closing(sqlite3.connect(self.file)) as database:
             database.executescript(script)
 
-    def found(self, settings=None):
+    def found(self, settings=None, flags=()):
+        """Returns what the tool has said."""
         self.cluster = Cluster(self, settings, program=PROGRAM)
         self.nodes = self.cluster.nodes
         members = ",".join(f"{node.number}={node.for_nodes}" for node in self.nodes)
         status, said = tool("found", self.file, "--into", self.nodes[0].directory, "--name", "sql",
-                            "--cluster", members)
+                            "--cluster", members, *flags)
         self.assertEqual(status, 0, said)
-        self.cluster.settings["cluster_id"] = said.split("cluster_id=")[1].strip()
+        self.cluster.settings["cluster_id"] = said.split("cluster_id=")[1].split()[0]
         self.cluster.start()
+        return said
 
     def sql(self, text, **options):
         return self.cluster.run(lines=text, **options)
@@ -80,28 +89,46 @@ class Moving(SqlCase):
         self.assertEqual(sorted(path.name for path in self.folder.glob("plain-*")), ["plain-0.db", "plain-1.db"])
 
     def test_a_file_with_a_collation_and_a_function_of_its_own_moves_in_and_out(self):
-        def connect(path):
-            database = sqlite3.connect(path)
-            database.create_collation("backwards", lambda one, other: (one < other) - (one > other))
-            database.create_function("twice", 1, lambda value: value * 2, deterministic=True)
-            return contextlib.closing(database)
-
         for number, key in enumerate(("a COLLATE backwards", "twice(a)")):
             file, plain = self.folder / f"own-{number}.db", self.folder / f"plain-{number}.db"
-            with connect(file) as database:
+            with connect_with_own_code(file) as database:
                 database.executescript(f"CREATE TABLE t (a); CREATE INDEX i ON t ({key}); "
                                        "INSERT INTO t VALUES ('x'), ('y'); CREATE TABLE u (b)")
             self.file = file
-            self.found()
+            self.assertIn("its pages get no checksums", self.found())
             self.assertEqual(self.sql("INSERT INTO u VALUES (1) RETURNING b", nodes=self.nodes[1:2]), (0, "1\n", ""))
             self.assertEqual(self.sql("SELECT b FROM u", nodes=self.nodes[1:2]), (0, "1\n", ""))
             self.assertEqual(tool("export", self.nodes[1].directory / "sql.db", plain), (0, ""))
-            with connect(plain) as database:
+            with connect_with_own_code(plain) as database:
                 self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
                 self.assertEqual(database.execute("SELECT a, b FROM t, u ORDER BY a").fetchall(), [("x", 1), ("y", 1)])
             for node in self.nodes:
                 node.process.stop()
                 shutil.rmtree(node.directory)
+
+    def test_an_extension_gives_such_a_file_checksums(self):
+        extension = ("--extension", os.environ["SYNOD_SQL_EXTENSION"])
+        self.file = self.folder / "own.db"
+        with connect_with_own_code(self.file) as database:
+            database.executescript("CREATE TABLE t (a); CREATE INDEX i ON t (a COLLATE backwards); "
+                                   "INSERT INTO t VALUES ('x'), ('z'), ('y')")
+        self.assertNotIn("warning", self.found(flags=extension))
+        self.assertTrue(self.nodes[0].status()["engine"].endswith("+checksums"))
+        self.nodes[0].process.stop()
+        file, plain = self.nodes[0].directory / "sql.db", self.folder / "plain.db"
+        self.assertIn("give it with --extension", tool("rewrite", file)[1])
+        self.assertIn("cannot load the extension", tool("rewrite", file, "--extension", self.file)[1])
+        self.assertEqual(tool("rewrite", file, *extension), (0, ""))
+        self.assertEqual(tool("export", file, plain), (0, ""))
+        with connect_with_own_code(plain) as database:
+            self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
+
+    def test_a_founding_names_the_tables_that_use_local_time(self):
+        self.make_file("CREATE TABLE visits (at DEFAULT (datetime('now', 'LocalTime'))); CREATE TABLE other (a)")
+        status, said = tool("found", self.file, "--into", self.folder / "new", "--name", "sql",
+                            "--cluster", "1=127.0.0.1:1")
+        self.assertEqual(status, 0, said)
+        self.assertRegex(said, "warning: .*'localtime'.* in: visits\n")
 
     def test_an_edited_database_is_refused_until_it_is_rewritten(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t (rowid, a) VALUES (7, 'first')")

@@ -40,6 +40,19 @@ void PlainConnection::check(int code) const {
   database::refuse_call(text);
 }
 
+void PlainConnection::load(const std::string& file) {
+  if (file.empty()) return;
+  if (!database::exists(file)) database::refuse_call(file + " does not exist");
+  check(sqlite3_db_config(handle_.get(), SQLITE_DBCONFIG_ENABLE_LOAD_EXTENSION, 1, nullptr));
+  char* text = nullptr;
+  const int code =
+      sqlite3_load_extension(handle_.get(), database::resolved(file).c_str(), nullptr, &text);
+  const std::unique_ptr<char, void (*)(void*)> error(text, sqlite3_free);
+  if (code == SQLITE_OK) return;
+  database::refuse_call("cannot load the extension " + file + ": " +
+                        (text != nullptr ? text : sqlite3_errstr(code)));
+}
+
 void PlainConnection::run(const std::string& sql) {
   check(sqlite3_exec(handle_.get(), sql.c_str(), nullptr, nullptr, nullptr));
 }

@@ -18,6 +18,8 @@ class PlainConnection {
 
   PlainConnection(std::string path, Use use);
 
+  // A loadable extension of SQLite; none if `file` is empty.
+  void load(const std::string& file);
   void run(const std::string& sql);
   // The first value of the result, as bytes; empty if there is none.
   [[nodiscard]] std::string first(const std::string& sql);

@@ -79,13 +79,32 @@ void save_snapshot(const std::string& path, SnapshotStream stream) {
   stream.finish();
 }
 
-void copy_for_nodes(const std::string& file, const std::string& target) {
-  PlainConnection(file, PlainConnection::Use::kRead).copy_to(target, /*is_for_node=*/true);
+// Returns warnings.
+std::vector<std::string> copy_for_nodes(const std::string& file, const std::string& target,
+                                        const std::string& extension) {
+  std::vector<std::string> warnings;
+  PlainConnection source(file, PlainConnection::Use::kRead);
+  source.load(extension);
+  if (!source.copy_to(target, /*is_for_node=*/true)) {
+    warnings.push_back(file +
+                       " uses a collation or a function of its program, so its pages get no "
+                       "checksums. To get them, found the cluster again with --extension");
+  }
   PlainConnection copy(target, PlainConnection::Use::kWrite);
   if (!copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head' COLLATE NOCASE").empty()) {
     database::refuse_call(file + " has a table synod_head. If it is a node's, export it first");
   }
   copy.run(detail::kCreateHeadTable);
+  const std::string zoned = copy.first(
+      "SELECT group_concat(name, ', ') FROM sqlite_schema WHERE type IN ('table', 'trigger') "
+      "AND sql LIKE '%''localtime''%'");
+  if (!zoned.empty()) {
+    warnings.push_back(
+        "a write fails if it needs 'localtime', which differs between nodes. Write an offset such "
+        "as '+2 hours' in: " +
+        zoned);
+  }
+  return warnings;
 }
 
 void write_founding_journal(Disk& disk, ClusterId name, const GenesisMap& genesis,
@@ -122,7 +141,8 @@ void empty_again(const std::string& directory) {
 
 }  // namespace
 
-ClusterId found(const std::string& file, const std::string& directory, const Founding& founding) {
+Founded found(const std::string& file, const std::string& directory, const Founding& founding,
+              const std::string& extension) {
   const GenesisMap genesis = genesis_of(founding);
   const ClusterId name = ClusterId::of(founding.name);
   if (const std::string link = explain_dangling_link(directory); !link.empty())
@@ -139,12 +159,12 @@ ClusterId found(const std::string& file, const std::string& directory, const Fou
   }
   database::make_directories(directory);
   const ScratchFile copy(scratch);
-  copy_for_nodes(file, copy.path());
+  std::vector<std::string> warnings = copy_for_nodes(file, copy.path(), extension);
   write_trailers(copy.path(), /*has_checksums=*/true);
   absl::Cleanup on_error = [&] { empty_again(directory); };
   write_founding_journal(disk, name, genesis, copy.path());
   std::move(on_error).Cancel();
-  return identity_of(name, genesis);
+  return {identity_of(name, genesis), std::move(warnings)};
 }
 
 }  // namespace synod::sqlite_tool

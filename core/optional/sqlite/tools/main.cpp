@@ -31,6 +31,8 @@ constexpr const char* kUsage = R"(usage: synod-sqlite VERB ...
       user. --trust takes a damaged or edited database as it is, and the node may then pass it on:
       use that only if no sound copy is left.
 
+If indexes use your own collations or functions, give found and rewrite --extension LIBRARY, a
+loadable extension of SQLite that defines them. Otherwise the pages get no checksums.
 New files, also those of the nodes, get the modes that the umask allows, not those of FILE.
 The exit status is 0, 1 after a failure, or 2 for wrong arguments.
 )";
@@ -38,6 +40,7 @@ The exit status is 0, 1 after a failure, or 2 for wrong arguments.
 struct Arguments {
   Founding founding;
   std::string into;
+  std::string extension;
   bool trusts = false;
   bool wants_help = false;
 };
@@ -74,12 +77,17 @@ tools::Syntax syntax_of(Arguments& given) {
                [&](std::string_view text) {
                  return read_state_version(text, given.founding.state_version);
                }},
+              tools::text_flag("--extension", "a loadable extension of SQLite", given.extension),
               tools::switch_flag("--trust", given.trusts),
               tools::switch_flag("--help", given.wants_help),
           }};
 }
 
-void report_founding(const std::string& cluster, const Arguments& given, tools::Output& output) {
+void report_founding(const Founded& founded, const Arguments& given, tools::Output& output) {
+  for (const std::string& warning : founded.warnings) {
+    output.remark("synod-sqlite: warning: %s\n", printable_text(warning).c_str());
+  }
+  const std::string cluster = to_string(founded.cluster);
   output.print(
       "The new cluster id is %s.\n"
       "1. Start node %s with %s and this cluster id. It serves alone at first.\n"
@@ -94,11 +102,11 @@ bool run_verb(const tools::Words& words, const Arguments& given, tools::Output& 
   const Founding& founding = given.founding;
   const int parts = !given.into.empty() + !founding.name.empty() + !founding.members.empty();
   if (words.size() == 2 && words[0] == "found" && parts == 3 && !given.trusts) {
-    report_founding(to_string(found(words[1], given.into, founding)), given, output);
+    report_founding(found(words[1], given.into, founding, given.extension), given, output);
   } else if (words.size() == 3 && words[0] == "export" && parts == 0 && !given.trusts) {
     export_plain(words[1], words[2]);
   } else if (words.size() == 2 && words[0] == "rewrite" && parts == 0) {
-    rewrite(words[1], given.trusts);
+    rewrite(words[1], given.trusts, given.extension);
   } else {
     return false;
   }

@@ -22,7 +22,7 @@ void require_format(PlainConnection& source, const std::string& path) {
 }
 
 // From the rename on, a node that opens the database finishes the replacement.
-void make_ready(const std::string& path, bool trusts) {
+void make_ready(const std::string& path, bool trusts, const std::string& extension) {
   database::File lock(path + "-lock", O_RDWR | O_CREAT);
   lock.lock(path);
   if (database::exists(path + "-ready")) return;
@@ -32,10 +32,11 @@ void make_ready(const std::string& path, bool trusts) {
   using enum PlainConnection::Use;
   const ScratchFile copy(path + "-rewritten");
   PlainConnection source(path, trusts ? kRead : kReadChecked);
+  source.load(extension);
   require_format(source, path);
   if (!source.copy_to(copy.path(), /*is_for_node=*/true)) {
-    database::refuse_call(path +
-                          " uses a collation or a function of its program, which this tool lacks");
+    database::refuse_call(
+        path + " uses a collation or a function of its program: give it with --extension");
   }
   write_trailers(copy.path(), /*has_checksums=*/true);
   database::rename_file(copy.path(), path + "-ready");
@@ -43,10 +44,10 @@ void make_ready(const std::string& path, bool trusts) {
 
 }  // namespace
 
-void rewrite(const std::string& file, bool trusts) {
+void rewrite(const std::string& file, bool trusts, const std::string& extension) {
   if (!database::exists(file)) database::refuse_call(file + " does not exist");
   const std::string path = database::resolved(file);
-  make_ready(path, trusts);
+  make_ready(path, trusts, extension);
   database::require(sqlite(path)->open().status());
 }
 

@@ -16,13 +16,19 @@ struct Founding {
   StateVersion state_version = 0;
 };
 
-// Writes a journal whose snapshot has the content of `file`, and returns the cluster's identity.
-[[nodiscard]] ClusterId found(const std::string& file, const std::string& directory,
-                              const Founding& founding);
+struct Founded {
+  ClusterId cluster;
+  std::vector<std::string> warnings;
+};
+
+// Writes a journal whose snapshot has the content of `file`. `extension` is empty, or a loadable
+// extension with the collations and functions that the file's indexes need.
+[[nodiscard]] Founded found(const std::string& file, const std::string& directory,
+                            const Founding& founding, const std::string& extension);
 // `source` is a backup, or a node's database. `target` must not exist.
 void export_plain(const std::string& source, const std::string& target);
 // Replaces a stopped node's database by a compact copy with checksums. With `trusts`, it ignores
 // the checksums that the database has, and the node's mark of damage.
-void rewrite(const std::string& file, bool trusts);
+void rewrite(const std::string& file, bool trusts, const std::string& extension);
 
 }  // namespace synod::sqlite_tool
