@@ -219,6 +219,40 @@ TEST_F(OnDisk, AWrongDatabaseDoesNotWinAgainstASnapshotThatTheOperatorInstalls) 
   EXPECT_TRUE(catches_up(3));
 }
 
+// H18. A client repeats an entry at another node, and has released more outcomes meanwhile.
+TEST_F(OnDisk, ACopiedDatabaseProvesNoOtherAttemptAtItsEntry) {
+  found();
+  const auto earlier = cluster_->ask(1);
+  ASSERT_TRUE(cluster_->settle(*earlier));
+  cluster_->run(1s);
+  const auto attempt = [&](std::uint64_t id, std::uint64_t released_below) {
+    AppendRequest request;
+    request.entry.id = {earlier->id.origin, earlier->id.number + 1};
+    request.entry.released_below = released_below;
+    return cluster_->ask(id, std::move(request));
+  };
+  const RoundNum before = node(1).applied();
+  cluster_->isolate(1);
+  attempt(1, earlier->id.number);
+  cluster_->run(100ms);
+  node(1).kill();
+  ASSERT_TRUE(cluster_->settle(*attempt(2, earlier->id.number + 1)));
+  cluster_->run(100ms);
+  ASSERT_EQ(node(2).applied(), before.next());
+
+  // The copy must not make the journal commit the first attempt, which the old database would get.
+  for (const auto& database : {node(2).database().copy(), node(1).database().copy()}) {
+    node(1).database().become(database);
+    node(1).start();
+    cluster_->run(2s);
+    node(1).kill();
+  }
+  EXPECT_FALSE(has_reached(probes_.counts(), "replica.database-proves-the-acceptances"));
+  cluster_->isolate(1, false);
+  node(1).start();
+  EXPECT_TRUE(catches_up(1, 30s));
+}
+
 // Node 3 has a state, but lacks entries that only the others' databases have.
 class Streams : public OnDisk {
  protected:

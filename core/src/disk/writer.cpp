@@ -246,8 +246,6 @@ absl::Status Writer::on(const Commit& commit, Job& job) {
   if (absl::Status status = report_fields(saved); !status.ok()) return status;
   const bool switches = source_ == Source::kStaged;
   if (saved.fields != committed_fields_ || switches) rows.push_back({kFieldsRow, saved.fields});
-  // The pieces may have brought the sender's rows, and only this one is not written anew.
-  if (source_ == Source::kPieces) rows.push_back({protocol::kCopyRow, {}});
   RowSeal fresh;
   if (absl::Status status = commit_sealed(rows, switches ? fresh : seal_); !status.ok()) {
     return status;

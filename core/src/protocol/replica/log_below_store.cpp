@@ -7,9 +7,12 @@
 
 namespace synod::protocol {
 
-LogBelowStore::LogBelowStore(Point snapshot, Point store, const Limits& limits)
+LogBelowStore::LogBelowStore(Point snapshot, Point store, std::optional<ReleaseSum> releases,
+                             const Limits& limits)
     : reached_(snapshot),
       store_(store),
+      stored_releases_(releases),
+      reached_releases_{releases.has_value() ? releases->after : store.round},
       entries_max_(limits.retained_entries_max),
       bytes_max_(limits.retained_bytes_max) {
   accepted_.drop_below(snapshot.round.next());
@@ -45,6 +48,7 @@ void LogBelowStore::walk_to(RoundNum round) {
     }
     const Entry& entry = committed_.find(next)->at(next);
     reached_ = {next, Learner::digest_after(reached_.digest, next, entry)};
+    reached_releases_.add(next, entry);
     bytes_ += Learner::cost(entry);
     accepted_.drop_below(next.next());
   }
@@ -56,13 +60,16 @@ void LogBelowStore::walk_to(RoundNum round) {
 }
 
 LogBelowStore::Verdict LogBelowStore::finish() {
-  const bool is_marked = reached_.round == store_.round;
-  if (is_copy_ && !is_marked) return Verdict::kHasGap;
+  const RoundNum marked = reached_.round;
   walk_to(store_.round);
   if (has_gap_) return Verdict::kHasGap;
-  if (reached_.digest == store_.digest) return Verdict::kLeadsThere;
+  const bool has_its_ids = reached_.digest == store_.digest;
+  if (marked == store_.round) return has_its_ids ? Verdict::kLeadsThere : Verdict::kContradicts;
   // Beyond the mark, an acceptance need not be the chosen entry.
-  return is_marked ? Verdict::kContradicts : Verdict::kHasGap;
+  const bool has_its_attempts =
+      !stored_releases_.has_value() ||
+      (stored_releases_->after <= marked && stored_releases_ == reached_releases_);
+  return has_its_ids && has_its_attempts ? Verdict::kLeadsThere : Verdict::kHasGap;
 }
 
 }  // namespace synod::protocol

@@ -8,13 +8,13 @@
 #include <synod/record.hpp>
 
 #include "protocol/shared/run_table.hpp"
+#include "protocol/snapshots/release_sum.hpp"
 
 namespace synod::protocol {
 
 // The node keeps the last of them for nodes that lag, which would otherwise need a snapshot. The
 // digest of the log tells whether the journal leads to the database, even beyond its commit mark.
-// But it covers only the ids, and two attempts at one entry can differ in Entry::released_below. So
-// it proves nothing of an acceptance unless this node's own entries have made the database.
+// There the ReleaseSum must fit too: the database may be another node's, or the journal an old one.
 class LogBelowStore {
  public:
   struct Point {
@@ -27,15 +27,15 @@ class LogBelowStore {
     kContradicts,  // The journal has committed other entries.
   };
 
-  // The journal begins after `snapshot`, and the database is at `store`.
-  LogBelowStore(Point snapshot, Point store, const Limits& limits);
+  // The journal begins after `snapshot`, and the database is at `store`. Older formats have no
+  // `releases`.
+  LogBelowStore(Point snapshot, Point store, std::optional<ReleaseSum> releases,
+                const Limits& limits);
 
   // Takes the journal's records in order.
   void add(const Record& record);
   // Records before the next ones are lost.
   void skip_hole() { has_gap_ = has_gap_ || reached_.round < store_.round; }
-  // The database has come from another node since the snapshot.
-  void note_copy() { is_copy_ = true; }
   [[nodiscard]] RoundNum store_round() const { return store_.round; }
   [[nodiscard]] Verdict finish();
   // After kLeadsThere: the last entries up to the database's round.
@@ -46,13 +46,14 @@ class LogBelowStore {
 
   Point reached_;
   Point store_;
+  std::optional<ReleaseSum> stored_releases_;
+  ReleaseSum reached_releases_;
   std::uint64_t entries_max_;
   std::uint64_t bytes_max_;
   RunTable accepted_;
   RunTable committed_;
   std::uint64_t bytes_ = 0;  // Of the committed entries up to `reached_`.
   bool has_gap_ = false;
-  bool is_copy_ = false;
 };
 
 }  // namespace synod::protocol

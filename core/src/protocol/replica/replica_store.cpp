@@ -5,7 +5,7 @@
 #include <synod/probe.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"
-#include "protocol/snapshots/store_start.hpp"
+#include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::protocol {
 
@@ -19,12 +19,14 @@ void Replica::Implementation::start_from_store(const Recovered& recovered) {
   }
   if (!go_on_from(stored)) return;
   SYNOD_MARK("replica.starts-from-its-database");
-  below_store_.emplace(begin, LogBelowStore::Point{learner_.applied(), learner_.digest()},
+  std::optional<ReleaseSum> releases;
+  if (learner_.version().format >= kReleaseSumFormat)
+    releases = releases_in(recovered.stored_releases);
+  below_store_.emplace(begin, LogBelowStore::Point{learner_.applied(), learner_.digest()}, releases,
                        shared_.options.limits);
   if (recovered.loss.has_value() && recovered.loss->snapshot > begin.round) {
     below_store_->skip_hole();
   }
-  if (is_recent_copy(stored)) below_store_->note_copy();
   feeder_.restart(true);
   if (stored.has_state) return (void)extend_window(window_.concurrency());
   eject("its database is not whole, or verification has found it wrong");

@@ -3,15 +3,6 @@
 #include <utility>
 
 namespace synod::protocol {
-namespace {
-
-HeadRow row_with_number(std::uint64_t key, std::uint64_t number) {
-  Bytes bytes;
-  ByteWriter(bytes).u64(number);
-  return {key, Payload::of(std::move(bytes))};
-}
-
-}  // namespace
 
 HeadRow head_row(RoundNum round, std::span<const std::byte> section) {
   Bytes bytes;
@@ -21,9 +12,25 @@ HeadRow head_row(RoundNum round, std::span<const std::byte> section) {
   return {kHeadRow, Payload::of(std::move(bytes))};
 }
 
-HeadRow name_row(ClusterId name) { return row_with_number(kNameRow, name.value()); }
+HeadRow name_row(ClusterId name) {
+  Bytes bytes;
+  ByteWriter(bytes).u64(name.value());
+  return {kNameRow, Payload::of(std::move(bytes))};
+}
 
-HeadRow copy_row(RoundNum round) { return row_with_number(kCopyRow, round.value()); }
+HeadRow releases_row(ReleaseSum releases) {
+  Bytes bytes;
+  ByteWriter out(bytes);
+  out.u64(releases.after.value());
+  out.u64(releases.sum);
+  return {kReleasesRow, Payload::of(std::move(bytes))};
+}
+
+ReleaseSum releases_in(const Payload& row) {
+  ByteReader in(row.bytes());
+  const ReleaseSum releases{RoundNum(in.u64()), in.u64()};
+  return in.ok() ? releases : ReleaseSum{RoundNum::max()};
+}
 
 std::vector<HeadRow> rows_of(SnapshotHead head, ClusterId name) {
   const Origins origins = std::exchange(head.origins, Origins(head.origins.rows_max()));
@@ -48,8 +55,8 @@ std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
       stored.is_distrusted = true;
     } else if (row.key == kNameRow) {
       stored.name = ClusterId(ByteReader(row.value.bytes()).u64());
-    } else if (row.key == kCopyRow) {
-      stored.copied_at = RoundNum(ByteReader(row.value.bytes()).u64());
+    } else if (row.key == kReleasesRow) {
+      stored.releases = row.value;
     } else if (row.key < kOriginRows || !stored.head.origins.add_row(row.value)) {
       return std::nullopt;
     }

@@ -7,17 +7,17 @@
 
 #include <synod/detail/state_store.hpp>
 
+#include "protocol/snapshots/release_sum.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::protocol {
 
-// The round at which the database came as a stream. The other keys are in state_store.hpp.
-inline constexpr std::uint64_t kCopyRow = 4;
-
 // `section` is as in a snapshot.
 [[nodiscard]] HeadRow head_row(RoundNum round, std::span<const std::byte> section);
 [[nodiscard]] HeadRow name_row(ClusterId name);
-[[nodiscard]] HeadRow copy_row(RoundNum round);
+[[nodiscard]] HeadRow releases_row(ReleaseSum releases);
+// For an empty row, a sum that covers no round.
+[[nodiscard]] ReleaseSum releases_in(const Payload& row);
 [[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
   return kOriginRows + round.value();
 }
@@ -30,7 +30,7 @@ struct StoredHead {
   std::optional<ClusterId> name = {};  // Earlier releases write none while a snapshot is loaded.
   Payload fields = {};                 // Absent while a snapshot is loaded.
   bool is_distrusted = false;
-  RoundNum copied_at = {};  // 0 without kCopyRow.
+  Payload releases = {};
 };
 
 // Empty if the rows are damaged, or of a later release. Requires: they ascend.

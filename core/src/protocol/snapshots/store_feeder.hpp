@@ -15,6 +15,7 @@
 #include "protocol/log/learner.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/snapshots/release_sum.hpp"
 
 namespace synod::protocol {
 
@@ -56,6 +57,7 @@ class StoreFeeder {
  private:
   void hand_out();
   void add_origins(std::vector<HeadRow>& rows);
+  [[nodiscard]] ReleaseSum unmarked_releases() const;
   void watch();
 
   Shared& shared_;

@@ -76,10 +76,9 @@ StoreStart plan_start(const ReplicaOptions& options, const VersionRange& version
   if (!versions.newest.includes(head.version) || (!is_behind && !versions.contains(head.version)))
     return {.refusal = "the database cannot be used: " + refusal(versions, head.version)};
   if (is_behind) return {.loads_snapshot = is_whole};
-  const bool lacks_stub = stored->copied_at > (snapshot ? snapshot->saved.round : RoundNum(0));
-  const SavedSnapshot saved{.round = head.round, .is_stub = lacks_stub};
-  return {.stored = LoadedSnapshot{saved, 0, encode_head(head), has_state},
-          .fields = std::move(stored->fields)};
+  return {.stored = LoadedSnapshot{{head.round}, 0, encode_head(head), has_state},
+          .fields = std::move(stored->fields),
+          .releases = std::move(stored->releases)};
 }
 
 }  // namespace synod::protocol

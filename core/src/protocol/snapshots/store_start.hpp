@@ -40,13 +40,8 @@ struct StoreStart {
   std::optional<LoadedSnapshot> stored = {};
   // For StoreLife::resume(), if `stored` has a state.
   Payload fields = {};
+  Payload releases = {};  // For Recovered::stored_releases.
 };
-
-// Whether the database of StoreStart::stored came as a stream after the journal's snapshot. It then
-// stands in for the stub that the journal has yet to get.
-[[nodiscard]] inline bool is_recent_copy(const LoadedSnapshot& stored) {
-  return stored.saved.is_stub;
-}
 
 // `records` holds the journal's GenesisRecord, if it has one.
 [[nodiscard]] StoreStart plan_start(const ReplicaOptions& options, const VersionRange& versions,

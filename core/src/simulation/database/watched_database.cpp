@@ -7,7 +7,6 @@
 #include <synod/detail/state_store.hpp>
 
 #include "disk/row_seal.hpp"
-#include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::simulation {
 
@@ -137,9 +136,6 @@ absl::Status WatchedDatabase::commit(std::span<const HeadRow> rows) {
   if (std::exchange(has_cleared_, false)) {
     rows_.clear();
     is_restoring_ = is_restoring_ && std::ranges::count(rows, kFieldsRow, &HeadRow::key) > 0;
-    if (is_restoring_ && std::ranges::count(rows, protocol::kCopyRow, &HeadRow::key) == 0) {
-      report("takes another node's database for one that its own entries have made");
-    }
     files_.cleared();
     // The node has emptied a wrong database, because it could not mark it.
     if (rows.empty() && files_.has_failed) files_.may_not_fit = true;
