@@ -33,6 +33,12 @@ constexpr int kNoAnswer = 3;
 constexpr std::size_t kPartBytes = 256 << 10;
 constexpr std::string_view kKeys = "foreign_keys";
 constexpr std::string_view kDeferral = "defer_foreign_keys";
+// It overflows unless the entry has made a row id. Not each INSERT does.
+constexpr const char* kRequireRowId =
+    "SELECT 1 WHERE abs(-9223372036854775807 - (last_insert_rowid() = 0)) < 0";
+constexpr const char* kOnlyOwnChanges =
+    "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
+    "before the statement that they ask about, or use RETURNING";
 
 // The name of the pragma, if the statement sets one that outlasts it in SQLite.
 std::string_view setting_in(const std::string& statement) {
@@ -76,6 +82,18 @@ void print_rows(const synod::SqlTable& table) {
   for (const auto& row : table.rows) std::cout << absl::StrJoin(row, "|", add) << '\n';
 }
 
+std::string excerpt_of(const std::string& statement) {
+  return std::string(absl::StripAsciiWhitespace(statement).substr(0, 200));
+}
+
+// The statement that has failed is the first without a result.
+void explain(synod::SqlOutcome& outcome, const Statements& statements) {
+  if (outcome.results.size() >= statements.size()) return;
+  const std::string& failed = statements[outcome.results.size()].sql;
+  if (failed == kRequireRowId) outcome.error = kOnlyOwnChanges;
+  if (words_of(failed).starts_with("pragma ")) outcome.error += ". In: " + excerpt_of(failed);
+}
+
 class Shell {
  public:
   Shell(synod::ClientOptions options, bool in_parts)
@@ -93,6 +111,9 @@ class Shell {
     }
     if (status_ != kNoAnswer) take(text);
     if (transaction_) complain(examples::kFailed, "the last transaction has no COMMIT");
+    if (transaction_ && transaction_->parts == Transaction::Parts::kSomeHaveRun) {
+      complain(examples::kFailed, "its earlier parts stay");
+    }
     std::ignore = wait_for<absl::Status>([&](auto done) { client_.async_close(done); });
     return status_;
   }
@@ -152,7 +173,8 @@ class Shell {
   void take_in_transaction(const std::string& statement, const std::string& words) {
     using enum Transaction::Parts;
     Transaction& open = *transaction_;
-    if (words == "rollback " || words == "rollback transaction ") return roll_back();
+    if (words.starts_with("rollback ") && words.find(" to ") == std::string::npos)
+      return roll_back();
     const bool commits = words.starts_with("commit ") || words.starts_with("end ");
     // As in SQLite, a transaction cannot turn the keys on or off.
     const bool runs = !commits && open.parts != kOneHasFailed && setting_in(statement) != kKeys;
@@ -176,7 +198,7 @@ class Shell {
     if (!is_split || open.parts != kOneHasFailed || status_ == kNoAnswer) return;
     complain(examples::kFailed,
              "earlier parts stay, but the transaction has no effect from here on: " +
-                 std::string(absl::StripAsciiWhitespace(part.front().sql).substr(0, 200)));
+                 excerpt_of(part.front().sql));
   }
 
   // The statements run nevertheless, for their rows and errors.
@@ -194,17 +216,19 @@ class Shell {
     Changes changes;
     const auto is_sound = [&](const auto& each) { return changes.follow(words_of(each.sql)); };
     if (!std::ranges::all_of(statements, is_sound)) {
-      complain(examples::kFailed,
-               "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
-               "before the statement that they ask about, or use RETURNING");
+      complain(examples::kFailed, kOnlyOwnChanges);
       return false;
     }
     for (const auto& [name, pragma] : settings_) before.push_back({pragma});
     if (!transaction_) settings_.erase(kDeferral);
     synod::SqlTransaction entry(std::move(before));
-    entry.statements.insert(entry.statements.end(), statements.begin(), statements.end());
-    if (!show(wait_for<Answer>([&](auto done) { client_.async_append(entry, done); })))
-      return false;
+    for (const synod::SqlStatement& each : statements) {
+      if (writes_by_row_id(words_of(each.sql))) entry.statements.push_back({kRequireRowId});
+      entry.statements.push_back(each);
+    }
+    auto answer = wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
+    if (answer.ok()) explain(*answer, entry.statements);
+    if (!show(answer)) return false;
     for (const synod::SqlStatement& each : statements) {
       if (const std::string_view name = setting_in(each.sql); !name.empty())
         settings_[name] = each.sql;

@@ -55,6 +55,10 @@ bool asks_for_changes(std::string_view words) {
          calls(words, "total_changes");
 }
 
+bool writes_by_row_id(std::string_view words) {
+  return !words.starts_with("select ") && calls(words, "last_insert_rowid");
+}
+
 bool Changes::follow(std::string_view words) {
   if (seen_ < Seen::kInsert && calls(words, "last_insert_rowid")) return false;
   if (seen_ < Seen::kChange && asks_for_changes(words)) return false;

@@ -15,6 +15,7 @@ SAVEPOINT "Outer"; DELETE FROM parents; SAVEPOINT inner; RELEASE inner; /* RELEA
 ROLLBACK TRANSACTION TO SAVEPOINT outer; INSERT INTO parents (name) VALUES ('changes()'); RELEASE outer;
 BEGIN; DELETE FROM changes; SELECT count(*), changes() FROM changes; ROLLBACK;
 BEGIN; INSERT INTO parents (name) VALUES ('d'); INSERT INTO changes (parent) VALUES (last_insert_rowid()); END;
+BEGIN TRANSACTION named; DELETE FROM changes; ROLLBACK TRANSACTION named;
 INSERT INTO changes (parent) VALUES (2);
 PRAGMA legacy_alter_table = ON;
 BEGIN; CREATE TABLE fresh (id INTEGER PRIMARY KEY, name NOT NULL); INSERT INTO fresh SELECT * FROM parents;
@@ -41,6 +42,9 @@ class Session(SqlCase):
                              ("SELECT changes()", "put BEGIN before"),
                              ("BEGIN; DELETE FROM parents WHERE id > last_insert_rowid(); COMMIT", "put BEGIN before"),
                              ("BEGIN; DELETE FROM changes; SELECT last_insert_rowid(); COMMIT", "put BEGIN before"),
+                             ("BEGIN; INSERT OR IGNORE INTO parents VALUES (1, 'again'); "
+                              "INSERT INTO changes VALUES (last_insert_rowid()); COMMIT", "put BEGIN before"),
+                             ("PRAGMA case_sensitive_like = ON", "In: PRAGMA case_sensitive_like"),
                              ("SAVEPOINT a; DELETE FROM changes", "has no COMMIT"),
                              ("DROP TABLE parents", "in one transaction")]:
             status, output, complaint = self.sql(text)
@@ -66,6 +70,7 @@ class Session(SqlCase):
         text = f"BEGIN; SAVEPOINT a; {rows} ROLLBACK TO a; COMMIT; SELECT count(*) FROM parents"
         self.assertEqual(self.cluster.run("--in-parts", lines=text), (0, "2\n", ""))
         self.assertIn("only the last part", self.cluster.run("--in-parts", lines=f"BEGIN; {rows} ROLLBACK")[2])
+        self.assertIn("earlier parts stay", self.cluster.run("--in-parts", lines=f"BEGIN; {rows}")[2])
 
 
 if __name__ == "__main__":
