@@ -163,13 +163,14 @@ class Moving(SqlCase):
         self.make_file()
         words = ("found", self.file, "--into", self.folder / "new", "--name", "sql", "--cluster", "1=a:1")
 
-        def limit_files():  # The copy fits, and the journal does not.
+        def limit_files(size):
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-            resource.setrlimit(resource.RLIMIT_FSIZE, (1 << 17, 1 << 17))
+            resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
 
-        done = subprocess.run([TOOL, *words], capture_output=True, text=True, preexec_fn=limit_files)
-        self.assertIn("segment", done.stderr)
-        self.assertEqual(list((self.folder / "new").iterdir()), [])
+        for size, too_large in ((1 << 13, "founding.db"), (1 << 17, "segment")):
+            done = subprocess.run([TOOL, *words], capture_output=True, text=True, preexec_fn=lambda: limit_files(size))
+            self.assertIn(too_large, done.stderr)
+            self.assertEqual(list((self.folder / "new").iterdir()), [])
         (self.folder / "new/founding.db").touch()  # As after a kill.
         self.assertIn("empty the directory, and repeat", tool(*words)[1])
         (self.folder / "new/founding.db").unlink()

@@ -174,6 +174,7 @@ void SqliteFiles::begin() {
   if (live_ == nullptr) return;
   // Only now is it known that no earlier release will write to the file.
   if (is_blank_ && format_ >= kEntryRulesFormat) return start_empty_successor();
+  warn_if_unchecked();
   const absl::Status status = catch_sql_errors(path_, [&] {
     live_->begin();
     return absl::OkStatus();
@@ -233,6 +234,14 @@ void SqliteFiles::apply_stamp(std::span<const std::byte> bytes) {
   if (!stamp || connection == nullptr || format_ < kEntryRulesFormat) return;
   connection->entry().apply_stamp(*stamp);
   if (std::string text = stamper_.compare(*stamp); !text.empty()) warn(std::move(text));
+}
+
+void SqliteFiles::warn_if_unchecked() {
+  if (has_checksums_ || format_ < kEntryRulesFormat || options_.simulated) return;
+  if (std::exchange(has_warned_of_checksums_, true)) return;
+  warn(path_ +
+       " has no checksums, so damage in it can go unnoticed: stop the node, and run `synod-sqlite "
+       "rewrite` on it");
 }
 
 void SqliteFiles::warn(std::string text) {

@@ -102,6 +102,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   void require_begin();
   void start_empty_successor();
   void warn(std::string text);
+  void warn_if_unchecked();
   void require_open() const;
   void require_transaction();
   void start_successor(std::unique_ptr<SqlConnection> successor);
@@ -122,6 +123,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   SqlVerdicts verdicts_;
   SqlStamper stamper_;
   bool is_blank_ = false;  // The live file has had no commit.
+  bool has_warned_of_checksums_ = false;
   std::atomic<bool> has_checksums_ = false;
   std::atomic<std::uint64_t> bytes_kept_for_views_ = 0;
   std::atomic<SqliteOpenFiles::Clock::time_point> used_at_ = SqliteOpenFiles::Clock::now();

@@ -98,8 +98,9 @@ const char* advice_for(const SqlAction& action, const char* refusal) {
            "virtual tables, load it with sqlite3, and give that file to `synod-sqlite found`";
   }
   if (action.code == SQLITE_PRAGMA) {
-    return "this pragma concerns one node's file or connection: leave it out, set it in "
-           "SqliteOptions::configure, or read it with `sqlite3 -readonly FILE`";
+    return "this pragma concerns one node's file or connection: set it in "
+           "SqliteOptions::configure, leave it out if it changes no result, or read it with "
+           "`sqlite3 -readonly FILE`";
   }
   if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
     return "an attached database would not be replicated: move its tables into this one";

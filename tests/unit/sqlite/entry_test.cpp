@@ -94,6 +94,17 @@ TEST(SqliteEntry, TheTimeGoesBackOnlyAfterAClockWasFarAhead) {
   EXPECT_EQ(own.value("SELECT unixepoch()"), "30");
 }
 
+TEST(SqliteEntry, AFileWithoutChecksumsIsReportedOnceItCanHaveThem) {
+  SqliteDriver own = opened_sqlite({});
+  own.write("key", "before format 9");
+  EXPECT_EQ(own->take_warning(), "");
+  own.sql().set_format(9);
+  own.write("key", "first");
+  EXPECT_THAT(own->take_warning(), HasSubstr("has no checksums"));
+  own.write("key", "second");
+  EXPECT_EQ(own->take_warning(), "");
+}
+
 TEST(SqliteEntry, WithoutAStampThereIsNoTimeAndNoChance) {
   EntryDriver own("", {});
   for (const char* sql : {"SELECT date('now')", "SELECT random()", "SELECT current_time"}) {

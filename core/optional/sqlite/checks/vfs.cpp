@@ -253,7 +253,8 @@ sqlite3_file* unchecked_file(sqlite3* handle) { return main_file_of(handle).real
 
 std::string damaged_page(const std::string& path, std::uint32_t number) {
   return path + ": page " + std::to_string(number) +
-         " is malformed: it does not match its checksum";
+         " is malformed: it does not match its checksum" +
+         (number == 1 ? ", as in a copy by SQLite's .backup" : "");
 }
 
 int note_unreadable(int code, const std::string& path, database::Damage* damage) {

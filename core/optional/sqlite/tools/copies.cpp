@@ -81,6 +81,9 @@ bool PlainConnection::copy_to(const std::string& target, bool is_for_node) {
       "VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'";
   const int code = sqlite3_exec(handle_.get(), vacuum.c_str(), nullptr, nullptr, nullptr);
   if (code == SQLITE_FULL) database::refuse_call("no space is left for " + target);
+  if (sqlite3_extended_errcode(handle_.get()) == SQLITE_IOERR_WRITE) {
+    database::refuse_call("cannot write " + target + ": check its disk, and the limits for files");
+  }
   const std::string_view error = sqlite3_errmsg(handle_.get());
   const bool lacks_code = error.starts_with("no such collation") ||
                           error.starts_with("no such function") ||
