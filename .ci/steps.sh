@@ -201,11 +201,9 @@ step_gcc_asan() {
 }
 
 # Only the hosts have threads: their unit tests and the tests on real sockets and files.
-step_build_tsan() { build tsan tests_unit_host tests_integration groups_{host,client,operate,backup}_test; }
-step_tsan() {
-  local folders=(tests/{unit/host,unit/groups/{host,client,operate,backup},integration})
-  test_folders tsan "${folders[*]}" -E "$repeats"
-}
+threaded_groups=(tests/unit/groups/{host,client,operate,backup})
+step_build_tsan() { build tsan tests_unit_host tests_integration "${threaded_groups[@]/%//all}"; }
+step_tsan() { test_folders tsan "tests/unit/host ${threaded_groups[*]} tests/integration" -E "$repeats"; }
 
 # --- Packages, and other ways to build -------------------------------------------------------------
 
