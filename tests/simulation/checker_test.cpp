@@ -316,6 +316,12 @@ TEST_F(CheckerTest, WhoCanCarryOnIsCountedInEveryRoundThatIsNotDurable) {
   EXPECT_TRUE(checker.can_carry_on(Memories{{kB, kMemory}}));
 }
 
+TEST_F(CheckerTest, ANodeThatHoldsTheWholeWindowIsNoQuorum) {
+  found();
+  checker.on_durable(kB, kMemory, CommitMarkRecord{RoundNum(1)});
+  EXPECT_FALSE(checker.can_carry_on({{kB, kMemory}}));
+}
+
 TEST_F(CheckerTest, WhatWasSaidNotToHappenDoes) {
   checker.on_append(id(5));
   checker.on_failed(id(5), ClientView::kDidNotHappen);

@@ -183,7 +183,7 @@ std::string Checker::what_stops(const Memories& memories) const {
     held = std::max(held, known->second.held_by(protocol::lineage_of(memory)));
   }
   const RoundNum changed = clusters_.empty() ? RoundNum() : clusters_.rbegin()->first;
-  const RoundNum last = std::max({window_end_, changed, settled_to().next()});
+  const RoundNum last = std::max({window_end_, changed, settled_to().next(), held.next()});
   for (RoundNum round = held.next(); round <= last; round = round.next()) {
     const auto counts = [&](NodeId id) {
       const auto memory = memories.find(id);
