@@ -101,7 +101,12 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     options.replica.limits.retained_entries_max = 16;
     options.replica.limits.snapshot_chunk_bytes = 256;
     options.replica.limits.snapshot_part_bytes = 1024;
-    options.snapshot_every_bytes = std::min<std::uint64_t>(options.snapshot_every_bytes, 4u << 10);
+    // Two heartbeats of a fast clock would fill this before a slow clock lets a stub be saved, and
+    // I22 can measure a journal only between snapshots.
+    if (!options.on_disk || !options.decorations || !plan.faults.has(Fault::kClockRates)) {
+      options.snapshot_every_bytes =
+          std::min<std::uint64_t>(options.snapshot_every_bytes, 4u << 10);
+    }
   }
   if (plan.faults.has_any(Fault::kDiskFull, Fault::kHungDisk)) {
     options.replica.limits.unwritten_bytes_max = kTinyUnwrittenBytes;
