@@ -223,6 +223,30 @@ TEST(FeedTest, KillsAndPowerCutsLeaveNoGapAndNoRepeat) {
 }
 
 // With several batches queued, the snapshot would be durable before their records.
+TEST(FeedTest, AFetchedSnapshotTakesNoAppliedEntryFromTheJournal) {
+  FeedCluster cluster;
+  cluster.options.replica.snapshot_every_bytes = 0;
+  cluster.options.replica.lazy_after = 30s;
+  cluster.feed_options.memory_bytes = 0;
+  cluster.start_all();
+  cluster.append(1, 1);
+  cluster.world.run_for(2s);
+  // It learns these entries without a vote, so their records are lazy.
+  cluster.end(3, false);
+  cluster.append(1, 5);
+  cluster.world.run_for(2s);
+  cluster.start_all();
+  Runner& runner = cluster.node(3).runner;
+  const RoundNum last = cluster.effects.rbegin()->first;
+  ASSERT_TRUE(cluster.wait([&] { return runner.view().applied >= last; }));
+  runner.eject("for the test");
+  ASSERT_TRUE(cluster.wait([&] { return runner.view().snapshots.saved.has_value(); }));
+  cluster.world.run_for(1s);
+  Consumer consumer;
+  EXPECT_EQ(cluster.consume(3, consumer), absl::OkStatus());
+  EXPECT_EQ(consumer.entries, cluster.effects);
+}
+
 TEST(FeedTest, ASnapshotWaitsForTheRecordsOfItsRounds) {
   FeedCluster cluster;
   cluster.options.replica.snapshot_every_bytes = 0;

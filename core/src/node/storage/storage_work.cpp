@@ -80,7 +80,10 @@ void StorageWork::tell_format() {
 
 void StorageWork::start_write() {
   if (writes_.in_flight() != nullptr || writes_wait()) return;
-  if (schedule_.is_about_to_free()) writes_.drop_replaced(schedule_.saved_round());
+  // A disk with room gets all entries: a feed, or a node that lags, may read them there.
+  if (schedule_.is_about_to_free() && (trouble_ == Trouble::kFull || storage_.is_nearly_full())) {
+    writes_.drop_replaced(schedule_.saved_round());
+  }
   if (writes_.begin(shared_.now) != nullptr) write_in_flight();
 }
 
@@ -134,8 +137,9 @@ void StorageWork::on_write_done(const absl::Status& status) {
   writes_.written(leaving_);
   shared_.memory.unwritten_bytes = writes_.bytes();
   // The trouble ends only when the node has written enough of its backlog.
-  if (trouble_ && writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
-    trouble_ = false;
+  if (trouble_ != Trouble::kNone &&
+      writes_.bytes() <= shared_.options.replica.limits.unwritten_bytes_max / 2) {
+    trouble_ = Trouble::kNone;
     shared_.step(protocol::StorageTrouble{false, {}});
   }
   if (sequence > 0) {
@@ -164,9 +168,9 @@ void StorageWork::watch_disk() {
   const Duration delay = writes_wait() && !writes_.idle()
                              ? disk_watch_.status(shared_.now).current_write
                              : disk_watch_.current_write_of_records(shared_.now);
-  if (delay <= patience || trouble_) return;
+  if (delay <= patience || trouble_ != Trouble::kNone) return;
   SYNOD_MARK("runner.disk-hangs");
-  trouble_ = true;
+  trouble_ = Trouble::kHangs;
   shared_.step(protocol::StorageTrouble{true, "a write has taken several seconds: check the disk"});
 }
 
@@ -174,7 +178,7 @@ void StorageWork::on_trouble(std::string why) {
   SYNOD_MARK("runner.storage-is-full");
   write_again_ = shared_.now.after(shared_.options.replica.storage_retry);
   if (schedule_.space_wanted() > 0) schedule_.make_due();
-  if (!std::exchange(trouble_, true)) {
+  if (std::exchange(trouble_, Trouble::kFull) == Trouble::kNone) {
     shared_.step(protocol::StorageTrouble{true, std::move(why)});
   }
 }

@@ -73,7 +73,7 @@ class StorageWork {
   }
   [[nodiscard]] DiskLoad load() const {
     if (!is_behind()) return DiskLoad::kKeepsUp;
-    return trouble_ ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
+    return trouble_ != Trouble::kNone ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
   }
   [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
   // Whether a stopping node has nothing more to wait for.
@@ -115,8 +115,9 @@ class StorageWork {
   Timestamp mark_at_ = Timestamp::max();      // The next call of Storage::mark_durable().
   bool needs_marks_;
   DiskWatch disk_watch_;
-  // The disk is full, hangs, or has not yet written what piled up meanwhile.
-  bool trouble_ = false;
+  // It lasts until the disk has written what piled up meanwhile.
+  enum class Trouble : std::uint8_t { kNone, kHangs, kFull };
+  Trouble trouble_ = Trouble::kNone;
   std::uint8_t format_ = 0;   // The last one that the storage was told.
   WriteStatus write_status_;  // A copy, because the status outlives the storage.
 
