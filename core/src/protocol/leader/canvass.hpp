@@ -6,6 +6,7 @@
 #include "protocol/leader/leadership.hpp"
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -28,6 +29,10 @@ class Canvass {
   void gone(NodeId node);
   // The node rests, so the last election has succeeded. The next one need not wait for it.
   void begin_rest();
+  void on(const Relief& relief) {
+    relief.shorten(not_before_);
+    relief.shorten(asked_from_);
+  }
   // The echo of an earlier beat is no pre-vote.
   void count_echoes_from(Timestamp time) { counts_from_ = time; }
   // Call it in every turn. If it returns true, the node must campaign. `electorate` is that of the

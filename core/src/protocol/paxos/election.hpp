@@ -10,6 +10,7 @@
 
 #include "protocol/paxos/mandate.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -29,6 +30,7 @@ class Election {
   // Whether a campaign may begin: none is running, and the pause after a lost one is over.
   [[nodiscard]] bool may_start() const { return !running_ && shared_.now >= not_before_; }
   [[nodiscard]] Timestamp may_start_at() const { return not_before_; }
+  void on(const Relief& relief) { relief.shorten(not_before_); }
   [[nodiscard]] Timestamp asked_at() const { return asked_at_; }
   // Begins a bid for `round` and everything after it; the Prepare leaves after the records so far.
   void start(CoordNum coord, RoundNum round, ElectoratePtr electorate);

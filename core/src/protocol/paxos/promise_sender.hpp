@@ -9,6 +9,7 @@
 
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -31,6 +32,10 @@ class PromiseSender {
 
   // A large promise is on its way.
   void is_leaving();
+  void on(const Relief& relief) {
+    relief.shorten(busy_until_);
+    relief.shorten(leaving_until_);
+  }
 
   // The candidate may still be fetching the promise: a higher number would make it begin anew.
   [[nodiscard]] bool is_busy() const { return shared_.now < free_at(); }

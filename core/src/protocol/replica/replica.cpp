@@ -155,7 +155,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   shared_.now = now;
   if (violations_.any()) return;
   if (!is_steady(input)) calm_.reset();
-  if (shared_.options.rests) rest_.begin_step();
+  if (shared_.options.rests) begin_step_of_rest();
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 

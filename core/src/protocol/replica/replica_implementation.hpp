@@ -130,6 +130,7 @@ class Replica::Implementation {
   // replica_rest.cpp: the routes to Rest.
   void on(const PeerSeen& seen);
   void on(const Demand& demand) { rest_.on(demand); }
+  void begin_step_of_rest();
   void wake_for_work();
   void review_rest();
   [[nodiscard]] bool has_work() const;

@@ -11,6 +11,15 @@ void Replica::Implementation::on(const PeerSeen& seen) {
       [this](NodeId node) { return knows(node) || electorates_.welcomes(node); });
 }
 
+void Replica::Implementation::begin_step_of_rest() {
+  const std::optional<Relief> relief = rest_.begin_step();
+  if (!relief.has_value()) return;
+  calm_.reset();
+  promises_.on(*relief);
+  election_.on(*relief);
+  canvass_.on(*relief);
+}
+
 bool Replica::Implementation::has_work() const {
   if (rest_.has_work() || task_deadline() != Timestamp::max()) return true;
   const SnapshotStatus snapshots = snapshots_.status();

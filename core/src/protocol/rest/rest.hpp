@@ -79,7 +79,7 @@ class Rest {
   }
   void gone(NodeId node) { roll_call_.gone(node); }
   // Call it before each input.
-  void begin_step();
+  [[nodiscard]] std::optional<Relief> begin_step();
   void on(const PeerSeen& seen);
   // Of a member.
   void on(NodeId from, Incarnation incarnation, const Beat& beat);
