@@ -253,6 +253,23 @@ TEST_F(OnDisk, ACopiedDatabaseProvesNoOtherAttemptAtItsEntry) {
   EXPECT_TRUE(catches_up(1, 30s));
 }
 
+// Otherwise its feed would have a gap.
+TEST_F(OnDisk, AKilledNodeProvesItsAcceptancesHoweverFewEntriesItRetains) {
+  SimulationOptions options = on_disk();
+  options.replica.limits.retained_entries_max = 1;
+  cluster_.emplace(options);
+  for (int death = 0; death < 12; ++death) {
+    ASSERT_TRUE(cluster_->found());
+    ASSERT_TRUE(cluster_->append_now(1));
+    node(3).disk_faults().delay_max = 20ms;
+    for (int client = 0; client < 8; ++client) append_until_it_fails(1);
+    cluster_->run(100ms);
+    for (auto& each : cluster_->nodes) each->kill();
+  }
+  EXPECT_TRUE(has_reached(probes_.counts(), "replica.database-proves-the-acceptances"));
+  EXPECT_FALSE(has_reached(probes_.counts(), "replica.database-is-ahead-of-the-journal"));
+}
+
 // Node 3 has a state, but lacks entries that only the others' databases have.
 class Streams : public OnDisk {
  protected:

@@ -250,8 +250,6 @@ struct Recovered {
   std::optional<KnownLoss> loss = std::nullopt;
   // The head in the database of a state on disk, if the node goes on from there.
   std::optional<LoadedSnapshot> stored = std::nullopt;
-  // That database's row 4 (docs/formats/database.md). Empty if it has none.
-  Payload stored_releases = {};
 };
 
 class Recorder;

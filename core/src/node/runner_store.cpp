@@ -58,7 +58,6 @@ void Runner::choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot)
   }
   protocol::Recovered recovered;
   recovered.stored = std::move(start.stored);
-  recovered.stored_releases = std::move(start.releases);
   if (!start.loads_snapshot) recovered.snapshot = std::move(snapshot);
   recover(std::move(loaded), std::move(recovered));
 }

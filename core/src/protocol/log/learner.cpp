@@ -6,6 +6,8 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/log/attempt_sum.hpp"
+
 namespace synod::protocol {
 
 [[gnu::noinline]] RoundNum Learner::known_to() const {
@@ -200,7 +202,10 @@ inline ApplyResult Learner::give_to_state(Applied& step) {
   if (entry.is_marker() && !replaying_) step.digest = state_.digest();
   applied_ = round;
   --pending_;
-  if (shared_.is_on_disk) unapplied_bytes_ -= cost(entry);
+  if (shared_.is_on_disk) {
+    unapplied_bytes_ -= cost(entry);
+    attempts_ += print_of_attempt(round, entry, version_.format);
+  }
   gaps_stale_ = true;
   retained_bytes_ += cost(entry);
   applied_bytes_ += cost(entry);

@@ -55,6 +55,9 @@ class Learner {
                                                   const Entry& entry) {
     return mix(digest ^ mix(round.value() ^ hash_of(entry.id)));
   }
+  // The sum of print_of_attempt(). Only a state on disk adds to it, so nodes can differ.
+  [[nodiscard]] std::uint64_t attempts() const { return attempts_; }
+  void set_attempts(std::uint64_t attempts) { attempts_ = attempts; }
   // Whether the journal durably holds the committed entry of `round`. Requires: a state on disk.
   [[nodiscard]] bool is_durable(RoundNum round) const {
     const HeldRun* const run = log_.find(round);
@@ -229,6 +232,7 @@ class Learner {
   bool has_failed_ = false;
   bool replaying_ = false;
   std::uint64_t digest_ = 0;
+  std::uint64_t attempts_ = 0;
   std::vector<GapRange> gaps_;
   bool gaps_stale_ = false;
   RoundNum replay_limit_ = RoundNum::max();
@@ -251,7 +255,7 @@ class Learner {
                  applied_bytes_, pending_, use_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
-                 unapplied_bytes_, replay_limit_, voids_, voided_, sampler_);
+                 unapplied_bytes_, replay_limit_, voids_, voided_, sampler_, attempts_);
 };
 
 }  // namespace synod::protocol

@@ -3,16 +3,14 @@
 #include <algorithm>
 #include <variant>
 
+#include "protocol/log/attempt_sum.hpp"
 #include "protocol/log/learner.hpp"
 
 namespace synod::protocol {
 
-LogBelowStore::LogBelowStore(Point snapshot, Point store, std::optional<ReleaseSum> releases,
-                             const Limits& limits)
+LogBelowStore::LogBelowStore(Point snapshot, Point store, const Limits& limits)
     : reached_(snapshot),
       store_(store),
-      stored_releases_(releases),
-      reached_releases_{releases.has_value() ? releases->after : store.round},
       entries_max_(limits.retained_entries_max),
       bytes_max_(limits.retained_bytes_max) {
   accepted_.drop_below(snapshot.round.next());
@@ -47,8 +45,14 @@ void LogBelowStore::walk_to(RoundNum round) {
       committed_.put(held->part(next, next.next()), 0);
     }
     const Entry& entry = committed_.find(next)->at(next);
-    reached_ = {next, Learner::digest_after(reached_.digest, next, entry)};
-    reached_releases_.add(next, entry);
+    reached_.round = next;
+    reached_.digest = Learner::digest_after(reached_.digest, next, entry);
+    if (entry.is_upgrade()) {
+      // It has had no effect if the database lacks its format.
+      reached_.format =
+          std::min(store_.format, std::max(reached_.format, version_of(entry).format));
+    }
+    reached_.attempts += print_of_attempt(next, entry, reached_.format);
     bytes_ += Learner::cost(entry);
     accepted_.drop_below(next.next());
   }
@@ -66,9 +70,7 @@ LogBelowStore::Verdict LogBelowStore::finish() {
   const bool has_its_ids = reached_.digest == store_.digest;
   if (marked == store_.round) return has_its_ids ? Verdict::kLeadsThere : Verdict::kContradicts;
   // Beyond the mark, an acceptance need not be the chosen entry.
-  const bool has_its_attempts =
-      !stored_releases_.has_value() ||
-      (stored_releases_->after <= marked && stored_releases_ == reached_releases_);
+  const bool has_its_attempts = reached_.attempts == store_.attempts;
   return has_its_ids && has_its_attempts ? Verdict::kLeadsThere : Verdict::kHasGap;
 }
 

@@ -8,18 +8,19 @@
 #include <synod/record.hpp>
 
 #include "protocol/shared/run_table.hpp"
-#include "protocol/snapshots/release_sum.hpp"
 
 namespace synod::protocol {
 
 // The node keeps the last of them for nodes that lag, which would otherwise need a snapshot. The
 // digest of the log tells whether the journal leads to the database, even beyond its commit mark.
-// There the ReleaseSum must fit too: the database may be another node's, or the journal an old one.
+// There the attempts must fit too: the database may be another node's, or the journal an old one.
 class LogBelowStore {
  public:
   struct Point {
     RoundNum round;
     std::uint64_t digest = 0;
+    std::uint64_t attempts = 0;  // Learner::attempts().
+    std::uint8_t format = 0;
   };
   enum class Verdict : std::uint8_t {
     kLeadsThere,
@@ -27,10 +28,8 @@ class LogBelowStore {
     kContradicts,  // The journal has committed other entries.
   };
 
-  // The journal begins after `snapshot`, and the database is at `store`. Older formats have no
-  // `releases`.
-  LogBelowStore(Point snapshot, Point store, std::optional<ReleaseSum> releases,
-                const Limits& limits);
+  // The journal begins after `snapshot`, and the database is at `store`.
+  LogBelowStore(Point snapshot, Point store, const Limits& limits);
 
   // Takes the journal's records in order.
   void add(const Record& record);
@@ -46,8 +45,6 @@ class LogBelowStore {
 
   Point reached_;
   Point store_;
-  std::optional<ReleaseSum> stored_releases_;
-  ReleaseSum reached_releases_;
   std::uint64_t entries_max_;
   std::uint64_t bytes_max_;
   RunTable accepted_;

@@ -5,25 +5,24 @@
 #include <synod/probe.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"
-#include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::protocol {
 
 void Replica::Implementation::start_from_store(const Recovered& recovered) {
   const LoadedSnapshot& stored = *recovered.stored;
-  LogBelowStore::Point begin;
-  if (const std::optional<LoadedSnapshot>& snapshot = recovered.snapshot) {
-    const auto head = decode_head(snapshot->saved.round, snapshot->head);
-    begin = {snapshot->saved.round, head.has_value() ? head->digest : 0};
-    journal_snapshot_ = snapshot->saved;
-  }
   if (!go_on_from(stored)) return;
   SYNOD_MARK("replica.starts-from-its-database");
-  std::optional<ReleaseSum> releases;
-  if (learner_.version().format >= kReleaseSumFormat)
-    releases = releases_in(recovered.stored_releases);
-  below_store_.emplace(begin, LogBelowStore::Point{learner_.applied(), learner_.digest()}, releases,
-                       shared_.options.limits);
+  LogBelowStore::Point begin{.round = {}, .format = electorates_.genesis()->version.format};
+  if (const std::optional<LoadedSnapshot>& snapshot = recovered.snapshot) {
+    begin.round = snapshot->saved.round;
+    if (const auto head = decode_head(begin.round, snapshot->head)) {
+      begin = {head->round, head->digest, head->attempts, head->version.format};
+    }
+    journal_snapshot_ = snapshot->saved;
+  }
+  const LogBelowStore::Point end{learner_.applied(), learner_.digest(), learner_.attempts(),
+                                 learner_.version().format};
+  below_store_.emplace(begin, end, shared_.options.limits);
   if (recovered.loss.has_value() && recovered.loss->snapshot > begin.round) {
     below_store_->skip_hole();
   }

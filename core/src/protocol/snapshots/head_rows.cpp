@@ -18,20 +18,6 @@ HeadRow name_row(ClusterId name) {
   return {kNameRow, Payload::of(std::move(bytes))};
 }
 
-HeadRow releases_row(ReleaseSum releases) {
-  Bytes bytes;
-  ByteWriter out(bytes);
-  out.u64(releases.after.value());
-  out.u64(releases.sum);
-  return {kReleasesRow, Payload::of(std::move(bytes))};
-}
-
-ReleaseSum releases_in(const Payload& row) {
-  ByteReader in(row.bytes());
-  const ReleaseSum releases{RoundNum(in.u64()), in.u64()};
-  return in.ok() ? releases : ReleaseSum{RoundNum::max()};
-}
-
 std::vector<HeadRow> rows_of(SnapshotHead head, ClusterId name) {
   const Origins origins = std::exchange(head.origins, Origins(head.origins.rows_max()));
   std::vector<HeadRow> rows = {head_row(head.round, encode_head(head)), name_row(name)};
@@ -55,8 +41,6 @@ std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
       stored.is_distrusted = true;
     } else if (row.key == kNameRow) {
       stored.name = ClusterId(ByteReader(row.value.bytes()).u64());
-    } else if (row.key == kReleasesRow) {
-      stored.releases = row.value;
     } else if (row.key < kOriginRows || !stored.head.origins.add_row(row.value)) {
       return std::nullopt;
     }

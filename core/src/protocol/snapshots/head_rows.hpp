@@ -7,7 +7,6 @@
 
 #include <synod/detail/state_store.hpp>
 
-#include "protocol/snapshots/release_sum.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::protocol {
@@ -15,9 +14,6 @@ namespace synod::protocol {
 // `section` is as in a snapshot.
 [[nodiscard]] HeadRow head_row(RoundNum round, std::span<const std::byte> section);
 [[nodiscard]] HeadRow name_row(ClusterId name);
-[[nodiscard]] HeadRow releases_row(ReleaseSum releases);
-// For an empty row, a sum that covers no round.
-[[nodiscard]] ReleaseSum releases_in(const Payload& row);
 [[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
   return kOriginRows + round.value();
 }
@@ -30,7 +26,6 @@ struct StoredHead {
   std::optional<ClusterId> name = {};  // Earlier releases write none while a snapshot is loaded.
   Payload fields = {};                 // Absent while a snapshot is loaded.
   bool is_distrusted = false;
-  Payload releases = {};
 };
 
 // Empty if the rows are damaged, or of a later release. Requires: they ascend.

@@ -7,6 +7,8 @@
 #include <synod/fields.hpp>
 #include <synod/hash.hpp>
 
+#include "protocol/log/attempt_sum.hpp"
+
 namespace synod::protocol {
 
 bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
@@ -28,7 +30,8 @@ Bytes encode_head(const SnapshotHead& head) {
   ByteWriter writer(section);
   encode(head, writer);
   if (head.version != kUnnamedVersion) encode(head.version, writer);
-  if (!head.voided.empty()) FieldWriter(writer).put(head.voided);
+  if (!head.voided.empty() || head.attempts != 0) FieldWriter(writer).put(head.voided);
+  if (head.attempts != 0) writer.u64(head.attempts);
   return section;
 }
 
@@ -54,7 +57,12 @@ std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byt
     FieldReader(reader).get(head.voided);
     const bool ascends =
         std::ranges::adjacent_find(head.voided, std::greater_equal()) == head.voided.end();
-    if (head.voided.empty() || !ascends || head.voided.back() > head.round) reader.fail();
+    const bool fits = head.voided.empty() ? reader.left() > 0 : head.voided.back() <= head.round;
+    if (!ascends || !fits) reader.fail();
+  }
+  if (reader.left() > 0) {
+    head.attempts = reader.u64();
+    if (head.attempts == 0 || head.version.format < kAttemptSumFormat) reader.fail();
   }
   const bool sound =
       reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);

@@ -45,6 +45,7 @@ struct SnapshotHead {
   Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
   // The rounds up to `round` that were void, ascending. They follow the version, if there are any.
   std::vector<RoundNum> voided = {};
+  std::uint64_t attempts = 0;  // Learner::attempts(). It follows `voided`, unless it is 0.
   static auto fields(auto& h) {
     return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
   }

@@ -100,7 +100,8 @@ SnapshotHead SnapshotKeeper::head_of_state() const {
           learner_.time_step(),
           learner_.origins(),
           learner_.version(),
-          learner_.voided()};
+          learner_.voided(),
+          learner_.attempts()};
 }
 
 void SnapshotKeeper::take() {

@@ -1,10 +1,8 @@
 #include "protocol/snapshots/store_feeder.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
-#include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
@@ -52,26 +50,13 @@ void StoreFeeder::commit() {
                           learner_.time_step(),
                           Origins(learner_.origins().rows_max()),
                           learner_.version(),
-                          learner_.voided()};
+                          learner_.voided(),
+                          learner_.attempts()};
   std::vector<HeadRow> rows = {head_row(round, encode_head(head))};
   if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
-  if (head.version.format >= kReleaseSumFormat) rows.push_back(releases_row(unmarked_releases()));
   add_origins(rows);
   committed_ = round;
   state_.state_store()->commit(round, std::move(rows));
-}
-
-// A mark goes with the journal's next write, so these rounds are few unless no marks are written.
-ReleaseSum StoreFeeder::unmarked_releases() const {
-  const RoundNum last = learner_.applied();
-  if (learner_.is_replaying() || learner_.holds_marks()) return {last};
-  ReleaseSum releases{std::max(learner_.durably_applied(), learner_.retained_from().previous())};
-  for (RoundNum round = releases.after.next(); round <= last; round = round.next()) {
-    const auto* const run = learner_.settled(round);
-    SYNOD_CHECK(run != nullptr, "the retained entries have no gap");
-    releases.add(round, run->at(round));
-  }
-  return releases;
 }
 
 void StoreFeeder::add_origins(std::vector<HeadRow>& rows) {

@@ -15,7 +15,6 @@
 #include "protocol/log/learner.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
-#include "protocol/snapshots/release_sum.hpp"
 
 namespace synod::protocol {
 
@@ -57,7 +56,6 @@ class StoreFeeder {
  private:
   void hand_out();
   void add_origins(std::vector<HeadRow>& rows);
-  [[nodiscard]] ReleaseSum unmarked_releases() const;
   void watch();
 
   Shared& shared_;

@@ -77,8 +77,7 @@ StoreStart plan_start(const ReplicaOptions& options, const VersionRange& version
     return {.refusal = "the database cannot be used: " + refusal(versions, head.version)};
   if (is_behind) return {.loads_snapshot = is_whole};
   return {.stored = LoadedSnapshot{{head.round}, 0, encode_head(head), has_state},
-          .fields = std::move(stored->fields),
-          .releases = std::move(stored->releases)};
+          .fields = std::move(stored->fields)};
 }
 
 }  // namespace synod::protocol

@@ -40,7 +40,6 @@ struct StoreStart {
   std::optional<LoadedSnapshot> stored = {};
   // For StoreLife::resume(), if `stored` has a state.
   Payload fields = {};
-  Payload releases = {};  // For Recovered::stored_releases.
 };
 
 // `records` holds the journal's GenesisRecord, if it has one.

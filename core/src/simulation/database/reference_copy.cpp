@@ -164,11 +164,13 @@ std::string ReferenceCopy::difference_of_rows(const HeadRows& rows, Round& known
   for (const auto& [key, value] : rows) origins += key < kOriginRows ? 0 : print_of_row(key, value);
   if (origins != known.origins) return "another table of origins";
   const std::span<const std::byte> bytes = rows.at(kHeadRow).bytes();
-  const auto head = protocol::decode_head(round_of(rows), bytes.subspan(sizeof(std::uint64_t)));
+  auto head = protocol::decode_head(round_of(rows), bytes.subspan(sizeof(std::uint64_t)));
   if (!head || head->digest != known.log_digest || head->time_step != known.time_step)
     return "another head";
-  if (!known.head.has_value()) known.head = synod::fingerprint(bytes);
-  return known.head == synod::fingerprint(bytes) ? "" : "other members";
+  head->attempts = 0;  // It depends on when the node's state moved to a database.
+  const std::uint64_t print = synod::fingerprint(protocol::encode_head(*head));
+  if (!known.head.has_value()) known.head = print;
+  return known.head == print ? "" : "other members";
 }
 
 void ReferenceCopy::compare(NodeId node, RoundNum round, const std::optional<Payload>& outcome) {

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "protocol/log/attempt_sum.hpp"
 #include "protocol/log/learner.hpp"
-#include "protocol/snapshots/head_rows.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::protocol::testing {
@@ -20,37 +20,45 @@ class LogBelowStoreTest : public ::testing::Test {
     entry.released_below = released_below;
     return entry;
   }
-  static ReleaseSum row_for(const Entry& chosen, RoundNum after = r(0)) {
-    ReleaseSum releases{after};
-    releases.add(r(1), chosen);
-    return releases_in(releases_row(releases).value);
-  }
-  static Verdict verdict(const Entry& accepted, std::optional<ReleaseSum> row,
-                         RoundNum mark = r(0)) {
-    LogBelowStore log({}, {r(1), Learner::digest_after(0, r(1), accepted)}, row, Limits());
+  [[nodiscard]] Verdict verdict(const Entry& accepted, const Entry& chosen,
+                                RoundNum mark = r(0)) const {
+    constexpr std::uint64_t kEarlier = 77;
+    const std::uint64_t attempts = kEarlier + print_of_attempt(r(1), chosen, format_after_);
+    LogBelowStore log({r(0), 0, kEarlier, format_before_},
+                      {r(1), Learner::digest_after(0, r(1), chosen), attempts, format_after_},
+                      Limits());
     log.add(AcceptedRecord{{r(1), CoordNum(), std::vector{accepted}}});
     log.add(CommitMarkRecord{mark});
     return log.finish();
   }
+
+  std::uint8_t format_before_ = kAttemptSumFormat;
+  std::uint8_t format_after_ = kAttemptSumFormat;
 };
 
 TEST_F(LogBelowStoreTest, ADatabaseProvesOnlyTheAttemptThatItHasApplied) {
-  EXPECT_EQ(verdict(attempt(5), row_for(attempt(5))), Verdict::kLeadsThere);
-  EXPECT_EQ(verdict(attempt(3), row_for(attempt(5))), Verdict::kHasGap);
+  EXPECT_EQ(verdict(attempt(5), attempt(5)), Verdict::kLeadsThere);
+  EXPECT_EQ(verdict(attempt(3), attempt(5)), Verdict::kHasGap);
   Entry later = attempt(5);
   later.tag = 1;
-  EXPECT_EQ(verdict(attempt(5), row_for(later)), Verdict::kHasGap);
+  EXPECT_EQ(verdict(attempt(5), later), Verdict::kHasGap);
 }
 
-TEST_F(LogBelowStoreTest, ARoundThatTheSumLeavesOutNeedsAMark) {
-  for (const ReleaseSum row : {row_for(attempt(5), r(1)), releases_in(Payload())}) {
-    EXPECT_EQ(verdict(attempt(5), row), Verdict::kHasGap);
-    EXPECT_EQ(verdict(attempt(5), row, r(1)), Verdict::kLeadsThere);
-  }
+TEST_F(LogBelowStoreTest, MarkedRoundsNeedNoFittingSum) {
+  EXPECT_EQ(verdict(attempt(3), attempt(5), r(1)), Verdict::kLeadsThere);
 }
 
 TEST_F(LogBelowStoreTest, InAnOlderFormatTheIdsDecide) {
-  EXPECT_EQ(verdict(attempt(5), std::nullopt), Verdict::kLeadsThere);
+  format_before_ = format_after_ = kAttemptSumFormat - 1;
+  EXPECT_EQ(verdict(attempt(3), attempt(5)), Verdict::kLeadsThere);
+}
+
+TEST_F(LogBelowStoreTest, TheSumBeginsWithAnUpgradeThatTakesEffect) {
+  const Entry upgrade = upgrade_to({kAttemptSumFormat, 0});
+  format_before_ = kAttemptSumFormat - 1;
+  EXPECT_EQ(verdict(upgrade, upgrade), Verdict::kLeadsThere);
+  format_after_ = format_before_;
+  EXPECT_EQ(verdict(upgrade, upgrade), Verdict::kLeadsThere);
 }
 
 }  // namespace

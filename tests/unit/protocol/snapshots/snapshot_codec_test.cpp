@@ -56,6 +56,20 @@ TEST(SnapshotCodec, ListsTheVoidRoundsThatItIncludesInOrder) {
   EXPECT_FALSE(after_its_bytes({r(13)}).has_value());
 }
 
+TEST(SnapshotCodec, HasTheSumOfTheAttemptsFromFormat9On) {
+  SnapshotHead head = *head_of(*made(12));
+  head.version = {9, 0};
+  head.attempts = 77;
+  for (const auto& voided : {std::vector<RoundNum>(), std::vector{r(3)}}) {
+    head.voided = voided;
+    const SnapshotHead read = decode_head(r(12), encode_head(head)).value();
+    EXPECT_EQ(read.attempts, 77U);
+    EXPECT_EQ(read.voided, voided);
+  }
+  head.version = {8, 0};
+  EXPECT_FALSE(decode_head(r(12), encode_head(head)).has_value());
+}
+
 TEST(SnapshotCodec, RefusesEveryPrefixOfItsHead) {
   const SnapshotPtr snapshot = made(12);
   const std::size_t head = snapshot->bytes.size() - 22 - kSealBytes;
