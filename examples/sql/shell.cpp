@@ -90,7 +90,8 @@ std::string excerpt_of(const std::string& statement) {
 void explain(synod::SqlOutcome& outcome, const Statements& statements) {
   if (outcome.results.size() >= statements.size()) return;
   const std::string& failed = statements[outcome.results.size()].sql;
-  if (failed == kRequireRowId) outcome.error = kOnlyOwnChanges;
+  if (failed == kRequireRowId)
+    outcome.error = std::string("this transaction has inserted no row. ") + kOnlyOwnChanges;
   if (words_of(failed).starts_with("pragma ")) outcome.error += ". In: " + excerpt_of(failed);
 }
 

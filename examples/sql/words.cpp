@@ -56,7 +56,8 @@ bool asks_for_changes(std::string_view words) {
 }
 
 bool writes_by_row_id(std::string_view words) {
-  return !words.starts_with("select ") && calls(words, "last_insert_rowid");
+  return !words.starts_with("select ") && calls(words, "last_insert_rowid") &&
+         !calls(words, "changes");
 }
 
 bool Changes::follow(std::string_view words) {

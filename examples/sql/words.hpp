@@ -13,7 +13,7 @@ namespace sql {
 
 // Whether the statement asks what earlier ones have inserted or changed.
 [[nodiscard]] bool asks_for_changes(std::string_view words);
-// Whether it can write, and uses last_insert_rowid().
+// Whether it can write, and uses last_insert_rowid() without asking changes().
 [[nodiscard]] bool writes_by_row_id(std::string_view words);
 
 // Follows the statements of one entry.

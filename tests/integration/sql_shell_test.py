@@ -15,6 +15,8 @@ SAVEPOINT "Outer"; DELETE FROM parents; SAVEPOINT inner; RELEASE inner; /* RELEA
 ROLLBACK TRANSACTION TO SAVEPOINT outer; INSERT INTO parents (name) VALUES ('changes()'); RELEASE outer;
 BEGIN; DELETE FROM changes; SELECT count(*), changes() FROM changes; ROLLBACK;
 BEGIN; INSERT INTO parents (name) VALUES ('d'); INSERT INTO changes (parent) VALUES (last_insert_rowid()); END;
+BEGIN; INSERT OR IGNORE INTO parents SELECT * FROM parents;
+INSERT INTO changes (parent) SELECT last_insert_rowid() WHERE changes() > 0; END;
 BEGIN TRANSACTION named; DELETE FROM changes; ROLLBACK TRANSACTION named;
 INSERT INTO changes (parent) VALUES (2);
 PRAGMA legacy_alter_table = ON;

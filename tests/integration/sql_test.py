@@ -124,11 +124,12 @@ class Moving(SqlCase):
             self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
 
     def test_a_founding_names_the_tables_that_use_local_time(self):
-        self.make_file("CREATE TABLE visits (at DEFAULT (datetime('now', 'LocalTime'))); CREATE TABLE other (a)")
+        self.make_file("CREATE TABLE visits (at DEFAULT (datetime('now', 'LocalTime'))); CREATE TABLE other (a);"
+                       "CREATE TABLE calls (at DEFAULT (datetime('now', 'utc')))")
         status, said = tool("found", self.file, "--into", self.folder / "new", "--name", "sql",
                             "--cluster", "1=127.0.0.1:1")
         self.assertEqual(status, 0, said)
-        self.assertRegex(said, "warning: .*'localtime'.* in: visits\n")
+        self.assertRegex(said, "warning: .*'localtime'.* in: visits, calls\n")
 
     def test_an_edited_database_is_refused_until_it_is_rewritten(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t (rowid, a) VALUES (7, 'first')")

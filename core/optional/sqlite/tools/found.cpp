@@ -97,11 +97,11 @@ std::vector<std::string> copy_for_nodes(const std::string& file, const std::stri
   copy.run(detail::kCreateHeadTable);
   const std::string zoned = copy.first(
       "SELECT group_concat(name, ', ') FROM sqlite_schema WHERE type IN ('table', 'trigger') "
-      "AND sql LIKE '%''localtime''%'");
+      "AND (sql LIKE '%''localtime''%' OR sql LIKE '%''utc''%')");
   if (!zoned.empty()) {
     warnings.push_back(
-        "a write fails if it needs 'localtime', which differs between nodes. Write an offset such "
-        "as '+2 hours' in: " +
+        "a write fails if it needs 'localtime' or 'utc', which differ between nodes. Write an "
+        "offset such as '+2 hours' in: " +
         zoned);
   }
   return warnings;
