@@ -222,7 +222,6 @@ TEST(FeedTest, KillsAndPowerCutsLeaveNoGapAndNoRepeat) {
   EXPECT_GT(gaps_met, 0u) << "no node has installed a snapshot";
 }
 
-// With several batches queued, the snapshot would be durable before their records.
 TEST(FeedTest, AFetchedSnapshotTakesNoAppliedEntryFromTheJournal) {
   FeedCluster cluster;
   cluster.options.replica.snapshot_every_bytes = 0;
@@ -247,6 +246,7 @@ TEST(FeedTest, AFetchedSnapshotTakesNoAppliedEntryFromTheJournal) {
   EXPECT_EQ(consumer.entries, cluster.effects);
 }
 
+// With several batches queued, the snapshot would be durable before their records.
 TEST(FeedTest, ASnapshotWaitsForTheRecordsOfItsRounds) {
   FeedCluster cluster;
   cluster.options.replica.snapshot_every_bytes = 0;
