@@ -1,12 +1,12 @@
 // When a node without a leader may campaign of its own accord (ADR 31).
 #pragma once
 
+#include <algorithm>
 #include <optional>
 
 #include "protocol/leader/leadership.hpp"
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
-#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -29,9 +29,9 @@ class Canvass {
   void gone(NodeId node);
   // The node rests, so the last election has succeeded. The next one need not wait for it.
   void begin_rest();
-  void on(const Relief& relief) {
-    relief.shorten(not_before_);
-    relief.shorten(asked_from_);
+  void end_pause_by(Timestamp latest) {
+    not_before_ = std::min(not_before_, latest);
+    asked_from_ = std::min(asked_from_, latest);
   }
   // The echo of an earlier beat is no pre-vote.
   void count_echoes_from(Timestamp time) { counts_from_ = time; }

@@ -1,6 +1,7 @@
 // One bid for leadership: phase 1, from its Prepare to a mandate or to giving up.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,7 +11,6 @@
 
 #include "protocol/paxos/mandate.hpp"
 #include "protocol/shared/shared.hpp"
-#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -30,7 +30,7 @@ class Election {
   // Whether a campaign may begin: none is running, and the pause after a lost one is over.
   [[nodiscard]] bool may_start() const { return !running_ && shared_.now >= not_before_; }
   [[nodiscard]] Timestamp may_start_at() const { return not_before_; }
-  void on(const Relief& relief) { relief.shorten(not_before_); }
+  void end_pause_by(Timestamp latest) { not_before_ = std::min(not_before_, latest); }
   [[nodiscard]] Timestamp asked_at() const { return asked_at_; }
   // Begins a bid for `round` and everything after it; the Prepare leaves after the records so far.
   void start(CoordNum coord, RoundNum round, ElectoratePtr electorate);

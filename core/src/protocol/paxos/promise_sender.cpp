@@ -29,10 +29,13 @@ void PromiseSender::stay_busy(const Request& request, Duration pause) {
   if (request.is_needed || pauses_) busy_until_ = shared_.now.after(pause);
 }
 
+Duration PromiseSender::pause_for(int crossings) const {
+  return shared_.pace.patience(shared_.options.campaign_timeout) +
+         crossings * shared_.options.quorum_timeout;
+}
+
 void PromiseSender::is_leaving() {
-  const Duration pause =
-      shared_.pace.patience(shared_.options.campaign_timeout) + shared_.options.quorum_timeout;
-  if (pauses_ || is_busy()) leaving_until_ = shared_.now.after(pause);
+  if (pauses_ || is_busy()) leaving_until_ = shared_.now.after(pause_for(1));
 }
 
 bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
@@ -44,10 +47,8 @@ bool PromiseSender::send(const Request& request, std::vector<Promise> pages) {
   const bool is_large = Peers::is_large(room_of_pages(pages));
   // Also after the last pages: the candidate needs time to receive them, and to propose.
   const int crossings = is_large ? static_cast<int>(pages.size()) : 0;
-  const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout) +
-                         crossings * shared_.options.quorum_timeout;
   if (is_long) {
-    stay_busy(request, pause);
+    stay_busy(request, pause_for(crossings));
   } else {
     busy_until_ = Timestamp();
   }

@@ -9,7 +9,6 @@
 
 #include "protocol/shared/peers.hpp"
 #include "protocol/shared/shared.hpp"
-#include "protocol/shared/slowdown.hpp"
 
 namespace synod::protocol {
 
@@ -32,9 +31,11 @@ class PromiseSender {
 
   // A large promise is on its way.
   void is_leaving();
-  void on(const Relief& relief) {
-    relief.shorten(busy_until_);
-    relief.shorten(leaving_until_);
+  // How long the node does not campaign after it has sent so many large pages.
+  [[nodiscard]] Duration pause_for(int crossings) const;
+  void end_pause_by(Timestamp latest) {
+    busy_until_ = std::min(busy_until_, latest);
+    leaving_until_ = std::min(leaving_until_, latest);
   }
 
   // The candidate may still be fetching the promise: a higher number would make it begin anew.

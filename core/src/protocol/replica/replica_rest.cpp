@@ -11,13 +11,15 @@ void Replica::Implementation::on(const PeerSeen& seen) {
       [this](NodeId node) { return knows(node) || electorates_.welcomes(node); });
 }
 
+// Slowdown and Pace each stretch a pause up to tenfold. When the load falls, no pause may keep the
+// node from campaigning for longer than the longest that could begin now.
 void Replica::Implementation::begin_step_of_rest() {
-  const std::optional<Relief> relief = rest_.begin_step();
-  if (!relief.has_value()) return;
+  if (!rest_.begin_step()) return;
+  const Timestamp latest = shared_.now.after(promises_.pause_for(PromiseSender::kPagesAtOnce));
   calm_.reset();
-  promises_.on(*relief);
-  election_.on(*relief);
-  canvass_.on(*relief);
+  promises_.end_pause_by(latest);
+  election_.end_pause_by(latest);
+  canvass_.end_pause_by(latest);
 }
 
 bool Replica::Implementation::has_work() const {

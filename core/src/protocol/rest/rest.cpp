@@ -8,12 +8,11 @@
 
 namespace synod::protocol {
 
-std::optional<Relief> Rest::begin_step() {
+bool Rest::begin_step() {
   const std::int64_t before = slowdown_.factor();
   slowdown_.begin_step(shared_.now, shared_.options);
   if (is_resting()) proposer_.presume_quorum();
-  if (slowdown_.factor() >= before) return std::nullopt;
-  return Relief{shared_.now, before, slowdown_.factor()};
+  return slowdown_.factor() < before;
 }
 
 // --- What the host and the members say.

@@ -78,8 +78,8 @@ class Rest {
     if (sequence >= awaited_sequence_) awaited_sequence_ = 0;
   }
   void gone(NodeId node) { roll_call_.gone(node); }
-  // Call it before each input.
-  [[nodiscard]] std::optional<Relief> begin_step();
+  // Call it before each input. Returns whether the time-outs have become shorter.
+  [[nodiscard]] bool begin_step();
   void on(const PeerSeen& seen);
   // Of a member.
   void on(NodeId from, Incarnation incarnation, const Beat& beat);

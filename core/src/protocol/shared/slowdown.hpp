@@ -10,18 +10,6 @@
 
 namespace synod::protocol {
 
-// The factor has fallen, and what is left of a pause shrinks with it. Pace may have stretched that
-// pause too, and it would keep the node from campaigning a minute after the load has ended.
-struct Relief {
-  Timestamp now;
-  std::int64_t before = 1;
-  std::int64_t after = 1;
-
-  void shorten(Timestamp& end) const {
-    if (end > now) end = now.after(end.since(now) / before * after);
-  }
-};
-
 // With thousands of nodes on a machine, fixed time-outs make an overload feed itself:
 // 1. Messages wait longer than the time-outs. 2. The nodes repeat them, beat and campaign.
 // 3. That lengthens the queues, and keeps the nodes from resting.
