@@ -253,7 +253,7 @@ TEST_F(OnDisk, ACopiedDatabaseProvesNoOtherAttemptAtItsEntry) {
   EXPECT_TRUE(catches_up(1, 30s));
 }
 
-// Otherwise its feed would have a gap.
+// Otherwise it could not send them to a node that lags.
 TEST_F(OnDisk, AKilledNodeProvesItsAcceptancesHoweverFewEntriesItRetains) {
   SimulationOptions options = on_disk();
   options.replica.limits.retained_entries_max = 1;

@@ -52,6 +52,7 @@ void LogBelowStore::walk_to(RoundNum round) {
       reached_.format =
           std::min(store_.format, std::max(reached_.format, version_of(entry).format));
     }
+    if (reached_.format < kAttemptSumFormat) unsummed_to_ = next;
     reached_.attempts += print_of_attempt(next, entry, reached_.format);
     bytes_ += Learner::cost(entry);
     accepted_.drop_below(next.next());
@@ -70,7 +71,8 @@ LogBelowStore::Verdict LogBelowStore::finish() {
   const bool has_its_ids = reached_.digest == store_.digest;
   if (marked == store_.round) return has_its_ids ? Verdict::kLeadsThere : Verdict::kContradicts;
   // Beyond the mark, an acceptance need not be the chosen entry.
-  const bool has_its_attempts = reached_.attempts == store_.attempts;
+  const bool has_its_attempts =
+      store_.format < kAttemptSumFormat || (has_its_sum() && unsummed_to_ <= marked);
   return has_its_ids && has_its_attempts ? Verdict::kLeadsThere : Verdict::kHasGap;
 }
 

@@ -37,6 +37,8 @@ class LogBelowStore {
   void skip_hole() { has_gap_ = has_gap_ || reached_.round < store_.round; }
   [[nodiscard]] RoundNum store_round() const { return store_.round; }
   [[nodiscard]] Verdict finish();
+  // After kLeadsThere. If not, the database proves no acceptance until the next snapshot.
+  [[nodiscard]] bool has_its_sum() const { return reached_.attempts == store_.attempts; }
   // After kLeadsThere: the last entries up to the database's round.
   [[nodiscard]] RunTable take_entries() { return std::move(committed_); }
 
@@ -45,6 +47,7 @@ class LogBelowStore {
 
   Point reached_;
   Point store_;
+  RoundNum unsummed_to_;  // The last round of a format without the sum of attempts.
   std::uint64_t entries_max_;
   std::uint64_t bytes_max_;
   RunTable accepted_;

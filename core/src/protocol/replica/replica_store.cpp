@@ -39,6 +39,7 @@ void Replica::Implementation::join_journal_to_store() {
   const RoundNum stored = below_store_->store_round();
   const LogBelowStore::Verdict verdict = below_store_->finish();
   if (verdict == kLeadsThere) learner_.retain(below_store_->take_entries(), stored);
+  if (verdict == kLeadsThere && !below_store_->has_its_sum()) snapshots_.want();
   below_store_.reset();
   if (verdict == kContradicts) {
     return violations_.report_contradiction("this node's database has other entries up to round " +

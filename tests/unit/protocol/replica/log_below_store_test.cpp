@@ -42,6 +42,9 @@ TEST_F(LogBelowStoreTest, ADatabaseProvesOnlyTheAttemptThatItHasApplied) {
   Entry later = attempt(5);
   later.tag = 1;
   EXPECT_EQ(verdict(attempt(5), later), Verdict::kHasGap);
+  Entry reworded = attempt(5);
+  reworded.payload = Payload::copy_of("other bytes");
+  EXPECT_EQ(verdict(attempt(5), reworded), Verdict::kHasGap);
 }
 
 TEST_F(LogBelowStoreTest, MarkedRoundsNeedNoFittingSum) {
@@ -59,6 +62,19 @@ TEST_F(LogBelowStoreTest, TheSumBeginsWithAnUpgradeThatTakesEffect) {
   EXPECT_EQ(verdict(upgrade, upgrade), Verdict::kLeadsThere);
   format_after_ = format_before_;
   EXPECT_EQ(verdict(upgrade, upgrade), Verdict::kLeadsThere);
+}
+
+TEST_F(LogBelowStoreTest, AfterTheUpgradeEarlierRoundsNeedAMark) {
+  const std::vector entries = {attempt(3), upgrade_to({kAttemptSumFormat, 0})};
+  const LogBelowStore::Point store{
+      r(2), Learner::digest_after(Learner::digest_after(0, r(1), entries[0]), r(2), entries[1]),
+      print_of_attempt(r(2), entries[1], kAttemptSumFormat), kAttemptSumFormat};
+  for (const RoundNum mark : {r(0), r(1)}) {
+    LogBelowStore log({r(0), 0, 0, kAttemptSumFormat - 1}, store, Limits());
+    log.add(AcceptedRecord{{r(1), CoordNum(), std::vector(entries)}});
+    log.add(CommitMarkRecord{mark});
+    EXPECT_EQ(log.finish(), mark == r(0) ? Verdict::kHasGap : Verdict::kLeadsThere);
+  }
 }
 
 }  // namespace
