@@ -32,8 +32,12 @@ bool defines(std::string_view words) {
 }
 
 bool calls(std::string_view words, const std::string& name) {
-  const auto has = [words](const std::string& part) { return words.find(part) != words.npos; };
-  return !defines(words) && has(" " + name + " ( ") && !has("into " + name) && !has("with " + name);
+  const std::string call = " " + name + " ( ";
+  for (std::size_t at = words.find(call); at != words.npos; at = words.find(call, at + 1)) {
+    const std::string_view before = words.substr(0, at);
+    if (!before.ends_with("into") && !before.ends_with("with")) return !defines(words);
+  }
+  return false;
 }
 
 }  // namespace
