@@ -122,6 +122,8 @@ TEST_F(OnDisk, NoSnapshotTravelsAfterAllNodesHaveDiedUnderLoad) {
     ASSERT_TRUE(catches_up(2) && catches_up(3));
   }
   EXPECT_EQ(requests, 0u);
+  EXPECT_TRUE(has_reached(probes_.counts(), "replica.database-proves-the-acceptances"));
+  EXPECT_FALSE(has_reached(probes_.counts(), "replica.database-is-ahead-of-the-journal"));
 }
 
 TEST_F(OnDisk, AFollowerWhoseWriterStallsVotesAndKeepsItsLeader) {
@@ -251,23 +253,6 @@ TEST_F(OnDisk, ACopiedDatabaseProvesNoOtherAttemptAtItsEntry) {
   cluster_->isolate(1, false);
   node(1).start();
   EXPECT_TRUE(catches_up(1, 30s));
-}
-
-// Otherwise it could not send them to a node that lags.
-TEST_F(OnDisk, AKilledNodeProvesItsAcceptancesHoweverFewEntriesItRetains) {
-  SimulationOptions options = on_disk();
-  options.replica.limits.retained_entries_max = 1;
-  cluster_.emplace(options);
-  for (int death = 0; death < 12; ++death) {
-    ASSERT_TRUE(cluster_->found());
-    ASSERT_TRUE(cluster_->append_now(1));
-    node(3).disk_faults().delay_max = 20ms;
-    for (int client = 0; client < 8; ++client) append_until_it_fails(1);
-    cluster_->run(100ms);
-    for (auto& each : cluster_->nodes) each->kill();
-  }
-  EXPECT_TRUE(has_reached(probes_.counts(), "replica.database-proves-the-acceptances"));
-  EXPECT_FALSE(has_reached(probes_.counts(), "replica.database-is-ahead-of-the-journal"));
 }
 
 // Node 3 has a state, but lacks entries that only the others' databases have.
