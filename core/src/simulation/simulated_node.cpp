@@ -485,6 +485,7 @@ void SimulatedNode::check_alarm() {
   const std::uint64_t faults =
       counts.changes + counts.misread + counts.read_errors + counts.sync_errors;
   if (faults > 0 || !scrub().has_damage()) return;
+  if (forgetful_.has_value()) return;  // The node counts lost votes as damage.
   if (database_ != nullptr && database_->may_report_damage()) return;
   world_.checker.violation("I9", "node " + to_string(id_) + " finds damage where there is none");
 }
