@@ -371,14 +371,20 @@ TEST_F(Streams, AJournalThatIsLostWhileItsSnapshotLoadsCostsOnlyAnotherTransfer)
   EXPECT_TRUE(catches_up(3, 30s));
 }
 
-TEST_F(Streams, TheJournalGetsNoMarkBeforeItsStub) {
+TEST_F(Streams, TheStateGoesOnOnlyAfterItsStub) {
   fall_behind();
   ASSERT_TRUE(cluster_->step_until([&] { return is_loading(); }));
   ASSERT_TRUE(cluster_->step_until([&] { return node(3).has_state(); }));
   node(3).database().faults().background_stalls = true;
-  for (int i = 0; i < 3; ++i) ASSERT_TRUE(cluster_->append_now(3));
+  const RoundNum streamed_to = node(3).view().applied;
+  for (int i = 0; i < 3; ++i) ASSERT_TRUE(cluster_->append_now(1));
   cluster_->run(1s);
+  EXPECT_EQ(node(3).view().applied, streamed_to);
+  node(3).kill();
   node(3).database().faults().background_stalls = false;
+  node(3).start();
+  ASSERT_TRUE(catches_up(3, 30s));
+  EXPECT_EQ(node(3).view().snapshots.saved.value().round, streamed_to);
   lose_database(3);
   EXPECT_TRUE(catches_up(3, 30s));
 }

@@ -221,7 +221,7 @@ void Replica::Implementation::settle() {
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
-  if (shared_.is_on_disk) feeder_.feed();
+  if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
   // This comes last, because a checkpoint needs the entries above its snapshot.

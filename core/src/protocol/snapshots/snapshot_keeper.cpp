@@ -80,10 +80,19 @@ void SnapshotKeeper::replace_whole_by_stub() {
   take_stub(*head);
 }
 
+// The stub waits until the other journals have its entries and their marks. Otherwise: 1. All nodes
+// take stubs at about the same round. 2. All die, while one is a few entries behind. 3. No journal
+// has these any more, so that node needs a copy of the whole database. A journal that lacks these
+// entries anyway has nothing to wait for.
 void SnapshotKeeper::take_stub(const SnapshotHead& head) {
   SYNOD_MARK("keeper.takes-a-stub");
   if (has_whole() && saver_.saved()->round == head.round) saver_.set_saved(std::nullopt);
-  saver_.take_stub(head, state_);
+  const Duration wait = learner_.holds_marks() ? Duration::zero() : 3 * shared_.options.lazy_after;
+  saver_.take_stub(head, state_, wait);
+}
+
+bool SnapshotKeeper::is_joining_journal() const {
+  return learner_.holds_marks() && !saver_.taking_whole() && (is_wanted_ || saver_.taking());
 }
 
 void SnapshotKeeper::installed(const LoadedSnapshot& loaded) {

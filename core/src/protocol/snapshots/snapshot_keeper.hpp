@@ -58,6 +58,9 @@ class SnapshotKeeper {
   void installed(const LoadedSnapshot& loaded);
   // The same from a stream, which only the database has.
   void switched();
+  // The database is ahead of the journal, and the stub that joins them is under way. The state must
+  // wait for it: after a crash, the journal could not give a feed the rounds that it has applied.
+  [[nodiscard]] bool is_joining_journal() const;
   // The caller must drop the state, and call StreamStager::begin_switch().
   [[nodiscard]] bool may_switch() const;
 

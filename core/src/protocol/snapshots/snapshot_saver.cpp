@@ -23,10 +23,7 @@ bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
   return true;
 }
 
-// The stub waits until the other journals have its entries and their marks. Otherwise: 1. All nodes
-// take stubs at about the same round. 2. All die, while one is a few entries behind. 3. No journal
-// has these any more, so that node needs a copy of the whole database.
-void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
+void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state, Duration wait) {
   state_ = &state;
   Bytes rest;
   ByteWriter(rest).u64(kEndOfStub.size());
@@ -35,7 +32,7 @@ void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state) {
              .pieces = state.state_store()->sync(head.round),
              .rest = Payload::of(std::move(rest)),
              .is_stub = true};
-  stub_due_at_ = shared_.now.after(3 * shared_.options.lazy_after);
+  stub_due_at_ = shared_.now.after(wait);
   add(Payload::of(begin_snapshot(head)));
 }
 

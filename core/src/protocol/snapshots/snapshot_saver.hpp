@@ -27,8 +27,8 @@ class SnapshotSaver {
 
   // These three require is_idle(). take() returns false if the state cannot be saved.
   bool take(const SnapshotHead& head, StateMachine& state);
-  // The same for a stub, which is complete only when the database has synced.
-  void take_stub(const SnapshotHead& head, StateMachine& state);
+  // The same for a stub, which is complete only after `wait`, and when the database has synced.
+  void take_stub(const SnapshotHead& head, StateMachine& state, Duration wait);
   void receive(const SnapshotName& name);
   // The next bytes of the snapshot that it receives.
   void add(Payload bytes);

@@ -74,9 +74,10 @@ void StoreFeeder::add_origins(std::vector<HeadRow>& rows) {
   }
 }
 
-void StoreFeeder::feed() {
+void StoreFeeder::feed(bool must_wait) {
   commit();
-  if (learner_.has_state() && is_between_batches() && !shared_.is_shut_down) hand_out();
+  if (learner_.has_state() && is_between_batches() && !shared_.is_shut_down && !must_wait)
+    hand_out();
   watch();
   state_.state_store()->flush(shared_.now);
 }

@@ -1,7 +1,4 @@
 // Hands committed entries to a state on disk, and commits them with Synod's rows (ADR 57).
-//
-// A stub waits three times `lazy_after`: if all nodes died right after their stubs, one that is a
-// few entries behind would need the whole database.
 #pragma once
 
 #include <cstdint>
@@ -50,8 +47,8 @@ class StoreFeeder {
 
   // Call it after applying.
   void commit();
-  // Call it at the end of each turn.
-  void feed();
+  // Call it at the end of each turn. A store that `must_wait` gets no new batch.
+  void feed(bool must_wait = false);
 
  private:
   void hand_out();
