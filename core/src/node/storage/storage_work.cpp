@@ -78,7 +78,7 @@ void StorageWork::tell_format() {
   write_status_ = storage_.write_status();
 }
 
-bool StorageWork::lacks_room() const {
+bool StorageWork::may_run_out_of_space() const {
   const std::uint64_t needed = writes_.bytes() + shared_.options.replica.snapshot_every_bytes;
   return trouble_ == Trouble::kFull || storage_.is_nearly_full() ||
          disk_watch_.space_left().value_or(needed) < needed;
@@ -87,7 +87,8 @@ bool StorageWork::lacks_room() const {
 void StorageWork::start_write() {
   if (writes_.in_flight() != nullptr || writes_wait()) return;
   // A disk with room gets all entries: a feed, or a node that lags, may read them there.
-  if (schedule_.is_about_to_free() && lacks_room()) writes_.drop_replaced(schedule_.saved_round());
+  if (schedule_.is_about_to_free() && may_run_out_of_space())
+    writes_.drop_replaced(schedule_.saved_round());
   if (writes_.begin(shared_.now) != nullptr) write_in_flight();
 }
 

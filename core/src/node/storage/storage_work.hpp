@@ -92,7 +92,7 @@ class StorageWork {
     return std::min(shared_.options.replica.limits.unwritten_bytes_max, shared_.memory.bytes_max);
   }
   void tell_format();
-  [[nodiscard]] bool lacks_room() const;
+  [[nodiscard]] bool may_run_out_of_space() const;
   void write_in_flight();
   void on_write_done(const absl::Status& status);
   void on_trouble(std::string why);
