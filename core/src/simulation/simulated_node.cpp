@@ -485,7 +485,8 @@ void SimulatedNode::check_alarm() {
   const std::uint64_t faults =
       counts.changes + counts.misread + counts.read_errors + counts.sync_errors;
   if (faults > 0 || !scrub().has_damage()) return;
-  if (forgetful_.has_value()) return;  // The node counts lost votes as damage.
+  // The node counts lost votes as damage, and I19 checks that alarm.
+  if (life_->has_found_rollback && scrub().damage_found == 1) return;
   if (database_ != nullptr && database_->may_report_damage()) return;
   world_.checker.violation("I9", "node " + to_string(id_) + " finds damage where there is none");
 }
@@ -527,10 +528,12 @@ void SimulatedNode::on_event(const Event& event) {
     ++world_.damage.repaired;
     damage_ = Damage::kNone;
   } else if (const auto* warning = std::get_if<Warning>(&event)) {
+    const bool is_rollback = warning->text.starts_with("this node's disk has lost votes");
+    life_->has_found_rollback = life_->has_found_rollback || is_rollback;
     check_alarm();
     if (warning->text.find("the cluster has stopped") != std::string::npos)
       warned_of_losses_ = true;
-    if (warning->text.starts_with("this node's disk has lost votes") && !forgetful_.has_value()) {
+    if (is_rollback && !forgetful_.has_value()) {
       world_.checker.violation("I19", "node " + to_string(id_) + " wrongly says: " + warning->text);
     }
   } else if (const auto* broken = std::get_if<Violation>(&event)) {

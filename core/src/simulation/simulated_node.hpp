@@ -222,6 +222,7 @@ class SimulatedNode {
     std::optional<Upgrades> upgrades;
     bool ready = false;
     bool shuts_down = false;
+    bool has_found_rollback = false;
     bool snapshot_failed = false;  // The last one; the node waits before the next.
   };
 
