@@ -172,7 +172,7 @@ void MachineHost::start_groups(const std::vector<GroupId>& stored, MachineLife::
   machine_->start(stored);
   const HostParts parts{*this, *this, workshop_, runtime_->strand(), *machine_};
   backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
-  imports_ = std::make_shared<HostImports>(parts, *storages_);
+  imports_ = std::make_unique<HostImports>(parts, *storages_);
   imports_->start();
   const ScrubPace pace(workshop_.inherited().tuning);
   if (storages_->scrubs() && pace.is_on() && !disk_kinds_.empty()) scrubber_.emplace(parts, pace);

@@ -115,7 +115,7 @@ class MachineHost final : public HostCore,
   std::unique_ptr<AsioRuntime> runtime_;  // Until the machine closes.
   std::unique_ptr<Machine> machine_;      // Until drop().
   std::unique_ptr<HostBackups> backups_;  // In Phase::kRunning and kStopping.
-  std::shared_ptr<HostImports> imports_;  // In Phase::kRunning.
+  std::unique_ptr<HostImports> imports_;  // In Phase::kRunning.
   std::optional<HostScrubber> scrubber_;  // Likewise, if the nodes do not scrub by themselves.
   bool has_read_ = false;                 // No group starts before the catalog was read.
   MachineLife life_{*this, *this};

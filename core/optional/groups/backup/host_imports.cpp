@@ -5,7 +5,6 @@
 #include <system_error>
 #include <utility>
 
-#include "groups/catalog/catalog.hpp"
 #include "host/shared/system_seed.hpp"
 
 namespace synod::groups {
@@ -34,13 +33,6 @@ void HostImports::start() {
   begin_attempt();
 }
 
-Reply<absl::Status> HostImports::then(void (HostImports::*method)()) {
-  return back_at_host<absl::Status>(host_, weak_from_this(),
-                                    [this, method](const absl::Status& status) {
-                                      status.ok() ? (this->*method)() : retry(status);
-                                    });
-}
-
 std::string HostImports::path() const {
   return storages_.imports_folder() + "/" + import_name(waiting_.front());
 }
@@ -67,65 +59,30 @@ absl::Status HostImports::take_file() {
     return absl::FailedPreconditionError("it was made for another machine");
   }
   if (absl::Status known = host_.workshop.check_kind(label.kind); !known.ok()) return known;
-  const GroupId group = waiting_.front();
-  const ClusterId name = ClusterId::of(own.cluster + "/" + std::to_string(group.value()));
-  adoption_ = {.group = group,
-               .machine = own.id,
-               .plan = {.kind = label.kind, .copies = label.copies},
-               .cluster = "",
-               .identity = identity_of(name, label.genesis),
-               .groups_max = UINT64_MAX,
-               .members = label.genesis.cluster().members};
-  filler_ = std::make_shared<StorageFiller>(host_, storages_, std::move(file->memory));
+  run_ = std::make_shared<ImportRun>(host_.environment, static_cast<Owner&>(*this), own.cluster,
+                                     waiting_.front(), *std::move(file));
   return absl::OkStatus();
 }
 
 void HostImports::begin_attempt() {
   if (waiting_.empty()) return;
-  if (filler_ == nullptr) {
+  if (run_ == nullptr) {
     if (!has_read_file())
       return runtime_.wake_at(runtime_.now().after(std::chrono::milliseconds(10)));
-    if (const absl::Status taken = take_file(); !taken.ok()) return end_file(taken);
+    if (const absl::Status taken = take_file(); !taken.ok()) return on_import_ended(taken);
   }
-  adoption_.attempt = system_seed() | 1;
-  adoption_.is_stored = false;
-  record();
+  run_->begin_attempt(system_seed());
 }
 
-void HostImports::record() {
-  host_.environment.append(
-      entry_of({adoption_}),
-      back_at_host<absl::Status>(host_, weak_from_this(),
-                                 [this](const absl::Status& status) { on_recorded(status); }));
+void HostImports::erase_storage(Reply<absl::Status> reply) {
+  storages_.erase(waiting_.front(), std::move(reply));
 }
 
-// The catalog tells a refusal from an append that has failed.
-void HostImports::on_recorded(const absl::Status& status) {
-  const Catalog* const catalog = host_.environment.catalog();
-  const GroupRecord* const known = catalog != nullptr ? catalog->find(adoption_.group) : nullptr;
-  const bool is_own = known != nullptr && known->identity == adoption_.identity;
-  if (catalog != nullptr && !is_own && (known != nullptr || catalog->is_removed(adoption_.group))) {
-    return end_file(absl::AlreadyExistsError(
-        "this id is in use, or was removed. To choose another one, rename the file"));
-  }
-  if (!status.ok()) return retry(status);
-  if (is_own && known->import_attempt == 0) return end_file(absl::OkStatus());
-  if (!is_own || adoption_.is_stored || known->import_attempt != adoption_.attempt) {
-    return retry(absl::AbortedError("the catalog has changed meanwhile"));
-  }
-  storages_.erase(adoption_.group, then(&HostImports::fill_storage));
+absl::StatusOr<std::unique_ptr<Storage>> HostImports::make_storage() {
+  return storage_to_fill(host_, storages_, waiting_.front(), storage_runtime_);
 }
 
-void HostImports::fill_storage() {
-  filler_->fill(adoption_.group, then(&HostImports::record_as_stored));
-}
-
-void HostImports::record_as_stored() {
-  adoption_.is_stored = true;
-  record();
-}
-
-void HostImports::retry(const absl::Status& why) {
+void HostImports::on_attempt_failed(const absl::Status& why) {
   if (!std::exchange(has_warned_, true)) {
     host_.workshop.log(waiting_.front(), LogLevel::kWarning,
                        "the import of " + path() + " waits: " + std::string(why.message()));
@@ -133,7 +90,7 @@ void HostImports::retry(const absl::Status& why) {
   runtime_.wake_at(runtime_.now().after(host_.workshop.inherited().tuning.storage_retry));
 }
 
-void HostImports::end_file(const absl::Status& refusal) {
+void HostImports::on_import_ended(const absl::Status& refusal) {
   if (refusal.ok()) {
     // If the job fails, or a stop drops it, the next start tries again.
     (void)file_thread_.add([file = path()] { return remove_imported_file(file); });
@@ -143,7 +100,7 @@ void HostImports::end_file(const absl::Status& refusal) {
                        path() + " is not imported, and stays: " + std::string(refusal.message()));
   }
   waiting_.pop_front();
-  filler_.reset();
+  run_.reset();
   has_warned_ = false;
   runtime_.wake_at(runtime_.now());
 }

@@ -8,17 +8,13 @@
 
 #include "groups/backup/host_parts.hpp"
 #include "groups/backup/host_recoveries.hpp"
-#include "groups/backup/import_file.hpp"
-#include "groups/backup/storage_filler.hpp"
-#include "groups/catalog/changes.hpp"
+#include "groups/backup/import_run.hpp"
 #include "host/posix/side_thread.hpp"
 
 namespace synod::groups {
 
-// One file at a time: it reserves the id in the catalog, fills the storage, records that, and
-// removes the file. Invariants: it touches a storage only while the catalog lets no node of that
-// group run, and removes a file only when the catalog says that its data is stored.
-class HostImports final : public std::enable_shared_from_this<HostImports> {
+// One file at a time: it reads the file, gives it to an ImportRun, and removes it.
+class HostImports final : private ImportRun::Owner {
  public:
   // `storages` have started, and outlive this object.
   HostImports(HostParts host, GroupStorages& storages);
@@ -28,27 +24,25 @@ class HostImports final : public std::enable_shared_from_this<HostImports> {
   [[nodiscard]] HostRecoveries& recoveries() { return recoveries_; }
 
  private:
-  [[nodiscard]] Reply<absl::Status> then(void (HostImports::*method)());
   [[nodiscard]] std::string path() const;
   // Begins to read it, unless that is under way.
   [[nodiscard]] bool has_read_file();
   [[nodiscard]] absl::Status take_file();
   void begin_attempt();
-  void on_recorded(const absl::Status& status);
-  void fill_storage();
-  void record_as_stored();
-  void record();
-  void retry(const absl::Status& why);
-  void end_file(const absl::Status& refusal);
+
+  void erase_storage(Reply<absl::Status> reply) override;
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<Storage>> make_storage() override;
+  void on_attempt_failed(const absl::Status& why) override;
+  void on_import_ended(const absl::Status& refusal) override;
 
   HostParts host_;
   GroupStorages& storages_;
   AsioRuntime runtime_;
+  AsioRuntime storage_runtime_{host_.strand};
   std::deque<GroupId> waiting_;    // The first one is under way.
   posix::SideThread file_thread_;  // Reads and removes the files.
   std::future<absl::StatusOr<ImportFile>> reading_;
-  Adoption adoption_;
-  std::shared_ptr<StorageFiller> filler_;  // Null until the file is read.
+  std::shared_ptr<ImportRun> run_;  // Null until the file is read.
   bool has_warned_ = false;
   HostRecoveries recoveries_{host_, storages_};
 };

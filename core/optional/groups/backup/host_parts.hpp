@@ -22,17 +22,20 @@ struct HostParts {
   Machine& machine;
 };
 
-// A completion for any thread. It calls `work(result)` on the strand of group 0, later, if `owner`
-// still lives.
+// As back_at_machine().
 template <class Result, class Work>
 [[nodiscard]] Reply<Result> back_at_host(const HostParts& host, std::weak_ptr<void> owner,
                                          Work work) {
-  return [post = host.environment.way_back(), owner = std::move(owner),
-          work = std::move(work)](Result result) mutable {
-    post([owner = std::move(owner), work = std::move(work), result = std::move(result)]() mutable {
-      if (const std::shared_ptr<void> alive = owner.lock()) work(std::move(result));
-    });
-  };
+  return back_at_machine<Result>(host.environment, std::move(owner), std::move(work));
+}
+
+// A storage for a StorageFiller. `runtime` is on the host's strand, and outlives the storage.
+[[nodiscard]] inline absl::StatusOr<std::unique_ptr<Storage>> storage_to_fill(
+    const HostParts& host, GroupStorages& storages, GroupId group, AsioRuntime& runtime) {
+  const NodeOptions& own = host.workshop.inherited();
+  const HostContext context{host.strand, runtime,       own.id, ClusterId::of(own.cluster),
+                            own.limits,  own.write_path};
+  return storages.of(group, /*is_founded=*/false)(context);
 }
 
 }  // namespace synod::groups

@@ -56,7 +56,7 @@ void RecoveryRun::on_read(absl::StatusOr<ImportFile> file) {
 
 void RecoveryRun::take(ImportFile file) {
   recovery_ = *std::move(file.recovery);
-  filler_ = std::make_shared<StorageFiller>(host_, storages_, std::move(file.memory));
+  filler_ = std::make_shared<StorageFiller>(host_.environment, std::move(file.memory));
 }
 
 void RecoveryRun::record(RecoveryStep step) {
@@ -120,7 +120,9 @@ void RecoveryRun::await_clearances() {
 // Another recovery may have cleared this machine meanwhile, and then expects no storage here.
 void RecoveryRun::on_erased(const absl::Status& status) {
   if (!status.ok()) return retry(status);
-  if (check_attempt() != nullptr) filler_->fill(group(), then(&RecoveryRun::on_filled));
+  if (check_attempt() == nullptr) return;
+  filler_->fill(storage_to_fill(host_, storages_, group(), storage_runtime_),
+                then(&RecoveryRun::on_filled));
 }
 
 void RecoveryRun::on_filled(const absl::Status& status) {

@@ -48,6 +48,7 @@ class RecoveryRun final : public std::enable_shared_from_this<RecoveryRun> {
   GroupStorages& storages_;
   Reply<absl::Status> done_;
   AsioRuntime runtime_;
+  AsioRuntime storage_runtime_{host_.strand};
   Task on_wake_;
   std::string path_;
   Recovery recovery_;

@@ -4,30 +4,24 @@
 
 namespace synod::groups {
 
-StorageFiller::StorageFiller(HostParts host, GroupStorages& storages,
-                             protocol::Salvage::Memory memory)
-    : host_(std::move(host)),
-      storages_(storages),
-      runtime_(host_.strand),
+StorageFiller::StorageFiller(Environment& environment, protocol::Salvage::Memory memory)
+    : environment_(environment),
       snapshot_(std::move(memory.snapshot)),
       batch_{std::move(memory.records), snapshot_ != nullptr,
              snapshot_ != nullptr ? snapshot_->round : RoundNum()} {}
 
 Reply<absl::Status> StorageFiller::then(void (StorageFiller::*method)()) {
-  return back_at_host<absl::Status>(host_, weak_from_this(),
-                                    [this, method](const absl::Status& status) {
-                                      status.ok() ? (this->*method)() : end(status);
-                                    });
+  return back_at_machine<absl::Status>(environment_, weak_from_this(),
+                                       [this, method](const absl::Status& status) {
+                                         status.ok() ? (this->*method)() : end(status);
+                                       });
 }
 
-void StorageFiller::fill(GroupId group, Reply<absl::Status> done) {
+void StorageFiller::fill(absl::StatusOr<std::unique_ptr<Storage>> storage,
+                         Reply<absl::Status> done) {
   done_ = std::move(done);
-  const NodeOptions& own = host_.workshop.inherited();
-  const HostContext context{host_.strand, runtime_,      own.id, ClusterId::of(own.cluster),
-                            own.limits,   own.write_path};
-  auto made = storages_.of(group, /*is_founded=*/false)(context);
-  if (!made.ok()) return end(made.status());
-  storage_ = *std::move(made);
+  if (!storage.ok()) return end(storage.status());
+  storage_ = *std::move(storage);
   storage_->load_in_parts(
       [next = then(&StorageFiller::write_records)](const absl::StatusOr<Loaded>& loaded) mutable {
         next(loaded.status());

@@ -3,19 +3,21 @@
 
 #include <memory>
 
-#include "groups/backup/host_parts.hpp"
+#include <synod/storage.hpp>
+
+#include "groups/machine/environment.hpp"
 #include "protocol/members/salvage.hpp"
 
 namespace synod::groups {
 
 class StorageFiller final : public std::enable_shared_from_this<StorageFiller> {
  public:
-  // `storages` have started, and outlive this object.
-  StorageFiller(HostParts host, GroupStorages& storages, protocol::Salvage::Memory memory);
+  // `environment` outlives this object.
+  StorageFiller(Environment& environment, protocol::Salvage::Memory memory);
 
-  // Requires: the group has neither a storage nor a node here. The storage is closed before the
-  // call of `done`. After an error, a part of the memory may be there.
-  void fill(GroupId group, Reply<absl::Status> done);
+  // Requires: the storage is new, and its group has no node here. It is closed before the call of
+  // `done`. After an error, a part of the memory may be there.
+  void fill(absl::StatusOr<std::unique_ptr<Storage>> storage, Reply<absl::Status> done);
 
  private:
   [[nodiscard]] Reply<absl::Status> then(void (StorageFiller::*method)());
@@ -24,9 +26,7 @@ class StorageFiller final : public std::enable_shared_from_this<StorageFiller> {
   void succeed() { end(absl::OkStatus()); }
   void end(const absl::Status& status);
 
-  HostParts host_;
-  GroupStorages& storages_;
-  AsioRuntime runtime_;
+  Environment& environment_;
   SnapshotPtr snapshot_;
   WriteBatch batch_;
   std::unique_ptr<Storage> storage_;

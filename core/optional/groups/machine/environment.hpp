@@ -5,6 +5,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -86,5 +87,18 @@ class Environment {
   // For the operator.
   virtual void report(GroupId group, const absl::Status& failure) = 0;
 };
+
+// A completion for any thread. It calls `work(result)` on the thread of group 0, later, if `owner`
+// still lives.
+template <class Result, class Work>
+[[nodiscard]] Reply<Result> back_at_machine(Environment& environment, std::weak_ptr<void> owner,
+                                            Work work) {
+  return [post = environment.way_back(), owner = std::move(owner),
+          work = std::move(work)](Result result) mutable {
+    post([owner = std::move(owner), work = std::move(work), result = std::move(result)]() mutable {
+      if (const std::shared_ptr<void> alive = owner.lock()) work(std::move(result));
+    });
+  };
+}
 
 }  // namespace synod::groups
