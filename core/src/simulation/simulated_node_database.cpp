@@ -16,7 +16,7 @@ void SimulatedNode::make_database(std::uint64_t seed) {
     std::unique_ptr<StateOnDisk> state = world_.observer->make_state_on_disk();
     if (state == nullptr) state = make_list_on_disk(world_.options);
     world_.reference =
-        std::make_shared<ReferenceCopy>(std::move(state), *world_.observer, world_.checker);
+        std::make_shared<ReferenceCopy>(std::move(state), world_.observer, world_.checker);
   }
   database_ =
       std::make_unique<SimulatedDatabase>(world_.reference->state().make_files(), mix(seed));
@@ -24,7 +24,10 @@ void SimulatedNode::make_database(std::uint64_t seed) {
 
 std::unique_ptr<StateMachine> SimulatedNode::make_state() {
   if (database_ == nullptr || keeps_state_in_memory_) return world_.observer->make_state(process());
-  life_->store = std::make_shared<WatchedStore>(world_, lane_, *database_, process());
+  WatchedStore::Stage stage{world_.scheduler, world_.checker, *world_.reference,
+                            world_.feeds.get()};
+  if (world_.tracing()) stage.trace = std::bind_front(&World::trace, &world_, process());
+  life_->store = std::make_shared<WatchedStore>(std::move(stage), lane_, *database_, process());
   life_->storage->listen(*life_->store);
   return life_->store->make_machine();
 }

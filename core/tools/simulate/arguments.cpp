@@ -191,7 +191,6 @@ std::optional<std::string> refusal_of_groups(const Arguments& arguments) {
   const std::pair<bool, const char*> flags[] = {
       {arguments.minimize, "--minimize"},
       {!arguments.html.empty(), "--html"},
-      {options.on_disk, "--on-disk"},
       {options.replica.found_by_quorum, "--roles"},
       {options.decorations != nullptr, "--decorations"},
       {options.policy != QuorumPolicy(), "--cluster with quorums"},

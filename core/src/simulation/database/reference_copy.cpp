@@ -214,7 +214,8 @@ std::string ReferenceCopy::name(RoundNum round) const {
   const Round& known = rounds_.at(round.value());
   const std::string what = round == RoundNum(0)        ? "create()"
                            : known.skipped.has_value() ? "nothing for the state"
-                                                       : observer_.describe(known.entry);
+                           : observer_ != nullptr      ? observer_->describe(known.entry)
+                                                       : describe(known.entry);
   return "r" + to_string(round) + " (" + what + ")";
 }
 

@@ -29,8 +29,8 @@ class ReferenceCopy {
   // What a node's database did last. It hints at the cause of a difference.
   enum class After : std::uint8_t { kEntries, kRollBack, kOpen, kRestore };
 
-  // The references must outlive this object.
-  ReferenceCopy(std::unique_ptr<StateOnDisk> state, const Observer& observer, Checker& checker)
+  // `checker` must outlive this object, and so must `observer`, which may be null.
+  ReferenceCopy(std::unique_ptr<StateOnDisk> state, const Observer* observer, Checker& checker)
       : state_(std::move(state)), observer_(observer), checker_(checker) {}
 
   [[nodiscard]] StateOnDisk& state() { return *state_; }
@@ -84,7 +84,7 @@ class ReferenceCopy {
   [[nodiscard]] std::string name(RoundNum round) const;
 
   std::unique_ptr<StateOnDisk> state_;
-  const Observer& observer_;
+  const Observer* observer_;
   Checker& checker_;
   Copy copy_;
   protocol::Origins origins_{0};

@@ -9,10 +9,10 @@ namespace synod::simulation {
 
 std::unique_ptr<StateMachine> WatchedStore::make_machine() {
   std::unique_ptr<DiskMachine> machine = make_disk_machine(
-      WatchedDatabase::fit(world_.reference->state().make_type()),
-      std::make_unique<WatchedDatabase>(database_, *world_.reference, world_.checker, process_,
+      WatchedDatabase::fit(stage_.reference.state().make_type()),
+      std::make_unique<WatchedDatabase>(database_, stage_.reference, stage_.checker, process_,
                                         std::bind_front(&WatchedStore::on_open, this)));
-  auto lanes = std::make_unique<SimulatedLanes>(world_.scheduler, lane_, database_);
+  auto lanes = std::make_unique<SimulatedLanes>(stage_.scheduler, lane_, database_);
   lanes_ = lanes.get();
   machine->set_lanes(std::move(lanes));
   machine_ = machine.get();
@@ -22,12 +22,12 @@ std::unique_ptr<StateMachine> WatchedStore::make_machine() {
 void WatchedStore::attach(WatchedState& state) {
   state_ = &state;
   state.set_store(*this, [this](RoundNum round, const std::optional<Payload>& outcome) {
-    world_.reference->compare(process_, round, outcome);
+    stage_.reference.compare(process_, round, outcome);
   });
 }
 
 void WatchedStore::report(const std::string& what) const {
-  world_.checker.violation("I26", "node " + to_string(process_) + " " + what);
+  stage_.checker.violation("I26", "node " + to_string(process_) + " " + what);
 }
 
 void WatchedStore::read(Duration timeout, absl::AnyInvocable<void(const DiskReading&)> function,
@@ -57,20 +57,20 @@ void WatchedStore::on_open(const HeadRows& rows) {
   was_distrusted_ = rows.contains(kDistrustRow);
   // The node may forget a verdict until it has acted on it.
   if (database_.trust() == kDistrusted && !was_distrusted_) database_.set_trust(kSound);
-  if (world_.tracing()) {
-    world_.trace(process_, "opens its database at r" + to_string(opened_at_) +
-                               (rows.contains(kFieldsRow) ? "" : ", without a state") +
-                               (was_distrusted_ ? ", distrusted" : ""));
+  if (stage_.trace != nullptr) {
+    stage_.trace("opens its database at r" + to_string(opened_at_) +
+                 (rows.contains(kFieldsRow) ? "" : ", without a state") +
+                 (was_distrusted_ ? ", distrusted" : ""));
   }
   if (rows.contains(kFieldsRow)) {
     state_->resumes_at(static_cast<StateVersion>(ByteReader(rows.at(kFieldsRow).bytes()).u32()));
   }
   if (opened_at_ <= journal_to_) return;
   // A fault has left the journal behind the database.
-  if (database_.may_not_fit && world_.feeds != nullptr)
-    world_.feeds->allow_gaps(process_, opened_at_);
-  world_.checker.on_state_loaded(process_);
-  world_.checker.on_installed(process_, opened_at_);
+  if (database_.may_not_fit && stage_.feeds != nullptr)
+    stage_.feeds->allow_gaps(process_, opened_at_);
+  stage_.checker.on_state_loaded(process_);
+  stage_.checker.on_installed(process_, opened_at_);
 }
 
 void WatchedStore::on(const Started& started) {
@@ -99,9 +99,9 @@ void WatchedStore::on_record(const Record& record, bool is_new) {
 
 // H18. The database may be lost, and then the journal must stand alone.
 void WatchedStore::check_mark(RoundNum mark) {
-  for (; journal_to_ < mark && world_.checker.ok(); journal_to_ = journal_to_.next()) {
+  for (; journal_to_ < mark && stage_.checker.ok(); journal_to_ = journal_to_.next()) {
     const RoundNum round = journal_to_.next();
-    if (held_.contains({round, fingerprint(world_.reference->entry_of(round))})) continue;
+    if (held_.contains({round, fingerprint(stage_.reference.entry_of(round))})) continue;
     report("marks r" + to_string(mark) + " as committed, but its journal lacks r" +
            to_string(round));
   }
@@ -113,7 +113,7 @@ void WatchedStore::prepare(std::vector<StoreStep> steps) {
       report("gives its database r" + to_string(round) + " before its journal holds that");
     }
     if (!skipped.has_value() && !state_->versions().newest.includes(version_of(entry))) {
-      world_.checker.violation("I23", "node " + to_string(process_) + " gives its state r" +
+      stage_.checker.violation("I23", "node " + to_string(process_) + " gives its state r" +
                                           to_string(round) +
                                           ", which its program does not support");
     }

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <set>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,16 +16,26 @@
 #include "simulation/checkers/watched_storage.hpp"
 #include "simulation/database/simulated_lanes.hpp"
 #include "simulation/database/watched_database.hpp"
-#include "simulation/world.hpp"
 
 namespace synod::simulation {
+
+class FeedChecker;
 
 // Passes everything on to the production DiskMachine, which it sets up.
 class WatchedStore final : public StateStore, public WatchedStorage::Listener {
  public:
+  // What the nodes of one cluster share.
+  struct Stage {
+    Scheduler& scheduler;
+    Checker& checker;
+    ReferenceCopy& reference;
+    FeedChecker* feeds = nullptr;
+    std::function<void(std::string_view)> trace = nullptr;
+  };
+
   // The references must outlive this object.
-  WatchedStore(World& world, Lane& lane, SimulatedDatabase& database, NodeId process)
-      : world_(world), lane_(lane), database_(database), process_(process) {}
+  WatchedStore(Stage stage, Lane& lane, SimulatedDatabase& database, NodeId process)
+      : stage_(std::move(stage)), lane_(lane), database_(database), process_(process) {}
 
   // Call these once, in this order. `state` has the machine, and must outlive its use.
   [[nodiscard]] std::unique_ptr<StateMachine> make_machine();
@@ -73,7 +85,7 @@ class WatchedStore final : public StateStore, public WatchedStorage::Listener {
   void check_mark(RoundNum mark);
   void report(const std::string& what) const;
 
-  World& world_;
+  Stage stage_;
   Lane& lane_;
   SimulatedDatabase& database_;
   NodeId process_;

@@ -35,6 +35,7 @@ std::string what_copy_lacks(const Site& site, SimulatedMachine& machine,
 }
 
 std::string what_machine_lacks(Site& site, SimulatedMachine& machine) {
+  if (!machine.imports().empty()) return "an import does not end";
   std::set<GroupId> own;
   for (const GroupId group : site.audit->live_groups()) {
     const GroupLedger& ledger = site.audit->ledger(group);
@@ -49,7 +50,29 @@ std::string what_machine_lacks(Site& site, SimulatedMachine& machine) {
   return {};
 }
 
+bool is_sure_voter(const ReplicaView& view) {
+  return view.participation == Participation::kActive && !view.is_unsure;
+}
+
+bool has_all_votes(Site& site, SimulatedMachine& machine) {
+  if (!machine.is_ready() || !is_sure_voter(machine.runner_of_machines().view())) return false;
+  return std::ranges::all_of(site.audit->ledgers(), [&](const auto& each) {
+    const auto& [group, ledger] = each;
+    if (!ledger.record.has_copy_on(machine.id()) || ledger.is_removed()) {
+      return !machine.stored().contains(group);
+    }
+    RunnerNode* const node = machine.node(group);
+    return node != nullptr && is_sure_voter(node->runner().view());
+  });
+}
+
 }  // namespace
+
+bool have_all_votes(Site& site, const SimulatedMachines& machines) {
+  return !site.audit->has_hidden_damage() && std::ranges::all_of(machines, [&](const auto& each) {
+    return has_all_votes(site, *each);
+  });
+}
 
 std::string what_is_amiss(Site& site, const SimulatedMachines& machines) {
   Machines all;

@@ -12,6 +12,9 @@ namespace synod::groups::simulated {
 // Otherwise the first thing that is amiss. Requires: the site has an audit.
 [[nodiscard]] std::string what_is_amiss(Site& site, const SimulatedMachines& machines);
 
+// Whether all copies vote and are sure of their votes, and no machine stores any other.
+[[nodiscard]] bool have_all_votes(Site& site, const SimulatedMachines& machines);
+
 // Empty if each shared journal is as small as its rule for compactions demands.
 [[nodiscard]] std::string what_is_too_large(const Site& site, const SimulatedMachines& machines);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,6 +13,7 @@
 #include <synod/simulation/list_state.hpp>
 
 #include "groups/catalog/group_record.hpp"
+#include "simulation/database/reference_copy.hpp"
 
 namespace synod::groups::simulated {
 
@@ -22,10 +24,16 @@ struct GroupLedger {
   GroupLedger(GroupId id, Cluster founders) : group(id), checker(std::move(founders)) {}
 
   [[nodiscard]] bool is_removed() const { return removed_at.has_value(); }
+  // `concurrency` is that of the state.
+  void on_applied(NodeId machine, RoundNum round, const Entry& entry,
+                  std::optional<SkipReason> skipped, std::uint64_t concurrency);
+  // The group begins with this log, which only the survivor of `genesis` has.
+  void inherit(const GenesisMap& genesis, const std::vector<PlacedEntry>& log);
 
   GroupId group;
   simulation::Checker checker;
-  GroupRecord record;  // The newest that any catalog has had.
+  std::unique_ptr<simulation::ReferenceCopy> reference;  // Null unless the state is on disk.
+  GroupRecord record;                                    // The newest that any catalog has had.
   std::optional<Timestamp> removed_at;
 
   simulation::Checker::Memories memories;  // Those that the disks hold.

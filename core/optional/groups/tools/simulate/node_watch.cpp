@@ -18,8 +18,10 @@ NodeWatch::NodeWatch(Site& site, GroupLedger& ledger, NodeId machine, bool is_ro
       checker_(ledger.checker),
       machine_(machine),
       is_rotten_(is_rotten),
-      storage_(std::move(parts.storage)) {
+      storage_(std::move(parts.storage)),
+      database_(parts.database) {
   checker_.on_started(machine);
+  if (database_ != nullptr) make_store(parts);
   auto communicator =
       std::make_unique<simulation::WatchedCommunicator>(std::move(parts.communicator), checker_);
   simulation::WatchedStorage::Tell tell;
@@ -27,10 +29,8 @@ NodeWatch::NodeWatch(Site& site, GroupLedger& ledger, NodeId machine, bool is_ro
     tell = [this](const simulation::Moment& moment) {
       site_.tell(machine_, ledger_.group, "disk: " + moment.text);
     };
-    communicator->listen([this](const Message& message) {
-      site_.tell(machine_, ledger_.group, "sends " + simulation::moment_of(message).text);
-    });
   }
+  communicator->listen(std::bind_front(&NodeWatch::on_sent, this));
   auto storage = std::make_unique<simulation::WatchedStorage>(
       *storage_, checker_, space_, machine, machine, std::move(tell),
       std::bind_front(&NodeWatch::on_memory, this));
@@ -39,9 +39,25 @@ NodeWatch::NodeWatch(Site& site, GroupLedger& ledger, NodeId machine, bool is_ro
       std::move(parts.state), checker_, machine, /*has_fixed_members=*/false,
       std::bind_front(&NodeWatch::on_applied, this));
   state_ = state.get();
+  if (store_ != nullptr) store_->attach(*state);
   parts.state = std::move(state);
   parts.storage = std::move(storage);
   parts.communicator = std::move(communicator);
+}
+
+void NodeWatch::make_store(RunnerParts& parts) {
+  simulation::WatchedStore::Stage stage{site_.scheduler, checker_, *ledger_.reference};
+  if (site_.trace != nullptr)
+    stage.trace = std::bind_front(&Site::tell, &site_, machine_, ledger_.group);
+  store_ = std::make_unique<simulation::WatchedStore>(std::move(stage), *parts.lane, *database_,
+                                                      machine_);
+  parts.state = store_->make_machine();
+}
+
+void NodeWatch::on_sent(const Message& message) {
+  if (store_ != nullptr) store_->on_sent(message);
+  if (site_.trace == nullptr) return;
+  site_.tell(machine_, ledger_.group, "sends " + simulation::moment_of(message).text);
 }
 
 void NodeWatch::violation(const std::string& invariant, const std::string& text) {
@@ -50,16 +66,29 @@ void NodeWatch::violation(const std::string& invariant, const std::string& text)
 
 // --- The storage ---------------------------------------------------------------------------------
 
-void NodeWatch::on_record(const Record& record, bool /*is_new*/) {
+void NodeWatch::on_record(const Record& record, bool is_new) {
+  if (store_ != nullptr) store_->on_record(record, is_new);
   if (const auto* const identity = std::get_if<IdentityRecord>(&record)) {
     ledger_.memories[machine_] = identity->incarnation;
   }
 }
 
+void NodeWatch::on_snapshot(RoundNum round) {
+  if (store_ != nullptr) store_->on_snapshot(round);
+}
+
+void NodeWatch::on_loss() {
+  if (store_ != nullptr) store_->on_loss();
+}
+
+bool NodeWatch::may_be_damaged() const {
+  return is_rotten_ || ledger_.endangered.contains(machine_);
+}
+
 void NodeWatch::on_memory(MemoryKind kind, bool has_loss) {
   const bool is_whole = kind == MemoryKind::kIntact && !has_loss;
-  const bool may_lose = is_rotten_ || ledger_.endangered.contains(machine_);
-  if (!is_whole && ledger_.memories.contains(machine_) && !may_lose) {
+  if (!is_whole && may_be_damaged() && database_ != nullptr) database_->may_not_fit = true;
+  if (!is_whole && ledger_.memories.contains(machine_) && !may_be_damaged()) {
     violation("I9", "has lost its memory, or a part of it, without damage");
   }
   if (kind != MemoryKind::kIntact) ledger_.memories.erase(machine_);
@@ -71,20 +100,7 @@ void NodeWatch::on_memory(MemoryKind kind, bool has_loss) {
 void NodeWatch::on_applied(RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
   site_.stamp(simulation::fingerprint(entry) ^ mix(round.value() + mix(ledger_.group.value())) ^
               machine_.value());
-  checker_.on_applied(machine_, round, entry, skipped, state_->concurrency());
-  if (round <= ledger_.applied) return;
-  ledger_.applied = round;
-  const bool is_item = !skipped.has_value() && entry.kind != EntryKind::kComponent;
-  if (is_item && ledger_.group != GroupId(0)) note_item(round, entry);
-}
-
-void NodeWatch::note_item(RoundNum round, const Entry& entry) {
-  const std::string text(entry.payload.text());
-  ledger_.items.push_back({round, entry.id, text});
-  if (!text.starts_with(label_of(ledger_.group))) {
-    violation("I28", "applied an entry of another group: " + describe(entry));
-  }
-  if (!ledger_.texts.insert(text).second) violation("I10", "applied again: " + describe(entry));
+  ledger_.on_applied(machine_, round, entry, skipped, state_->concurrency());
 }
 
 void NodeWatch::on_loaded(RoundNum round) {
@@ -104,10 +120,13 @@ void NodeWatch::check_digest(RoundNum round, const Runner& runner) {
 
 void NodeWatch::on_event(const Event& event, const Runner& runner) {
   if (site_.trace != nullptr) site_.tell(machine_, ledger_.group, describe(event));
+  if (store_ != nullptr) store_->on_event(event, may_be_damaged());
   if (const auto* const applied = std::get_if<Applied>(&event)) {
     check_digest(applied->placed.round, runner);
   } else if (const auto* const started = std::get_if<Started>(&event)) {
     on_loaded(started->applied);
+    if (store_ != nullptr)
+      checker_.on_checkpoint(machine_, runner.view().incarnation, store_->opened_at());
   } else if (const auto* const installed = std::get_if<Installed>(&event)) {
     on_loaded(installed->round);
   } else if (const auto* const changed = std::get_if<ClusterChanged>(&event)) {
@@ -117,7 +136,8 @@ void NodeWatch::on_event(const Event& event, const Runner& runner) {
     checker_.on_memory(machine_, memory->node, memory->from, memory->memory);
   } else if (const auto* const removed = std::get_if<RemovalComplete>(&event)) {
     checker_.on_removal_complete(machine_, removed->boundary);
-  } else if (std::holds_alternative<Violation>(event) || std::holds_alternative<Ejected>(event)) {
+  } else if (std::holds_alternative<Violation>(event) ||
+             (std::holds_alternative<Ejected>(event) && store_ == nullptr)) {
     violation("I19", "says: " + describe(event));
   }
 }

@@ -11,6 +11,7 @@
 #include "node/runner.hpp"
 #include "simulation/checkers/watched_state.hpp"
 #include "simulation/checkers/watched_storage.hpp"
+#include "simulation/database/watched_store.hpp"
 
 namespace synod::groups::simulated {
 
@@ -19,6 +20,9 @@ struct RunnerParts {
   std::unique_ptr<Storage> storage;
   std::unique_ptr<Communicator> communicator;
   std::vector<std::unique_ptr<Decoration>> decorations;
+  // If set, the watch makes the state, in this database.
+  simulation::SimulatedDatabase* database = nullptr;
+  simulation::Lane* lane = nullptr;  // Of a node with a database.
 };
 
 class NodeWatch final : private simulation::WatchedStorage::Listener {
@@ -31,14 +35,18 @@ class NodeWatch final : private simulation::WatchedStorage::Listener {
   // These make the request's answer pass the checker.
   void watch(AppendRequest& request);
   void watch(ReadRequest& request, const Runner& runner);
+  // Requires: the node has a database, and its runner has shut down.
+  void close(Task done) { store_->close(std::move(done)); }
 
  private:
   void on_record(const Record& record, bool is_new) override;
-  void on_snapshot(RoundNum /*round*/) override {}
-  void on_loss() override {}
+  void on_snapshot(RoundNum round) override;
+  void on_loss() override;
+  void make_store(RunnerParts& parts);
+  void on_sent(const Message& message);
+  [[nodiscard]] bool may_be_damaged() const;
   void on_memory(MemoryKind kind, bool has_loss);
   void on_applied(RoundNum round, const Entry& entry, std::optional<SkipReason> skipped);
-  void note_item(RoundNum round, const Entry& entry);
   void on_loaded(RoundNum round);
   void check_digest(RoundNum round, const Runner& runner);
   void violation(const std::string& invariant, const std::string& text);
@@ -52,6 +60,8 @@ class NodeWatch final : private simulation::WatchedStorage::Listener {
   SimulatedDisk no_files_{Prng(0)};
   simulation::SpaceWatch space_{no_files_, 0};
   std::unique_ptr<Storage> storage_;
+  simulation::SimulatedDatabase* database_;
+  std::unique_ptr<simulation::WatchedStore> store_;  // Both are null for a state in memory.
   simulation::WatchedState* state_ = nullptr;
 };
 

@@ -82,12 +82,18 @@ void RunnerNode::shut_down(Reply<absl::Status> reply) {
   run([this, reply = std::move(reply)]() mutable {
     if (runner_ == nullptr) return reply(absl::OkStatus());
     on_ended_.push_back(std::move(reply));
-    if (on_ended_.size() == 1) runner_->shut_down([this] { end(); });
+    if (on_ended_.size() == 1) runner_->shut_down([this] { close_database(); });
   });
+}
+
+void RunnerNode::close_database() {
+  if (parts_.database == nullptr) return end();
+  watch_->close([this] { runtime_.post([this] { end(); }); });
 }
 
 void RunnerNode::end() {
   runner_.reset();
+  if (parts_.database != nullptr) parts_.state.reset();
   parts_.storage.reset();
   watch_.reset();
   for (auto& reply : std::exchange(on_ended_, {})) reply(absl::OkStatus());

@@ -25,6 +25,7 @@ class RunnerNode final : public GroupNode {
   [[nodiscard]] Runtime& runtime() { return runtime_; }
   // Requires: it has not shut down.
   [[nodiscard]] Runner& runner() { return *runner_; }
+  // Requires: it has no database.
   [[nodiscard]] StateMachine& state() { return *state_; }
   [[nodiscard]] bool has_stopped() const { return stopped_.has_value() || runner_ == nullptr; }
   [[nodiscard]] NodeStatus present_status() const;
@@ -45,6 +46,7 @@ class RunnerNode final : public GroupNode {
 
  private:
   void on_event(const Event& event);
+  void close_database();
   void end();
 
   simulation::SimulatedRuntime runtime_;

@@ -108,6 +108,8 @@ void SimulatedMachine::start_storages(MachineLife::Alarm on_failure,
 void SimulatedMachine::start_groups(const std::vector<GroupId>& stored,
                                     MachineLife::Alarm on_stopped) {
   life_->machine->start(stored);
+  life_->imports = std::make_unique<SimulatedImports>(
+      site_, lane_, static_cast<Environment&>(*this), *life_->station, imports_, life_->stored);
   life_->zero->wait_stopped(std::move(on_stopped));
 }
 
@@ -119,6 +121,7 @@ void SimulatedMachine::stop() {
 
 void SimulatedMachine::stop_groups(Task done) {
   site_.tell(id_, GroupId(0), "the host shuts down");
+  life_->imports.reset();
   life_->machine->close(std::move(done));
 }
 
@@ -139,6 +142,7 @@ void SimulatedMachine::crash() {
   machines_disk_.crash(site_.prng);
   groups_disk_.crash(site_.prng);
   end_life();
+  databases_.lose_power();
 }
 
 void SimulatedMachine::kill() {
@@ -162,6 +166,19 @@ void SimulatedMachine::lose(JournalOf journal) {
              journal == JournalOf::kGroups ? "loses the groups" : "loses the machines");
   disk(journal).become({});
   if (site_.audit != nullptr) site_.audit->on_wiped(id_, journal);
+}
+
+SimulatedMachine::Volume SimulatedMachine::volume() const {
+  return {machines_disk_.volume(), groups_disk_.volume(), databases_.copy()};
+}
+
+void SimulatedMachine::roll_back(const Volume& volume) {
+  site_.tell(id_, GroupId(0), "its volume is rolled back");
+  machines_disk_.roll_back(volume.machines);
+  groups_disk_.roll_back(volume.groups);
+  databases_.become(volume.databases);
+  doubts_ = true;
+  if (site_.audit != nullptr) site_.audit->on_rolled_back(id_);
 }
 
 // --- Strands and disks ---------------------------------------------------------------------------
@@ -289,6 +306,10 @@ RunnerOptions SimulatedMachine::options_of(const NodeRecipe& recipe) {
   replica.founding_delay = Duration::zero();
   replica.seed = site_.prng.next();
   replica.limits = site_.limits;
+  if (doubts_) {
+    replica.doubt = Doubt::kEveryStart;
+    replica.doubt_patience = Duration::max();
+  }
   return options;
 }
 
@@ -309,6 +330,10 @@ absl::StatusOr<GroupNodePtr> SimulatedMachine::make_node(const NodeRecipe& recip
   parts.decorations.push_back(
       std::make_unique<BudgetShare>(life_->budget, recipe.group, way_to(lane)));
   if (agent != nullptr) parts.decorations.push_back(std::move(agent));
+  if (site_.has_database(recipe.kind)) {
+    parts.database = &databases_.open(recipe.group);
+    parts.lane = &lane;
+  }
   made->build(options_of(recipe), recipe.group, std::move(parts), site_.audit);
   life_->nodes.emplace(recipe.group, made);
   life_->lanes[recipe.group] = &lane;
@@ -323,6 +348,7 @@ RunnerNode& SimulatedMachine::make_stray(const NodeRecipe& recipe) {
 void SimulatedMachine::erase(GroupId group, Reply<absl::Status> reply) {
   site_.tell(id_, group, "erases the storage");
   if (site_.audit != nullptr) site_.audit->on_erase(id_, group);
+  databases_.erase(group);
   life_->station->erase(
       group, [this, group, reply = std::move(reply)](const absl::Status& status) mutable {
         if (status.ok()) life_->stored.erase(group);

@@ -16,7 +16,9 @@
 #include "groups/machine/machine_life.hpp"
 #include "groups/memory/memory_budget.hpp"
 #include "groups/network/switchboard.hpp"
+#include "groups/tools/simulate/machine_databases.hpp"
 #include "groups/tools/simulate/runner_node.hpp"
+#include "groups/tools/simulate/simulated_imports.hpp"
 #include "groups/tools/simulate/site_audit.hpp"
 
 namespace synod::groups::simulated {
@@ -31,6 +33,13 @@ struct NarrowCatalog : Catalog {
 // scheduler.
 class SimulatedMachine final : private Environment, private MachineLife::Parts {
  public:
+  // All that the machine stores.
+  struct Volume {
+    SimulatedDisk::Volume machines;
+    SimulatedDisk::Volume groups;
+    MachineDatabases::Copy databases;
+  };
+
   SimulatedMachine(Site& site, NodeId id, simulation::ClockDrift drift = {});
 
   void start();
@@ -42,6 +51,10 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   void stop();
   // Requires: it is down.
   void lose(JournalOf journal);
+  [[nodiscard]] Volume volume() const;
+  // Its nodes doubt every start from now on, until end_doubt(). Requires: it is down.
+  void roll_back(const Volume& volume);
+  void end_doubt() { doubts_ = false; }
   // One strand gets no thread, or none does. Call resume() outside the scheduler's work, so that
   // each strand keeps its order.
   void stall(std::uint64_t strand);
@@ -75,6 +88,9 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   [[nodiscard]] SimulatedDisk& disk(JournalOf journal) {
     return journal == JournalOf::kGroups ? groups_disk_ : machines_disk_;
   }
+  [[nodiscard]] MachineDatabases& databases() { return databases_; }
+  // The next start finds them.
+  [[nodiscard]] ImportFiles& imports() { return imports_; }
   // Runs a node of the group outside the catalog, as an import leaves it. Requires: is_ready().
   [[nodiscard]] RunnerNode& make_stray(const NodeRecipe& recipe);
 
@@ -95,6 +111,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
     std::unique_ptr<Machine> machine;
     std::unique_ptr<MachineLife> course;
     std::set<GroupId> stored;
+    std::unique_ptr<SimulatedImports> imports;
     bool has_failed_group = false;
   };
 
@@ -138,6 +155,9 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   std::deque<simulation::Lane> node_lanes_;  // Each life uses one for each of its nodes.
   SimulatedDisk machines_disk_;
   SimulatedDisk groups_disk_;
+  MachineDatabases databases_{site_};
+  ImportFiles imports_;
+  bool doubts_ = false;
   std::uint64_t errors_at_start_ = 0;
   std::uint64_t sync_errors_at_start_ = 0;
   std::vector<NodeRecipe> made_;

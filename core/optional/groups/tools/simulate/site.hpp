@@ -11,6 +11,7 @@
 
 #include <synod/groups/group_plan.hpp>
 #include <synod/groups/link_options.hpp>
+#include <synod/simulation/detail/state_on_disk.hpp>
 
 #include "groups/catalog/domains.hpp"
 #include "groups/machine/environment.hpp"
@@ -34,6 +35,9 @@ struct Site : simulation::Surroundings {
     trace(std::to_string(scheduler.now().microseconds()) + "us m" + to_string(machine) + " g" +
           std::to_string(group.value()) + " " + std::string(text));
   }
+  [[nodiscard]] bool has_database(const std::string& kind) const {
+    return state_on_disk != nullptr && disk_kinds.contains(kind);
+  }
 
   Prng prng;
   Limits limits;
@@ -51,6 +55,8 @@ struct Site : simulation::Surroundings {
   std::vector<Member> founders;  // Other machines have them as peers.
   // The state of a group of some kind, on some machine. An error fails the group there.
   std::function<absl::StatusOr<std::unique_ptr<StateMachine>>(NodeId, const NodeRecipe&)> states;
+  // If set, the groups of `disk_kinds` have this state instead. Requires: an audit.
+  std::function<std::unique_ptr<simulation::StateOnDisk>()> state_on_disk;
   // For all nodes, also those of group 0.
   std::function<std::vector<std::unique_ptr<Decoration>>()> decorations;
   bool has_had_full_disk = false;

@@ -22,7 +22,7 @@ RoundNum departure_of(NodeId machine, const GroupLedger& ledger) {
 
 }  // namespace
 
-SiteAudit::SiteAudit(Site& site) : site_(site) { add(GroupId(0), {site.founders, {}}); }
+SiteAudit::SiteAudit(Site& site) : site_(site) { add(GroupId(0), Cluster{site.founders, {}}); }
 
 GroupLedger& SiteAudit::add(GroupId group, const Cluster& founders) {
   GroupLedger& made = ledgers_.try_emplace(group, group, founders).first->second;
@@ -30,6 +30,20 @@ GroupLedger& SiteAudit::add(GroupId group, const Cluster& founders) {
                          violations_.push_back(text + " (" + describe(group) + ")");
                          site_.tell(NodeId(), group, "VIOLATION " + text);
                        }});
+  return made;
+}
+
+GroupLedger& SiteAudit::add(GroupId group, const GroupRecord& record) {
+  GroupLedger& made = add(group, record.present());
+  if (site_.has_database(record.plan.kind)) {
+    made.reference =
+        std::make_unique<simulation::ReferenceCopy>(site_.state_on_disk(), nullptr, made.checker);
+  }
+  const auto old = imports_.find(group);
+  // A created group has no identity yet.
+  if (old != imports_.end() && record.identity != ClusterId()) {
+    made.inherit(old->second.file.label.genesis, old->second.log);
+  }
   return made;
 }
 
@@ -49,8 +63,7 @@ void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> change
   newest_change_ = catalog.changed_in();
   const GroupRecord* const record = catalog.find(*changed);
   if (record != nullptr && record->annex.attempt > 0) give_up_attempt(*changed, *record);
-  GroupLedger& known =
-      ledgers_.contains(*changed) ? ledger(*changed) : add(*changed, record->present());
+  GroupLedger& known = ledgers_.contains(*changed) ? ledger(*changed) : add(*changed, *record);
   if (record == nullptr) {
     if (!known.is_removed()) known.removed_at = site_.scheduler.now();
     return;
@@ -168,6 +181,20 @@ void SiteAudit::on_rot(NodeId machine, JournalOf journal) {
   }
   ledger(GroupId(0)).endangered.insert(machine);
   ledger(GroupId(0)).was_struck = true;
+}
+
+// Any memory may be gone or older, and erased storages return.
+void SiteAudit::on_rolled_back(NodeId machine) {
+  on_rot(machine, JournalOf::kGroups);
+  on_rot(machine, JournalOf::kMachines);
+  for (auto& [group, each] : ledgers_) {
+    each.erased.erase(machine);
+    each.checker.on_rolled_back(machine);
+  }
+}
+
+bool SiteAudit::has_hidden_damage() const {
+  return !rotten_.empty() || !ledgers_.at(GroupId(0)).endangered.empty();
 }
 
 std::string SiteAudit::what_is_lost() const {

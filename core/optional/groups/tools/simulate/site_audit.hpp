@@ -10,6 +10,7 @@
 
 #include "groups/catalog/catalog.hpp"
 #include "groups/tools/simulate/node_watch.hpp"
+#include "groups/tools/simulate/simulated_imports.hpp"
 
 namespace synod::groups::simulated {
 
@@ -23,6 +24,8 @@ class SiteAudit {
 
   // --- What the machines do ---
   void on_start(NodeId machine) { started_at_[machine] = site_.scheduler.now(); }
+  // A machine has got the file. Another group may take the id first.
+  void on_import(GroupId group, const OldCluster& old) { imports_.emplace(group, old); }
   void on_catalog(const Catalog& catalog, std::optional<GroupId> changed);
   // The shared journal has loaded.
   void on_listed(NodeId machine, const std::set<GroupId>& stored);
@@ -39,6 +42,9 @@ class SiteAudit {
   [[nodiscard]] bool may_lose(NodeId machine, JournalOf journal) const;
   void on_wiped(NodeId machine, JournalOf journal);
   void on_rot(NodeId machine, JournalOf journal);
+  void on_rolled_back(NodeId machine);
+  // Whether a journal has damage that no start has looked at.
+  [[nodiscard]] bool has_hidden_damage() const;
   // Why a group that has lost memories cannot go on; empty if all can.
   [[nodiscard]] std::string what_is_lost() const;
 
@@ -55,6 +61,7 @@ class SiteAudit {
 
  private:
   GroupLedger& add(GroupId group, const Cluster& founders);
+  GroupLedger& add(GroupId group, const GroupRecord& record);
   void give_up_attempt(GroupId group, const GroupRecord& next);
   [[nodiscard]] bool can_spare(const GroupLedger& each, NodeId machine) const;
 
@@ -62,6 +69,7 @@ class SiteAudit {
   std::map<GroupId, GroupLedger> ledgers_;
   // The attempts at a founding that were given up, by their names. Their nodes may still run.
   std::map<ClusterId, std::map<GroupId, GroupLedger>::node_type> given_up_;
+  std::map<GroupId, OldCluster> imports_;
   RoundNum newest_change_;
   std::map<NodeId, Timestamp> started_at_;
   std::set<NodeId> rotten_;  // Their shared journals have damage that no start has looked at.

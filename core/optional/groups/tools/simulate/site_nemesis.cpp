@@ -4,8 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "simulation/faults/disk_audit.hpp"
-
 namespace synod::groups::simulated {
 namespace {
 
@@ -17,29 +15,16 @@ constexpr Duration kHealthyDiskDelay = milliseconds(2);
 constexpr Duration kLongFault = milliseconds(7000);
 
 constexpr Fault kSiteFaults[] = {
-    Fault::kLoss,      Fault::kDuplication, Fault::kDelay,       Fault::kStragglers,
-    Fault::kBursts,    Fault::kReplay,      Fault::kBandwidth,   Fault::kCrowdedTurns,
-    Fault::kPartition, Fault::kOneWay,      Fault::kOneWayPair,  Fault::kIsolateOne,
-    Fault::kClog,      Fault::kFalseDeath,  Fault::kCrash,       Fault::kCrashAll,
-    Fault::kKill,      Fault::kCleanStop,   Fault::kCrashMidway, Fault::kPause,
-    Fault::kSlowApply, Fault::kClockDrift,  Fault::kWipe,        Fault::kRot,
-    Fault::kUnsynced,  Fault::kTorn,        Fault::kSlowDisk,    Fault::kSluggishDisk,
-    Fault::kHungDisk,  Fault::kDiskFull,    Fault::kReadError,   Fault::kWriteError,
-    Fault::kOpenError, Fault::kRenameError, Fault::kSyncError,   Fault::kJoin};
-
-// Damage to the last segment may pass for a torn write. No promise covers that.
-std::vector<std::string> files_that_may_rot(const SimulatedDisk::Image& image) {
-  std::vector<std::string> names;
-  std::string last_segment;
-  for (const auto& [name, content] : image) {
-    if (name.ends_with(".new") || simulation::used_bytes(name, content) == 0) continue;
-    if (name.starts_with("group-")) names.push_back(name);
-    if (!name.starts_with("segment-")) continue;
-    if (!last_segment.empty()) names.push_back(last_segment);
-    last_segment = name;
-  }
-  return names;
-}
+    Fault::kLoss,           Fault::kDuplication,  Fault::kDelay,          Fault::kStragglers,
+    Fault::kBursts,         Fault::kReplay,       Fault::kBandwidth,      Fault::kCrowdedTurns,
+    Fault::kPartition,      Fault::kOneWay,       Fault::kOneWayPair,     Fault::kIsolateOne,
+    Fault::kClog,           Fault::kFalseDeath,   Fault::kCrash,          Fault::kCrashAll,
+    Fault::kKill,           Fault::kCleanStop,    Fault::kCrashMidway,    Fault::kPause,
+    Fault::kSlowApply,      Fault::kClockDrift,   Fault::kWipe,           Fault::kRot,
+    Fault::kUnsynced,       Fault::kTorn,         Fault::kSlowDisk,       Fault::kSluggishDisk,
+    Fault::kHungDisk,       Fault::kDiskFull,     Fault::kReadError,      Fault::kWriteError,
+    Fault::kOpenError,      Fault::kRenameError,  Fault::kSyncError,      Fault::kJoin,
+    Fault::kVolumeRollback, Fault::kBusyDatabase, Fault::kStalledDatabase};
 
 }  // namespace
 
@@ -48,6 +33,7 @@ simulation::FaultPlan draw_site_plan(Prng& prng, const simulation::SimulationOpt
   simulation::Faults faults;
   const std::uint64_t rarity = 2 + prng.below(6);
   for (const Fault fault : kSiteFaults) {
+    if (simulation::needs_a_database(fault) && !options.on_disk) continue;
     const bool is_drawn = prng.below(rarity) == 0;
     faults.set(fault, options.faults.has(fault) && (is_drawn || options.exactly));
   }
@@ -84,6 +70,7 @@ void SiteNemesis::begin() {
 }
 
 void SiteNemesis::strike_again() {
+  if (plan_.faults.has(Fault::kVolumeRollback)) take_volumes();
   site_.after(prng_.between(Duration(1), 2 * plan_.mean_between), lane_, [this] {
     strike();
     strike_again();
@@ -105,7 +92,7 @@ void SiteNemesis::strike() {
   site_.tell(victim.id(), GroupId(0),
              "strike " + std::to_string(attempts_) + ": " + std::string(to_string(fault)));
   if (strike_links(fault, victim.id()) || strike_process(fault, victim) ||
-      strike_disk(fault, victim)) {
+      strike_disk(fault, victim) || strike_databases(fault, victim)) {
     strikes_.push_back({attempts_, fault, site_.scheduler.now()});
   }
 }
@@ -118,6 +105,7 @@ void SiteNemesis::heal() {
   site_.network.set_conditions({});
   for (const auto& from : machines_) {
     for (const auto& to : machines_) site_.network.heal(from->id(), to->id());
+    from->databases().set_faults({});
   }
   for (SimulatedDisk* const disk : disks()) {
     disk->faults() = {.delay_max = kHealthyDiskDelay};
@@ -138,6 +126,7 @@ void SiteNemesis::start(SimulatedMachine& machine) {
 
 // Once the faults have ended, the operator restarts a machine on which a group has failed for good.
 void SiteNemesis::look_after_machines() {
+  review_loss();
   for (const auto& machine : machines_) {
     const auto held = held_until_.find(machine->id());
     if (held != held_until_.end() && site_.scheduler.now() < held->second) continue;
@@ -287,32 +276,6 @@ void SiteNemesis::crash_midway(SimulatedMachine& victim) {
 
 // --- Disks ---------------------------------------------------------------------------------------
 
-bool SiteNemesis::wipe(SimulatedMachine& victim) {
-  if (!site_.audit->may_lose(victim.id(), JournalOf::kGroups)) return false;
-  victim.crash();
-  victim.lose(JournalOf::kGroups);
-  if (prng_.chance(0.3) && site_.audit->may_lose(victim.id(), JournalOf::kMachines)) {
-    victim.lose(JournalOf::kMachines);
-  }
-  hold_back(victim);
-  return true;
-}
-
-// Either the scrubbing finds the damage, or a start does.
-bool SiteNemesis::rot(SimulatedMachine& victim, JournalOf journal) {
-  if (!victim.is_ready() || !site_.audit->may_lose(victim.id(), journal)) return false;
-  SimulatedDisk& disk = victim.disk(journal);
-  const SimulatedDisk::Image image = disk.image();
-  const std::vector<std::string> names = files_that_may_rot(image);
-  if (names.empty()) return false;
-  const std::string& name = names[prng_.below(names.size())];
-  if (!disk.rot(name, prng_.below(simulation::used_bytes(name, image.at(name))))) return false;
-  site_.tell(victim.id(), GroupId(0), "a byte rots in " + name);
-  site_.audit->on_rot(victim.id(), journal);
-  ++rotten_bytes_;
-  return prng_.chance(0.5) || strike_process(Fault::kKill, victim);
-}
-
 bool SiteNemesis::strike_disk(Fault fault, SimulatedMachine& victim) {
   const JournalOf journal = any_journal();
   SimulatedDisk& disk = victim.disk(journal);
@@ -320,6 +283,8 @@ bool SiteNemesis::strike_disk(Fault fault, SimulatedMachine& victim) {
   switch (fault) {
     case Fault::kRot:
       return rot(victim, journal);
+    case Fault::kVolumeRollback:
+      return roll_back(victim);
     case Fault::kDiskFull:
       site_.has_had_full_disk = true;
       faults.capacity = disk.used() + prng_.below(2 * site_.segment_bytes);
@@ -350,6 +315,21 @@ bool SiteNemesis::strike_disk(Fault fault, SimulatedMachine& victim) {
     default:
       return false;
   }
+}
+
+bool SiteNemesis::strike_databases(Fault fault, SimulatedMachine& victim) {
+  simulation::DatabaseFaults faults;
+  if (fault == Fault::kBusyDatabase) {
+    faults.busy = static_cast<std::uint32_t>(prng_.next());
+    faults.busy_share = 1.0 / (1 << prng_.below(6));
+  } else if (fault == Fault::kStalledDatabase) {
+    (prng_.chance(0.7) ? faults.writer_stalls : faults.background_stalls) = true;
+  } else {
+    return false;
+  }
+  victim.databases().set_faults(faults);
+  for_a_while([&victim] { victim.databases().set_faults({}); });
+  return true;
 }
 
 }  // namespace synod::groups::simulated

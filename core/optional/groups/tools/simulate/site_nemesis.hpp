@@ -1,7 +1,7 @@
 // Strikes what the groups share: machines, disks and links.
 //
-// `wipe` and `rot` strike only while each group has enough other durable states. Classes of faults
-// that strike nothing shared have no effect.
+// `wipe`, `rot` and `volume-rollback` strike only while each group has enough other durable states.
+// Classes of faults that strike nothing shared have no effect.
 #pragma once
 
 #include <cstdint>
@@ -46,8 +46,7 @@ class SiteNemesis {
   [[nodiscard]] bool strike_links(Fault fault, NodeId victim);
   [[nodiscard]] bool strike_process(Fault fault, SimulatedMachine& victim);
   [[nodiscard]] bool strike_disk(Fault fault, SimulatedMachine& victim);
-  [[nodiscard]] bool wipe(SimulatedMachine& victim);
-  [[nodiscard]] bool rot(SimulatedMachine& victim, JournalOf journal);
+  [[nodiscard]] bool strike_databases(Fault fault, SimulatedMachine& victim);
   void crash_midway(SimulatedMachine& victim);
   // Cuts the links for which `is_cut(from, to)` holds, for a while.
   void cut(const std::function<bool(NodeId, NodeId)>& is_cut);
@@ -57,6 +56,17 @@ class SiteNemesis {
   [[nodiscard]] NodeId any_machine() { return NodeId(1 + prng_.below(machines_.size())); }
   [[nodiscard]] JournalOf any_journal();
   [[nodiscard]] std::vector<SimulatedDisk*> disks();
+
+  // --- site_losses.cpp ---
+  // What the machines have yet to make up for. A rollback is safe only beside no other loss.
+  enum class Loss : std::uint8_t { kNone, kJournals, kRollback };
+  [[nodiscard]] bool wipe(SimulatedMachine& victim);
+  [[nodiscard]] bool rot(SimulatedMachine& victim, JournalOf journal);
+  [[nodiscard]] bool roll_back(SimulatedMachine& victim);
+  [[nodiscard]] bool may_lose(SimulatedMachine& victim, JournalOf journal) const;
+  [[nodiscard]] bool may_forget(SimulatedMachine& victim) const;
+  void take_volumes();
+  void review_loss();
 
   Site& site_;
   SimulatedMachines& machines_;
@@ -71,6 +81,8 @@ class SiteNemesis {
   std::uint64_t attempts_ = 0;
   std::vector<simulation::Strike> strikes_;
   std::uint64_t rotten_bytes_ = 0;
+  Loss loss_ = Loss::kNone;
+  std::map<NodeId, SimulatedMachine::Volume> volumes_;
 };
 
 }  // namespace synod::groups::simulated

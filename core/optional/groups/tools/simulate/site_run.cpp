@@ -11,6 +11,7 @@
 
 #include "groups/tools/simulate/calm.hpp"
 #include "groups/tools/simulate/site_workload.hpp"
+#include "simulation/database/list_on_disk.hpp"
 
 namespace synod::groups::simulated {
 namespace {
@@ -25,12 +26,12 @@ constexpr Duration kCalmWithin = seconds(300);
 constexpr Duration kServesWithin = seconds(30);
 constexpr Duration kTimePerAppend = milliseconds(50);
 
-std::unique_ptr<StateMachine> make_list(std::uint64_t concurrency, bool can_move) {
-  return std::make_unique<simulation::ListState>(concurrency, [can_move] {
+simulation::ListState::MakeComponents components_of(const std::string& kind) {
+  return [can_move = kind != kFixedKind] {
     std::vector<std::unique_ptr<Component>> components;
     if (can_move) components.push_back(std::make_unique<Membership>());
     return components;
-  });
+  };
 }
 
 class SiteRun {
@@ -75,7 +76,8 @@ class SiteRun {
   using MemberCall = void (SiteWorkload::*)(SimulatedMachine&, GroupId, const SiteWorkload::Done&);
 
   [[nodiscard]] bool loses_memories() const {
-    return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot);
+    return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot) ||
+           plan_.faults.has(Fault::kVolumeRollback);
   }
   // This site leaves segments nearly empty on purpose.
   [[nodiscard]] bool wastes_segments() const {
@@ -104,13 +106,22 @@ class SiteRun {
     site_.placement.spreads_leaders = choose_decorations({.with = "delegation"}).ok();
     site_.decorations = recommended_decorations;
     site_.states = [this](NodeId /*machine*/, const NodeRecipe& recipe) {
-      return make_list(options_.concurrency, recipe.kind == kMovableKind);
+      return std::make_unique<simulation::ListState>(options_.concurrency,
+                                                     components_of(recipe.kind));
     };
+    if (options_.on_disk) define_databases();
     site_.trace = options_.trace;
     site_.network.on_delivery([this](NodeId from, NodeId to, const Received& /*received*/,
                                      std::span<const std::byte> frame) {
       site_.stamp(frame.size() + (to.value() << 40) + (from.value() << 50));
     });
+  }
+
+  void define_databases() {
+    simulation::SimulationOptions list = options_;
+    list.components = components_of(kDatabaseKind);
+    site_.disk_kinds = {kDatabaseKind};
+    site_.state_on_disk = [list] { return simulation::make_list_on_disk(list); };
   }
 
   void make_machines() {
@@ -234,10 +245,12 @@ class SiteRun {
     }
   }
 
-  // The items may have come through snapshots, which the checkers do not read.
+  // The items may have come through snapshots, which the checkers do not read. I25 covers
+  // databases.
   void compare_states() {
     for (const auto& machine : machines_) {
       for (const GroupId group : machine->stored()) {
+        if (audit_->ledger(group).reference != nullptr) continue;
         const auto& list = static_cast<const simulation::ListState&>(machine->node(group)->state());
         if (list.items() == audit_->ledger(group).items) continue;
         audit_->violation(group, "I28", machine_name(machine->id()) + " has another state");

@@ -144,6 +144,7 @@ void SiteWorkload::use(bool is_busy, std::uint64_t appends) {
 
 GroupPlan SiteWorkload::draw_group_plan() {
   GroupPlan plan{.kind = prng_.chance(0.9) ? kMovableKind : kFixedKind};
+  if (site_.has_database(kDatabaseKind) && prng_.chance(0.7)) plan.kind = kDatabaseKind;
   std::vector<Member> members = site_.founders;
   const std::uint64_t wanted = prng_.chance(0.7) ? 3 : 1 + prng_.below(members.size());
   const std::uint64_t count =
@@ -163,6 +164,24 @@ void SiteWorkload::create(SimulatedMachine& machine, const Done& done) {
   last_group_ = last_group_.next();
   machine.machine().create({last_group_}, draw_group_plan(),
                            call(machine, last_group_, "create", done));
+}
+
+// The operator stops the machine, and leaves a file for its next start.
+void SiteWorkload::import_cluster(SimulatedMachine& machine) {
+  last_group_ = last_group_.next();
+  const GroupPlan plan = draw_group_plan();
+  const std::size_t copies = std::max<std::size_t>(plan.copies, plan.members.size());
+  Cluster cluster{site_.founders, {}};
+  if (cluster.find(machine.id()) == nullptr) return;
+  while (cluster.members.size() > copies) {
+    const NodeId other = any_machine().id();
+    if (other != machine.id()) std::erase(cluster.members, Member{other});
+  }
+  site_.tell(machine.id(), last_group_, "gets an import");
+  OldCluster old = draw_old_cluster(site_, last_group_, plan.kind, machine.id(), cluster);
+  site_.audit->on_import(last_group_, old);
+  machine.imports().emplace(last_group_, std::move(old.file));
+  machine.stop();
 }
 
 // The audit sees it if the catalog takes a removed group again.
@@ -244,7 +263,8 @@ void SiteWorkload::command() {
   if (!machine.is_ready()) return;
   if (prng_.chance(0.5)) nemesis_.strike_soon();
   const std::vector<GroupId> live = site_.audit->live_groups();
-  const std::uint64_t kind = prng_.below(15);
+  const std::uint64_t kind = prng_.below(16);
+  if (kind == 15) return import_cluster(machine);
   if (kind < 2 || live.empty()) return create(machine, nullptr);
   const GroupId group = live[prng_.below(live.size())];
   if (kind < 4) return machine.machine().remove(group, call(machine, group, "remove"));

@@ -15,6 +15,7 @@ namespace synod::groups::simulated {
 
 inline constexpr const char* kMovableKind = "movable";
 inline constexpr const char* kFixedKind = "fixed";
+inline constexpr const char* kDatabaseKind = "database";  // It can move.
 inline constexpr Duration kCallTimeout = std::chrono::seconds(3);
 
 // It must last until the scheduler is empty.
@@ -70,6 +71,7 @@ class SiteWorkload {
   void set_copies(SimulatedMachine& machine, GroupId group);
   void suspend(SimulatedMachine& machine, GroupId group);
   [[nodiscard]] bool still_waits(std::uint64_t number) const;
+  void import_cluster(SimulatedMachine& machine);
   void create_again(SimulatedMachine& machine);
   [[nodiscard]] GroupPlan draw_group_plan();
   [[nodiscard]] SimulatedMachine& any_machine();
