@@ -224,8 +224,7 @@ void Replica::Implementation::settle() {
   if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
-  // This comes last, because a checkpoint needs the entries above its snapshot.
-  learner_.forget_old(snapshots_.sender().needed_from());
+  learner_.forget_old(snapshots_.needed_from());
 }
 
 void Replica::Implementation::on(const MemoryLimits& lower) {
@@ -236,7 +235,7 @@ void Replica::Implementation::on(const MemoryLimits& lower) {
   limits.queue_bytes_max = lower.queue_bytes_max;
   limits.backlog_bytes_max = lower.backlog_bytes_max;
   if (lower.retained_bytes_max > 0) return;
-  learner_.forget_old(snapshots_.sender().needed_from());
+  learner_.forget_old(snapshots_.needed_from());
   learner_.trim();
   acceptor_.trim_table();
   witness_.trim();

@@ -85,6 +85,11 @@ class SnapshotKeeper {
   }
 
   void want_checkpoint(RoundNum round) { checkpoint_wanted_ = round; }
+  // A receiver or a checkpoint needs the entries from this round on.
+  [[nodiscard]] RoundNum needed_from() const {
+    const RoundNum sent = sender_.needed_from();
+    return checkpoint_wanted_.has_value() ? std::min(sent, checkpoint_wanted_->next()) : sent;
+  }
   // The round of the snapshot for which the caller must now write a checkpoint.
   [[nodiscard]] std::optional<RoundNum> take_due_checkpoint();
   [[nodiscard]] SnapshotStatus status() const;
