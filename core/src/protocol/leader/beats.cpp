@@ -29,11 +29,10 @@ void Beats::send(const PeerReport& report, bool leads) {
   shared_.outbox.send(std::move(members), std::move(beat));
 }
 
-void Beats::send_summary(const PeerReport& report) {
+void Beats::summarise(const PeerReport& report, Timestamp at) {
   std::vector<NodeId> members = electorates_.members_left();
   std::erase(members, shared_.options.id);
-  last_beat_ = shared_.now;
-  const auto sent_at = static_cast<std::uint64_t>(shared_.now.microseconds());
+  const auto sent_at = static_cast<std::uint64_t>(at.microseconds());
   shared_.outbox.send(std::move(members), Beat{sent_at, report, {shared_.options.id}});
 }
 

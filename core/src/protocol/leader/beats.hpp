@@ -15,6 +15,10 @@ namespace synod::protocol {
 [[nodiscard]] inline bool is_summary(NodeId sender, const Beat& beat) {
   return beat.unheard.size() == 1 && beat.unheard.front() == sender;
 }
+// It wants no echo, and so has no time.
+[[nodiscard]] inline bool is_last_summary(NodeId sender, const Beat& beat) {
+  return beat.sent_at == 0 && is_summary(sender, beat);
+}
 
 // A follower that hears its leader, and a node that is no member, beat more slowly than the others.
 class Beats {
@@ -26,8 +30,9 @@ class Beats {
   [[nodiscard]] Timestamp deadline() const { return beat_at_; }
   // To the members of all known rounds. A leader adds which of them it does not hear.
   void send(const PeerReport& report, bool leads);
-  // It leaves the time of the next beat to plan().
-  void send_summary(const PeerReport& report);
+  // These leave the time of the next beat to plan().
+  void send_summary(const PeerReport& report) { summarise(report, last_beat_ = shared_.now); }
+  void send_last_summary(const PeerReport& report) { summarise(report, Timestamp()); }
   // The next beat is due then, unless there is news.
   void plan(Timestamp due) {
     if (!has_news_) beat_at_ = due;
@@ -45,6 +50,8 @@ class Beats {
   [[nodiscard]] bool count_out_of_touch(bool is_out);
 
  private:
+  void summarise(const PeerReport& report, Timestamp at);
+
   Shared& shared_;
   const Electorates& electorates_;
   const Peers& peers_;

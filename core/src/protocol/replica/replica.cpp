@@ -261,7 +261,8 @@ void Replica::Implementation::on(const Deliver& deliver) {
   }
   const From from{deliver.from, deliver.incarnation};
   hear(from, deliver.message);
-  alarm_.ask(from.first, deliver.message);
+  if (!rest_.is_starting() || !rest_.is_answer_to_start(deliver.message))
+    alarm_.ask(from.first, deliver.message);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
 }
 

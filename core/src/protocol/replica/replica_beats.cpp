@@ -76,6 +76,7 @@ void Replica::Implementation::warn_if_out_of_touch() {
 void Replica::Implementation::on(From from, const Beat& beat) {
   if (knows(from.first)) heed(from, beat);
   follow_leader();
+  if (is_last_summary(from.first, beat)) return;
   shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
 }
 

@@ -108,6 +108,9 @@ class Rest {
   // --- The start. The last two require is_starting(), and belong to each turn.
   // Whether it is starting, and its journal lets it go on with a summary.
   [[nodiscard]] bool starts_at_rest() const;
+  // Whether the message leads to no vote, and the members are checking the node's first summary for
+  // a rollback. If one misses it, the start ends with beats or another summary, whose echoes count.
+  [[nodiscard]] bool is_answer_to_start(const Message& message) const;
   // Before the campaigns.
   void reclaim_lead();
   // Before the beats.
@@ -120,6 +123,7 @@ class Rest {
     RoundNum told;                     // By the last summary.
     RoundNum goal = {};                // The furthest that a member has applied.
     std::vector<NodeId> unmoved = {};  // These have this node's promise, and no later round.
+    bool has_caught_up = false;        // It has sent a later summary.
   };
 
   void wake();

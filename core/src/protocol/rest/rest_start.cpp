@@ -1,10 +1,13 @@
 // The start of a node that may rest. Its first beat is a *summary*: the members echo it without
 // waking, and take it for an echo of their own. So an idle group needs two frames on each link.
 //
-// A node that differs, or gets no answer, wakes and goes on with ordinary beats. A program that
-// knows no summary takes it for a search for a leader, and wakes.
+// A node that is behind catches up, and sends a second summary. That needs no echo if the first
+// ones show all members level. A node that differs otherwise, or gets no answer, wakes and goes on
+// with ordinary beats. A program that knows no summary takes it for a search for a leader, and
+// wakes.
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "protocol/rest/rest.hpp"
 
@@ -23,6 +26,9 @@ void Rest::go_on_starting(const PeerReport& report) {
   }
   const RoundNum applied = learner_.applied();
   if (!start_.has_value()) {
+    // A caller may have waited for this start. Then each member handles both in one turn.
+    const Timestamp due = beats_.last().after(shared_.beat() / 4);
+    if (shared_.now < due && !has_callers() && reads_.empty()) return beats_.plan(due);
     start_ = Start{shared_.now, applied};
     // The trust of a resting follower has run out, and only an ordinary beat makes it presume.
     canvass_.count_echoes_from(Timestamp::max());
@@ -32,9 +38,18 @@ void Rest::go_on_starting(const PeerReport& report) {
     return end_start();
   } else if (start_->told < start_->goal && start_->goal <= applied) {
     start_->told = applied;
-    beats_.send_summary(report);
+    start_->has_caught_up = true;
+    const bool is_level = roll_call_.is_complete(electorates_.newest()->members(), applied);
+    is_level ? beats_.send_last_summary(report) : beats_.send_summary(report);
   }
   beats_.plan(end_of_start());
+}
+
+// A later summary no longer shows where the journal ended.
+bool Rest::is_answer_to_start(const Message& message) const {
+  if (!start_.has_value() || start_->has_caught_up) return false;
+  return std::holds_alternative<Echo>(message) || std::holds_alternative<Entries>(message) ||
+         std::holds_alternative<ReadAnswer>(message);
 }
 
 // After a restart of all machines, the other members may start much later.
