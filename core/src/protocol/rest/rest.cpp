@@ -90,6 +90,8 @@ void Rest::wake() {
   peers_.end_rest();
   alarm_.end_rest();
   fetcher_.heard();
+  // The last pause was planned with time-outs that may shrink before it ends.
+  beats_.plan(std::min(beats_.deadline(), shared_.now.after(shared_.beat())));
   if (seems_to_lead(leadership_.view())) leadership_.presume();
 }
 
@@ -109,8 +111,9 @@ bool Rest::must_announce(const Leader& before) const {
   return !is_starting() && !is_renewal;
 }
 
+// A node that is left alone gets no echo, not even of an earlier beat.
 void Rest::note_beat() {
-  if (!peers_.rows().empty()) slowdown_.note_beat(shared_.now);
+  peers_.rows().empty() ? slowdown_.note_rest() : slowdown_.note_beat(shared_.now);
 }
 
 // --- Coming to rest.
