@@ -188,6 +188,7 @@ void SiteAudit::on_rolled_back(NodeId machine) {
   on_rot(machine, JournalOf::kGroups);
   on_rot(machine, JournalOf::kMachines);
   for (auto& [group, each] : ledgers_) {
+    each.was_struck = each.was_struck || each.memories.contains(machine);
     each.erased.erase(machine);
     each.checker.on_rolled_back(machine);
   }
