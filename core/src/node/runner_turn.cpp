@@ -274,9 +274,9 @@ void Runner::take_output() {
   }
   appends_.after_events();
   if (options_.replica.rests) {
-    release_if_oversized(output_.events);
-    release_if_oversized(output_.records);
-    release_if_oversized(output_.lazy_records);
+    release_unless_busy(output_.events);
+    release_unless_busy(output_.records);
+    release_unless_busy(output_.lazy_records);
   }
   output_.clear();
 }
@@ -301,6 +301,7 @@ void Runner::send_all() {
     stats_.messages_sent += outgoing.to.size();
   }
   communicator_.send(leaving_);
+  if (options_.replica.rests) release_unless_busy(leaving_);
   leaving_.clear();
 }
 

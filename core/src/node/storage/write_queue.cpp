@@ -135,8 +135,9 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
   bytes_ -= memory_of(*in_flight_);
   // An idle node would otherwise keep the buffer of its largest batch, and the entries of its last.
   if (in_flight_.use_count() == 1) {
-    release_if_oversized(in_flight_->batch.records);
-    in_flight_->batch.records.clear();
+    std::vector<Record>& records = in_flight_->batch.records;
+    rests_ ? release_unless_busy(records) : release_if_oversized(records);
+    records.clear();
   }
   spare_ = std::exchange(in_flight_, nullptr);
 }

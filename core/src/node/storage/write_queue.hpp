@@ -35,7 +35,9 @@ struct QueuedBatch {
 // out before it, or with it, is durable.
 class WriteQueue {
  public:
-  explicit WriteQueue(std::uint64_t lazy_bytes_max) : lazy_bytes_max_(lazy_bytes_max) {}
+  // `rests` is Tuning::rests.
+  explicit WriteQueue(std::uint64_t lazy_bytes_max, bool rests = false)
+      : lazy_bytes_max_(lazy_bytes_max), rests_(rests) {}
 
   // Takes records and after_records out of `output`. Messages that need not wait go to `leaving`.
   void gather(protocol::Output& output, std::vector<Outgoing>& leaving);
@@ -74,6 +76,7 @@ class WriteQueue {
   void add(QueuedBatch& batch, std::vector<Record>& records);
 
   std::uint64_t lazy_bytes_max_;
+  bool rests_;
   std::uint64_t bytes_ = 0;
   std::vector<std::shared_ptr<QueuedBatch>> pending_;  // Rarely more than two.
   std::shared_ptr<QueuedBatch> in_flight_;
