@@ -42,9 +42,11 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
     const Duration wait = armed_for > now ? armed_for.since(now) : Duration(0);
     if (!timer.has_value()) timer.emplace(strand.strand());
     timer->expires_after(std::min(wait, kWaitMax));
-    timer->async_wait([self = shared_from_this()](const asio::error_code& error) {
+    auto on_time = [self = shared_from_this()](const asio::error_code& error) {
       if (!error && !self->closed) self->woken();
-    });
+    };
+    strand.with_handler(std::move(on_time),
+                        [this](auto handler) { timer->async_wait(std::move(handler)); });
   }
 
   void woken() {
