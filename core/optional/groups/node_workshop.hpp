@@ -50,6 +50,7 @@ class NodeWorkshop {
   std::shared_ptr<MemoryBudget> budget_;
   std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
+  std::uint64_t made_ = 0;
 };
 
 }  // namespace synod::groups

@@ -1,8 +1,13 @@
-// Lets the allocator reuse the memory of large entries.
+// Hints that spare the heap page faults.
 #pragma once
 
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <atomic>
 #include <cstddef>
 #include <cstdlib>
+#include <memory>
 
 namespace synod {
 
@@ -12,8 +17,24 @@ namespace synod {
 // dynamic threshold in mallopt(3). This has no effect if the program sets thresholds of its own.
 inline void keep_heap_warm() {
   constexpr std::size_t kBlockBytes = 16u << 20;
+  static std::atomic_flag is_done;
+  if (is_done.test_and_set()) return;
   // NOLINTBEGIN(cppcoreguidelines-no-malloc): the block is for this allocator, whatever `new` uses.
   void* volatile const block = std::malloc(kBlockBytes);
+  std::free(block);
+  // NOLINTEND(cppcoreguidelines-no-malloc)
+}
+
+// Asks for huge pages where this thread's next allocations will probably lie. It touches no memory.
+// It has an effect only after keep_heap_warm(), and where the system gives huge pages on request.
+inline void ask_for_huge_pages(std::size_t bytes) {
+  const auto page = static_cast<std::size_t>(sysconf(_SC_PAGESIZE));
+  // NOLINTBEGIN(cppcoreguidelines-no-malloc): as above.
+  void* const block = std::malloc(bytes);
+  void* first = block;
+  if (block != nullptr && std::align(page, page, first, bytes) != nullptr) {
+    (void)madvise(first, bytes / page * page, MADV_HUGEPAGE);
+  }
   std::free(block);
   // NOLINTEND(cppcoreguidelines-no-malloc)
 }
