@@ -9,7 +9,7 @@ namespace {
 
 // Group 0 must get its thread back often, because all messages pass it.
 constexpr int kComparisonsPerTask = 128;
-constexpr int kStartsPerTask = 16;
+constexpr int kStartsPerTask = 64;
 // A founding waits for all founders, and must not hold up other groups.
 constexpr Duration kStartCountsFor = std::chrono::seconds(3);
 // A state may block its node.

@@ -28,4 +28,17 @@ std::uint64_t FetchServer::serve(NodeId asker, const Fetch& fetch) {
   return bytes;
 }
 
+void FetchServer::offer(NodeId member, RoundNum applied) {
+  constexpr std::size_t kOfferBytesMax = 2048;
+  if (applied >= learner_.applied()) return;
+  std::size_t bytes = 0;
+  for (RoundNum round = applied.next(); round <= learner_.applied(); round = round.next()) {
+    const PlacedRun* const run = learner_.settled(round);
+    if (run == nullptr) return;
+    bytes += room_of(run->at(round));
+    if (bytes > kOfferBytesMax) return;
+  }
+  (void)serve(member, {0, applied.next(), learner_.applied()});
+}
+
 }  // namespace synod::protocol

@@ -19,6 +19,8 @@ class FetchServer {
   // Always sends an answer, which also says how far this node is. Returns the bytes that it counted
   // against the limit.
   [[nodiscard]] std::uint64_t serve(NodeId asker, const Fetch& fetch);
+  // Sends the entries above `applied` unasked, if they are so few that asking would cost more.
+  void offer(NodeId member, RoundNum applied);
 
  private:
   Shared& shared_;

@@ -83,7 +83,10 @@ void Replica::Implementation::on(From from, const Beat& beat) {
 void Replica::Implementation::heed(From from, const Beat& beat) {
   if (shared_.options.rests && electorates_.has_member(from.first)) {
     rest_.on(from.first, from.second, beat);
-    if (!rest_.is_awake() && is_summary(from.first, beat)) return take(from, beat.report);
+    if (!rest_.is_awake() && is_summary(from.first, beat)) {
+      fetch_server_.offer(from.first, beat.report.applied);
+      return take(from, beat.report);
+    }
   }
   const bool seeks = leadership_.out_of_touch_since().has_value();
   if (seeks && peers_.is_news(from.first, beat.report)) beats_.send_soon();

@@ -37,9 +37,11 @@ void Rest::go_on_starting(const PeerReport& report) {
   } else if (shared_.now >= end_of_start()) {
     return end_start();
   } else if (start_->told < start_->goal && start_->goal <= applied) {
+    const bool is_level = roll_call_.is_complete(electorates_.newest()->members(), applied);
+    const Timestamp echoes_due = start_->at.after(shared_.beat());
+    if (!is_level && shared_.now < echoes_due) return beats_.plan(echoes_due);
     start_->told = applied;
     start_->has_caught_up = true;
-    const bool is_level = roll_call_.is_complete(electorates_.newest()->members(), applied);
     is_level ? beats_.send_last_summary(report) : beats_.send_summary(report);
   }
   beats_.plan(end_of_start());
