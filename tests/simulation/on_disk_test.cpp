@@ -255,6 +255,30 @@ TEST_F(OnDisk, ACopiedDatabaseProvesNoOtherAttemptAtItsEntry) {
   EXPECT_TRUE(catches_up(1, 30s));
 }
 
+// As the budget of a host that has no memory to spare.
+class NoMemory final : public Decoration {
+ public:
+  [[nodiscard]] std::string_view name() const override { return "no_memory"; }
+  void on_start(DecorationContext& context) override { context.limit_memory(0); }
+};
+
+// The journal has no mark above its stub, so the start writes that checkpoint again.
+TEST_F(OnDisk, ACheckpointKeepsItsEntriesWhenTheMemoryShrinks) {
+  found();
+  node(3).take_snapshot();
+  cluster_->run(1s);
+  ASSERT_TRUE(cluster_->append_now(3));
+  cluster_->run(20ms);
+  node(3).kill();
+  cluster_->options.decorations = [](NodeId /*node*/) {
+    std::vector<std::unique_ptr<Decoration>> list;
+    list.push_back(std::make_unique<NoMemory>());
+    return list;
+  };
+  node(3).start();
+  EXPECT_TRUE(catches_up(3));
+}
+
 // Node 3 has a state, but lacks entries that only the others' databases have.
 class Streams : public OnDisk {
  protected:

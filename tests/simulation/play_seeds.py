@@ -65,7 +65,8 @@ FIXED = (
     (30, ["--nodes", "5", "--entries", "0", "--concurrency", "1", "--rest", "--exactly", "--faults",
           "delay,crowded-turns,mixed-options,acceptances-to-learners"]),
     # Many groups on shared machines.
-    (400, ["--groups", "4"]),
+    (250, ["--groups", "4"]),
+    (150, ["--groups", "4", "--on-disk"]),
     (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),

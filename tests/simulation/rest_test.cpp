@@ -249,6 +249,26 @@ TEST(Rest, TimeOutsDoNotShrinkUnderALeadersPause) {
   }
 }
 
+// The leader rests without node 3, which misses the proposal, and wakes it with a beat.
+TEST(Rest, ALeaderThatWakesDoesNotKeepItsLastPause) {
+  for (Duration pause = 0ms; pause < 10s; pause += 200ms) {
+    RestingCluster cluster;
+    const CoordNum mandate = cluster.node(1).view().mandate;
+    cluster.world.network.set_conditions({.delay_min = 300ms});
+    cluster.count_later(1, [](bool /*ok*/) {});
+    cluster.run(1200ms);
+    cluster.world.network.set_conditions({.delay_min = 1ms});
+    cluster.run(pause);
+    cluster.node(1).see(NodeId(3), Presence::kUnheard);
+    cluster.lose([](NodeId /*from*/, NodeId to, const Message& message) {
+      return to == NodeId(3) && std::holds_alternative<protocol::Propose>(message);
+    });
+    ASSERT_TRUE(cluster.count_at(1));
+    cluster.run(10s);
+    EXPECT_EQ(cluster.node(1).view().mandate, mandate) << pause.count();
+  }
+}
+
 TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
   RestingCluster cluster;
   ASSERT_TRUE(cluster.count_at(1));
@@ -592,12 +612,65 @@ TEST(RestingStart, ALeaderThatWasReplacedFollows) {
   EXPECT_EQ(cluster.node(1).applied(), cluster.node(2).applied());
 }
 
+TEST(RestingStart, ANodeThatIsALittleBehindAnswersAReadAfterOneRoundTrip) {
+  RestingCluster cluster;
+  cluster.stop(3);
+  ASSERT_TRUE(cluster.count_at(1));
+  ASSERT_TRUE(cluster.falls_silent());
+  cluster.world.network.set_conditions({.delay_min = 20ms});
+  cluster.restart(3);
+  cluster.count_kinds();
+  ASSERT_TRUE(cluster.run_until(1s, [&] { return cluster.node(3).ready(); }));
+  EXPECT_EQ(cluster.kinds, Counts()) << "The summary waits for the read.";
+  EXPECT_LT(cluster.time_of_read(3), 60ms);
+  EXPECT_FALSE(cluster.wakes(1, 10s));
+  EXPECT_TRUE(cluster.falls_silent());
+  const Counts expected = {
+      {"beat", 4}, {"echo", 2}, {"entries", 2}, {"read-query", 2}, {"read-answer", 2}};
+  EXPECT_EQ(cluster.kinds, expected);
+}
+
+TEST(RestingStart, ANodeThatIsFurtherBehindGetsEachEntryOnce) {
+  RestingCluster cluster;
+  cluster.stop(3);
+  for (int append = 0; append < 100; ++append) ASSERT_TRUE(cluster.count_at(1));
+  ASSERT_TRUE(cluster.falls_silent());
+  cluster.count_kinds();
+  cluster.restart(3);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.kinds, (Counts{{"beat", 4}, {"echo", 2}, {"fetch", 1}, {"entries", 1}}));
+}
+
+// Only the leader has seen the vote, and the later summary no longer shows the loss.
+TEST(RestingStart, ARollbackIsFoundAlsoIfTheLeaderMissesTheFirstSummary) {
+  for (const bool misses : {false, true}) {
+    RestingCluster cluster;
+    const SimulatedNode::OwnVolume volume = cluster.node(3).volume();
+    const Incarnation before = cluster.node(3).memory();
+    ASSERT_TRUE(cluster.count_at(1));
+    ASSERT_TRUE(cluster.falls_silent());
+    cluster.stop(3);
+    cluster.node(3).need_doubt(Doubt::kEveryStart);
+    cluster.node(3).need_doubt(std::nullopt);  // The operator does not know of the rollback.
+    cluster.world.checker.on_rolled_back(NodeId(3));
+    cluster.node(3).roll_back(volume);
+    bool is_lost = misses;
+    cluster.lose([&is_lost](NodeId from, NodeId to, const Message& /*message*/) {
+      return from == NodeId(3) && to == NodeId(1) && std::exchange(is_lost, false);
+    });
+    cluster.restart(3);
+    EXPECT_TRUE(cluster.falls_silent());
+    EXPECT_NE(cluster.node(3).memory(), before) << misses;
+  }
+}
+
 TEST(RestingStart, AMemberThatDoesNotCatchUpIsCalled) {
   RestingCluster cluster;
   cluster.stop(3);
   ASSERT_TRUE(cluster.count_at(1));
   ASSERT_TRUE(cluster.falls_silent());
   cluster.lose([](NodeId from, NodeId /*to*/, const Message& message) {
+    if (std::holds_alternative<protocol::Entries>(message)) return true;
     const auto* const beat = std::get_if<protocol::Beat>(&message);
     return from == NodeId(3) && (beat == nullptr || beat->unheard.empty());
   });

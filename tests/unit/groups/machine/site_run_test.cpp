@@ -6,10 +6,12 @@
 namespace synod::groups::test {
 namespace {
 
-simulation::Report play_site(std::uint64_t seed, std::string_view faults = "all") {
+simulation::Report play_site(std::uint64_t seed, std::string_view faults = "all",
+                             bool on_disk = false) {
   simulation::SimulationOptions options;
   options.seed = seed;
   options.entries = 60;
+  options.on_disk = on_disk;
   options.exactly = faults != "all";
   EXPECT_TRUE(options.faults.parse(faults));
   return simulated::simulate_groups(options, 4);
@@ -36,6 +38,22 @@ TEST(SiteRun, groups_move_while_machines_lose_their_power_and_their_journals) {
   using simulation::Fault;
   for (const Fault fault : {Fault::kCrash, Fault::kWipe, Fault::kSwap}) {
     EXPECT_GT(struck.at(static_cast<std::size_t>(fault)), 0u) << to_string(fault);
+  }
+}
+
+TEST(SiteRun, databases_follow_their_groups_through_rollbacks) {
+  ProbeCounts marks;
+  std::uint64_t rollbacks = 0;
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    const simulation::Report report = play_site(seed, "volume-rollback,busy-database,join", true);
+    EXPECT_TRUE(report.ok()) << report.text();
+    rollbacks += report.struck.at(static_cast<std::size_t>(simulation::Fault::kVolumeRollback));
+    marks.add(report.probes);
+  }
+  EXPECT_GT(rollbacks, 0u);
+  for (const char* mark : {"replica.starts-from-its-database", "replica.switches-to-a-stream",
+                           "rollback-alarm.goes-off"}) {
+    EXPECT_EQ(marks.unreached().find(mark), std::string::npos) << mark;
   }
 }
 
