@@ -376,6 +376,16 @@ constexpr Mutant kMutantList[] = {
      "--groups 4"},
     {"shared-journal-never-compacts", "I16", "the shared journal keeps its dead bytes",
      "--groups 4"},
+    {"group-serves-before-its-record", "I13", "a caller gets a founding that may be given up",
+     "--groups 4"},
+    {"open-gives-the-next-group", "I28", "an entry reaches another group", "--groups 4"},
+    {"import-drops-its-last-entry", "I28", "an imported group lacks an acknowledged entry",
+     "--groups 4"},
+    {"import-starts-before-it-is-stored", "I28", "a node runs on half an import", "--groups 4"},
+    {"move-ends-without-its-seal", "I29", "the source of a move erases a copy that counts",
+     "--groups 4"},
+    {"memory-limit-ignores-a-checkpoint", "H19", "a group drops the entries of a due checkpoint",
+     "--groups 4 --on-disk"},
 };
 
 }  // namespace
