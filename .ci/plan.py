@@ -62,7 +62,7 @@ STEPS = {
     "long-examples": Step(6, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
     "bench": Step(2, "build-bench"),
-    "mixed": Step(5, "build-examples"),
+    "mixed": Step(9, "build-examples"),
     "seeds": Step(16.5, "build-library"),
     "pairs": Step(4, "build-library"),
     "lint": build(25),
@@ -127,7 +127,7 @@ PIECES = {
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
-                            f" {headers('message version')} tests/released/mixed_test.py"),
+                            f" {headers('message version')} tests/released/mixed_*.py"),
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
     "pairs": Group("pairs", "tests/simulation/play_pairs.py core/src/simulation/faults"),
     "lint": Group("lint", ".clang-tidy tests/lint"),

@@ -40,7 +40,7 @@ step_kills() { run_ctest build/dev -R 'forgetting_test.LongPowerCuts|(ledger|sha
 # Programs, scripts and data of the releases work with the installed package.
 step_build_released() { tests/released/run build/released-prefix build/dev --compile; }
 step_released() {
-  basename -s .py tests/released/*_test.py | grep -vx mixed_test | xargs tests/released/run build/released-prefix build/dev
+  basename -s .py tests/released/*_test.py | grep -v ^mixed_ | xargs tests/released/run build/released-prefix build/dev
 }
 
 # main.py lists the files.
@@ -88,8 +88,8 @@ step_tutorial() { python3 -B tests/docs/tutorial_test.py "$PWD/build/released-pr
 step_build_long_examples() { build dev "${example_tests[@]/%//all}"; }
 step_long_examples() { test_folders dev "${example_tests[*]}"; }
 
-# Nodes of 0.2 and of today in one cluster. It builds that release.
-step_mixed() { tests/released/run build/released-prefix build/dev mixed_test; }
+# Nodes of a release and of today in one cluster. It builds the releases.
+step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test; }
 
 step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }

@@ -98,3 +98,14 @@ class Case(ProcessCase):
         self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",
                   *targets, patience=1800, group=True)
         Case.built.add((folder, options, *targets))
+
+    def build_release(self, commit, *options, targets):
+        """Builds these targets of a commit from the Git history, and returns the build folder."""
+        source, build = WORK / commit / "source", WORK / commit / "build"
+        if not source.exists():
+            status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", commit)
+            self.assertEqual(status, 0, f"this clone lacks the commit {commit}: run `git fetch --unshallow`\n{errors}")
+            shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
+            source.with_suffix(".new").rename(source)
+        self.build(source, build, "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF", *options, targets=targets)
+        return build

@@ -9,7 +9,7 @@ import shutil
 import socket
 import struct
 
-from case import COMMIT, PATIENCE, ROOT, WORK, Case, fetch, free_ports, local, multicast_group, path_of
+from case import COMMIT, PATIENCE, Case, fetch, free_ports, local, multicast_group, path_of
 
 NEW = path_of("synod-calculator")
 
@@ -28,21 +28,9 @@ class OldCalculator(Case):
 
     def old_calculator(self):
         if not OldCalculator.path:
-            folder = WORK / COMMIT
-            if not (folder / "source").exists():
-                self.unpack_the_release(folder / "source")
-            self.build(folder / "source", folder / "build", "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF",
-                       "-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON", targets=["synod-calculator"])
-            OldCalculator.path = folder / "build/examples/calculator/synod-calculator"
+            build = self.build_release(COMMIT, "-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON", targets=["synod-calculator"])
+            OldCalculator.path = build / "examples/calculator/synod-calculator"
         return pathlib.Path(OldCalculator.path).resolve()
-
-    def unpack_the_release(self, source):
-        status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", COMMIT)
-        if status != 0:
-            self.fail(f"this clone lacks the commit {COMMIT}: run `git fetch --unshallow`, or name a calculator of "
-                      f"that commit in SYNOD_RELEASED_CALCULATOR\n{errors}")
-        shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
-        source.with_suffix(".new").rename(source)
 
 
 class MixedCluster(OldCalculator):
