@@ -267,7 +267,7 @@ TEST_F(OnDisk, ACheckpointKeepsItsEntriesWhenTheMemoryShrinks) {
   found();
   node(3).take_snapshot();
   cluster_->run(1s);
-  ASSERT_TRUE(cluster_->append_now(3));
+  ASSERT_TRUE(cluster_->append_now(1));
   cluster_->run(20ms);
   node(3).kill();
   cluster_->options.decorations = [](NodeId /*node*/) {

@@ -617,7 +617,8 @@ TEST(RestingStart, ANodeThatIsALittleBehindAnswersAReadAfterOneRoundTrip) {
   cluster.stop(3);
   ASSERT_TRUE(cluster.count_at(1));
   ASSERT_TRUE(cluster.falls_silent());
-  cluster.world.network.set_conditions({.delay_min = 20ms});
+  cluster.world.network.set_conditions({.delay_min = 20ms, .delay_mean = 0ms});
+  cluster.world.network.gather_for(1ms);  // As in a bundle.
   cluster.restart(3);
   cluster.count_kinds();
   ASSERT_TRUE(cluster.run_until(1s, [&] { return cluster.node(3).ready(); }));
