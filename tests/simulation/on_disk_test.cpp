@@ -413,6 +413,19 @@ TEST_F(Streams, TheStateGoesOnOnlyAfterItsStub) {
   EXPECT_TRUE(catches_up(3, 30s));
 }
 
+TEST_F(Streams, AStateThatWaitsLongForItsStubCountsAsHung) {
+  fall_behind();
+  ASSERT_TRUE(cluster_->step_until([&] { return is_loading(); }));
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).has_state(); }));
+  node(3).database().faults().background_stalls = true;
+  ASSERT_TRUE(cluster_->append_now(1));
+  cluster_->run(11s);
+  EXPECT_TRUE(node(3).view().is_state_stuck);
+  node(3).database().faults().background_stalls = false;
+  EXPECT_TRUE(catches_up(3));
+  EXPECT_FALSE(node(3).view().is_state_stuck);
+}
+
 TEST_F(Streams, DamageThatTheSenderMeetsLeavesTheReceiverAsItWas) {
   fall_behind();
   for (const std::uint64_t id : {1, 2}) {

@@ -78,7 +78,7 @@ void StoreFeeder::feed(bool must_wait) {
   commit();
   if (learner_.has_state() && is_between_batches() && !shared_.is_shut_down && !must_wait)
     hand_out();
-  watch();
+  watch(must_wait && learner_.has_state() && learner_.settled_to() > learner_.applied());
   state_.state_store()->flush(shared_.now);
 }
 
@@ -116,14 +116,16 @@ void StoreFeeder::hand_out() {
 }
 
 // The state hangs after ten quorum time-outs, as a write of the journal does.
-void StoreFeeder::watch() {
+void StoreFeeder::watch(bool entries_wait) {
+  const bool was_busy = std::exchange(is_busy_, is_working() || entries_wait);
+  if (!was_busy) handed_at_ = shared_.now;
   const bool hangs =
-      is_working() && shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;
+      is_busy_ && shared_.now.since(handed_at_) > 10 * shared_.options.quorum_timeout;
   if (std::exchange(shared_.state_hangs, hangs) || !hangs || learner_.is_replaying()) return;
   SYNOD_MARK("feeder.state-hangs");
   shared_.outbox.event(Warning{"this node's state has worked on the rounds " +
                                to_string(learner_.applied().next()) + " to " +
-                               to_string(handed_to_) +
+                               to_string(is_working() ? handed_to_ : learner_.settled_to()) +
                                " for several seconds. The node still votes, but leaves the lead to "
                                "a node that is further: check its database and its disk"});
 }

@@ -53,7 +53,7 @@ class StoreFeeder {
  private:
   void hand_out();
   void add_origins(std::vector<HeadRow>& rows);
-  void watch();
+  void watch(bool entries_wait);
 
   Shared& shared_;
   StateMachine& state_;
@@ -64,14 +64,15 @@ class StoreFeeder {
   Origins scout_{0};
   RoundNum scout_time_step_;
   RoundNum handed_to_;
-  Timestamp handed_at_;
-  std::optional<RoundNum> committed_;               // Empty: the database has no rows.
+  bool is_busy_ = false;               // The store has a batch, or entries wait for it.
+  Timestamp handed_at_;                // Or when they began to wait.
+  std::optional<RoundNum> committed_;  // Empty: the database has no rows.
   std::map<RoundNum, std::uint64_t> fingerprints_;  // Of the origins' rows in the database.
   std::set<RoundNum> touched_;                      // The origins of the batch.
   bool may_have_changed_all_ = true;
 
   SYNOD_RECORDED(scout_, scout_time_step_, handed_to_, handed_at_, committed_, fingerprints_,
-                 touched_, may_have_changed_all_);
+                 touched_, may_have_changed_all_, is_busy_);
 };
 
 }  // namespace synod::protocol
