@@ -269,6 +269,19 @@ TEST(Rest, ALeaderThatWakesDoesNotKeepItsLastPause) {
   }
 }
 
+// Node 2 stays awake, because it waits for node 3, which the leader has given up.
+TEST(Rest, AFollowerRenewsTheTrustOfALeaderWithShorterTimeOuts) {
+  RestingCluster cluster;
+  cluster.stop(2);
+  cluster.options.replica.quorum_timeout *= 6;
+  cluster.restart(2);
+  ASSERT_TRUE(cluster.falls_silent());
+  cluster.node(3).crash();
+  cluster.node(1).see(NodeId(3), Presence::kUnheard);
+  ASSERT_TRUE(cluster.count_at(1));
+  EXPECT_FALSE(cluster.run_until(20s, [&] { return !cluster.node(2).view().leader.is_known(); }));
+}
+
 TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
   RestingCluster cluster;
   ASSERT_TRUE(cluster.count_at(1));

@@ -48,6 +48,8 @@ class Leadership {
   [[nodiscard]] Timestamp deadline() const {
     return shared_.now < until_ ? until_ : Timestamp::max();
   }
+  // When a quarter of the trust is left. Requires: it is not presumed.
+  [[nodiscard]] Timestamp renewal_at() const { return until_.after(-until_.since(shown_at_) / 4); }
 
  private:
   [[nodiscard]] Leader route() const;

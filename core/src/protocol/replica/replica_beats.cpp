@@ -55,6 +55,7 @@ void Replica::Implementation::follow_leader() {
 
 void Replica::Implementation::beat() {
   if (rest_.is_starting()) rest_.go_on_starting(report());
+  if (shared_.options.rests) rest_.plan_renewal();
   if (!beats_.is_due()) return;
   beats_.send(report(), proposer_.leads());
   if (shared_.options.rests) rest_.note_beat();
