@@ -39,6 +39,7 @@ struct GroupLedger {
   simulation::Checker::Memories memories;  // Those that the disks hold.
   std::set<NodeId> endangered;             // A fault may have damaged their memories.
   bool was_struck = false;                 // A fault has endangered a memory, or destroyed one.
+  std::set<NodeId> rolled_back;            // At any time.
   std::set<NodeId> erased;                 // Their storages are gone, and they have made no node.
 
   std::map<RoundNum, std::shared_ptr<const Cluster>> clusters;  // By the first round of each.

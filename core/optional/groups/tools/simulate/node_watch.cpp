@@ -136,6 +136,10 @@ void NodeWatch::on_event(const Event& event, const Runner& runner) {
     checker_.on_memory(machine_, memory->node, memory->from, memory->memory);
   } else if (const auto* const removed = std::get_if<RemovalComplete>(&event)) {
     checker_.on_removal_complete(machine_, removed->boundary);
+  } else if (const auto* const warning = std::get_if<Warning>(&event)) {
+    const bool is_alarm = warning->text.starts_with("this node's disk has lost votes");
+    if (is_alarm && !ledger_.rolled_back.contains(machine_))
+      violation("I19", "wrongly says: " + warning->text);
   } else if (std::holds_alternative<Violation>(event) ||
              (std::holds_alternative<Ejected>(event) && store_ == nullptr)) {
     violation("I19", "says: " + describe(event));

@@ -6,7 +6,7 @@
 #include <synod/detail/check.hpp>
 
 #include "groups/backup/first_memory.hpp"
-#include "groups/tools/simulate/group_ledger.hpp"
+#include "groups/tools/simulate/site_audit.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
@@ -113,6 +113,7 @@ void SimulatedImports::on_attempt_failed(const absl::Status& why) {
 
 void SimulatedImports::on_import_ended(const absl::Status& refusal) {
   site_.tell(NodeId(), group_, "the import ends: " + refusal.ToString());
+  if (!refusal.ok()) site_.audit->on_import_refused(group_);
   files_.erase(group_);
   begin_next();
 }

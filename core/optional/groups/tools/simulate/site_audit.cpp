@@ -57,6 +57,13 @@ std::vector<GroupId> SiteAudit::live_groups() const {
 
 // --- What the machines do ------------------------------------------------------------------------
 
+void SiteAudit::on_import_refused(GroupId group) {
+  const auto known = ledgers_.find(group);
+  const bool is_taken = known != ledgers_.end() &&
+                        (known->second.is_removed() || !known->second.record.founders.empty());
+  if (!is_taken) violation(GroupId(0), "I16", "the import of " + describe(group) + " is refused");
+}
+
 // Some machine applies each change before any snapshot has it.
 void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> changed) {
   if (!changed.has_value() || catalog.changed_in() < newest_change_) return;
@@ -189,6 +196,7 @@ void SiteAudit::on_rolled_back(NodeId machine) {
   on_rot(machine, JournalOf::kMachines);
   for (auto& [group, each] : ledgers_) {
     each.was_struck = each.was_struck || each.memories.contains(machine);
+    each.rolled_back.insert(machine);
     each.erased.erase(machine);
     each.checker.on_rolled_back(machine);
   }

@@ -26,6 +26,7 @@ class SiteAudit {
   void on_start(NodeId machine) { started_at_[machine] = site_.scheduler.now(); }
   // A machine has got the file. Another group may take the id first.
   void on_import(GroupId group, const OldCluster& old) { imports_.emplace(group, old); }
+  void on_import_refused(GroupId group);
   void on_catalog(const Catalog& catalog, std::optional<GroupId> changed);
   // The shared journal has loaded.
   void on_listed(NodeId machine, const std::set<GroupId>& stored);
