@@ -102,6 +102,41 @@ class LongRecovery(Operated):
         self.assertEqual(cluster.run("add", everything), (0, "2\n" * len(groups)))
 
 
+class LongOtherHistory(Operated):
+    def test_a_copy_from_before_a_recovery_does_not_replace_the_group(self):
+        cluster = Cluster(self, 4, HASTY)
+        cluster.start()
+        first = cluster.machines[0]
+        first.insist("groups create 1 counter on 1,2,3,4")
+        self.assertEqual(cluster.run("add", 1), (0, "1\n"))
+        backup = self.succeed("backup", "backups", at=first)["backup"]
+        self.assertNotIn("ANOTHER HISTORY", self.synod("groups", "restore", 1, backup, at=first)["text"])
+        stale = cluster.machines[3]
+        self.succeed("wait", at=stale)
+        stale.process.close()
+        volume = {file: file.read_bytes() for file in stale.directory.rglob("*") if file.is_file()}
+        stale.start()
+        self.succeed("groups", "recover", 1, "force", "despite-quorum", at=first)
+        self.succeed("wait", at=first)
+        self.assertEqual(cluster.run("add", 1), (0, "2\n"))
+        self.assertIn("ANOTHER HISTORY", self.synod("groups", "restore", 1, backup, at=first)["text"])
+
+        stale.process.close()
+        for file in {each for each in stale.directory.rglob("*") if each.is_file()} - set(volume):
+            file.unlink()
+        for file, content in volume.items():
+            file.write_bytes(content)  # In place, or the journal would know that it is a copy.
+        stale.start()
+        wait_until(lambda: "rolled back to before a recovery" in stale.log.read_text(), "the copy names the cause")
+        refusal = self.synod("groups", "recover", 1, "force", "despite-quorum", at=stale)["text"]
+        self.assertIn("a history that a recovery has ended", refusal)
+        stale.process.close()
+        shutil.rmtree(stale.directory)
+        stale.start()
+        self.succeed("wait", at=stale)
+        self.assertEqual(cluster.run("get", 1), (0, "2\n"))
+
+
 class LongRestore(Operated):
     def test_a_cluster_returns_from_one_backup_at_each_machine(self):
         cluster = Cluster(self, 4, HASTY)

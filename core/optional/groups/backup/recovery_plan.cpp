@@ -53,7 +53,10 @@ std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
                      ", from " + (uses_own_copy ? "this machine's copy" : "") +
                      (uses_own_copy && !backup.empty() ? " and " : "") + backup +
                      ". Later entries are lost, even acknowledged ones.";
-  if (given.own.applied > log.last) {
+  if (log.old_cluster != given.record.identity) {
+    text +=
+        " That is ANOTHER HISTORY: from before a recovery, or of another cluster with this name.";
+  } else if (given.own.applied > log.last) {
     text += " This machine has applied round " + to_string(given.own.applied) + ".";
   }
   if (uses_own_copy && given.own.is_passive) {
@@ -109,8 +112,9 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   const ClusterId name = ClusterId::of(record.name(given.group, given.machines.cluster));
   std::string backup;
   if (!wish.backups.empty()) {
-    auto found =
-        shelf.newest(given.group, name, wish.uses_own_copy ? record.identity : ClusterId());
+    // Only an operator who names the group is told that a backup has another history.
+    const bool takes_any = !wish.uses_own_copy && wish.group == given.group;
+    auto found = shelf.newest(given.group, name, takes_any ? ClusterId() : record.identity);
     if (!found.ok()) return found.status();
     backup = found->path;
     if (given.snapshot == nullptr || given.snapshot->round < found->snapshot->round) {
@@ -119,6 +123,11 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   }
   absl::StatusOr<Salvage::Result> log = salvage_case(given, name, !wish.uses_own_copy);
   if (!log.ok()) return log.status();
+  if (log->old_cluster != record.identity && wish.uses_own_copy) {
+    return absl::FailedPreconditionError(
+        "this machine's copy of " + describe(given.group) +
+        " has a history that a recovery has ended: run the command at another machine");
+  }
   Restoration restoration{given.group, given.self, log->new_cluster};
   if (!record.can_move) {
     restoration.identity = identity_of(name, replace_founders(log->memory, record.present()));
