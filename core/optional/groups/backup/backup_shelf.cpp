@@ -7,6 +7,7 @@
 
 #include <synod/fields.hpp>
 
+#include "groups/backup/offline_catalog.hpp"
 #include "journal/scan.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
@@ -41,6 +42,20 @@ absl::StatusOr<SnapshotPtr> read_single(const std::string& path) {
                                        first_bytes_of(path, error ? 0 : size));
 }
 
+// Without a catalog that this release can read, the other groups may still be of use.
+std::map<GroupId, std::string> kinds_in(const std::string& path,
+                                        const std::vector<ArchiveBlock>& blocks) {
+  std::map<GroupId, std::string> kinds;
+  for (const ArchiveBlock& block : blocks) {
+    if (block.kind != BlockKind::kSnapshot || block.group != GroupId(0)) continue;
+    const absl::StatusOr<SnapshotPtr> snapshot = read_snapshot_block(path, block);
+    OfflineCatalog saved;
+    if (!snapshot.ok() || !saved.load({{}, *snapshot}).ok()) continue;
+    for (const auto& [group, record] : saved.catalog().groups()) kinds[group] = record.plan.kind;
+  }
+  return kinds;
+}
+
 }  // namespace
 
 absl::StatusOr<BackupShelf> BackupShelf::read(const std::vector<std::string>& paths,
@@ -69,8 +84,10 @@ absl::Status BackupShelf::add_archive(const std::string& path, const std::string
   if (BackupLabel label; !from_bytes(*body, label) || label.cluster.text() != hosts) {
     return absl::FailedPreconditionError("belongs to a cluster with another name");
   }
+  std::map<GroupId, std::string> kinds = kinds_in(path, *blocks);
   for (const ArchiveBlock& block : *blocks) {
-    if (block.kind == BlockKind::kSnapshot) by_group_.emplace(block.group, Place{path, block});
+    if (block.kind != BlockKind::kSnapshot) continue;
+    by_group_.emplace(block.group, Place{path, block, kinds[block.group]});
   }
   return absl::OkStatus();
 }
@@ -99,7 +116,7 @@ bool BackupShelf::holds(GroupId group, ClusterId name) const {
 absl::StatusOr<BackupShelf::Found> BackupShelf::newest(GroupId group, ClusterId name,
                                                        ClusterId identity) const {
   Found best;
-  for (const auto& [path, block] : places_of(group, name)) {
+  for (const auto& [path, block, kind] : places_of(group, name)) {
     const absl::StatusOr<SnapshotPtr> snapshot =
         block.has_value() ? read_snapshot_block(path, *block) : read_single(path);
     if (!snapshot.ok()) return about_backup(path, snapshot.status());
@@ -115,7 +132,7 @@ absl::StatusOr<BackupShelf::Found> BackupShelf::newest(GroupId group, ClusterId 
     }
     identity = found;
     if (best.snapshot == nullptr || best.snapshot->round < (*snapshot)->round) {
-      best = {path, *snapshot};
+      best = {path, *snapshot, kind};
     }
   }
   if (best.snapshot != nullptr) return best;

@@ -19,6 +19,7 @@ class BackupShelf {
   struct Found {
     std::string path;
     SnapshotPtr snapshot;
+    std::string kind;  // Empty if the backup does not say it.
   };
 
   // Checks the backups of machines. `hosts` is the name of group 0.
@@ -36,6 +37,7 @@ class BackupShelf {
   struct Place {
     std::string path;
     std::optional<ArchiveBlock> block;  // Empty: the whole file.
+    std::string kind = {};
   };
 
   [[nodiscard]] absl::Status add_archive(const std::string& path, const std::string& hosts);

@@ -117,6 +117,10 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
     auto found = shelf.newest(given.group, name, takes_any ? ClusterId() : record.identity);
     if (!found.ok()) return found.status();
     backup = found->path;
+    if (!found->kind.empty() && found->kind != record.plan.kind) {
+      return absl::FailedPreconditionError(backup + " is of another cluster, where " +
+                                           describe(given.group) + " has another kind");
+    }
     if (given.snapshot == nullptr || given.snapshot->round < found->snapshot->round) {
       given.snapshot = std::move(found->snapshot);
     }

@@ -102,6 +102,9 @@ TEST_F(RecoveryRules, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
     given.records->records.emplace_back(AcceptedRecord{PlacedEntry{RoundNum(round), {}, {}}});
   }
   given.records->records.emplace_back(CommitMarkRecord{RoundNum(1)});
+  EXPECT_THAT(plan_recovery(given, wish, {}).status().ToString(),
+              HasSubstr("a recovery has ended"));
+  given.record.identity = identity_of(ClusterId::of("hosts/7"), genesis);
   const RecoveryReport report = plan_recovery(given, wish, {}).value().report;
   EXPECT_EQ(report.next, RoundNum(3));
   EXPECT_THAT(report.loss, HasSubstr("Rounds 2 to 2 are not known to be committed."));

@@ -253,6 +253,26 @@ TEST_F(GroupRecovery, AWrongCallIsRefusedWithItsCause) {
   EXPECT_EQ(add(1, 1, "!"), 4u);
 }
 
+TEST_F(GroupRecovery, ABackupOfAnotherClusterIsNamedAndOneOfAnotherKindRefused) {
+  machines_.resize(1);
+  start(1);
+  for (const std::uint64_t group : {1u, 2u}) {
+    create(group, "fixed", {1});
+    add(1, group, "foreign");
+  }
+  const std::string backup = back_up(1).value().path;
+  stop_all();
+  fs::remove_all(data(1));
+  start(1);
+  create(1, "fixed", {1});
+  create(2, "stored", {1});
+  add(1, 1, "own");
+  add<StoredText>(1, 2, "own");
+  EXPECT_THAT(ask(1, "restore 1 " + backup), is_refused("ANOTHER HISTORY"));
+  EXPECT_THAT(ask(1, "restore 2 " + backup + " force despite-quorum"), is_refused("another kind"));
+  EXPECT_EQ(add<StoredText>(1, 2, "!"), 4u);
+}
+
 TEST_F(LongGroupRecovery, EachMachineOfARestoredClusterTakesItsOwnBackup) {
   start_all();
   create(1, "fixed", {1, 2});
