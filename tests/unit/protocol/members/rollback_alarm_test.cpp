@@ -72,6 +72,7 @@ TEST(RollbackAlarmAtRest, GoesOffBeforeTheNodeVotes) {
     nodes.at(id).disk = volume;
     nodes.at(id).options.seed += 100;  // It names the start.
     nodes.start(id);
+    nodes.run(Tuning().quorum_timeout / 16);  // The summary waits so long for a caller.
     nodes.run(kMoment);
     EXPECT_EQ(nodes.view(id).participation, Participation::kPassive) << id;
     EXPECT_EQ(nodes.view(id).promised, promised) << id;
