@@ -239,6 +239,7 @@ void Founding::on(const Speaker& speaker, const GenesisNote& note) {
     hear_of_a_cluster(speaker, note);
   } else if (Founder* founder = voter(speaker)) {
     founder->differs = !note.map.has_value() || !same_terms(*note.map, terms());
+    if (!founder->differs && names_versions()) allow_for(note.map->version);
     // A founder repeats its note several times in this while.
     const Duration lasts =
         note.map.has_value() ? Duration::zero() : 32 * shared_.options.retransmit_after;
@@ -273,7 +274,8 @@ void Founding::tell(std::vector<NodeId> to, bool answer_wanted) {
     note.map = map_;
   } else if (may_found()) {
     note.map = terms();
-    note.map->version = kUnnamedVersion;  // The cluster may exist, and have programs of format 6.
+    // The cluster may exist, and have programs of format 6.
+    note.map->version = names_versions() ? shared_.versions.newest : kUnnamedVersion;
   }
   shared_.outbox.send_after_records(std::move(to), std::move(note));
 }
@@ -330,6 +332,16 @@ void Founding::lower_own_bid(Version heard) {
   if (heard.includes(own)) return;
   lowered_to_ = {std::min(own.format, heard.format), std::min(own.state, heard.state)};
   vote_.stop();
+}
+
+// A host commands one founder of a group, whatever its program, so no older one ever bids.
+bool Founding::names_versions() const { return shared_.options.rests && needs_command(); }
+
+void Founding::allow_for(Version named) {
+  constexpr std::uint8_t kFormatOfFirstHosts = 8;  // Their notes name no version.
+  const Version own = shared_.versions.newest;
+  if (named == kUnnamedVersion) named = {kFormatOfFirstHosts, own.state};
+  if (named.includes(shared_.versions.oldest)) lower_own_bid(named);
 }
 
 void Founding::on(const Speaker& speaker, const GenesisPrepare& prepare) {

@@ -81,6 +81,9 @@ class Founding {
   [[nodiscard]] bool takes_bid(const Speaker& speaker, const CoordNum& coord,
                                const GenesisMap& map);
   void lower_own_bid(Version heard);
+  [[nodiscard]] bool names_versions() const;
+  // Another founder's note names this version as its newest.
+  void allow_for(Version named);
   void hear_of_a_cluster(const Speaker& speaker, const GenesisNote& note);
   void complete(GenesisMap map);
   // As complete(), for a map that this node has helped to decide.
