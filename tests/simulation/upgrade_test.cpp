@@ -225,6 +225,23 @@ TEST(MixedFounders, NewOnesDoNotOutbidTheOldOneForEver) {
   EXPECT_EQ(cluster.node(1).view().version, old);
 }
 
+TEST(MixedFounders, TheCommandedFounderOfAGroupBidsWhatTheOthersSupport) {
+  for (const Version old : {Version{kNewestFormat - 1, 1}, Version{kNewestFormat, 0}}) {
+    SimulationOptions options;
+    options.replica.rests = true;
+    options.replica.found = Found::kOnCommand;
+    ScriptedCluster cluster(options);
+    cluster.world.program = [old](NodeId node, VersionRange own) {
+      return VersionRange{own.oldest, node == NodeId(3) ? old : Version{kNewestFormat, 1}};
+    };
+    ASSERT_FALSE(cluster.found(1s));
+    cluster.node(1).found();
+    cluster.run(10s);
+    EXPECT_EQ(cluster.node(3).view().participation, Participation::kActive);
+    EXPECT_EQ(cluster.node(1).view().version, old);
+  }
+}
+
 // Reads the new kind without an error, like an unknown enumerator, and does nothing.
 struct Unaware : First {
   using Entry = Second::Entry;
