@@ -114,7 +114,7 @@ FOUND = (
     (152, ["--groups", "4", "--entries", "60"]),  # A hole hit a group that was not founded yet.
     (564, ["--groups", "4", "--entries", "60"]),  # An idle journal did not notice that space had returned.
     (1043, ["--groups", "3", "--entries", "100"]),
-    (400006096, ["--groups", "3", "--entries", "40"]),  # The last member kept waiting for an echo.
+    (421000987, ["--groups", "3", "--entries", "40"]),  # The last member kept waiting for an echo.
     (93005311, ["--entries", "30", "--exactly", "--faults",  # Only a node that was cut off found no quorum to skip.
                 "bad-tail,crash,flexible-quorums,isolate-leader,leader-in-only,partition,poison,snapshot-source-dies,"
                 "twin,volume-rollback"]),

@@ -121,7 +121,9 @@ void Rest::plan_renewal() {
 
 // A node that is left alone gets no echo, not even of an earlier beat.
 void Rest::note_beat() {
-  peers_.rows().empty() ? slowdown_.note_rest() : slowdown_.note_beat(shared_.now);
+  const bool is_alone =
+      peers_.rows().empty() || electorates_.members_left() == std::vector{shared_.options.id};
+  is_alone ? slowdown_.note_rest() : slowdown_.note_beat(shared_.now);
 }
 
 // --- Coming to rest.
