@@ -304,6 +304,7 @@ void SimulatedNode::roll_back(const OwnVolume& volume) {
   world_.trace(site_.place, "gets a volume of its own");
   disk_owner_ = id_;
   loss_expected_ = loss_expected_ || volume.may_be_damaged;
+  has_late_feed_ = has_late_feed_ || volume.has_late_feed;
   disk_.roll_back(volume.files);
   replace_journal_of_database(false);
 }

@@ -60,8 +60,11 @@ class SimulatedNode {
   struct OwnVolume {
     SimulatedDisk::Volume files;
     bool may_be_damaged = false;
+    bool has_late_feed = false;
   };
-  [[nodiscard]] OwnVolume volume() const { return {disk_.volume(), loss_expected_}; }
+  [[nodiscard]] OwnVolume volume() const {
+    return {disk_.volume(), loss_expected_, has_late_feed_};
+  }
   // Restores one of the node's own volumes. The files keep their identities.
   void roll_back(const OwnVolume& volume);
   // From the next start on the memory may be found damaged, or be an earlier one.
