@@ -252,7 +252,10 @@ class LongAbsence(SqlCase):
         *others, absent = self.nodes
         self.assertEqual(self.sql("UPDATE counter SET n = 1 RETURNING n", nodes=[absent]), (0, "1\n", ""))
         absent.process.stop()
-        self.assertEqual(self.sql("UPDATE counter SET n = n + 1;\n" * 300, nodes=others), (0, "", ""))
+        for _ in range(3):  # A stub takes its time, so a quick run would have only one.
+            self.assertEqual(self.sql("UPDATE counter SET n = n + 1;\n" * 100, nodes=others), (0, "", ""))
+            for node in others:
+                self.assertRegex(node.tell("snapshot"), "^ok ")
         for node in others:  # Otherwise their queues may still hold all proposals for node 3.
             node.process.stop()
         for node in others:
