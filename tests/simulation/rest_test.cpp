@@ -69,6 +69,13 @@ class RestingCluster : public ComponentCluster<Locked> {
     report(id, Presence::kAnew);
     node(id).start();
   }
+  // One append on slow links, which are quick afterwards.
+  void stretch_time_outs() {
+    world.network.set_conditions({.delay_min = 300ms});
+    count_later(1, [](bool /*ok*/) {});
+    run(1200ms);
+    world.network.set_conditions({.delay_min = 1ms});
+  }
   // From now on, `kinds` counts the messages.
   void count_kinds() {
     lose([this](NodeId /*from*/, NodeId /*to*/, const Message& message) {
@@ -236,10 +243,7 @@ TEST(Rest, TimeOutsDoNotShrinkUnderALeadersPause) {
   for (Duration pause = 0ms; pause < 8s; pause += 400ms) {
     RestingCluster cluster;
     const CoordNum mandate = cluster.node(1).view().mandate;
-    cluster.world.network.set_conditions({.delay_min = 300ms});
-    cluster.count_later(1, [](bool /*ok*/) {});
-    cluster.run(1200ms);
-    cluster.world.network.set_conditions({.delay_min = 1ms});
+    cluster.stretch_time_outs();
     cluster.run(pause);
     cluster.world.network.cut(NodeId(3), NodeId(1));
     ASSERT_TRUE(cluster.count_at(1));
@@ -254,10 +258,7 @@ TEST(Rest, ALeaderThatWakesDoesNotKeepItsLastPause) {
   for (Duration pause = 0ms; pause < 10s; pause += 200ms) {
     RestingCluster cluster;
     const CoordNum mandate = cluster.node(1).view().mandate;
-    cluster.world.network.set_conditions({.delay_min = 300ms});
-    cluster.count_later(1, [](bool /*ok*/) {});
-    cluster.run(1200ms);
-    cluster.world.network.set_conditions({.delay_min = 1ms});
+    cluster.stretch_time_outs();
     cluster.run(pause);
     cluster.node(1).see(NodeId(3), Presence::kUnheard);
     cluster.lose([](NodeId /*from*/, NodeId to, const Message& message) {
