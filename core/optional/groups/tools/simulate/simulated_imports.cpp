@@ -22,10 +22,12 @@ SnapshotPtr snapshot_after(std::span<const PlacedEntry> log, const GenesisMap& g
   head.membership = {genesis, {}, head.round, {}, 0};
   head.origins = protocol::Origins(genesis.origins_max);
   head.version = genesis.version;
+  bool has_failed = false;
   for (const auto& [round, coord, entry] : log) {
-    (void)state.apply(round, entry);  // A list takes each item.
+    has_failed = has_failed || state.apply(round, entry).ejected;
     head.digest = protocol::Learner::digest_after(head.digest, round, entry);
   }
+  SYNOD_CHECK(!has_failed, "a list takes each item");
   Bytes bytes = protocol::begin_snapshot(head);
   const std::unique_ptr<FrozenState> pieces = state.freeze();
   const auto save_piece = [&](Bytes& out) {
