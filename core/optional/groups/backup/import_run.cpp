@@ -9,7 +9,7 @@ namespace synod::groups {
 namespace {
 
 ClusterId identity_of_import(const std::string& cluster, GroupId group, const ImportLabel& label) {
-  return identity_of(ClusterId::of(cluster + "/" + std::to_string(group.value())), label.genesis);
+  return identity_of(ClusterId::of(GroupRecord().name(group, cluster)), label.genesis);
 }
 
 }  // namespace

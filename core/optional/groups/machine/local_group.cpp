@@ -71,10 +71,9 @@ bool LocalGroup::is_starting() const {
 // A founder that has voted on the founding must start with the same list, also later.
 NodeRecipe LocalGroup::recipe_of(const GroupRecord& record) const {
   const NodeId self = shared_.options.id;
-  NodeRecipe recipe{group_, record.plan.kind, record.cluster, record.identity, {}, {}};
-  if (recipe.cluster.empty()) {
-    recipe.cluster = shared_.options.cluster + "/" + std::to_string(group_.value());
-  }
+  NodeRecipe recipe{
+      group_, record.plan.kind, record.name(group_, shared_.options.cluster), record.identity, {},
+      {}};
   if (std::ranges::count(record.founders, self, &Member::id) > 0) {
     recipe.founders = record.founding();
   }
