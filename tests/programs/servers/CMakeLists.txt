@@ -23,7 +23,7 @@ if(left_out OR NOT SYNOD_MONITOR OR NOT TARGET synod-command OR NOT TARGET synod
   return()
 endif()
 add_dependencies(servers_programs synod-abcast synod-chat-client synod-chat-harness synod-console synod-ledger
-                                  synod-shards)
+                                  synod-shards synod-journal synod-replay synod-simulate)
 set(programs SYNOD_EXAMPLES=${PROJECT_BINARY_DIR}/examples SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
 synod_add_integration_tests(typed_values_test
   CASES Calculator Chat Ledger Shards Store Clients Tools Scripts Foresight ENVIRONMENT ${programs})
