@@ -47,6 +47,18 @@ TEST_P(QuickStrandTest, AHandlerGetsItsResultOnTheStrand) {
   EXPECT_EQ(order_, "a");
 }
 
+TEST_P(QuickStrandTest, AnObjectOfTheInnerExecutorReachesTheStrand) {
+  asio::steady_timer timer(strand_.get_inner_executor(), std::chrono::hours(1));
+  const auto handler = [this](const asio::error_code& /*error*/) {
+    EXPECT_TRUE(strand_.running_in_this_thread());
+    order_ += 'a';
+  };
+  quick_.with_handler(handler, [&](auto bound) { timer.async_wait(std::move(bound)); });
+  timer.cancel();
+  io_.run();
+  EXPECT_EQ(order_, "a");
+}
+
 INSTANTIATE_TEST_SUITE_P(Executors, QuickStrandTest, ::testing::Bool());
 
 }  // namespace

@@ -63,8 +63,8 @@ class PosixFileSystem::Implementation {
   // still exists, because `done` may use it again.
   template <class Done, class Work>
   Operation operation_of(Done done, Work work) {
-    return [done = std::move(done), work = std::move(work), alive = std::weak_ptr<bool>(alive_)](
-               posix::Directory& directory) mutable -> Completion {
+    return [done = std::move(done), work = std::move(work),
+            alive = std::weak_ptr(alive_)](posix::Directory& directory) mutable -> Completion {
       return
           [done = std::move(done), result = work(directory), alive = std::move(alive)]() mutable {
             if (!alive.expired()) done(std::move(result));
@@ -219,13 +219,19 @@ class PosixFileSystem::Implementation {
   }
 
   void watch_ring() {
-    watch_(ring_->descriptor(), [this, alive = std::weak_ptr<bool>(alive_)] {
-      if (alive.expired()) return;
-      note_node_thread();
-      const std::optional<int> result = ring_->take_result();
-      if (!result.has_value()) return watch_ring();
-      if (auto ended = leave_ring(*result)) ended->first(std::move(ended->second));
+    // With one pointer, the callback allocates nothing. The lock ends before the call, which may
+    // destroy the file system.
+    watch_(ring_->descriptor(), [alive = std::weak_ptr(alive_)] {
+      Implementation* const self = alive.expired() ? nullptr : *alive.lock();
+      if (self != nullptr) self->on_ring_ready();
     });
+  }
+
+  void on_ring_ready() {
+    note_node_thread();
+    const std::optional<int> result = ring_->take_result();
+    if (!result.has_value()) return watch_ring();
+    if (auto ended = leave_ring(*result)) ended->first(std::move(ended->second));
   }
 
   // Returns the write's answer, unless the thread has to write it again.
@@ -281,7 +287,7 @@ class PosixFileSystem::Implementation {
   std::condition_variable wake_;
   std::vector<Operation> queue_;  // Guarded by mutex_.
   bool stopping_ = false;         // Guarded by mutex_.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  std::shared_ptr<Implementation*> alive_ = std::make_shared<Implementation*>(this);
   std::deque<ReadDone> readers_;  // On the node's thread: of the reads that `side_` has.
   // These are the node's too.
   WriteStatus status_;

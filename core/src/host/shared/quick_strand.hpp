@@ -32,11 +32,11 @@ class QuickStrand {
   void post(Work work) const {
     later_.has_value() ? later_->execute(std::move(work)) : asio::post(strand_, std::move(work));
   }
-  // Calls `begin` with `handler`, or with a wrapper that reaches the strand by itself. Requires:
-  // `begin` starts an operation of an object that has this strand as its executor.
+  // Calls `begin` with a handler that runs `handler` on the strand. Requires: `begin` starts an
+  // operation of an object whose executor is this strand, or the strand's inner executor.
   template <class Handler, class Begin>
   void with_handler(Handler handler, Begin begin) const {
-    if (!typed_.has_value()) return begin(std::move(handler));
+    if (!typed_.has_value()) return begin(asio::bind_executor(strand_, std::move(handler)));
     auto enter = [strand = *typed_, handler = std::move(handler)](auto... results) mutable {
       strand.execute(
           [own = std::move(handler), results...]() mutable { std::move(own)(results...); });
