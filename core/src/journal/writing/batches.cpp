@@ -29,26 +29,30 @@ void Journal::Implementation::write(const WriteBatch& batch, WriteDone done) {
   batch_ = &batch;
   done_ = std::move(done);
   if (custody_ != nullptr) custody_->on_write_begun();
-  if (buffer_.use_count() > 1) buffer_ = std::make_shared<BatchBuffer>();
-  if (const absl::Status encoded = buffer_->encode(batch.records); !encoded.ok()) {
+  if (write_.use_count() != 1) {
+    write_ = std::make_shared<Write>();
+    write_->journal = weak_from_this();
+  }
+  if (const absl::Status encoded = write_->buffer.encode(batch.records); !encoded.ok()) {
     fail(encoded);
     batch_ = nullptr;
     return later(std::move(done_), encoded);
   }
-  const std::uint64_t end = buffer_->end_behind(tail_);
+  const std::uint64_t end = write_->buffer.end_behind(tail_);
   const bool room = tail_.segment != 0 && !began_next_ && end <= tail_.segment_bytes;
   const bool fits = room && !SYNOD_BUGGIFY("journal.segment-rolls-early");
   if (batch.checkpoint || !fits || begins_padding()) return begin_segment();
-  start_write(buffer_->seal(tail_, write_ahead(end)));
+  start_write(write_->buffer.seal(tail_, write_ahead(end)));
 }
 
 void Journal::Implementation::begin_segment() {
   segments_->reserve(
-      tail_.segment, buffer_->end_as_first(sector_bytes_),
+      tail_.segment, write_->buffer.end_as_first(sector_bytes_),
       guarded([this, sector_bytes = sector_bytes_](const absl::StatusOr<FreshSegment>& fresh) {
         if (!fresh.ok()) return on_no_segment(fresh.status());
-        start_write(buffer_->seal_first(owner_, tail_, kind_of(*batch_), *fresh, sector_bytes),
-                    *fresh);
+        start_write(
+            write_->buffer.seal_first(owner_, tail_, kind_of(*batch_), *fresh, sector_bytes),
+            *fresh);
       }));
 }
 
@@ -82,16 +86,12 @@ std::uint64_t Journal::Implementation::write_ahead(std::uint64_t end) {
 }
 
 void Journal::Implementation::start_write(BatchBuffer::Sealed sealed, const FreshSegment& fresh) {
-  auto done = guarded([this, sealed, fresh](const absl::Status& status) {
-    if (status.ok() && fresh.sequence != 0) touched_to_ = fresh.touched_bytes;
-    if (status.ok()) return on_durable(sealed.after);
-    if (absl::IsResourceExhausted(status)) return on_no_space(sealed, fresh, status);
-    fail(status);
-    end_write(status);
-  });
-  auto written = [buffer = buffer_, done = std::move(done)](const absl::Status& status) mutable {
-    buffer.reset();  // Free for the next batch, which `done` may start.
-    done(status);
+  write_->sealed = sealed;
+  write_->fresh = fresh;
+  auto written = [write = write_](const absl::Status& status) mutable {
+    const std::shared_ptr<Implementation> self = write->journal.lock();
+    write.reset();  // Free for the next batch, which on_written() may start.
+    if (self != nullptr) self->on_written(self->write_->sealed, self->write_->fresh, status);
   };
   if (named_segment_.first != sealed.after.segment)
     named_segment_ = {sealed.after.segment, journal_format::segment_name(sealed.after.segment)};
@@ -99,6 +99,15 @@ void Journal::Implementation::start_write(BatchBuffer::Sealed sealed, const Fres
   const bool is_padded = sealed.after.sector_bytes > 0;
   if (is_padded) return files_.write_sectors(name, sealed.offset, sealed.bytes, std::move(written));
   files_.write(name, sealed.offset, sealed.bytes, /*sync=*/true, std::move(written));
+}
+
+void Journal::Implementation::on_written(BatchBuffer::Sealed sealed, FreshSegment fresh,
+                                         const absl::Status& status) {
+  if (status.ok() && fresh.sequence != 0) touched_to_ = fresh.touched_bytes;
+  if (status.ok()) return on_durable(sealed.after);
+  if (absl::IsResourceExhausted(status)) return on_no_space(sealed, fresh, status);
+  fail(status);
+  end_write(status);
 }
 
 void Journal::Implementation::on_no_space(const BatchBuffer::Sealed& sealed,

@@ -83,6 +83,14 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   void close();
 
  private:
+  // All that the completion of a write needs. With one pointer to it, that allocates nothing.
+  struct Write {
+    std::weak_ptr<Implementation> journal;
+    journal_format::BatchBuffer buffer;
+    journal_format::BatchBuffer::Sealed sealed;
+    journal_format::FreshSegment fresh;
+  };
+
   static constexpr std::uint64_t kLowSpaceSegments = 8;
   static constexpr std::uint8_t kPaddingFormat = 8;  // Release 0.2 cannot read a padded segment.
 
@@ -106,6 +114,9 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   [[nodiscard]] bool begins_padding() const {
     return tail_.sector_bytes != sector_bytes_ && segments_->has_next();
   }
+  // The arguments are copies, because the next write may begin inside the call.
+  void on_written(journal_format::BatchBuffer::Sealed sealed, journal_format::FreshSegment fresh,
+                  const absl::Status& status);
   void on_no_space(const journal_format::BatchBuffer::Sealed& sealed,
                    const journal_format::FreshSegment& fresh, const absl::Status& status);
   void erase_refused(const journal_format::BatchBuffer::Sealed& sealed);
@@ -162,8 +173,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   WriteDone done_;
   std::pair<std::uint64_t, std::string> named_segment_;  // Saves each batch an allocation.
   // Shared with the file system, which may need it longer than the Journal lives.
-  std::shared_ptr<journal_format::BatchBuffer> buffer_ =
-      std::make_shared<journal_format::BatchBuffer>();
+  std::shared_ptr<Write> write_;
   std::uint64_t touched_to_ = 0;  // In the segment: up to here, its blocks have been written.
   bool began_next_ = false;       // The next segment may hold a batch that found no space.
   std::uint64_t checkpoint_segment_ = 0;  // Of the last one, or the first that a batch has begun.
