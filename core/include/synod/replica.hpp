@@ -273,6 +273,8 @@ class Replica {
   void step(Timestamp now, Input input);
   // Moves everything since the last call into `output`, whose buffers are reused.
   void take_output(Output& output);
+  // Optional: takes buffers out of a message that has left, which saves the next one allocations.
+  void take_back(Outgoing&& sent);
   // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;

@@ -301,6 +301,7 @@ void Runner::send_all() {
     stats_.messages_sent += outgoing.to.size();
   }
   communicator_.send(leaving_);
+  replica_->take_back(std::move(leaving_.back()));
   if (options_.replica.rests) release_unless_busy(leaving_);
   leaving_.clear();
 }

@@ -46,6 +46,7 @@ void Replica::take_output(Output& output) {
   ++testing::script().outputs_taken;
 }
 
+void Replica::take_back(Outgoing&& /*sent*/) {}
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }

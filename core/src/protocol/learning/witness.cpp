@@ -6,8 +6,9 @@
 
 namespace synod::protocol {
 
-std::vector<NodeId> recipients_of(const Propose& propose, const ReplicaOptions& options) {
-  std::vector<NodeId> recipients;
+std::vector<NodeId> recipients_of(const Propose& propose, const ReplicaOptions& options,
+                                  std::vector<NodeId> buffer) {
+  std::vector<NodeId> recipients = std::move(buffer);
   // Only a hostile list is longer than the cluster can be.
   if (propose.listeners.size() <= options.limits.members_max) {
     for (const NodeId listener : propose.listeners) {

@@ -179,6 +179,7 @@ Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, cons
   }
   // Accepting would raise the promise.
   if (is_barred(coord)) return result;
+  result.accepted = shared_.spares.acceptances.take();
   Hearing hearing{{first, coord, entries}, first.plus(bound), first, result};
   RoundNum round = first;
   for (std::size_t left = entries.size(); left > 0;) {

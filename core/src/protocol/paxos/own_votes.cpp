@@ -28,6 +28,7 @@ std::optional<CoordNum> OwnVotes::vote_on(Proposer::Batch& batch) {
     if (!batch.listeners.empty()) shared_.outbox.send_after_records(batch.listeners, acceptance);
     hold(std::move(acceptance));
   }
+  shared_.take_back(own.accepted);
   return std::nullopt;
 }
 

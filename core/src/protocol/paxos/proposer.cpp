@@ -341,8 +341,9 @@ void Proposer::send(Batch batch) {
   propose.entries = std::move(batch.entries);
   propose.trust = trust();
   propose.bound = batch.bound;
-  std::vector<NodeId> to =
-      without_self(to_all ? batch.electorate->members() : batch.electorate->acceptors());
+  std::vector<NodeId> to = shared_.spares.recipients.take();
+  to = to_all ? batch.electorate->members() : batch.electorate->acceptors();
+  std::erase(to, shared_.options.id);
   const bool rides = !SYNOD_BUGGIFY("proposer.commits-do-not-ride");
   if (!untold_.empty() && !to.empty() && rides) {
     std::erase_if(told_at_once_, [&](NodeId origin) {

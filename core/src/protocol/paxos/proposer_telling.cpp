@@ -28,8 +28,11 @@ void Proposer::tell(const Flight& flight) {
   untold_to_ = flight.electorate;
   const bool joins = !untold_.empty() && untold_.back().coord == run.coord &&
                      untold_.back().first.plus(untold_.back().ids.size()) == run.first;
-  if (!joins)
-    untold_.emplace_back(CommitRun{run.first, run.coord, {}}).ids.reserve(run.entries.size());
+  if (untold_.empty()) untold_ = shared_.spares.commits.take();
+  if (!joins) {
+    untold_.push_back({run.first, run.coord, shared_.spares.committed_ids.take()});
+    untold_.back().ids.reserve(run.entries.size());
+  }
   for (const Entry& entry : run.entries) untold_.back().ids.push_back(entry.id);
 
   if (whole) std::ranges::move(entries_of(run), std::back_inserter(untold_whole_));

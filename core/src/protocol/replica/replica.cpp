@@ -43,6 +43,7 @@ void Replica::take_output(Output& output) {
   if (recorder_) return recorder_->take_output(*implementation_, output);
   implementation_->take_output(output);
 }
+void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
 std::vector<Payload> Replica::recording() {
   return recorder_ ? recorder_->parts() : std::vector<Payload>();
 }

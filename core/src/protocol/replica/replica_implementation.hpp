@@ -92,6 +92,7 @@ class Replica::Implementation {
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
   void take_output(Output& output);
+  void take_back(Outgoing& sent) { shared_.take_back(sent); }
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
   [[nodiscard]] Timestamp deadline() const;

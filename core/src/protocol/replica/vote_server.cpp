@@ -72,9 +72,11 @@ void VoteServer::serve(NodeId leader, const Propose& propose, bool listens) {
     if (only_learns) continue;
     // A repeated proposal writes nothing, so no Written would follow.
     if (listens && shared_.outbox.has_records()) own_votes_.hold(acceptance);
-    shared_.outbox.send_after_records(recipients_of(propose, shared_.options),
-                                      std::move(acceptance));
+    shared_.outbox.send_after_records(
+        recipients_of(propose, shared_.options, shared_.spares.recipients.take()),
+        std::move(acceptance));
   }
+  shared_.take_back(answer.accepted);
   for (Rejection& rejection : answer.rejected) {
     shared_.outbox.send(leader, std::move(rejection));
   }

@@ -15,6 +15,7 @@
 
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/pace.hpp"
+#include "protocol/shared/spare.hpp"
 
 namespace synod::protocol {
 
@@ -130,6 +131,15 @@ class Outbox {
   SYNOD_RECORDED(output_, taken_);
 };
 
+// For the lists that each proposal needs. They stay empty at a node that may rest, because
+// thousands of those share a machine.
+struct Spares {
+  Spare<NodeId> recipients;
+  Spare<CommitRun> commits;
+  Spare<EntryId> committed_ids;
+  Spare<Acceptance> acceptances;
+};
+
 struct Shared {
   explicit Shared(const ReplicaOptions& given, Timestamp start = Timestamp())
       : options(given), now(start), prng(given.seed) {}
@@ -188,6 +198,19 @@ struct Shared {
     return first;
   }
 
+  // Keeps the buffers of what has served its purpose.
+  void take_back(Outgoing& sent) {
+    if (options.rests) return;
+    spares.recipients.keep(sent.to);
+    auto* const propose = std::get_if<Propose>(&sent.message);
+    if (propose == nullptr || propose->commits.empty()) return;
+    spares.committed_ids.keep(propose->commits.front().ids);
+    spares.commits.keep(propose->commits);
+  }
+  void take_back(std::vector<Acceptance>& answered) {
+    if (!options.rests) spares.acceptances.keep(answered);
+  }
+
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
     outbox.event(Directive{kind, coord.proposer, round, coord, now});
@@ -206,9 +229,10 @@ struct Shared {
   bool is_on_disk = false;   // The state has a StateStore.
   bool state_hangs = false;  // It has worked on one batch for too long.
   SkipRecord skips;          // Only Voids changes it.
+  Spares spares;
 
   SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor,
-                 is_on_disk, state_hangs, skips);
+                 is_on_disk, state_hangs, skips, spares);
 };
 
 }  // namespace synod::protocol
