@@ -36,6 +36,7 @@ class Repair {
         snapshots_(snapshots) {}
 
   void begin() { is_under_way_ = true; }
+  [[nodiscard]] bool is_under_way() const { return is_under_way_; }
   // Call it in every turn.
   void settle() {
     if (is_under_way_) learner_.is_below_floor() ? fetch() : finish();

@@ -189,12 +189,12 @@ void Replica::Implementation::settle() {
   if (!stays_calm()) review_roles();
   pass_time();
   if (!calm_.has_value()) campaign_if_due();
-  read_server_.settle(leader());
+  if (!reads_.empty()) read_server_.settle(leader());
   repair_.settle();
   if (!calm_.has_value()) resign_if_unfit();
   propose();
   settle_requests_.ask(leader());
-  if (!shared_.is_shut_down) snapshots_.settle();
+  if (!calm_.has_value() && !shared_.is_shut_down) snapshots_.settle();
   if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch() && !rest_.is_resting()) {
@@ -221,7 +221,9 @@ void Replica::Implementation::settle() {
   if (!calm_.has_value()) leave_if_removed();
   update_standing();
   losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
-  if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
+  if (!calm_.has_value()) {
+    if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
+  }
   if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
@@ -350,11 +352,15 @@ void Replica::Implementation::tick() {
 }
 
 Timestamp Replica::Implementation::task_deadline() const {
-  return std::min({founding_.deadline(), election_.deadline(), reads_.deadline(),
-                   readmission_.deadline(), snapshots_.deadline(), settle_requests_.deadline(),
-                   promises_.deadline(), backlog_.deadline(), survey_.deadline(),
-                   reconfiguration_.deadline(), removal_.deadline(), succession_.deadline(),
-                   pledges_.deadline(), skip_command_.deadline()});
+  return std::min({reads_.deadline(), settle_requests_.deadline(),
+                   calm_.has_value() ? Timestamp::max() : chore_deadline()});
+}
+
+[[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::chore_deadline() const {
+  return std::min({founding_.deadline(), election_.deadline(), readmission_.deadline(),
+                   snapshots_.deadline(), promises_.deadline(), backlog_.deadline(),
+                   survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
+                   succession_.deadline(), pledges_.deadline(), skip_command_.deadline()});
 }
 
 Timestamp Replica::Implementation::deadline_awake() const {

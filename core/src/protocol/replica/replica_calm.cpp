@@ -1,5 +1,6 @@
 // The work on roles: who is a member, who votes and who leads. A calm replica leaves it out of its
 // turns, because entries of the state, their votes and their commits change none of this (ADR 61).
+// Nor does it look at its chores, such as snapshots: it has none, and these inputs bring none.
 #include <variant>
 
 #include <synod/detail/check.hpp>
@@ -59,6 +60,10 @@ bool Replica::Implementation::has_stable_leader() const {
   return !would_campaign && leadership_.stays_in_touch(proposer_.coord());
 }
 
+bool Replica::Implementation::has_chores() const {
+  return chore_deadline() != Timestamp::max() || snapshots_.has_work() || repair_.is_under_way();
+}
+
 // Requires: this turn has done the work on roles.
 void Replica::Implementation::calm_down() {
   if (!has_stable_leader() || election_.is_running() || !succession_.is_idle()) return;
@@ -68,19 +73,21 @@ void Replica::Implementation::calm_down() {
   const bool members_stay = electorates_.last_change() <= learner_.applied() &&
                             !reconfiguration_.is_wanted() && readmission_.is_idle();
   if (!members_stay || doubts_.knows_an_unsure_voter(*electorates_.newest())) return;
-  calm_ = Calm{peers_.version(), electorates_.wishes()};
+  if (!has_chores()) calm_ = Calm{peers_.version(), electorates_.wishes()};
 }
 
 bool Replica::Implementation::stays_calm() {
   if (!calm_.has_value()) return false;
   const bool is_same = calm_->peers == peers_.version() && calm_->wishes == electorates_.wishes();
-  if (!is_same || !has_stable_leader()) calm_.reset();
+  // An entry of the state can raise the version, which asks for a snapshot.
+  if (!is_same || !has_stable_leader() || snapshots_.is_wanted()) calm_.reset();
   return calm_.has_value();
 }
 
 // A simulation does the work after all in a quarter of the calm turns. It must change nothing.
 void Replica::Implementation::check_calm() {
   if (probe_internal::current == nullptr) return;
+  SYNOD_CHECK(!has_chores(), "a calm replica has no chores");
   if (mix(static_cast<std::uint64_t>(shared_.now.microseconds())) % 4 != 0) return;
   const std::uint64_t before = digest_of_roles();
   review_roles();

@@ -126,6 +126,8 @@ class Replica::Implementation {
   void tick();
   // Of the parts that have a deadline only while they work on something.
   [[nodiscard]] Timestamp task_deadline() const;
+  // Of those among them that no steady input sets to work.
+  [[nodiscard]] Timestamp chore_deadline() const;
   [[nodiscard]] Timestamp deadline_awake() const;
 
   // replica_rest.cpp: the routes to Rest.
@@ -136,7 +138,7 @@ class Replica::Implementation {
   void review_rest();
   [[nodiscard]] bool has_work() const;
 
-  // replica_calm.cpp: the work on roles, and when a turn does without it.
+  // replica_calm.cpp: the work on roles and the chores, and when a turn does without them.
   struct Calm {
     std::uint64_t peers = 0;   // Peers::version(), when the calm began.
     std::uint64_t wishes = 0;  // Electorates::wishes().
@@ -148,6 +150,7 @@ class Replica::Implementation {
   void leave_if_removed();
   [[nodiscard]] bool is_steady(const Input& input) const;
   [[nodiscard]] bool has_stable_leader() const;
+  [[nodiscard]] bool has_chores() const;
   void calm_down();
   // Ends the calm if its reasons are gone.
   [[nodiscard]] bool stays_calm();

@@ -1,5 +1,5 @@
-// The routes to Rest. A new part with lasting work needs a deadline in task_deadline(), or a
-// condition in has_work().
+// The routes to Rest. A new part with lasting work needs a deadline in task_deadline() or
+// chore_deadline(), or a condition in has_work().
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {

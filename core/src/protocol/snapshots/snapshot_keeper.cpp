@@ -37,6 +37,12 @@ void SnapshotKeeper::settle() {
   sender_.settle();
 }
 
+bool SnapshotKeeper::has_work() const {
+  const bool waits = is_wanted_ || given_ != nullptr || checkpoint_wanted_.has_value();
+  return waits || loader_.has_value() || (shared_.is_on_disk && has_whole()) || saver_.has_work() ||
+         sender_.has_work() || receiver_.is_fetching() || !stager_.is_idle();
+}
+
 void SnapshotKeeper::settle_stager() {
   if (stager_.has_all()) receiver_.made_progress(learner_.applied());
   if (stager_.is_switching()) return;

@@ -46,8 +46,10 @@ class SnapshotKeeper {
   }
   // Requires: `snapshot` is a sound snapshot of this cluster.
   void give(SnapshotPtr snapshot);
-  // Call it in every turn.
+  [[nodiscard]] bool is_wanted() const { return is_wanted_; }
+  // Call it in every turn in which it has_work().
   void settle();
+  [[nodiscard]] bool has_work() const;
   [[nodiscard]] Timestamp deadline() const {
     return std::min({saver_.deadline(), sender_.deadline(), receiver_.deadline()});
   }

@@ -43,6 +43,7 @@ class SnapshotSaver {
   void part_found_no_space();
 
   [[nodiscard]] bool is_idle() const { return !job_.has_value() && !part_since_.has_value(); }
+  [[nodiscard]] bool has_work() const { return !is_idle() || has_leftover_; }
   [[nodiscard]] bool is_receiving() const { return job_.has_value() && job_->foreign.has_value(); }
   [[nodiscard]] bool has_room() const;
   // The round of this node's own snapshot, while it is being saved.

@@ -38,6 +38,9 @@ class SnapshotSender {
   void on(NodeId from, const Retain& retain);
   // Serves the receivers that wait, and drops those that are silent or too far behind.
   void settle();
+  [[nodiscard]] bool has_work() const {
+    return has_receivers() || !waiting_reads_.empty() || kept_.has_value() || offered_.has_value();
+  }
 
   // A receiver waits for begin_streams(), which requires that the state can be frozen at `head`.
   [[nodiscard]] bool wants_streams() const;
