@@ -3,6 +3,7 @@
 
 #include <synod/probe.hpp>
 
+#include "base/earliest.hpp"
 #include "node/runner.hpp"
 #include "node/shared/buffers.hpp"
 
@@ -336,8 +337,8 @@ Timestamp Runner::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }
-  return std::min({replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
-                   hooks_.deadline(), store_scrubber_.deadline()});
+  return earliest_of(replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
+                     hooks_.deadline(), store_scrubber_.deadline());
 }
 
 void Runner::arm() {

@@ -5,6 +5,7 @@
 
 #include <synod/probe.hpp>
 
+#include "base/earliest.hpp"
 #include "node/shared/descriptors.hpp"
 #include "node/storage/self_marking_storage.hpp"
 
@@ -41,10 +42,10 @@ void StorageWork::recover(const std::vector<Record>& records) {
   }
 }
 
-Timestamp StorageWork::deadline() const {
-  const Timestamp earliest = std::min(
-      {disk_watch_.deadline(), write_again_, mark_at_, reads_.deadline(), scrubber_.deadline()});
-  return writes_wait() ? earliest : std::min(earliest, writes_.deadline());
+[[gnu::flatten]] Timestamp StorageWork::deadline() const {
+  const Timestamp earliest = earliest_of(disk_watch_.deadline(), write_again_, mark_at_,
+                                         reads_.deadline(), scrubber_.deadline());
+  return writes_wait() ? earliest : earliest_of(earliest, writes_.deadline());
 }
 
 DiskStatus StorageWork::status(Timestamp now) const {

@@ -6,6 +6,7 @@
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
+#include "base/earliest.hpp"
 
 #include "protocol/paxos/proposer.hpp"
 
@@ -251,7 +252,7 @@ Timestamp Proposer::deadline() const {
   Timestamp deadline = Timestamp::max();
   if (!queue_.empty()) deadline = shared_.now.after(kExpireInterval);
   if (!leads()) return deadline;
-  deadline = std::min({deadline, tell_by_, resend_at_, resigns_at()});
+  deadline = earliest_of(deadline, tell_by_, resend_at_, resigns_at());
   if (lacks_promises_) deadline = std::min(deadline, ask_promises_at_);
   return deadline;
 }

@@ -7,6 +7,7 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "base/earliest.hpp"
 #include "protocol/recording/recorder.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
@@ -352,30 +353,30 @@ void Replica::Implementation::tick() {
 }
 
 Timestamp Replica::Implementation::task_deadline() const {
-  return std::min({reads_.deadline(), settle_requests_.deadline(),
-                   calm_.has_value() ? Timestamp::max() : chore_deadline()});
+  return earliest_of(reads_.deadline(), settle_requests_.deadline(),
+                     calm_.has_value() ? Timestamp::max() : chore_deadline());
 }
 
 [[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::chore_deadline() const {
-  return std::min({founding_.deadline(), election_.deadline(), readmission_.deadline(),
-                   snapshots_.deadline(), promises_.deadline(), backlog_.deadline(),
-                   survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
-                   succession_.deadline(), pledges_.deadline(), skip_command_.deadline()});
+  return earliest_of(founding_.deadline(), election_.deadline(), readmission_.deadline(),
+                     snapshots_.deadline(), promises_.deadline(), backlog_.deadline(),
+                     survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
+                     succession_.deadline(), pledges_.deadline(), skip_command_.deadline());
 }
 
 Timestamp Replica::Implementation::deadline_awake() const {
-  Timestamp deadline =
-      std::min({task_deadline(), proposer_.deadline(), leadership_.deadline(), canvass_.deadline(),
-                beats_.deadline(), acceptor_.lessor().deadline(), greeter_.deadline()});
-  if (may_fetch()) deadline = std::min(deadline, fetcher_.deadline(learner_.settled_to()));
-  if (lacks_state()) deadline = std::min(deadline, fetcher_.state_deadline());
-  if (reads_.waits_for_lease()) deadline = std::min(deadline, lease_.deadline());
+  Timestamp deadline = earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(),
+                                   canvass_.deadline(), beats_.deadline(),
+                                   acceptor_.lessor().deadline(), greeter_.deadline());
+  if (may_fetch()) deadline = earliest_of(deadline, fetcher_.deadline(learner_.settled_to()));
+  if (lacks_state()) deadline = earliest_of(deadline, fetcher_.state_deadline());
+  if (reads_.waits_for_lease()) deadline = earliest_of(deadline, lease_.deadline());
   if (election_.may_start_at() > shared_.now)
-    deadline = std::min(deadline, election_.may_start_at());
+    deadline = earliest_of(deadline, election_.may_start_at());
   if (proposer_.leads()) {
-    deadline = std::min(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
+    deadline = earliest_of(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }
-  if (participant_.seeks_admission()) deadline = std::min(deadline, readmission_.announce_at());
+  if (participant_.seeks_admission()) deadline = earliest_of(deadline, readmission_.announce_at());
   return deadline;
 }
 
