@@ -63,12 +63,11 @@ AcceptorSet Memories::lost_in(const Electorate& electorate) const {
   return lost;
 }
 
-void Memories::count(RoundNum next, bool may_vote) {
-  if (std::exchange(may_vote_, may_vote) != may_vote) is_stale_ = true;
+void Memories::count_anew(RoundNum next, bool may_vote) {
   const ElectoratePtr& first = electorates_.at(next);
-  if (std::exchange(counted_peers_, peers_.version()) != peers_.version()) is_stale_ = true;
-  if (!is_stale_ && counted_version_ == electorates_.version() && counted_first_ == first) return;
   is_stale_ = false;
+  may_vote_ = may_vote;
+  counted_peers_ = peers_.version();
   counted_version_ = electorates_.version();
   counted_first_ = first;
   further_losses_ = std::numeric_limits<int>::max();
@@ -86,7 +85,7 @@ void Memories::count(RoundNum next, bool may_vote) {
 }
 
 bool Memories::has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at) {
-  const bool seems_so = losses_stood_ < 0 && !in_doubt;
+  const bool seems_so = lacks_quorum() && !in_doubt;
   if (!seems_so || next != stopped_at_) {
     stopped_at_ = next;
     stopped_since_ = shared_.now;

@@ -28,7 +28,14 @@ class Memories {
 
   // Counts the losses in every open round, the first of which is `next`: those before a change of
   // members or memories binds need the earlier electorate.
-  void count(RoundNum next, bool may_vote);
+  void count(RoundNum next, bool may_vote) {
+    const bool is_current =
+        !is_stale_ && may_vote_ == may_vote && counted_peers_ == peers_.version() &&
+        counted_version_ == electorates_.version() && counted_first_ == electorates_.at(next);
+    if (!is_current) count_anew(next, may_vote);
+  }
+  // Whether more memories are lost than the quorums of some open round can do without.
+  [[nodiscard]] bool lacks_quorum() const { return losses_stood_ < 0; }
   // How many more memories may be lost, so that every open round can still be settled. Voters that
   // are silent, passive or unsure count as lost: the cluster cannot rely on them.
   [[nodiscard]] int further_losses() const { return further_losses_; }
@@ -42,6 +49,7 @@ class Memories {
   [[nodiscard]] bool has_stopped(RoundNum next, bool in_doubt, Timestamp answered_at);
 
  private:
+  void count_anew(RoundNum next, bool may_vote);
   [[nodiscard]] AcceptorSet lost_in(const Electorate& electorate) const;
   [[nodiscard]] bool is_absent(NodeId voter) const;
   [[nodiscard]] bool is_unsure(NodeId voter, const Electorate& electorate) const;

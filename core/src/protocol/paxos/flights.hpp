@@ -95,6 +95,8 @@ class Flights {
  private:
   [[nodiscard]] std::ptrdiff_t place_of(RoundNum round) const {
     const auto is_below = [round](const Flight& flight) { return flight.run.end() <= round; };
+    // Most answers are for the oldest flight.
+    if (flights_.empty() || !is_below(flights_.front())) return 0;
     return std::partition_point(begin(), end(), is_below) - begin();
   }
 

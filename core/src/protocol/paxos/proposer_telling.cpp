@@ -240,6 +240,8 @@ bool Proposer::tick() {
     resend_at_ = shared_.now.after(
         shared_.backed_off(shared_.options.retransmit_after / sooner, ++resends_));
   }
+  // No patience is shorter.
+  if (shared_.now.since(worked_at()) < shared_.options.quorum_timeout) return true;
   // H15: a leader must resign if no quorum answers it, even if its followers still hear it.
   const bool silent = trust() == Duration::zero();
   if (!silent) return true;

@@ -16,24 +16,30 @@ std::string LossWatch::advice() {
 
 void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   if (electorates_.newest() == nullptr) return;
-  if (memories_.is_due()) {
-    memories_.look_for_silent();
-    for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
-  }
+  if (memories_.is_due()) report_silence();
   const RoundNum next = learner_.applied().next();
   memories_.count(next, participant_.may_vote());
-  // A node that is behind does not know yet which memories count. One whose own memory is lost
-  // learns whether it is behind from the others.
-  const bool has_leader = memories_.can_choose() && knows_leader;
-  const bool may_be_behind =
-      fetcher_.lacks_what_another_has(learner_.applied()) ||
-      (participant_.participation() == Participation::kPassive && !peers_.heard_all());
-  const bool in_doubt = has_leader || may_be_behind;
+  const bool in_doubt = memories_.lacks_quorum() && is_in_doubt(knows_leader);
   // A node without a cluster answers no question about the log, and cannot have been admitted.
   const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at);
   const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
   if (has_stopped && !has_stopped_) shared_.outbox.event(Warning{advice()});
   has_stopped_ = has_stopped;
+}
+
+[[gnu::noinline]] void LossWatch::report_silence() {
+  memories_.look_for_silent();
+  for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
+}
+
+// A node that is behind does not know yet which memories count. One whose own memory is lost
+// learns whether it is behind from the others.
+bool LossWatch::is_in_doubt(bool knows_leader) const {
+  const bool has_leader = memories_.can_choose() && knows_leader;
+  const bool may_be_behind =
+      fetcher_.lacks_what_another_has(learner_.applied()) ||
+      (participant_.participation() == Participation::kPassive && !peers_.heard_all());
+  return has_leader || may_be_behind;
 }
 
 }  // namespace synod::protocol

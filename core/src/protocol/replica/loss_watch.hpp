@@ -35,6 +35,9 @@ class LossWatch {
   [[nodiscard]] const Memories& memories() const { return memories_; }
 
  private:
+  void report_silence();
+  [[nodiscard]] bool is_in_doubt(bool knows_leader) const;
+
   Shared& shared_;
   const Electorates& electorates_;
   const Learner& learner_;

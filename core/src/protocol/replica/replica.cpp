@@ -200,9 +200,9 @@ void Replica::Implementation::settle() {
   // Entries are of no use before the genesis map is known, and would be fetched over and over.
   if (may_fetch() && !rest_.is_resting()) {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
-    const std::vector<NodeId> callers =
-        sources_.all().empty() ? strangers_.with_trusted({}) : std::vector<NodeId>();
-    fetcher_.settle(learner_.settled_to(), callers.empty() ? sources_.all() : callers);
+    const std::vector<NodeId>& known = sources_.all();
+    known.empty() ? fetcher_.settle(learner_.settled_to(), strangers_.with_trusted({}))
+                  : fetcher_.settle(learner_.settled_to(), known);
   }
   if (lacks_state()) {
     const std::vector<NodeId>& right = fetcher_.right_sources();

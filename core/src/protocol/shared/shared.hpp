@@ -113,7 +113,7 @@ class Outbox {
     checkpoint = std::exchange(output_.checkpoint, false);
     checkpoint_round = std::exchange(output_.checkpoint_round, RoundNum(0));
     snapshot_part.reset();
-    snapshot_part.swap(output_.snapshot_part);
+    if (output_.snapshot_part.has_value()) snapshot_part.swap(output_.snapshot_part);
     held_snapshot.reset();
   }
 
