@@ -264,11 +264,11 @@ void Runner::take_output() {
   }
   if (active()) past_.take_answers(output_.messages);
   const bool speaks = active() || phase_ == Phase::kStopping;
-  if (speaks) {
+  if (speaks && !output_.messages.empty()) {
     if (leaving_.empty()) leaving_.swap(output_.messages);
     std::ranges::move(output_.messages, std::back_inserter(leaving_));
-    storage_work_.gather(output_);
   }
+  if (speaks) storage_work_.gather(output_);
   if (active()) storage_work_.pass_on_snapshot_work(output_);
   for (const Event& event : output_.events) {
     show(event);
@@ -284,9 +284,9 @@ void Runner::take_output() {
 
 void Runner::finish_turn() {
   if (phase_ == Phase::kStopping) send_all();  // A leader names its successor as it stops.
-  progress_stopping();
+  if (!active()) progress_stopping();
   belong();
-  send_all();
+  if (!leaving_.empty()) send_all();
   if (active()) {
     reach_members();
   }

@@ -7,8 +7,6 @@
 namespace synod {
 namespace {
 
-constexpr std::chrono::seconds kLateWrite(2);
-constexpr std::uint64_t kSpaceMin = 8u << 20;
 // The advice of docs/how-to/disks.md.
 constexpr std::uint64_t kPlannedSnapshots = 4;
 constexpr std::uint64_t kPlannedBytes = 200u << 20;
@@ -42,14 +40,12 @@ std::optional<Warning> DiskWatch::look_at_space(Storage& storage, std::uint64_t 
     space_left_ = storage.space_left();
     look_at_space_at_ = now.after(std::chrono::milliseconds(500));
   }
-  // The snapshot that is being saved takes space too, and the state may have grown.
-  const bool is_tight = space_left_.has_value() && *space_left_ < kSpaceMin + snapshot_size / 2;
-  if (!is_tight && !storage.is_nearly_full()) return std::nullopt;
+  if (!is_tight(snapshot_size) && !storage.is_nearly_full()) return std::nullopt;
   const std::optional<Timestamp> before = std::exchange(lacked_space_at_, now);
   if (before.has_value() && now.since(*before) < std::chrono::minutes(5)) return std::nullopt;
   std::string text = "the storage is nearly full";
   // Otherwise the storage knows more than the last measurement, which may be half a second old.
-  if (is_tight) text += " (" + std::to_string(*space_left_) + " bytes are free)";
+  if (is_tight(snapshot_size)) text += " (" + std::to_string(*space_left_) + " bytes are free)";
   return Warning{text + ": free some space before this node has to stop voting. Plan for " +
                  std::to_string(kPlannedSnapshots * snapshot_size + kPlannedBytes) +
                  " bytes in all for this node"};

@@ -29,13 +29,28 @@ class DiskWatch {
   // Looks about once a second whether there is space for the next records and the next snapshot.
   [[nodiscard]] std::optional<Warning> look_at_space(Storage& storage, std::uint64_t snapshot_size,
                                                      Timestamp now);
+  // If true, look() has nothing to tell, no write under way has taken as long as `patience`, and
+  // look_at_space() has nothing to do unless the storage says that it is nearly full.
+  [[nodiscard]] bool is_quiet(Timestamp now, Duration patience, std::uint64_t snapshot_size) const {
+    const Duration current = now.since(std::min(oldest(), now));
+    const bool is_prompt =
+        !has_warned_ && last_ < kLateWrite && current < kLateWrite && current < patience;
+    return is_prompt && now < look_at_space_at_ && !is_tight(snapshot_size);
+  }
   [[nodiscard]] Duration current_write_of_records(Timestamp now) const {
     return now.since(std::min(began_[kRecords], now));
   }
   [[nodiscard]] DiskStatus status(Timestamp now) const;
-  [[nodiscard]] std::optional<std::uint64_t> space_left() const { return space_left_; }
+  [[nodiscard]] const std::optional<std::uint64_t>& space_left() const { return space_left_; }
 
  private:
+  static constexpr std::chrono::seconds kLateWrite{2};
+  static constexpr std::uint64_t kSpaceMin = 8u << 20;
+
+  // The snapshot that is being saved takes space too, and the state may have grown.
+  [[nodiscard]] bool is_tight(std::uint64_t snapshot_size) const {
+    return space_left_.has_value() && *space_left_ < kSpaceMin + snapshot_size / 2;
+  }
   [[nodiscard]] Timestamp oldest() const { return std::min(began_[kRecords], began_[kSnapshot]); }
 
   std::array<Timestamp, 2> began_ = {Timestamp::max(), Timestamp::max()};

@@ -15,10 +15,6 @@ void SnapshotHolds::forget_newest() {
   tell_storage();
 }
 
-void SnapshotHolds::set_sent(std::optional<RoundNum> round) {
-  if (std::exchange(sent_, round) != round) tell_storage();
-}
-
 // The storage holds it already.
 std::optional<SavedSnapshot> SnapshotHolds::lend() { return lent_ = newest_; }
 

@@ -18,7 +18,11 @@ class SnapshotHolds {
   // The newest one is a stub, which no backup needs.
   void forget_newest();
   // The snapshot that the node sends to other nodes.
-  void set_sent(std::optional<RoundNum> round);
+  void set_sent(const std::optional<RoundNum>& round) {
+    if (sent_ == round) return;
+    sent_ = round;
+    tell_storage();
+  }
   // As Runner::hold_snapshot() and Runner::release_snapshot().
   [[nodiscard]] std::optional<SavedSnapshot> lend();
   void take_back();

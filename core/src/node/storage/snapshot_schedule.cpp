@@ -5,13 +5,15 @@
 
 namespace synod {
 
-bool SnapshotSchedule::begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left) {
+[[gnu::flatten]] bool SnapshotSchedule::begins(Timestamp now, bool early,
+                                               const std::optional<std::uint64_t>& space_left) {
+  if (!is_owed_ && bytes_ <= due_after(early, space_left)) return false;
   if (every_bytes_ == 0 || is_under_way_ || now < retry_at_ || is_about_to_free()) return false;
   // Now and then the node tries anyway: the state may have shrunk.
   const bool is_hopeless = space_left.value_or(space_needed_) < space_needed_;
   if (is_hopeless && now.since(retry_at_) < std::chrono::minutes(5)) return false;
-  is_under_way_ = is_owed_ || bytes_ > due_after(early, space_left);
-  return is_under_way_;
+  is_under_way_ = true;
+  return true;
 }
 
 std::uint64_t SnapshotSchedule::due_after(bool early,

@@ -30,7 +30,8 @@ class SnapshotSchedule {
   void expect_stubs() { takes_stubs_ = true; }
   void make_due() { is_owed_ = true; }
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
-  [[nodiscard]] bool begins(Timestamp now, bool early, std::optional<std::uint64_t> space_left);
+  [[nodiscard]] bool begins(Timestamp now, bool early,
+                            const std::optional<std::uint64_t>& space_left);
   void ended(bool was_saved, Timestamp now);
   // Both apply to any snapshot, including another node's. found_no_space() returns true only for
   // the first failure in a row. Another node's snapshot says nothing about the size of an own one,

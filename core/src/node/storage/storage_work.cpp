@@ -163,12 +163,12 @@ void StorageWork::snapshot_if_due() {
 
 // A leader whose disk hangs could append nothing, and would block the other nodes. Under a heavy
 // load one write may take long at all nodes: then another leader would be no better.
-void StorageWork::watch_disk() {
+void StorageWork::look_at_disk() {
   if (auto warning = disk_watch_.look(shared_.now)) driver_.show(*std::move(warning));
   if (auto warning = disk_watch_.look_at_space(storage_, schedule_.last_size(), shared_.now))
     driver_.show(*std::move(warning));
-  // No leader waits longer than ten time-outs for a vote (Pace).
-  const Duration patience = (is_behind() ? 5 : 10) * shared_.options.replica.quorum_timeout;
+  const Duration patience =
+      (is_behind() ? kPatienceBehind : kPatience) * shared_.options.replica.quorum_timeout;
   // Only a write of records ends the trouble, so a part of a snapshot counts only if records wait
   // for it.
   const Duration delay = writes_wait() && !writes_.idle()
@@ -204,10 +204,9 @@ void StorageWork::on(const SnapshotTaken& taken) {
   snapshot_if_due();
 }
 
-void StorageWork::pass_on_snapshot_work(protocol::Output& output) {
+void StorageWork::begin_snapshot_work(protocol::Output& output) {
   if (output.checkpoint) schedule_.checkpoint_begun(output.checkpoint_round);
   has_loss_ = has_loss_ && !output.checkpoint;
-  holds_.set_sent(output.held_snapshot);
   for (const protocol::SnapshotRead& read : output.snapshot_reads) reads_.start(read);
   if (!output.snapshot_part.has_value()) return;
   part_ = std::move(output.snapshot_part);

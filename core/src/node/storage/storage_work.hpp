@@ -50,14 +50,22 @@ class StorageWork {
   // Makes all queued batches due now.
   void want_all() { writes_.want_all(); }
 
-  void pass_on_snapshot_work(protocol::Output& output);
+  void pass_on_snapshot_work(protocol::Output& output) {
+    holds_.set_sent(output.held_snapshot);
+    if (output.checkpoint || !output.snapshot_reads.empty() || output.snapshot_part.has_value())
+      begin_snapshot_work(output);
+  }
   void on(const SnapshotTaken& taken);
   [[nodiscard]] SnapshotCallers& snapshot_callers() { return snapshot_callers_; }
   [[nodiscard]] SnapshotHolds& holds() { return holds_; }
 
   [[nodiscard]] Timestamp deadline() const;
   void run_timers();
-  void watch_disk();
+  void watch_disk() {
+    const Duration patience = kPatienceBehind * shared_.options.replica.quorum_timeout;
+    const bool is_well = disk_watch_.is_quiet(shared_.now, patience, schedule_.last_size());
+    if (!is_well || storage_.is_nearly_full()) look_at_disk();
+  }
   void expect_stubs() { schedule_.expect_stubs(); }
   void start_scrubbing() { scrubber_.start(); }
   void note_damage() { scrubber_.note_damage(); }
@@ -82,6 +90,10 @@ class StorageWork {
   }
 
  private:
+  // How many quorum_timeout a write may take. No leader waits longer for a vote (Pace).
+  static constexpr int kPatience = 10;
+  static constexpr int kPatienceBehind = 5;
+
   // All that the completion of a write needs. With one pointer to it, that allocates nothing.
   struct Write {
     StorageWork* owner = nullptr;
@@ -91,6 +103,8 @@ class StorageWork {
   [[nodiscard]] std::uint64_t unwritten_bytes_max() const {
     return std::min(shared_.options.replica.limits.unwritten_bytes_max, shared_.memory.bytes_max);
   }
+  void look_at_disk();
+  void begin_snapshot_work(protocol::Output& output);
   void tell_format();
   [[nodiscard]] bool may_run_out_of_space() const;
   void write_in_flight();

@@ -68,10 +68,9 @@ void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
   records.clear();
 }
 
-void WriteQueue::gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
+void WriteQueue::take(protocol::Output& output, std::vector<Outgoing>& leaving) {
   // An output's records and lazy records share its sequence number, so keep them together.
   const bool records = !output.records.empty() || !output.lazy_records.empty();
-  if (!records && !output.checkpoint && output.after_records.empty()) return;
   const bool joins = output.checkpoint || pending_.empty() || !records;
   // A batch must fit in one segment, and a disk that was full may lack space for the whole backlog.
   const bool is_full = !joins && pending_.back()->bytes >= kBatchBytesMax;

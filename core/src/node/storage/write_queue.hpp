@@ -40,7 +40,10 @@ class WriteQueue {
       : lazy_bytes_max_(lazy_bytes_max), rests_(rests) {}
 
   // Takes records and after_records out of `output`. Messages that need not wait go to `leaving`.
-  void gather(protocol::Output& output, std::vector<Outgoing>& leaving);
+  void gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
+    const bool has_records = !output.records.empty() || !output.lazy_records.empty();
+    if (has_records || output.checkpoint || !output.after_records.empty()) take(output, leaving);
+  }
   // The batch to be written next, or null if nothing is due or a write is under way. It stays the
   // same, unchanged, until written() or prepare_retry().
   [[nodiscard]] std::shared_ptr<const QueuedBatch> begin(Timestamp now);
@@ -70,6 +73,7 @@ class WriteQueue {
     Outgoing outgoing;
   };
 
+  void take(protocol::Output& output, std::vector<Outgoing>& leaving);
   QueuedBatch& open_batch();
   QueuedBatch& add_batch();
   bool drop_learned(QueuedBatch& queued);
