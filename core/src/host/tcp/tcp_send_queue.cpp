@@ -61,7 +61,7 @@ class TcpSendQueue::Gathering {
   Gathered gathered_;
 };
 
-std::size_t TcpSendQueue::push(Frame frame, FrameLabel label) {
+[[gnu::flatten]] std::size_t TcpSendQueue::push(Frame frame, FrameLabel label) {
   const std::size_t size = frame->size();
   const bool passes =
       in_parts_ && label.is_urgent && size <= kBacklogBytes && bytes_ > kBacklogBytes;
@@ -93,7 +93,7 @@ void TcpSendQueue::erase(Lane& lane, std::size_t place) {
   const Item& item = lane.items[place];
   bytes_ -= item.frame->size();
   if (item.label.cargo.has_value()) --cargoes_;
-  lane.items.erase(place);
+  place == 0 ? lane.items.pop_front() : lane.items.erase(place);
 }
 
 bool TcpSendQueue::is_cut(const Item& item) const {
@@ -113,8 +113,8 @@ std::size_t TcpSendQueue::rest_of_part() const {
   return std::min(rest, (kWholePartBytes - ordered_.written % kWholePartBytes) % kWholePartBytes);
 }
 
-TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts,
-                                            std::size_t bytes_wanted) const {
+[[gnu::flatten]] TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts,
+                                                             std::size_t bytes_wanted) const {
   Gathering gathering(*this, parts, bytes_wanted);
   const std::size_t part_end = ordered_.written + rest_of_part();
   if (part_end > ordered_.written)
@@ -125,7 +125,7 @@ TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts,
 }
 
 // In the order of gather().
-std::size_t TcpSendQueue::written(std::size_t bytes) {
+[[gnu::flatten]] std::size_t TcpSendQueue::written(std::size_t bytes) {
   bytes_written_ += bytes;
   std::size_t of_part = std::min(bytes, rest_of_part());
   bytes -= of_part;
