@@ -5,6 +5,7 @@
 
 #include <synod/decorations/leases.hpp>
 #include <synod/decorations/membership.hpp>
+#include <synod/probe.hpp>
 
 #include "decorations/component_cluster.hpp"
 
@@ -281,6 +282,21 @@ TEST(Rest, AFollowerRenewsTheTrustOfALeaderWithShorterTimeOuts) {
   cluster.node(1).see(NodeId(3), Presence::kUnheard);
   ASSERT_TRUE(cluster.count_at(1));
   EXPECT_FALSE(cluster.run_until(20s, [&] { return !cluster.node(2).view().leader.is_known(); }));
+}
+
+// A node that rests has no later turn, so a simulation must not put off its work.
+TEST(Rest, NoBuggifySiteKeepsTheMarkFromARestingNode) {
+  std::uint64_t seed = 0;
+  while (!Probes(seed).is_active(probe_internal::buggify("learner.mark-a-turn-later"))) ++seed;
+  Probes probes(seed);
+  const ProbeScope scope(probes);
+  RestingCluster cluster(1);
+  for (int append = 0; append < 50; ++append) {
+    ASSERT_TRUE(cluster.count_at(1));
+    const RoundNum applied = cluster.node(1).applied();
+    cluster.run(10s);
+    ASSERT_GE(cluster.node(1).view().durably_applied, applied);
+  }
 }
 
 TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {

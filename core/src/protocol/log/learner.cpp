@@ -246,7 +246,9 @@ void Learner::written(std::uint64_t sequence) {
 // The mark may pass a round once its record is durable. It need not wait for an earlier lazy
 // record, because the storage writes those in order, before the mark.
 void Learner::emit_mark() {
-  if (SYNOD_BUGGIFY("learner.mark-a-turn-later") || marks_wait_for_ != RoundNum(0)) return;
+  // A node that comes to rest has no later turn.
+  if (!shared_.options.rests && SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
+  if (marks_wait_for_ != RoundNum(0)) return;
   RoundNum mark = marked_;
   while (mark < applied_) {
     const auto [run, end] = log_.from(mark.next());
