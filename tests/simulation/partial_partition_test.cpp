@@ -162,5 +162,26 @@ constexpr Shape kShapes[] = {Shape::kChain,
                              Shape::kOutOnly};
 INSTANTIATE_TEST_SUITE_P(Shapes, PartialPartitionTest, testing::ValuesIn(kShapes));
 
+// By the followers' clocks, the leader's beats are further apart than the trust that they give.
+TEST(PartialPartition, H15ALossyLinkDoesNotUnseatALeaderWithASlowClock) {
+  SimulationOptions options;
+  options.nodes = 3;
+  ScriptedCluster cluster(options, 0, {-500'000, 1'000'000, 1'000'000});
+  ASSERT_TRUE(cluster.found());
+  ASSERT_TRUE(cluster.append_now(1));
+  cluster.run(seconds(5));
+  ASSERT_EQ(cluster.leader(), 1u);
+  const CoordNum mandate = cluster.node(1).view().mandate;
+  std::uint64_t changes = 0;
+  cluster.world.watcher = [&changes](NodeId node, const Event& event) {
+    changes += node == NodeId(3) && std::holds_alternative<LeaderChanged>(event) ? 1 : 0;
+  };
+  cluster.world.network.set_conditions(NodeId(1), NodeId(2), NetworkConditions{.loss = 0.3});
+  cluster.run(kFault);
+  cluster.world.watcher = nullptr;
+  EXPECT_EQ(changes, 0u);
+  EXPECT_EQ(cluster.node(1).view().mandate, mandate);
+}
+
 }  // namespace
 }  // namespace synod::simulation

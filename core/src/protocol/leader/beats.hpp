@@ -26,7 +26,6 @@ class Beats {
   Beats(Shared& shared, const Electorates& electorates, const Peers& peers)
       : shared_(shared), electorates_(electorates), peers_(peers) {}
 
-  [[nodiscard]] bool is_due() const { return shared_.now >= beat_at_; }
   [[nodiscard]] Timestamp deadline() const { return beat_at_; }
   // To the members of all known rounds. A leader adds which of them it does not hear.
   void send(const PeerReport& report, bool leads);

@@ -48,8 +48,12 @@ class Leadership {
   [[nodiscard]] Timestamp deadline() const {
     return shared_.now < until_ ? until_ : Timestamp::max();
   }
-  // When a quarter of the trust is left. Requires: it is not presumed.
-  [[nodiscard]] Timestamp renewal_at() const { return until_.after(-until_.since(shown_at_) / 4); }
+  // When a quarter of the trust is left. Never, unless this node is in touch with another node that
+  // has shown its lead.
+  [[nodiscard]] Timestamp renewal_at() const {
+    if (view_.hops != 1 || is_presumed_ || shared_.now >= until_) return Timestamp::max();
+    return until_.after(-until_.since(shown_at_) / 4);
+  }
 
  private:
   [[nodiscard]] Leader route() const;

@@ -366,8 +366,8 @@ Timestamp Replica::Implementation::task_deadline() const {
 
 Timestamp Replica::Implementation::deadline_awake() const {
   Timestamp deadline = earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(),
-                                   canvass_.deadline(), beats_.deadline(),
-                                   acceptor_.lessor().deadline(), greeter_.deadline());
+                                   canvass_.deadline(), next_beat(), acceptor_.lessor().deadline(),
+                                   greeter_.deadline());
   if (may_fetch()) deadline = earliest_of(deadline, fetcher_.deadline(learner_.settled_to()));
   if (lacks_state()) deadline = earliest_of(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = earliest_of(deadline, lease_.deadline());

@@ -53,10 +53,21 @@ void Replica::Implementation::follow_leader() {
   if (rest_.must_announce(before)) beats_.send_soon();
 }
 
+// A follower asks for an echo before its trust ends. The leader's next beat may come too late: it
+// rests, its clock is slow, or beats are lost. A node that loses one message could then win the
+// pre-vote (H15).
+Timestamp Replica::Implementation::next_beat() const {
+  const Timestamp renewal = leadership_.renewal_at();
+  if (renewal >= beats_.deadline()) return beats_.deadline();
+  const bool needs_trust =
+      shared_.options.rests ? rest_.is_awake() : electorates_.has_member(shared_.options.id);
+  const bool has_asked = renewal <= beats_.last().after(shared_.beat() / 32);
+  return needs_trust && !has_asked ? renewal : beats_.deadline();
+}
+
 void Replica::Implementation::beat() {
   if (rest_.is_starting()) rest_.go_on_starting(report());
-  if (shared_.options.rests) rest_.plan_renewal();
-  if (!beats_.is_due()) return;
+  if (shared_.now < next_beat()) return;
   beats_.send(report(), proposer_.leads());
   if (shared_.options.rests) rest_.note_beat();
   limit_rate();

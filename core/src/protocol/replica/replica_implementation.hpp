@@ -188,6 +188,7 @@ class Replica::Implementation {
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
   void limit_rate();
+  [[nodiscard]] Timestamp next_beat() const;
   void beat();
   void warn_if_out_of_touch();
 

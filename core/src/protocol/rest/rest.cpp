@@ -111,14 +111,6 @@ bool Rest::must_announce(const Leader& before) const {
   return !is_starting() && !is_renewal;
 }
 
-// A leader that rests renews the trust only when it is asked, and may have shorter time-outs.
-void Rest::plan_renewal() {
-  if (!is_awake() || !follows_directly() || leadership_.is_presumed()) return;
-  if (leadership_.trust() == Duration::zero()) return;
-  const Timestamp due = leadership_.renewal_at();
-  if (due > beats_.last().after(shared_.beat() / 32)) beats_.plan(std::min(beats_.deadline(), due));
-}
-
 // A node that is left alone gets no echo, not even of an earlier beat.
 void Rest::note_beat() {
   const bool is_alone =

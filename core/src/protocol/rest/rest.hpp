@@ -95,8 +95,6 @@ class Rest {
   void wake_for_work();
   // Requires: it is awake or starting, and has no work.
   void begin_rest();
-  // Before the beats.
-  void plan_renewal();
   void note_beat();
   // The node's timer should fire then.
   void expect_turn(Timestamp due) { slowdown_.expect_turn(due); }

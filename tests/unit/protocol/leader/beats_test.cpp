@@ -32,7 +32,7 @@ TEST_F(BeatsTest, AFollowerBeatsSlowlyUnlessThereIsNewsOrItStops) {
   EXPECT_EQ(pause(), node_.shared.beat() / 32);
   node_.shared.is_shut_down = true;
   beats_.send_soon();
-  EXPECT_TRUE(beats_.is_due());
+  EXPECT_LE(pause(), Duration::zero());
 }
 
 TEST_F(BeatsTest, TellsOnceOfEachLongTimeOutOfTouch) {
