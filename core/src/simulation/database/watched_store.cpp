@@ -76,7 +76,10 @@ void WatchedStore::on_open(const HeadRows& rows) {
 void WatchedStore::on(const Started& started) {
   if (database_.is_foreign()) return report("starts with a database that is not its own");
   // It tells others that it holds the database's round durably, and acts on the mark of distrust.
-  if (database_.was_left_dirty()) report("starts from commits that a loss of power would take");
+  // A damaged database need not sync, because the node uses nothing of it.
+  const bool is_given_up = life()->has_damaged_rows() && database_.has_failed;
+  if (database_.was_left_dirty() && !is_given_up)
+    report("starts from commits that a loss of power would take");
   if (database_.trust() == SimulatedDatabase::Trust::kCondemned && state_->has_resumed() &&
       started.standing != Standing::kNoState) {
     report("starts from a database that it has found wrong");
