@@ -3,23 +3,23 @@
 #include <synod/checksum.hpp>
 #include <synod/fields.hpp>
 
+#include "wire/sinks.hpp"
+
 namespace synod::client_detail {
 namespace {
 
+// `write` gets a FieldWriter, twice.
 template <class Write>
 Bytes framed(Write write) {
   Bytes frame;
-  ByteWriter out(frame);
-  out.u32(0);
-  out.u32(0);
-  write(out);
-  const std::span<const std::byte> body =
-      std::span<const std::byte>(frame).subspan(kFrameHeadBytes);
-  Bytes head;
-  ByteWriter head_out(head);
-  head_out.u32(static_cast<std::uint32_t>(body.size()));
-  head_out.u32(crc32c(body));
-  std::ranges::copy(head, frame.begin());
+  wire::write_measured(frame, kFrameHeadBytes, [&write](auto& sink) {
+    FieldWriter fields(sink);
+    write(fields);
+  });
+  const auto body = std::span<const std::byte>(frame).subspan(kFrameHeadBytes);
+  wire::Fill head(frame.data());
+  head.u32(static_cast<std::uint32_t>(body.size()));
+  head.u32(crc32c(body));
   return frame;
 }
 
@@ -51,7 +51,7 @@ std::optional<AppendError> misdirected(const Request& request, const std::string
 }
 
 Bytes frame_of(const Login& login) {
-  return framed([&](ByteWriter& out) { encode(login, out); });
+  return framed([&](auto& fields) { fields.put(login); });
 }
 
 bool decode(std::span<const std::byte> body, Login& login) {
@@ -61,19 +61,17 @@ bool decode(std::span<const std::byte> body, Login& login) {
 }
 
 Bytes frame_of(const Request& request) {
-  return framed([&](ByteWriter& out) {
-    FieldWriter fields(out);
+  return framed([&](auto& fields) {
     fields.put(request.number);
     fields.put(request.name);
     fields.put(request.cluster);
     fields.put(request.within);
-    out.u8(static_cast<std::uint8_t>(request.what.index()));
-    std::visit([&](const auto& what) { fields.put(what); }, request.what);
+    fields.put(request.what);
   });
 }
 
 Bytes frame_of(const Answer& answer) {
-  return framed([&](ByteWriter& out) { encode(answer, out); });
+  return framed([&](auto& fields) { fields.put(answer); });
 }
 
 bool decode(std::span<const std::byte> body, Request& request) {
