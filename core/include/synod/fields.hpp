@@ -59,6 +59,34 @@ concept Listed = requires(Struct& value) {
   Struct::fields(value);
 };
 
+// An origin with its encoding. A run has few origins, so each is encoded and decoded once.
+class LastOrigin {
+ public:
+  void assign(const OriginId& origin) {
+    origin_ = origin;
+    size_ = 0;
+    for (std::uint64_t value : {origin.round.value(), std::uint64_t{origin.key}}) {
+      for (; value >= 0x80; value >>= 7) bytes_[size_++] = static_cast<std::byte>(value | 0x80);
+      bytes_[size_++] = static_cast<std::byte>(value);
+    }
+  }
+  [[nodiscard]] const OriginId& origin() const { return origin_; }
+  [[nodiscard]] std::span<const std::byte> bytes() const { return {bytes_.data(), size_}; }
+  // Compares two words, so it says no near the end of the input.
+  [[nodiscard]] bool is_next(ByteReader in) const {
+    const auto own = std::bit_cast<std::array<std::uint64_t, 2>>(bytes_);
+    if (!in.ok() || in.left() < sizeof(own)) return false;
+    const std::uint64_t first = in.u64() ^ own[0];
+    if (size_ <= 8) return first << (64 - 8 * size_) == 0;
+    return first == 0 && (in.u64() ^ own[1]) << (128 - 8 * size_) == 0;
+  }
+
+ private:
+  OriginId origin_;
+  std::array<std::byte, 16> bytes_ = {};  // The nil origin is two zeros.
+  std::size_t size_ = 2;
+};
+
 // Writes to a ByteWriter, or to anything else with its u8, u64, varint and raw.
 template <class Sink>
 class FieldWriter {
@@ -97,15 +125,7 @@ class FieldWriter {
   void put(const Payload& payload) { put(payload.bytes()); }
   void put(const std::string& text) { put(std::as_bytes(std::span(text))); }
   void put(const Entry& entry) {
-    const bool tagged = entry.tag != 0;
-    const bool settles = entry.released_below != 0;
-    out_.u8(static_cast<std::uint8_t>(static_cast<std::uint8_t>(entry.kind) |
-                                      (tagged ? kEntryTagBit : 0) |
-                                      (settles ? kEntrySettlesBit : 0)));
-    put(entry.id);
-    if (tagged) put(entry.tag);
-    if (settles) put(entry.released_below);
-    put(entry.payload);
+    put_entry(entry, [this](const EntryId& id) { put(id); });
   }
   void put(const GenesisMap& map) {
     const bool names_version = map.version != kUnnamedVersion;
@@ -120,7 +140,14 @@ class FieldWriter {
   }
   [[gnu::flatten]] void put(const EntryRun& entries) {
     out_.varint(entries.size());
-    for (const Entry& entry : entries) put(entry);
+    LastOrigin last;
+    for (const Entry& entry : entries)
+      put_entry(entry, [&](const EntryId& id) { put_id(id, last); });
+  }
+  [[gnu::flatten]] void put(const std::vector<EntryId>& ids) {
+    out_.varint(ids.size());
+    LastOrigin last;
+    for (const EntryId& id : ids) put_id(id, last);
   }
   template <class Item>
   void put(const std::vector<Item>& items) {
@@ -139,6 +166,24 @@ class FieldWriter {
   }
 
  private:
+  void put_id(const EntryId& id, LastOrigin& last) {
+    if (id.origin != last.origin()) last.assign(id.origin);
+    out_.raw(last.bytes());
+    put(id.number);
+  }
+  template <class PutId>
+  void put_entry(const Entry& entry, const PutId& put_its_id) {
+    const bool tagged = entry.tag != 0;
+    const bool settles = entry.released_below != 0;
+    out_.u8(static_cast<std::uint8_t>(static_cast<std::uint8_t>(entry.kind) |
+                                      (tagged ? kEntryTagBit : 0) |
+                                      (settles ? kEntrySettlesBit : 0)));
+    put_its_id(entry.id);
+    if (tagged) put(entry.tag);
+    if (settles) put(entry.released_below);
+    put(entry.payload);
+  }
+
   Sink& out_;
 };
 
@@ -148,7 +193,8 @@ class Measure {
   void u8(std::uint8_t /*value*/) { size_ += 1; }
   void u64(std::uint64_t /*value*/) { size_ += sizeof(std::uint64_t); }
   void varint(std::uint64_t value) {
-    size_ += (static_cast<unsigned>(std::bit_width(value | 1)) + 6) / 7;
+    // The number of the highest bit, divided by 7, plus 1. Up to 63, 9/64 does for 1/7.
+    size_ += (static_cast<unsigned>(63 - std::countl_zero(value | 1)) * 9 + 73) / 64;
   }
   void raw(std::span<const std::byte> bytes) { size_ += bytes.size(); }
 
@@ -236,6 +282,12 @@ class FieldReader {
     number = Number<Tag>(in_.varint());
   }
   void get(Incarnation& incarnation) { incarnation = Incarnation(in_.u64()); }
+  void get(OriginId& origin) {
+    if (!last_.is_next(in_)) return get_another(origin);
+    (void)in_.raw(last_.bytes().size());
+    origin.round = last_.origin().round;
+    origin.key = last_.origin().key;
+  }
   void get(bool& value) { value = in_.boolean(); }
   // Requires: an overload of `last_of` for the enumeration.
   template <class Enum>
@@ -284,6 +336,7 @@ class FieldReader {
     return sink.size();
   }
 
+  void get_another(OriginId& origin);
   // What the present item may take. No byte pays for memory twice, however deep the lists nest.
   [[nodiscard]] std::size_t spare() const { return in_.left() - std::min(in_.left(), owed_); }
   [[nodiscard]] std::span<const std::byte> bytes_of_field() {
@@ -296,6 +349,7 @@ class FieldReader {
   std::size_t owed_ = 0;  // The fewest bytes that the later items of all open lists need.
   PayloadSource payloads_;
   FieldLimits limits_;
+  LastOrigin last_;
 };
 
 template <Listed Struct>

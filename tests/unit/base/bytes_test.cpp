@@ -66,6 +66,32 @@ TEST(Bytes, VarintsOfEveryLength) {
   }
 }
 
+// With nine bytes left, the reader takes a shorter path.
+TEST(Bytes, AVarintIgnoresWhatFollowsIt) {
+  for (int shift = 0; shift < 64; ++shift) {
+    for (const std::uint64_t value : {1ull << shift, (1ull << shift) - 1, ~0ull / 7 >> shift}) {
+      for (const std::byte filler : {std::byte{0}, std::byte{0x7f}, std::byte{0xff}}) {
+        Bytes bytes;
+        ByteWriter(bytes).varint(value);
+        bytes.resize(bytes.size() + 9, filler);
+        ByteReader in(bytes);
+        EXPECT_EQ(in.varint(), value);
+        EXPECT_EQ(in.left(), 9u);
+      }
+    }
+  }
+}
+
+TEST(Bytes, AVarintEndsWithNoZeroWhateverFollowsIt) {
+  for (std::size_t size = 2; size <= 10; ++size) {
+    Bytes bytes(20, std::byte{0x81});
+    bytes[size - 1] = std::byte{0};
+    ByteReader in(bytes);
+    EXPECT_EQ(in.varint(), 0u);
+    EXPECT_FALSE(in.ok()) << size;
+  }
+}
+
 TEST(Bytes, AVarintHasOneForm) {
   for (const Bytes& wrong :
        {hex({0x80, 0}), hex({0x81, 0x80, 0}),

@@ -34,6 +34,43 @@ TEST(RoundTrip, EveryKindOfRecordComesBackEqual) {
   }
 }
 
+TEST(RoundTrip, ARunHasTheBytesOfItsSingleEntriesAndIds) {
+  const OriginId longest(RoundNum::max(), 0xffffffff);
+  const OriginId usual(RoundNum(7), 300);
+  std::vector<Entry> entries;
+  std::vector<EntryId> ids;
+  Bytes entry_bytes{std::byte{8}};
+  Bytes id_bytes{std::byte{8}};
+  for (const OriginId& origin :
+       {OriginId(), usual, usual, OriginId(RoundNum(7), 3), longest, longest, OriginId(), usual}) {
+    Entry& entry = entries.emplace_back();
+    entry.id = ids.emplace_back(EntryId{origin, entries.size() * 50});
+    ByteWriter(entry_bytes).raw(to_payload(entry).bytes());
+    ByteWriter(id_bytes).raw(to_payload(entry.id).bytes());
+  }
+  EXPECT_EQ(to_payload(EntryRun(entries)), Payload::of(entry_bytes));
+  EXPECT_EQ(to_payload(ids), Payload::of(id_bytes));
+  std::vector<EntryId> read;
+  EXPECT_TRUE(from_bytes(id_bytes, read));
+  EXPECT_EQ(read, ids);
+}
+
+TEST(RoundTrip, OriginsThatDifferInOneBitStayApart) {
+  for (int shift = 0; shift < 64; ++shift) {
+    const std::uint64_t round = ~0ull >> shift;
+    std::vector<EntryId> ids;
+    for (int bit = 0; bit < 96; ++bit) {
+      ids.push_back({OriginId(RoundNum(round), ~0u), 1});
+      ids.push_back({bit < 64 ? OriginId(RoundNum(round ^ 1ull << bit), ~0u)
+                              : OriginId(RoundNum(round), ~(1u << (bit - 64))),
+                     1});
+    }
+    std::vector<EntryId> read;
+    ASSERT_TRUE(from_bytes(to_payload(ids).bytes(), read));
+    EXPECT_EQ(read, ids);
+  }
+}
+
 TEST(RoundTrip, RecordsFollowOneAnother) {
   const std::vector<Record> records = testing::sample_records(5);
   Bytes bytes;

@@ -25,6 +25,12 @@ void FieldReader::get(Duration& age) {
   age = never ? Duration::max() : Duration(static_cast<std::int64_t>(value - 1));
 }
 
+[[gnu::noinline]] void FieldReader::get_another(OriginId& origin) {
+  get(origin.round);
+  get(origin.key);
+  last_.assign(origin);
+}
+
 void FieldReader::get(Entry& entry) {
   const std::uint8_t head = in_.u8();
   const std::uint8_t kind = head & kEntryKindBits;
