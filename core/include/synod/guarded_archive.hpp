@@ -155,13 +155,17 @@ class GuardedOutputArchive
     if (++depth_ > guarded::kDepthMax) refuse_depth();
   }
   void leave() { --depth_; }
-  void finish() const;
+  void finish() const {
+    if (std::max(lengths_end_, longest_end_) > out_->size() + guarded::kEmptyElementsMax)
+      refuse_empty_elements();
+  }
   // Not for applications: see guarded::Borrowed.
   void restart(Bytes& out, StateVersion version);
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
 
  private:
   [[noreturn]] static void refuse_depth();
+  [[noreturn]] static void refuse_empty_elements();
 
   Bytes* out_;
   std::uint64_t lengths_end_;      // Where the output would end if each element took one byte.
@@ -257,7 +261,7 @@ class GuardedInputArchive
   // Reads a length, and returns that many bytes as a view into the input.
   [[nodiscard]] std::span<const std::byte> bytes();
   // Reading may take a few levels more than writing did.
-  void enter() { require(++depth_ <= guarded::kDepthMax + 16, "the input is nested too deeply"); }
+  void enter() { require(++depth_ <= guarded::kDepthMax + 15, "the input is nested too deeply"); }
   void leave() { --depth_; }
 
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
@@ -299,21 +303,33 @@ namespace synod {
 
 // --- What cereal calls ---------------------------------------------------------------------------
 
+namespace guarded {
+
+// A value that holds no other adds no level.
+template <class T>
+inline constexpr bool kNests = !std::is_arithmetic_v<T>;
+template <class T>
+inline constexpr bool kNests<cereal::BinaryData<T>> = false;
+template <class T>
+inline constexpr bool kNests<cereal::SizeTag<T>> = false;
+
+}  // namespace guarded
+
 template <class T>
 void prologue(GuardedOutputArchive& archive, const T& /*value*/) {
-  archive.enter();
+  if constexpr (guarded::kNests<T>) archive.enter();
 }
 template <class T>
 void epilogue(GuardedOutputArchive& archive, const T& /*value*/) {
-  archive.leave();
+  if constexpr (guarded::kNests<T>) archive.leave();
 }
 template <class T>
 void prologue(GuardedInputArchive& archive, const T& /*value*/) {
-  archive.enter();
+  if constexpr (guarded::kNests<T>) archive.enter();
 }
 template <class T>
 void epilogue(GuardedInputArchive& archive, const T& /*value*/) {
-  archive.leave();
+  if constexpr (guarded::kNests<T>) archive.leave();
 }
 
 template <PortableNumber T>

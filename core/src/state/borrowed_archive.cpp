@@ -61,38 +61,52 @@ KeptArchive<Archive>& kept_archive() {
   return kept;
 }
 
-}  // namespace
-
 // A value may write or read another one in its own serialize().
 template <class Archive, class Medium>
-Borrowed<Archive, Medium>::Borrowed(Medium medium, StateVersion version) {
+[[gnu::noinline]] void make_archive(Archive*& made, Medium medium, StateVersion version) {
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   if (kept.is_lent) {
-    archive_ = new Archive(medium, version);
+    made = new Archive(medium, version);
     return;
   }
-  if (kept.archive != nullptr) {
-    kept.archive->restart(medium, version);
-  } else {
-    kept.archive = new (kept.room.data()) Archive(medium, version);
-  }
+  made = kept.archive = new (kept.room.data()) Archive(medium, version);
   kept.is_lent = true;
-  archive_ = kept.archive;
+}
+
+template <class Archive>
+[[gnu::noinline]] void destroy_archive(Archive* archive) noexcept {
+  KeptArchive<Archive>& kept = kept_archive<Archive>();
+  if (archive == kept.archive) {
+    std::destroy_at(std::exchange(kept.archive, nullptr));
+  } else {
+    delete archive;
+  }
+}
+
+}  // namespace
+
+template <class Archive, class Medium>
+Borrowed<Archive, Medium>::Borrowed(Medium medium, StateVersion version)
+    : archive_(kept_archive<Archive>().archive) {
+  if (archive_ == nullptr || kept_archive<Archive>().is_lent) {
+    make_archive<Archive, Medium>(archive_, medium, version);
+    return;
+  }
+  kept_archive<Archive>().is_lent = true;
+  archive_->restart(medium, version);
 }
 
 template <class Archive, class Medium>
 Borrowed<Archive, Medium>::~Borrowed() {
   KeptArchive<Archive>& kept = kept_archive<Archive>();
-  if (archive_ != kept.archive) {
-    delete archive_;
-    return;
-  }
-  kept.is_lent = false;
   BlankQuestion question;
+  if (archive_ == kept.archive) {
+    kept.is_lent = false;
 #if CEREAL_VERSION == 10302
-  (*archive_)(question);
+    (*archive_)(question);
 #endif
-  if (!question.is_blank) std::destroy_at(std::exchange(kept.archive, nullptr));
+  }
+  if (!question.is_blank) destroy_archive(archive_);
 }
 
 template class Borrowed<GuardedOutputArchive, Bytes&>;

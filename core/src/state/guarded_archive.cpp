@@ -25,8 +25,7 @@ void GuardedOutputArchive::bytes(std::span<const std::byte> bytes) {
   ByteWriter(*out_).raw(bytes);
 }
 
-void GuardedOutputArchive::finish() const {
-  if (std::max(lengths_end_, longest_end_) <= out_->size() + guarded::kEmptyElementsMax) return;
+void GuardedOutputArchive::refuse_empty_elements() {
   throw cereal::Exception("more than " + std::to_string(guarded::kEmptyElementsMax) +
                           " elements of the value take no bytes: store their number instead");
 }
