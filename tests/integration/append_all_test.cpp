@@ -1,6 +1,8 @@
-// Calls that append many entries. One thread runs everything.
+// Calls that append many entries, and single calls of one turn. One thread runs everything.
 #include <array>
+#include <limits>
 #include <list>
+#include <memory>
 #include <numeric>
 #include <set>
 #include <span>
@@ -76,6 +78,27 @@ class AppendAllTest : public ::testing::Test {
     EXPECT_FALSE(call.result.has_value()) << "never inside the call";
     return await(call);
   }
+  // One call for each, with handlers of one type. `vary` changes the options before each.
+  template <class Vary>
+  Values append_each(const std::vector<Pay>& pays, Vary vary) {
+    Results results(pays.size());
+    WatchedCall<Results> all;
+    std::size_t open = pays.size();
+    AppendOptions options;
+    for (std::size_t place = 0; place < pays.size(); ++place) {
+      vary(options, place);
+      node_.async_append(pays[place], options, [&, place](absl::StatusOr<std::int64_t> result) {
+        results[place] = std::move(result);
+        if (--open == 0) all.result = results;
+      });
+    }
+    return await(all);
+  }
+  SessionId open_session() {
+    WatchedCall<absl::StatusOr<SessionId>> opened;
+    node_.async_open_session(opened.token());
+    return opened.await(io_).value();
+  }
   std::int64_t total() { return append(node_, std::array{Deposit{0}}).at(0); }
   ClientOptions through(ClientPort& port, bool is_ordered = false) {
     EXPECT_TRUE(port.listen("127.0.0.1:0").ok());
@@ -118,16 +141,53 @@ TEST_F(AppendAllTest, AnOrderedStreamEndsAtTheFailure) {
 }
 
 TEST_F(AppendAllTest, ARepeatInASessionAddsOnlyWhatIsMissing) {
-  WatchedCall<absl::StatusOr<SessionId>> opened;
-  node_.async_open_session(opened.token());
   AppendOptions options;
-  options.session = SessionEntry{.session = opened.await(io_).value(), .number = 0};
+  options.session = SessionEntry{.session = open_session(), .number = 0};
   const std::vector<Deposit> deposits = {{1}, {2}, {4}};
   EXPECT_EQ(append(node_, deposits, options), Values(3, kNever)) << "without a number";
   options.session->number = 1;
   EXPECT_EQ(append(node_, std::span(deposits).first(2), options), (Values{101, 103}));
   EXPECT_EQ(append(node_, deposits, options), (Values{101, 103, 107}));
   EXPECT_EQ(total(), 107);
+}
+
+TEST_F(AppendAllTest, TheNumbersOfASessionDoNotWrapAround) {
+  AppendOptions options;
+  options.session = {open_session(), std::numeric_limits<std::uint64_t>::max(), 0, true};
+  EXPECT_EQ(append(node_, std::vector<Deposit>{{1}, {2}}, options), Values(2, kNever));
+}
+
+TEST_F(AppendAllTest, SingleCallsOfOneTurnKeepTheirOwnOutcomes) {
+  const auto same = [](AppendOptions& /*options*/, std::size_t /*place*/) {};
+  EXPECT_EQ(append_each(std::vector(1000, Pay{1}), same), totals_of_ones());
+  EXPECT_EQ(append_each(one_is_bad(), same), (Values{1101, 1103, kNever, 1107}));
+}
+
+TEST_F(AppendAllTest, SingleCallsOfOneTurnKeepTheirOwnOptions) {
+  const auto one_is_late = [](AppendOptions& options, std::size_t place) {
+    options.rounds.last = place == 1 ? RoundNum(1) : RoundNum::max();
+  };
+  EXPECT_EQ(append_each({{1}, {2}, {4}}, one_is_late), (Values{101, kNever, 105}));
+}
+
+TEST_F(AppendAllTest, SingleCallsOfOneTurnKeepTheirOwnNumbers) {
+  const auto numbers = [session = open_session()](AppendOptions& options, std::size_t place) {
+    options.session = {session, std::array<std::uint64_t, 6>{0, 1, 2, 2, 4, 3}[place]};
+  };
+  EXPECT_EQ(append_each({{1}, {2}, {4}, {4}, {8}, {16}}, numbers),
+            (Values{kNever, 102, 106, 106, 114, 130}));
+}
+
+TEST_F(AppendAllTest, AHandlerIsDestroyedWhileALaterCallOfItsTurnStillWaits) {
+  turnstile_.verdicts = {AppendVerdict::kProceed, AppendVerdict::kHeld};
+  const auto token = std::make_shared<WatchedCall<bool>>();
+  for (int i = 0; i < 2; ++i) {
+    node_.async_append(Deposit{1}, [token](const absl::StatusOr<std::int64_t>& result) {
+      token->result = result.ok();
+    });
+  }
+  EXPECT_TRUE(token->await(io_));
+  EXPECT_EQ(token.use_count(), 2);
 }
 
 TEST_F(AppendAllTest, ACancellationEndsEachEntryWithItsOwnFate) {

@@ -51,17 +51,17 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
             " head_row or_silence printing release silence stall stored text tuning types whereabouts",
-    "protocol": "append cluster component entry event fields leader message origin record replica"
+    "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " database duration network_status node_link node_status request_options retry runtime status storage storage_adapter"
+            " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set guarded_archive state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+    "state": "typed_page component_set entry_buffer guarded_archive state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
-            " posix_file_system lifeline"
+            " pending_appends posix_file_system lifeline"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",

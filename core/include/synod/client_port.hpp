@@ -44,7 +44,7 @@ class NodeService final : public ClientService {
   explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.core()) {}
 
   const std::string& name() const override { return core_->cluster_name(); }
-  ClusterId cluster() const override { return core_->view().cluster_id; }
+  ClusterId cluster() const override { return core_->cluster_id(); }
   bool uses_tls() const override { return core_->uses_tls(); }
   void on_refused(RefusalReason reason, std::string text) override {
     core_->post(&NodeCore::on_client_refused, reason, std::move(text));
@@ -74,8 +74,14 @@ class NodeService final : public ClientService {
       // Another node may understand it: during an upgrade, for instance.
       return done(append_request::invalid("the entry: " + wrong, options.fate_if_refused()));
     }
-    auto pending = prepare_append<S, EntryOf<S>>(
-        core_, *adapter_, std::move(options),
+    // The client's own bytes: this program may write an older version, which has fewer fields.
+    EncodedEntry own;
+    own.entry.kind = EntryKind::kState;
+    own.entry.payload = Payload::copy_of(bytes.bytes());
+    own.refusal =
+        adapter::caught("version_of()", [&] { own.entry.tag = version_needed_by<S>(entry); });
+    begin_encoded_append<EntryOf<S>>(
+        core_, *adapter_, std::move(own), options,
         [done = std::move(done)](StatusOrValue<OutcomeOf<S>> outcome) mutable {
           if constexpr (std::is_void_v<OutcomeOf<S>>) {
             done(outcome.ok() ? encoded(Silence()) : std::move(outcome));
@@ -83,12 +89,6 @@ class NodeService final : public ClientService {
             done(outcome.ok() ? encoded(*outcome) : std::move(outcome).status());
           }
         });
-    // The client's own bytes: this program may write an older version, which has fewer fields.
-    pending->entry.kind = EntryKind::kState;
-    pending->entry.payload = Payload::copy_of(bytes.bytes());
-    pending->refusal =
-        adapter::caught("version_of()", [&] { pending->entry.tag = version_needed_by<S>(entry); });
-    core_->append(std::move(pending));
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
     ask(bytes, options, false, std::move(done));

@@ -202,6 +202,10 @@ class Decoration : public compat::OldAppendHook {
   virtual void on_shut_down(DecorationContext& /*context*/) {}
   // Whether it needs Applied::outcome_hash. The node asks once, before its start.
   [[nodiscard]] virtual bool wants_outcomes() const { return false; }
+  // Return false to cost nothing for each entry. The node then does not call on_append(). Of the
+  // entries of the state that take effect together, it shows only the last one and those with an
+  // Applied::outcome_hash. The node asks once, before its start.
+  [[nodiscard]] virtual bool wants_each_entry() const { return true; }
 };
 SYNOD_OLD_NAMES_END
 

@@ -514,18 +514,18 @@ class Node {
                                });
   }
   template <class Token, class Request>
-  auto append(Request&& request, AppendOptions options, Token& token) {
+  auto append(Request&& request, AppendOptions&& options, Token& token) {
     using What = std::remove_cvref_t<Request>;
     // Only a token that begins the call later makes a copy.
     using Passed = std::conditional_t<std::is_lvalue_reference_v<Request>, const What&, Request&&>;
     return initiate<AppendEnding<What, S>, Token>(
         token,
         at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
-                   const What& what, AppendOptions how) {
+                   const What& what, const AppendOptions& how) {
           if constexpr (compat::MayBeOld<S>) {
-            compat::begin_old_append(core, *adapter, what, std::move(how), std::move(handler));
+            compat::begin_old_append(core, *adapter, what, how, std::move(handler));
           } else {
-            begin_append(core, *adapter, what, std::move(how), std::move(handler));
+            begin_append(core, *adapter, what, how, std::move(handler));
           }
         }),
         adapter_, static_cast<Passed>(request), std::move(options));

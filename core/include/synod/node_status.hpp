@@ -28,10 +28,12 @@ struct TimeHistogram {
   [[nodiscard]] static constexpr Duration bound(std::size_t bucket) {
     return Duration(32 << bucket);
   }
-  void add(Duration time) {
+  void add(Duration time) { add_many(time, 1); }
+  // Counts `time` so often.
+  void add_many(Duration time, std::uint64_t count) {
     const auto units = static_cast<std::uint64_t>((time - Duration(1)) / bound(0));
-    ++counts[std::min<std::size_t>(std::bit_width(units), counts.size() - 1)];
-    sum += time;
+    counts[std::min<std::size_t>(std::bit_width(units), counts.size() - 1)] += count;
+    sum += time * static_cast<Duration::rep>(count);
   }
   SYNOD_PRINTED(counts, sum);
 };

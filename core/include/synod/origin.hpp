@@ -12,7 +12,7 @@
 
 #include <chrono>
 #include <cstdint>
-#include <deque>
+#include <map>
 #include <tuple>
 #include <variant>
 #include <vector>
@@ -103,29 +103,27 @@ class Origin {
   void found(const OriginId& row) { row_ = row; }
 
   // From the first entry that is not released to the last one that was named.
-  [[nodiscard]] std::size_t unreleased() const { return released_.size(); }
+  [[nodiscard]] std::size_t unreleased() const { return static_cast<std::size_t>(next_ - low_); }
+  // The id that name() gives next.
+  [[nodiscard]] EntryId next_id() const { return {row_, next_}; }
 
   // Gives the entry the next number. Requires: the row is open.
   void name(Entry& entry) {
-    entry.id = {row_, low_ + released_.size()};
+    entry.id = {row_, next_++};
     entry.released_below = low_;
-    released_.push_back(false);
   }
   // Call this when the outcome of the entry is known, or no longer needed.
-  void release(const EntryId& id) {
-    if (id.origin != row_ || id.number < low_ || id.number >= low_ + released_.size()) return;
-    released_[static_cast<std::size_t>(id.number - low_)] = true;
-    while (!released_.empty() && released_.front()) {
-      released_.pop_front();
-      ++low_;
-    }
-  }
+  void release(const EntryId& id) { release_run(id, 1); }
+  // The same for `count` consecutive numbers.
+  void release_run(const EntryId& first, std::uint64_t count);
 
  private:
   std::uint64_t nonce_;
   OriginId row_;
-  std::uint64_t low_ = 1;      // The lowest number that is not released.
-  std::deque<bool> released_;  // From `low_` on.
+  std::uint64_t low_ = 1;  // The lowest number that is not released.
+  std::uint64_t next_ = 1;
+  // The released numbers above it, as [first, end). No two of these ranges touch.
+  std::map<std::uint64_t, std::uint64_t> released_;
 };
 
 SYNOD_PRINTS_NAMES(EntryFate);

@@ -18,6 +18,7 @@
 
 #include <synod/append.hpp>
 #include <synod/cluster.hpp>
+#include <synod/detail/applied_run.hpp>
 #include <synod/detail/one_of.hpp>
 #include <synod/detail/snapshot_loader.hpp>
 #include <synod/doubt.hpp>
@@ -115,6 +116,8 @@ struct Append {
   Timestamp deadline = Timestamp::max();
   // The node that delegated the entry: it gets the commit at once, or the acceptances. 0: none.
   NodeId on_behalf_of;
+  // Further entries. They have the effect of one Append each, in this order, and cost less.
+  std::vector<Entry> following = {};
 };
 // Answered by ReadReady or ReadFailed with the same ticket.
 struct Read {
@@ -275,6 +278,8 @@ class Replica {
   void take_output(Output& output);
   // Optional: takes buffers out of a message that has left, which saves the next one allocations.
   void take_back(Outgoing&& sent);
+  // Not for applications. The same, but `applied` replaces the events Applied.
+  void take_output(Output& output, std::vector<AppliedRun>& applied);
   // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
@@ -314,6 +319,9 @@ class Replica {
  private:
   std::shared_ptr<Recorder> recorder_;  // May be null.
   std::unique_ptr<Implementation> implementation_;
+  // Both are empty between calls, and only keep their buffers.
+  std::vector<AppliedRun> applied_;
+  std::vector<Event> events_;
 };
 
 }  // namespace synod::protocol

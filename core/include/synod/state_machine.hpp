@@ -129,6 +129,9 @@ class StateMachine {
   virtual void set_watched(WatchedNode* /*node*/) {}
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
+  // Return true if cluster() is always null, and no entry changes concurrency(), or causes a
+  // fault() unless its apply() fails. The node then asks once for many entries.
+  [[nodiscard]] virtual bool has_fixed_window() const { return false; }
   // Not for applications. Null unless the state is on disk; the answer never changes.
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
 };

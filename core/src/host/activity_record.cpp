@@ -7,14 +7,15 @@
 
 namespace synod {
 
-void ActivityRecord::on_append_ended(const absl::Status& result, Duration time) {
+void ActivityRecord::on_appends_ended(const absl::Status& result, Duration time,
+                                      std::uint64_t count) {
   const Fate fate =
       result.ok() ? Fate::kHappened : append_error(result).value_or(AppendError()).fate;
-  if (fate == Fate::kDidNotHappen) ++activity_.appends_failed;
-  if (fate == Fate::kUnknown) ++activity_.appends_unknown;
+  if (fate == Fate::kDidNotHappen) activity_.appends_failed += count;
+  if (fate == Fate::kUnknown) activity_.appends_unknown += count;
   if (fate != Fate::kHappened) return;
-  ++activity_.appends_ok;
-  activity_.append_times.add(time);
+  activity_.appends_ok += count;
+  activity_.append_times.add_many(time, count);
 }
 
 void ActivityRecord::on(const Event& event) {

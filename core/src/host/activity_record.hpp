@@ -14,7 +14,7 @@ class ActivityRecord {
  public:
   ActivityRecord() { activity_.history = std::make_shared<std::vector<PastEvent>>(); }
 
-  void on_append_ended(const absl::Status& result, Duration time);
+  void on_appends_ended(const absl::Status& result, Duration time, std::uint64_t count);
   void on(const Event& event);
   // Returns whether to warn. Any program can cause refusals, so each kind warns once a minute.
   [[nodiscard]] bool on_client_refused(RefusalReason reason, Timestamp now);

@@ -13,19 +13,65 @@
 #include "host/hosted_node.hpp"
 
 namespace synod {
+
+// The callers of pending appends. It lives until their last handler has run.
+class HostedNode::Calls final : public AppendCallers, public std::enable_shared_from_this<Calls> {
+ public:
+  Calls(HostedNode& node, std::unique_ptr<PendingAppends> given, Timestamp now)
+      : appends(std::move(given)), began(now), node_(node) {}
+
+  void end(std::size_t place, RunResult&& result) override {
+    // The turn's time saves a reading of the clock.
+    const Timestamp now = node_.runner_ != nullptr ? node_.runner_->time_of_turn() : Timestamp();
+    node_.record_.on_appends_ended(result.first.status(), std::max(now, began).since(began),
+                                   result.count);
+    node_.complete(*this, place, result);
+  }
+
+  const std::unique_ptr<PendingAppends> appends;
+  const Timestamp began;  // When the strand took them from the inbox.
+
+ private:
+  HostedNode& node_;
+};
+
 namespace {
 
-// The node ends a turn after this many appends, so that the followers work on one batch while the
-// leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
-// more syncs.
-constexpr std::size_t kTurnAppends = 256;
+AppendTerms terms_for(const AppendOptions& options) {
+  return {.importance = options.importance,
+          .rounds = options.rounds,
+          .is_first = options.session.has_value() && options.session->is_first,
+          .until_certain = options.until_certain,
+          .certain_within = options.certain_within,
+          .retry = options.retry};
+}
+
+void label_entries(PendingAppends& appends) {
+  const AppendOptions& options = appends.options;
+  if (options.needs_version > 0) {
+    for (Entry& entry : appends.entries) entry.tag = std::max(entry.tag, options.needs_version);
+  }
+  if (!options.session.has_value()) return;
+  std::uint64_t number = options.session->number;
+  for (Entry& entry : appends.entries) entry.id = {options.session->session.origin, number++};
+}
+
+void refuse_first(AppendRun& run, const AppendOptions& options, const AppendError& error) {
+  if (options.stream != nullptr) Streams::note_refusal(*options.stream);
+  const auto [callers, place] = run.drop_front(1);
+  callers->end(place, {to_status(error)});
+}
 
 }  // namespace
 
 // --- Arrivals ------------------------------------------------------------------------------------
 
-void HostedNode::append(std::unique_ptr<PendingAppend> append) { put(std::move(append)); }
-void HostedNode::append_all(std::unique_ptr<PendingAppends> appends) { put(std::move(appends)); }
+void HostedNode::append(std::unique_ptr<PendingAppends> appends) { put(std::move(appends)); }
+
+bool HostedNode::join(const void* kind, const AppendOptions& options, Join add) {
+  watch_.on_call(strand());
+  return inbox_.join(kind, options, add);
+}
 
 void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 
@@ -43,121 +89,89 @@ void HostedNode::drain() {
 void HostedNode::take_all(std::vector<Inbox::Item>& items) {
   taken_up_ = 0;
   watch_.on_drain();
-  const Timestamp now = runtime_.now();
+  taken_at_.reset();
   for (Inbox::Item& item : items) {
-    if (auto* append = std::get_if<Inbox::Append>(&item)) {
-      (*append)->began = now;
-      take_up(std::move(*append));
-    } else if (auto* appends = std::get_if<Inbox::Appends>(&item)) {
-      (*appends)->began = now;
-      take_up_all(std::move(*appends));
+    if (auto* appends = std::get_if<Inbox::Appends>(&item)) {
+      take_up(std::move(*appends));
     } else {
       std::get<Inbox::Work>(item)();
+      taken_at_.reset();
     }
   }
 }
 
-void HostedNode::begin_call() {
-  if (++waiting_ == 1) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
+// Appends share a reading of the clock, and so a deadline, unless other work came between them.
+Timestamp HostedNode::taken_at() {
+  if (!taken_at_.has_value()) taken_at_ = runtime_.now();
+  return *taken_at_;
 }
 
-void HostedNode::take_up(std::unique_ptr<PendingAppend> append) {
-  begin_call();
-  PendingAppend& taken = *append;
-  pass_on(taken,
-          [this, append = std::move(append)](const absl::StatusOr<AppendReceipt>& result) mutable {
-            note_end(*append, result);
-            complete(std::move(append), result);
-          });
+void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
+  const std::size_t count = appends->entries.size();
+  if (waiting_ == 0) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
+  waiting_ += std::max<std::size_t>(count, 1);
+  const auto calls = std::make_shared<Calls>(*this, std::move(appends), taken_at());
+  PendingAppends& all = *calls->appends;
+  if (count == 0) return complete(*calls, 0, {AppendReceipt()});
+  if (takes_requests() && all.invalid.empty()) all.finish_entry();
+  label_entries(all);
+  AppendRun run(terms_for(all.options), std::move(all.entries), calls, 0);
+  for (const auto& [place, why] : all.invalid) {
+    if (const std::size_t valid = place - (count - run.size()); valid > 0)
+      pass_on(all, run.take_front(valid), count);
+    const Fate fate = all.options.fate_if_refused();
+    refuse_first(run, all.options,
+                 {.kind = AppendErrorKind::kInvalid, .fate = fate, .detail = why});
+  }
+  pass_on(all, std::move(run), count);
 }
 
-// The call's own `entry` and `refusal` are those of each of its entries in turn.
-void HostedNode::take_up_all(std::unique_ptr<PendingAppends> appends) {
-  begin_call();
-  if (appends->entries.empty()) return complete(std::move(appends), AppendReceipt());
-  PendingAppends& call = *appends;
-  std::vector<EncodedEntry> entries = std::move(call.entries);
-  const std::optional<SessionEntry> first = call.options.session;
-  const auto open =
-      open_calls_.insert(open_calls_.end(), {this, std::move(appends), entries.size()});
-  for (std::size_t place = 0; place < entries.size(); ++place) {
-    call.entry = std::move(entries[place].entry);
-    call.refusal.swap(entries[place].refusal);
-    // The number 0 is refused. The other entries must not then take the numbers from 1 on.
-    if (first.has_value() && first->number != 0)
-      call.options.session->number = first->number + place;
-    pass_on(call, [open, place](const absl::StatusOr<AppendReceipt>& result) {
-      open->node->complete_one(open, place, result);
-    });
+// `run` is a part of the `count` appends.
+void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count) {
+  const AppendOptions& options = appends.options;
+  while (run.size() > 0) {
+    if (const std::optional<AppendError> refusal = refusal_of_all(options, count)) {
+      refuse_first(run, options, *refusal);
+      continue;
+    }
+    const std::size_t size = std::min(run.size(), Inbox::kTurnAppends - taken_up_);
+    // Without a deadline, the runner applies its default time-out.
+    if (options.timeout > Duration::zero()) run.terms.deadline = taken_at().after(options.timeout);
+    runner_->promise_turn();
+    if (options.stream == nullptr) {
+      upgrades_->append(run.take_front(size), appends.cancellation.get());
+    } else {
+      for (std::size_t left = size; left > 0; --left)
+        streams_->append(options.stream, run.take_request(), appends.cancellation);
+    }
+    taken_up_ = (taken_up_ + size) % Inbox::kTurnAppends;
+    if (taken_up_ == 0 && phase_ == Phase::kRunning) {
+      runner_->run_turn();
+      taken_at_.reset();
+    }
   }
 }
 
-// `done` may destroy `append`.
-void HostedNode::pass_on(PendingAppend& append, AppendDone&& done) {
-  AppendRequest request;
-  const OrderedStreamPtr& stream = append.options.stream;
-  if (const auto refusal = prepare(append, request)) {
-    if (stream != nullptr) Streams::note_refusal(*stream);
-    return done(to_status(*refusal));
-  }
-  request.done = std::move(done);
-  runner_->promise_turn();
-  stream != nullptr ? streams_->append(stream, std::move(request), append.cancellation)
-                    : upgrades_->append(std::move(request), append.cancellation.get());
-  if (++taken_up_ % kTurnAppends == 0 && phase_ == Phase::kRunning) runner_->run_turn();
-}
-
-// Returns why the node refuses the append, or else fills in all of `request` except `done`.
-std::optional<AppendError> HostedNode::prepare(PendingAppend& append, AppendRequest& request) {
-  const AppendOptions& options = append.options;
-  if (!append.refusal.empty()) {
-    return AppendError{.kind = AppendErrorKind::kInvalid,
-                       .fate = options.fate_if_refused(),
-                       .detail = append.refusal};
-  }
+std::optional<AppendError> HostedNode::refusal_of_all(const AppendOptions& options,
+                                                      std::size_t count) const {
   if (!takes_requests()) {
     AppendError refusal = why_not_running();
     refusal.fate = options.fate_if_refused();
     return refusal;
   }
-  append.finish_entry();
-  request.entry = std::move(append.entry);
-  if (request.entry.kind == EntryKind::kState)
-    request.entry.tag = std::max(request.entry.tag, options.needs_version);
-  request.importance = options.importance;
-  request.rounds = options.rounds;
-  request.deadline = deadline_after(options.timeout);
-  request.until_certain = options.until_certain;
-  request.certain_within = options.certain_within;
-  request.retry = options.retry;
-  return options.session.has_value() ? sessions_->name(*options.session, request) : std::nullopt;
+  return options.session.has_value() ? sessions_->refusal_of(*options.session, count)
+                                     : std::nullopt;
 }
 
 // --- Handlers ------------------------------------------------------------------------------------
 
-void HostedNode::note_end(const PendingAppend& append,
-                          const absl::StatusOr<AppendReceipt>& result) {
-  // The turn's time saves a reading of the clock for each append.
-  const Timestamp now = runner_ != nullptr ? runner_->time_of_turn() : Timestamp();
-  record_.on_append_ended(result.status(), std::max(now, append.began).since(append.began));
-}
-
-void HostedNode::complete_one(OpenCalls::iterator call, std::size_t place,
-                              const absl::StatusOr<AppendReceipt>& result) {
-  note_end(*call->appends, result);
-  call->appends->keep(place, result);
-  if (--call->open > 0) return;
-  complete(std::move(call->appends), AppendReceipt());
-  open_calls_.erase(call);
-}
-
-void HostedNode::complete(std::unique_ptr<PendingAppend> append,
-                          const absl::StatusOr<AppendReceipt>& result) {
-  if (append->complete(result) == Completion::kHeld) {
-    completed_.push_back(std::move(append));
-    if (completed_.size() == 1) deliver_later();
+void HostedNode::complete(Calls& calls, std::size_t place, const RunResult& result) {
+  if (calls.appends->complete(place, result)) {
+    if (completed_.empty()) deliver_later();
+    completed_.push_back({calls.shared_from_this(), place, place + result.count});
   }
-  if (--waiting_ == 0) at_work_.reset();
+  waiting_ -= result.count;
+  if (waiting_ == 0) at_work_.reset();
 }
 
 void HostedNode::deliver_later() {
@@ -169,19 +183,27 @@ void HostedNode::deliver_later() {
 void HostedNode::deliver() {
   // Handlers often append. Their appends need no post of their own, which would cost a system call.
   inbox_.promise_drain();
-  while (delivered_ < completed_.size()) {
-    const std::unique_ptr<PendingAppend> append = std::move(completed_[delivered_++]);
-    try {
-      const ThreadMark mark(watch_.marks(), StallPlace::kHandler);
-      append->deliver();
-    } catch (...) {
-      deliver_later();
-      throw;
-    }
+  try {
+    call_handlers();
+  } catch (...) {
+    deliver_later();
+    throw;
   }
   completed_.clear();
   delivered_ = 0;
   drain();
+}
+
+void HostedNode::call_handlers() {
+  const ThreadMark mark(watch_.marks(), StallPlace::kHandler);
+  for (; delivered_ < completed_.size(); ++delivered_) {
+    const std::shared_ptr<Calls> calls = completed_[delivered_].calls;
+    for (const std::size_t end = completed_[delivered_].end; completed_[delivered_].next < end;) {
+      mark.move_to(StallPlace::kHandler);
+      calls->appends->deliver(completed_[delivered_].next++);
+    }
+    completed_[delivered_].calls.reset();
+  }
 }
 
 }  // namespace synod

@@ -27,8 +27,8 @@ namespace {
 
 // Only observers want these.
 bool is_frequent(const Event& event) {
-  return std::holds_alternative<Applied>(event) || std::holds_alternative<VoteReceived>(event) ||
-         std::holds_alternative<Directive>(event) || std::holds_alternative<Committed>(event);
+  return std::holds_alternative<VoteReceived>(event) || std::holds_alternative<Directive>(event) ||
+         std::holds_alternative<Committed>(event);
 }
 
 absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
@@ -171,6 +171,7 @@ absl::Status HostedNode::build() {
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
+  runner_->observe_each_entry(reporter_.has_observers());
   runner_->on_stopped([this](absl::Status status) { stopped(std::move(status)); });
   return absl::OkStatus();
 }
@@ -268,7 +269,6 @@ void HostedNode::drop() {
   backups_.reset();
   runner_.reset();
   inbox_.clear();
-  open_calls_.clear();
   completed_.clear();
   reporter_.clear();
   shut_down_waiters_.clear();
@@ -414,6 +414,7 @@ void HostedNode::on(const ClusterChanged& changed) {
 
 void HostedNode::on_event(absl::AnyInvocable<void(const Event&)> observer) {
   reporter_.add(std::move(observer));
+  if (runner_ != nullptr) runner_->observe_each_entry(reporter_.has_observers());
 }
 
 void HostedNode::show(const Event& event) {
@@ -453,6 +454,10 @@ ReplicaView HostedNode::view() const {
   ReplicaView view;
   view.id = options_.id;
   return view;
+}
+
+ClusterId HostedNode::cluster_id() const {
+  return runner_ != nullptr ? runner_->cluster_id() : ClusterId();
 }
 
 void HostedNode::status(Done<NodeStatus> done) {

@@ -7,7 +7,6 @@
 #include <atomic>
 #include <exception>
 #include <functional>
-#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -44,8 +43,8 @@ class HostedNode final : public NodeCore,
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
   void start(Done<absl::Status> done) override;
-  void append(std::unique_ptr<PendingAppend> append) override;
-  void append_all(std::unique_ptr<PendingAppends> appends) override;
+  void append(std::unique_ptr<PendingAppends> appends) override;
+  [[nodiscard]] bool join(const void* kind, const AppendOptions& options, Join add) override;
   void run(absl::AnyInvocable<void()> work) override;
   // The owner calls this once to give up its reference. The core is destroyed on its strand.
   static void abandon(std::shared_ptr<HostedNode> core);
@@ -84,33 +83,32 @@ class HostedNode final : public NodeCore,
   void status(Done<NodeStatus> done) override;
   [[nodiscard]] NodeStatus status_without_digest() const override;
   [[nodiscard]] ReplicaView view() const override;
+  [[nodiscard]] ClusterId cluster_id() const override;
 
  private:
   enum class Phase : std::uint8_t { kNew, kRunning, kStopped };
 
-  // A call with many entries, of which `open` have not ended.
-  struct OpenCall {
-    HostedNode* node;
-    std::unique_ptr<PendingAppends> appends;
-    std::size_t open;
+  class Calls;
+  // Appends whose handlers are to be called.
+  struct Completed {
+    std::shared_ptr<Calls> calls;
+    std::size_t next = 0;
+    std::size_t end = 0;
   };
-  using OpenCalls = std::list<OpenCall>;
 
   // hosted_appends.cpp
   void put(Inbox::Item&& item);
   void drain();
   void take_all(std::vector<Inbox::Item>& items);
-  void begin_call();
-  void take_up(std::unique_ptr<PendingAppend> append);
-  void take_up_all(std::unique_ptr<PendingAppends> appends);
-  void pass_on(PendingAppend& append, AppendDone&& done);
-  void note_end(const PendingAppend& append, const absl::StatusOr<AppendReceipt>& result);
-  void complete_one(OpenCalls::iterator call, std::size_t place,
-                    const absl::StatusOr<AppendReceipt>& result);
-  void complete(std::unique_ptr<PendingAppend> append, const absl::StatusOr<AppendReceipt>& result);
+  void take_up(std::unique_ptr<PendingAppends> appends);
+  [[nodiscard]] Timestamp taken_at();
+  void pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count);
+  [[nodiscard]] std::optional<AppendError> refusal_of_all(const AppendOptions& options,
+                                                          std::size_t count) const;
+  void complete(Calls& calls, std::size_t place, const RunResult& result);
   void deliver_later();
   void deliver();
-  std::optional<AppendError> prepare(PendingAppend& append, AppendRequest& request);
+  void call_handlers();
 
   // hosted_watch.cpp
   void begin_watch();
@@ -169,11 +167,11 @@ class HostedNode final : public NodeCore,
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;
   ActivityRecord record_;
-  std::vector<std::unique_ptr<PendingAppend>> completed_;  // Their handlers are to be called.
-  std::size_t delivered_ = 0;                              // Of completed_.
-  std::size_t waiting_ = 0;                                // Calls whose appends have not ended.
-  std::size_t taken_up_ = 0;                               // Appends, in this drain.
-  OpenCalls open_calls_;
+  std::vector<Completed> completed_;
+  std::size_t delivered_ = 0;  // Of completed_.
+  std::size_t waiting_ = 0;    // Appends that have not ended.
+  std::optional<Timestamp> taken_at_;
+  std::size_t taken_up_ = 0;       // Appends, in this drain.
   std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;

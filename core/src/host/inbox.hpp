@@ -19,16 +19,31 @@ namespace synod {
 // Invariant: while an item waits, the inbox has asked for a drain, or was promised one.
 class Inbox {
  public:
-  using Append = std::unique_ptr<PendingAppend>;
   using Appends = std::unique_ptr<PendingAppends>;
   using Work = absl::AnyInvocable<void()>;
-  using Item = std::variant<Append, Appends, Work>;
+  using Item = std::variant<Appends, Work>;
+
+  // The node ends a turn after this many appends, so that the followers work on one batch while the
+  // leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
+  // more syncs.
+  static constexpr std::size_t kTurnAppends = 256;
 
   // On any thread. Returns whether the caller must arrange for a drain().
   [[nodiscard]] bool put(Item&& item) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(item));
     return !std::exchange(will_drain_, true);
+  }
+
+  // On any thread. As NodeCore::join(). The item that it joins has asked for a drain.
+  [[nodiscard]] bool join(const void* kind, const AppendOptions& options, NodeCore::Join add) {
+    const std::lock_guard lock(mutex_);
+    const Appends* const last = waiting_.empty() ? nullptr : std::get_if<Appends>(&waiting_.back());
+    if (last == nullptr || (*last)->kind != kind) return false;
+    PendingAppends& run = **last;
+    if (run.entries.size() >= kTurnAppends || !run.is_continued_by(options)) return false;
+    add(run, std::exchange(last_run_size_, run.entries.size() + 1));
+    return true;
   }
 
   // The caller will call drain(), so until then put() asks for none.
@@ -59,8 +74,9 @@ class Inbox {
   }
 
  private:
-  std::mutex mutex_;  // Guards the next two.
+  std::mutex mutex_;  // Guards the next three.
   std::vector<Item> waiting_;
+  std::size_t last_run_size_ = 0;  // The next run expects as many.
   bool will_drain_ = false;
   std::vector<Item> at_hand_;  // A member, so that a drain allocates nothing.
 };

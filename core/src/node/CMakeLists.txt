@@ -9,4 +9,5 @@ synod_add_library(node
   PRIVATE_DEPENDS
     absl::cord
     absl::function_ref
+    absl::inlined_vector
     absl::time)

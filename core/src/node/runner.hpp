@@ -59,9 +59,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void start(absl::AnyInvocable<void(absl::Status)> done);
 
   // `request.done` is called exactly once, on this thread, at the end of a turn.
-  void append(AppendRequest&& request);
-  // The same, until its caller cancels it. `request.done` must keep `cancellation` alive.
-  void append_until(Cancellation& cancellation, AppendRequest request);
+  void append(AppendRequest&& request) { append(AppendRun(std::move(request))); }
+  // The same for each append of a run, until its caller cancels it. The callers must keep
+  // `cancellation` alive.
+  void append(AppendRun&& run, Cancellation* cancellation = nullptr);
   void read(ReadRequest request) override;
   // Handles the waiting requests now. Otherwise the runner posts a turn for them by itself.
   void run_turn();
@@ -111,6 +112,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {
     observer_ = std::move(observer);
   }
+  // Whether that observer sees the events Applied. It does by default.
+  void observe_each_entry(bool wants) { observes_each_entry_ = wants; }
 
   // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under
   // way, stops the communicator, then calls `done`; never blocks. Also after the node stopped by
@@ -122,6 +125,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   }
 
   [[nodiscard]] ReplicaView view() const;
+  // The same as view().cluster_id, but cheap once the node knows it.
+  [[nodiscard]] ClusterId cluster_id() const {
+    return founded_ != ClusterId() ? founded_ : view().cluster_id;
+  }
   // The row that a session opened with `nonce`, as far as the log is applied here; see Replica.
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
     return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce);
@@ -191,11 +198,12 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void catch_up_with_journal(absl::AnyInvocable<void()> next);
   [[nodiscard]] bool waits_for_store() const;
   void on_store_progress();
-  // Queues the database's stamp, if one is due before this append.
-  void stamp_before(const AppendRequest& request);
+  // Queues the database's stamp, if one is due before these appends.
+  void stamp_before(const AppendRun& run);
 
   // --- Turns (runner_turn.cpp) ---
   void schedule_turn() override;
+  void listen_to(Cancellation& cancellation);
   // Runs `work`, and whatever it leads to, as one turn.
   template <class Work>
   void turn(Work work);
@@ -231,10 +239,13 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // --- Events (runner_events.cpp) ---
   void show(const Event& event) override;
+  void show(const protocol::AppliedRun& applied);
+  void show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all);
   void obey(const Event& event);
 
   // For the owner.
   absl::AnyInvocable<void(const Event&)> observer_;
+  bool observes_each_entry_ = true;
   absl::AnyInvocable<void(absl::Status)> stop_observer_;
   RunnerStats stats_;
 
@@ -275,6 +286,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();
   protocol::Output output_;
+  std::vector<protocol::AppliedRun> applied_;
   std::vector<Outgoing> leaving_;
   std::vector<ReadRequest> reads_;
   std::vector<protocol::Input> inputs_;

@@ -13,12 +13,34 @@ void Runner::show(const Event& event) {
   }
 }
 
+// The runner makes an Applied only for those that want it.
+void Runner::show(const protocol::AppliedRun& applied) {
+  const bool shows_each = hooks_.want_each_entry() || observes_each_entry_;
+  RoundNum next = applied.first;
+  const auto show_up_to = [&](RoundNum round) {
+    for (; shows_each && next < round; next = next.next()) show_applied(applied, next, false);
+    show_applied(applied, round, true);
+    next = round.next();
+  };
+  if (shows_each || hooks_.size() > 0) {
+    for (const protocol::AppliedRun::Detail& detail : applied.details) {
+      if (detail.outcome_hash.has_value()) show_up_to(detail.round);
+    }
+    if (next < applied.end) show_up_to(applied.end.previous());
+  }
+  membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
+  appends_.on(applied);
+}
+
+void Runner::show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all) {
+  const Event event(std::in_place_type<Applied>, applied.event_of(round));
+  hooks_.show(event, is_for_all);
+  if (observer_ && observes_each_entry_) observer_(event);
+}
+
 // The runner's own reaction to an event.
 void Runner::obey(const Event& event) {
-  if (const auto* applied = std::get_if<Applied>(&event)) {
-    membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
-    appends_.on(*applied);
-  } else if (const auto* failed = std::get_if<AppendFailed>(&event)) {
+  if (const auto* failed = std::get_if<AppendFailed>(&event)) {
     appends_.on(*failed);
   } else if (const auto* ready = std::get_if<ReadReady>(&event)) {
     read_waiters_.end(ready->ticket, absl::OkStatus());

@@ -87,16 +87,17 @@ void Runner::catch_up_with_journal(absl::AnyInvocable<void()> next) {
   });
 }
 
-void Runner::stamp_before(const AppendRequest& request) {
-  const bool reaches_state = request.entry.kind == EntryKind::kState || request.entry.is_upgrade();
+void Runner::stamp_before(const AppendRun& run) {
+  const Entry& entry = run.entry();
+  const bool reaches_state = entry.kind == EntryKind::kState || entry.is_upgrade();
   // The stamp might take the round that the caller wants.
-  if (!reaches_state || request.rounds != RoundRange()) return;
+  if (!reaches_state || run.terms.rounds != RoundRange()) return;
   std::optional<Entry> stamp = store_->life()->take_stamp();
   if (!stamp.has_value()) return;
   AppendRequest ahead;
   ahead.entry = *std::move(stamp);
-  ahead.importance = request.importance;
-  ahead.deadline = request.deadline;
+  ahead.importance = run.terms.importance;
+  ahead.deadline = run.terms.deadline;
   appends_.queue(std::move(ahead), hooks_.size());
 }
 

@@ -41,13 +41,14 @@ void Runner::schedule_turn() {
   });
 }
 
-void Runner::append(AppendRequest&& request) {
-  if (store_ != nullptr) stamp_before(request);
-  appends_.queue(std::move(request), hooks_.size());
+void Runner::append(AppendRun&& run, Cancellation* cancellation) {
+  if (cancellation != nullptr) listen_to(*cancellation);
+  if (store_ != nullptr) stamp_before(run);
+  appends_.queue(std::move(run), hooks_.size(), cancellation);
   schedule_turn();
 }
 
-void Runner::append_until(Cancellation& cancellation, AppendRequest request) {
+void Runner::listen_to(Cancellation& cancellation) {
   const auto look = [this, alive = std::weak_ptr<bool>(alive_)] {
     if (alive.expired()) return;
     if (phase_ == Phase::kLoading) return appends_.end_cancelled_before_start();
@@ -56,9 +57,6 @@ void Runner::append_until(Cancellation& cancellation, AppendRequest request) {
   };
   cancellation.listen(look);
   if (cancellation.ends_with(Fate::kDidNotHappen)) runtime_.post(look);
-  if (store_ != nullptr) stamp_before(request);
-  appends_.queue(std::move(request), hooks_.size(), &cancellation);
-  schedule_turn();
 }
 
 void Runner::read(ReadRequest request) {
@@ -249,7 +247,7 @@ void Runner::hand_over_requests() {
 
 void Runner::take_output() {
   stepped_ = false;
-  replica_->take_output(output_);
+  replica_->take_output(output_, applied_);
   if (replica_->incarnation() != options_.replica.incarnation) {
     options_.replica.incarnation = replica_->incarnation();
     communicator_.become(options_.replica.incarnation);
@@ -270,16 +268,17 @@ void Runner::take_output() {
   }
   if (speaks) storage_work_.gather(output_);
   if (active()) storage_work_.pass_on_snapshot_work(output_);
-  for (const Event& event : output_.events) {
-    show(event);
-  }
+  const auto show_it = [this](const auto& each) { show(each); };
+  visit_in_order(std::as_const(output_.events), applied_, show_it, show_it);
   appends_.after_events();
   if (options_.replica.rests) {
     release_unless_busy(output_.events);
+    release_unless_busy(applied_);
     release_unless_busy(output_.records);
     release_unless_busy(output_.lazy_records);
   }
   output_.clear();
+  applied_.clear();
 }
 
 void Runner::finish_turn() {

@@ -69,7 +69,7 @@ void Sessions::append_opening(SessionOptions options, Timestamp deadline,
 
 // A node that does not know its cluster yet may belong to the session's, so the client retries.
 std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
-  const ClusterId founded = runner_.view().cluster_id;
+  const ClusterId founded = runner_.cluster_id();
   if (founded == ClusterId()) return knows_no_cluster();
   const auto wrong_node = [](std::string why) {
     return AppendError{
@@ -85,17 +85,23 @@ std::optional<AppendError> Sessions::not_ours(const SessionId& session) const {
   return std::nullopt;
 }
 
-std::optional<AppendError> Sessions::name(const SessionEntry& place, AppendRequest& request) const {
-  if (std::optional<AppendError> refusal = not_ours(place.session)) {
-    refusal->fate = place.fate_if_refused();
+std::optional<AppendError> Sessions::refusal_of(const SessionEntry& first,
+                                                std::size_t count) const {
+  if (std::optional<AppendError> refusal = not_ours(first.session)) {
+    refusal->fate = first.fate_if_refused();
     return refusal;
   }
-  if (place.number == 0) {
-    return AppendError{
-        .kind = AppendErrorKind::kInvalid,
-        .fate = Fate::kDidNotHappen,
-        .detail = "SessionEntry::number is missing: a session's entries count from 1"};
-  }
+  if (first.number != 0 && first.number + (count - 1) >= first.number) return std::nullopt;
+  return AppendError{
+      .kind = AppendErrorKind::kInvalid,
+      .fate = first.number == 0 ? Fate::kDidNotHappen : first.fate_if_refused(),
+      .detail = first.number == 0
+                    ? "SessionEntry::number is missing: a session's entries count from 1"
+                    : "SessionEntry::number is too large for so many entries"};
+}
+
+std::optional<AppendError> Sessions::name(const SessionEntry& place, AppendRequest& request) const {
+  if (std::optional<AppendError> refusal = refusal_of(place, 1)) return refusal;
   request.entry.id = {place.session.origin, place.number};
   request.entry.released_below = place.released_below;
   request.is_first = place.is_first;

@@ -30,7 +30,11 @@ class Sessions {
   void open_row(SessionOptions options, Timestamp deadline,
                 absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   void end(SessionId session, absl::AnyInvocable<void(absl::Status)> done);
-  // Gives the entry its id in the session. Fails if the session is not one of this cluster's.
+  // Why `count` entries cannot have the numbers from `first` on, if so: for instance, the session
+  // is not one of this cluster's.
+  [[nodiscard]] std::optional<AppendError> refusal_of(const SessionEntry& first,
+                                                      std::size_t count) const;
+  // Gives the entry its id in the session, unless there is such a refusal.
   [[nodiscard]] std::optional<AppendError> name(const SessionEntry& place,
                                                 AppendRequest& request) const;
 

@@ -1,6 +1,7 @@
 #include "node/upgrades.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -88,6 +89,15 @@ void Upgrades::raise(VersionReport report, Done done) {
   runner_.append(std::move(request));
 }
 
+void Upgrades::append(AppendRun&& run, Cancellation* cancellation) {
+  if (std::ranges::all_of(run.entries(), std::bind_front(&Upgrades::allows, this)))
+    return runner_.append(std::move(run), cancellation);
+  while (run.size() > 0) {
+    allows(run.entry()) ? runner_.append(run.take_front(1), cancellation)
+                        : catch_up_for(run.take_request(), cancellation);
+  }
+}
+
 // The view also shows a version at which the node stops, because its program lacks it.
 StateVersion Upgrades::look_up_version() {
   const ReplicaView view = runner_.view();
@@ -140,7 +150,8 @@ void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
               [this, waiting, cancellation](const absl::Status& read) {
                 waiting_bytes_ -= waiting->entry.payload.size();
                 if (cancellation != nullptr && !waiting->done) return;  // It was cancelled.
-                if (read.ok()) return pass_on(std::exchange(*waiting, {}), cancellation);
+                if (read.ok())
+                  return runner_.append(AppendRun(std::exchange(*waiting, {})), cancellation);
                 AppendRequest refused = std::exchange(*waiting, {});
                 refuse_append(refused, append_error(read).value_or(AppendError()));
               });

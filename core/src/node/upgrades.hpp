@@ -21,11 +21,11 @@ class Upgrades {
   // Node::async_versions() and Node::async_upgrade() describe these two.
   void ask(Done done);
   void upgrade(Done done);
-  // Passes the request to the runner, if the cluster has the version that its entry needs.
-  // `request.done` must keep `cancellation` alive.
+  // Passes each append to the runner, once the cluster has the version that its entry needs. Its
+  // caller must keep `cancellation` alive.
+  void append(AppendRun&& run, Cancellation* cancellation = nullptr);
   void append(AppendRequest&& request, Cancellation* cancellation = nullptr) {
-    allows(request.entry) ? pass_on(std::move(request), cancellation)
-                          : catch_up_for(std::move(request), cancellation);
+    append(AppendRun(std::move(request)), cancellation);
   }
   // Whether this node has applied that version of the state, and its program supports it.
   [[nodiscard]] bool has(StateVersion version) {
@@ -45,10 +45,6 @@ class Upgrades {
   }
   StateVersion look_up_version();
   [[nodiscard]] AppendError too_early_for(StateVersion version) const;
-  void pass_on(AppendRequest&& request, Cancellation* cancellation) {
-    cancellation == nullptr ? runner_.append(std::move(request))
-                            : runner_.append_until(*cancellation, std::move(request));
-  }
   void catch_up_for(AppendRequest request, Cancellation* cancellation);
   void raise(VersionReport report, Done done);
 

@@ -2,4 +2,5 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp ../compat/api/state/*.cpp)
 synod_add_library(state
   SOURCES ${sources}
-  DEPENDS synod::protocol_values synod::base cereal::cereal)
+  DEPENDS synod::protocol_values synod::base cereal::cereal
+  PRIVATE_DEPENDS absl::config)

@@ -21,6 +21,7 @@ synod_add_test(synod_unit_runner LABEL unit
     appends/own_row_test.cpp
     runner_append_test.cpp
     runner_origin_test.cpp
+    runner_runs_test.cpp
     runner_test.cpp
     scripted_replica.cpp
     small_world.cpp

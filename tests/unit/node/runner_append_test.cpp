@@ -255,7 +255,7 @@ TEST_F(DecoratedRunnerTest, AnAppendMayBeCancelledWhileTheNodeLoads) {
   Cancellation cancellation;
   AppendRequest request;
   request.done = [this](auto outcome) { results.emplace_back(1, std::move(outcome)); };
-  runner->append_until(cancellation, std::move(request));
+  runner->append(AppendRun(std::move(request)), &cancellation);
   append(2);
   cancellation.request(/*is_terminal=*/false);
   cancellation.notify();

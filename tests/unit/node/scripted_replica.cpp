@@ -5,7 +5,21 @@
 namespace synod::testing {
 namespace {
 Script the_script;
+
+void note(const protocol::Input& input) {
+  the_script.inputs.push_back(input);
+  if (the_script.on_step) the_script.on_step(input);
+}
 }  // namespace
+
+protocol::AppliedRun run_of(const Applied& one, std::size_t events_before) {
+  const RoundNum round = one.placed.round;
+  protocol::AppliedRun run{one.placed, round, round.next(), one.skipped, one.concurrency};
+  const protocol::AppliedRun::Detail detail{round, one.outcome, one.digest, one.outcome_hash};
+  if (!detail.is_empty()) run.details.push_back(detail);
+  run.events_before = events_before;
+  return run;
+}
 
 Script& script() { return the_script; }
 void reset_script() { the_script = Script{}; }
@@ -32,18 +46,29 @@ void Replica::replay(Timestamp, RecordPart part) {
 
 void Replica::step(Timestamp now, Input input) {
   testing::script().stepped_at = now;
-  testing::script().inputs.push_back(input);
-  if (testing::script().on_step) {
-    testing::script().on_step(input);
+  auto* const run = std::get_if<Append>(&input);
+  if (run == nullptr) return testing::note(input);
+  const std::vector<Entry> following = std::exchange(run->following, {});
+  testing::script().run_sizes.push_back(1 + following.size());
+  testing::note(input);
+  for (const Entry& entry : following) {
+    run->entry = entry;
+    testing::note(input);
   }
 }
 
-void Replica::take_output(Output& output) {
+void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
   const std::uint64_t sequence = testing::script().output.sequence;
   output = std::move(testing::script().output);
   testing::script().output = Output{};
   testing::script().output.sequence = sequence;
   ++testing::script().outputs_taken;
+  applied = std::exchange(testing::script().applied, {});
+  for (Event& event : std::exchange(output.events, {})) {
+    const auto* const one = std::get_if<Applied>(&event);
+    one == nullptr ? output.events.push_back(std::move(event))
+                   : applied.push_back(testing::run_of(*one, output.events.size()));
+  }
 }
 
 void Replica::take_back(Outgoing&& /*sent*/) {}

@@ -16,10 +16,12 @@ namespace synod::testing {
 struct Script {
   // Called with each input; may add to `output`.
   std::function<void(const protocol::Input&)> on_step;
-  std::vector<protocol::Input> inputs;
+  std::vector<protocol::Input> inputs;  // With an Append for each entry of a run.
+  std::vector<std::size_t> run_sizes;
   Timestamp stepped_at;  // Of the last input.
   Timestamp lease_until;
   protocol::Output output;
+  std::vector<protocol::AppliedRun> applied;  // They come before its events.
   Timestamp deadline = Timestamp::max();
   ReplicaView view;
   std::string violation;
@@ -50,6 +52,8 @@ struct Script {
     return found;
   }
 };
+
+[[nodiscard]] protocol::AppliedRun run_of(const Applied& one, std::size_t events_before = 0);
 
 // The script of the next replica to be made, and of the one that was made with it.
 Script& script();

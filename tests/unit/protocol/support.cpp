@@ -6,6 +6,7 @@ namespace synod::protocol::testing {
 
 ApplyResult LogState::apply(RoundNum round, const Entry& entry) {
   if (keeps_log) applied.emplace_back(round, std::string(entry.payload.text()));
+  if (entry.payload.text() == "narrow") window = 8;
   if (entry.payload.text() == "eject") return {true, "asked for"};
   return {};
 }
@@ -83,12 +84,17 @@ ReplicaOptions options_of(std::uint64_t id, const Cluster& founders) {
   return options;
 }
 
+ApplyResult apply_next_round(Learner& learner, Learner::Step& step) {
+  step.round = learner.next();
+  const Entry& next = learner.settled(step.round)->at(step.round);
+  return learner.apply(learner.plan({&next, 1}), next, step);
+}
+
 void Parts::apply_to(std::uint64_t round) {
   while (learner.applied() < RoundNum(round)) {
     const std::uint64_t next = learner.applied().next().value();
     (void)learner.learn(placed(next, c(1), entry(1'000'000 + next)), 0);
-    Applied step{learner.settled(learner.next())->placed(learner.next()), std::nullopt, 0};
-    (void)learner.apply(step);
+    (void)apply_next_round(learner);
   }
 }
 

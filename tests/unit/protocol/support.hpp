@@ -36,6 +36,7 @@ class LogState final : public StateMachine {
   std::shared_ptr<const Cluster> cluster() const override { return wanted; }
   bool may_change_members() const override { return changes_members; }
   std::uint64_t concurrency() const override { return window; }
+  bool has_fixed_window() const override { return is_window_fixed; }
   bool save(Bytes& out) const override;
   bool load(std::span<const std::byte> bytes) override;
   void drop() override { applied.clear(); }
@@ -43,6 +44,7 @@ class LogState final : public StateMachine {
   std::vector<std::pair<RoundNum, std::string>> applied;
   std::vector<std::pair<RoundNum, SkipReason>> skipped;
   std::uint64_t window = 64;
+  bool is_window_fixed = false;
   std::shared_ptr<const Cluster> wanted;  // Null: the founders.
   bool changes_members = true;
   bool keeps_log = true;  // Otherwise apply() does nothing, and allocates nothing.
@@ -94,6 +96,17 @@ template <class Kind>
 }
 
 // --- Parts by themselves.
+
+// Applies the learner's next round as a run of one. Requires: there is one.
+ApplyResult apply_next_round(Learner& learner, Learner::Step& step);
+inline ApplyResult apply_next_round(Learner& learner) {
+  Learner::Step step;
+  return apply_next_round(learner, step);
+}
+[[nodiscard]] inline bool enqueue(Proposer& proposer, Append append) {
+  QueuedRun run{std::move(append)};
+  return proposer.try_to_enqueue(run);
+}
 
 // What every part needs, for node 1 of {1, 2, 3}.
 struct Parts {

@@ -35,14 +35,14 @@ class Told {
  public:
   using Result = absl::StatusOr<AppendResult<R, S>>;
 
-  explicit Told(StateAdapter<S>& adapter)
-      : pending_(adapter, HeldHandler<Keep, Result>(Keep{&result})) {
+  explicit Told(StateAdapter<S>& adapter) : pending_(adapter) {
+    pending_.add_call({}, {}, HeldHandler<Keep, Result>(Keep{&result}));
     adapter.keep_outcomes_of({kOwn, 0});
   }
   void complete(const absl::StatusOr<AppendReceipt>& receipt) {
-    EXPECT_EQ(pending_.complete(receipt), Completion::kHeld);
+    EXPECT_TRUE(pending_.complete(0, {receipt}));
     EXPECT_FALSE(result.has_value());
-    pending_.deliver();
+    pending_.deliver(0);
   }
 
   std::optional<Result> result;
@@ -52,7 +52,7 @@ class Told {
     std::optional<Result>* place;
     void operator()(Result told) { *place = std::move(told); }
   };
-  TypedAppend<S, R, HeldHandler<Keep, Result>> pending_;
+  TypedCalls<S, R, HeldHandler<Keep, Result>> pending_;
 };
 
 // The first entry of this node that took effect.

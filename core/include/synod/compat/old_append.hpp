@@ -15,9 +15,9 @@
 namespace synod::compat {
 
 SYNOD_OLD_NAMES_BEGIN
-// Without a label, and for a later state, it works like a TypedAppend.
+// Without a label, and for a later state, it works like TypedCalls with one entry.
 template <class S, class R, class Done>
-class OldAppend final : public PendingAppend {
+class OldAppend final : public PendingAppends {
  public:
   using Result = AppendEnding<R, S>;
 
@@ -32,13 +32,14 @@ class OldAppend final : public PendingAppend {
     began_ = adapter_->applied();
     label_ = adapter_->label_for(label_.id, is_fresh);
     if (options.last_round != RoundNum::max()) label_.last_round = options.last_round;
-    attach(entry, label_);
+    attach(entries[0], label_);
   }
-  Completion complete(const absl::StatusOr<AppendReceipt>& receipt) override {
+  bool complete(std::size_t /*only*/, const RunResult& ended) override {
+    const absl::StatusOr<AppendReceipt>& receipt = ended.first;
     done_(receipt.ok() ? result(*receipt) : failure(receipt.status()));
-    return Done::kCompletion;
+    return Done::kCompletion == Completion::kHeld;
   }
-  void deliver() override { done_.deliver(); }
+  void deliver(std::size_t /*only*/) override { done_.deliver(); }
 
  private:
   [[nodiscard]] bool has_id() const { return label_.id != OldId(); }
@@ -110,10 +111,13 @@ void begin_old_append(const NodeCorePtr& core, StateAdapter<S>& adapter, const R
   std::string refusal = append_request::encode<R, S>(request, entry, &id);
   const bool keeps_id = !options.id_minted_here.value || options.last_round != RoundNum::max() ||
                         needs_label<S>(id, entry.payload.bytes());
-  std::unique_ptr<PendingAppend> pending = prepare_append<S, R, OldAppend>(
-      core, adapter, std::move(options), std::move(handler), keeps_id ? halves_of(id) : OldId());
-  pending->entry = std::move(entry);
-  pending->refusal = std::move(refusal);
+  CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
+  auto done = append_request::done_for<AppendEnding<R, S>>(core, std::move(handler));
+  auto pending = std::make_unique<OldAppend<S, R, decltype(done)>>(
+      adapter, std::move(done), keeps_id ? halves_of(id) : OldId());
+  pending->add({std::move(entry), std::move(refusal)}, options);
+  pending->options = std::move(options);
+  pending->cancellation = std::move(cancellation);
   core->append(std::move(pending));
 }
 SYNOD_OLD_NAMES_END

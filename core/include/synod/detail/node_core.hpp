@@ -14,6 +14,7 @@
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
+#include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 #include <asio/any_io_executor.hpp>
@@ -22,6 +23,7 @@
 #include <synod/cancellation.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/check.hpp>
+#include <synod/detail/pending_appends.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/node_options.hpp>
@@ -36,39 +38,6 @@ namespace synod {
 
 class Decoration;  // synod/decoration.hpp
 class NodeLink;    // synod/node_link.hpp
-
-// One append on its way through the inbox. Made on any thread, completed on the node's.
-class PendingAppend {
- public:
-  virtual ~PendingAppend() = default;
-  // Converts the receipt to the handler's result. After kHeld, call deliver() on the node's strand,
-  // but not from within the turn.
-  virtual Completion complete(const absl::StatusOr<AppendReceipt>& result) = 0;
-  virtual void deliver() {}
-  // The node calls this on its strand, before it takes `entry`.
-  virtual void finish_entry() {}
-
-  Entry entry;
-  AppendOptions options;
-  Timestamp began;      // When the strand took it from the inbox.
-  std::string refusal;  // Why the node must refuse the append; empty if it is valid.
-  CancellationPtr cancellation;
-};
-
-// An entry of a call that appends many.
-struct EncodedEntry {
-  Entry entry;
-  std::string refusal;  // As in PendingAppend.
-};
-
-// The appends of one call, which share its options, cancellation and handler. The node calls keep()
-// for each entry, and then complete() with a receipt that means nothing.
-class PendingAppends : public PendingAppend {
- public:
-  virtual void keep(std::size_t place, const absl::StatusOr<AppendReceipt>& result) = 0;
-
-  std::vector<EncodedEntry> entries;
-};
 
 // The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the
 // Node while it shuts down, and while an operation that has not begun refers to it.
@@ -97,11 +66,15 @@ class NodeCore {
   virtual void add(std::unique_ptr<Decoration> decoration) = 0;
   // These four share one inbox, so they reach the strand in the order of their calls.
   virtual void start(Done<absl::Status> done) = 0;
-  virtual void append(std::unique_ptr<PendingAppend> append) = 0;
+  virtual void append(std::unique_ptr<PendingAppends> appends) = 0;
   virtual void run(absl::AnyInvocable<void()> work) = 0;
-  // It takes the same way.
-  virtual void append_all(std::unique_ptr<PendingAppends> /*appends*/) {
-    SYNOD_CHECK(false, "this node cannot append many entries in one call");
+  // Calls `add` with the last item of the inbox and the size that it will probably reach, if that
+  // item is of this `kind` and is_continued_by(options). Returns whether it has. No other thread
+  // uses the inbox meanwhile.
+  using Join = absl::FunctionRef<void(PendingAppends&, std::size_t)>;
+  [[nodiscard]] virtual bool join(const void* /*kind*/, const AppendOptions& /*options*/,
+                                  Join /*add*/) {
+    return false;
   }
   // Calls one of the methods below.
   template <class... Parameters>
@@ -145,6 +118,7 @@ class NodeCore {
   // A digest can take long for a large state.
   [[nodiscard]] virtual NodeStatus status_without_digest() const = 0;
   [[nodiscard]] virtual ReplicaView view() const = 0;
+  [[nodiscard]] virtual ClusterId cluster_id() const { return view().cluster_id; }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 

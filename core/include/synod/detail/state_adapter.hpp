@@ -102,6 +102,10 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return cluster;
   }
   bool may_change_members() const override { return may_change_members_; }
+  bool has_fixed_window() const override {
+    return !HasComponents<S> && !HasCluster<S> && !HasClusterAt<S> && !HasConcurrency<S> &&
+           !HasSkip<S>;
+  }
 
   std::uint64_t concurrency() const override {
     if constexpr (HasComponents<S>) {
@@ -410,7 +414,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
   }
 
-  ApplyResult try_to_apply(const ApplyContext& context, const Entry& entry) {
+  [[gnu::always_inline]] ApplyResult try_to_apply(const ApplyContext& context, const Entry& entry) {
     if (!usable()) return {true, state_ == nullptr ? "there is no state" : poisoned_};
     const bool is_for_component = entry.kind == EntryKind::kComponent;
     try {
@@ -419,7 +423,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       return {true, adapter::thrown_by(is_for_component ? "a component" : "apply()")};
     }
   }
-  ApplyResult apply_to_component(const ApplyContext& context, const Entry& entry) {
+  [[gnu::noinline]] ApplyResult apply_to_component(const ApplyContext& context,
+                                                   const Entry& entry) {
     const std::optional<compat::Unlabelled> plain = compat::unlabelled_for_component(entry);
     if (plain.has_value() && !ids_.admit(context.round, plain->label))
       return pass_over(context.round);
@@ -430,7 +435,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     last_.reset();  // A component gives no outcome.
     return result;
   }
-  ApplyResult apply_to_state(const ApplyContext& context, const Entry& entry) {
+  [[gnu::always_inline]] ApplyResult apply_to_state(const ApplyContext& context,
+                                                    const Entry& entry) {
     DecodedEntryOf<S> typed{};
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
@@ -457,8 +463,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return {};
   }
   // `own_id` is nil unless the entry has brought one.
-  ApplyResult run(const ApplyContext& context, const DecodedEntryOf<S>& entry,
-                  const compat::OldId& own_id) {
+  [[gnu::always_inline]] ApplyResult run(const ApplyContext& context,
+                                         const DecodedEntryOf<S>& entry,
+                                         const compat::OldId& own_id) {
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};

@@ -4,17 +4,20 @@
 // applications: they use synod/node.hpp.
 #pragma once
 
+#include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include <absl/container/inlined_vector.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/disk_machine.hpp>
+#include <synod/detail/entry_buffer.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/state.hpp>
@@ -54,13 +57,9 @@ template <class R, class S>
 [[nodiscard]] std::string encode(const R& request, Entry& out,
                                  [[maybe_unused]] EntryId* own_id = nullptr) {
   if constexpr (!HasWritableEntry<S>) static_assert(check_entry<S>());
-  // Appends reuse this buffer. Take it out during use, because the entry's functions may append.
-  thread_local Bytes kept;
-  constexpr std::size_t kKeptMax = 64u << 10;
-  Bytes bytes = std::exchange(kept, {});
-  bytes.clear();
+  EntryBuffer buffer;
   const auto write = [&](const EntryOf<S>& entry) {
-    write_value(entry, bytes);
+    write_value(entry, buffer.bytes());
     out.tag = version_needed_by<S>(entry);
     if constexpr (HasEntryId<EntryOf<S>>) {
       if (own_id != nullptr) *own_id = entry.id();
@@ -74,14 +73,7 @@ template <class R, class S>
     }
   });
   out.kind = EntryKind::kState;
-  if (bytes.capacity() <= kKeptMax) {
-    out.payload = Payload::copy_of(bytes);
-    kept = std::move(bytes);
-  } else {
-    // No limit of the node counts a payload's unused capacity.
-    const bool is_tight = bytes.capacity() - bytes.size() <= bytes.size() / 16;
-    out.payload = is_tight ? Payload::of(std::move(bytes)) : Payload::copy_of(bytes);
-  }
+  out.payload = buffer.take_payload();
   return failure;
 }
 
@@ -116,17 +108,18 @@ template <class R, class S>
   }
 }
 
-// The result of an append that has ended with `receipt`. On the node's strand.
+// The result of the append at `place` of those that have `ended`. On the node's strand.
 template <class R, class S>
-[[nodiscard]] AppendEnding<R, S> result_of(StateAdapter<S>& adapter,
-                                           const absl::StatusOr<AppendReceipt>& receipt) {
+[[nodiscard, gnu::always_inline]] inline AppendEnding<R, S> result_of(StateAdapter<S>& adapter,
+                                                                      const RunResult& ended,
+                                                                      std::size_t place) {
   using Result = AppendEnding<R, S>;
-  if (!receipt.ok()) {
-    return Result(receipt.status());
+  if (!ended.first.ok()) {
+    return Result(ended.first.status());
   }
-  std::optional<OutcomeValue<S>> outcome = adapter.take(receipt->round);
-  if (receipt->kept_outcome.has_value()) {
-    outcome = StateAdapter<S>::decode_outcome(*receipt->kept_outcome);
+  std::optional<OutcomeValue<S>> outcome = adapter.take(ended.round_at(place));
+  if (const Payload* const kept = ended.outcome_at(place)) {
+    outcome = StateAdapter<S>::decode_outcome(*kept);
   }
   return outcome.has_value() ? project<R, S>(*std::move(outcome))
                              : Result(happened("this node does not have the outcome of the entry"));
@@ -144,45 +137,73 @@ template <class Result, class Handler>
 
 }  // namespace append_request
 
+// Single appends of Rs, each with what takes its result.
 template <class S, class R, class Done>
-class TypedAppend final : public PendingAppend {
+class TypedCalls final : public PendingAppends {
  public:
-  using Result = AppendEnding<R, S>;
+  explicit TypedCalls(StateAdapter<S>& adapter) : adapter_(&adapter) {}
 
-  TypedAppend(StateAdapter<S>& adapter, Done done) : adapter_(&adapter), done_(std::move(done)) {}
-
-  Completion complete(const absl::StatusOr<AppendReceipt>& receipt) override {
-    done_(append_request::result_of<R>(*adapter_, receipt));
-    return Done::kCompletion;
+  [[nodiscard]] static const void* kind_of_class() {
+    static char identity;
+    return &identity;
   }
-  void deliver() override { done_.deliver(); }
+  void add_call(EncodedEntry&& encoded, const AppendOptions& how, Done&& done,
+                std::size_t expected = 1) {
+    if (entries.capacity() < expected) reserve(expected);
+    done_.emplace_back(std::move(done));
+    add(std::move(encoded), how);
+  }
+
+  bool complete(std::size_t place, const RunResult& result) override {
+    for (std::size_t later = 0; later < result.count; ++later) {
+      std::optional<Done>& done = done_[place + later];
+      (*done)(append_request::result_of<R>(*adapter_, result, later));
+      if (Done::kCompletion == Completion::kPosted) done.reset();
+    }
+    return Done::kCompletion == Completion::kHeld;
+  }
+  void deliver(std::size_t place) override {
+    done_[place]->deliver();
+    done_[place].reset();
+  }
 
  private:
+  [[gnu::noinline]] void reserve(std::size_t calls) {
+    entries.reserve(calls);
+    done_.reserve(calls);
+  }
+
   StateAdapter<S>* adapter_;
-  Done done_;
+  absl::InlinedVector<std::optional<Done>, 1> done_;  // Each is destroyed after its call.
 };
 
-// An append of an R that still lacks its entry.
-template <class S, class R, template <class, class, class> class Pending = TypedAppend,
-          class Handler, class... More>
-std::unique_ptr<PendingAppend> prepare_append(const NodeCorePtr& core, StateAdapter<S>& adapter,
-                                              AppendOptions&& options, Handler handler,
-                                              More... more) {
-  using Result = AppendEnding<R, S>;
+// Hands an encoded R to the node. It joins the call before it, unless something differs.
+template <class R, class S, class Handler>
+void begin_encoded_append(const NodeCorePtr& core, StateAdapter<S>& adapter, EncodedEntry&& encoded,
+                          const AppendOptions& options, Handler handler) {
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
-  auto done = append_request::done_for<Result>(core, std::move(handler));
-  auto pending = std::make_unique<Pending<S, R, decltype(done)>>(adapter, std::move(done), more...);
-  pending->options = std::move(options);
-  pending->cancellation = std::move(cancellation);
-  return pending;
+  auto done = append_request::done_for<AppendEnding<R, S>>(core, std::move(handler));
+  using Calls = TypedCalls<S, R, decltype(done)>;
+  const auto add = [&](PendingAppends& calls, std::size_t expected) {
+    static_cast<Calls&>(calls).add_call(std::move(encoded), options, std::move(done), expected);
+  };
+  const void* const kind = cancellation == nullptr ? Calls::kind_of_class() : nullptr;
+  if (kind != nullptr && core->join(kind, options, add)) return;
+  auto calls = std::make_unique<Calls>(adapter);
+  add(*calls, 1);
+  calls->options = options;
+  calls->cancellation = std::move(cancellation);
+  calls->kind = kind;
+  core->append(std::move(calls));
 }
 
 template <class S, class R, class Handler>
 void begin_append(const NodeCorePtr& core, StateAdapter<S>& adapter, const R& request,
-                  AppendOptions&& options, Handler handler) {
-  auto pending = prepare_append<S, R>(core, adapter, std::move(options), std::move(handler));
-  pending->refusal = append_request::encode<R, S>(request, pending->entry);
-  core->append(std::move(pending));
+                  const AppendOptions& options, Handler handler) {
+  EncodedEntry encoded;
+  if (std::string why = append_request::encode<R, S>(request, encoded.entry); !why.empty())
+    encoded.refusal = std::move(why);
+  begin_encoded_append<R>(core, adapter, std::move(encoded), options, std::move(handler));
 }
 
 // A function that reads the database of a state on disk.

@@ -67,21 +67,25 @@ inline void set_result(absl::Status& place, absl::Status&& result) { place = std
 template <class S, class R, class Done>
 class TypedAppends final : public PendingAppends {
  public:
-  TypedAppends(StateAdapter<S>& adapter, Done done, std::vector<EncodedEntry> encoded)
+  TypedAppends(StateAdapter<S>& adapter, Done done, std::size_t count)
       : adapter_(&adapter),
         done_(std::move(done)),
-        results_(append_request::blank_results<Result>(encoded.size())) {
-    entries = std::move(encoded);
-  }
+        results_(append_request::blank_results<Result>(count)) {}
 
-  void keep(std::size_t place, const absl::StatusOr<AppendReceipt>& receipt) override {
-    append_request::set_result(results_[place], append_request::result_of<R>(*adapter_, receipt));
-  }
-  Completion complete(const absl::StatusOr<AppendReceipt>& /*none*/) override {
+  bool complete(std::size_t place, const RunResult& result) override {
+    for (std::size_t later = 0; later < result.count && !results_.empty(); ++later) {
+      append_request::set_result(results_[place + later],
+                                 append_request::result_of<R>(*adapter_, result, later));
+    }
+    ended_ += result.count;
+    if (ended_ < results_.size()) return false;
+    last_ = place;
     done_(std::move(results_));
-    return Done::kCompletion;
+    return Done::kCompletion == Completion::kHeld;
   }
-  void deliver() override { done_.deliver(); }
+  void deliver(std::size_t place) override {
+    if (place == last_) done_.deliver();
+  }
 
  private:
   using Result = AppendEnding<R, S>;
@@ -89,6 +93,8 @@ class TypedAppends final : public PendingAppends {
   StateAdapter<S>* adapter_;
   Done done_;
   std::vector<Result> results_;
+  std::size_t ended_ = 0;
+  std::size_t last_ = 0;  // The first place of those that ended last.
 };
 
 // Hands the encoded Rs to the node.
@@ -99,10 +105,12 @@ void begin_appends(const NodeCorePtr& core, StateAdapter<S>& adapter,
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = append_request::done_for<Results>(core, std::move(handler));
   auto pending = std::make_unique<TypedAppends<S, R, decltype(done)>>(adapter, std::move(done),
-                                                                      std::move(encoded));
+                                                                      encoded.size());
+  pending->entries.reserve(encoded.size());
+  for (EncodedEntry& each : encoded) pending->add(std::move(each), options);
   pending->options = std::move(options);
   pending->cancellation = std::move(cancellation);
-  core->append_all(std::move(pending));
+  core->append(std::move(pending));
 }
 
 }  // namespace synod

@@ -1,6 +1,7 @@
 #include "node/appends/append_fates.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include <synod/origin.hpp>
@@ -13,10 +14,10 @@ namespace {
 // The shortest pause between searches for overdue appends: each search visits all waiters.
 constexpr Duration kOverdueSearchPause = std::chrono::milliseconds(1);
 
-// Until when the node asks the log for the entry's fate. Requires: `request` has a deadline.
-Timestamp certain_by(const AppendRequest& request) {
-  return request.certain_within > Duration::zero() ? request.deadline.after(request.certain_within)
-                                                   : Timestamp::max();
+// Until when the node asks the log for the entry's fate. Requires: `terms` has a deadline.
+Timestamp certain_by(const AppendTerms& terms) {
+  return terms.certain_within > Duration::zero() ? terms.deadline.after(terms.certain_within)
+                                                 : Timestamp::max();
 }
 
 // Whether an attempt is under way that may have an effect after the append has ended.
@@ -31,37 +32,64 @@ bool is_symptom(AppendErrorKind kind) {
          kind == AppendErrorKind::kLost || kind == AppendErrorKind::kNoQuorum;
 }
 
+Timestamp end_by(const AppendWaiter& waiter) {
+  const bool asks = waiter.state == AppendWaiter::State::kAsking && waiter.terms.until_certain;
+  return asks ? certain_by(waiter.terms) : waiter.terms.deadline;
+}
+
+std::optional<Payload> outcome_in(const protocol::AppliedRun& applied, RoundNum round) {
+  const protocol::AppliedRun::Detail* const detail = applied.detail_of(round);
+  return detail != nullptr ? detail->outcome : std::nullopt;
+}
+
 }  // namespace
 
-void AppendFates::on(const Applied& applied) {
-  const EntryId& id = applied.placed.entry.id;
-  // The node lost its row before this round. Appends retries the entries that name that row.
-  const bool lacks_row = id.origin == row_.id() && applied.skipped == SkipReason::kNoOrigin;
-  if (lacks_row) row_.doubt();
+void AppendFates::on(const protocol::AppliedRun& applied) {
   const bool took_effect = !applied.skipped || applied.skipped == SkipReason::kNoop ||
                            applied.skipped == SkipReason::kTime;
-  WaiterSlot slot = waiters_.first(id);
-  while (slot != kNoWaiter) {
-    const WaiterSlot next = waiters_[slot].next;
-    if (took_effect) {
-      AppendReceipt receipt{.id = id, .round = applied.placed.round, .coord = applied.placed.coord};
-      if (!waiters_[slot].own) receipt.kept_outcome = applied.outcome;
-      complete(slot, std::move(receipt));
-    } else if (applied.skipped == SkipReason::kVoid) {
-      end_as_void(slot, applied.placed.round);
-    } else if (!lacks_row) {
-      end_by_fate(slot);
-    }
-    slot = next;
+  if (!took_effect) return on_skipped(applied);
+  for (RoundNum round = applied.first; round < applied.end && waiters_.size() > 0;) {
+    round = complete_from(applied, round);
   }
-  if (applied.placed.entry.kind == EntryKind::kOrigin) {
-    on_origin_change(applied.placed.entry);
+  const Entry& entry = applied.held.at(applied.first);
+  if (entry.kind == EntryKind::kOrigin) on_origin_change(entry);
+}
+
+RoundNum AppendFates::complete_from(const protocol::AppliedRun& applied, RoundNum round) {
+  const Entry* const entries = &applied.held.at(round);
+  WaiterSlot slot = waiters_.begin_at(entries[0].id);
+  if (slot == kNoWaiter) return round.next();
+  const std::span<const Entry> waiting = waiters_[slot].entries();
+  const std::size_t count = std::min<std::uint64_t>(waiting.size(), applied.end.above(round));
+  SYNOD_CHECK(entries[count - 1].id == waiting[count - 1].id, "Both runs count alike.");
+  if (count < waiting.size()) SYNOD_MARK("runner.part-of-a-run-takes-effect");
+  while (slot != kNoWaiter) {
+    const bool has_outcomes = !waiters_[slot].own && !applied.details.empty();
+    RunResult& ended = complete(std::exchange(slot, waiters_[slot].next), count,
+                                {.id = entries[0].id, .round = round, .coord = applied.held.coord});
+    if (!has_outcomes) continue;
+    ended.first->kept_outcome = outcome_in(applied, round);
+    ended.later_outcomes.reserve(count - 1);
+    for (std::size_t place = 1; place < count; ++place) {
+      ended.later_outcomes.push_back(outcome_in(applied, round.plus(place)));
+    }
+  }
+  return round.plus(count);
+}
+
+void AppendFates::on_skipped(const protocol::AppliedRun& applied) {
+  SYNOD_CHECK(applied.end == applied.first.next(), "A round that is skipped is a run of one.");
+  const EntryId& id = applied.held.at(applied.first).id;
+  // The node lost its row before this round. Appends retries the entries that name that row.
+  if (id.origin == row_.id() && applied.skipped == SkipReason::kNoOrigin) return row_.doubt();
+  for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
+    applied.skipped == SkipReason::kVoid ? end_as_void(slot, applied.first) : end_by_fate(slot);
   }
 }
 
 // An entry without a row has no number to close, so a copy of it may still take effect.
 void AppendFates::end_as_void(WaiterSlot slot, RoundNum round) {
-  const EntryId id = waiters_[slot].request.entry.id;
+  const EntryId id = waiters_[slot].id();
   if (shared_.replica->fate_of(id) == EntryFate::kHappened) return end_by_fate(slot);
   complete(slot,
            AppendError{.kind = AppendErrorKind::kClosed,
@@ -81,7 +109,7 @@ void AppendFates::on_origin_change(const Entry& entry) {
     return;
   }
   for (const EntryId& id : closed->ids) {
-    for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_.first(id)) {
+    for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
       end_by_fate(slot);
     }
   }
@@ -89,13 +117,14 @@ void AppendFates::on_origin_change(const Entry& entry) {
 
 void AppendFates::end_by_fate(WaiterSlot slot) {
   AppendWaiter& waiter = waiters_[slot];
-  const EntryId id = waiter.request.entry.id;
+  SYNOD_CHECK(waiter.size() == 1, "Each entry has a fate of its own.");
+  const EntryId id = waiter.id();
   const EntryFate fate = shared_.replica->fate_of(id);
   switch (fate) {
     case EntryFate::kHappened: {
       AppendReceipt receipt{id, {}, {}, true};
       receipt.kept_outcome = shared_.replica->outcome_of(id);
-      return complete(slot, std::move(receipt));
+      return (void)complete(slot, 1, std::move(receipt));
     }
     case EntryFate::kClosed: {
       AppendError error = waiter.last_error != nullptr
@@ -119,31 +148,32 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
   }
 }
 
-[[gnu::flatten]] void AppendFates::complete(WaiterSlot slot, AppendReceipt&& receipt) {
-  if (waiters_[slot].own) row_.release(receipt.id);
-  if (AppendDone done = waiters_.finish(slot))
-    completions_.emplace_back(std::move(done), std::move(receipt));
+RunResult& AppendFates::complete(WaiterSlot slot, std::size_t count, AppendReceipt&& first) {
+  if (waiters_[slot].own) row_.release(first.id, count);
+  completions_.push_back({waiters_.drop_front(slot, count), {std::move(first), count}});
+  return completions_.back().result;
 }
 
 void AppendFates::complete(WaiterSlot slot, AppendError error) {
   AppendWaiter waiter = waiters_.remove(slot);
-  error.id = waiter.request.entry.id;
+  error.id = waiter.id();
   if (is_symptom(error.kind) && error.fate != Fate::kHappened) {
     if (std::string why = shared_.replica->why_stuck(); !why.empty()) error.detail = std::move(why);
   }
   if (waiter.own) row_.release(error.id);  // No caller needs its outcome any more.
-  refuse(std::move(waiter.request.done), error);
+  refuse(std::move(waiter), error);
 }
 
-void AppendFates::refuse(AppendDone done, const AppendError& error) {
-  if (done) completions_.push_back({std::move(done), to_status(error)});
+void AppendFates::refuse(AppendRun&& run, const AppendError& error) {
+  SYNOD_CHECK(run.size() == 1, "Each append has an error of its own.");
+  completions_.push_back({run.drop_front(1), {to_status(error)}});
 }
 
 void AppendFates::run_completions() {
   if (completions_.empty()) return;
   std::swap(completions_, completions_at_hand_);
-  for (Completion& completion : completions_at_hand_) {
-    completion.done(std::move(completion.result));
+  for (auto& [callers, result] : completions_at_hand_) {
+    callers.all->end(callers.place, std::move(result));
   }
   completions_at_hand_.clear();
 }
@@ -152,22 +182,23 @@ void AppendFates::run_completions() {
 
 void AppendFates::end(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
+  SYNOD_CHECK(waiter.size() == 1, "Each append has an error of its own.");
   error.fate = fate_of_all(error.fate, waiter.possible);
   // No retry cures a refusal by the leader's voter, so a client would be left with an unknown fate.
   const bool is_last_word = waiter.own || (error.kind == AppendErrorKind::kUnacceptable &&
-                                           waiter.request.on_behalf_of == NodeId(0));
-  const bool may_ask = (waiter.request.until_certain && shared_.now < certain_by(waiter.request)) ||
-                       (is_last_word && waiter.request.importance == Importance::kGainLeadership &&
-                        shared_.now < waiter.request.deadline);
-  const bool has_origin = !waiter.request.entry.id.origin.is_nil();
+                                           waiter.terms.on_behalf_of == NodeId(0));
+  const bool may_ask = (waiter.terms.until_certain && shared_.now < certain_by(waiter.terms)) ||
+                       (is_last_word && waiter.terms.importance == Importance::kGainLeadership &&
+                        shared_.now < waiter.terms.deadline);
+  const bool has_origin = !waiter.id().origin.is_nil();
   if (error.fate != Fate::kUnknown || !may_ask || !has_origin || !shared_.active()) {
     return complete(slot, std::move(error));
   }
   waiter.possible = true;  // Until the log has answered.
   waiter.state = AppendWaiter::State::kAsking;
-  watch(certain_by(waiter.request));
+  watch(certain_by(waiter.terms));
   waiter.last_error = std::make_unique<AppendError>(std::move(error));
-  questions_.add(waiter.request.entry.id);
+  questions_.add(waiter.id());
 }
 
 // The replica times out the appends that it holds. This function times out those that wait between
@@ -177,13 +208,12 @@ void AppendFates::fail_overdue() {
     return;
   }
   overdue_at_ = Timestamp::max();
+  waiters_.split_up_if([this](const AppendWaiter& run) { return end_by(run) <= shared_.now; });
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     AppendWaiter& waiter = waiters_[slot];
     if (waiter.state == AppendWaiter::State::kFree) continue;
-    const bool asks = waiter.state == AppendWaiter::State::kAsking && waiter.request.until_certain;
-    const Timestamp end_by = asks ? certain_by(waiter.request) : waiter.request.deadline;
-    if (end_by > shared_.now) {
-      watch(end_by);
+    if (end_by(waiter) > shared_.now) {
+      watch(end_by(waiter));
       continue;
     }
     SYNOD_MARK("runner.append-is-overdue");
@@ -203,6 +233,7 @@ void AppendFates::fail_overdue() {
 }
 
 void AppendFates::end_all(const AppendError& refusal) {
+  waiters_.split_up();
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     const AppendWaiter& waiter = waiters_[slot];
     if (waiter.state != AppendWaiter::State::kFree) {
@@ -218,11 +249,13 @@ void AppendFates::end_all(const AppendError& refusal) {
 
 // Another append of the same entry goes on, so its entry may still take effect.
 void AppendFates::end_cancelled() {
+  waiters_.split_up_if(
+      [](const AppendWaiter& run) { return is_cancelled(run.cancellation, Fate::kDidNotHappen); });
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     const AppendWaiter& waiter = waiters_[slot];
-    if (waiter.state == AppendWaiter::State::kFree || waiter.cancellation == nullptr) continue;
-    const bool has_copy =
-        waiter.next != kNoWaiter || waiters_.first(waiter.request.entry.id) != slot;
+    // Another thread may cancel a run at any time. The node then looks again.
+    if (waiter.size() != 1 || waiter.cancellation == nullptr) continue;
+    const bool has_copy = waiter.next != kNoWaiter || waiters_.find(waiter.id()) != slot;
     const Fate fate =
         fate_of_all(Fate::kDidNotHappen, waiter.possible || is_out(waiter) || has_copy);
     if (!waiter.cancellation->ends_with(fate)) continue;
@@ -232,7 +265,8 @@ void AppendFates::end_cancelled() {
 }
 
 bool AppendFates::end_if_cancelled(AppendWaiter& waiter) {
-  const bool has_copy = waiters_.first(waiter.request.entry.id) != kNoWaiter;
+  SYNOD_CHECK(waiter.size() == 1, "Each append has an error of its own.");
+  const bool has_copy = waiters_.find(waiter.id()) != kNoWaiter;
   const Fate fate = fate_of_all(Fate::kDidNotHappen, waiter.possible || has_copy);
   if (!waiter.cancellation->ends_with(fate)) return false;
   cancel(waiter, fate);
@@ -240,9 +274,9 @@ bool AppendFates::end_if_cancelled(AppendWaiter& waiter) {
 }
 
 void AppendFates::cancel(AppendWaiter& waiter, Fate fate) {
-  const EntryId id = waiter.request.entry.id;
+  const EntryId id = waiter.id();
   if (waiter.own) row_.release(id);
-  completions_.push_back({std::move(waiter.request.done), cancelled_status(fate, id)});
+  completions_.push_back({waiter.drop_front(1), {cancelled_status(fate, id)}});
 }
 
 // --- Questions -----------------------------------------------------------------------------------
@@ -267,7 +301,7 @@ void AppendFates::on_question_failed(const LogQuestions::Failure& failure) {
   const AppendError& error = failure.error;
   const bool may_ask_again = error.kind == AppendErrorKind::kDeadline || error.curable();
   for (const EntryId& id : failure.ids) {
-    const WaiterSlot first = waiters_.first(id);
+    const WaiterSlot first = waiters_.find(id);
     if (may_ask_again && first != kNoWaiter) {
       questions_.add(id);
       continue;

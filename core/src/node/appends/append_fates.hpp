@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/detail/applied_run.hpp>
 
 #include "node/appends/append_waiters.hpp"
 #include "node/appends/log_questions.hpp"
@@ -15,8 +16,9 @@
 
 namespace synod {
 
-// Calls each `done` once, and only in run_completions(). An append that ends leaves `waiters`, and
-// releases its number in the own row.
+// Tells each caller once, and only in run_completions(). An append that ends leaves `waiters`, and
+// releases its number in the own row. Only a success ends a run as a whole: the functions that get
+// a slot or a waiter require that it has one append.
 class AppendFates {
  public:
   AppendFates(const RunnerShared& shared, AppendWaiters& waiters, OwnRow& row)
@@ -25,7 +27,7 @@ class AppendFates {
         row_(row),
         questions_(shared.options.replica.limits.entry_bytes_max) {}
 
-  void on(const Applied& applied);
+  void on(const protocol::AppliedRun& applied);
   // Ends the append with the fate that the table of origins records.
   void end_by_fate(WaiterSlot slot);
   // Makes no more attempts. If the entry's fate is unknown, may ask the log while time remains.
@@ -33,7 +35,7 @@ class AppendFates {
   // Ends the append with exactly this error.
   void complete(WaiterSlot slot, AppendError error);
   // For a request that never became a waiter.
-  void refuse(AppendDone done, const AppendError& error);
+  void refuse(AppendRun&& run, const AppendError& error);
   // Ends the waiting appends that their callers have cancelled.
   void end_cancelled();
   // The same for one that is about to make an attempt. Returns whether it has ended.
@@ -55,11 +57,15 @@ class AppendFates {
 
  private:
   struct Completion {
-    AppendDone done;
-    absl::StatusOr<AppendReceipt> result;
+    AppendRun::Callers callers;
+    RunResult result;
   };
 
-  void complete(WaiterSlot slot, AppendReceipt&& receipt);
+  // Ends the appends that took effect in `round` and the next ones, as far as they form a run.
+  // Returns the round after them.
+  [[nodiscard]] RoundNum complete_from(const protocol::AppliedRun& applied, RoundNum round);
+  void on_skipped(const protocol::AppliedRun& applied);
+  RunResult& complete(WaiterSlot slot, std::size_t count, AppendReceipt&& first);
   void cancel(AppendWaiter& waiter, Fate fate);
   void end_as_void(WaiterSlot slot, RoundNum round);
   void on_origin_change(const Entry& entry);

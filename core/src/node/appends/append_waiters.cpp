@@ -1,106 +1,141 @@
 #include "node/appends/append_waiters.hpp"
 
-#include <bit>
+#include <algorithm>
+#include <functional>
+#include <limits>
 #include <utility>
 
-#include <synod/detail/check.hpp>
+#include <synod/probe.hpp>
 
 namespace synod {
 namespace {
 
-constexpr std::size_t kTableMin = 64;
+EntryId::Parts last_id_of(const AppendWaiter& waiter) { return waiter.entries().back().id.parts(); }
+
+bool have_one_origin(const EntryId::Parts& a, const EntryId::Parts& b) {
+  return a.round == b.round && a.key == b.key;
+}
 
 }  // namespace
 
-AppendWaiters::AppendWaiters()
-    : table_(kTableMin, kNoWaiter), shift_(64 - std::countr_zero(kTableMin)) {}
-
-[[gnu::flatten]] WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
-  SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
-  if (8 * (chains_ + 1) > table_.size()) {
-    grow();
-  }
-  WaiterSlot slot = free_;
-  if (slot == kNoWaiter) {
-    slot = static_cast<WaiterSlot>(slots_.size());
-    slots_.emplace_back();
-  } else {
-    free_ = slots_[slot].next;
-  }
-  const std::size_t place = place_of(waiter.request.entry.id);
-  chains_ += table_[place] == kNoWaiter ? 1 : 0;
-  waiter.next = table_[place];
-  waiter.generation = slots_[slot].generation;
-  payload_bytes_ += waiter.request.entry.payload.size();
-  slots_[slot] = std::move(waiter);
-  table_[place] = slot;
-  ++size_;
-  return slot;
+AppendWaiter AppendWaiter::split_off(std::size_t count) {
+  SYNOD_CHECK(count < size() && last_error == nullptr, "A split leaves two runs.");
+  AppendWaiter front(take_front(count), below);
+  static_cast<AppendProgress&>(front) = *this;
+  return front;
 }
 
-[[gnu::flatten]] AppendDone AppendWaiters::finish(WaiterSlot slot) {
-  AppendWaiter& waiter = unlink(slot);
-  waiter.request.entry.payload = {};
-  waiter.request.retry.reset();
-  waiter.last_error.reset();
-  return std::move(waiter.request.done);
+WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
+  SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
+  if (unused_from(waiter.id()) < waiter.size()) {
+    SYNOD_CHECK(waiter.size() == 1, "Only single appends share an id.");
+    (void)isolate(waiter.id());
+  }
+  size_ += waiter.size();
+  payload_bytes_ += waiter.payload_bytes(waiter.size());
+  return link(std::move(waiter));
+}
+
+AppendRun::Callers AppendWaiters::drop_front(WaiterSlot slot, std::size_t count) {
+  AppendWaiter& waiter = slots_[slot];
+  SYNOD_CHECK(count > 0 && count <= waiter.size(), "A waiter has the appends that end.");
+  if (count == waiter.size()) {
+    unlink(slot);
+    waiter.terms.retry.reset();
+    waiter.last_error.reset();
+  }
+  size_ -= count;
+  payload_bytes_ -= waiter.payload_bytes(count);
+  return waiter.drop_front(count);
 }
 
 AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
   const AppendWaiter::State state = slots_[slot].state;
-  AppendWaiter waiter = std::move(unlink(slot));
+  unlink(slot);
+  AppendWaiter waiter = std::move(slots_[slot]);
   waiter.state = state;
+  size_ -= waiter.size();
+  payload_bytes_ -= waiter.payload_bytes(waiter.size());
   return waiter;
 }
 
-AppendWaiter& AppendWaiters::unlink(WaiterSlot slot) {
-  const std::size_t place = place_of(slots_[slot].request.entry.id);
-  SYNOD_CHECK(table_[place] != kNoWaiter, "A waiter that is removed must be in the table.");
-  const WaiterSlot after = slots_[slot].next;
-  if (table_[place] != slot) {
-    WaiterSlot before = table_[place];
-    while (slots_[before].next != slot) {
-      before = slots_[before].next;
-    }
-    slots_[before].next = after;
-  } else if (after != kNoWaiter) {
-    table_[place] = after;
-  } else {
-    erase_place(place);
+WaiterSlot AppendWaiters::find(const EntryId& id) const {
+  const EntryId::Parts wanted = id.parts();
+  const auto found = index_.lower_bound(wanted);
+  if (found == index_.end() || !have_one_origin(found->first, wanted)) return kNoWaiter;
+  const auto& [last, slot] = *found;
+  return last.number - wanted.number < slots_[slot].size() ? slot : kNoWaiter;
+}
+
+std::uint64_t AppendWaiters::unused_from(const EntryId& id) const {
+  const EntryId::Parts wanted = id.parts();
+  const auto found = index_.lower_bound(wanted);
+  if (found == index_.end() || !have_one_origin(found->first, wanted)) {
+    return std::numeric_limits<std::uint64_t>::max();
   }
+  const std::uint64_t first = found->first.number - (slots_[found->second].size() - 1);
+  return first > wanted.number ? first - wanted.number : 0;
+}
+
+WaiterSlot AppendWaiters::begin_at(const EntryId& id) {
+  const WaiterSlot slot = find(id);
+  if (slot == kNoWaiter) return slot;
+  const std::uint64_t before = id.parts().number - slots_[slot].id().parts().number;
+  if (before > 0) split(slot, static_cast<std::size_t>(before));
+  return slot;
+}
+
+WaiterSlot AppendWaiters::isolate(const EntryId& id) {
+  const WaiterSlot slot = begin_at(id);
+  return slot != kNoWaiter && slots_[slot].size() > 1 ? split(slot, 1) : slot;
+}
+
+WaiterSlot AppendWaiters::split(WaiterSlot slot, std::size_t count) {
+  SYNOD_MARK("runner.splits-a-waiting-run");
+  return link(slots_[slot].split_off(count));
+}
+
+void AppendWaiters::spread(WaiterSlot slot) {
+  AppendWaiter run = remove(slot);
+  std::vector<WaiterSlot> reused;
+  for (; free_ != kNoWaiter && reused.size() < run.size(); free_ = slots_[free_].next)
+    reused.push_back(free_);
+  std::ranges::sort(reused, std::greater());
+  for (const WaiterSlot each : reused) slots_[each].next = std::exchange(free_, each);
+  while (run.size() > 1) add(run.split_off(1));
+  add(std::move(run));
+}
+
+WaiterSlot AppendWaiters::link(AppendWaiter&& waiter) {
+  if (free_ == kNoWaiter) {
+    free_ = static_cast<WaiterSlot>(slots_.size());
+    slots_.emplace_back();
+  }
+  const WaiterSlot slot = std::exchange(free_, slots_[free_].next);
+  const EntryId::Parts last = last_id_of(waiter);
+  auto head = index_.lower_bound(last);
+  if (head == index_.end() || last < head->first) {
+    if (!spare_.empty()) spare_.key() = last;
+    head = spare_.empty() ? index_.emplace_hint(head, last, kNoWaiter)
+                          : index_.insert(head, std::exchange(spare_, {}));
+  }
+  waiter.next = std::exchange(head->second, slot);
+  waiter.generation = slots_[slot].generation;
+  slots_[slot] = std::move(waiter);
+  return slot;
+}
+
+void AppendWaiters::unlink(WaiterSlot slot) {
   AppendWaiter& waiter = slots_[slot];
+  const auto head = index_.find(last_id_of(waiter));
+  SYNOD_CHECK(head != index_.end(), "A waiter that is removed must be in the index.");
+  WaiterSlot* link = &head->second;
+  while (*link != slot) link = &slots_[*link].next;
+  *link = waiter.next;
+  if (head->second == kNoWaiter) spare_ = index_.extract(head);
   waiter.state = AppendWaiter::State::kFree;
   ++waiter.generation;
   waiter.next = std::exchange(free_, slot);
-  --size_;
-  payload_bytes_ -= waiter.request.entry.payload.size();
-  return waiter;
-}
-
-// Moves later members of the run forward, so that probing never meets a hole inside one.
-void AppendWaiters::erase_place(std::size_t place) {
-  const std::size_t mask = table_.size() - 1;
-  std::size_t hole = place;
-  table_[hole] = kNoWaiter;
-  --chains_;
-  for (std::size_t at = (hole + 1) & mask; table_[at] != kNoWaiter; at = (at + 1) & mask) {
-    const std::size_t home = home_of(slots_[table_[at]].request.entry.id);
-    if (((at - home) & mask) >= ((at - hole) & mask)) {
-      table_[hole] = std::exchange(table_[at], kNoWaiter);
-      hole = at;
-    }
-  }
-}
-
-[[gnu::noinline]] void AppendWaiters::grow() {
-  const std::vector<WaiterSlot> before = std::move(table_);
-  table_.assign(before.size() * 2, kNoWaiter);
-  --shift_;
-  for (const WaiterSlot head : before) {
-    if (head != kNoWaiter) {
-      table_[place_of(slots_[head].request.entry.id)] = head;
-    }
-  }
 }
 
 }  // namespace synod

@@ -1,22 +1,27 @@
 // File: append_waiters.hpp
 //
-// The appends whose callers wait for the result, by the id of their entry.
+// The runs of appends whose callers wait for the result, by the ids of their entries.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
 
 #include <synod/cancellation.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/check.hpp>
+
+#include "node/appends/append_run.hpp"
 
 namespace synod {
 
 using WaiterSlot = std::uint32_t;
 inline constexpr WaiterSlot kNoWaiter = 0xffffffffu;
 
-struct AppendWaiter {
+// What holds for all appends of a waiter, beside their terms.
+struct AppendProgress {
   static constexpr std::size_t kNoDecoration = ~std::size_t{0};
   enum class State : std::uint8_t {
     kFree,
@@ -26,11 +31,6 @@ struct AppendWaiter {
     kAsking,     // All attempts failed, and the log is asked what became of the entry.
   };
 
-  AppendWaiter() = default;
-  AppendWaiter(AppendRequest&& given, std::size_t place)
-      : request(std::move(given)), below(place) {}
-
-  AppendRequest request;
   std::size_t below = 0;                 // Offered to the decorations before this one.
   std::size_t taken_by = kNoDecoration;  // The decoration that holds or took this attempt.
   std::uint32_t attempts = 0;
@@ -38,9 +38,20 @@ struct AppendWaiter {
   bool is_awaited = false;  // Other appends wait for it, so the limits do not apply.
   bool own = false;         // Its entry gets its number here.
   bool possible = false;    // An attempt may have taken effect, or may still do so.
-  std::unique_ptr<AppendError> last_error = nullptr;
-  const Cancellation* cancellation = nullptr;  // `request.done` keeps it alive.
+  const Cancellation* cancellation = nullptr;  // The callers keep it alive.
+};
 
+// It has several appends only until one of them needs more than a first attempt. So a waiter with
+// an error, a handle or a copy has one.
+struct AppendWaiter : AppendRun, AppendProgress {
+  AppendWaiter() = default;
+  AppendWaiter(AppendRun&& given, std::size_t place)
+      : AppendRun(std::move(given)), AppendProgress{.below = place} {}
+
+  // The first appends, with the same progress. Requires: at least one stays.
+  [[nodiscard]] AppendWaiter split_off(std::size_t count);
+
+  std::unique_ptr<AppendError> last_error = nullptr;
   WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
   std::uint32_t generation = 0;  // Changes when the slot is freed.
 };
@@ -61,28 +72,43 @@ struct WaiterHandle {
   std::uint32_t generation = 0;
 };
 
-// Slots are reused, and found by id through open addressing with linear probing; the table is never
-// iterated. To visit all waiters, go by slot: this order is the same in every run.
+// Slots are reused. To visit all waiters, go by slot. A split leaves the later appends in their
+// slot. Adding and splitting invalidate all references to waiters.
 class AppendWaiters {
  public:
-  AppendWaiters();
-
-  // Invalidates all references to waiters.
+  // Requires: `waiter` has one append, or at most unused_from() its id.
   WaiterSlot add(AppendWaiter&& waiter);
-  // Both free the slot.
-  AppendDone finish(WaiterSlot slot);
+  // Both free the slot with its last append.
+  AppendRun::Callers drop_front(WaiterSlot slot, std::size_t count);
   AppendWaiter remove(WaiterSlot slot);
-  // The first one with this id, or kNoWaiter; `next` leads to the others.
-  [[nodiscard]] WaiterSlot first(const EntryId& id) const {
-    return size_ == 0 ? kNoWaiter : table_[place_of(id)];
+
+  // The first waiter that has this id, or kNoWaiter; `next` leads to the others.
+  [[nodiscard]] WaiterSlot find(const EntryId& id) const;
+  // The same, after a split that makes it the waiter's first id, or its only one.
+  [[nodiscard]] WaiterSlot begin_at(const EntryId& id);
+  [[nodiscard]] WaiterSlot isolate(const EntryId& id);
+  // How many consecutive numbers from `id` on no waiter has.
+  [[nodiscard]] std::uint64_t unused_from(const EntryId& id) const;
+  // Gives each append of these waiters a waiter of its own. Their slots keep their order.
+  template <class Predicate>
+  void split_up_if(Predicate matches) {
+    for (WaiterSlot slot = 0; slot < slots(); ++slot) {
+      if (slots_[slot].size() > 1 && matches(std::as_const(slots_[slot]))) spread(slot);
+    }
+  }
+  void split_up() {
+    split_up_if([](const AppendWaiter& /*any*/) { return true; });
   }
 
   [[nodiscard]] AppendWaiter& operator[](WaiterSlot slot) { return slots_[slot]; }
+  [[nodiscard]] const AppendWaiter& operator[](WaiterSlot slot) const { return slots_[slot]; }
+  // Of all appends.
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] std::uint64_t payload_bytes() const { return payload_bytes_; }
   // The number of slots, including free ones.
   [[nodiscard]] WaiterSlot slots() const { return static_cast<WaiterSlot>(slots_.size()); }
   [[nodiscard]] WaiterHandle handle(WaiterSlot slot) const {
+    SYNOD_CHECK(slots_[slot].size() == 1, "A handle would not follow a split.");
     return {slot, slots_[slot].generation};
   }
   // True if the waiter has not ended.
@@ -92,29 +118,21 @@ class AppendWaiters {
   }
 
  private:
-  // Fibonacci hashing spreads the consecutive numbers of one origin evenly, so they hardly collide.
-  [[nodiscard]] std::size_t home_of(const EntryId& id) const {
-    const std::uint64_t origin = id.origin.round.value() * 0xc2b2ae3d27d4eb4fu;
-    return (origin + id.number * 0x9e3779b97f4a7c15u) >> shift_;
-  }
-  [[nodiscard, gnu::always_inline]] std::size_t place_of(const EntryId& id) const {
-    std::size_t place = home_of(id);
-    while (table_[place] != kNoWaiter && slots_[table_[place]].request.entry.id != id) {
-      place = (place + 1) & (table_.size() - 1);
-    }
-    return place;
-  }
-  AppendWaiter& unlink(WaiterSlot slot);
-  void erase_place(std::size_t place);
-  void grow();
+  // By a waiter's last id, which stays while its first appends end.
+  using Index = std::map<EntryId::Parts, WaiterSlot>;
+
+  // Returns the slot of the first `count` appends.
+  WaiterSlot split(WaiterSlot slot, std::size_t count);
+  void spread(WaiterSlot slot);
+  WaiterSlot link(AppendWaiter&& waiter);
+  void unlink(WaiterSlot slot);
 
   std::vector<AppendWaiter> slots_;
   WaiterSlot free_ = kNoWaiter;
   std::size_t size_ = 0;
   std::uint64_t payload_bytes_ = 0;
-  std::vector<WaiterSlot> table_;  // Heads of chains; a power of two, at most an eighth full.
-  int shift_ = 0;                  // Leaves as many bits of a hash as the table needs.
-  std::size_t chains_ = 0;
+  Index index_;             // The heads of the chains.
+  Index::node_type spare_;  // So that one run at a time allocates nothing.
 };
 
 }  // namespace synod

@@ -1,6 +1,8 @@
 #include "node/appends/appends.hpp"
 
 #include <algorithm>
+#include <map>
+#include <span>
 #include <utility>
 
 #include <synod/probe.hpp>
@@ -11,14 +13,14 @@ namespace {
 // Whatever happens to an entry concerns all appends that wait for it, so their cost is quadratic.
 constexpr std::size_t kCopiesMax = 16;
 
-std::size_t copies_of(const EntryId& id, AppendWaiters& waiters) {
+std::size_t copies_of(const EntryId& id, const AppendWaiters& waiters) {
   if (id.is_nil()) return 0;
   std::size_t copies = 0;
-  for (WaiterSlot slot = waiters.first(id); slot != kNoWaiter; slot = waiters[slot].next) ++copies;
+  for (WaiterSlot slot = waiters.find(id); slot != kNoWaiter; slot = waiters[slot].next) ++copies;
   return copies;
 }
 
-bool same_attempt(const AppendRequest& a, const AppendRequest& b) {
+bool same_attempt(const AppendTerms& a, const AppendTerms& b) {
   return a.rounds == b.rounds && a.importance == b.importance;
 }
 
@@ -35,17 +37,19 @@ AppendError reused_number() {
 
 // --- Calls that wait for hand_over() -------------------------------------------------------------
 
+void Appends::queue(AppendRun&& run, std::size_t below, const Cancellation* cancellation) {
+  const bool may_join = !queued_.empty() && queued_.back().below == below &&
+                        queued_.back().cancellation == cancellation;
+  if (may_join && queued_.back().try_to_join(run)) return SYNOD_MARK("runner.appends-join-a-run");
+  queued_.emplace_back(std::move(run), below).cancellation = cancellation;
+}
+
 void Appends::queue_of_decoration(AppendRequest request, std::size_t place) {
   hooks_.adopt(request);
   queue(std::move(request), place);
 }
 
-void Appends::resume(const EntryId& id, std::size_t place) {
-  if (offered_ != nullptr && *offered_ == id) offer_resumed_by_ = place;
-  for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
-    if (waiters_[slot].taken_by == place) resumed_.push_back(waiters_.handle(slot));
-  }
-}
+void Appends::resume(const EntryId& id, std::size_t place) { resumptions_.push_back({place, id}); }
 
 void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {
   failures_.push_back({place, id, std::move(error)});
@@ -54,7 +58,7 @@ void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {
 // The node accepts this request even if the queue is full: the queued appends may depend on it.
 void Appends::queue_awaited(std::optional<AppendRequest> request) {
   if (request.has_value())
-    queued_.emplace_back(*std::move(request), hooks_.size()).is_awaited = true;
+    queued_.emplace_back(AppendRun(*std::move(request)), hooks_.size()).is_awaited = true;
 }
 
 // --- Attempts ------------------------------------------------------------------------------------
@@ -64,52 +68,83 @@ void Appends::hand_over(DiskLoad disk) {
   if (queued_.empty()) return;
   std::swap(queued_, queued_at_hand_);
   for (AppendWaiter& queued : queued_at_hand_) {
-    ++stats_.appends;
+    stats_.appends += queued.size();
+    for (std::size_t alike = count_alike(queued, disk); alike < queued.size();
+         alike = count_alike(queued, disk)) {
+      SYNOD_MARK("runner.splits-a-queued-run");
+      accept(queued.split_off(alike), disk);
+    }
     accept(std::move(queued), disk);
   }
   queued_at_hand_.clear();
 }
 
-inline Appends::Overload Appends::overload(const AppendRequest& request, DiskLoad disk) {
-  // A client waits for a node that is overloaded, but leaves one whose disk does not work.
-  if (disk == DiskLoad::kBehindInTrouble)
-    return {"the node's disk is full or hangs", AppendErrorKind::kStorage};
-  if (disk != DiskLoad::kKeepsUp) return {"the disk does not keep up"};
-  if (copies_of(request.entry.id, waiters_) >= kCopiesMax)
-    return {"too many repeats of this entry are waiting: wait for their answer"};
-  if (held_bytes() >= shared_.memory.bytes_max) {
+inline Appends::Overload Appends::lack_of_room(std::size_t count, std::uint64_t bytes) const {
+  if (held_bytes() + count * sizeof(AppendWaiter) + bytes >= shared_.memory.bytes_max) {
     return {
         "this node has used up its share of a budget of memory: wait for earlier appends, or raise "
         "the budget"};
   }
   const Limits& limits = shared_.options.replica.limits;
-  if (waiters_.size() < limits.appends_max && waiters_.payload_bytes() < limits.appends_bytes_max) {
+  if (waiters_.size() + count < limits.appends_max &&
+      waiters_.payload_bytes() + bytes < limits.appends_bytes_max) {
     return {};
   }
   return {"wait for earlier appends, or raise Limits::appends_max and appends_bytes_max"};
 }
 
-[[gnu::noinline]] void Appends::refuse(AppendRequest&& request, const Overload& why) {
-  const bool has_copy = copies_of(request.entry.id, waiters_) > 0 || may_be_elsewhere(request);
+inline Appends::Overload Appends::overload(const EntryId& id, DiskLoad disk) const {
+  // A client waits for a node that is overloaded, but leaves one whose disk does not work.
+  if (disk == DiskLoad::kBehindInTrouble)
+    return {"the node's disk is full or hangs", AppendErrorKind::kStorage};
+  if (disk != DiskLoad::kKeepsUp) return {"the disk does not keep up"};
+  if (copies_of(id, waiters_) >= kCopiesMax)
+    return {"too many repeats of this entry are waiting: wait for their answer"};
+  return lack_of_room(0, 0);
+}
+
+// They are alike if none is refused, ends at once, waits, or has a copy. Otherwise the first one
+// goes by itself.
+std::size_t Appends::count_alike(const AppendWaiter& run, DiskLoad disk) const {
+  const bool is_own = run.id().is_nil();
+  if (run.size() == 1 || disk != DiskLoad::kKeepsUp || run.terms.deadline <= shared_.now ||
+      is_cancelled(run.cancellation, Fate::kDidNotHappen) ||
+      (is_own ? row_.id().is_nil() : early_.has_one_before(run.entries().back().id))) {
+    return 1;
+  }
+  const std::uint64_t unused = waiters_.unused_from(is_own ? row_.next_id() : run.id());
+  std::size_t count = 0;
+  std::uint64_t bytes = 0;
+  for (const Entry& entry : run.entries()) {
+    if (count == unused || lack_of_room(count, bytes).detail != nullptr || is_too_large(entry))
+      break;
+    if (!is_own && shared_.replica->fate_of(entry.id) != EntryFate::kOpen) break;
+    ++count;
+    bytes += entry.payload.size();
+  }
+  return std::max<std::size_t>(count, 1);
+}
+
+[[gnu::noinline]] void Appends::refuse(AppendRun&& run, const Overload& why) {
+  const bool has_copy = copies_of(run.id(), waiters_) > 0 || run.may_be_elsewhere();
   fates_.refuse(
-      std::move(request.done),
+      std::move(run),
       {.kind = why.kind, .fate = fate_of_all(Fate::kDidNotHappen, has_copy), .detail = why.detail});
 }
 
-inline void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
-  AppendRequest& request = waiter.request;
-  if (const Overload why = overload(request, disk); why.detail != nullptr && !waiter.is_awaited) {
-    return refuse(std::move(request), why);
+void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
+  if (const Overload why = overload(waiter.id(), disk);
+      why.detail != nullptr && !waiter.is_awaited) {
+    return refuse(std::move(waiter), why);
   }
-  const EntryKind kind = request.entry.kind;
-  if (request.entry.id.is_nil()) {
-    waiter.own = kind == EntryKind::kState || kind == EntryKind::kComponent;
-    if (!waiter.own) request.entry.id = shared_.prng.entry_id();
+  if (Entry& entry = waiter.entries()[0]; entry.id.is_nil()) {
+    waiter.own = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
+    if (!waiter.own) entry.id = shared_.prng.entry_id();
   } else {
-    waiter.possible = may_be_elsewhere(request);
+    waiter.possible = waiter.may_be_elsewhere();
   }
-  if (request.deadline == Timestamp::max()) {
-    request.deadline = shared_.now.after(shared_.options.replica.append_timeout);
+  if (waiter.terms.deadline == Timestamp::max()) {
+    waiter.terms.deadline = shared_.now.after(shared_.options.replica.append_timeout);
   }
   attempt(std::move(waiter));
 }
@@ -117,57 +152,73 @@ inline void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
 void Appends::attempt(AppendWaiter&& waiter) {
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
-  if (waiter.request.deadline <= shared_.now) {
+  // Only single appends end here: another thread may have cancelled a run since count_alike().
+  const bool is_single = waiter.size() == 1;
+  if (is_single && waiter.terms.deadline <= shared_.now) {
     fates_.end(waiters_.add(std::move(waiter)),
                {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
     return;
   }
-  if (waiter.cancellation != nullptr && fates_.end_if_cancelled(waiter)) return;
-  if (waiter.own && !row_.number(waiter.request.entry)) {
+  if (is_single && waiter.cancellation != nullptr && fates_.end_if_cancelled(waiter)) return;
+  if (waiter.own && !row_.number(waiter)) {
     wait_for_number(std::move(waiter));
     return;
   }
-  const EntryId id = waiter.request.entry.id;
+  const EntryId id = waiter.id();
   const bool is_first = waiter.own && waiter.attempts == 0;
   if (!id.origin.is_nil() && !is_first && shared_.replica->fate_of(id) != EntryFate::kOpen) {
-    const bool is_reused = waiter.request.is_first && waiter.attempts == 0 &&
+    const bool is_reused = waiter.terms.is_first && waiter.attempts == 0 &&
                            shared_.replica->fate_of(id) == EntryFate::kHappened;
     const WaiterSlot slot = waiters_.add(std::move(waiter));
     return is_reused ? fates_.complete(slot, reused_number()) : fates_.end_by_fate(slot);
   }
-  if (const WaiterSlot other = waiter.own ? kNoWaiter : waiters_.first(id); other != kNoWaiter) {
-    if (!(waiters_[other].request.entry.payload == waiter.request.entry.payload)) {
+  if (const WaiterSlot other = waiter.own ? kNoWaiter : waiters_.begin_at(id); other != kNoWaiter) {
+    if (!(waiters_[other].entry().payload == waiter.entry().payload)) {
       return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
     }
   }
   if (early_.has_one_before(id)) return hold_back(waiters_.add(std::move(waiter)));
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
-  const bool is_too_large =
-      waiter.request.entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
-  if (is_too_large || !offer(waiter)) {
-    step_or_share(std::move(waiter));
-  }
+  const bool is_offered = hooks_.want_each_entry() && !is_too_large(waiter.entry());
+  is_offered ? offer(std::move(waiter)) : step_or_share(std::move(waiter));
 }
 
-// Returns true, and keeps `waiter`, if a decoration takes or holds the append.
-bool Appends::offer(AppendWaiter& waiter) {
-  offered_ = &waiter.request.entry.id;
-  offer_resumed_by_ = AppendWaiter::kNoDecoration;
-  const Hooks::Taker taker = hooks_.offer(waiter.request, waiter.below, waiter.possible);
-  offered_ = nullptr;
-  if (taker.verdict == AppendVerdict::kProceed) {
-    return false;
+// The decorations judge each append. The run splits where their verdicts differ.
+void Appends::offer(AppendWaiter&& waiter) {
+  // A hook cannot call the `done` of a constant request.
+  AppendRequest shown{.entry = {}, .retry = {}, .done = [](const auto& /*result*/) {}};
+  terms_of(shown) = terms_of(waiter.terms);
+  Hooks::Taker taker;
+  for (std::size_t alike = 0; alike < waiter.size();) {
+    shown.entry = waiter.entries()[alike];
+    const Hooks::Taker before = std::exchange(taker, hooks_.offer(shown, waiter.below));
+    if (alike > 0 && taker != before) {
+      SYNOD_MARK("runner.verdicts-split-a-run");
+      hand_to(before, waiter.split_off(std::exchange(alike, 0)));
+    }
+    ++alike;
+    if (!taker.verdict.has_value() && waiter.size() > 1)
+      hand_to(taker, waiter.split_off(std::exchange(alike, 0)));
   }
+  hand_to(taker, std::move(waiter));
+}
+
+void Appends::hand_to(Hooks::Taker taker, AppendWaiter&& waiter) {
+  while (!taker.verdict.has_value()) {
+    SYNOD_CHECK(waiter.size() == 1, "A hook of release 0.1 may change the terms.");
+    AppendRequest request = waiter.take_request();
+    taker = hooks_.offer_to_old_hook(request, taker.place, waiter.possible);
+    static_cast<AppendRun&>(waiter) = AppendRun(std::move(request));
+  }
+  if (taker.verdict == AppendVerdict::kProceed) return step_or_share(std::move(waiter));
   waiter.taken_by = taker.place;
   if (taker.verdict == AppendVerdict::kTaken) {
     waiter.state = AppendWaiter::State::kTaken;
     waiter.possible = true;
     ++waiter.attempts;
   }
-  fates_.watch(waiter.request.deadline);
-  const WaiterSlot slot = waiters_.add(std::move(waiter));
-  if (offer_resumed_by_ == taker.place) resumed_.push_back(waiters_.handle(slot));
-  return true;
+  fates_.watch(waiter.terms.deadline);
+  (void)waiters_.add(std::move(waiter));
 }
 
 // Two appends of one entry that have the same rounds and importance share one attempt: an answer of
@@ -180,20 +231,26 @@ void Appends::step_or_share(AppendWaiter&& added) {
   for (WaiterSlot slot = waiter.next; slot != kNoWaiter; slot = waiters_[slot].next) {
     const AppendWaiter& other = waiters_[slot];
     shared = shared || (other.state == AppendWaiter::State::kInReplica &&
-                        same_attempt(other.request, waiter.request));
+                        same_attempt(other.terms, waiter.terms));
   }
-  const AppendRequest& request = waiter.request;
-  fates_.watch(request.deadline);
+  const AppendTerms& terms = waiter.terms;
+  fates_.watch(terms.deadline);
   if (shared) return SYNOD_MARK("runner.two-appends-share-an-attempt");
-  shared_.step(std::in_place_type<protocol::Append>, request.entry, request.importance,
-               request.rounds, request.deadline, request.on_behalf_of);
+  const std::span<const Entry> later = waiter.entries().subspan(1);
+  shared_.step(std::in_place_type<protocol::Append>, waiter.entry(), terms.importance, terms.rounds,
+               terms.deadline, terms.on_behalf_of, std::vector(later.begin(), later.end()));
 }
 
 // Handles the attempts that decorations failed or resumed, and the appends that await a number.
 void Appends::go_on() {
   if (std::exchange(has_cancellations_, false)) fates_.end_cancelled();
+  for (const auto& [place, id] : std::exchange(resumptions_, {})) {
+    for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_[slot].next) {
+      if (waiters_[slot].taken_by == place) resumed_.push_back(waiters_.handle(slot));
+    }
+  }
   for (const Failure& failure : std::exchange(failures_, {})) {
-    WaiterSlot slot = waiters_.first(failure.id);
+    WaiterSlot slot = waiters_.isolate(failure.id);
     while (slot != kNoWaiter) {
       const WaiterSlot next = waiters_[slot].next;
       const AppendWaiter& waiter = waiters_[slot];
@@ -210,15 +267,22 @@ void Appends::go_on() {
   queue_awaited(fates_.next_question());
 }
 
+void Appends::on(const protocol::AppliedRun& applied) {
+  if (applied.skipped == SkipReason::kEarly) return on_early(applied.held.at(applied.first).id);
+  fates_.on(applied);
+  if (!early_.empty()) resume_early(applied);
+}
+
 // --- Attempts that fail --------------------------------------------------------------------------
 
 void Appends::on(const AppendFailed& failed) {
   std::uint32_t affected = 0;
   const AppendWaiter* one = nullptr;
   bool alike = true;
-  for (WaiterSlot slot = waiters_.first(failed.id); slot != kNoWaiter; slot = waiters_[slot].next) {
+  const WaiterSlot first = waiters_.isolate(failed.id);
+  for (WaiterSlot slot = first; slot != kNoWaiter; slot = waiters_[slot].next) {
     if (waiters_[slot].state == AppendWaiter::State::kInReplica) {
-      alike = alike && (one == nullptr || same_attempt(one->request, waiters_[slot].request));
+      alike = alike && (one == nullptr || same_attempt(one->terms, waiters_[slot].terms));
       one = &waiters_[slot];
       ++affected;
     }
@@ -228,7 +292,7 @@ void Appends::on(const AppendFailed& failed) {
     // One of several different attempts at this entry has failed: the others go on.
     error.fate = fate_of_all(error.fate, true);
   }
-  WaiterSlot slot = waiters_.first(failed.id);
+  WaiterSlot slot = first;
   while (slot != kNoWaiter) {
     const WaiterSlot next = waiters_[slot].next;
     if (waiters_[slot].state == AppendWaiter::State::kInReplica) {
@@ -243,7 +307,7 @@ void Appends::attempt_failed(WaiterSlot slot, AppendError error) {
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
   waiter.possible = waiter.possible || error.fate == Fate::kUnknown;
-  const bool time_is_left = shared_.now < waiter.request.deadline;
+  const bool time_is_left = shared_.now < waiter.terms.deadline;
   // A shared attempt may have ended at the deadline of the other append.
   const bool curable =
       error.curable() || (error.kind == AppendErrorKind::kDeadline && time_is_left);
@@ -251,7 +315,7 @@ void Appends::attempt_failed(WaiterSlot slot, AppendError error) {
     fates_.end(slot, std::move(error));
     return;
   }
-  RetryPolicy& policy = waiter.request.retry != nullptr ? *waiter.request.retry : *default_retry_;
+  RetryPolicy& policy = waiter.terms.retry != nullptr ? *waiter.terms.retry : *default_retry_;
   const Duration pause = policy.pause(error, waiter.attempts, shared_.prng);
   if (pause < Duration::zero()) {
     fates_.end(slot, std::move(error));
@@ -279,6 +343,7 @@ void Appends::run_timers() {
 // effect. The replica has dropped its open appends, so their attempts fail.
 void Appends::on_installed() {
   SYNOD_MARK("runner.snapshot-passed-over-rounds");
+  waiters_.split_up();
   look_for_row(true);
   early_.take_if([](const EntryId& /*id*/) { return true; }, resumed_);
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
@@ -286,7 +351,7 @@ void Appends::on_installed() {
     if (waiter.state == AppendWaiter::State::kFree) {
       continue;
     }
-    const EntryId& id = waiter.request.entry.id;
+    const EntryId& id = waiter.id();
     if (!id.origin.is_nil() && shared_.replica->fate_of(id) != EntryFate::kOpen) {
       fates_.end_by_fate(slot);
     } else if (waiter.state == AppendWaiter::State::kInReplica) {
@@ -297,30 +362,35 @@ void Appends::on_installed() {
 
 void Appends::end_all(const AppendError& refusal) {
   fates_.end_all(refusal);
+  split_up_queued();
   for (AppendWaiter& queued : std::exchange(queued_, {})) {
     AppendError error = refusal;
-    error.id = queued.request.entry.id;
-    error.fate = fate_of_all(error.fate, may_be_elsewhere(queued.request));
-    fates_.refuse(std::move(queued.request.done), error);
+    error.id = queued.id();
+    error.fate = fate_of_all(error.fate, queued.may_be_elsewhere());
+    fates_.refuse(std::move(queued), error);
+  }
+}
+
+void Appends::split_up_queued() {
+  for (AppendWaiter& run : std::exchange(queued_, {})) {
+    while (run.size() > 1) queued_.push_back(run.split_off(1));
+    queued_.push_back(std::move(run));
   }
 }
 
 void Appends::end_cancelled_before_start() {
+  split_up_queued();
   // Another append that waits here may have the same entry.
-  const auto has_copy = [this](const AppendWaiter& one) {
-    return std::ranges::any_of(queued_, [&](const AppendWaiter& other) {
-      return &other != &one && other.request.entry.id == one.request.entry.id;
-    });
-  };
-  for (AppendWaiter& queued : queued_) {
-    if (!is_cancelled(queued.cancellation, Fate::kDidNotHappen)) continue;
-    queued.possible =
-        may_be_elsewhere(queued.request) || (!queued.request.entry.id.is_nil() && has_copy(queued));
-    if (fates_.end_if_cancelled(queued)) queued.request.done = nullptr;
+  std::map<EntryId, std::size_t> copies;
+  for (const AppendWaiter& queued : queued_) ++copies[queued.id()];
+  for (AppendWaiter& queued : std::exchange(queued_, {})) {
+    if (is_cancelled(queued.cancellation, Fate::kDidNotHappen)) {
+      queued.possible =
+          queued.may_be_elsewhere() || (!queued.id().is_nil() && copies[queued.id()] > 1);
+      if (fates_.end_if_cancelled(queued)) continue;
+    }
+    queued_.push_back(std::move(queued));
   }
-  std::erase_if(queued_, [](const AppendWaiter& queued) {
-    return queued.cancellation != nullptr && !queued.request.done;
-  });
   fates_.run_completions();
 }
 
@@ -328,7 +398,7 @@ void Appends::end_cancelled_before_start() {
 
 // Appends in any other state have their next attempt coming.
 void Appends::on_early(const EntryId& id) {
-  for (WaiterSlot slot = waiters_.first(id); slot != kNoWaiter; slot = waiters_[slot].next) {
+  for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_[slot].next) {
     AppendWaiter& waiter = waiters_[slot];
     if (waiter.state != AppendWaiter::State::kInReplica &&
         waiter.state != AppendWaiter::State::kTaken) {
@@ -343,14 +413,17 @@ void Appends::hold_back(WaiterSlot slot) {
   AppendWaiter& waiter = waiters_[slot];
   waiter.state = AppendWaiter::State::kPausing;
   waiter.taken_by = AppendWaiter::kNoDecoration;
-  fates_.watch(waiter.request.deadline);
-  early_.add(waiter.request.entry.id, waiters_.handle(slot));
+  fates_.watch(waiter.terms.deadline);
+  early_.add(waiter.id(), waiters_.handle(slot));
 }
 
-void Appends::resume_early(const Applied& applied) {
-  const Entry& entry = applied.placed.entry;
-  if (!applied.skipped.has_value()) return early_.take_after(entry.id, resumed_);
-  if (entry.kind != EntryKind::kOrigin) return;
+void Appends::resume_early(const protocol::AppliedRun& applied) {
+  if (!applied.skipped.has_value()) {
+    for (RoundNum round = applied.first; round < applied.end; round = round.next()) {
+      early_.take_after(applied.held.at(round).id, resumed_);
+    }
+  }
+  if (applied.held.at(applied.first).kind != EntryKind::kOrigin) return;
   // A stream may have ended, or lost an entry for good.
   early_.take_if(
       [this](const EntryId& id) { return shared_.replica->fate_of(id) != EntryFate::kOpen; },
@@ -360,9 +433,9 @@ void Appends::resume_early(const Applied& applied) {
 // --- Appends that need the own row ---------------------------------------------------------------
 
 void Appends::wait_for_number(AppendWaiter&& waiter) {
-  fates_.watch(waiter.request.deadline);
-  queue_awaited(row_.open_for(waiter.request));
-  waiter.request.entry.id = shared_.prng.entry_id();  // A provisional id, until it has a number.
+  fates_.watch(waiter.terms.deadline);
+  queue_awaited(row_.open_for(waiter.terms));
+  waiter.entries()[0].id = shared_.prng.entry_id();  // A provisional id, until it has a number.
   row_.wait(waiters_.handle(waiters_.add(std::move(waiter))));
 }
 
@@ -388,10 +461,11 @@ void Appends::look_for_row(bool by_snapshot) {
   if (!lost.has_value()) {
     return;
   }
+  waiters_.split_up();
   for (WaiterSlot slot = 0; slot < waiters_.slots(); ++slot) {
     AppendWaiter& waiter = waiters_[slot];
-    const bool concerned = waiter.state != AppendWaiter::State::kFree && waiter.own &&
-                           waiter.request.entry.id.origin == *lost;
+    const bool concerned =
+        waiter.state != AppendWaiter::State::kFree && waiter.own && waiter.id().origin == *lost;
     if (!concerned) {
       continue;
     }

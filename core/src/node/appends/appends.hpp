@@ -22,8 +22,9 @@
 
 namespace synod {
 
-// Holds each append from its request to its end, which AppendFates decides. Requests from callers
-// and decorations only wait for hand_over(), so no decoration is called inside its own request.
+// Holds each run of appends from its request to its end, which AppendFates decides. Requests from
+// callers and decorations only wait for hand_over(), so no decoration is called inside its own
+// request.
 class Appends {
  public:
   Appends(const RunnerShared& shared, Hooks& hooks, StateMachine& state, RunnerStats& stats)
@@ -34,10 +35,11 @@ class Appends {
   // Called once, when there is a replica.
   void start() { row_.draw(); }
 
-  // hand_over() offers the request to the decorations before the place `below`.
-  void queue(AppendRequest&& request, std::size_t below,
-             const Cancellation* cancellation = nullptr) {
-    queued_.emplace_back(std::move(request), below).cancellation = cancellation;
+  // hand_over() offers the appends to the decorations before the place `below`. They join the run
+  // before them, unless something differs.
+  void queue(AppendRun&& run, std::size_t below, const Cancellation* cancellation = nullptr);
+  void queue(AppendRequest&& request, std::size_t below) {
+    queue(AppendRun(std::move(request)), below);
   }
   // A caller has cancelled its append.
   void note_cancellation() { has_cancellations_ = true; }
@@ -57,16 +59,12 @@ class Appends {
   // If either is true, hand_over() has work.
   [[nodiscard]] bool has_queued() const { return !queued_.empty(); }
   [[nodiscard]] bool may_go_on() const {
-    return has_cancellations_ || !resumed_.empty() || !failures_.empty() || row_.may_go_on() ||
-           fates_.may_go_on();
+    return has_cancellations_ || !resumed_.empty() || !resumptions_.empty() || !failures_.empty() ||
+           row_.may_go_on() || fates_.may_go_on();
   }
   void hand_over(DiskLoad disk);
 
-  void on(const Applied& applied) {
-    if (applied.skipped == SkipReason::kEarly) return on_early(applied.placed.entry.id);
-    fates_.on(applied);
-    if (!early_.empty()) resume_early(applied);
-  }
+  void on(const protocol::AppliedRun& applied);
   void on(const AppendFailed& failed);
   void on_installed();
   // Call only after an output's last event: the table of origins already reflects all of them.
@@ -89,6 +87,11 @@ class Appends {
     Timestamp due;
     WaiterHandle waiter;
   };
+  // An append that a decoration held or took, and gives back.
+  struct Resumption {
+    std::size_t place;
+    EntryId id;
+  };
   // An attempt that a decoration took and could not complete.
   struct Failure {
     std::size_t place;
@@ -101,17 +104,27 @@ class Appends {
     AppendErrorKind kind = AppendErrorKind::kOverloaded;
   };
 
-  [[nodiscard]] Overload overload(const AppendRequest& request, DiskLoad disk);
-  void refuse(AppendRequest&& request, const Overload& why);
+  // Of the limits on all appends, if `count` more with `bytes` of payload were waiting.
+  [[nodiscard]] Overload lack_of_room(std::size_t count, std::uint64_t bytes) const;
+  [[nodiscard]] Overload overload(const EntryId& id, DiskLoad disk) const;
+  [[nodiscard]] bool is_too_large(const Entry& entry) const {
+    return entry.payload.size() > shared_.options.replica.limits.entry_bytes_max;
+  }
+  // How many appends at the front of a queued run fare alike until the decorations see them.
+  [[nodiscard]] std::size_t count_alike(const AppendWaiter& run, DiskLoad disk) const;
+  void refuse(AppendRun&& run, const Overload& why);
+  // These two decide by the first append. Requires: all others are alike.
   void accept(AppendWaiter&& waiter, DiskLoad disk);
   void attempt(AppendWaiter&& waiter);
-  [[nodiscard]] bool offer(AppendWaiter& waiter);
+  void offer(AppendWaiter&& waiter);
+  void hand_to(Hooks::Taker taker, AppendWaiter&& waiter);
   void step_or_share(AppendWaiter&& added);
   void go_on();
+  void split_up_queued();
   void attempt_failed(WaiterSlot slot, AppendError error);
   void on_early(const EntryId& id);
   void hold_back(WaiterSlot slot);
-  void resume_early(const Applied& applied);
+  void resume_early(const protocol::AppliedRun& applied);
   void queue_awaited(std::optional<AppendRequest> request);
   void wait_for_number(AppendWaiter&& waiter);
   void number_those_that_wait();
@@ -129,11 +142,9 @@ class Appends {
   AppendFates fates_{shared_, waiters_, row_};
   std::vector<Retry> retries_;         // A heap, the earliest on top.
   std::vector<WaiterHandle> resumed_;  // To be attempted in this turn.
+  std::vector<Resumption> resumptions_;
   std::vector<Failure> failures_;
   bool has_cancellations_ = false;
-  // While the decorations see an append, it is no waiter yet, so resume() cannot find it.
-  const EntryId* offered_ = nullptr;
-  std::size_t offer_resumed_by_ = AppendWaiter::kNoDecoration;
 };
 
 }  // namespace synod

@@ -16,7 +16,7 @@ void OwnRow::draw() {
 }
 
 // Opening the row is part of the first append's attempt: same importance and deadline, no retry.
-std::optional<AppendRequest> OwnRow::open_for(const AppendRequest& first) {
+std::optional<AppendRequest> OwnRow::open_for(const AppendTerms& first) {
   if (std::exchange(opens_, true)) {
     return std::nullopt;
   }

@@ -29,17 +29,20 @@ class OwnRow {
   // Draws the nonce of a row that is not open yet.
   void draw();
   [[nodiscard]] const OriginId& id() const { return origin_.row(); }  // Nil: not open.
+  // The id of the next entry that gets a number.
+  [[nodiscard]] EntryId next_id() const { return origin_.next_id(); }
 
   // Returns false if there is no row yet. An entry keeps its number, as long as its row is there.
-  [[nodiscard]] bool number(Entry& entry) {
+  [[nodiscard]] bool number(AppendRun& run) {
     if (id().is_nil()) return false;
-    if (entry.id.origin != id()) origin_.name(entry);
+    if (run.id().origin == id()) return true;
+    for (Entry& entry : run.entries()) origin_.name(entry);
     return true;
   }
-  void release(const EntryId& entry) { origin_.release(entry); }
+  void release(const EntryId& first, std::size_t count = 1) { origin_.release_run(first, count); }
 
   // The append that opens the row for `first`, unless one is under way. The caller must make it.
-  [[nodiscard]] std::optional<AppendRequest> open_for(const AppendRequest& first);
+  [[nodiscard]] std::optional<AppendRequest> open_for(const AppendTerms& first);
   void wait(WaiterHandle waiter) { waiting_.push_back(waiter); }
   // Whether take_waited() has any.
   [[nodiscard]] bool may_go_on() const {

@@ -9,7 +9,9 @@ namespace synod {
 
 void Hooks::add(std::unique_ptr<Decoration> decoration,
                 std::unique_ptr<DecorationContext> context) {
-  hooks_.push_back({std::move(decoration), std::move(context)});
+  const bool wants_each_entry = decoration->wants_each_entry();
+  want_each_entry_ = want_each_entry_ || wants_each_entry;
+  hooks_.push_back({std::move(decoration), std::move(context), wants_each_entry});
 }
 
 std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
@@ -30,9 +32,9 @@ void Hooks::shut_down() {
   call_each([](Decoration& each, DecorationContext& context) { each.on_shut_down(context); });
 }
 
-void Hooks::show_without_label(const Event& event) {
+void Hooks::show_without_label(const Event& event, bool is_for_all) {
   const std::optional<Event> plain = old_.without_label(event);
-  show_as_it_is(plain.has_value() ? *plain : event);
+  show_as_it_is(plain.has_value() ? *plain : event, is_for_all);
 }
 
 void Hooks::deliver(NodeId from, const protocol::Note& note) {
@@ -46,18 +48,26 @@ void Hooks::deliver(NodeId from, const protocol::Note& note) {
   }
 }
 
-Hooks::Taker Hooks::offer(AppendRequest& request, std::size_t below, bool may_have_happened) {
+Hooks::Taker Hooks::offer(const AppendRequest& request, std::size_t below) {
   const ThreadMark mark(watched_, StallPlace::kHook);
   for (std::size_t place = below; place-- > 0;) {
-    mark.move_to(StallPlace::kHook, place);
     Hook& hook = hooks_[place];
-    AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
-    if (verdict == AppendVerdict::kProceed && hook.decoration->may_have_old_hook()) {
-      verdict = old_.offer(*hook.decoration, *hook.context, request, may_have_happened);
-    }
+    if (!hook.wants_each_entry) continue;
+    mark.move_to(StallPlace::kHook, place);
+    const AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
     if (verdict != AppendVerdict::kProceed) return {verdict, place};
+    if (hook.decoration->may_have_old_hook()) return {std::nullopt, place};
   }
   return {};
+}
+
+Hooks::Taker Hooks::offer_to_old_hook(AppendRequest& request, std::size_t place,
+                                      bool may_have_happened) {
+  const ThreadMark mark(watched_, StallPlace::kHook, place);
+  Hook& hook = hooks_[place];
+  const AppendVerdict verdict =
+      old_.offer(*hook.decoration, *hook.context, request, may_have_happened);
+  return verdict == AppendVerdict::kProceed ? offer(request, place) : Taker{verdict, place};
 }
 
 ReadVerdict Hooks::offer(ReadRequest& request) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include <synod/decoration.hpp>
@@ -17,8 +18,11 @@ namespace synod {
 class Hooks {
  public:
   struct Taker {
-    AppendVerdict verdict = AppendVerdict::kProceed;
+    // Empty if the decoration may have a hook of release 0.1, which must be asked next.
+    std::optional<AppendVerdict> verdict = AppendVerdict::kProceed;
     std::size_t place = 0;  // Of the decoration that holds or took the append.
+
+    friend bool operator==(const Taker&, const Taker&) = default;
   };
 
   Hooks() : Hooks(nullptr) {}
@@ -33,15 +37,21 @@ class Hooks {
   // Does nothing before start(), or a second time.
   void shut_down();
 
-  void show(const Event& event) {
-    old_.hides_labels() ? show_without_label(event) : show_as_it_is(event);
+  // Whether any decoration does: Decoration::wants_each_entry().
+  [[nodiscard]] bool want_each_entry() const { return want_each_entry_; }
+
+  // Unless the event `is_for_all`, only the decorations that want each entry see it.
+  void show(const Event& event, bool is_for_all = true) {
+    old_.hides_labels() ? show_without_label(event, is_for_all) : show_as_it_is(event, is_for_all);
   }
   // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
   // Offers the append to the decorations before the place `below`, until one holds or takes it.
-  // `may_have_happened`: an earlier attempt may take effect.
-  [[nodiscard]] Taker offer(AppendRequest& request, std::size_t below,
-                            bool may_have_happened = false);
+  [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
+  // Continues an offer that has no verdict, and may change the request. `may_have_happened`: an
+  // earlier attempt may take effect.
+  [[nodiscard]] Taker offer_to_old_hook(AppendRequest& request, std::size_t place,
+                                        bool may_have_happened);
   // Prepares an append that a decoration makes.
   void adopt(AppendRequest& request) { old_.adopt(request); }
   // Offers the read to the decorations, until one serves or takes it.
@@ -54,6 +64,7 @@ class Hooks {
   struct Hook {
     std::unique_ptr<Decoration> decoration;
     std::unique_ptr<DecorationContext> context;
+    bool wants_each_entry = true;
   };
 
   // Calls `call(decoration, context)` from first to last.
@@ -65,15 +76,21 @@ class Hooks {
       call(*hooks_[place].decoration, *hooks_[place].context);
     }
   }
-  void show_as_it_is(const Event& event) {
-    call_each(
-        [&event](Decoration& each, DecorationContext& context) { each.on_event(context, event); });
+  void show_as_it_is(const Event& event, bool is_for_all) {
+    const ThreadMark mark(watched_, StallPlace::kHook);
+    for (std::size_t place = 0; place < hooks_.size(); ++place) {
+      const Hook& hook = hooks_[place];
+      if (!is_for_all && !hook.wants_each_entry) continue;
+      mark.move_to(StallPlace::kHook, place);
+      hook.decoration->on_event(*hook.context, event);
+    }
   }
-  void show_without_label(const Event& event);
+  void show_without_label(const Event& event, bool is_for_all);
 
   compat::OldDecorations old_;
   WatchedNode* watched_;
   std::vector<Hook> hooks_;
+  bool want_each_entry_ = false;
   bool are_running_ = false;
 };
 

@@ -149,7 +149,7 @@ Duration Learner::shortest_timeout() const {
   return outcome;
 }
 
-[[gnu::noinline]] void Learner::hash_outcome(Applied& step) {
+[[gnu::noinline]] void Learner::hash_outcome(Step& step) {
   Bytes bytes;
   const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
   // An outcome that cannot be saved costs its budget, too.
@@ -161,19 +161,20 @@ Duration Learner::shortest_timeout() const {
 }
 
 // The table of origins hears of the entry only afterwards: the round may fail, and become void.
-inline ApplyResult Learner::give_to_state(Applied& step) {
-  const auto& [round, coord, entry] = step.placed;
+inline ApplyResult Learner::give_to_state(const Plan& plan, const Entry& entry, Step& step) {
+  const RoundNum round = step.round;
   ApplyResult result = state_.apply(round, entry);
   if (result.ejected) return result;
-  if (origins_.took_effect(round, entry)) step.outcome = keep_outcome(entry.id);
+  if (origins_.took_effect(plan.admission, round, entry)) step.outcome = keep_outcome(entry.id);
   const bool may_hash =
       shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState;
   if (may_hash && sampler_.wants(round, shared_.now)) hash_outcome(step);
   return result;
 }
 
-[[gnu::noinline]] void Learner::pass_over(Applied& step, bool is_void_round) {
-  const auto& [round, coord, entry] = step.placed;
+[[gnu::noinline]] void Learner::pass_over(const Entry& entry, Step& step) {
+  const RoundNum round = step.round;
+  const bool is_void_round = is_void(round);
   step.skipped = skip_reason(origins_, time_step_, round, entry, is_void_round);
   SYNOD_CHECK(step.skipped.has_value(), "the table of origins judges an entry the same twice");
   if (is_void_round) voided_.push_back(round);
@@ -181,23 +182,34 @@ inline ApplyResult Learner::give_to_state(Applied& step) {
   state_.skip(round, entry, *step.skipped);
 }
 
-[[gnu::flatten]] ApplyResult Learner::apply(Applied& step) {
-  SYNOD_CHECK(step.placed.round == applied_.next(), "rounds are applied in order");
-  const auto& [round, coord, entry] = step.placed;
-  const bool is_void_round = is_void(round);
-  const bool is_for_state = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
-  if (is_for_state && !is_void_round && origins_.admits(entry.id)) {
+Learner::Plan Learner::plan(std::span<const Entry> entries) {
+  const RoundNum first = applied_.next();
+  const EntryKind kind = entries.front().kind;
+  const bool is_for_state = kind == EntryKind::kState || kind == EntryKind::kComponent;
+  if (!is_for_state || is_void(first)) return {first.next(), {}};
+  const auto next_void = std::ranges::upper_bound(voids_, first);
+  if (next_void != voids_.end() && next_void->above(first) < entries.size())
+    entries = entries.first(next_void->above(first));
+  const Origins::Admission admission =
+      origins_.admission_of(kind == EntryKind::kState ? entries : entries.first(1));
+  return {first.plus(std::max<std::size_t>(admission.count(), 1)), admission};
+}
+
+[[gnu::flatten]] ApplyResult Learner::apply(const Plan& plan, const Entry& entry, Step& step) {
+  const RoundNum round = step.round;
+  SYNOD_CHECK(round == applied_.next() && round < plan.end, "rounds are applied in order");
+  if (plan.admission.count() > 0) {
     const bool upgrades = entry.tag != 0 && !version_.includes(version_of(entry));
     const Version raised = upgrades ? version_.raised_to(version_of(entry)) : version_;
     const bool is_supported = !upgrades || shared_.versions.contains(raised);
     if (is_supported) {
-      if (ApplyResult result = give_to_state(step); result.ejected) return result;
+      if (ApplyResult result = give_to_state(plan, entry, step); result.ejected) return result;
     }
     version_ = raised;
     if (upgrades) upgraded_in_ = round;
     if (!is_supported) return {};
   } else {
-    pass_over(step, is_void_round);
+    pass_over(entry, step);
   }
   if (entry.is_marker() && !replaying_) step.digest = state_.digest();
   applied_ = round;

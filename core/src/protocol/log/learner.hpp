@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -107,10 +108,22 @@ class Learner {
     const RoundNum round = applied_.next();
     return has_state() && settled(round) != nullptr ? round : RoundNum(0);
   }
-  // Applies `step.placed`, and adds to `step` the outcome. Requires: its round is next(). If the
-  // entry raises the version beyond this program's, the round stays unapplied, and the node must
-  // stop. If the state fails, the round stays unapplied too, and has had no effect here.
-  [[nodiscard]] ApplyResult apply(Applied& step);
+  // Rounds from next() on. If there are several, their entries are of the state, have consecutive
+  // numbers of one origin, and all take effect.
+  struct Plan {
+    RoundNum end;
+    Origins::Admission admission;  // Of no entry: the state does not get it.
+  };
+  // `entries` are those from next() on. The plan holds until apply() fails, or has done it.
+  [[nodiscard]] Plan plan(std::span<const Entry> entries);
+  // What has become of a round.
+  struct Step : AppliedRun::Detail {
+    std::optional<SkipReason> skipped = {};
+  };
+  // Applies the entry of `step.round`, and fills in the rest of `step`. Requires: that round is
+  // next(). If the entry raises the version beyond this program's, the round stays unapplied, and
+  // the node must stop. If the state fails, it stays unapplied too, and has had no effect here.
+  [[nodiscard]] ApplyResult apply(const Plan& plan, const Entry& entry, Step& step);
   // The node must not apply a later round now: it has pledged that, ReplicaOptions::hold says so,
   // or a later record of the replay may void the round.
   [[nodiscard]] RoundNum last_allowed() const;
@@ -202,9 +215,9 @@ class Learner {
   [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
-  [[nodiscard]] ApplyResult give_to_state(Applied& step);
-  void pass_over(Applied& step, bool is_void_round);
-  void hash_outcome(Applied& step);
+  [[nodiscard]] ApplyResult give_to_state(const Plan& plan, const Entry& entry, Step& step);
+  void pass_over(const Entry& entry, Step& step);
+  void hash_outcome(Step& step);
   // The next round that ReplicaOptions::hold names; max() if there is none.
   [[nodiscard]] RoundNum held_round() const;
   [[nodiscard]] Duration wait_of_mark(RoundNum mark) const;

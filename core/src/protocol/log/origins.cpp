@@ -211,18 +211,32 @@ std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
   return reason;
 }
 
-bool Origins::took_effect(RoundNum round, const Entry& entry) {
-  if (entry.id.origin.is_nil()) return false;
-  Row* const origin = row(entry.id.origin);
-  SYNOD_CHECK(origin != nullptr, "an admitted entry has a row");
-  origin->add(entry.id.number, true);
-  return use(*origin, round, entry) && origin->is_session();
+Origins::Admission Origins::admission_of(std::span<const Entry> entries) {
+  const EntryId& first = entries.front().id;
+  Admission admission;
+  Row* const origin = admission.row_ = row(first.origin);
+  if (origin == nullptr ? !first.origin.is_nil() : origin->judge(first.number).has_value())
+    return {};
+  admission.count_ = 1;
+  // Otherwise a later number may have a fate already, or the first entry may end the row.
+  const bool is_new = origin != nullptr && origin->runs.size() < kRunsOfRowMax &&
+                      (origin->runs.empty() || origin->runs.back().last < first.number);
+  if (!is_new) return admission;
+  const auto differs = [](const Entry& before, const Entry& entry) {
+    return entry.kind != before.kind || entry.id.origin != before.id.origin ||
+           entry.id.number - 1 != before.id.number || before.released_below > before.id.number ||
+           entry.id.number == 0;
+  };
+  const auto last = std::adjacent_find(entries.begin(), entries.end(), differs);
+  admission.count_ = std::min<std::size_t>(entries.size(), last - entries.begin() + 1);
+  return admission;
 }
 
-bool Origins::admits(const EntryId& id) const {
-  if (id.origin.is_nil()) return true;
-  const Row* const origin = row(id.origin);
-  return origin != nullptr && !origin->judge(id.number).has_value();
+bool Origins::took_effect(const Admission& admission, RoundNum round, const Entry& entry) {
+  Row* const origin = admission.row_;
+  if (origin == nullptr) return false;
+  origin->add(entry.id.number, true);
+  return use(*origin, round, entry) && origin->is_session();
 }
 
 void Origins::refuse(RoundNum round, const Entry& entry) {

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <tuple>
 #include <vector>
 
@@ -34,6 +35,8 @@ struct OpenSessions {
 // In an ordered row, the entries that took effect are always those from 1 to some number, and they
 // did so in this order (ADR 59).
 class Origins {
+  struct Row;
+
  public:
   // A session that was idle for so long makes room for another, whatever its time-out.
   static constexpr Duration kIdle = std::chrono::minutes(1);
@@ -44,10 +47,23 @@ class Origins {
   void obey(RoundNum round, const OriginChange& change);
   // Returns why `entry` has no effect in `round`. Otherwise records that it took effect.
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
-  // Whether admit() would let the entry take effect.
-  [[nodiscard]] bool admits(const EntryId& id) const;
-  // As admit(), for an entry that it admits(). Returns whether a session waits for the outcome.
-  [[nodiscard]] bool took_effect(RoundNum round, const Entry& entry);
+  // Entries that admit() would let take effect, one after the other.
+  class Admission {
+   public:
+    [[nodiscard]] std::size_t count() const { return count_; }
+
+   private:
+    friend class Origins;
+
+    Row* row_ = nullptr;  // Null for an entry without an origin.
+    std::size_t count_ = 0;
+  };
+  // Of the first of `entries`, and of those that follow it as the next numbers of its origin. It is
+  // valid while only took_effect() and keep_outcome() change the table.
+  [[nodiscard]] Admission admission_of(std::span<const Entry> entries);
+  // As admit(), for the next entry of an admission. Returns whether a session waits for the
+  // outcome.
+  [[nodiscard]] bool took_effect(const Admission& admission, RoundNum round, const Entry& entry);
   // As admit(), for an entry in a void round: closes its number instead.
   void refuse(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends

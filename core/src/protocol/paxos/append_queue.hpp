@@ -3,82 +3,119 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <span>
 #include <utility>
 #include <vector>
 
+#include <synod/detail/check.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
 
+#include "protocol/shared/shared.hpp"
+
 namespace synod::protocol {
 
-// A queue that keeps its buffer: once it has grown, nothing is allocated per append.
+// The entries of an Append that have not left yet.
+struct QueuedRun {
+  Append append;
+  std::size_t left = 0;  // So many have.
+
+  [[nodiscard]] std::size_t size() const { return 1 + append.following.size() - left; }
+  [[nodiscard]] const Entry& operator[](std::size_t place) const {
+    return left + place == 0 ? append.entry : append.following[left + place - 1];
+  }
+  [[nodiscard]] Entry&& take() {
+    return std::move(++left == 1 ? append.entry : append.following[left - 2]);
+  }
+  // The first entry, with the same wishes.
+  [[nodiscard]] Append take_append() {
+    return {take(), append.importance, append.rounds, append.deadline, append.on_behalf_of};
+  }
+  [[nodiscard]] std::uint64_t room() const {
+    std::uint64_t bytes = 0;
+    for (std::size_t place = 0; place < size(); ++place) bytes += room_of((*this)[place]);
+    return bytes;
+  }
+};
+
+// A queue that keeps its buffer: once it has grown, nothing is allocated per run. Invariant: a run
+// with several entries has only entries of the state.
 class AppendQueue {
  public:
-  using Iterator = std::vector<Append>::iterator;
-  using ConstIterator = std::vector<Append>::const_iterator;
+  using Iterator = std::vector<QueuedRun>::iterator;
+  using ConstIterator = std::vector<QueuedRun>::const_iterator;
 
-  [[nodiscard]] Iterator begin() { return waiting_.begin() + head(); }
-  [[nodiscard]] Iterator end() { return waiting_.end(); }
-  [[nodiscard]] ConstIterator begin() const { return waiting_.begin() + head(); }
-  [[nodiscard]] ConstIterator end() const { return waiting_.end(); }
-  [[nodiscard]] bool empty() const { return head_ == waiting_.size(); }
-  [[nodiscard]] std::size_t size() const { return waiting_.size() - head_; }
+  [[nodiscard]] Iterator begin() { return runs_.begin() + head(); }
+  [[nodiscard]] Iterator end() { return runs_.end(); }
+  [[nodiscard]] ConstIterator begin() const { return runs_.begin() + head(); }
+  [[nodiscard]] ConstIterator end() const { return runs_.end(); }
+  [[nodiscard]] bool empty() const { return head_ == runs_.size(); }
+  // Of all entries: their number, and the sum of room_of().
+  [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
 
-  void push_back(Append&& append) {
-    if (head_ >= 64 && head_ * 2 >= waiting_.size()) {
-      waiting_.erase(waiting_.begin(), waiting_.begin() + head());
+  // `room` is run.room().
+  void push_back(QueuedRun&& run, std::uint64_t room) {
+    if (head_ >= 64 && head_ * 2 >= runs_.size()) {
+      runs_.erase(runs_.begin(), begin());
       head_ = 0;
     }
-    waiting_.push_back(std::move(append));
+    size_ += run.size();
+    bytes_ += room;
+    runs_.push_back(std::move(run));
   }
-
-  void push_front(Append append) {
-    if (head_ == 0) {
-      waiting_.insert(waiting_.begin(), std::move(append));
-    } else {
-      waiting_[--head_] = std::move(append);
-    }
-  }
-
+  void push_front(QueuedRun&& run) { insert(0, std::move(run)); }
   // Overtakes the entries of the state, and no others. It leaves one of them before itself, so they
   // get at least half of the rounds.
-  [[gnu::noinline]] void push_early(Append append) {
-    std::size_t behind = 0;  // The last entry that came early, plus one.
-    for (std::size_t i = 0; i < size() && i <= behind + 1; ++i) {
-      if (waiting_[head_ + i].entry.kind != EntryKind::kState) behind = i + 1;
-    }
-    const auto place = static_cast<std::ptrdiff_t>(std::min(behind + 1, size()));
-    push_front(std::move(append));
-    std::rotate(begin(), begin() + 1, begin() + 1 + place);
-  }
+  void push_early(QueuedRun&& run);
 
-  // Cheap at the front, where appends are taken from nearly always.
-  Iterator erase(Iterator at) {
-    if (at != begin()) return waiting_.erase(at);
-    at->entry.payload = Payload();
+  // The first entry of a run leaves. Call erase() after the last one.
+  [[nodiscard]] Entry&& take(Iterator run) {
+    --size_;
+    bytes_ -= room_of((*run)[0]);
+    return run->take();
+  }
+  // The same for `count` entries with so many bytes of `payload`, which go to the end of `taken`.
+  void take(Iterator run, std::size_t count, std::uint64_t payload, std::vector<Entry>& taken) {
+    size_ -= count;
+    bytes_ -= payload + count * kEntryOverhead;
+    taken.push_back(run->take());
+    const std::span<Entry> later =
+        std::span(run->append.following).subspan(run->left - 1, count - 1);
+    taken.insert(taken.end(), std::make_move_iterator(later.begin()),
+                 std::make_move_iterator(later.end()));
+    run->left += later.size();
+  }
+  // Cheap at the front, where runs are taken from nearly always. Requires: the run is empty.
+  Iterator erase(Iterator run) {
+    SYNOD_CHECK(run->size() == 0, "an entry leaves the queue only by take()");
+    if (run != begin()) return runs_.erase(run);
+    run->append.following = std::vector<Entry>();
     ++head_;
     if (empty()) clear();
     return begin();
   }
-
-  template <class Predicate>
-  void erase_if(Predicate predicate) {
-    waiting_.erase(std::remove_if(begin(), end(), predicate), end());
-    if (empty()) clear();
-  }
-
-  void clear() {
-    waiting_.clear();
-    head_ = 0;
-  }
+  // Erases all empty runs.
+  void sweep();
 
  private:
   [[nodiscard]] std::ptrdiff_t head() const { return static_cast<std::ptrdiff_t>(head_); }
+  [[nodiscard]] std::size_t runs() const { return runs_.size() - head_; }
+  // Cheap near the front.
+  void insert(std::size_t place, QueuedRun&& run);
+  void clear() {
+    runs_.clear();
+    head_ = 0;
+  }
 
-  std::vector<Append> waiting_;
-  std::size_t head_ = 0;  // The appends before this index have left the queue.
+  std::vector<QueuedRun> runs_;
+  std::size_t head_ = 0;  // The runs before this index have left the queue.
+  std::size_t size_ = 0;
+  std::uint64_t bytes_ = 0;
 
-  SYNOD_RECORDED(waiting_, head_);
+  SYNOD_RECORDED(runs_, head_, size_, bytes_);
 };
 
 }  // namespace synod::protocol

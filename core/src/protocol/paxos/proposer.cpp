@@ -8,24 +8,21 @@
 
 namespace synod::protocol {
 
-bool Proposer::enqueue(Append&& append) {
+bool Proposer::try_to_enqueue(QueuedRun& run) {
   const Limits& limits = shared_.options.limits;
-  const std::uint64_t bytes = room_of(append.entry);
-  if (queue_.size() >= limits.queue_entries_max || queue_bytes_ + bytes > limits.queue_bytes_max) {
+  const std::uint64_t bytes = run.room();
+  if (queue_.size() + run.size() > limits.queue_entries_max ||
+      queue_.bytes() + bytes > limits.queue_bytes_max) {
     SYNOD_MARK("proposer.queue-full");
     return false;
   }
-  queue_bytes_ += bytes;
   // Steps of time go first, so a lease would expire while its extension waits behind the clients.
-  const bool is_early = append.entry.kind == EntryKind::kComponent;
-  is_early ? queue_.push_early(std::move(append)) : queue_.push_back(std::move(append));
+  const bool is_early = run[0].kind == EntryKind::kComponent;
+  is_early ? queue_.push_early(std::move(run)) : queue_.push_back(std::move(run), bytes);
   return true;
 }
 
-void Proposer::enqueue_first(Append append) {
-  queue_bytes_ += room_of(append.entry);
-  queue_.push_front(std::move(append));
-}
+void Proposer::enqueue_first(Append append) { queue_.push_front({std::move(append)}); }
 
 void Proposer::enqueue_built_in(EntryKind kind, Payload payload) {
   Append append;
@@ -36,28 +33,26 @@ void Proposer::enqueue_built_in(EntryKind kind, Payload payload) {
   enqueue_first(std::move(append));
 }
 
-[[gnu::noinline]] void Proposer::fail(const Append& append, AppendErrorKind kind, Fate fate) {
-  shared_.outbox.event(AppendFailed{append.entry.id, {.kind = kind, .fate = fate}});
+[[gnu::noinline]] void Proposer::fail(AppendQueue::Iterator run, const AppendError& error) {
+  while (run->size() > 0) {
+    const Entry entry = queue_.take(run);
+    shared_.outbox.event(AppendFailed{entry.id, error});
+  }
 }
 
 void Proposer::fail_queue(const AppendError& error) {
-  for (const Append& append : queue_) {
-    shared_.outbox.event(AppendFailed{append.entry.id, error});
-  }
-  queue_.clear();
-  queue_bytes_ = 0;
+  for (auto run = queue_.begin(); run != queue_.end(); ++run) fail(run, error);
+  queue_.sweep();
 }
 
 void Proposer::expire_queue() {
-  if (queue_.empty()) return;
-  const auto expired = [&](const Append& append) {
-    if (append.deadline > shared_.now) return false;
+  const std::size_t before = queue_.size();
+  for (auto run = queue_.begin(); run != queue_.end(); ++run) {
+    if (run->append.deadline > shared_.now) continue;
     SYNOD_MARK("proposer.deadline-in-the-queue");
-    queue_bytes_ -= room_of(append.entry);
-    fail(append, AppendErrorKind::kDeadline, Fate::kDidNotHappen);
-    return true;
-  };
-  queue_.erase_if(expired);
+    fail(run, {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
+  }
+  if (queue_.size() < before) queue_.sweep();
 }
 
 void Proposer::assume(Mandate mandate) {
@@ -151,59 +146,95 @@ bool Proposer::is_expected(RoundNum round) const {
 
 [[gnu::noinline]] bool Proposer::must_fill(RoundNum round, RoundNum window_end) const {
   if (is_expected(round)) return true;
-  return std::any_of(queue_.begin(), queue_.end(), [&](const Append& append) {
-    return append.rounds.first > round && append.rounds.first <= window_end;
+  return std::any_of(queue_.begin(), queue_.end(), [&](const QueuedRun& run) {
+    return run.append.rounds.first > round && run.append.rounds.first <= window_end;
   });
 }
 
-// The first append that may take `round`. Fails those before it that can take no round any more.
+// The first run that may take `round`. Fails those before it that can take no round any more.
 inline AppendQueue::Iterator Proposer::next_append(RoundNum round) {
   for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    if (waiting->rounds.first > round) {
+    const Append& wish = waiting->append;
+    if (wish.rounds.first > round) {
       ++waiting;
       continue;
     }
-    const bool is_late = waiting->deadline <= shared_.now;
-    const bool fits = waiting->rounds.last >= round;
+    const bool is_late = wish.deadline <= shared_.now;
+    const bool fits = wish.rounds.last >= round;
     if (fits && !is_late) return waiting;
-    queue_bytes_ -= room_of(waiting->entry);
-    fail(*waiting, is_late ? AppendErrorKind::kDeadline : AppendErrorKind::kRangeFull,
-         Fate::kDidNotHappen);
+    fail(waiting, {.kind = is_late ? AppendErrorKind::kDeadline : AppendErrorKind::kRangeFull,
+                   .fate = Fate::kDidNotHappen});
     waiting = queue_.erase(waiting);
   }
   return queue_.end();
 }
 
+inline bool Proposer::has_room(const Gathering& batch) const {
+  const Limits& limits = shared_.options.limits;
+  return next_ < batch.end && gathered_.size() < batch.entries_max &&
+         batch.bytes < limits.batch_bytes_max && unchosen_bytes_ <= limits.window_bytes_max;
+}
+
+inline void Proposer::note_gathered(Gathering& batch, std::size_t count, std::uint64_t payload) {
+  batch.bytes += payload + count * kEntryOverhead;
+  unchosen_bytes_ += payload;
+  if (unchosen_ == 0) waiting_since_ = shared_.now;
+  unchosen_ += count;
+  next_ = next_.plus(count);
+}
+
+// A run that waits for later rounds has the first claim to them, so a run behind it gives one entry
+// at a time.
+inline void Proposer::add_appends(Gathering& batch, AppendQueue::Iterator run) {
+  const RoundNum last = run == queue_.begin() ? run->append.rounds.last : next_;
+  const Limits& limits = shared_.options.limits;
+  const auto most =
+      std::min<std::uint64_t>({run->size(), std::min(batch.end.previous(), last).above(next_) + 1,
+                               batch.entries_max - gathered_.size()});
+  const std::uint64_t bytes_left = limits.batch_bytes_max - batch.bytes;
+  const std::uint64_t window_left = limits.window_bytes_max - unchosen_bytes_;
+  std::size_t count = 0;
+  std::uint64_t payload = 0;
+  do {
+    const Entry& entry = (*run)[count++];
+    payload += entry.payload.size();
+    allowance_.spend(Learner::cost(entry), shared_.now);
+  } while (count < most && payload + count * kEntryOverhead < bytes_left &&
+           payload <= window_left && allowance_.is_left(shared_.now));
+  if (gathered_.empty()) gathered_.reserve(std::min(queue_.size(), batch.entries_max));
+  queue_.take(run, count, payload, gathered_);
+  note_gathered(batch, count, payload);
+  if (run->size() > 0) return SYNOD_MARK("proposer.takes-part-of-a-run");
+  queue_.erase(run);
+}
+
 // Phase 2a. An entry that the promises report may be chosen already, so the leader must propose it
 // again (Lamport, "Paxos Made Simple", P2c). It fills the gaps between such entries with no-ops,
 // because no node can apply a round behind a gap (section 3).
-inline std::optional<Provenance> Proposer::add_entry(std::vector<Entry>& entries,
-                                                     RoundNum window_end) {
+inline std::optional<Provenance> Proposer::add_entries(Gathering& batch, RoundNum window_end) {
   const bool is_bound = next_ < mandate_->forced_end();
   if (!is_bound) {
     if (!queue_.empty() && !allowance_.is_left(shared_.now)) return std::nullopt;
-    if (const auto append = next_append(next_); append != queue_.end()) {
-      const NodeId origin = append->on_behalf_of;
-      queue_bytes_ -= room_of(append->entry);
-      allowance_.spend(Learner::cost(append->entry), shared_.now);
-      entries.push_back(std::move(append->entry));
-      queue_.erase(append);
+    if (const auto run = next_append(next_); run != queue_.end()) {
+      const NodeId origin = run->append.on_behalf_of;
+      add_appends(batch, run);
       return Provenance{.is_appended_here = true, .is_bound = is_bound, .tell_at_once = origin};
     }
   } else if (const Mandate::Forced* const forced = mandate_->forced(next_)) {
     SYNOD_MARK("proposer.proposes-what-binds");
-    entries.push_back(forced->entry);
+    note_gathered(batch, 1, gathered_.emplace_back(forced->entry).payload.size());
     return Provenance{.is_bound = true};
   }
   if (!must_fill(next_, window_end)) return std::nullopt;
   SYNOD_MARK("proposer.fills-a-hole");
-  entries.emplace_back().id = shared_.prng.entry_id();
+  gathered_.emplace_back().id = shared_.prng.entry_id();
+  note_gathered(batch, 1, 0);
   return Provenance{.is_appended_here = true, .is_bound = is_bound};
 }
 
 bool Proposer::waits_for_open_rounds() const {
   if (queue_.empty() || next_ < mandate_->forced_end()) return false;
-  const EntryKind kind = queue_.begin()->entry.kind;
+  const EntryKind kind = (*queue_.begin())[0].kind;
   const bool says_who_votes = kind == EntryKind::kReadmit || kind == EntryKind::kMembers;
   return says_who_votes && unchosen_ > 0;
 }
@@ -222,15 +253,9 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   return batch;
 }
 
-bool Proposer::has_room(std::size_t entries_max, std::size_t bytes) const {
-  const Limits& limits = shared_.options.limits;
-  return gathered_.size() < entries_max && bytes < limits.batch_bytes_max &&
-         unchosen_bytes_ <= limits.window_bytes_max;
-}
-
 // Only the first round of a batch may have a new electorate, and a settled round ends the batch.
 std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t entries_max) {
-  if (!has_room(entries_max, 0)) return std::nullopt;
+  if (!has_room({RoundNum::max(), entries_max})) return std::nullopt;
   RunTable::Stretch open = learner_.settled_from(next_);
   for (; open.run != nullptr && next_ <= window_end; open = learner_.settled_from(next_)) {
     SYNOD_MARK("proposer.round-settled-elsewhere");
@@ -241,7 +266,7 @@ std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t
   if (batch.electorate == nullptr || !covers(batch.electorate, next_)) return std::nullopt;
   std::vector<Entry>& entries = gathered_;
   provenances_.clear();
-  fill(batch, std::min(open.end, window_end.next()), window_end, entries_max);
+  fill({std::min(open.end, window_end.next()), entries_max}, batch.electorate, window_end);
   if (entries.empty()) return std::nullopt;
   // A lone entry needs no vector, so the next batch can use this one.
   batch.entries = entries.size() == 1 ? EntryRun(std::move(entries[0])) : std::move(entries);
@@ -251,34 +276,34 @@ std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t
   return batch;
 }
 
-[[gnu::flatten]] void Proposer::fill(Batch& batch, RoundNum end, RoundNum window_end,
-                                     std::size_t entries_max) {
-  const bool has_one_electorate = electorates_.at(end.previous()) == batch.electorate;
-  for (std::size_t bytes = 0; next_ < end && has_room(entries_max, bytes); next_ = next_.next()) {
-    if (!has_one_electorate && electorates_.at(next_) != batch.electorate) return;
-    if (waits_for_open_rounds()) return;
-    const std::optional<Provenance> provenance = add_entry(gathered_, window_end);
-    if (!provenance.has_value()) return;
-    if (gathered_.size() == 1) gathered_.reserve(std::min(queue_.size() + 1, entries_max));
-    provenances_.push_back(*provenance);
-    if (provenance->is_bound) ++batch.bound;
-    bytes += room_of(gathered_.back());
-    if (unchosen_++ == 0) waiting_since_ = shared_.now;
-    unchosen_bytes_ += gathered_.back().payload.size();
+[[gnu::flatten]] void Proposer::fill(Gathering batch, const ElectoratePtr& electorate,
+                                     RoundNum window_end) {
+  batch.end = std::min(batch.end, electorates_.end_of_epoch(next_));
+  while (has_room(batch) && !waits_for_open_rounds()) {
+    const RoundNum first = next_;
+    const std::optional<Provenance> provenance = add_entries(batch, window_end);
+    if (!provenance.has_value()) break;
+    if (provenances_.empty() || provenances_.back().provenance != *provenance)
+      provenances_.push_back({*provenance});
+    provenances_.back().rounds += next_.above(first);
   }
+  SYNOD_CHECK(gathered_.empty() || electorates_.at(next_.previous()) == electorate,
+              "a batch has one electorate");
 }
 
 // Makes one flight of each stretch of rounds with the same provenance.
-void Proposer::launch(const Batch& batch) {
-  SYNOD_CHECK(provenances_.size() == batch.entries.size(), "each entry has a provenance");
-  for (std::size_t from = 0, to = 0; from < provenances_.size(); from = to) {
-    while (to < provenances_.size() && provenances_[to] == provenances_[from]) ++to;
-    flights_.add({.run = {batch.first.plus(from), coord(), batch.entries.slice(from, to - from)},
+void Proposer::launch(Batch& batch) {
+  std::size_t from = 0;
+  for (const auto& [provenance, rounds] : provenances_) {
+    flights_.add({.run = {batch.first.plus(from), coord(), batch.entries.slice(from, rounds)},
                   .electorate = batch.electorate,
-                  .provenance = provenances_[from],
+                  .provenance = provenance,
                   .sent_at = shared_.now,
                   .asked_at = shared_.now});
+    if (provenance.is_bound) batch.bound += static_cast<std::uint32_t>(rounds);
+    from += rounds;
   }
+  SYNOD_CHECK(from == batch.entries.size(), "each entry has a provenance");
 }
 
 std::vector<NodeId> Proposer::listening_learners(const Electorate& electorate) const {
@@ -434,8 +459,12 @@ bool Proposer::holds(Predicate matches, RoundNum except) const {
       if (at != except && matches(flight.run.at(at))) return true;
     }
   }
-  return std::any_of(queue_.begin(), queue_.end(),
-                     [&](const Append& append) { return matches(append.entry); });
+  for (const QueuedRun& run : queue_) {
+    for (std::size_t place = 0; place < run.size(); ++place) {
+      if (matches(run[place])) return true;
+    }
+  }
+  return false;
 }
 
 bool Proposer::is_under_way(EntryKind kind) const {

@@ -30,8 +30,9 @@ class Proposer {
   Proposer(Shared& shared, const Electorates& electorates, const Learner& learner, Peers& peers)
       : shared_(shared), electorates_(electorates), learner_(learner), peers_(peers) {}
 
-  // --- Appends that wait for a round. Returns false if the queue is full.
-  [[nodiscard]] bool enqueue(Append&& append);
+  // --- Appends that wait for a round. Returns false, and leaves `run` as it is, unless the queue
+  // has room for all of it. Requires: a run with several entries has only entries of the state.
+  [[nodiscard]] bool try_to_enqueue(QueuedRun& run);
   // An entry of the protocol itself, which no load of clients may hold up.
   void enqueue_first(Append append);
   // The same for a new entry that no caller waits for. If the entry is lost, its sender retries.
@@ -41,7 +42,7 @@ class Proposer {
   // Whether an entry of this kind waits, or is proposed and not applied yet.
   [[nodiscard]] bool is_under_way(EntryKind kind) const;
   // Of the entries that are queued, or proposed and not chosen yet.
-  [[nodiscard]] std::uint64_t held_bytes() const { return queue_bytes_ + unchosen_bytes_; }
+  [[nodiscard]] std::uint64_t held_bytes() const { return queue_.bytes() + unchosen_bytes_; }
   // Fails all queued appends.
   void fail_queue(const AppendError& error);
   // Fails the queued appends whose deadline has passed.
@@ -153,6 +154,18 @@ class Proposer {
   }
 
  private:
+  // The batch that is being made.
+  struct Gathering {
+    RoundNum end;  // Its rounds lie below this one.
+    std::size_t entries_max = 0;
+    std::size_t bytes = 0;  // So far.
+  };
+  // Consecutive rounds of that batch.
+  struct Stretch {
+    Provenance provenance;
+    std::size_t rounds = 0;
+  };
+
   void heard_a_stray(NodeId from, Incarnation incarnation);
   [[nodiscard]] bool covers(const ElectoratePtr& electorate, RoundNum round);
   [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
@@ -161,19 +174,21 @@ class Proposer {
   // Whether the next round needs neither an entry nor more promises.
   [[nodiscard]] bool is_idle() const;
   [[nodiscard]] std::optional<Batch> gather(RoundNum window_end, std::size_t entries_max);
-  // Whether a batch that has gathered `bytes` so far may take another entry.
-  [[nodiscard]] bool has_room(std::size_t entries_max, std::size_t bytes) const;
-  // Gathers entries for the open rounds below `end`, as far as they have the batch's electorate.
-  void fill(Batch& batch, RoundNum end, RoundNum window_end, std::size_t entries_max);
+  // Whether the batch may take an entry for round next_.
+  [[nodiscard]] bool has_room(const Gathering& batch) const;
+  // Gathers entries for the open rounds, as far as they have that electorate.
+  void fill(Gathering batch, const ElectoratePtr& electorate, RoundNum window_end);
   [[nodiscard]] bool must_fill(RoundNum round, RoundNum window_end) const;
   // Whether the next entry changes who votes while earlier rounds are open. Such an entry waits.
   // Then, if only its leader holds it and stops, the next leader's first entry replaces it. Behind
   // open rounds it could be chosen much later, when the nodes that it admits are gone (H28).
   [[nodiscard]] bool waits_for_open_rounds() const;
-  // Adds the entry for round next_ to `entries`. Returns nothing if there is none yet.
-  [[nodiscard]] std::optional<Provenance> add_entry(std::vector<Entry>& entries,
-                                                    RoundNum window_end);
-  void launch(const Batch& batch);
+  // Adds entries of one provenance from round next_ on. Returns nothing if there is none yet.
+  [[nodiscard]] std::optional<Provenance> add_entries(Gathering& batch, RoundNum window_end);
+  void add_appends(Gathering& batch, AppendQueue::Iterator run);
+  // So many entries, with so many bytes of payload, have been added to gathered_.
+  void note_gathered(Gathering& batch, std::size_t count, std::uint64_t payload);
+  void launch(Batch& batch);
   void close(Flight& flight);
   void choose(Flight& flight);
   void fail_if_replaced(const Flight& flight, const PlacedRun& settled);
@@ -182,7 +197,8 @@ class Proposer {
   // Whether such an entry waits, or is in flight in another round than `except`.
   template <class Predicate>
   [[nodiscard]] bool holds(Predicate matches, RoundNum except = {}) const;
-  void fail(const Append& append, AppendErrorKind kind, Fate fate);
+  // Leaves the run empty.
+  void fail(AppendQueue::Iterator run, const AppendError& error);
   // How long a quorum may be silent.
   [[nodiscard]] Duration patience() const;
   // When a quorum last answered and, if proposals are open, when they last made progress.
@@ -200,7 +216,6 @@ class Proposer {
   Peers& peers_;
 
   AppendQueue queue_;
-  std::uint64_t queue_bytes_ = 0;
   Allowance allowance_{0};
   std::optional<Mandate> mandate_;
   ElectoratePtr covered_;        // The last electorate that the promises alone are enough for.
@@ -210,9 +225,9 @@ class Proposer {
   RoundNum settle_to_;
   RoundNum listened_end_;
   Flights flights_;
-  std::vector<Entry> gathered_;          // For the batch that is being made.
-  std::vector<Provenance> provenances_;  // Of each of its rounds.
-  std::vector<PlacedRun> chosen_;        // By the last acceptance.
+  std::vector<Entry> gathered_;       // For the batch that is being made.
+  std::vector<Stretch> provenances_;  // Of its rounds, in order.
+  std::vector<PlacedRun> chosen_;     // By the last acceptance.
   std::size_t unchosen_ = 0;
   std::uint64_t unchosen_bytes_ = 0;
 
@@ -241,13 +256,12 @@ class Proposer {
   Timestamp renew_from_ = Timestamp::max();  // When the first stray's candidate has had its time.
   std::uint32_t renewals_ = 0;               // In a row.
 
-  SYNOD_RECORDED(queue_, queue_bytes_, allowance_, mandate_, covered_, lacks_promises_,
-                 ask_promises_at_, next_, settle_to_, listened_end_, flights_, provenances_,
-                 unchosen_, unchosen_bytes_, untold_, untold_whole_, untold_bytes_, untold_to_,
-                 told_at_once_, tell_by_, quorum_at_, echoed_, waiting_since_, resend_at_,
-                 resent_at_, withheld_from_, wants_echoes_, resends_, stray_at_, renew_from_,
-                 renewals_, gathered_, chosen_, presumed_at_, ticked_at_, excused_at_,
-                 excused_until_);
+  SYNOD_RECORDED(queue_, allowance_, mandate_, covered_, lacks_promises_, ask_promises_at_, next_,
+                 settle_to_, listened_end_, flights_, provenances_, unchosen_, unchosen_bytes_,
+                 untold_, untold_whole_, untold_bytes_, untold_to_, told_at_once_, tell_by_,
+                 quorum_at_, echoed_, waiting_since_, resend_at_, resent_at_, withheld_from_,
+                 wants_echoes_, resends_, stray_at_, renew_from_, renewals_, gathered_, chosen_,
+                 presumed_at_, ticked_at_, excused_at_, excused_until_);
 };
 
 }  // namespace synod::protocol

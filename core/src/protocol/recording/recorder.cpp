@@ -16,12 +16,13 @@ std::string release_name() {
          std::to_string(sizeof(Input));
 }
 
-std::uint32_t digest_of(Output& output) {
+std::uint32_t digest_of(Output& output, const std::vector<AppliedRun>& applied) {
   Tape tape;
   tape(output.messages, output.records, output.sequence, output.after_records, output.lazy_records,
        output.write_lazy_by, output.checkpoint, output.checkpoint_round, output.snapshot_part,
        output.snapshot_reads, output.held_snapshot);
   for (const Event& event : output.events) tape.number(event.index());
+  for (const AppliedRun& run : applied) tape.number(run.end.value());
   return static_cast<std::uint32_t>(mix(tape.digest()));
 }
 
@@ -47,9 +48,10 @@ class RingRecorder final : public Recorder {
     pause_on_overflow(before);
   }
 
-  void take_output(Replica::Implementation& replica, Output& output) override {
+  void take_output(Replica::Implementation& replica, Output& output,
+                   std::vector<AppliedRun>& applied) override {
     if (is_paused_) {
-      replica.take_output(output);
+      replica.take_output(output, applied);
       if (replica.now() < resume_at_ || !replica.violation().empty()) return;
       if (newer_.empty() || replica.view().snapshots.work == SnapshotWork::kNone)
         begin_half(replica);
@@ -58,9 +60,9 @@ class RingRecorder final : public Recorder {
     const std::size_t before = steps_.size();
     tape_.flag(false);
     application_.use(&tape_);
-    replica.take_output(output);
+    replica.take_output(output, applied);
     application_.use(nullptr);
-    tape_.number(digest_of(output));
+    tape_.number(digest_of(output, applied));
     tape_.forget_shared();
     pause_on_overflow(before);
     if (steps_.size() >= kPartBytes) close_part();
@@ -166,7 +168,9 @@ ReplayResult replay(std::span<const std::byte> file, ReplayObserver& observer) {
   TapedApplication application;
   Replica::Implementation replica({}, application, application, {}, {});
   Output output;
-  replica.take_output(output);
+  std::vector<AppliedRun> applied;
+  std::vector<Event> spare;
+  replica.take_output(output, applied);
   Tape tape(in, application);
   tape(application, replica);
   tape.forget_shared();
@@ -186,10 +190,11 @@ ReplayResult replay(std::span<const std::byte> file, ReplayObserver& observer) {
       replica.step(replica.now().after(passed), std::move(input));
       continue;
     }
-    replica.take_output(output);
+    replica.take_output(output, applied);
     ++result.turns;
-    result.is_same = tape.number(0) == digest_of(output) && in.ok();
+    result.is_same = tape.number(0) == digest_of(output, applied) && in.ok();
     tape.forget_shared();
+    spell_out(applied, output.events, spare);
     observer.on_output(result.to, output);
   }
   application.use(nullptr);

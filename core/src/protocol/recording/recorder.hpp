@@ -20,7 +20,8 @@ class Recorder {
   [[nodiscard]] virtual Voter& voter() = 0;
   // These two call `replica`.
   virtual void step(Replica::Implementation& replica, Timestamp now, Input&& input) = 0;
-  virtual void take_output(Replica::Implementation& replica, Output& output) = 0;
+  virtual void take_output(Replica::Implementation& replica, Output& output,
+                           std::vector<AppliedRun>& applied) = 0;
   // As Replica::recording().
   [[nodiscard]] virtual std::vector<Payload> parts() = 0;
 };

@@ -93,6 +93,7 @@ class Tape {
   void pass(EntryRun& run);
   void pass(ReplicaOptions& options);
   void pass(Output& /*empty_between_turns*/) {}
+  void pass(std::vector<AppliedRun>& /*empty_between_turns*/) {}
   void pass(std::optional<LogBelowStore>& /*empty_after_the_start*/) {}
   void pass(StreamStager*& /*set_by_the_constructor*/) {}
   void pass(StateMachine*& state);

@@ -1,25 +1,46 @@
 #include "protocol/replica/intake.hpp"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
+#include <synod/probe.hpp>
+
 namespace synod::protocol {
 
-[[gnu::flatten]] void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
+// A run goes into the queue as a whole, or else each of its entries is judged by itself.
+void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
-  const EntryId id = append.entry.id;
-  if (shared_.is_shut_down) return fail(id, AppendErrorKind::kShutDown, ejected);
-  if (const auto kind = refusal(append, standing)) {
-    if (append.importance == Importance::kMaintainOrFetch) ask_a_peer();
-    return fail(id, *kind, ejected);
-  }
-  if (!proposer_.enqueue(std::move(append))) fail(id, AppendErrorKind::kOverloaded, ejected);
+  const std::optional<AppendErrorKind> kind = refusal(append, standing);
+  const bool is_whole = !kind.has_value() && is_uniform(append);
+  QueuedRun run{std::move(append)};
+  if (is_whole && proposer_.try_to_enqueue(run)) return;
+  if (run.size() > 1) return take_each(run, standing, ejected);
+  const bool fetches = run.append.importance == Importance::kMaintainOrFetch;
+  if (fetches && kind.has_value() && kind != AppendErrorKind::kShutDown) ask_a_peer();
+  fail(run[0].id, kind.value_or(AppendErrorKind::kOverloaded), ejected);
+}
+
+bool Intake::is_too_large(const Entry& entry) const {
+  return entry.payload.size() > shared_.options.limits.entry_bytes_max;
+}
+
+bool Intake::is_uniform(const Append& append) const {
+  return std::ranges::all_of(append.following, [&](const Entry& entry) {
+    return entry.kind == EntryKind::kState && append.entry.kind == EntryKind::kState &&
+           !entry.id.is_nil() && !is_too_large(entry);
+  });
+}
+
+[[gnu::noinline]] void Intake::take_each(QueuedRun& run, Standing standing,
+                                         const std::string& ejected) {
+  SYNOD_MARK("intake.splits-a-run");
+  while (run.size() > 0) take(run.take_append(), standing, ejected);
 }
 
 std::optional<AppendErrorKind> Intake::refusal(const Append& append, Standing standing) const {
-  if (append.entry.payload.size() > shared_.options.limits.entry_bytes_max) {
-    return AppendErrorKind::kTooLarge;
-  }
+  if (shared_.is_shut_down) return AppendErrorKind::kShutDown;
+  if (is_too_large(append.entry)) return AppendErrorKind::kTooLarge;
   if (participant_.has_storage_trouble()) return AppendErrorKind::kStorage;
   if (!participant_.may_vote()) {
     // A node that lacks entries may be a member without knowing it.

@@ -31,6 +31,10 @@ class Intake {
   void take(Append&& append, Standing standing, const std::string& ejected);
 
  private:
+  void take_each(QueuedRun& run, Standing standing, const std::string& ejected);
+  [[nodiscard]] bool is_too_large(const Entry& entry) const;
+  // Whether refusal() speaks for the following entries too, and they may share a run of the queue.
+  [[nodiscard]] bool is_uniform(const Append& append) const;
   [[nodiscard]] std::optional<AppendErrorKind> refusal(const Append& append,
                                                        Standing standing) const;
   void ask_a_peer();

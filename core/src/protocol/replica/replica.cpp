@@ -41,8 +41,13 @@ void Replica::step(Timestamp now, Input input) {
   implementation_->step(now, std::move(input));
 }
 void Replica::take_output(Output& output) {
-  if (recorder_) return recorder_->take_output(*implementation_, output);
-  implementation_->take_output(output);
+  take_output(output, applied_);
+  spell_out(applied_, output.events, events_);
+  applied_.clear();
+}
+void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
+  if (recorder_) return recorder_->take_output(*implementation_, output, applied);
+  implementation_->take_output(output, applied);
 }
 void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
 std::vector<Payload> Replica::recording() {
@@ -161,9 +166,10 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
 }
 
-void Replica::Implementation::take_output(Output& output) {
+void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun>& applied) {
   if (!violations_.any()) settle();
   shared_.outbox.take(output);
+  shared_.outbox.take(applied);
   output.held_snapshot = snapshots_.sender().held();
   if (!output.records.empty()) {
     shared_.pace.handed_over(output.sequence, shared_.now);

@@ -91,8 +91,8 @@ class Replica::Implementation {
 
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
-  void take_output(Output& output);
   void take_back(Outgoing& sent) { shared_.take_back(sent); }
+  void take_output(Output& output, std::vector<AppliedRun>& applied);
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
   [[nodiscard]] Timestamp deadline() const;
@@ -206,7 +206,10 @@ class Replica::Implementation {
   void apply_ready();
   void apply_up_to(RoundNum last);
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
-  void apply(const PlacedRun& run, RoundNum round);
+  void apply(const PlacedRun& run, RoundNum first, RoundNum end);
+  void extend_known_window(std::uint64_t rounds);
+  void note_upgrade();
+  void obey_members(const Entry& entry, RoundNum round);
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);

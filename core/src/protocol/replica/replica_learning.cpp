@@ -24,20 +24,47 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   return true;
 }
 
-// Applies the next round, with what its entry says of the members.
-[[gnu::always_inline]] inline void Replica::Implementation::apply(const PlacedRun& run,
-                                                                  RoundNum round) {
-  Applied step{.placed = {round, run.coord, run.at(round)}, .skipped = {}, .concurrency = 0};
-  if (ApplyResult result = learner_.apply(step); result.ejected) {
-    return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
+// Applies rounds of [first, end), as far as they form a run. The state may change its window or its
+// members with any entry, unless they are fixed, and all nodes must hear of that after the same
+// round.
+[[gnu::flatten]] void Replica::Implementation::apply(const PlacedRun& run, RoundNum first,
+                                                     RoundNum end) {
+  const Learner::Plan plan = learner_.plan(entries_in(run, first, end));
+  const bool is_fixed = plan.end > first.next() && state_.has_fixed_window();
+  std::uint64_t window = 0;
+  for (RoundNum round = first; round < plan.end; round = round.next()) {
+    const Entry& entry = run.at(round);
+    Learner::Step step{{round}};
+    if (ApplyResult result = learner_.apply(plan, entry, step); learner_.applied() < round) {
+      if (is_fixed && round > first) extend_known_window(window);
+      if (!result.ejected) return stop_if_too_old();
+      return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
+    }
+    if (learner_.upgraded_in() == round) note_upgrade();
+    if (entry.kind != EntryKind::kState) obey_members(entry, round);
+    const bool asks = !is_fixed || round == first;
+    if (asks) window = window_.concurrency();
+    const std::optional<SkipReason> skipped = step.skipped;
+    if (!learner_.is_replaying())
+      shared_.outbox.applied(run, round > first, std::move(step), skipped, window);
+    if (asks && !extend_window(window)) return;
   }
-  if (learner_.upgraded_in() == round) {
-    if (learner_.applied() < round) return stop_if_too_old();
-    if (!learner_.is_replaying()) shared_.outbox.event(Upgraded{round, learner_.version()});
-    snapshots_.want();  // The next program may no longer read the earlier version.
-  }
-  const Entry& entry = step.placed.entry;
-  if (entry.kind != EntryKind::kState) calm_.reset();
+  if (is_fixed) extend_known_window(window);
+}
+
+// For a state with a fixed window, which wants the founders.
+[[gnu::noinline]] void Replica::Implementation::extend_known_window(std::uint64_t rounds) {
+  electorates_.extend(electorates_.window_end(learner_.applied(), rounds), nullptr);
+}
+
+[[gnu::noinline]] void Replica::Implementation::note_upgrade() {
+  if (!learner_.is_replaying())
+    shared_.outbox.event(Upgraded{learner_.applied(), learner_.version()});
+  snapshots_.want();  // The next program may no longer read the earlier version.
+}
+
+[[gnu::noinline]] void Replica::Implementation::obey_members(const Entry& entry, RoundNum round) {
+  calm_.reset();
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
     if (decode(entry.payload, change)) reconfiguration_.apply(change, round);
@@ -47,10 +74,6 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
       peers_.admitted(readmit.node);
     }
   }
-  const std::uint64_t window = window_.concurrency();
-  step.concurrency = window;
-  if (!learner_.is_replaying()) shared_.outbox.event(std::move(step));
-  (void)extend_window(window);
 }
 
 // A state on disk takes new void rounds only between two batches, so possibly after this one.
@@ -70,8 +93,9 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
   };
   for (RoundNum round = learner_.next(); round != RoundNum(0) && goes_on();
        round = learner_.next()) {
-    const auto [run, end] = learner_.settled_from(round);
-    for (; round < end && goes_on(); round = learner_.applied().next()) apply(*run, round);
+    const auto [run, settled_end] = learner_.settled_from(round);
+    const RoundNum end = std::min(settled_end.previous(), last).next();
+    for (; round < end && goes_on(); round = learner_.applied().next()) apply(*run, round, end);
   }
   if (learner_.is_held()) {
     fail_at_next(shared_.options.hold->kind, shared_.options.hold->cause, true);
@@ -84,7 +108,7 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
   electorates_.forget_below(applied);
 }
 
-void Replica::Implementation::stop_if_too_old() {
+[[gnu::noinline]] void Replica::Implementation::stop_if_too_old() {
   if (shared_.versions.newest.includes(learner_.version())) return;
   violations_.stop(refusal(shared_.versions, learner_.version()));
 }
@@ -97,7 +121,7 @@ void Replica::Implementation::leave_old_version() {
         ", which this program no longer supports, so the node needs a snapshot");
 }
 
-void Replica::Implementation::eject(const std::string& reason) {
+[[gnu::noinline]] void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
   ejected_ = "the node dropped its state: " + reason;
   stop_serving();

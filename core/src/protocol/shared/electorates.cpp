@@ -108,6 +108,10 @@ void Electorates::extend(RoundNum known_to, const std::shared_ptr<const Cluster>
   const bool takes_part = &cluster == newest_cluster().get() || cluster == *newest_cluster();
   if (takes_part ? !wanted_.has_value() : wanted_.has_value() && *wanted_ == cluster) return;
   if (!was_counted) ++wishes_;
+  set_wanted(cluster, takes_part);
+}
+
+[[gnu::noinline]] void Electorates::set_wanted(const Cluster& cluster, bool takes_part) {
   wanted_ = takes_part ? std::nullopt : std::optional(cluster);
   refusal_ = takes_part ? std::string() : synod::refusal(cluster, kMembersMax);
 }
@@ -200,7 +204,8 @@ bool Electorates::was_dismissed(NodeId node) const {
                      [node](const IncarnationChange& change) { return change.node == node; });
 }
 
-void Electorates::add(RoundNum round, const std::shared_ptr<const Cluster>& cluster) {
+[[gnu::noinline]] void Electorates::add(RoundNum round,
+                                        const std::shared_ptr<const Cluster>& cluster) {
   const std::shared_ptr<const Cluster>& before = newest_cluster();
   const bool is_same = cluster == before || *cluster == *before;
   known_to_ = round;

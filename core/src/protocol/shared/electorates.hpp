@@ -2,6 +2,7 @@
 // memories. All of it is replicated state.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <span>
@@ -118,6 +119,14 @@ class Electorates {
     }
     return kNone;
   }
+  // The first round above `round` that has another electorate, or is not known.
+  [[nodiscard]] RoundNum end_of_epoch(RoundNum round) const {
+    RoundNum end = known_to_.next();
+    for (auto epoch = epochs_.rbegin(); epoch != epochs_.rend() && epoch->from > round; ++epoch) {
+      end = std::min(end, epoch->from);
+    }
+    return end;
+  }
   [[nodiscard]] RoundNum known_to() const { return known_to_; }
   // The electorate of the highest round that is known; null before the genesis.
   [[nodiscard]] const ElectoratePtr& newest() const {
@@ -176,6 +185,7 @@ class Electorates {
   [[nodiscard]] static std::vector<NodeId> members_of(std::span<const Epoch> epochs);
   [[nodiscard]] bool changes_at(RoundNum round) const;
   [[nodiscard]] const std::shared_ptr<const Cluster>& newest_cluster() const;
+  void set_wanted(const Cluster& cluster, bool takes_part);
   void set_memory(const IncarnationChange& change, RoundNum chosen_in);
   void add(RoundNum round, const std::shared_ptr<const Cluster>& cluster);
 

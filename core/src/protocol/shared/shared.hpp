@@ -33,8 +33,8 @@ struct Speaker {
 
 template <class Kind>
 inline constexpr bool kIsFrequent =
-    std::is_same_v<Kind, Applied> || std::is_same_v<Kind, Committed> ||
-    std::is_same_v<Kind, Directive> || std::is_same_v<Kind, VoteReceived>;
+    std::is_same_v<Kind, Committed> || std::is_same_v<Kind, Directive> ||
+    std::is_same_v<Kind, VoteReceived>;
 
 // Gathers the replica's output until take_output(). Numbers the records, so that their writer can
 // report when they are durable.
@@ -81,11 +81,23 @@ class Outbox {
   void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   void event(Event&& event) { output_.events.push_back(std::move(event)); }
-  // Those that come with each entry or batch are made in their place.
+  // Those that come with each batch are made in their place.
   template <class Kind>
   requires kIsFrequent<Kind>
   void event(Kind&& event) {
     output_.events.emplace_back(std::in_place_type<Kind>, std::forward<Kind>(event));
+  }
+  // The event Applied for a round of `run`. If it is like the round before (Learner::Plan), it
+  // joins that one, unless the window has changed or another event has come between them.
+  void applied(const PlacedRun& run, bool is_alike, AppliedRun::Detail&& detail,
+               std::optional<SkipReason> skipped, std::uint64_t concurrency) {
+    const RoundNum round = detail.round;
+    if (!is_alike || applied_.back().concurrency != concurrency ||
+        applied_.back().events_before != output_.events.size()) {
+      applied_.push_back({run, round, round, skipped, concurrency, {}, output_.events.size()});
+    }
+    applied_.back().end = round.next();
+    if (!detail.is_empty()) applied_.back().details.push_back(std::move(detail));
   }
 
   // The records of this turn are durable once Written reaches this number.
@@ -94,7 +106,7 @@ class Outbox {
   // Of the messages, records and events of this turn.
   [[nodiscard]] std::size_t count() const {
     return output_.messages.size() + output_.after_records.size() + output_.records.size() +
-           output_.lazy_records.size() + output_.events.size();
+           output_.lazy_records.size() + output_.events.size() + applied_.size();
   }
 
   // Field by field: a swap of the whole costs a small turn a twentieth of its time.
@@ -116,6 +128,7 @@ class Outbox {
     if (output_.snapshot_part.has_value()) snapshot_part.swap(output_.snapshot_part);
     held_snapshot.reset();
   }
+  void take(std::vector<AppliedRun>& applied) { hand_over(applied_, applied); }
 
  private:
   // Both vectors keep their capacity.
@@ -126,9 +139,10 @@ class Outbox {
   }
 
   Output output_;
+  std::vector<AppliedRun> applied_;
   std::uint64_t taken_ = 0;
 
-  SYNOD_RECORDED(output_, taken_);
+  SYNOD_RECORDED(output_, applied_, taken_);
 };
 
 // For the lists that each proposal needs. They stay empty at a node that may rest, because

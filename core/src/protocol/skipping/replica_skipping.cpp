@@ -30,7 +30,8 @@ std::string shortened(const std::string& cause) {
 
 // --- The failed state.
 
-void Replica::Implementation::fail_at_next(FailureKind kind, std::string cause, bool keeps_state) {
+[[gnu::noinline]] void Replica::Implementation::fail_at_next(FailureKind kind, std::string cause,
+                                                             bool keeps_state) {
   const RoundNum round = learner_.applied().next();
   std::string reason = "round " + to_string(round) + ": " + cause;
   set_failure({round, kind, std::move(cause), shared_.now, learner_.settled(round)->at(round),

@@ -27,7 +27,7 @@ struct IdleCore final : NodeCore {
   bool uses_tls() const override { return false; }
   void add(std::unique_ptr<Decoration>) override {}
   void start(Done<absl::Status>) override {}
-  void append(std::unique_ptr<PendingAppend>) override {}
+  void append(std::unique_ptr<PendingAppends>) override {}
   void run(absl::AnyInvocable<void()>) override {}
   void read(ReadOptions, Done<absl::Status>) override {}
   void open_session(SessionOptions, Done<absl::StatusOr<SessionId>>) override {}

@@ -11,7 +11,7 @@ class AppendFatesTest : public PartFixture {
  protected:
   WaiterSlot add(AppendRequest request, AppendWaiter::State how) {
     fates.watch(request.deadline);
-    AppendWaiter waiter(std::move(request), 0);
+    AppendWaiter waiter(AppendRun(std::move(request)), 0);
     waiter.state = how;
     return waiters.add(std::move(waiter));
   }
@@ -25,7 +25,7 @@ class AppendFatesTest : public PartFixture {
 TEST_F(AppendFatesTest, TellAllCallersOfAnEntryButOnlyInRunCompletions) {
   add(request_for(id), AppendWaiter::State::kInReplica);
   add(request_for(id), AppendWaiter::State::kPausing);
-  fates.on(Applied{{RoundNum(9), {}, request_for(id).entry}, std::nullopt, 1});
+  fates.on(run_of(Applied{{RoundNum(9), {}, request_for(id).entry}, std::nullopt, 1}));
   EXPECT_EQ(waiters.size(), 0u);
   EXPECT_TRUE(results.empty());
   fates.run_completions();
@@ -54,7 +54,7 @@ TEST_F(AppendFatesTest, AskTheLogForACallerThatWantsCertainty) {
             {.kind = AppendErrorKind::kLost, .fate = Fate::kUnknown});
   const AppendRequest question = fates.next_question().value();
   script().fates[id] = EntryFate::kClosed;
-  fates.on(Applied{{RoundNum(9), {}, question.entry}, SkipReason::kNoop, 1});
+  fates.on(run_of(Applied{{RoundNum(9), {}, question.entry}, SkipReason::kNoop, 1}));
   fates.run_completions();
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kLost);
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
@@ -67,7 +67,7 @@ TEST_F(AppendFatesTest, AskTheLogAfterARefusalThatNoRetryCures) {
             {.kind = AppendErrorKind::kUnacceptable, .fate = Fate::kUnknown});
   const AppendRequest question = fates.next_question().value();
   script().fates[id] = EntryFate::kClosed;
-  fates.on(Applied{{RoundNum(9), {}, question.entry}, SkipReason::kNoop, 1});
+  fates.on(run_of(Applied{{RoundNum(9), {}, question.entry}, SkipReason::kNoop, 1}));
   fates.run_completions();
   EXPECT_EQ(error_of(0).kind, AppendErrorKind::kUnacceptable);
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);
@@ -76,7 +76,7 @@ TEST_F(AppendFatesTest, AskTheLogAfterARefusalThatNoRetryCures) {
 TEST_F(AppendFatesTest, AVoidEntryDidNotHappenUnlessACopyStillCan) {
   for (const EntryId each : {id, EntryId{{}, 2}}) {
     add(request_for(each), AppendWaiter::State::kInReplica);
-    fates.on(Applied{{RoundNum(9), {}, request_for(each).entry}, SkipReason::kVoid, 1});
+    fates.on(run_of(Applied{{RoundNum(9), {}, request_for(each).entry}, SkipReason::kVoid, 1}));
   }
   fates.run_completions();
   EXPECT_EQ(error_of(0).fate, Fate::kDidNotHappen);

@@ -28,13 +28,13 @@ class OwnRowTest : public PartFixture {
 };
 
 TEST_F(OwnRowTest, NumbersEachEntryOnceAndOnlyInAnOpenRow) {
-  Entry one;
-  Entry two;
+  AppendRun one{AppendRequest()};
+  AppendRun two{AppendRequest()};
   EXPECT_FALSE(row.number(one));
   open(first_row);
   EXPECT_TRUE(row.number(one) && row.number(two) && row.number(one));
-  EXPECT_EQ(one.id, (EntryId{first_row, 1}));
-  EXPECT_EQ(two.id, (EntryId{first_row, 2}));
+  EXPECT_EQ(one.id(), (EntryId{first_row, 1}));
+  EXPECT_EQ(two.id(), (EntryId{first_row, 2}));
 }
 
 TEST_F(OwnRowTest, AsksOnceAndTellsThoseThatWaitOfAFailure) {

@@ -84,7 +84,9 @@ TEST_F(HooksTest, ShowEventsFromFirstToLastAndNotesOnlyByName) {
 TEST_F(HooksTest, OfferAnAppendFromLastToFirstUntilOneKeepsIt) {
   decorations[1]->verdict = AppendVerdict::kHeld;
   AppendRequest request;
-  const Hooks::Taker taker = hooks.offer(request, hooks.size());
+  Hooks::Taker taker = hooks.offer(request, hooks.size());
+  EXPECT_EQ(taker, (Hooks::Taker{std::nullopt, 2}));
+  taker = hooks.offer_to_old_hook(request, taker.place, /*may_have_happened=*/false);
   EXPECT_EQ(calls, "cb");
   EXPECT_EQ(taker.verdict, AppendVerdict::kHeld);
   EXPECT_EQ(taker.place, 1u);
@@ -128,10 +130,14 @@ TEST_F(HookContextTest, ResumesOnlyWhatItsOwnDecorationHolds) {
   decorations[1]->verdict = AppendVerdict::kHeld;
   appends.queue(request_for({{}, 1}), hooks.size());
   appends.hand_over(DiskLoad::kKeepsUp);
+  EXPECT_EQ(std::exchange(calls, {}), "cb");
   contexts[2]->resume({{}, 1});
-  EXPECT_FALSE(appends.may_go_on());
+  appends.hand_over(DiskLoad::kKeepsUp);
+  EXPECT_EQ(calls, "");
   contexts[1]->resume({{}, 1});
   EXPECT_TRUE(appends.may_go_on());
+  appends.hand_over(DiskLoad::kKeepsUp);
+  EXPECT_EQ(calls, "cb");
 }
 
 TEST_F(HookContextTest, SendsToOtherNodesWhileItsNodeRuns) {

@@ -41,9 +41,7 @@ class RunsNode {
   }
   void apply_some(std::uint64_t count) {
     for (; count > 0 && node_.learner.next() != RoundNum(0); --count) {
-      const RoundNum round = node_.learner.next();
-      Applied step{node_.learner.settled(round)->placed(round), {}, 1};
-      ASSERT_FALSE(node_.learner.apply(step).ejected);
+      ASSERT_FALSE(apply_next_round(node_.learner).ejected);
     }
     node_.acceptor.drop_applied(node_.learner.applied());
   }

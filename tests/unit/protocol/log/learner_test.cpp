@@ -16,9 +16,10 @@ class LearnerTest : public ::testing::Test {
   }
   std::optional<Applied> apply_next() {
     if (learner_.next() == r(0)) return std::nullopt;
-    Applied step{learner_.settled(learner_.next())->placed(learner_.next()), std::nullopt, 0};
-    EXPECT_FALSE(learner_.apply(step).ejected);
-    return step;
+    const PlacedEntry next = learner_.settled(learner_.next())->placed(learner_.next());
+    Learner::Step step;
+    EXPECT_FALSE(apply_next_round(learner_, step).ejected);
+    return Applied{next, step.skipped, 0, step.outcome, step.digest, step.outcome_hash};
   }
   int apply_all() {
     int applied = 0;

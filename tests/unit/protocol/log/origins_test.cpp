@@ -387,5 +387,71 @@ TEST_F(OriginsTest, AgreesWithASetUnderChurn) {
   }
 }
 
+// Mostly the next numbers of one row, but also repeats, gaps, other rows and early releases.
+std::vector<Entry> draw_entries(Prng& prng, const std::vector<OriginId>& rows,
+                                std::vector<std::uint64_t>& last) {
+  std::vector<Entry> entries(1 + prng.below(8), entry(0));
+  std::size_t row = prng.below(rows.size());
+  for (Entry& each : entries) {
+    if (prng.chance(0.1)) row = prng.below(rows.size());
+    const std::uint64_t other = std::max<std::uint64_t>(last[row] + prng.below(6), 4) - 3;
+    each.id = {rows[row], last[row] = prng.chance(0.15) ? other : last[row] + 1};
+    each.released_below = std::max<std::uint64_t>(last[row] + prng.below(10), 7) - 7;
+  }
+  return entries;
+}
+
+TEST_F(OriginsTest, AdmitsARunAsItWouldEachEntry) {
+  std::size_t longest = 0;
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    table_ = Origins(16);
+    const std::vector rows{open(1), open_session(2), open_ordered(3), OriginId(),
+                           OriginId(r(1), 9)};
+    std::vector<std::uint64_t> last(rows.size());
+    Origins one_by_one = table_;
+    Prng prng(seed);
+    for (int batch = 0; batch < 20; ++batch) {
+      const CloseEntries close{{{rows[batch % 3], last[batch % 3] + prng.below(20)}}};
+      obey(close);
+      one_by_one.obey(round_, close);
+      const std::vector<Entry> entries = draw_entries(prng, rows, last);
+      for (std::span<const Entry> left(entries); !left.empty();) {
+        const Origins::Admission admission = table_.admission_of(left);
+        longest = std::max(longest, admission.count());
+        for (const Entry& each : left.first(admission.count())) {
+          (void)table_.took_effect(admission, next(), each);
+          ASSERT_EQ(one_by_one.admit(round_, each), std::nullopt) << "seed " << seed;
+        }
+        if (admission.count() == 0) {
+          const std::optional<SkipReason> reason = table_.admit(next(), left[0]);
+          ASSERT_TRUE(reason.has_value() && reason == one_by_one.admit(round_, left[0]));
+        }
+        left = left.subspan(std::max<std::size_t>(admission.count(), 1));
+        ASSERT_EQ(table_, one_by_one) << "seed " << seed;
+      }
+    }
+  }
+  EXPECT_EQ(longest, 8u);
+}
+
+TEST(OriginSide, ReleasesRunsAsItWouldEachNumber) {
+  const OriginId row(r(5), 1);
+  Origin origin(1);
+  origin.found(row);
+  std::set<std::uint64_t> open;
+  Prng prng(7);
+  for (int step = 0; step < 5000; ++step) {
+    Entry named;
+    origin.name(named);
+    open.insert(named.id.number);
+    ASSERT_EQ(named.released_below, *open.begin());
+    ASSERT_EQ(origin.unreleased(), named.id.number + 1 - *open.begin());
+    const std::uint64_t first = *open.begin() - 1 + prng.below(origin.unreleased() + 3);
+    const std::uint64_t count = prng.below(5);
+    origin.release_run({row, first}, count);
+    open.erase(open.lower_bound(first), open.lower_bound(first + count));
+  }
+}
+
 }  // namespace
 }  // namespace synod::protocol::testing

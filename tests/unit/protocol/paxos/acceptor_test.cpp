@@ -59,9 +59,7 @@ TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
     EXPECT_EQ(parts_.learner.learn(placed(round, c(5, 2), large), std::nullopt),
               Learner::Learned::kNew);
   }
-  Applied first{parts_.learner.settled(parts_.learner.next())->placed(parts_.learner.next()),
-                std::nullopt, 0};
-  (void)parts_.learner.apply(first);
+  (void)apply_next_round(parts_.learner);
   EXPECT_TRUE(acceptor_.accept(c(5, 2), r(9), {large}).too_far) << "it still holds the others";
 }
 

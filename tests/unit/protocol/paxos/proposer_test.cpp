@@ -31,7 +31,7 @@ class ProposerTest : public ::testing::Test {
     append.entry = entry(id);
     append.rounds = rounds;
     append.deadline = parts_.shared.now.after(std::chrono::seconds(10));
-    ASSERT_TRUE(proposer_.enqueue(std::move(append)));
+    ASSERT_TRUE(enqueue(proposer_, std::move(append)));
   }
   // Proposes everything that it can; the ids of the entries by round.
   std::map<RoundNum, EntryId> propose() {
@@ -221,7 +221,7 @@ TEST_F(ProposerTest, SendsAgainToThoseWhoDidNotAnswer) {
 TEST_F(ProposerTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
   lead(1);
   ASSERT_TRUE(
-      proposer_.enqueue({entry(1, std::string(100'000, 'x')), {}, {}, Timestamp::max(), {}}));
+      enqueue(proposer_, {entry(1, std::string(100'000, 'x')), {}, {}, Timestamp::max(), {}}));
   parts_.pass(kMoment);
   (void)propose();
   (void)parts_.take();
@@ -353,7 +353,7 @@ TEST_F(ProposerTest, TheQueueIsBoundedAndExpires) {
   parts_.shared.options.limits.queue_entries_max = 2;
   append(1);
   append(2);
-  EXPECT_FALSE(proposer_.enqueue(Append{entry(3), {}, {}, Timestamp::max(), {}}));
+  EXPECT_FALSE(enqueue(proposer_, Append{entry(3), {}, {}, Timestamp::max(), {}}));
   parts_.pass(std::chrono::seconds(9));
   proposer_.expire_queue();
   EXPECT_EQ(proposer_.queued(), 2u);

@@ -36,7 +36,7 @@ TEST_F(CampaignPlannerTest, H10ASuccessorWaitsForTheLeaseThatItGranted) {
 TEST_F(CampaignPlannerTest, H15ANodeThatIsCutOffFailsItsAppendInstead) {
   Append append;
   append.entry = entry(1);
-  ASSERT_TRUE(node_.proposer.enqueue(std::move(append)));
+  ASSERT_TRUE(enqueue(node_.proposer, std::move(append)));
   EXPECT_FALSE(planner_.decide({}));
   const AppendError error = all_of<AppendFailed>(node_.take().events).at(0).error;
   EXPECT_EQ(error.kind, AppendErrorKind::kNoQuorum);

@@ -32,6 +32,7 @@ class Autofill final : public Decoration {
   [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "autofill"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;

@@ -49,6 +49,7 @@ class CatchUp final : public Decoration {
   }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return due_; }
   void on_deadline(DecorationContext& context) override;

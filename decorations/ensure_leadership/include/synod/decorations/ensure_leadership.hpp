@@ -34,6 +34,7 @@ class EnsureLeadership final : public Decoration {
   [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "ensure_leadership"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return due_; }
   void on_deadline(DecorationContext& context) override;

@@ -52,6 +52,7 @@ class Heartbeats final : public Decoration {
   [[nodiscard]] const Options& options() const { return options_; }
 
   [[nodiscard]] std::string_view name() const override { return "heartbeats"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

@@ -176,6 +176,7 @@ class Leaser final : public Decoration {
   static void release(Lease& lease, absl::AnyInvocable<void(absl::Status)> done);
 
   [[nodiscard]] std::string_view name() const override { return kName; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override { context_ = &context; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }

@@ -156,6 +156,7 @@ class MemberControl final : public Decoration {
   void change(MemberChange change, Done done);
 
   [[nodiscard]] std::string_view name() const override { return kName; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

@@ -53,6 +53,7 @@ class OutcomeCheck final : public Decoration {
   void set_options(Options options) { options_ = options; }
 
   [[nodiscard]] std::string_view name() const override { return "outcome_check"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_outcomes() const override { return true; }
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

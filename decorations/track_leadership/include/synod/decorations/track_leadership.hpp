@@ -69,6 +69,7 @@ class TrackLeadership final : public Decoration {
   void subscribe(Subscriber subscriber);
 
   [[nodiscard]] std::string_view name() const override { return "track_leadership"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
 

@@ -1,0 +1,102 @@
+#include "node/appends/append_run.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+#include <synod/detail/check.hpp>
+
+namespace synod {
+namespace {
+
+class ListedCallers final : public AppendCallers {
+ public:
+  explicit ListedCallers(AppendDone&& first) { dones_.push_back(std::move(first)); }
+
+  void end(std::size_t place, RunResult&& result) override {
+    if (result.count == 1) return tell(place, std::move(result.first));
+    for (std::size_t later = 0; later < result.count; ++later) {
+      AppendReceipt receipt{.id = {result.first->id.origin, result.first->id.number + later},
+                            .round = result.round_at(later),
+                            .coord = result.first->coord};
+      if (const Payload* const outcome = result.outcome_at(later)) receipt.kept_outcome = *outcome;
+      tell(place + later, std::move(receipt));
+    }
+  }
+  [[nodiscard]] Dones* dones() override { return &dones_; }
+
+ private:
+  void tell(std::size_t place, absl::StatusOr<AppendReceipt>&& result) {
+    if (AppendDone done = std::exchange(dones_[place], nullptr)) done(std::move(result));
+  }
+
+  Dones dones_;
+};
+
+}  // namespace
+
+AppendRun::AppendRun(AppendRequest&& request)
+    : callers_(std::make_shared<ListedCallers>(std::move(request.done))) {
+  terms_of(terms) = terms_of(request);
+  entries_.push_back(std::move(request.entry));
+}
+
+bool AppendRun::is_continued_by(const AppendRun& next) const {
+  const Entry& last = entries_.back();
+  if (last.kind != EntryKind::kState || next.entry().kind != EntryKind::kState) return false;
+  const EntryId::Parts before = last.id.parts();
+  const EntryId::Parts after = next.id().parts();
+  const bool follows = after.round == before.round && after.key == before.key &&
+                       after.number > before.number && after.number - before.number == 1;
+  const bool is_next = last.id.origin.is_nil() ? last.id.is_nil() && next.id().is_nil() : follows;
+  return is_next && terms_of(terms) == terms_of(next.terms);
+}
+
+bool AppendRun::try_to_join(AppendRun& next) {
+  AppendCallers::Dones* const own = callers_->dones();
+  AppendCallers::Dones* const others = next.callers_->dones();
+  if (own == nullptr || others == nullptr || own == others || own->size() != place_ + size() ||
+      !is_continued_by(next)) {
+    return false;
+  }
+  std::ranges::move(std::span(*others).subspan(next.place_, next.size()), std::back_inserter(*own));
+  std::ranges::move(next.entries(), std::back_inserter(entries_));
+  next = {};
+  return true;
+}
+
+AppendRun::Callers AppendRun::drop_front(std::size_t count) {
+  SYNOD_CHECK(count > 0, "At least one append leaves a run.");
+  SYNOD_CHECK(count <= size(), "A run has the appends that leave it.");
+  if (count == size()) {
+    entries_.clear();
+    left_ = 0;
+    return {std::move(callers_), place_};
+  }
+  for (Entry& each : entries().first(count)) each.payload = {};
+  left_ += count;
+  return {callers_, std::exchange(place_, place_ + count)};
+}
+
+AppendRun AppendRun::take_front(std::size_t count) {
+  if (count == size()) return std::move(*this);
+  const std::span<Entry> front = entries().first(count);
+  Entries taken(std::make_move_iterator(front.begin()), std::make_move_iterator(front.end()));
+  auto [all, place] = drop_front(count);
+  return {terms, std::move(taken), std::move(all), place};
+}
+
+AppendRequest AppendRun::take_request() {
+  AppendRequest request{.entry = std::move(entries_[left_]), .retry = {}, .done = {}};
+  terms_of(request) = terms_of(terms);
+  Callers callers = drop_front(1);
+  if (AppendCallers::Dones* const dones = callers.all->dones()) {
+    request.done = std::exchange((*dones)[callers.place], nullptr);
+  } else {
+    request.done = [own = std::move(callers)](absl::StatusOr<AppendReceipt> result) {
+      own.all->end(own.place, {std::move(result)});
+    };
+  }
+  return request;
+}
+
+}  // namespace synod

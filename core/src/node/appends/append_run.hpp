@@ -1,0 +1,102 @@
+// Appends that a node handles as one object, from their request to their end.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <tuple>
+#include <utility>
+
+#include <absl/container/inlined_vector.h>
+
+#include <synod/decoration.hpp>
+#include <synod/detail/run_result.hpp>
+
+namespace synod {
+
+// An AppendRequest without its entry and its caller.
+struct AppendTerms {
+  Importance importance = Importance::kGainLeadership;
+  RoundRange rounds = {};
+  Timestamp deadline = Timestamp::max();
+  NodeId on_behalf_of = NodeId(0);
+  bool is_first = false;
+  bool until_certain = false;
+  Duration certain_within = Duration::zero();
+  std::shared_ptr<RetryPolicy> retry;
+};
+
+// Of an AppendTerms or an AppendRequest, to compare or to assign them.
+[[nodiscard]] auto terms_of(auto& from) {
+  return std::tie(from.importance, from.rounds, from.deadline, from.on_behalf_of, from.is_first,
+                  from.until_certain, from.certain_within, from.retry);
+}
+
+// Those who wait for the appends of a run, by place. The parts of a run that was split share them.
+class AppendCallers {
+ public:
+  using Dones = absl::InlinedVector<AppendDone, 1>;
+
+  virtual ~AppendCallers() = default;
+  // The appends from `place` on have ended. Each ends once.
+  virtual void end(std::size_t place, RunResult&& result) = 0;
+  // Null unless each caller is an AppendDone.
+  [[nodiscard]] virtual Dones* dones() { return nullptr; }
+};
+
+// Invariant: the entries of a run with several are of the state. They have consecutive numbers of
+// one origin, or no ids yet. A run that was moved from is empty.
+class AppendRun {
+ public:
+  using Entries = absl::InlinedVector<Entry, 1>;
+
+  AppendRun() = default;
+  explicit AppendRun(AppendRequest&& request);
+  // `place` is that of the first entry's caller.
+  AppendRun(AppendTerms shared, Entries&& entries, std::shared_ptr<AppendCallers> callers,
+            std::size_t place)
+      : terms(std::move(shared)),
+        entries_(std::move(entries)),
+        callers_(std::move(callers)),
+        place_(place) {}
+
+  [[nodiscard]] std::size_t size() const { return callers_ ? entries_.size() - left_ : 0; }
+  [[nodiscard]] std::span<Entry> entries() { return {entries_.data() + left_, size()}; }
+  [[nodiscard]] std::span<const Entry> entries() const { return {entries_.data() + left_, size()}; }
+  // These two are of the first entry.
+  [[nodiscard]] const Entry& entry() const { return entries_[left_]; }
+  [[nodiscard]] const EntryId& id() const { return entry().id; }
+  [[nodiscard]] std::uint64_t payload_bytes(std::size_t count) const {
+    std::uint64_t bytes = 0;
+    for (const Entry& each : entries().first(count)) bytes += each.payload.size();
+    return bytes;
+  }
+  // A client may have handed the entries to another node as well.
+  [[nodiscard]] bool may_be_elsewhere() const { return !id().origin.is_nil() && !terms.is_first; }
+
+  // Takes the appends of `next`, if they continue this run and all callers are AppendDones.
+  [[nodiscard]] bool try_to_join(AppendRun& next);
+
+  // The callers of appends that have left their run.
+  struct Callers {
+    std::shared_ptr<AppendCallers> all;
+    std::size_t place = 0;
+  };
+  // These take the first appends out, in a time that does not depend on how many stay.
+  [[nodiscard]] AppendRun take_front(std::size_t count);
+  [[nodiscard]] AppendRequest take_request();
+  [[nodiscard]] Callers drop_front(std::size_t count);
+
+  AppendTerms terms;
+
+ private:
+  [[nodiscard]] bool is_continued_by(const AppendRun& next) const;
+
+  Entries entries_;
+  std::size_t left_ = 0;                    // So many at the front have left.
+  std::shared_ptr<AppendCallers> callers_;  // Null if the run is empty.
+  std::size_t place_ = 0;
+};
+
+}  // namespace synod
