@@ -54,6 +54,9 @@ FIXED = (
     (90, ["--nodes", "3", "--entries", "30", "--exactly", "--faults", "poison,loss,partition,crash,unsynced"]),
     # Consumers of the feed, beside damage, snapshots from elsewhere and void rounds.
     (30, ["--nodes", "3", "--entries", "200", "--exactly", "--faults", "feed,crash,rot,isolate-one,poison"]),
+    # Runs of appends, beside what splits them.
+    (60, ["--nodes", "3", "--entries", "60", "--exactly", "--decorations", "--faults",
+          "runs,loss,crash,nay,window,swap,poison,snapshot-cut,upgrade"]),
     # States on disk.
     (50, ["--nodes", "3", "--entries", "100", "--on-disk"]),
     (20, ["--nodes", "3", "--entries", "100", "--on-disk", "--decorations"]),
@@ -72,7 +75,7 @@ FIXED = (
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
 )
 # Others that found something once, which has a test of its own by now: their histories change with the
-# code. The feed would change them too, so it is off unless they name it.
+# code. The feed and the runs would change them too, so these are off unless they name them.
 FOUND = (
     (60009219, ["--nodes", "5", "--entries", "60"]),  # A damaged volume returned after an empty one.
     (70023495, ["--roles", "--decorations", "--entries", "60"]),  # A leader on bad links let an append time out.
@@ -194,7 +197,7 @@ def main():
         plays = [(first, max(1, seeds // 10), options) for seeds, options in FIXED]
     else:
         plays = [(first, seeds * arguments.times // (3 if arguments.third else 1), options) for seeds, options in FIXED]
-        plays += [(seed, 1, ["--faults", "all,no-feed", *options]) for seed, options in FOUND]
+        plays += [(seed, 1, ["--faults", "all,no-feed,no-runs", *options]) for seed, options in FOUND]
     for start, seeds, options in plays:
         command = [simulate, "--seed", str(start), "--seeds", str(seeds), "--processes",
                    str(arguments.jobs), "--limit", "60", "--quiet", "--probes", "--totals", *options]

@@ -33,11 +33,12 @@ TEST_P(Seeds, KeepEveryInvariant) {
 
 INSTANTIATE_TEST_SUITE_P(Fixed, Seeds, testing::Range<std::uint64_t>(1, 16));
 
-// Seeds that once failed, each with what it had found. They were found without the feed.
+// Seeds that once failed, each with what it had found. They were found without the feed and runs.
 TEST(FoundSeedsTest, AReadOfANodeThatStartedFromItsOwnSnapshotAndAppliedNothingSince) {
   SimulationOptions options;
   options.seed = 1882443810359503;
   options.faults.set(Fault::kFeed, false);
+  options.faults.set(Fault::kRuns, false);
   const Report report = simulate(options);
   EXPECT_TRUE(report.ok()) << report.text();
 }
@@ -77,6 +78,7 @@ TEST(RegressionTest, SeedsThatFoundSomething) {
     SimulationOptions options = options_of(seed, 3);
     options.entries = 300;
     options.faults.set(Fault::kFeed, false);
+    options.faults.set(Fault::kRuns, false);
     const Report report = simulate(options);
     EXPECT_TRUE(report.ok()) << report.text();
   }

@@ -124,6 +124,7 @@ void SimulatedNode::start() {
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
         on_applied(round, entry, skipped);
       });
+  if (world_.has_fixed_window) life_->state->fix_window();
   life_->state->set_defect(defect_);
   life_->state->set_poison(world_.poison);
   if (world_.program)

@@ -167,7 +167,9 @@ class SimulatedNode {
 
   // Requires: ready().
   [[nodiscard]] Bytes recording();  // As a file.
-  void append(AppendRequest request) { life_->upgrades->append(std::move(request)); }
+  void append(AppendRequest request, Cancellation* cancellation = nullptr) {
+    life_->upgrades->append(std::move(request), cancellation);
+  }
   [[nodiscard]] Upgrades& upgrades() { return *life_->upgrades; }
   void read(ReadRequest request) { life_->runner->read(std::move(request)); }
   // After a call of a decoration. Requires only: up().

@@ -79,8 +79,7 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
     const auto fault = static_cast<Fault>(i);
     if (changes_members(fault) || fault == Fault::kTwin) faults.set(fault, false);
     if (Fault::kFlexibleQuorums <= fault && fault <= Fault::kEject) faults.set(fault, false);
-    if (fault == Fault::kFailingState || fault == Fault::kPoison || fault == Fault::kFeed)
-      faults.set(fault, false);
+    if (fault == Fault::kFailingState || Fault::kPoison <= fault) faults.set(fault, false);
   }
   for (std::size_t i = 0; !options.on_disk && i < kFaultCount; ++i) {
     if (needs_a_database(static_cast<Fault>(i))) faults.set(static_cast<Fault>(i), false);
@@ -133,6 +132,7 @@ Simulation::Simulation(const SimulationOptions& options)
   world_.observer->begin(world_.checker);
   world_.has_fixed_members =
       !brings_its_own_state(options) && !plan_.faults.has_any(Fault::kJoin, Fault::kWindow);
+  world_.has_fixed_window = world_.has_fixed_members && plan_.faults.has(Fault::kRuns);
   make_nodes();
   workload_ = std::make_unique<Workload>(world_, nodes_, stream(options.seed, Stream::kWorkload),
                                          options.entries,

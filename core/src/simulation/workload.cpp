@@ -40,7 +40,16 @@ Workload::Workload(World& world, Nodes& nodes, std::uint64_t seed, std::uint64_t
   session_timeout_ = prng_.between(milliseconds(1000), milliseconds(20'000));
 }
 
+void Workload::append_runs() {
+  runs_.emplace(world_, nodes_, prng_.next(), [this, left = entries_]() mutable {
+    if (done() || left == 0) return std::optional<std::uint64_t>();
+    --left;
+    return std::optional(extra_number());
+  });
+}
+
 void Workload::begin() {
+  if (runs_.has_value()) runs_->begin();
   for (std::size_t i = 0; i < clients_.size(); ++i) next_after(i, Duration::zero());
   patient_.begin();
 }
@@ -51,11 +60,13 @@ void Workload::go_on(std::uint64_t entries) {
 }
 
 void Workload::end() {
+  if (runs_.has_value()) runs_->end();
   if (!std::exchange(ended_, true)) patient_.end();
 }
 
 std::uint64_t Workload::outstanding_at(NodeSet nodes) const {
   std::uint64_t count = patient_.outstanding_at(nodes);
+  if (runs_.has_value()) count += runs_->outstanding_at(nodes);
   for (const Client& client : clients_) {
     if (client.doing != Doing::kNothing && has(nodes, client.node)) ++count;
   }

@@ -4,11 +4,13 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include <synod/origin.hpp>
 
 #include "simulation/patient_client.hpp"
+#include "simulation/run_client.hpp"
 #include "simulation/simulated_node.hpp"
 
 namespace synod::simulation {
@@ -34,6 +36,11 @@ class Workload {
   void keep_order() { patient_.keep_order(); }
   [[nodiscard]] std::uint64_t acknowledged_in_order() const {
     return patient_.acknowledged_in_order();
+  }
+  // Before begin(): one more client appends runs, at most as many entries as the others.
+  void append_runs();
+  [[nodiscard]] std::uint64_t acknowledged_in_runs() const {
+    return runs_.has_value() ? runs_->acknowledged() : 0;
   }
   // From now on reads ask for master leases, of changing lengths.
   void use_leases() { uses_leases_ = true; }
@@ -124,6 +131,7 @@ class Workload {
   bool ended_ = false;
   std::vector<Client> clients_;
   PatientClient patient_;  // The well-behaved client.
+  std::optional<RunClient> runs_;
   WorkloadStats stats_;
 };
 

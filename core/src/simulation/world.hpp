@@ -80,6 +80,7 @@ struct World {
   Checker checker;
   Poison poison{checker};
   bool has_fixed_members = false;  // No entry of this run changes them.
+  bool has_fixed_window = false;   // The states say so to their nodes.
   bool has_delegation = false;     // A node was started with that decoration.
   bool founds_on_command = false;  // Whatever the options say.
   // No unsure node ever waives, as by default. The cluster may then need every node.

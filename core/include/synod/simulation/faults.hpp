@@ -4,9 +4,9 @@
 // ("swarm"): a run in which everything fails at once finds less than many that differ.
 //
 // With a state of your own, the classes that change the members are off, and so are kTwin,
-// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState, kPoison and kFeed.
-// kUpgrade needs the built-in state, or a typed state under check<State>(). No class makes the wall
-// clock jump, because Synod reads it only for timestamps.
+// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState, kPoison, kFeed and
+// kRuns. kUpgrade needs the built-in state, or a typed state under check<State>(). No class makes
+// the wall clock jump, because Synod reads it only for timestamps.
 #pragma once
 
 #include <array>
@@ -148,8 +148,9 @@ enum class Fault : std::uint8_t {
   kOrderedStreams,  // A client's entries must take effect in the order of its calls.
   kPoison,  // apply() fails for an entry, until an operator skips it or corrects the program.
   kFeed,    // Consumers follow the log, at any node and from any round.
+  kRuns,    // A client appends many entries in one turn, and cancels or repeats some of them.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kFeed) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kRuns) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.

@@ -44,6 +44,9 @@ class WatchedState final : public StateMachine {
   [[nodiscard]] bool may_change_members() const override {
     return !has_fixed_members_ && state_->may_change_members();
   }
+  [[nodiscard]] bool has_fixed_window() const override {
+    return has_fixed_window_ || state_->has_fixed_window();
+  }
   [[nodiscard]] std::string_view fault() const override { return state_->fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return state_->digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return state_->concurrency(); }
@@ -92,6 +95,8 @@ class WatchedState final : public StateMachine {
   }
   // Plays a bad release. Requires: the node has not started.
   void set_defect(Defect defect) { defect_ = defect; }
+  // Requires: no entry changes the window or the members.
+  void fix_window() { has_fixed_window_ = true; }
   // `poison` must outlive this state. Requires: the node has not started.
   void set_poison(Poison& poison) { poison_ = &poison; }
   // For a state on disk: replaces the first entry that must fail by one at which its writer does.
@@ -114,6 +119,7 @@ class WatchedState final : public StateMachine {
   Checker& checker_;
   NodeId node_;
   bool has_fixed_members_;
+  bool has_fixed_window_ = false;
   OnApplied on_applied_;
   RoundNum applied_;
   std::uint64_t concurrency_before_ = 0;

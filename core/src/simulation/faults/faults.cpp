@@ -41,7 +41,7 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
     "stalled-database",
     // Clients and their entries.
-    "ordered-streams", "poison", "feed"};
+    "ordered-streams", "poison", "feed", "runs"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -92,6 +92,7 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kDoubt:
     case Fault::kOrderedStreams:
     case Fault::kFeed:
+    case Fault::kRuns:
       return false;
     default:
       return true;

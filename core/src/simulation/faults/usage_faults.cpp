@@ -20,6 +20,7 @@ class UsageFaults final : public FaultFamily {
     if (is_on(Fault::kCrowdedTurns)) stage_.world.network.gather_for(std::chrono::milliseconds(5));
     if (is_on(Fault::kReservations)) stage_.workload.reserve_rounds();
     if (is_on(Fault::kOrderedStreams)) stage_.workload.keep_order();
+    if (is_on(Fault::kRuns)) stage_.workload.append_runs();
   }
 
   bool strike(Fault /*fault*/) override { return false; }
@@ -34,6 +35,7 @@ class UsageFaults final : public FaultFamily {
     stage_.count(Fault::kCrowdedTurns, stage_.world.network.stats().gathered);
     stage_.count(Fault::kReservations, stage_.workload.stats().reserved);
     stage_.count(Fault::kOrderedStreams, stage_.workload.acknowledged_in_order());
+    stage_.count(Fault::kRuns, stage_.workload.acknowledged_in_runs());
     const std::optional<GenesisMap>& genesis = stage_.world.checker.genesis();
     if (!genesis.has_value()) return;
     if (genesis->policy != stage_.world.options.policy) stage_.count(Fault::kFlexibleQuorums);

@@ -84,6 +84,7 @@ class ProbedState final : public StateMachine {
     return adapter_.cluster();
   }
   [[nodiscard]] bool may_change_members() const override { return adapter_.may_change_members(); }
+  [[nodiscard]] bool has_fixed_window() const override { return adapter_.has_fixed_window(); }
   [[nodiscard]] std::string_view fault() const override { return adapter_.fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return adapter_.digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return adapter_.concurrency(); }
