@@ -3,6 +3,8 @@
 namespace synod {
 namespace {
 
+constexpr std::string_view kRuns = "--faults runs --exactly --entries 60";
+
 // Grouped by the part of the node that they affect.
 constexpr Mutant kMutantList[] = {
     // --- States on disk.
@@ -221,6 +223,21 @@ constexpr Mutant kMutantList[] = {
     {"pledge-with-any-ticket", "H31 I30", "a party pledges although it has restarted or refused"},
     {"pledge-forgotten", "H31 I30", "a restart releases a party from its pledge"},
     {"void-forgotten", "H31 I30", "a restart forgets which rounds are void"},
+    // --- Runs.
+    {"run-passes-its-last-round", "I9", "a run gets rounds beyond those that it named", kRuns},
+    {"run-passes-an-electorate", "H2", "a batch has the rounds of two electorates",
+     "--faults runs,swap,wipe --exactly --entries 60"},
+    {"run-hides-a-large-entry", "I9", "only the size of a run's first entry is checked", kRuns},
+    {"run-hides-a-copy", "I17", "a run overlaps another that waits", kRuns},
+    {"run-hides-a-repeat", "H13", "only the first number of a run is looked up",
+     "--faults runs,loss,crash,partition --exactly --entries 60"},
+    {"run-hides-a-void", "H31 I30", "a run includes a void round",
+     "--faults runs,poison,crash --exactly --entries 30"},
+    {"run-ends-in-one-round", "I9", "all receipts of a run name its first round", kRuns},
+    {"run-has-one-outcome", "I10", "all appends of a run get the outcome of the first", kRuns},
+    {"run-is-overdue-as-one", "I17", "a deadline does not split a run", kRuns},
+    {"run-fails-as-one", "I17", "the failure of one entry does not split its run",
+     "--faults runs,nay --exactly --entries 60"},
     // --- Learning.
     {"commit-by-id-without-number", "H6 RT-22",
      "told to commit an id, a node commits whatever it holds"},
