@@ -97,7 +97,13 @@ step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 # The linters and the type checker, on the files that the release 0.2 did not have. First, that they find planted faults.
 step_lint() { tests/lint/lint_test.py && tests/lint/run; }
 
-step_build_bench() { build release bench/all synod-calculator synod-abcast synod-store; }
+# build_release TARGET…: without link-time optimisation, so it shares the library with the preset dev.
+build_release() {
+  local options=(-DSYNOD_LTO=OFF)
+  build_in build/bench release "$@"
+}
+
+step_build_bench() { build_release bench/all synod-calculator synod-abcast synod-store; }
 
 # The scripts of the broadcast and the calculator, as their pages say.
 scripts_work() {
@@ -113,8 +119,8 @@ scripts_work() {
 step_bench() (
   set -e
   scripts_work
-  bench/instructions.py build/release/bench/synod-bench-step
-  programs=build/release/bench/synod-bench
+  bench/instructions.py build/bench/bench/synod-bench-step
+  programs=build/bench/bench/synod-bench
   for name in step codec journal resp; do "$programs-$name" --benchmark_min_time=0.01; done
   "$programs-cluster" --seconds 0.05 --warm 0.05 --repeats 1 --tries 1
   "$programs-reads"
@@ -127,10 +133,10 @@ step_bench() (
       bench/disk.py "$programs-disk" "$database" $kind
     done
   done
-  bench/failover.py build/release/examples/calculator/synod-calculator kill 1
-  bench/delegation.py build/release/examples/calculator/synod-calculator 100
-  bench/broadcast.py build/release/examples/broadcast/synod-abcast "$programs-multicast" 1
-  store=build/release/examples/store/synod-store
+  bench/failover.py build/bench/examples/calculator/synod-calculator kill 1
+  bench/delegation.py build/bench/examples/calculator/synod-calculator 100
+  bench/broadcast.py build/bench/examples/broadcast/synod-abcast "$programs-multicast" 1
+  store=build/bench/examples/store/synod-store
   bench/store.py "$store" speed 2000 1
   bench/store.py "$store" memory 1000
   bench/store.py "$store" large 100000
@@ -238,7 +244,7 @@ with_subsets() {
 # --- Before a release ------------------------------------------------------------------------------
 
 # The templates of nodes and clients, optimised as users do.
-step_optimised() { build release tests_integration && run_ctest build/release/tests/integration -E '^integration'; }
+step_optimised() { build_release tests_integration && run_ctest build/bench/tests/integration -E '^integration'; }
 
 # Each decoration alone.
 step_all_subsets() {

@@ -14,7 +14,7 @@ set_source_files_properties(allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INC
 synod_add_benchmark(synod-bench-cluster
   SOURCES cluster_bench.cpp allocation_count.cpp cluster/bare.cpp cluster/client.cpp cluster/echo.cpp
           cluster/nodes.cpp cluster/process.cpp cluster/report.cpp cluster/systems.cpp
-  DEPENDS synod::tls synod::state absl::strings)
+  DEPENDS synod::tls synod::state absl::strings $<TARGET_NAME_IF_EXISTS:synod::outcome_check>)
 if(TARGET synod::outcome_check)
   synod_add_benchmark(synod-bench-counted
     SOURCES counted_bench.cpp allocation_count.cpp cluster/process.cpp
@@ -26,6 +26,7 @@ synod_add_benchmark(synod-bench-large-state
 synod_add_benchmark(synod-bench-step
   SOURCES step_bench.cpp allocation_count.cpp
   DEPENDS synod::protocol benchmark::benchmark)
+synod_link_without_lto(synod-bench-counted synod-bench-step)  # Their counts have budgets.
 synod_add_benchmark(synod-bench-codec
   SOURCES codec_bench.cpp allocation_count.cpp
   DEPENDS synod::wire synod::checksum benchmark::benchmark)

@@ -18,6 +18,12 @@
 #include <synod/status.hpp>
 #include <synod/tcp_communicator.hpp>
 
+// bench/against compiles this with releases that lack it.
+#if __has_include(<synod/decorations/outcome_check.hpp>)
+#include <synod/decorations/outcome_check.hpp>
+#define SYNOD_BENCH_CHECKS_OUTCOMES
+#endif
+
 #include "allocation_count.hpp"
 #include "cluster/asio_control.hpp"
 #include "cluster/blob.hpp"
@@ -53,6 +59,9 @@ class LoadedNode {
         entries_per_call_(plan.load.entries_per_call),
         prng_(monotonic_now() + static_cast<std::uint64_t>(getpid())) {
     next_.high = prng_.next();
+#ifdef SYNOD_BENCH_CHECKS_OUTCOMES
+    node_.decorate<OutcomeCheck>();
+#endif
     node_.async_start([this](absl::Status status) { started(status); });
     node_.async_wait_stopped([](absl::Status status) {
       std::fprintf(stderr, "a node stopped: %s\n", std::string(status.message()).c_str());

@@ -56,6 +56,7 @@ endif()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME development)
 install(TARGETS ${libraries} EXPORT synodTargets LIBRARY COMPONENT runtime NAMELINK_COMPONENT development)
+synod_install_without_lto(${libraries})
 if(SYNOD_SHARED)
   install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 endif()
