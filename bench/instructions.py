@@ -4,7 +4,8 @@
 instructions.py SYNOD-BENCH-STEP [PROFILES]
 
 It also runs synod-bench-counted, from the same directory. The directory PROFILES gets the profile of each node.
-Unlike a time, a count hardly depends on the machine's load. The budgets are for the preset release with g++ 12 on x86-64.
+Unlike a time, a count hardly depends on the machine's load. The budgets are for the preset release with g++ 12 on x86-64,
+which links these two programs without link-time optimisation.
 """
 # synod-bench-counted runs three nodes without decorations, one process each, with entries of 256 bytes:
 #   lone     one append outstanding, with journals
@@ -25,7 +26,7 @@ import tempfile
 from typing import NamedTuple
 
 # For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 12600, 64: 1170, 512: 1020}
+BUDGETS = {1: 12600, 64: 1160, 512: 1010}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
@@ -42,8 +43,9 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 47500, 35), Load("batched", 512, 1, 8192, False, 5700, 2.3),
-         Load("joint", 4, 128, 8192, False, 5100, 1.3)]
+LOADS = [Load("lone", 1, 1, 200, True, 47500, 17), Load("batched", 512, 1, 8192, False, 2600, 0.3),
+         Load("joint", 4, 128, 8192, False, 2350, 0.3)]
+BATCHED_FOLLOWER = 1550
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
 CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
 CHECKED_PERCENT = 103
@@ -56,7 +58,7 @@ def instructions(program, size):
 
 
 def count_cluster(program, load, profiles):
-    """Returns the instructions of the leader and the allocations of all nodes, for each entry."""
+    """Returns the instructions of the leader, the allocations of all nodes, and the instructions of a follower, for each entry."""
     with tempfile.TemporaryDirectory() as directory:
         report = subprocess.run(["valgrind", "--quiet", "--tool=callgrind", "--vgdb=no", f"--callgrind-out-file={directory}/%p",
                                  "--zero-before=*begin_count*", "--dump-before=*end_count*",
@@ -66,8 +68,8 @@ def count_cluster(program, load, profiles):
         dumps = [pathlib.Path(directory, f"{process}.1") for _, process, _ in nodes]
         for node, dump in enumerate(dumps if profiles else [], 1):
             shutil.copy(dump, pathlib.Path(profiles, f"{load.name}.{node}"))
-        leader = int(re.search(r"^totals: (\d+)", dumps[0].read_text(), re.MULTILINE)[1])
-    return leader // load.entries, round(sum(int(node[2]) for node in nodes) / load.entries, 2)
+        leader, *followers = (int(re.search(r"^totals: (\d+)", dump.read_text(), re.MULTILINE)[1]) // load.entries for dump in dumps)
+    return leader, round(sum(int(node[2]) for node in nodes) / load.entries, 2), max(followers)
 
 
 def report_count(what, count, budget):
@@ -83,9 +85,10 @@ kept = [report_count(f"batches of {size}, instructions per entry and replica", i
 counts = {each.name: count_cluster(step.with_name("synod-bench-counted"), each, sys.argv[2] if len(sys.argv) == 3 else None)
           for each in [*LOADS, UNCHECKED, CHECKED]}
 for each in LOADS:
-    executed, allocated = counts[each.name]
+    executed, allocated, _ = counts[each.name]
     kept.append(report_count(f"a {each.name} append, instructions at the leader", executed, each.instructions))
     kept.append(report_count(f"a {each.name} append, allocations in the cluster", allocated, each.allocations))
+kept.append(report_count("a batched append, instructions at a follower", counts["batched"][2], BATCHED_FOLLOWER))
 kept.append(report_count("a checked append, instructions in percent of an unchecked one",
                          round(100 * counts["checked"][0] / counts["unchecked"][0], 1), CHECKED_PERCENT))
 if not all(kept):
