@@ -61,6 +61,8 @@ std::string too_many(std::uint64_t found, std::uint64_t max, const std::string& 
 std::string SpaceWatch::check_start(const Loaded& loaded) {
   const Usage usage = usage_of(disk_);
   snapshot_ = loaded.snapshot.value_or(SavedSnapshot{});
+  const bool lacks_snapshot = loaded.loss.has_value() && loaded.loss->snapshot > RoundNum(0);
+  kept_empty_segments_ = lacks_snapshot ? usage.empty_segments : 0;
   stretches_.back().bytes = usage.written + kBatchOverhead + disk_.sector_bytes();
   for (const Record& record : loaded.records) {
     if (holds_entry(record)) stretches_.back().entry_bytes += size_of(record);
@@ -93,7 +95,7 @@ std::string SpaceWatch::check_files() {
   for (const Stretch& stretch : stretches_) needed += stretch.bytes;
   const Usage usage = usage_of(disk_);
   return too_many(usage.snapshots, 3, "snapshots") +
-         too_many(usage.empty_segments, 1, "empty segments") +
+         too_many(usage.empty_segments, 1 + kept_empty_segments_, "empty segments") +
          too_many(usage.spares, JournalOptions().spare_segments_max, "spare segments") +
          too_many(usage.written, needed, "bytes of batches");
 }

@@ -40,6 +40,8 @@ class SpaceWatch {
   std::uint64_t segment_bytes_;
   SavedSnapshot snapshot_;
   std::uint64_t refused_bytes_ = 0;  // Of the largest attempt since the last write.
+  // A start that lacks its snapshot keeps all earlier segments, even one that a power cut emptied.
+  std::uint64_t kept_empty_segments_ = 0;
   std::deque<Stretch> stretches_ = {{}};
 };
 
