@@ -48,7 +48,7 @@ LOADS = [Load("lone", 1, 1, 200, True, 47500, 17), Load("batched", 512, 1, 8192,
 BATCHED_FOLLOWER = 1550
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
 CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
-CHECKED_PERCENT = 103
+CHECKED_MORE = 120  # A difference of two runs, so it varies more than a count.
 
 
 def instructions(program, size):
@@ -89,7 +89,7 @@ for each in LOADS:
     kept.append(report_count(f"a {each.name} append, instructions at the leader", executed, each.instructions))
     kept.append(report_count(f"a {each.name} append, allocations in the cluster", allocated, each.allocations))
 kept.append(report_count("a batched append, instructions at a follower", counts["batched"][2], BATCHED_FOLLOWER))
-kept.append(report_count("a checked append, instructions in percent of an unchecked one",
-                         round(100 * counts["checked"][0] / counts["unchecked"][0], 1), CHECKED_PERCENT))
+kept.append(report_count("a checked append, instructions beyond an unchecked one",
+                         counts["checked"][0] - counts["unchecked"][0], CHECKED_MORE))
 if not all(kept):
     sys.exit("A count is 0 or exceeds its budget. Find the cause with callgrind before you raise a budget.")
