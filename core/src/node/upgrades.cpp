@@ -37,7 +37,7 @@ std::string obstacles_to(Version wanted, const VersionReport& report) {
 // Another node may have taken an earlier copy of the entry.
 void refuse_append(AppendRequest& request, AppendError error) {
   error.id = request.entry.id;
-  error.fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(request));
+  error.fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(request.entry, request));
   if (request.done) request.done(to_status(error));
 }
 
@@ -139,7 +139,7 @@ void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
     const auto look = [weak = std::weak_ptr(waiting), cancellation] {
       const std::shared_ptr<AppendRequest> own = weak.lock();
       if (own == nullptr || !own->done) return;
-      const Fate fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(*own));
+      const Fate fate = fate_of_all(Fate::kDidNotHappen, may_be_elsewhere(own->entry, *own));
       if (cancellation->ends_with(fate))
         std::exchange(own->done, nullptr)(cancelled_status(fate, own->entry.id));
     };

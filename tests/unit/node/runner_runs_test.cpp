@@ -25,13 +25,15 @@ class RunJudge final : public Decoration {
     if (const auto* const one = std::get_if<Applied>(&event))
       rounds.push_back(one->placed.round.value());
   }
-  AppendVerdict on_append(DecorationContext& /*context*/, const AppendRequest& request) override {
+  AppendVerdict on_append(DecorationContext& given, const AppendRequest& request) override {
     offered.push_back(request.entry.id.number);
+    if (memory_bytes > 0) given.limit_memory(memory_bytes >> (given.held_bytes() > 0 ? 4 : 0));
     return verdicts[request.entry.id.number];
   }
 
   DecorationContext* context = nullptr;
   std::map<std::uint64_t, AppendVerdict> verdicts;
+  std::uint64_t memory_bytes = 0;  // If set, it allows these, and less once the node holds some.
   Numbers offered;
   Numbers rounds;
 
@@ -133,6 +135,23 @@ TEST_F(RunnerRunsTest, TheLimitOnAppendsSplitsARun) {
   EXPECT_EQ(script().run_sizes, Sizes{2});
   EXPECT_EQ(ended(), (Ended{{3, 0}, {4, 0}}));
   EXPECT_EQ(error_of(1).kind, AppendErrorKind::kOverloaded);
+}
+
+TEST_F(RunnerRunsTest, ADecorationCanLowerTheShareOfMemoryWithinARun) {
+  RunJudge& budget = judge(true);
+  budget.memory_bytes = 8u << 20;  // An eighth of it is for appends.
+  start();
+  append_numbers({1});
+  apply_numbers({1}, 10);
+  for (std::uint64_t number = 2; number <= 65; ++number) {
+    Entry entry = numbered(number);
+    entry.payload = Payload::copy_of(std::string(8u << 10, 'x'));
+    append_one(std::move(entry));
+  }
+  run();
+  EXPECT_EQ(script().run_sizes, (Sizes{1, 16, 16}));
+  EXPECT_EQ(results.size(), 33u);
+  EXPECT_EQ(error_of(32).kind, AppendErrorKind::kOverloaded);
 }
 
 TEST_F(RunnerRunsTest, AnEntryWithAFateOrACopySplitsARun) {

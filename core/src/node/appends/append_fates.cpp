@@ -13,6 +13,7 @@ namespace {
 
 // The shortest pause between searches for overdue appends: each search visits all waiters.
 constexpr Duration kOverdueSearchPause = std::chrono::milliseconds(1);
+constexpr const char* kLastAttempt = "the last attempt failed: ";
 
 // Until when the node asks the log for the entry's fate. Requires: `terms` has a deadline.
 Timestamp certain_by(const AppendTerms& terms) {
@@ -220,9 +221,14 @@ void AppendFates::fail_overdue() {
     AppendError error;
     if (waiter.last_error != nullptr) {
       error = std::move(*waiter.last_error);
-      error.detail = "the last attempt failed: " + reason_of(error);
+      // An append that asks the log has been overdue before.
+      if (!error.detail.starts_with(kLastAttempt)) error.detail = kLastAttempt + reason_of(error);
     } else if (!shared_.replica->leader().is_known()) {
       error = shared_.replica->why_no_leader();
+    }
+    if (waiter.state == AppendWaiter::State::kEarly && error.detail.empty()) {
+      error.detail =
+          "an earlier entry of its ordered stream has not arrived: see the error of that call";
     }
     error.kind = AppendErrorKind::kDeadline;
     error.fate = is_out(waiter) ? Fate::kUnknown : Fate::kDidNotHappen;

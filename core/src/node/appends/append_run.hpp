@@ -33,6 +33,11 @@ struct AppendTerms {
                   from.until_certain, from.certain_within, from.retry);
 }
 
+// Whether a client may have handed the entry to another node as well. `terms` as for terms_of().
+[[nodiscard]] bool may_be_elsewhere(const Entry& entry, const auto& terms) {
+  return !entry.id.origin.is_nil() && !terms.is_first;
+}
+
 // Those who wait for the appends of a run, by place. The parts of a run that was split share them.
 class AppendCallers {
  public:
@@ -72,8 +77,7 @@ class AppendRun {
     for (const Entry& each : entries().first(count)) bytes += each.payload.size();
     return bytes;
   }
-  // A client may have handed the entries to another node as well.
-  [[nodiscard]] bool may_be_elsewhere() const { return !id().origin.is_nil() && !terms.is_first; }
+  [[nodiscard]] bool may_be_elsewhere() const { return synod::may_be_elsewhere(entry(), terms); }
 
   // Takes the appends of `next`, if they continue this run and all callers are AppendDones.
   [[nodiscard]] bool try_to_join(AppendRun& next);

@@ -28,6 +28,7 @@ struct AppendProgress {
     kInReplica,  // An attempt is under way.
     kTaken,      // A decoration makes one.
     kPausing,    // Between two attempts, or held by a decoration, or without a number.
+    kEarly,      // It waits for the entry before it in its ordered stream.
     kAsking,     // All attempts failed, and the log is asked what became of the entry.
   };
 
@@ -55,11 +56,6 @@ struct AppendWaiter : AppendRun, AppendProgress {
   WaiterSlot next = kNoWaiter;   // Another one with the same id, or the next free one.
   std::uint32_t generation = 0;  // Changes when the slot is freed.
 };
-
-// A client may have handed the entry to another node as well.
-[[nodiscard]] inline bool may_be_elsewhere(const AppendRequest& request) {
-  return !request.entry.id.origin.is_nil() && !request.is_first;
-}
 
 // The fate of the whole append. `possible`: an earlier attempt may have taken effect.
 [[nodiscard]] inline Fate fate_of_all(Fate fate, bool possible) {

@@ -47,6 +47,29 @@ TEST_F(AppendFatesTest, KnowTheFateOfAnOverdueAppendOnlyIfNoAttemptIsOut) {
   EXPECT_EQ(fates.deadline(), Timestamp::max());
 }
 
+TEST_F(AppendFatesTest, NameTheLastFailureOnceAlsoAfterAskingTheLog) {
+  AppendRequest request = request_for(id);
+  request.until_certain = true;
+  request.certain_within = std::chrono::seconds(1);
+  AppendWaiter& waiter = waiters[add(std::move(request), AppendWaiter::State::kTaken)];
+  waiter.last_error = std::make_unique<AppendError>(AppendError{.kind = AppendErrorKind::kLost});
+  while (waiters.size() > 0) {
+    now = fates.deadline();
+    fates.fail_overdue();
+  }
+  fates.run_completions();
+  const std::string detail = error_of(0).detail;
+  EXPECT_EQ(detail.rfind("the last attempt failed"), 0u) << detail;
+}
+
+TEST_F(AppendFatesTest, SayThatAnOverdueAppendHasWaitedForTheOneBeforeIt) {
+  add(request_for(id), AppendWaiter::State::kEarly);
+  now = fates.deadline();
+  fates.fail_overdue();
+  fates.run_completions();
+  EXPECT_TRUE(error_of(0).detail.starts_with("an earlier entry of its ordered stream"));
+}
+
 TEST_F(AppendFatesTest, AskTheLogForACallerThatWantsCertainty) {
   AppendRequest request = request_for(id);
   request.until_certain = true;
