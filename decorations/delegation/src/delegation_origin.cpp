@@ -100,8 +100,8 @@ void Delegation::Implementation::forward(Forwarded& forwarded, const Leader& lea
   if (++forwarded.unanswered == kUnansweredMax &&
       std::exchange(warned_of_, leader.id()) != leader.id()) {
     context_->warn("the leader, node " + to_string(leader.id()) +
-                   ", does not answer the appends that this node forwards: check that every node "
-                   "has the decoration delegation");
+                   ", does not answer the appends that this node forwards: check that it runs, "
+                   "and that every node has the decoration delegation");
   }
   ++stats.forwarded;
   put(leader.via, own_path_, {forwarded.entry, forwarded.rounds, forwarded.deadline.since(now)});
