@@ -79,7 +79,9 @@ void Exports::sync(std::uint64_t number, int failures) {
   const auto done = [this, number, failures, status, damage, era = health_.era()] {
     --syncs_;
     // A stub would let the journal drop what a damaged database no longer holds.
-    if (health_.report(era, *damage) || (!damage->ok() && !absl::IsUnavailable(*status))) return;
+    if (health_.report(era, *damage)) return;
+    const bool sync_matters = !status->ok() && health_.relies_on_opened_data();
+    if (!damage->ok() && !absl::IsUnavailable(*status) && !sync_matters) return;
     if (absl::IsUnavailable(*status) && failures + 1 == kFailuresWorthAWarning) {
       warning_ = "this node's database does not sync, so the node tries again until it does: " +
                  std::string(status->message());

@@ -23,6 +23,10 @@ class Health {
   bool report(std::uint64_t era, const absl::Status& status);
   // The database was damaged when it opened.
   void found_at_start() { ++counts_.damage_found; }
+  // The node has given up nothing of what it found in the database at its start.
+  [[nodiscard]] bool relies_on_opened_data() const {
+    return era_ == 0 && counts_.damage_found == 0;
+  }
   void on_commit();
   void on_drop();
   // As StoreLife::scrub().

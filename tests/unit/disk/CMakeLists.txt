@@ -1,1 +1,1 @@
-synod_add_test(row_seal_test LABEL unit SOURCES row_seal_test.cpp DEPENDS synod::disk)
+synod_add_test(disk_test LABEL unit SOURCES exports_test.cpp row_seal_test.cpp DEPENDS synod::disk)
