@@ -18,7 +18,8 @@ constexpr std::uint64_t kBatchOverhead = 256;
 struct Usage {
   std::uint64_t snapshots = 0;  // Also unfinished ones.
   std::uint64_t segments = 0;
-  std::uint64_t empty_segments = 0;
+  std::vector<std::string> empty_segments;
+  std::string last_written;  // The newest segment that is not empty.
   std::uint64_t spares = 0;
   std::uint64_t reserved = 0;
   std::uint64_t written = 0;
@@ -36,7 +37,8 @@ Usage usage_of(const SimulatedDisk& disk) {
     }
     const std::uint64_t written = used_bytes(name, *disk.content(name));
     ++usage.segments;
-    if (written == 0) ++usage.empty_segments;
+    if (written == 0) usage.empty_segments.push_back(name);
+    if (written > 0) usage.last_written = std::max(usage.last_written, name);
     usage.reserved += disk.content(name)->size();
     usage.written += written;
   }
@@ -62,14 +64,17 @@ std::string SpaceWatch::check_start(const Loaded& loaded) {
   const Usage usage = usage_of(disk_);
   snapshot_ = loaded.snapshot.value_or(SavedSnapshot{});
   const bool lacks_snapshot = loaded.loss.has_value() && loaded.loss->snapshot > RoundNum(0);
-  kept_empty_segments_ = lacks_snapshot ? usage.empty_segments : 0;
+  for (const std::string& name : usage.empty_segments) {
+    if (lacks_snapshot && name < usage.last_written) kept_empty_segments_.push_back(name);
+  }
   stretches_.back().bytes = usage.written + kBatchOverhead + disk_.sector_bytes();
   for (const Record& record : loaded.records) {
     if (holds_entry(record)) stretches_.back().entry_bytes += size_of(record);
   }
+  std::string spares = too_many(usage.spares, 0, "spare segments after a start");
+  if (loaded.loss.has_value()) return spares;  // A start keeps damaged files as they are.
   const std::uint64_t slack = kBatchOverhead + disk_.sector_bytes();
-  return too_many(usage.snapshots, 1, "snapshots after a start") +
-         too_many(usage.spares, 0, "spare segments after a start") +
+  return spares + too_many(usage.snapshots, 1, "snapshots after a start") +
          too_many(usage.reserved - usage.written, segment_bytes_ + usage.segments * slack,
                   "unused bytes after a start");
 }
@@ -93,9 +98,10 @@ std::string SpaceWatch::check_files() {
     stretches_.pop_front();
   std::uint64_t needed = refused_bytes_;
   for (const Stretch& stretch : stretches_) needed += stretch.bytes;
-  const Usage usage = usage_of(disk_);
+  Usage usage = usage_of(disk_);
+  for (const std::string& kept : kept_empty_segments_) std::erase(usage.empty_segments, kept);
   return too_many(usage.snapshots, 3, "snapshots") +
-         too_many(usage.empty_segments, 1 + kept_empty_segments_, "empty segments") +
+         too_many(usage.empty_segments.size(), 1, "empty segments") +
          too_many(usage.spares, JournalOptions().spare_segments_max, "spare segments") +
          too_many(usage.written, needed, "bytes of batches");
 }

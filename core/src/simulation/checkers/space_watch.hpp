@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <string>
+#include <vector>
 
 #include <synod/simulation/simulated_disk.hpp>
 #include <synod/storage.hpp>
@@ -41,7 +42,7 @@ class SpaceWatch {
   SavedSnapshot snapshot_;
   std::uint64_t refused_bytes_ = 0;  // Of the largest attempt since the last write.
   // A start that lacks its snapshot keeps all earlier segments, even one that a power cut emptied.
-  std::uint64_t kept_empty_segments_ = 0;
+  std::vector<std::string> kept_empty_segments_;
   std::deque<Stretch> stretches_ = {{}};
 };
 

@@ -56,9 +56,7 @@ void WatchedStorage::tell_listener(const std::vector<Record>& records, bool are_
 void WatchedStorage::check_start(const Loaded& loaded) {
   checker_.on_loaded(node_, incarnation_, loaded.records);
   const std::string waste = space_.check_start(loaded);
-  // A start keeps damaged files as they are.
-  if (waste.empty() || loaded.loss.has_value()) return;
-  checker_.violation("I22", "node " + to_string(node_) + waste);
+  if (!waste.empty()) checker_.violation("I22", "node " + to_string(node_) + waste);
 }
 
 // Shows each vote twice: while no node counts it, and once it is durable.

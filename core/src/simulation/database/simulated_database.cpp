@@ -32,6 +32,7 @@ absl::Status SimulatedDatabase::attempt(DatabaseCall call) {
     faults_.broken = 0;
     ++lasting_errors;
     has_failed = true;
+    has_failed_a_sync = has_failed_a_sync || call == kSync;
     return absl::DataLossError(std::string(kLastingError));
   }
   if ((faults_.busy & bit_of(call)) == 0 || !prng_.chance(faults_.busy_share))
@@ -65,7 +66,7 @@ void SimulatedDatabase::set_trust(Trust trust) {
 
 void SimulatedDatabase::process_ended() {
   foreign_.reset();
-  has_failed = false;
+  has_failed = has_failed_a_sync = false;
 }
 
 void SimulatedDatabase::lose_power() {

@@ -101,6 +101,7 @@ class SimulatedDatabase {
   [[nodiscard]] bool may_report_damage() const { return was_replaced_ || lasting_errors > 0; }
   // A call has failed for good in this process.
   bool has_failed = false;
+  bool has_failed_a_sync = false;
   // The round of the last sync before which no damage was found.
   RoundNum soundly_synced_to;
   // The longest time that a job of the writer takes besides; see Fault::kSlowApply.

@@ -55,6 +55,7 @@ void WatchedStore::on_open(const HeadRows& rows) {
   if (database_.is_foreign()) return;
   opened_at_ = round_of(rows);
   was_distrusted_ = rows.contains(kDistrustRow);
+  was_damaged_ = database_.damage() == SimulatedDatabase::Damage::kFound;
   // The node may forget a verdict until it has acted on it.
   if (database_.trust() == kDistrusted && !was_distrusted_) database_.set_trust(kSound);
   if (stage_.trace != nullptr) {
@@ -77,7 +78,7 @@ void WatchedStore::on(const Started& started) {
   if (database_.is_foreign()) return report("starts with a database that is not its own");
   // It tells others that it holds the database's round durably, and acts on the mark of distrust.
   // A damaged database need not sync, because the node uses nothing of it.
-  const bool is_given_up = life()->has_damaged_rows() && database_.has_failed;
+  const bool is_given_up = was_damaged_ && database_.has_failed_a_sync;
   if (database_.was_left_dirty() && !is_given_up)
     report("starts from commits that a loss of power would take");
   if (database_.trust() == SimulatedDatabase::Trust::kCondemned && state_->has_resumed() &&

@@ -95,6 +95,7 @@ class WatchedStore final : public StateStore, public WatchedStorage::Listener {
 
   RoundNum opened_at_;
   bool was_distrusted_ = false;  // When it was opened.
+  bool was_damaged_ = false;     // Likewise.
   // The journal durably holds these entries, by round and fingerprint.
   std::set<std::pair<RoundNum, std::uint64_t>> held_;
   RoundNum journal_to_;  // It has a snapshot or the chosen entry of each round up to this one.
