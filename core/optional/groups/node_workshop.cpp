@@ -34,19 +34,6 @@ NodeOptions inherited_from(const NodeOptions& machines) {
   return options;
 }
 
-// A node takes its group for the whole cluster, and advises as LossWatch::advice() does.
-void reword_for_group(std::string& text) {
-  if (!text.starts_with("the cluster has stopped:")) return;
-  text =
-      "this group has stopped: so many of its copies are lost that the others cannot form a "
-      "quorum. With two copies, one lost disk is enough. Groups that have a quorum go on. Delete "
-      "nothing: only the remaining copies may hold the last acknowledged entries. If a machine "
-      "runs with a wrong, an older or an empty directory, restart it with the directory that it "
-      "used last. If the directories were copied, stop their machines, run `synod-journal adopt "
-      "DIR` for each journal, and follow what it prints. If the copies are lost for good, remove "
-      "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)";
-}
-
 }  // namespace
 
 NodeWorkshop::NodeWorkshop(asio::any_io_executor executor, const HostOptions& options,
@@ -121,7 +108,6 @@ NodeOptions NodeWorkshop::options_of(const NodeRecipe& recipe) const {
 
 std::function<void(const LogRecord&)> NodeWorkshop::log_of(GroupId group) const {
   return [group, log = inherited_.log, thinner = thinner_](LogRecord record) {
-    reword_for_group(record.text);
     if (log_level() != LogLevel::kDebug && !thinner->keeps(record)) return;
     record.source += " of " + describe(group);
     record.fields.push_back({"group", group.value()});

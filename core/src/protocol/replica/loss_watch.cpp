@@ -4,7 +4,22 @@
 
 namespace synod::protocol {
 
-std::string LossWatch::advice() {
+namespace {
+
+constexpr const char* kAdviceForAGroup =
+    "this group has stopped: so many of its copies are lost that the others cannot form a "
+    "quorum. With two copies, one lost disk is enough. Groups that have a quorum go on. Delete "
+    "nothing: only the remaining copies may hold the last acknowledged entries. If a machine "
+    "runs with a wrong, an older or an empty directory, restart it with the directory that it "
+    "used last. If the directories were copied, stop their machines, run `synod-journal adopt "
+    "DIR` for each journal, and follow what it prints. If the copies are lost for good, remove "
+    "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)";
+
+}  // namespace
+
+std::string LossWatch::advice() const {
+  // The command of one of many groups names that group.
+  if (shared_.options.command != ReplicaOptions().command) return kAdviceForAGroup;
   return "the cluster has stopped: so many members have lost their journals that the others cannot "
          "form a quorum. Delete nothing: only the journals may hold the last acknowledged entries. "
          "If a member runs with a wrong, an older or an empty directory, restart it with the "
@@ -21,7 +36,10 @@ void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   memories_.count(next, participant_.may_vote());
   const bool in_doubt = memories_.lacks_quorum() && is_in_doubt(knows_leader);
   // A node without a cluster answers no question about the log, and cannot have been admitted.
-  const Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at);
+  // A node without a state asks none. While it has no leader, echoes tell it who is further.
+  const bool goes_by_echoes = !learner_.has_state() && !knows_leader && peers_.heard_all();
+  const Timestamp answered_at =
+      goes_by_echoes ? shared_.now : std::max(fetcher_.answered_at(), asked_for_cluster_at);
   const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
   if (has_stopped && !has_stopped_) shared_.outbox.event(Warning{advice()});
   has_stopped_ = has_stopped;

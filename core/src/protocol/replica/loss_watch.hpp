@@ -31,7 +31,7 @@ class LossWatch {
   void watch(bool knows_leader, Timestamp asked_for_cluster_at);
   [[nodiscard]] bool has_stopped() const { return has_stopped_; }
   // Tells the operator what to do if the cluster has stopped.
-  [[nodiscard]] static std::string advice();
+  [[nodiscard]] std::string advice() const;
   [[nodiscard]] const Memories& memories() const { return memories_; }
 
  private:

@@ -37,7 +37,7 @@ void Replica::Implementation::update_standing() {
 // The most urgent problem comes first.
 std::string Replica::Implementation::participation_detail() const {
   if (!shared_.skips.pledges.empty()) return why_stuck();
-  if (losses_.has_stopped()) return LossWatch::advice();
+  if (losses_.has_stopped()) return losses_.advice();
   if (failure_ != nullptr) return failure_->detail;
   if (!doubts_.detail().empty()) return doubts_.detail();
   if (ejected_.empty()) return participant_.detail();
