@@ -73,6 +73,7 @@ FIXED = (
     (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
+    (60, ["--nodes", "3", "--entries", "100", "--faults", "loss,crash,rot-everywhere", "--exactly", "--on-disk"]),
 )
 # Others that found something once, which has a test of its own by now: their histories change with the
 # code. The feed and the runs would change them too, so these are off unless they name them.
@@ -124,6 +125,8 @@ FOUND = (
     (93007424, ["--entries", "30", "--exactly", "--faults",  # A node dropped entries while it rebuilt its state.
                 "bad-tail,clock-drift,clock-rates,crash,eject,kill,poison,remove-leader,reservations,slow-apply,"
                 "sluggish-disk,snapshot-cut,stragglers,throwing-voter,window"]),
+    (75, ["--entries", "100", "--exactly", "--on-disk", "--faults",  # A node without a state named no standstill.
+          "loss,crash,rot,rot-everywhere"]),
     (477, ["--entries", "600", "--exactly", "--on-disk", "--faults",  # A snapshot brought a row of its sender.
            "suspend,crash,rot,disk-full,busy-database"]),
     (67, ["--entries", "150", "--exactly", "--on-disk", "--faults",  # A removal ended before a stream had its stub.

@@ -83,6 +83,8 @@ struct World {
   bool has_fixed_window = false;   // The states say so to their nodes.
   bool has_delegation = false;     // A node was started with that decoration.
   bool founds_on_command = false;  // Whatever the options say.
+  // So many were damaged at once that no node may have the newest state.
+  bool has_lost_too_many_databases = false;
   // No unsure node ever waives, as by default. The cluster may then need every node.
   bool is_patient = false;
   // The name distinguishes clusters.

@@ -94,4 +94,17 @@ std::uint64_t rounds_behind(NodeSet some, const World& world, const Workload::No
   return rounds + (highest.value() > chosen ? highest.value() - chosen : 0);
 }
 
+bool leaves_a_state_unused(const Workload::Nodes& nodes) {
+  std::optional<RoundNum> had;
+  RoundNum needed = RoundNum::max();
+  for (const auto& node : nodes) {
+    if (!node->in_service() || !node->ready()) continue;
+    const ReplicaView view = node->view();
+    if (node->has_state()) had = std::max(had.value_or(view.applied), view.applied);
+    if (!node->has_state() && view.failure == nullptr)
+      needed = std::min(needed, std::max(view.applied, view.floor));
+  }
+  return had >= needed;
+}
+
 }  // namespace synod::simulation

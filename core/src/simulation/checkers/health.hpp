@@ -21,4 +21,7 @@ namespace synod::simulation {
 [[nodiscard]] std::uint64_t rounds_behind(NodeSet some, const World& world,
                                           const Workload::Nodes& nodes);
 
+// Whether a node lacks a state although another one that runs is as far.
+[[nodiscard]] bool leaves_a_state_unused(const Workload::Nodes& nodes);
+
 }  // namespace synod::simulation

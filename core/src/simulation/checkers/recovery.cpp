@@ -118,8 +118,12 @@ bool Simulation::grow_core(Awaits awaits) {
   }
   if (awaits == Awaits::kAnswers && core == core_) core |= awaited_by_clients();
   if (core == core_) return false;
-  if (core == 0) unrecoverable_ = "what was under way left no core that can carry on";
-  if (core == 0) return false;
+  if (core == 0) {
+    unrecoverable_ = "what was under way left no core that can carry on";
+    if (world_.has_lost_too_many_databases && core_ == ~NodeSet{0} && leaves_a_state_unused(nodes_))
+      world_.checker.violation("I16", "a node does not fetch the last state: " + standings());
+    return false;
+  }
   core_ = core;
   world_.trace(NodeId(0), "the core needs more nodes");
   nemesis_->heal(core_);

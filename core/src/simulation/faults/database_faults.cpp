@@ -91,14 +91,9 @@ class DatabaseFaultFamily final : public FaultFamily {
     node.database().become(content);
   }
 
-  // The node goes on with it until a call meets them.
   void damage_bytes(SimulatedNode& node) {
-    SimulatedDatabase::Content content = node.database().copy();
-    content.damage = SimulatedDatabase::Damage::kHidden;
-    stage_.world.tell(Happening::kDiskFault, node.id(), "bytes of its database are damaged");
     stage_.count(Fault::kSwappedDatabase);
-    stage_.atlas.lose_state(node);
-    node.database().become(content);
+    stage_.damage_database(node);
   }
 
   void flip_bit_in_a_row(SimulatedNode& node) {

@@ -304,29 +304,40 @@ class DiskFaultFamily final : public FaultFamily {
     return damages;
   }
 
-  // Strikes once. The cluster cannot continue, and the run checks that the nodes report this.
+  // Strikes once. The cluster cannot continue, and the run checks that the nodes report this. After
+  // damage to the databases it goes on if another node is as far.
   void rot_everywhere() {
     if (rotted_everywhere_ || !stage_.atlas.none_at_risk()) return;
+    const bool hits_databases = stage_.world.options.on_disk && stage_.prng.chance(0.5);
     for (SimulatedNode* node : stage_.atlas.too_many(stage_.prng)) {
       if (node->up()) stage_.crash(*node);
       stage_.settle_disk(*node);
-      for (int draw = 0; draw < 10 * kDrawsMax; ++draw) {
-        const SimulatedDisk::Image before = node->disk().image();
-        const Damage rot = draw_decay(*node, before);
-        if (rot.name.empty()) break;
-        SimulatedDisk::Image after = before;
-        apply(rot, after);
-        if (audit(after, node->id()).sound) continue;
-        if (!is_noticed(audit(before, node->id()), audit(after, node->id()))) continue;
-        apply(rot, node->disk());
-        node->note_damage(changed_bytes(before, after));
-        stage_.atlas.lose(*node);
-        stage_.count(Fault::kRotEverywhere);
-        break;
-      }
+      hits_databases ? rot_database(*node) : rot_whole_journal(*node);
       stage_.start_later(*node);
     }
     rotted_everywhere_ = true;
+    stage_.world.has_lost_too_many_databases = hits_databases;
+  }
+
+  void rot_database(SimulatedNode& node) {
+    stage_.count(Fault::kRotEverywhere);
+    stage_.damage_database(node);
+  }
+
+  void rot_whole_journal(SimulatedNode& node) {
+    for (int draw = 0; draw < 10 * kDrawsMax; ++draw) {
+      const SimulatedDisk::Image before = node.disk().image();
+      const Damage rot = draw_decay(node, before);
+      if (rot.name.empty()) return;
+      SimulatedDisk::Image after = before;
+      apply(rot, after);
+      if (audit(after, node.id()).sound) continue;
+      if (!is_noticed(audit(before, node.id()), audit(after, node.id()))) continue;
+      apply(rot, node.disk());
+      node.note_damage(changed_bytes(before, after));
+      stage_.atlas.lose(node);
+      return stage_.count(Fault::kRotEverywhere);
+    }
   }
 
   void misread(SimulatedNode& node) {

@@ -83,6 +83,14 @@ class FaultStage {
     node.crash();
     workload.node_died(node.id());
   }
+  // The node goes on with the damaged bytes until a call meets them. Requires: it is down.
+  void damage_database(SimulatedNode& node) {
+    SimulatedDatabase::Content content = node.database().copy();
+    content.damage = SimulatedDatabase::Damage::kHidden;
+    world.tell(Happening::kDiskFault, node.id(), "bytes of its database are damaged");
+    atlas.lose_state(node);
+    node.database().become(content);
+  }
   // Cuts the power if writes are unsynced, so that an audit sees the disk's final content.
   void settle_disk(SimulatedNode& node) {
     if (node.disk().unsynced_bytes() == 0) return;
