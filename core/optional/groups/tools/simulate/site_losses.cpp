@@ -71,8 +71,12 @@ bool SiteNemesis::rot(SimulatedMachine& victim, JournalOf journal) {
   const std::vector<std::string> names = files_that_may_rot(image);
   if (names.empty()) return false;
   const std::string& name = names[prng_.below(names.size())];
-  if (!disk.rot(name, prng_.below(simulation::used_bytes(name, image.at(name))))) return false;
-  site_.tell(victim.id(), GroupId(0), "a byte rots in " + name);
+  const std::uint64_t offset = prng_.below(simulation::used_bytes(name, image.at(name)));
+  const bool is_unreadable = offset % 3 == 0;
+  if (is_unreadable) disk.make_unreadable(name, offset);
+  if (!is_unreadable && !disk.rot(name, offset)) return false;
+  site_.tell(victim.id(), GroupId(0),
+             (is_unreadable ? "a sector is unreadable in " : "a byte rots in ") + name);
   site_.audit->on_rot(victim.id(), journal);
   ++rotten_bytes_;
   loss_ = Loss::kJournals;

@@ -137,7 +137,7 @@ class SiteRun {
       drift.drift_ppm += static_cast<std::int64_t>(prng_.below(2 * plan_.drift_ppm_max + 1));
       machines_.push_back(std::make_unique<SimulatedMachine>(site_, NodeId(id), drift));
       for (const JournalOf journal : {JournalOf::kMachines, JournalOf::kGroups}) {
-        machines_.back()->disk(journal).set_sector_bytes(128);
+        machines_.back()->disk(journal).set_sector_bytes(options_.seed % 4 == 0 ? 512 : 128);
         machines_.back()->disk(journal).faults().delay_max = milliseconds(2);
       }
     }
