@@ -425,6 +425,10 @@ absl::Status MachineHost::call_eraser(GroupId group) {
   }
 }
 
+void MachineHost::warn(std::string text) {
+  workshop_.log(GroupId(0), LogLevel::kWarning, std::move(text));
+}
+
 void MachineHost::report(GroupId group, const absl::Status& failure) {
   workshop_.log(group, LogLevel::kError, std::string(failure.message()));
 }

@@ -78,6 +78,7 @@ class MachineHost final : public HostCore,
                                                        std::unique_ptr<Decoration> agent) override;
   void erase(GroupId group, Reply<absl::Status> reply) override;
   void report(GroupId group, const absl::Status& failure) override;
+  void warn(std::string text) override;
 
   // Runs `work` on the strand, and keeps this object alive until then.
   void run(Task work);

@@ -102,6 +102,24 @@ class LongRecovery(Operated):
         self.assertEqual(cluster.run("add", everything), (0, "2\n" * len(groups)))
 
 
+class LongLostCopies(Operated):
+    def test_the_last_copy_shows_no_quorum_and_advises_to_recover_only_its_group(self):
+        cluster = Cluster(self, 3, HASTY)
+        cluster.start()
+        sound, emptied, _ = cluster.machines
+        sound.insist("groups create 1 counter on 1,2")
+        self.assertEqual(cluster.run("add", 1), (0, "1\n"))
+        emptied.process.close()
+        shutil.rmtree(emptied.directory)
+        emptied.start()
+        wait_until(lambda: "synod groups recover" in self.synod("--group", 1, "status", at=sound)["text"],
+                   "the status has the advice for a group")
+        wait_until(lambda: 1 in sound.groups("no-quorum"), "the sound copy finds no quorum")
+        self.succeed("groups", "recover", 1, "force", at=sound)
+        self.succeed("wait", at=emptied)
+        self.assertEqual(cluster.run("add", 1), (0, "2\n"))
+
+
 class LongOtherHistory(Operated):
     def test_a_copy_from_before_a_recovery_does_not_replace_the_group(self):
         cluster = Cluster(self, 4, HASTY)
@@ -183,6 +201,7 @@ class LongRacks(Operated):
         sixth.process.close()
         wait_until(lambda: has_healed([6, 6, 6, 6, 12, 0]), "the other machine of the rack has the copies")
         self.assertIsNone(self.succeed("groups", at=first).get("groups_crowded"))
+        wait_until(lambda: "machine 6 has been unheard" in first.process.output(), "the log names the machine")
         sixth.start()
         wait_until(lambda: has_healed([6] * 6), "the machine has its share again")
         for machine in fifth, sixth:

@@ -11,6 +11,12 @@ bool Machines::has_working_copy(NodeId machine, GroupId group) const {
   return !found->second.is_starting && !std::ranges::binary_search(found->second.idle, group);
 }
 
+bool Machines::may_have_working_copy(NodeId machine, GroupId group) const {
+  if (!heard.contains(machine)) return false;
+  const auto found = bulletins.find(machine);
+  return found == bulletins.end() || found->second.is_starting || has_working_copy(machine, group);
+}
+
 bool Machines::has_failed_copy(NodeId machine, GroupId group) const {
   const auto found = bulletins.find(machine);
   return found != bulletins.end() && std::ranges::binary_search(found->second.failed, group);

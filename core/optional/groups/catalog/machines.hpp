@@ -52,6 +52,7 @@ struct Machines {
   std::set<NodeId> shunned = {};              // A move to them was given up lately.
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
+  bool are_many_unheard = false;              // More than PlacementOptions::unheard_percent_max.
   // These three are this machine's own.
   std::string cluster = {};
   std::set<std::string> disk_kinds = {};  // Their states are on disk.
@@ -60,6 +61,8 @@ struct Machines {
   // Whether the copy on that machine votes, and has a working state. Older programs send no
   // bulletin, so before the upgrade it is enough that they are heard.
   [[nodiscard]] bool has_working_copy(NodeId machine, GroupId group) const;
+  // The same, but with the benefit of the doubt for a machine that is heard.
+  [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;
   [[nodiscard]] bool has_failed_copy(NodeId machine, GroupId group) const;
   // Whether its disk takes a further copy of this size, and then has as much left.
   [[nodiscard]] bool has_space(NodeId machine, std::uint64_t units) const;

@@ -7,6 +7,19 @@
 namespace synod::groups {
 namespace {
 
+// What becomes of the copy on a machine that is unheard or removed.
+std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
+  if (!record.can_move) return {};
+  if (record.move.has_value()) return ". It is moving";
+  if (!machines.members.contains(machine) ||
+      (record.plan.copies != 0 && machines.dead.contains(machine))) {
+    return ". It waits for its turn to move, or for a machine that can take it";
+  }
+  return record.plan.copies != 0 && machines.are_many_unheard
+             ? ". No copy is replaced while so many machines are unheard: start or remove them"
+             : "";
+}
+
 // Empty if the group has all its copies, and each works.
 std::string what_group_lacks(GroupId group, const GroupRecord& record, const Machines& machines) {
   if (record.annex.is_deferred) return "waits for `synod groups restore deferred BACKUP`";
@@ -25,9 +38,11 @@ std::string what_group_lacks(GroupId group, const GroupRecord& record, const Mac
     if (machines.has_working_copy(member.id, group)) continue;
     const std::string name = machine_name(member.id);
     if (machines.has_failed_copy(member.id, group)) return "has failed on " + name;
-    if (!machines.members.contains(member.id)) return "has a copy on the removed " + name;
-    return "has a copy on " + name +
-           (machines.heard.contains(member.id) ? " that does not vote" : ", which is unheard");
+    const bool is_member = machines.members.contains(member.id);
+    if (is_member && machines.heard.contains(member.id))
+      return "has a copy on " + name + " that does not vote";
+    return "has a copy on " + (is_member ? name + ", which is unheard" : "the removed " + name) +
+           prospect_of(member.id, record, machines);
   }
   return {};
 }

@@ -84,8 +84,9 @@ class Environment {
       const NodeRecipe& recipe, std::unique_ptr<Decoration> agent) = 0;
   // As GroupStorages::erase(). After an error the machine asks again.
   virtual void erase(GroupId group, Reply<absl::Status> reply) = 0;
-  // For the operator.
+  // These two are for the operator.
   virtual void report(GroupId group, const absl::Status& failure) = 0;
+  virtual void warn(std::string text) = 0;
 };
 
 // A completion for any thread. It calls `work(result)` on the thread of group 0, later, if `owner`

@@ -353,11 +353,17 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
   status.intended_leader = record->leader;
   status.can_move = record->can_move;
   status.lacks_copies = record->members.size() < record->copies_wanted();
-  const auto is_heard = [this](NodeId id) { return shared_.machines().heard.contains(id); };
-  if (!std::ranges::all_of(status.members, is_heard)) {
-    std::vector<NodeId> heard = status.members;
-    std::erase_if(heard, std::not_fn(is_heard));
-    status.hears_quorums = record->present().has_quorums(heard);
+  // A sound copy that finds no leader looks at the other copies too, not only at their machines.
+  const bool lacks_leader =
+      status.phase == GroupPhase::kServing && status.node.votes && status.node.leader == NodeId();
+  const auto counts = [this, lacks_leader](NodeId id) {
+    const Machines& machines = shared_.machines();
+    return lacks_leader ? machines.may_have_working_copy(id, group_) : machines.heard.contains(id);
+  };
+  if (!std::ranges::all_of(status.members, counts)) {
+    std::vector<NodeId> counted = status.members;
+    std::erase_if(counted, std::not_fn(counts));
+    status.hears_quorums = record->present().has_quorums(counted);
   }
   if (const std::optional<Move>& move = record->move) {
     status.move = MoveStatus{group_, move->from, move->to, move->is_abandoned};

@@ -117,6 +117,13 @@ void MachineShared::look_at_machines() {
   std::erase_if(shunned_until_, [moment](const auto& each) { return each.second <= moment; });
   for (const auto& [machine, until] : shunned_until_) machines_.shunned.insert(machine);
   judge_silences(moment);
+  for (const NodeId machine : machines_.dead) {
+    if (before.dead.contains(machine)) continue;
+    environment.warn(machine_name(machine) +
+                     " has been unheard for placement.replace_after, so other machines take over "
+                     "its copies. Start it, or run `synod members remove " +
+                     to_string(machine) + "`");
+  }
   read_bulletins(moment);
 }
 
@@ -124,7 +131,8 @@ void MachineShared::look_at_machines() {
 // load. They may then return one by one, so each gets the whole time again.
 void MachineShared::judge_silences(Timestamp moment) {
   const PlacementOptions& placement = options.placement;
-  if (are_many_unheard()) many_unheard_at_ = moment;
+  machines_.are_many_unheard = are_many_unheard();
+  if (machines_.are_many_unheard) many_unheard_at_ = moment;
   const bool replaces = machines_.is_upgraded && placement.replace_after > Duration::zero();
   for (const auto& [machine, heard_at] : heard_at_) {
     const Duration silence = moment.since(heard_at);

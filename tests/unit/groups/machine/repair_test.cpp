@@ -44,6 +44,18 @@ TEST_F(RepairTest, the_loss_of_a_rack_stops_no_group_and_all_get_their_copies_ag
   EXPECT_TRUE(becomes([this] { return crowded() == 0; }));
 }
 
+TEST_F(RepairTest, the_status_says_why_a_copy_is_not_replaced) {
+  site.placement.replace_after = seconds(20);
+  found(5);
+  populate(1, 1, copies(5));
+  for (const std::uint64_t id : {4u, 5u}) at(id).crash();
+  run(seconds(30));
+  EXPECT_THAT(lack(), ::testing::EndsWith("so many machines are unheard: start or remove them"));
+  start(4);
+  run(seconds(30));
+  EXPECT_THAT(lack(), ::testing::EndsWith("or for a machine that can take it"));
+}
+
 TEST_F(RepairTest, drains_moves_and_new_machines_keep_the_racks_apart) {
   fill_racks(6);
   found(5);

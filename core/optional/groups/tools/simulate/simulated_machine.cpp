@@ -359,6 +359,8 @@ void SimulatedMachine::erase(GroupId group, Reply<absl::Status> reply) {
       });
 }
 
+void SimulatedMachine::warn(std::string text) { site_.tell(id_, GroupId(0), "warns: " + text); }
+
 void SimulatedMachine::report(GroupId group, const absl::Status& failure) {
   site_.tell(id_, group, "fails: " + failure.ToString());
   const bool lacks_space = absl::IsResourceExhausted(failure) && site_.has_had_full_disk;

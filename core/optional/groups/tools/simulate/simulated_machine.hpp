@@ -127,6 +127,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
                                                        std::unique_ptr<Decoration> agent) override;
   void erase(GroupId group, Reply<absl::Status> reply) override;
   void report(GroupId group, const absl::Status& failure) override;
+  void warn(std::string text) override;
 
   void start_machines(Reply<absl::Status> reply) override;
   void start_storages(MachineLife::Alarm on_failure, Reply<MachineLife::Stored> reply) override;
