@@ -102,12 +102,12 @@ const std::vector<Section> kSections = {
       {"groups resume ID", "Let a suspended group run again."},
       {"groups recover ID [BACKUP...]", "Make a group go on from this machine's copy.",
        "This is the last resort after a lost quorum. The other groups keep serving. Without "
-       "`force` "
-       "at the end, it only says what would be lost. A group that has its quorum needs `force "
-       "despite-quorum`. After --timeout the work goes on."},
+       "`force` at the end, it only says what would be lost. A group that has its quorum needs "
+       "`force despite-quorum`. After --timeout the work goes on."},
       {"groups restore ID BACKUP...", "Take a group back to a backup.",
-       "It works as `groups recover`, but ignores this machine's copy. With `deferred` for the id, "
-       "it restores the groups that `synod restore --defer` has left out."},
+       "It works as `groups recover`, but ignores this machine's copy. A backup from before a "
+       "recovery or a restore also needs `other-history`. With `deferred` for the id, it restores "
+       "the groups that `synod restore --defer` has left out."},
       {"groups upgrade", "Upgrade all groups of this machine.",
        "It runs `upgrade` for group 0, and then for one group after another. Run it at each "
        "machine, once all have the new program. It lists the groups that fail, and gives up if "

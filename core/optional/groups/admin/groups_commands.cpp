@@ -165,15 +165,18 @@ void suspend_group(const HostCorePtr& host, Arguments words, Answer done) {
 // --- Recovering ----------------------------------------------------------------------------------
 
 // Takes its words from the end.
-RecoveryWish::Consent take_consent(Arguments& words) {
+void take_consent(Arguments& words, RecoveryWish& wish) {
   const auto takes = [&words](std::string_view word) {
     const bool is_last = !words.empty() && words.back() == word;
     words = words.first(words.size() - (is_last ? 1 : 0));
     return is_last;
   };
+  wish.takes_other_history = takes("other-history");
   const bool ignores_quorum = takes("despite-quorum");
-  if (!takes("force")) return RecoveryWish::Consent::kNone;
-  return ignores_quorum ? RecoveryWish::Consent::kDespiteQuorum : RecoveryWish::Consent::kLoss;
+  wish.takes_other_history = takes("other-history") || wish.takes_other_history;
+  if (!takes("force")) return;
+  wish.consent =
+      ignores_quorum ? RecoveryWish::Consent::kDespiteQuorum : RecoveryWish::Consent::kLoss;
 }
 
 std::string pairs_of(const RecoveryReport& report, bool is_of_one) {
@@ -186,7 +189,8 @@ std::string pairs_of(const RecoveryReport& report, bool is_of_one) {
 
 template <bool kUsesOwnCopy>
 void recover_group(const HostCorePtr& host, Arguments words, Answer done) {
-  RecoveryWish wish{.group = {}, .uses_own_copy = kUsesOwnCopy, .consent = take_consent(words)};
+  RecoveryWish wish{.group = {}, .uses_own_copy = kUsesOwnCopy};
+  take_consent(words, wish);
   if (words.size() < (kUsesOwnCopy ? 1 : 2)) return done(senseless());
   const bool is_of_one = words[0] != "deferred" || kUsesOwnCopy;
   if (is_of_one && !read_id(words[0], wish.group)) return done(senseless());
@@ -320,7 +324,7 @@ constexpr GroupsCommand kGroupsCommands[] = {
     {"suspend", "groups suspend ID", suspend_group<true>},
     {"resume", "groups resume ID", suspend_group<false>},
     {"recover", "groups recover ID [BACKUP...] [force [despite-quorum]]", recover_group<true>},
-    {"restore", "groups restore ID|deferred BACKUP... [force [despite-quorum]]",
+    {"restore", "groups restore ID|deferred BACKUP... [force [despite-quorum] [other-history]]",
      recover_group<false>},
     {"copies", "groups copies ID[..ID] N", set_copies_of_groups},
     {"move", "groups move ID FROM TO [SECONDS]", move_group},

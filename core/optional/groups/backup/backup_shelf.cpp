@@ -62,8 +62,10 @@ absl::StatusOr<BackupShelf> BackupShelf::read(const std::vector<std::string>& pa
                                               const std::string& hosts) {
   BackupShelf shelf;
   for (const std::string& path : paths) {
-    if (std::error_code error;
-        !std::filesystem::is_regular_file(path, error) || !std::ifstream(path)) {
+    std::error_code error;
+    if (std::filesystem::is_directory(path, error))
+      return absl::NotFoundError(path + " is a directory: name a backup in it");
+    if (!std::filesystem::is_regular_file(path, error) || !std::ifstream(path)) {
       return absl::NotFoundError(path + " is no file that the server can read");
     }
     const absl::Status status =

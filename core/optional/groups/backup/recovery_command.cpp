@@ -21,6 +21,14 @@ std::string refusal_of_wish(const RecoveryCase& given, Consent consent) {
          "`force`";
 }
 
+// `of_wish` is the result of refusal_of_wish().
+std::string refusal_of_plan(const RecoveryPlan& plan, const RecoveryWish& wish,
+                            const std::string& of_wish) {
+  if (!plan.has_other_history || wish.takes_other_history) return of_wish;
+  return (of_wish.empty() ? "Nothing was changed" : of_wish) +
+         ". If you mean this backup, also add `other-history`";
+}
+
 absl::Status catalog_is_lost() {
   return absl::UnavailableError("this machine has lost its copy of the catalog: try again");
 }
@@ -171,12 +179,14 @@ void RecoveryCommand::on_snapshot(absl::StatusOr<SnapshotPtr> snapshot) {
 
 void RecoveryCommand::plan() {
   node_ = nullptr;
-  refusal_ = refusal_of_wish(*case_, wish_.consent);
+  std::string of_wish = refusal_of_wish(*case_, wish_.consent);
   auto job = [given = *std::exchange(case_, std::nullopt), wish = wish_, shelf = shelf_,
               folder = storages_.imports_folder(),
-              writes = refusal_.empty()]() mutable -> absl::StatusOr<RecoveryPlan> {
+              of_wish = std::move(of_wish)]() mutable -> absl::StatusOr<RecoveryPlan> {
     absl::StatusOr<RecoveryPlan> made = plan_recovery(std::move(given), wish, *shelf);
-    if (!made.ok() || !writes) return made;
+    if (!made.ok()) return made;
+    if (const std::string refusal = refusal_of_plan(*made, wish, of_wish); !refusal.empty())
+      return absl::FailedPreconditionError(made->report.loss + " " + refusal);
     const absl::Status status =
         write_import(folder, recovery_name(*made->file.recovery), made->file);
     if (!status.ok()) return status;
@@ -187,9 +197,6 @@ void RecoveryCommand::plan() {
 
 void RecoveryCommand::on_planned(absl::StatusOr<RecoveryPlan> plan) {
   if (!plan.ok()) return fail(plan.status());
-  if (!refusal_.empty()) {
-    return fail(absl::FailedPreconditionError(plan->report.loss + " " + refusal_));
-  }
   host_.workshop.log(plan->file.recovery->restoration.group, LogLevel::kWarning,
                      "an operator recovers it: " + plan->report.loss);
   plan->report.groups = report_.groups;

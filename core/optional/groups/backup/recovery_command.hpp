@@ -51,7 +51,6 @@ class RecoveryCommand final : public std::enable_shared_from_this<RecoveryComman
   // Of the present group.
   std::optional<RecoveryCase> case_;
   NodeCorePtr node_;
-  std::string refusal_;  // What follows the loss in the answer. Empty: the recovery is carried out.
   std::shared_ptr<RecoveryRun> run_;
   SideWork side_;
 };

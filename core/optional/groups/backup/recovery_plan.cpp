@@ -14,11 +14,9 @@ namespace {
 using protocol::Salvage;
 
 bool may_vote(NodeId machine, const RecoveryCase& given) {
-  const Machines& machines = given.machines;
-  if (!machines.heard.contains(machine)) return false;
-  const auto bulletin = machines.bulletins.find(machine);
-  return given.record.annex.is_suspended || bulletin == machines.bulletins.end() ||
-         bulletin->second.is_starting || machines.has_working_copy(machine, given.group);
+  return given.record.annex.is_suspended
+             ? given.machines.heard.contains(machine)
+             : given.machines.may_have_working_copy(machine, given.group);
 }
 
 // " Rounds 4 to 9 `what`.", with the number of further ranges.
@@ -55,7 +53,9 @@ std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
                      ". Later entries are lost, even acknowledged ones.";
   if (log.old_cluster != given.record.identity) {
     text +=
-        " That is ANOTHER HISTORY: from before a recovery, or of another cluster with this name.";
+        " That is ANOTHER HISTORY. If the backup is from before a recovery or a restore, all "
+        "entries since then are lost. If it is of another cluster with this name, the group may be "
+        "unable to read it.";
   } else if (given.own.applied > log.last) {
     text += " This machine has applied round " + to_string(given.own.applied) + ".";
   }
@@ -110,6 +110,11 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
                                            const BackupShelf& shelf) {
   const GroupRecord& record = given.record;
   const ClusterId name = ClusterId::of(record.name(given.group, given.machines.cluster));
+  if (wish.uses_own_copy && !given.records.has_value() && given.snapshot == nullptr) {
+    return absl::FailedPreconditionError(
+        "this machine has no usable copy of " + describe(given.group) + ", which is on " +
+        machine_names(ids_of(record.members)) + ": run the command there, or use `groups restore`");
+  }
   std::string backup;
   if (!wish.backups.empty()) {
     // Only an operator who names the group is told that a backup has another history.
@@ -140,6 +145,7 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   RecoveryPlan plan;
   plan.report = {1, restoration.identity, log->last, log->next,
                  loss_of(given, *log, backup, wish.uses_own_copy)};
+  plan.has_other_history = log->old_cluster != record.identity;
   plan.file.memory = std::move(log->memory);
   plan.file.recovery = Recovery{std::move(restoration),
                                 record.annex.recoveries + 1,

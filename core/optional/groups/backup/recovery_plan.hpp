@@ -38,6 +38,7 @@ struct RecoveryCase {
 struct RecoveryPlan {
   ImportFile file;
   RecoveryReport report;
+  bool has_other_history = false;
 };
 
 // Why the group may still go on by itself, for a person; empty if it cannot. A copy counts unless

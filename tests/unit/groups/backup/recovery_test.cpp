@@ -141,7 +141,9 @@ TEST_F(LongGroupRecovery, ARestoreGoesOnAboveAllEarlierRoundsAlsoWithAnOlderHist
   start(3);
   await_member(3, 1, 3);
   const RoundNum reached = node(3, 1)->async_status(asio::use_future).get().applied;
-  const std::string second = ask(2, "restore 1 " + whole + " force despite-quorum");
+  const std::string again = "restore 1 " + whole + " force despite-quorum";
+  EXPECT_THAT(ask(2, again), is_refused("add `other-history`"));
+  const std::string second = ask(2, again + " other-history");
   EXPECT_GT(number_in(second, "next_round"), reached.value() + 1);
   await_member(1, 1, 3);
   EXPECT_EQ(add(1, 1, "!"), 4u);
@@ -191,7 +193,7 @@ TEST_F(LongGroupRecovery, AnotherMachineTakesOverAndTheFirstOneThenGivesWay) {
   stop(1);
   *stubborn_ = 0;
   await_unheard(3, 1);
-  EXPECT_THAT(ask(3, "restore 1 " + backup + " force"), StartsWith("ok "));
+  EXPECT_THAT(ask(3, "restore 1 " + backup + " force other-history"), StartsWith("ok "));
   EXPECT_EQ(add<StoredText>(3, 1, "three"), 8u);
   start(1);
   await([&] { return !has_recovery_file(1); });
@@ -242,7 +244,8 @@ TEST_F(GroupRecovery, AWrongCallIsRefusedWithItsCause) {
   };
   EXPECT_THAT(restore(without), is_refused("none of these backups holds group 1"));
   EXPECT_THAT(restore(damaged), is_refused(damaged + ": is damaged"));
-  EXPECT_THAT(restore(data(1)), is_refused("is no file"));
+  EXPECT_THAT(restore(data(1)), is_refused("is a directory"));
+  EXPECT_THAT(restore(data(1) + "/nothing"), is_refused("is no file"));
   EXPECT_THAT(restore(data(1) + "/machines/mark"), is_refused("is no backup"));
   EXPECT_THAT(restore("relative"), StartsWith("error a backup needs an absolute path"));
   EXPECT_THAT(ask(1, "restore 1 force"), StartsWith("error "));
@@ -253,7 +256,19 @@ TEST_F(GroupRecovery, AWrongCallIsRefusedWithItsCause) {
   EXPECT_EQ(add(1, 1, "!"), 4u);
 }
 
-TEST_F(GroupRecovery, ABackupOfAnotherClusterIsNamedAndOneOfAnotherKindRefused) {
+TEST_F(GroupRecovery, AMachineWithoutACopyDoesNotRecoverFromABackupAlone) {
+  machines_.resize(2);
+  start_all();
+  create(1, "stored", {1});
+  add<StoredText>(1, 1, "one");
+  const std::string backup = back_up(1).value().path;
+  add<StoredText>(1, 1, "two");
+  EXPECT_THAT(ask(2, "recover 1 " + backup + " force despite-quorum"),
+              is_refused("no usable copy of group 1, which is on machine 1"));
+  EXPECT_EQ(add<StoredText>(1, 1, "!"), 7u);
+}
+
+TEST_F(GroupRecovery, ABackupOfAnotherClusterNeedsConsentAndOneOfAnotherKindIsRefused) {
   machines_.resize(1);
   start(1);
   for (const std::uint64_t group : {1u, 2u}) {
@@ -268,7 +283,10 @@ TEST_F(GroupRecovery, ABackupOfAnotherClusterIsNamedAndOneOfAnotherKindRefused) 
   create(2, "stored", {1});
   add(1, 1, "own");
   add<StoredText>(1, 2, "own");
-  EXPECT_THAT(ask(1, "restore 1 " + backup), is_refused("ANOTHER HISTORY"));
+  EXPECT_THAT(ask(1, "restore 1 " + backup + " force despite-quorum"),
+              AllOf(is_refused("ANOTHER HISTORY"), HasSubstr("add `other-history`")));
+  EXPECT_FALSE(fs::exists(data(1) + "/imports") && has_recovery_file(1));
+  EXPECT_EQ(add(1, 1, "!"), 4u);
   EXPECT_THAT(ask(1, "restore 2 " + backup + " force despite-quorum"), is_refused("another kind"));
   EXPECT_EQ(add<StoredText>(1, 2, "!"), 4u);
 }

@@ -44,6 +44,7 @@ struct RecoveryWish {
   bool uses_own_copy = false;
   std::vector<std::string> backups = {};
   Consent consent = Consent::kNone;
+  bool takes_other_history = false;  // A backup from before a recovery, or of another cluster.
 };
 struct RecoveryReport {
   std::uint64_t groups = 0;
