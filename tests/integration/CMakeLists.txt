@@ -114,13 +114,18 @@ if(TARGET synod-calculator)
   endif()
   if(SYNOD_COMMAND AND NOT left_out)
     add_library(interrupted_disk MODULE interrupted_disk.cpp)
-    synod_compile_options(interrupted_disk)
-    set_target_properties(interrupted_disk PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-    add_dependencies(integration_programs synod-command interrupted_disk)
+    add_library(unreadable_sector MODULE unreadable_sector.cpp)
+    foreach(fault interrupted_disk unreadable_sector)
+      synod_compile_options(${fault})
+      set_target_properties(${fault} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+      add_dependencies(integration_programs synod-command ${fault})
+    endforeach()
+    set(programs SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
     synod_add_integration_tests(migrate_test
       CASES Files OldClients LongInterruptions LongServing SLOW LongServing
-      ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_COMMAND=$<TARGET_FILE:synod-command>
-                  SYNOD_INTERRUPTED_DISK=$<TARGET_FILE:interrupted_disk>)
+      ENVIRONMENT ${programs} SYNOD_INTERRUPTED_DISK=$<TARGET_FILE:interrupted_disk>)
+    synod_add_integration_tests(unreadable_test
+      CASES LongTools ENVIRONMENT ${programs} SYNOD_UNREADABLE_SECTOR=$<TARGET_FILE:unreadable_sector>)
   endif()
   if(NOT left_out)
     synod_add_integration_tests(machines_test
