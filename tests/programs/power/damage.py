@@ -72,8 +72,8 @@ class Damage:
 
 
 def may_lose_an_entry(damages):
-    """docs/guarantees.md: the last write is damaged at two nodes, or at one while another loses its journal."""
-    return sum(each.is_in_segment() for each in damages) > 1 and any(each.may_look_torn() for each in damages)
+    """docs/guarantees.md: the last write is damaged at two nodes."""
+    return sum(each.may_look_torn() for each in damages) > 1
 
 
 def plan_damage(nodes, kinds, draw):

@@ -34,6 +34,10 @@ class Stopped(Exception):
     """Two damages have taken the cluster beyond its fault model."""
 
 
+class MayHaveLost(Exception):
+    """docs/guarantees.md lists the two damages among the ways to lose an entry."""
+
+
 def fastest_path():
     """Of this build and this kernel."""
     io_uring_setup = 425
@@ -230,11 +234,16 @@ class StrikesCase(DisksCase):
         return (len(damaged) == 2 and any(map(has_started_empty, damaged))
                 and all(map(has_lost_journal_or_database, damaged)))
 
-    def wait_for_recovery(self, damaged):
-        """Each answer on the way is checked."""
+    def wait_for_recovery(self, damaged, torn):
+        """Each answer on the way is checked. The last write of the nodes `torn` may be damaged."""
         silent = set(self.nodes)
 
+        def stop_if_an_entry_may_be_lost():
+            if torn and any(has_started_empty(node) for node in damaged if node not in torn):
+                raise MayHaveLost("one node has lost its journal, and another its last write") from None
+
         def has_recovered():
+            stop_if_an_entry_may_be_lost()
             self.check_logs()
             if len(damaged) == 2 and all(map(has_started_empty, damaged)):
                 raise Stopped("two nodes have started empty")
@@ -245,6 +254,7 @@ class StrikesCase(DisksCase):
         try:
             wait_until(has_recovered, "all nodes answer and vote")
         except AssertionError as failure:
+            stop_if_an_entry_may_be_lost()
             if str(failure).startswith("not in") and self.has_lost_all_copies(damaged):
                 raise Stopped("no node has a lost round") from None
             if str(failure).startswith("not in") and self.has_lost_a_quorum(damaged):
@@ -283,12 +293,16 @@ class StrikesCase(DisksCase):
         if count == 1 and self.draw.random() < 0.5:
             self.transfer(self.draw.randint(1, 30), absent=victims)
         damages = plan_damage(damaged, kinds, self.draw)
+        torn = [damage.node for damage in damages if damage.may_look_torn()]
         for damage in damages:
             self.inflict(damage)
         for node in victims:
             node.start()
         try:
-            self.wait_for_recovery(damaged)
+            self.wait_for_recovery(damaged, torn)
+        except MayHaveLost as loss:
+            self.counts[f"ends unchecked because {loss}"] += 1
+            return False
         except Stopped as stop:
             self.counts[f"stops because {stop}"] += 1
             for node in self.nodes:
