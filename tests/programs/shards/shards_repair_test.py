@@ -121,6 +121,22 @@ class LongLostCopies(Operated):
 
 
 class LongOtherHistory(Operated):
+    def test_a_second_restore_from_one_backup_needs_its_own_word(self):
+        cluster = Cluster(self, 3, HASTY)
+        cluster.start()
+        first = cluster.machines[0]
+        first.insist("groups create 1 counter")
+        self.assertEqual(cluster.run("add", 1), (0, "1\n"))
+        backup = self.succeed("backup", "backups", at=first)["backup"]
+        restore = ("groups", "restore", 1, backup, "force", "despite-quorum")
+        self.succeed(*restore, at=first)
+        self.succeed("wait", at=first)
+        self.assertEqual(cluster.run("add", 1), (0, "2\n"))
+        self.assertIn("add `other-history`", self.synod(*restore, at=first)["text"])
+        self.assertEqual(cluster.run("get", 1), (0, "2\n"))
+        self.succeed(*restore, "other-history", at=first)
+        self.assertEqual(cluster.run("get", 1), (0, "1\n"))
+
     def test_a_copy_from_before_a_recovery_does_not_replace_the_group(self):
         cluster = Cluster(self, 4, HASTY)
         cluster.start()
