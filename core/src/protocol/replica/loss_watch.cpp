@@ -36,10 +36,12 @@ void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   memories_.count(next, participant_.may_vote());
   const bool in_doubt = memories_.lacks_quorum() && is_in_doubt(knows_leader);
   // A node without a cluster answers no question about the log, and cannot have been admitted.
+  Timestamp answered_at = std::max(fetcher_.answered_at(), asked_for_cluster_at);
   // A node without a state asks none. While it has no leader, echoes tell it who is further.
-  const bool goes_by_echoes = !learner_.has_state() && !knows_leader && peers_.heard_all();
-  const Timestamp answered_at =
-      goes_by_echoes ? shared_.now : std::max(fetcher_.answered_at(), asked_for_cluster_at);
+  if (!learner_.has_state() && !knows_leader) {
+    for (const auto& [peer, row] : peers_.rows())
+      answered_at = std::max(answered_at, row.reached_at.value_or(Timestamp()));
+  }
   const bool has_stopped = memories_.has_stopped(next, in_doubt, answered_at);
   if (has_stopped && !has_stopped_) shared_.outbox.event(Warning{advice()});
   has_stopped_ = has_stopped;
