@@ -77,7 +77,7 @@ struct GroupStatus {
   std::optional<MoveStatus> move = {};      // The move under way.
   // If the node does not answer within a second, these are its last values.
   NodeSummary node = {};
-  bool hears_quorums = true;  // Its members on the machines that this one hears are enough.
+  bool hears_quorums = true;  // Enough of its copies are heard and, if it lacks a leader, vote.
   bool lacks_copies = false;  // It has fewer members than its plan.
   SYNOD_PRINTED(id, kind, phase, failure, members, intended_leader, can_move, move, node,
                 hears_quorums, lacks_copies);

@@ -9,6 +9,10 @@ namespace {
 
 // What becomes of the copy on a machine that is unheard or removed.
 std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
+  std::vector<NodeId> heard = ids_of(record.members);
+  std::erase_if(heard, [&machines](NodeId id) { return !machines.heard.contains(id); });
+  if (!record.present().has_quorums(heard))
+    return ". It has no quorum: start its machines, or else recover or restore it";
   if (!record.can_move) return {};
   if (record.move.has_value()) return ". It is moving";
   if (!machines.members.contains(machine) ||

@@ -111,6 +111,7 @@ void LocalGroup::start(const Catalog& catalog) {
 void LocalGroup::on_started(const absl::Status& status) {
   if (!status.ok()) return fail(in_words_for_group(status));
   life_.has_started = true;
+  life_.started_at = shared_.now();
   life_.node->wait_stopped(back_to(&LocalGroup::fail));
   touch_();
 }
@@ -354,8 +355,10 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
   status.can_move = record->can_move;
   status.lacks_copies = record->members.size() < record->copies_wanted();
   // A sound copy that finds no leader looks at the other copies too, not only at their machines.
+  // Soon after a founding, the bulletins may still list all of them as idle.
   const bool lacks_leader =
-      status.phase == GroupPhase::kServing && status.node.votes && status.node.leader == NodeId();
+      status.phase == GroupPhase::kServing && status.node.votes && status.node.leader == NodeId() &&
+      shared_.now().since(life_.started_at) > 3 * shared_.options.tuning.idle_interval;
   const auto counts = [this, lacks_leader](NodeId id) {
     const Machines& machines = shared_.machines();
     return lacks_leader ? machines.may_have_working_copy(id, group_) : machines.heard.contains(id);

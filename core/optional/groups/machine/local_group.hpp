@@ -70,6 +70,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
     News news;
     NodeSummary summary;
     std::string stall;
+    Timestamp started_at;
     std::uint32_t attempt = 0;
     bool is_new = false;
     bool is_on_disk = false;

@@ -120,9 +120,9 @@ void MachineShared::look_at_machines() {
   for (const NodeId machine : machines_.dead) {
     if (before.dead.contains(machine)) continue;
     environment.warn(machine_name(machine) +
-                     " has been unheard for placement.replace_after, so other machines take over "
-                     "its copies. Start it, or run `synod members remove " +
-                     to_string(machine) + "`");
+                     " has been unheard for placement.replace_after. Groups that were created with "
+                     "`copies` leave it, if they have a quorum and there is room: see `synod "
+                     "groups`. Start it, or remove it");
   }
   read_bulletins(moment);
 }

@@ -56,6 +56,14 @@ TEST_F(RepairTest, the_status_says_why_a_copy_is_not_replaced) {
   EXPECT_THAT(lack(), ::testing::EndsWith("or for a machine that can take it"));
 }
 
+TEST_F(RepairTest, the_status_promises_no_move_to_a_group_without_a_quorum) {
+  found(3);
+  populate(1, 1, on({3}));
+  at(3).crash();
+  run(seconds(30));
+  EXPECT_THAT(lack(), ::testing::EndsWith("or else recover or restore it"));
+}
+
 TEST_F(RepairTest, drains_moves_and_new_machines_keep_the_racks_apart) {
   fill_racks(6);
   found(5);
