@@ -234,12 +234,12 @@ class StrikesCase(DisksCase):
         return (len(damaged) == 2 and any(map(has_started_empty, damaged))
                 and all(map(has_lost_journal_or_database, damaged)))
 
-    def wait_for_recovery(self, damaged, torn):
-        """Each answer on the way is checked. The last write of the nodes `torn` may be damaged."""
+    def wait_for_recovery(self, damaged, beside_a_torn_write):
+        """Each answer on the way is checked. The nodes `beside_a_torn_write` must not lose their journals."""
         silent = set(self.nodes)
 
         def stop_if_an_entry_may_be_lost():
-            if torn and any(has_started_empty(node) for node in damaged if node not in torn):
+            if any(map(has_started_empty, beside_a_torn_write)):
                 raise MayHaveLost("one node has lost its journal, and another its last write") from None
 
         def has_recovered():
@@ -293,21 +293,25 @@ class StrikesCase(DisksCase):
         if count == 1 and self.draw.random() < 0.5:
             self.transfer(self.draw.randint(1, 30), absent=victims)
         damages = plan_damage(damaged, kinds, self.draw)
-        torn = [damage.node for damage in damages if damage.may_look_torn()]
+        torn = [each for each in damages if each.may_look_torn()]
+        beside_a_torn_write = [each.node for each in damages if torn and each not in torn and each.is_in_segment()]
         for damage in damages:
             self.inflict(damage)
         for node in victims:
             node.start()
         try:
-            self.wait_for_recovery(damaged, torn)
+            self.wait_for_recovery(damaged, beside_a_torn_write)
         except MayHaveLost as loss:
             self.counts[f"ends unchecked because {loss}"] += 1
+            for node in self.nodes:
+                self.assertNotRegex(node.process.output(), "Sanitizer|invariant")
             return False
         except Stopped as stop:
             self.counts[f"stops because {stop}"] += 1
             for node in self.nodes:
                 self.books.audit(node)
             return False
+        self.counts["holes beside a damaged last write"] += len(beside_a_torn_write)
         self.counts["doubtful ends"] += sum("last write is incomplete" in node.process.output() for node in victims)
         self.transfer(0)
         for damage in damages:
