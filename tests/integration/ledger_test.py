@@ -169,8 +169,12 @@ class Feed(LedgerCase):
         follower.wait_for("open bob 0\n")
 
     def test_says_what_to_do_when_entries_are_gone(self):
-        self.start({"feed.keep_bytes": 0, "feed.memory_bytes": 0, "tuning.snapshot_every_bytes": 1000})
+        # A snapshot that came by itself could take the last transfer too.
+        self.start({"feed.keep_bytes": 0, "feed.memory_bytes": 0, "tuning.snapshot_every_bytes": 0})
         self.assertEqual(self.ledger(lines="".join(f"transfer {n} ann bob 1\n" for n in range(60)))[0], 0)
+        for node in self.cluster.nodes:
+            self.assertEqual(self.cluster.run("view", nodes=[node])[0], 0)
+            self.assertRegex(node.tell("snapshot"), "^ok ")
         # Not by asking for them: a node keeps in memory what a consumer has just read.
         first = "segment-0000000000000001"
         wait_until(lambda: not any(first in name for node in self.cluster.nodes for name in os.listdir(node.directory)),
