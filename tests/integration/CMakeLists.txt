@@ -124,8 +124,12 @@ if(TARGET synod-calculator)
     synod_add_integration_tests(migrate_test
       CASES Files OldClients LongInterruptions LongServing SLOW LongServing
       ENVIRONMENT ${programs} SYNOD_INTERRUPTED_DISK=$<TARGET_FILE:interrupted_disk>)
-    synod_add_integration_tests(unreadable_test
-      CASES LongTools ENVIRONMENT ${programs} SYNOD_UNREADABLE_SECTOR=$<TARGET_FILE:unreadable_sector>)
+    set(unreadable_cases LongTools)
+    if(TARGET synod_groups)
+      list(APPEND unreadable_cases LongImport)
+    endif()
+    synod_add_integration_tests(unreadable_test CASES ${unreadable_cases}
+      ENVIRONMENT ${programs} SYNOD_UNREADABLE_SECTOR=$<TARGET_FILE:unreadable_sector>)
   endif()
   if(NOT left_out)
     synod_add_integration_tests(machines_test

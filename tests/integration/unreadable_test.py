@@ -1,6 +1,8 @@
 """The commands for files meet a sector that the disk cannot read."""
 import json
 import os
+import pathlib
+import shutil
 import subprocess
 import unittest
 
@@ -9,13 +11,15 @@ from support.processes import PATIENCE, ProcessCase
 from support.stored_0_1 import unpack
 from volumes import batches_in, segments_in
 
+STORED_HOST = pathlib.Path(__file__).resolve().parents[1] / "released/ec18c245/data/shards-server-stopped.tar.xz"
+
 
 class ClusterWithAdmin(Cluster):
     def options_of(self, node):
         return "--admin", self.folder / f"admin-{node.number}"
 
 
-class LongTools(ProcessCase):
+class ToolsCase(ProcessCase):
     def synod(self, *words, status, bad=None):
         """`bad` is a file and an offset in it."""
         faults = {} if bad is None else {"LD_PRELOAD": os.environ["SYNOD_UNREADABLE_SECTOR"],
@@ -25,15 +29,22 @@ class LongTools(ProcessCase):
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return json.loads(done.stdout)
 
-    def test_recover_takes_the_lost_entries_from_another_journal_or_names_them(self):
+    def stopped_cluster(self):
+        """Its three directories, and a place among the entries of the first."""
         cluster = self.enterContext(ClusterWithAdmin())
         for _ in range(60):
             self.assertRegex(cluster[1].ask("add 1"), "^ok ")
-        self.assertRegex(cluster[2].ask("value"), "^ok 60 ")
+        for node in cluster.nodes:
+            self.assertRegex(node.ask("value"), "^ok 60 ")
         for node in cluster.nodes:
             node.stop()
-        first, second = cluster[1].directory, cluster[2].directory
-        bad = [(path, at) for path in segments_in(first) for at, _ in batches_in(path)][20]
+        places = [(path, at) for path in segments_in(cluster[1].directory) for at, _ in batches_in(path)]
+        return [node.directory for node in cluster.nodes], places[20]
+
+
+class LongTools(ToolsCase):
+    def test_recover_takes_the_lost_entries_from_another_journal_or_names_them(self):
+        (first, second, _), bad = self.stopped_cluster()
         self.assertIn("unreadable bytes", self.synod("journal", "verify", first, status=1, bad=bad)["text"])
 
         together = self.synod("recover", first, second, status=0, bad=bad)
@@ -58,6 +69,17 @@ class LongTools(ProcessCase):
         self.assertIn("the journal is damaged", self.synod("migrate", *nodes, status=1, bad=bad)["text"])
         self.assertEqual(self.synod("migrate", *nodes, "--force", status=0, bad=bad)["last_round"],
                          self.synod("migrate", *nodes, status=0)["last_round"])
+
+
+class LongImport(ToolsCase):
+    def test_it_needs_a_quorum_of_other_journals(self):
+        (first, second, third), bad = self.stopped_cluster()
+        whole = self.synod("recover", first, second, third, status=0)["last_round"]
+        shutil.unpack_archive(STORED_HOST, self.folder)
+        command = "journal", "import", "--into", self.folder / "data", "--group", "777", "--kind", "counter"
+        self.assertIn("no quorum", self.synod(*command, first, second, status=1, bad=bad)["text"])
+        self.assertFalse((self.folder / "data/imports/group-777").exists())
+        self.assertEqual(self.synod(*command, first, second, third, status=0, bad=bad)["last_round"], whole)
 
 
 if __name__ == "__main__":
