@@ -334,6 +334,20 @@ TEST_F(Streams, NeitherEndSavesAWholeSnapshot) {
   EXPECT_TRUE(cluster_->append_now(3));
 }
 
+// H20. The source of a group's move erases its copy on this word.
+TEST_F(Streams, TheirRoundsCountAsDurableOnlyWithTheirStub) {
+  fall_behind();
+  const RoundNum last = node(1).applied();
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).ready(); }));
+  const RoundNum before = node(3).view().durably_applied;
+  ASSERT_GT(before, RoundNum(0));
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).applied() >= last; }));
+  ASSERT_LT(node(3).view().snapshots.saved.value_or(SavedSnapshot()).round, last);
+  EXPECT_EQ(node(3).view().durably_applied, before);
+  ASSERT_TRUE(cluster_->step_until([&] { return node(3).view().durably_applied >= last; }));
+  EXPECT_GE(node(3).view().snapshots.saved.value_or(SavedSnapshot()).round, last);
+}
+
 TEST_F(Streams, AClusterOfAnOlderFormatSendsNone) {
   format_ = protocol::kStreamFormat - 1;
   fall_behind();

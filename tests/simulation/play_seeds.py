@@ -133,6 +133,7 @@ FOUND = (
           "isolate-one,leader-out-only,chain,grow,two-changes,snapshot-source-dies,snapshot-newer,crash,slow-disk,"
           "misdirected-write,read-error,hung-disk,founder-wiped,false-death,leases,acceptances-to-learners,"
           "swapped-database"]),
+    (661004797, ["--groups", "3", "--entries", "40", "--on-disk"]),  # So did the move of a group.
 )
 
 

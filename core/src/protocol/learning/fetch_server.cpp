@@ -13,8 +13,7 @@ std::uint64_t FetchServer::serve(NodeId asker, const Fetch& fetch) {
   answer.first = fetch.first;
   answer.settled_to = learner_.settled_to();
   answer.retained_from = learner_.retained_from();
-  // A removed node ends on this word, so the journal must know of these rounds too (H20).
-  if (!learner_.holds_marks()) answer.durable_to = learner_.durably_applied();
+  answer.durable_to = learner_.journaled_to();
   std::size_t bytes = 0;
   for (RoundNum round = fetch.first; round <= fetch.last; round = round.next()) {
     const PlacedRun* const run = learner_.settled(round);

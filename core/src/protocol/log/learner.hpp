@@ -46,6 +46,11 @@ class Learner {
   [[nodiscard]] RoundNum settled_to() const { return applies_at_once() ? applied_ : known_to(); }
   // Applied, and durably so.
   [[nodiscard]] RoundNum durably_applied() const { return durably_applied_; }
+  // The same, and the journal knows of it; a database may be further. Other nodes end or erase
+  // their copies on this word (H20).
+  [[nodiscard]] RoundNum journaled_to() const {
+    return holds_marks() ? journaled_before_ : durably_applied_;
+  }
   // Whether the node has a state that takes entries.
   [[nodiscard]] bool has_state() const { return use_ == StateUse::kApplies; }
   // The same, or it keeps one that cannot take the next entry.
@@ -147,8 +152,12 @@ class Learner {
   void written(std::uint64_t sequence);
   // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
   void emit_mark();
-  // The journal lacks applied rounds, so it gets no mark until a snapshot replaces them.
-  void hold_marks() { marks_wait_for_ = applied_; }
+  // The journal lacks applied rounds above `journaled_to`, so it gets no mark until a snapshot
+  // replaces them.
+  void hold_marks(RoundNum journaled_to = RoundNum(0)) {
+    marks_wait_for_ = applied_;
+    journaled_before_ = journaled_to;
+  }
   [[nodiscard]] bool holds_marks() const { return marks_wait_for_ != RoundNum(0); }
   void snapshot_saved(RoundNum round) {
     if (round >= marks_wait_for_) marks_wait_for_ = RoundNum(0);
@@ -261,14 +270,16 @@ class Learner {
   RoundNum last_mark_;
   std::uint64_t last_mark_sequence_ = 0;
   RoundNum durably_applied_;
-  RoundNum marks_wait_for_;  // A snapshot of this round; 0: none.
+  RoundNum marks_wait_for_;    // A snapshot of this round; 0: none.
+  RoundNum journaled_before_;  // Counts while the marks wait.
 
   SYNOD_RECORDED(time_step_, origins_, version_, upgraded_in_, refuses_sessions_, log_, ahead_,
                  applied_, highest_seen_, ready_to_, retained_from_, retained_bytes_,
                  applied_bytes_, pending_, use_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
-                 unapplied_bytes_, replay_limit_, voids_, voided_, sampler_, attempts_);
+                 journaled_before_, unapplied_bytes_, replay_limit_, voids_, voided_, sampler_,
+                 attempts_);
 };
 
 }  // namespace synod::protocol

@@ -64,9 +64,10 @@ void Replica::Implementation::install_stream(const LoadedSnapshot& switched) {
     learner_.drop_state();
     return shared_.outbox.event(Ejected{learner_.applied(), reason});
   }
+  const RoundNum journaled_to = learner_.journaled_to();
   if (!go_on_from(switched)) return;
   SYNOD_MARK("replica.switches-to-a-stream");
-  learner_.hold_marks();
+  learner_.hold_marks(journaled_to);
   snapshots_.switched();
   feeder_.restart(true);
   serve_installed_state();

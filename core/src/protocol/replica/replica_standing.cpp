@@ -62,7 +62,7 @@ ReplicaView Replica::Implementation::view() const {
   view.is_resting = rest_.is_resting();
   view.is_on_disk = shared_.is_on_disk;
   view.settled_to = learner_.settled_to();
-  view.durably_applied = learner_.durably_applied();
+  view.durably_applied = learner_.journaled_to();
   view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
   view.leader = leader();
   view.promised = acceptor_.promised();
