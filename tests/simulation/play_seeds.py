@@ -134,6 +134,7 @@ FOUND = (
           "misdirected-write,read-error,hung-disk,founder-wiped,false-death,leases,acceptances-to-learners,"
           "swapped-database"]),
     (661004797, ["--groups", "3", "--entries", "40", "--on-disk"]),  # So did the move of a group.
+    (662002331, ["--groups", "3", "--entries", "40", "--on-disk"]),  # A group was removed during its import.
 )
 
 

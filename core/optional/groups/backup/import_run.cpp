@@ -25,7 +25,7 @@ ImportRun::ImportRun(Environment& environment, Owner& owner, const std::string& 
                 .identity = identity_of_import(cluster, group, file.label),
                 .groups_max = UINT64_MAX,
                 .members = file.label.genesis.cluster().members},
-      filler_(std::make_shared<StorageFiller>(environment, std::move(file.memory))) {}
+      filler_(std::make_shared<StorageFiller>(environment, group, std::move(file.memory))) {}
 
 Reply<absl::Status> ImportRun::then(void (ImportRun::*method)()) {
   return back_at_machine<absl::Status>(
@@ -46,24 +46,33 @@ void ImportRun::record() {
                                                  std::bind_front(&ImportRun::on_recorded, this)));
 }
 
-// The catalog tells a refusal from an append that has failed.
 void ImportRun::on_recorded(const absl::Status& status) {
+  if (check_attempt(status)) owner_.erase_storage(then(&ImportRun::fill_storage));
+}
+
+// The catalog tells a refusal from an append that has failed.
+bool ImportRun::check_attempt(const absl::Status& appended) {
   const Catalog* const catalog = environment_.catalog();
   const GroupRecord* const known = catalog != nullptr ? catalog->find(adoption_.group) : nullptr;
   const bool is_own = known != nullptr && known->identity == adoption_.identity;
   if (catalog != nullptr && !is_own && (known != nullptr || catalog->is_removed(adoption_.group))) {
-    return owner_.on_import_ended(absl::AlreadyExistsError(
+    owner_.on_import_ended(absl::AlreadyExistsError(
         "this id is in use, or was removed. To choose another one, rename the file"));
+  } else if (!appended.ok()) {
+    owner_.on_attempt_failed(appended);
+  } else if (is_own && known->import_attempt == 0) {
+    owner_.on_import_ended(absl::OkStatus());
+  } else if (!is_own || adoption_.is_stored || known->import_attempt != adoption_.attempt) {
+    owner_.on_attempt_failed(absl::AbortedError("the catalog has changed meanwhile"));
+  } else {
+    return true;
   }
-  if (!status.ok()) return owner_.on_attempt_failed(status);
-  if (is_own && known->import_attempt == 0) return owner_.on_import_ended(absl::OkStatus());
-  if (!is_own || adoption_.is_stored || known->import_attempt != adoption_.attempt) {
-    return owner_.on_attempt_failed(absl::AbortedError("the catalog has changed meanwhile"));
-  }
-  owner_.erase_storage(then(&ImportRun::fill_storage));
+  return false;
 }
 
+// If the group has been removed meanwhile, the machine expects no storage.
 void ImportRun::fill_storage() {
+  if (!check_attempt(absl::OkStatus())) return;
   filler_->fill(owner_.make_storage(), then(&ImportRun::record_as_stored));
 }
 

@@ -38,6 +38,8 @@ class ImportRun final : public std::enable_shared_from_this<ImportRun> {
   [[nodiscard]] Reply<absl::Status> then(void (ImportRun::*method)());
   void record();
   void on_recorded(const absl::Status& status);
+  // Whether the attempt may write the storage. If not, it has told the owner.
+  [[nodiscard]] bool check_attempt(const absl::Status& appended);
   void fill_storage();
   void record_as_stored();
 

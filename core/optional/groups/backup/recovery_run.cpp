@@ -56,7 +56,7 @@ void RecoveryRun::on_read(absl::StatusOr<ImportFile> file) {
 
 void RecoveryRun::take(ImportFile file) {
   recovery_ = *std::move(file.recovery);
-  filler_ = std::make_shared<StorageFiller>(host_.environment, std::move(file.memory));
+  filler_ = std::make_shared<StorageFiller>(host_.environment, group(), std::move(file.memory));
 }
 
 void RecoveryRun::record(RecoveryStep step) {

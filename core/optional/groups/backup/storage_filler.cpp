@@ -4,8 +4,10 @@
 
 namespace synod::groups {
 
-StorageFiller::StorageFiller(Environment& environment, protocol::Salvage::Memory memory)
+StorageFiller::StorageFiller(Environment& environment, GroupId group,
+                             protocol::Salvage::Memory memory)
     : environment_(environment),
+      group_(group),
       snapshot_(std::move(memory.snapshot)),
       batch_{std::move(memory.records), snapshot_ != nullptr,
              snapshot_ != nullptr ? snapshot_->round : RoundNum()} {}
@@ -22,6 +24,7 @@ void StorageFiller::fill(absl::StatusOr<std::unique_ptr<Storage>> storage,
   done_ = std::move(done);
   if (!storage.ok()) return end(storage.status());
   storage_ = *std::move(storage);
+  environment_.begin_filling(group_);
   storage_->load_in_parts(
       [next = then(&StorageFiller::write_records)](const absl::StatusOr<Loaded>& loaded) mutable {
         next(loaded.status());
@@ -40,8 +43,12 @@ void StorageFiller::save_snapshot() {
 }
 
 void StorageFiller::end(const absl::Status& status) {
-  storage_.reset();
+  close();
   std::exchange(done_, nullptr)(status);
+}
+
+void StorageFiller::close() {
+  if (std::exchange(storage_, nullptr) != nullptr) environment_.end_filling(group_);
 }
 
 }  // namespace synod::groups

@@ -13,7 +13,10 @@ namespace synod::groups {
 class StorageFiller final : public std::enable_shared_from_this<StorageFiller> {
  public:
   // `environment` outlives this object.
-  StorageFiller(Environment& environment, protocol::Salvage::Memory memory);
+  StorageFiller(Environment& environment, GroupId group, protocol::Salvage::Memory memory);
+  ~StorageFiller() { close(); }
+  StorageFiller(const StorageFiller&) = delete;
+  StorageFiller& operator=(const StorageFiller&) = delete;
 
   // Requires: the storage is new, and its group has no node here. It is closed before the call of
   // `done`. After an error, a part of the memory may be there.
@@ -25,8 +28,10 @@ class StorageFiller final : public std::enable_shared_from_this<StorageFiller> {
   void save_snapshot();
   void succeed() { end(absl::OkStatus()); }
   void end(const absl::Status& status);
+  void close();
 
   Environment& environment_;
+  GroupId group_;
   SnapshotPtr snapshot_;
   WriteBatch batch_;
   std::unique_ptr<Storage> storage_;

@@ -87,6 +87,14 @@ class Environment {
   // These two are for the operator.
   virtual void report(GroupId group, const absl::Status& failure) = 0;
   virtual void warn(std::string text) = 0;
+
+  // --- While an import or a recovery has a group's storage open, the machine does not erase it ---
+  void begin_filling(GroupId group) { filling_.insert(group); }
+  void end_filling(GroupId group) { filling_.extract(group); }
+  [[nodiscard]] bool is_filling(GroupId group) const { return filling_.contains(group); }
+
+ private:
+  std::multiset<GroupId> filling_;
 };
 
 // A completion for any thread. It calls `work(result)` on the thread of group 0, later, if `owner`

@@ -200,7 +200,9 @@ Task LocalGroups::confirmation_of(GroupId group) {
 void LocalGroups::confirm(GroupId group) {
   if (shared_.is_closed()) return;
   shared_.read([this, group](const absl::StatusOr<const Catalog*>& catalog) {
-    if (!catalog.ok()) return confirm_after(shared_.options.tuning.storage_retry, group);
+    if (!catalog.ok() || shared_.environment.is_filling(group)) {
+      return confirm_after(shared_.options.tuning.storage_retry, group);
+    }
     const GroupRecord* const record = (*catalog)->find(group);
     if (record == nullptr || !record->has_copy_on(shared_.options.id)) return erase(group, 0);
     if (must_clear(group, *record)) return erase(group, record->annex.attempt);

@@ -115,7 +115,7 @@ void SimulatedImports::on_attempt_failed(const absl::Status& why) {
 
 void SimulatedImports::on_import_ended(const absl::Status& refusal) {
   site_.tell(NodeId(), group_, "the import ends: " + refusal.ToString());
-  if (!refusal.ok()) site_.audit->on_import_refused(group_);
+  if (!refusal.ok() && site_.audit != nullptr) site_.audit->on_import_refused(group_);
   files_.erase(group_);
   begin_next();
 }
