@@ -32,8 +32,13 @@ class ImportRemovalTest : public FleetTest {
     ASSERT_NE(record(1).import_attempt, 0u);
     ASSERT_EQ(remove(1), ok());
     run(seconds(10));
+    std::string trace;
+    site.trace = [&trace](std::string_view line) { trace += line; };
     disk().wake();
     run(seconds(30));
+    site.trace = nullptr;
+    EXPECT_THAT(trace, ::testing::HasSubstr("the import ends"));
+    EXPECT_EQ(trace.find("the import fills a storage"), std::string::npos);
     EXPECT_TRUE(at(2).imports().empty());
     EXPECT_THAT(at(2).stored(), ::testing::IsEmpty());
     EXPECT_FALSE(at(2).has_failed_group());
