@@ -32,8 +32,9 @@ void Poison::on_applied(NodeId node, RoundNum round) {
 void Poison::on_void(RoundNum round) {
   Case* const known = find(round);
   if (known == nullptr || known->is_applied) {
-    return checker_.violation("I30",
-                              "r" + to_string(round) + " is void, although a node has applied it");
+    const char* const why =
+        known == nullptr ? "no state has failed there" : "a node has applied it";
+    return checker_.violation("I30", "r" + to_string(round) + " is void, although " + why);
   }
   known->is_void = true;
 }

@@ -35,7 +35,7 @@ Message change(Prng& prng, const Message& message, const Limits& limits) {
 }
 
 // The stranger says what it overheard of each kind, a little changed. If the members are fixed, it
-// also answers each question for entries with a false one.
+// also invents void rounds, and answers each question for entries with a false one.
 class StrangeFrames final : public FaultFamily, private Receiver {
  public:
   using FaultFamily::FaultFamily;
@@ -78,14 +78,18 @@ class StrangeFrames final : public FaultFamily, private Receiver {
     stage_.count(Fault::kStrangeFrames);
     Outgoing outgoing{{stage_.any_node().id()}, overheard};
     if (stage_.prng.chance(0.8)) {
-      outgoing.message = change(stage_.prng, overheard, stage_.world.options.replica.limits);
+      Message changed = change(stage_.prng, overheard, stage_.world.options.replica.limits);
+      const bool lies_about_log = std::holds_alternative<protocol::VoidNote>(changed);
+      if (!lies_about_log || may_lie_about_log()) outgoing.message = std::move(changed);
     }
     communicator_->send({&outgoing, 1});
   }
 
   // If members change, a stranded node must believe a caller that it does not know (H29).
+  [[nodiscard]] bool may_lie_about_log() const { return stage_.world.has_fixed_members; }
+
   void receive(std::span<Received> received) override {
-    if (!stage_.world.has_fixed_members) return;
+    if (!may_lie_about_log()) return;
     for (const Received& each : received) {
       const auto* const fetch = std::get_if<protocol::Fetch>(&each.message);
       if (fetch == nullptr) continue;

@@ -402,6 +402,26 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
 }
 
 // More would overflow the queues to the followers, and the leader would send it all again.
+TEST(ReplicaHazards, H29OnlyAStrandedNodeTakesAVoidRoundFromAStranger) {
+  const auto takes_it = [](bool is_cut_off, bool changes_members) {
+    Nodes nodes(3);
+    nodes.append(1, 1, "first");
+    nodes.run(std::chrono::milliseconds(50));
+    nodes.at(2).state.changes_members = changes_members;
+    if (is_cut_off) nodes.cut_off(2);
+    for (int call = 0; call < 30; ++call) {
+      nodes.step(2, Deliver{NodeId(9), Incarnation(9), VoidNote{{RoundNum(48)}, false},
+                            nodes.cluster_of_node(2), false});
+      nodes.turn(2);
+      nodes.run(std::chrono::milliseconds(100));
+    }
+    return !all_of<SkipEnded>(nodes.at(2).events).empty();
+  };
+  EXPECT_FALSE(takes_it(false, true));
+  EXPECT_FALSE(takes_it(true, false));
+  EXPECT_TRUE(takes_it(true, true));
+}
+
 TEST(ReplicaHazards, ALeaderHasALimitedNumberOfBytesUnderWay) {
   Nodes nodes(3, [](ReplicaOptions& options) { options.limits.window_bytes_max = 2500; });
   nodes.append(1, 1, "a");
