@@ -401,7 +401,6 @@ TEST(ReplicaHazards, H16AStrangerIsNotHeard) {
   }
 }
 
-// More would overflow the queues to the followers, and the leader would send it all again.
 TEST(ReplicaHazards, H29OnlyAStrandedNodeTakesAVoidRoundFromAStranger) {
   const auto takes_it = [](bool is_cut_off, bool changes_members) {
     Nodes nodes(3);
@@ -422,6 +421,7 @@ TEST(ReplicaHazards, H29OnlyAStrandedNodeTakesAVoidRoundFromAStranger) {
   EXPECT_TRUE(takes_it(true, true));
 }
 
+// More would overflow the queues to the followers, and the leader would send it all again.
 TEST(ReplicaHazards, ALeaderHasALimitedNumberOfBytesUnderWay) {
   Nodes nodes(3, [](ReplicaOptions& options) { options.limits.window_bytes_max = 2500; });
   nodes.append(1, 1, "a");
