@@ -61,14 +61,21 @@ class Payload {
   std::size_t size_ = 0;
 };
 
+// Writes a var-int, and returns its end. Requires: `at` has room for it.
+inline std::byte* put_varint(std::uint64_t value, std::byte* at) {
+  for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
+  *at = static_cast<std::byte>(value);
+  return at + 1;
+}
+
 // Appends to a vector that the caller owns and may reuse.
 class ByteWriter {
  public:
   explicit ByteWriter(Bytes& out) : out_(&out) {}
 
   void u8(std::uint8_t value) { out_->push_back(static_cast<std::byte>(value)); }
-  void u32(std::uint32_t value) { fixed(value); }
-  void u64(std::uint64_t value) { fixed(value); }
+  void u32(std::uint32_t value);
+  void u64(std::uint64_t value);
   void varint(std::uint64_t value);
   void boolean(bool value) { u8(value ? 1 : 0); }
   void f64(double value);
@@ -81,15 +88,6 @@ class ByteWriter {
   [[nodiscard]] Bytes& out() { return *out_; }
 
  private:
-  template <class Integer>
-  void fixed(Integer value) {
-    const std::size_t at = out_->size();
-    out_->resize(at + sizeof(value));
-    for (std::size_t i = 0; i < sizeof(value); ++i) {
-      (*out_)[at + i] = static_cast<std::byte>(value >> (8 * i));
-    }
-  }
-
   Bytes* out_;
 };
 

@@ -139,13 +139,16 @@ class GuardedOutputArchive
 
   template <PortableNumber T>
   void numbers(const T* values, std::size_t count) {
-    const std::size_t at = out_->size();
-    ByteWriter(*out_).raw(std::as_bytes(std::span(values, count)));
-    guarded::to_little_endian<T>(std::span(*out_).subspan(at));
+    raw(std::as_bytes(std::span(values, count)));
+    guarded::to_little_endian<T>(std::span(*out_).first(size()).last(count * sizeof(T)));
   }
   template <PortableNumber T>
   void number(T value) {
-    numbers(&value, 1);
+    if (room_ < sizeof(T)) return numbers(&value, 1);
+    std::byte* const at = out_->data() + size();
+    room_ -= sizeof(T);
+    std::memcpy(at, &value, sizeof(T));
+    guarded::to_little_endian<T>({at, sizeof(T)});
   }
   // Writes a length, and then the bytes.
   void bytes(std::span<const std::byte> bytes);
@@ -156,18 +159,28 @@ class GuardedOutputArchive
   }
   void leave() { --depth_; }
   void finish() const {
-    if (std::max(lengths_end_, longest_end_) > out_->size() + guarded::kEmptyElementsMax)
+    if (std::max(lengths_end_, longest_end_) > size() + guarded::kEmptyElementsMax)
       refuse_empty_elements();
   }
   // Not for applications: see guarded::Borrowed.
   void restart(Bytes& out, StateVersion version);
+  // Not for applications: see guarded::write_over(). Requires: nothing is written yet.
+  void overwrite() {
+    room_ = out_->size();
+    lengths_end_ = 0;
+  }
+  // Where the output ends.
+  [[nodiscard]] std::size_t size() const { return out_->size() - room_; }
   [[nodiscard]] StateVersion snapshot_version() const { return version_; }
 
  private:
+  void raw(std::span<const std::byte> bytes);
+  void append(std::span<const std::byte> bytes);
   [[noreturn]] static void refuse_depth();
   [[noreturn]] static void refuse_empty_elements();
 
   Bytes* out_;
+  std::size_t room_ = 0;           // So many bytes at the end of `out_` are no output yet.
   std::uint64_t lengths_end_;      // Where the output would end if each element took one byte.
   std::uint64_t longest_end_ = 0;  // The same for the one length that reaches furthest.
   std::size_t depth_ = 0;
@@ -502,6 +515,24 @@ class Borrowed {
  private:
   Archive* archive_;
 };
+
+// As write_value(), but over the content of `buffer`, because a vector grows slowly. Returns the
+// size of the value; the buffer may be longer.
+template <class T>
+[[nodiscard]] std::size_t write_over(const T& value, Bytes& buffer) {
+  if constexpr (UsesValueFormat<T>) {
+    buffer.clear();
+    write_formatted(value, buffer);
+    return buffer.size();
+  } else {
+    const Borrowed<GuardedOutputArchive, Bytes&> borrowed(buffer, kEveryVersion);
+    GuardedOutputArchive& archive = borrowed.archive();
+    archive.overwrite();
+    archive(value);
+    archive.finish();
+    return archive.size();
+  }
+}
 
 }  // namespace guarded
 

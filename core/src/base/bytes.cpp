@@ -4,6 +4,8 @@
 #include <array>
 #include <bit>
 
+#include "base/thread_blocks.hpp"
+
 namespace synod {
 namespace {
 
@@ -15,9 +17,36 @@ constexpr auto kEveryByte = [] {
   return all;
 }();
 
+// Allocates the counts of a shared_ptr, and room for a payload behind them.
+template <class Counts>
+struct PayloadAllocator {
+  using value_type = Counts;
+
+  PayloadAllocator(std::size_t size, std::byte** room) : payload_bytes(size), payload(room) {}
+  template <class Other>
+  explicit(false) PayloadAllocator(const PayloadAllocator<Other>& other)
+      : payload_bytes(other.payload_bytes), payload(other.payload) {}
+
+  [[nodiscard]] Counts* allocate(std::size_t count) const {
+    void* const block = take_block(count * sizeof(Counts) + payload_bytes);
+    *payload = static_cast<std::byte*>(block) + count * sizeof(Counts);
+    return static_cast<Counts*>(block);
+  }
+  void deallocate(Counts* block, std::size_t count) const {
+    give_block(block, count * sizeof(Counts) + payload_bytes);
+  }
+  template <class Other>
+  bool operator==(const PayloadAllocator<Other>& other) const {
+    return payload_bytes == other.payload_bytes;
+  }
+
+  std::size_t payload_bytes;
+  std::byte** payload;  // Gets the room. Only allocate() may use it.
+};
+
 }  // namespace
 
-Payload Payload::copy_of(std::span<const std::byte> bytes) {
+[[gnu::flatten]] Payload Payload::copy_of(std::span<const std::byte> bytes) {
   if (bytes.empty()) return {};
   // The bookkeeping of a shared array would take many times the size of a short payload.
   if (bytes.size() == 1) return {nullptr, {&kEveryByte[static_cast<std::size_t>(bytes[0])], 1}};
@@ -28,10 +57,10 @@ Payload Payload::copy_of(std::span<const std::byte> bytes) {
     const std::span<const std::byte> view(copy->data(), bytes.size());
     return Payload(std::move(copy), view);
   }
-  std::shared_ptr<std::byte[]> copy = std::make_shared_for_overwrite<std::byte[]>(bytes.size());
-  std::memcpy(copy.get(), bytes.data(), bytes.size());
-  const std::span<const std::byte> view(copy.get(), bytes.size());
-  return Payload(std::move(copy), view);
+  std::byte* room = nullptr;
+  auto owner = std::allocate_shared<char>(PayloadAllocator<char>(bytes.size(), &room));
+  std::memcpy(room, bytes.data(), bytes.size());
+  return {std::move(owner), {room, bytes.size()}};
 }
 
 Payload Payload::of(Bytes bytes) {
@@ -43,13 +72,14 @@ Payload Payload::copy_of(std::string_view text) { return copy_of(std::as_bytes(s
 
 void ByteWriter::varint(std::uint64_t value) {
   std::array<std::byte, kVarintBytesMax> encoded;
-  std::size_t size = 0;
-  for (; value >= 0x80; value >>= 7) encoded[size++] = static_cast<std::byte>(value | 0x80);
-  encoded[size++] = static_cast<std::byte>(value);
-  raw(std::span(encoded).first(size));
+  raw({encoded.data(), put_varint(value, encoded.data())});
 }
 
 void ByteWriter::f64(double value) { u64(std::bit_cast<std::uint64_t>(value)); }
+
+void ByteWriter::u32(std::uint32_t value) { raw(std::as_bytes(std::span(&value, 1))); }
+
+void ByteWriter::u64(std::uint64_t value) { raw(std::as_bytes(std::span(&value, 1))); }
 
 void ByteWriter::raw(std::span<const std::byte> bytes) {
   out_->insert(out_->end(), bytes.begin(), bytes.end());

@@ -10,6 +10,7 @@
 
 #include <synod/status.hpp>
 
+#include "base/thread_blocks.hpp"
 #include "host/hosted_node.hpp"
 
 namespace synod {
@@ -110,7 +111,8 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const std::size_t count = appends->entries.size();
   if (waiting_ == 0) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   waiting_ += std::max<std::size_t>(count, 1);
-  const auto calls = std::make_shared<Calls>(*this, std::move(appends), taken_at());
+  const auto calls =
+      std::allocate_shared<Calls>(BlockAllocator<Calls>(), *this, std::move(appends), taken_at());
   PendingAppends& all = *calls->appends;
   if (count == 0) return complete(*calls, 0, {AppendReceipt()});
   if (takes_requests() && all.invalid.empty()) all.finish_entry();

@@ -2,5 +2,4 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp ../compat/api/state/*.cpp)
 synod_add_library(state
   SOURCES ${sources}
-  DEPENDS synod::protocol_values synod::base cereal::cereal
-  PRIVATE_DEPENDS absl::config)
+  DEPENDS synod::protocol_values synod::base cereal::cereal)

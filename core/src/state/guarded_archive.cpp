@@ -1,5 +1,8 @@
 #include <synod/guarded_archive.hpp>
 
+#include <algorithm>
+#include <utility>
+
 namespace synod {
 
 GuardedOutputArchive::GuardedOutputArchive(Bytes& out, StateVersion version)
@@ -8,6 +11,7 @@ GuardedOutputArchive::~GuardedOutputArchive() = default;
 
 void GuardedOutputArchive::restart(Bytes& out, StateVersion version) {
   out_ = &out;
+  room_ = 0;
   lengths_end_ = out.size();
   longest_end_ = 0;
   depth_ = 0;
@@ -17,12 +21,24 @@ void GuardedOutputArchive::restart(Bytes& out, StateVersion version) {
 void GuardedOutputArchive::length(cereal::size_type size) {
   number(size);
   lengths_end_ += size;
-  longest_end_ = std::max<std::uint64_t>(longest_end_, out_->size() + size);
+  longest_end_ = std::max<std::uint64_t>(longest_end_, this->size() + size);
 }
 
 void GuardedOutputArchive::bytes(std::span<const std::byte> bytes) {
   length(bytes.size());
-  ByteWriter(*out_).raw(bytes);
+  raw(bytes);
+}
+
+void GuardedOutputArchive::raw(std::span<const std::byte> bytes) {
+  if (room_ < bytes.size()) return append(bytes);
+  std::byte* const at = out_->data() + size();
+  room_ -= bytes.size();
+  std::copy_n(bytes.data(), bytes.size(), at);  // With g++ 12, ranges::copy() is no memmove().
+}
+
+[[gnu::noinline]] void GuardedOutputArchive::append(std::span<const std::byte> bytes) {
+  if (room_ > 0) out_->resize(out_->size() - std::exchange(room_, 0));
+  out_->insert(out_->end(), bytes.begin(), bytes.end());
 }
 
 void GuardedOutputArchive::refuse_empty_elements() {

@@ -8,6 +8,8 @@
 #include <asio/post.hpp>
 #include <asio/steady_timer.hpp>
 
+#include <synod/detail/bound_handler.hpp>
+
 namespace synod {
 namespace {
 
@@ -26,12 +28,13 @@ TEST_P(QuickStrandTest, WorkWaitsInTheQueueOfTheStrand) {
     EXPECT_TRUE(strand_.running_in_this_thread());
     asio::post(strand_, [this] { order_ += 'b'; });
     quick_.post([this] { order_ += 'c'; });
-    asio::post(strand_, [this] { order_ += 'd'; });
+    post_to(strand_, [this] { order_ += 'd'; });
+    asio::post(strand_, [this] { order_ += 'e'; });
     order_ += 'a';
   });
   EXPECT_EQ(order_, "");
   io_.run();
-  EXPECT_EQ(order_, "abcd");
+  EXPECT_EQ(order_, "abcde");
 }
 
 TEST_P(QuickStrandTest, AHandlerGetsItsResultOnTheStrand) {

@@ -1,22 +1,27 @@
 #include <synod/detail/entry_buffer.hpp>
 
-#include <cstring>
+#include <algorithm>
 #include <string>
 #include <thread>
+#include <tuple>
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <cereal/types/string.hpp>
+#include <cereal/types/tuple.hpp>
+#include <cereal/types/vector.hpp>
 
-#include "state/block_pool.hpp"
+#include <synod/guarded_archive.hpp>
 
 namespace synod {
 namespace {
 
 Payload through_a_buffer(const std::string& text) {
   EntryBuffer buffer;
-  EXPECT_TRUE(buffer.bytes().empty());
+  buffer.bytes().clear();
   ByteWriter(buffer.bytes()).raw(std::as_bytes(std::span(text)));
-  return buffer.take_payload();
+  ByteWriter(buffer.bytes()).u8('?');
+  return buffer.take_payload(text.size());
 }
 
 std::string text_of_size(std::size_t size) { return std::string(size, static_cast<char>(size)); }
@@ -28,15 +33,16 @@ TEST(EntryBuffer, PayloadsKeepTheirBytesWhileOthersComeAndGo) {
     (void)through_a_buffer(std::string(size + 1, 'x'));
   }
   kept.push_back(through_a_buffer(text_of_size(100'000)));
+  EXPECT_EQ(kept.back().size(), 100'000u);
   for (const Payload& each : kept) EXPECT_EQ(each.text(), text_of_size(each.size()));
   EXPECT_EQ(kept[1199].size(), 1199u);
 }
 
 TEST(EntryBuffer, AnEntrysFunctionMayEncodeAnother) {
   EntryBuffer outer;
-  ByteWriter(outer.bytes()).u8('a');
+  outer.bytes() = {std::byte{'a'}};
   EXPECT_EQ(through_a_buffer("an inner entry").text(), "an inner entry");
-  EXPECT_EQ(outer.take_payload().text(), "a");
+  EXPECT_EQ(outer.take_payload(1).text(), "a");
 }
 
 TEST(EntryBuffer, APayloadOutlivesItsThread) {
@@ -45,26 +51,33 @@ TEST(EntryBuffer, APayloadOutlivesItsThread) {
   EXPECT_EQ(made.text(), text_of_size(100));
 }
 
-TEST(BlockPool, ReusesABlockOnlyForSizesThatFit) {
-  BlockPool pool(BlockPool::kBlockBytesMax + 16);
-  for (std::size_t size = 1; size < BlockPool::kBlockBytesMax; ++size) {
-    void* const first = pool.take(size);
-    pool.give(first, size);
-    void* const next = pool.take(size + 1);
-    std::memset(next, 1, size + 1);
-    EXPECT_EQ(next == first, size % 16 != 8) << size;
-    ::operator delete(next);
-    if (next != first) ::operator delete(pool.take(size));
+TEST(WriteOver, WritesTheSameBytesWhereverTheBufferEnds) {
+  const std::tuple<std::uint8_t, std::string, double, std::vector<std::uint16_t>> value = {
+      1, "some text", 2.5, {3, 4, 5}};
+  Bytes expected;
+  write_value(value, expected);
+  for (std::size_t size = 0; size < expected.size() + 3; ++size) {
+    Bytes buffer(size, std::byte{0xff});
+    ASSERT_EQ(guarded::write_over(value, buffer), expected.size());
+    ASSERT_EQ(buffer.size(), std::max(size, expected.size()));
+    buffer.resize(expected.size());
+    EXPECT_EQ(buffer, expected) << size;
   }
+  Bytes appended(3);
+  write_value(value, appended);
+  EXPECT_EQ(appended.size(), 3 + expected.size()) << "the thread's archive appends again";
 }
 
-TEST(BlockPool, KeepsNoMoreThanItsLimit) {
-  BlockPool pool(250);
-  for (void* const block : {pool.take(100), pool.take(100), pool.take(100)}) pool.give(block, 100);
-  EXPECT_EQ(pool.room(), 250u - 2 * 104);
-  pool.close();
-  pool.give(pool.take(1), 1);
-  EXPECT_EQ(pool.room(), 0u);
+struct Nothing {
+  void serialize(auto& /*archive*/) {}
+};
+
+TEST(WriteOver, RefusesTooManyEmptyElementsAlsoInALongBuffer) {
+  Bytes buffer(1000);
+  EXPECT_EQ(guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax), buffer), 8u);
+  EXPECT_THROW(
+      (void)guarded::write_over(std::vector<Nothing>(guarded::kEmptyElementsMax + 1), buffer),
+      cereal::Exception);
 }
 
 }  // namespace

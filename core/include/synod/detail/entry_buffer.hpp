@@ -3,12 +3,13 @@
 // Where an append encodes its entry. Not for applications.
 #pragma once
 
+#include <cstddef>
+
 #include <synod/bytes.hpp>
 
 namespace synod {
 
-// Each thread keeps one buffer, and some memory of the small payloads that it has freed. So a busy
-// node hardly calls the allocator. The functions of an entry may append, so these objects may nest.
+// Each thread keeps one buffer. The functions of an entry may append, so these objects may nest.
 class EntryBuffer {
  public:
   EntryBuffer();
@@ -16,10 +17,10 @@ class EntryBuffer {
   EntryBuffer(const EntryBuffer&) = delete;
   EntryBuffer& operator=(const EntryBuffer&) = delete;
 
-  // Empty at first.
+  // It holds an earlier entry at first.
   [[nodiscard]] Bytes& bytes() { return *bytes_; }
-  // Call it once. Any thread may free the result.
-  [[nodiscard]] Payload take_payload();
+  // Of the first `size` bytes. Call it once. Any thread may free the result.
+  [[nodiscard]] Payload take_payload(std::size_t size);
 
  private:
   Bytes* bytes_;

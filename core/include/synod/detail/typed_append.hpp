@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -58,8 +59,9 @@ template <class R, class S>
                                  [[maybe_unused]] EntryId* own_id = nullptr) {
   if constexpr (!HasWritableEntry<S>) static_assert(check_entry<S>());
   EntryBuffer buffer;
+  std::size_t size = 0;
   const auto write = [&](const EntryOf<S>& entry) {
-    write_value(entry, buffer.bytes());
+    size = guarded::write_over(entry, buffer.bytes());
     out.tag = version_needed_by<S>(entry);
     if constexpr (HasEntryId<EntryOf<S>>) {
       if (own_id != nullptr) *own_id = entry.id();
@@ -73,7 +75,7 @@ template <class R, class S>
     }
   });
   out.kind = EntryKind::kState;
-  out.payload = buffer.take_payload();
+  out.payload = buffer.take_payload(size);
   return failure;
 }
 
@@ -155,16 +157,17 @@ class TypedCalls final : public PendingAppends {
   }
 
   bool complete(std::size_t place, const RunResult& result) override {
-    for (std::size_t later = 0; later < result.count; ++later) {
-      std::optional<Done>& done = done_[place + later];
-      (*done)(append_request::result_of<R>(*adapter_, result, later));
+    std::size_t later = 0;
+    for (std::optional<Done>& done : std::span(done_).subspan(place, result.count)) {
+      (*done)(append_request::result_of<R>(*adapter_, result, later++));
       if (Done::kCompletion == Completion::kPosted) done.reset();
     }
     return Done::kCompletion == Completion::kHeld;
   }
   void deliver(std::size_t place) override {
-    done_[place]->deliver();
-    done_[place].reset();
+    std::optional<Done>& done = done_[place];
+    done->deliver();
+    done.reset();
   }
 
  private:

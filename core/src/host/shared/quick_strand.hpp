@@ -13,6 +13,8 @@
 
 #include <synod/asio_runtime.hpp>
 
+#include "base/thread_blocks.hpp"
+
 namespace synod {
 
 // A Strand hides the type of its executor, and so copies and allocates for each handler. If that is
@@ -37,11 +39,7 @@ class QuickStrand {
   template <class Handler, class Begin>
   void with_handler(Handler handler, Begin begin) const {
     if (!typed_.has_value()) return begin(asio::bind_executor(strand_, std::move(handler)));
-    auto enter = [strand = *typed_, handler = std::move(handler)](auto... results) mutable {
-      strand.execute(
-          [own = std::move(handler), results...]() mutable { std::move(own)(results...); });
-    };
-    begin(asio::bind_executor(typed_->get_inner_executor(), std::move(enter)));
+    begin(Entering<Handler>{*typed_, std::move(handler)});
   }
 
  private:
@@ -50,6 +48,23 @@ class QuickStrand {
   struct Revealed : Plain {
     Revealed(const asio::any_io_executor& hidden)
         : Plain(*hidden.target<Plain>()) {}  // NOLINT: converts.
+  };
+
+  // Asio keeps the memory of only two operations for each thread, and a node has more.
+  template <class Handler>
+  struct Entering {
+    using executor_type = Plain;
+    using allocator_type = BlockAllocator<void>;
+
+    [[nodiscard]] Plain get_executor() const noexcept { return strand.get_inner_executor(); }
+    [[nodiscard]] allocator_type get_allocator() const noexcept { return {}; }
+    void operator()(auto... results) {
+      strand.execute(
+          [own = std::move(handler), results...]() mutable { std::move(own)(results...); });
+    }
+
+    asio::strand<Plain> strand;
+    Handler handler;
   };
 
   Strand strand_;

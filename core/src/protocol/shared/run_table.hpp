@@ -12,6 +12,7 @@
 #include <synod/entry.hpp>
 
 #include "base/fifo.hpp"
+#include "base/thread_blocks.hpp"
 
 namespace synod::protocol {
 
@@ -113,7 +114,10 @@ class RunTable {
 
  private:
   // A shared_ptr would need atomic operations, and could not be made from what find() returns.
-  struct Counted : HeldRun {
+  struct Counted final : HeldRun {
+    static void* operator new(std::size_t bytes) { return take_block(bytes); }
+    static void operator delete(void* run) { give_block(run, sizeof(Counted)); }
+
     std::uint64_t shares = 0;
   };
   struct Release {

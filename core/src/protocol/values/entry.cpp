@@ -3,9 +3,12 @@
 #include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
 
+#include "base/thread_blocks.hpp"
+
 namespace synod {
 
-EntryRun::EntryRun(Entry entry) : first_(std::make_shared<Entry>(std::move(entry))), size_(1) {}
+EntryRun::EntryRun(Entry entry)
+    : first_(std::allocate_shared<Entry>(BlockAllocator<Entry>(), std::move(entry))), size_(1) {}
 
 EntryRun::EntryRun(std::vector<Entry> entries) : size_(entries.size()) {
   if (entries.empty()) return;

@@ -1,4 +1,4 @@
-// Small blocks of memory that one thread has freed, for its next payloads.
+// Small blocks of memory that one thread has freed, for its next payloads and runs.
 #pragma once
 
 #include <array>
@@ -14,29 +14,28 @@ class BlockPool {
  public:
   static constexpr std::size_t kBlockBytesMax = 1024;
 
-  constexpr explicit BlockPool(std::size_t bytes_max) : room_(bytes_max) {}
+  constexpr explicit BlockPool(std::size_t bytes_max) : bytes_max_(bytes_max) {}
 
-  // Both require a size from 1 to kBlockBytesMax.
+  // All three require a size from 1 to kBlockBytesMax.
+  [[nodiscard]] bool has(std::size_t bytes) const { return free_[class_of(bytes)] != nullptr; }
   [[nodiscard]] void* take(std::size_t bytes) {
+    if (!has(bytes)) return make(bytes);
+    held_ -= rounded(bytes);
     Block*& first = free_[class_of(bytes)];
-    if (first == nullptr) return ::operator new(rounded(bytes));
-    room_ += rounded(bytes);
     return std::exchange(first, first->next);
   }
   void give(void* block, std::size_t bytes) {
-    if (room_ < rounded(bytes)) return ::operator delete(block);
-    room_ -= rounded(bytes);
+    if (room() < rounded(bytes)) return ::operator delete(block);
+    held_ += rounded(bytes);
     Block*& first = free_[class_of(bytes)];
     first = ::new (block) Block{first};
   }
   // Frees all blocks, and keeps none from now on. The pool has no destructor.
   void close() {
-    for (Block*& first : free_) {
-      while (first != nullptr) ::operator delete(std::exchange(first, first->next));
-    }
-    room_ = 0;
+    free_all();
+    bytes_max_ = 0;
   }
-  [[nodiscard]] std::size_t room() const { return room_; }
+  [[nodiscard]] std::size_t room() const { return bytes_max_ - held_; }
 
  private:
   struct Block {
@@ -50,8 +49,21 @@ class BlockPool {
     return class_of(bytes) * 16 + 8;
   }
 
+  // A pool that is full of other sizes would stay so, and never serve again.
+  [[nodiscard, gnu::noinline]] void* make(std::size_t bytes) {
+    if (held_ > 0 && room() < rounded(bytes)) free_all();
+    return ::operator new(rounded(bytes));
+  }
+  void free_all() {
+    for (Block*& first : free_) {
+      while (first != nullptr) ::operator delete(std::exchange(first, first->next));
+    }
+    held_ = 0;
+  }
+
   std::array<Block*, (kBlockBytesMax + 7) / 16 + 1> free_ = {};
-  std::size_t room_;
+  std::size_t bytes_max_;
+  std::size_t held_ = 0;
 };
 
 }  // namespace synod
