@@ -32,6 +32,7 @@
 #include <span>
 #include <string>
 #include <tuple>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -64,11 +65,9 @@ class LastOrigin {
  public:
   void assign(const OriginId& origin) {
     origin_ = origin;
-    size_ = 0;
-    for (std::uint64_t value : {origin.round.value(), std::uint64_t{origin.key}}) {
-      for (; value >= 0x80; value >>= 7) bytes_[size_++] = static_cast<std::byte>(value | 0x80);
-      bytes_[size_++] = static_cast<std::byte>(value);
-    }
+    const std::byte* const end =
+        put_varint(origin.key, put_varint(origin.round.value(), bytes_.data()));
+    size_ = static_cast<std::size_t>(end - bytes_.data());
   }
   [[nodiscard]] const OriginId& origin() const { return origin_; }
   [[nodiscard]] std::span<const std::byte> bytes() const { return {bytes_.data(), size_}; }
@@ -138,17 +137,8 @@ class FieldWriter {
     if (map.survivor) put(*map.survivor);
     if (names_version) put(map.version);
   }
-  [[gnu::flatten]] void put(const EntryRun& entries) {
-    out_.varint(entries.size());
-    LastOrigin last;
-    for (const Entry& entry : entries)
-      put_entry(entry, [&](const EntryId& id) { put_id(id, last); });
-  }
-  [[gnu::flatten]] void put(const std::vector<EntryId>& ids) {
-    out_.varint(ids.size());
-    LastOrigin last;
-    for (const EntryId& id : ids) put_id(id, last);
-  }
+  void put(const EntryRun& entries) { put_run(entries); }
+  void put(const std::vector<EntryId>& ids) { put_run(ids); }
   template <class Item>
   void put(const std::vector<Item>& items) {
     out_.varint(items.size());
@@ -166,7 +156,22 @@ class FieldWriter {
   }
 
  private:
-  void put_id(const EntryId& id, LastOrigin& last) {
+  // Any byte that it writes might be a part of `out_`, so only a copy can stay in a register.
+  template <class Run>
+  [[gnu::flatten]] void put_run(const Run& run) {
+    constexpr bool kCopies =
+        sizeof(Sink) == sizeof(void*) && std::is_trivially_copyable_v<Sink> && std::copyable<Sink>;
+    std::conditional_t<kCopies, Sink, Sink&> out = out_;
+    FieldWriter writer(out);
+    out.varint(run.size());
+    LastOrigin last;
+    for (const auto& item : run) writer.put_in_run(item, last);
+    if constexpr (kCopies) out_ = out;
+  }
+  void put_in_run(const Entry& entry, LastOrigin& last) {
+    put_entry(entry, [&](const EntryId& id) { put_in_run(id, last); });
+  }
+  void put_in_run(const EntryId& id, LastOrigin& last) {
     if (id.origin != last.origin()) last.assign(id.origin);
     out_.raw(last.bytes());
     put(id.number);
@@ -193,14 +198,19 @@ class Measure {
   void u8(std::uint8_t /*value*/) { size_ += 1; }
   void u64(std::uint64_t /*value*/) { size_ += sizeof(std::uint64_t); }
   void varint(std::uint64_t value) {
-    // The number of the highest bit, divided by 7, plus 1. Up to 63, 9/64 does for 1/7.
-    size_ += (static_cast<unsigned>(63 - std::countl_zero(value | 1)) * 9 + 73) / 64;
+    size_ += kBytesByHighestBit[63 ^ std::countl_zero(value | 1)];
   }
   void raw(std::span<const std::byte> bytes) { size_ += bytes.size(); }
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
  private:
+  static constexpr auto kBytesByHighestBit = [] {
+    std::array<std::size_t, 64> bytes = {};
+    for (std::size_t bit = 0; bit < bytes.size(); ++bit) bytes[bit] = bit / 7 + 1;
+    return bytes;
+  }();
+
   std::size_t size_ = 0;
 };
 
@@ -209,7 +219,7 @@ class PayloadSource {
  public:
   // `owner` keeps `body` alive. Without an owner, take() copies the body once.
   PayloadSource(std::shared_ptr<const void> owner, std::span<const std::byte> body)
-      : owner_(std::move(owner)), body_(body), shared_(body.data()) {}
+      : body_(body), shared_(owner != nullptr ? Payload(std::move(owner), body) : Payload()) {}
 
   // Gives each payload an allocation of its own.
   [[nodiscard]] static PayloadSource of_copies() { return PayloadSource(); }
@@ -218,8 +228,8 @@ class PayloadSource {
   [[nodiscard]] Payload take(std::span<const std::byte> part) {
     if (part.empty()) return {};
     if (copies_) return Payload::copy_of(part);
-    if (!owner_) copy_body();
-    return Payload(owner_, {shared_ + (part.data() - body_.data()), part.size()});
+    if (shared_.size() == 0) copy_body();
+    return shared_.slice(static_cast<std::size_t>(part.data() - body_.data()), part.size());
   }
 
  private:
@@ -227,9 +237,8 @@ class PayloadSource {
   void copy_body();
 
   bool copies_ = false;
-  std::shared_ptr<const void> owner_;
   std::span<const std::byte> body_;
-  const std::byte* shared_ = nullptr;  // The start of the body in `owner_`'s buffer.
+  Payload shared_;  // The body, once it has an owner.
 };
 
 // The reader enforces these limits even if the input is long enough.

@@ -21,15 +21,15 @@ class Fill {
   void u16(std::uint16_t value) { fixed(value); }
   void u32(std::uint32_t value) { fixed(value); }
   void u64(std::uint64_t value) { fixed(value); }
-  void varint(std::uint64_t value) {
-    std::byte* at = at_;  // A local copy: byte stores may alias at_ and force reloads.
-    for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
-    *at++ = static_cast<std::byte>(value);
-    at_ = at;
-  }
+  void varint(std::uint64_t value) { at_ = put_varint(value, at_); }
   void raw(std::span<const std::byte> bytes) {
-    if (bytes.empty()) return;
-    std::memcpy(at_, bytes.data(), bytes.size());
+    // Each id of a run has an origin of a few bytes, for which a call would take longer.
+    if (bytes.size() >= 4 && bytes.size() <= 8) {
+      std::memcpy(at_, bytes.data(), 4);
+      std::memcpy(at_ + bytes.size() - 4, bytes.last<4>().data(), 4);
+    } else if (!bytes.empty()) {
+      std::memcpy(at_, bytes.data(), bytes.size());
+    }
     at_ += bytes.size();
   }
 

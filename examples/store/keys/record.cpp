@@ -1,5 +1,6 @@
 #include "store/keys/record.hpp"
 
+#include <algorithm>
 #include <cstring>
 
 #include "store/keys/value_digest.hpp"
@@ -10,7 +11,8 @@ Record::Record(Name key, Type type, Text packed) : hash_(key.hash()) {
   const auto key_bytes = static_cast<std::uint32_t>(key.name().size());
   void* const memory = operator new(sizeof(Head) + key_bytes + packed.size());
   head_.reset(new (memory) Head{type, key_bytes, packed.size()});
-  std::ranges::copy(packed, std::ranges::copy(key.name(), head_->text()).out);
+  std::copy_n(packed.data(), packed.size(),
+              std::copy_n(key.name().data(), key_bytes, head_->text()));
 }
 
 Record::Record(Name key, ValuePtr value, std::optional<Digest> known)

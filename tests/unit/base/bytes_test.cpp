@@ -4,6 +4,7 @@
 #include <string>
 
 #include <synod/bytes.hpp>
+#include <synod/fields.hpp>
 
 namespace synod {
 namespace {
@@ -54,6 +55,9 @@ TEST(Bytes, VarintsOfEveryLength) {
     for (const std::uint64_t value : {1ull << shift, (1ull << shift) - 1, ~0ull >> shift}) {
       Bytes bytes;
       ByteWriter(bytes).varint(value);
+      Measure measure;
+      measure.varint(value);
+      EXPECT_EQ(measure.size(), bytes.size());
       ByteReader in(bytes);
       EXPECT_EQ(in.varint(), value);
       EXPECT_TRUE(in.done());

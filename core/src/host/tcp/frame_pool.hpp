@@ -17,8 +17,10 @@ class FramePool {
   static constexpr std::size_t kBufferBytesMax = 2u << 20;
 
   // A buffer that no other holds, with any content. The pool has it back with its last pointer.
-  [[nodiscard]] std::shared_ptr<Bytes> take() {
-    for (std::shared_ptr<Bytes>& buffer : buffers_) {
+  // A buffer that grows is zeroed first, so frames `with_cargo` take theirs from the other end.
+  [[nodiscard]] std::shared_ptr<Bytes> take(bool with_cargo = false) {
+    for (std::size_t place = 0; place < kBuffers; ++place) {
+      std::shared_ptr<Bytes>& buffer = buffers_[with_cargo ? kBuffers - 1 - place : place];
       if (buffer == nullptr) buffer = std::make_shared<Bytes>();
       if (buffer.use_count() == 1) return buffer;
     }

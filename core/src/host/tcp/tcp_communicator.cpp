@@ -76,7 +76,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void look_at_address();
   void look_at_certificate();
   void on_accepted(Socket socket);
-  Frame encode(const Message& message);
+  Frame encode(const Message& message, bool has_cargo);
   TcpPeer* find(NodeId id) const;
   TcpPeer& peer(NodeId id);
   [[nodiscard]] bool is_stranger(ClusterId cluster) const;
@@ -246,7 +246,7 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
         ++shared_.stats.receivers_unknown;
         continue;
       }
-      if (!frame) frame = encode(outgoing.message);
+      if (!frame) frame = encode(outgoing.message, label.cargo.has_value());
       if (!frame) break;
       receiver->push(frame, label);
       if (std::find(touched_.begin(), touched_.end(), receiver) == touched_.end()) {
@@ -309,8 +309,8 @@ void TcpCommunicator::Implementation::drop(const std::shared_ptr<TcpConnection>&
   on_ended(*guest);
 }
 
-Frame TcpCommunicator::Implementation::encode(const Message& message) {
-  std::shared_ptr<Bytes> bytes = frames_.take();
+Frame TcpCommunicator::Implementation::encode(const Message& message, bool has_cargo) {
+  std::shared_ptr<Bytes> bytes = frames_.take(has_cargo);
   wire::write_frame(envelope_, message, *bytes, 0);
   frames_.drop_if_large(bytes);
   if (bytes->size() <= shared_.options.limits.frame_bytes_max) return bytes;

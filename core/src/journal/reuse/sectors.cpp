@@ -50,7 +50,7 @@ void spread_body(const BatchHeader& header, std::span<const std::byte> body,
       place.offset += kStampBytes;
     }
     const std::size_t size = std::min<std::uint64_t>(body.size(), place.rest_of_sector());
-    std::ranges::copy(body.first(size), out.begin());
+    std::copy_n(body.data(), size, out.data());
     body = body.subspan(size);
     out = out.subspan(size);
     place.offset += size;

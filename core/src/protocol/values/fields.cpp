@@ -1,7 +1,5 @@
 #include <synod/fields.hpp>
 
-#include <cstring>
-
 namespace synod {
 namespace {
 
@@ -10,12 +8,7 @@ constexpr std::size_t kVoteSectionsMax = 64;
 
 }  // namespace
 
-void PayloadSource::copy_body() {
-  std::shared_ptr<std::byte[]> copy = std::make_shared_for_overwrite<std::byte[]>(body_.size());
-  std::memcpy(copy.get(), body_.data(), body_.size());
-  shared_ = copy.get();
-  owner_ = std::move(copy);
-}
+[[gnu::noinline]] void PayloadSource::copy_body() { shared_ = Payload::copy_of(body_); }
 
 void FieldReader::get(Duration& age) {
   const std::uint64_t value = in_.varint();

@@ -29,6 +29,13 @@ TEST(FramePoolTest, ReusesABufferOnlyWhenNoQueueHoldsIt) {
   EXPECT_EQ(pool.take()->size(), 1000U);
 }
 
+TEST(FramePoolTest, ASmallFrameDoesNotShortenTheBufferOfProposals) {
+  FramePool pool;
+  pool.take(true)->resize(1000);
+  pool.take()->resize(10);
+  EXPECT_EQ(pool.take(true)->size(), 1000U);
+}
+
 TEST(FramePoolTest, KeepsFewBuffersAndNoHugeOne) {
   FramePool pool;
   std::vector<std::shared_ptr<Bytes>> queued(2 * FramePool::kBuffers);
