@@ -1,7 +1,6 @@
 #include "node/upgrades.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -90,7 +89,7 @@ void Upgrades::raise(VersionReport report, Done done) {
 }
 
 void Upgrades::append(AppendRun&& run, Cancellation* cancellation) {
-  if (std::ranges::all_of(run.entries(), std::bind_front(&Upgrades::allows, this)))
+  if (std::ranges::all_of(run.entries(), [this](const Entry& entry) { return allows(entry); }))
     return runner_.append(std::move(run), cancellation);
   while (run.size() > 0) {
     allows(run.entry()) ? runner_.append(run.take_front(1), cancellation)

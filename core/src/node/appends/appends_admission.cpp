@@ -136,12 +136,14 @@ std::size_t Appends::count_alike(const AppendWaiter& run, DiskLoad disk) const {
   const std::uint64_t unused = waiters_.unused_from(is_own ? row_.next_id() : run.id());
   // A decoration may lower the node's share of memory when it sees what the node holds.
   const std::uint64_t bytes_max = shared_.memory.bytes_max / 8;
+  const auto has_room_after = [&](std::size_t count, std::uint64_t bytes) {
+    return bytes < bytes_max && count < unused && lack_of_room(count, bytes).detail == nullptr;
+  };
+  const bool all_have_room = has_room_after(run.size() - 1, run.payload_bytes(run.size() - 1));
   std::size_t count = 0;
   std::uint64_t bytes = 0;
   for (const Entry& entry : run.entries()) {
-    if (bytes >= bytes_max) break;
-    if (count == unused || lack_of_room(count, bytes).detail != nullptr || is_too_large(entry))
-      break;
+    if ((!all_have_room && !has_room_after(count, bytes)) || is_too_large(entry)) break;
     if (!is_own && shared_.replica->fate_of(entry.id) != EntryFate::kOpen) break;
     ++count;
     bytes += entry.payload.size();

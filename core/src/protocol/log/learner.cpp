@@ -69,9 +69,7 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
            : log_.put(run, is_urgent ? shared_.outbox.sequence() : held_by.value_or(0));
   SYNOD_CHECK(log_.count() == before + run.end().above(run.first), "a committed entry stays");
   pending_ += run.entries.size();
-  if (shared_.is_on_disk) {
-    for (const Entry& entry : run.entries) unapplied_bytes_ += cost(entry);
-  }
+  if (shared_.is_on_disk) unapplied_bytes_ += cost(entries_in(run, run.first, run.end()));
   if (!applies_at_once()) ready_to_ = settled_to();
   gaps_stale_ = true;
   if (held_by.has_value() || replaying_) return;
@@ -329,22 +327,20 @@ void Learner::forget_old(RoundNum needed_from) {
       SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;
   // emit_mark() still needs the rounds that the mark has not passed.
   const RoundNum end = std::min(marked_.next(), needed_from);
-  RoundNum from = retained_from_;
-  std::uint64_t bytes = retained_bytes_;
-  const auto is_too_much = [&] {
-    return applied_.above(from) >= entries_max || bytes > limits.retained_bytes_max;
-  };
-  while (from < end && is_too_much()) {
-    const auto [run, run_end] = log_.from(from);
-    for (const RoundNum to = std::min(end, run_end); from < to && is_too_much();
-         from = from.next()) {
-      if (run != nullptr) bytes -= cost(run->at(from));
-    }
+  while (retained_from_ < end) {
+    const std::uint64_t later = applied_.above(retained_from_);
+    if (later < entries_max && retained_bytes_ <= limits.retained_bytes_max) break;
+    forget_up_to(std::min(end, retained_from_.plus(later - std::min(later, entries_max) + 1)));
   }
-  if (from > retained_from_) SYNOD_MARK("learner.forgets-applied-entries");
-  retained_from_ = from;
-  retained_bytes_ = bytes;
-  log_.drop_below(from);
+  log_.drop_below(retained_from_);
+}
+
+[[gnu::noinline]] void Learner::forget_up_to(RoundNum end) {
+  SYNOD_MARK("learner.forgets-applied-entries");
+  const auto [run, run_end] = log_.from(retained_from_);
+  end = std::min(end, run_end);
+  if (run != nullptr) retained_bytes_ -= cost(entries_in(*run, retained_from_, end));
+  retained_from_ = end;
 }
 
 void Learner::drop_state() {

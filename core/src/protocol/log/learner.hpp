@@ -75,8 +75,13 @@ class Learner {
   [[nodiscard]] RunTable::Stretch settled_from(RoundNum round) const { return log_.from(round); }
   // The lowest applied round whose entry is kept, or applied().next() if none is.
   [[nodiscard]] RoundNum retained_from() const { return retained_from_; }
-  // Bytes of memory: for one entry, for the retained entries, and for all ever applied.
+  // Bytes of memory: for some entries, for the retained entries, and for all ever applied.
   [[nodiscard]] static std::uint64_t cost(const Entry& entry) { return entry.payload.size() + 128; }
+  [[nodiscard]] static std::uint64_t cost(std::span<const Entry> entries) {
+    std::uint64_t bytes = 0;
+    for (const Entry& entry : entries) bytes += cost(entry);
+    return bytes;
+  }
   [[nodiscard]] std::uint64_t retained_bytes() const { return retained_bytes_; }
   [[nodiscard]] std::uint64_t applied_bytes() const { return applied_bytes_; }
   // Of the committed entries that a state on disk has not applied; 0 for other states.
@@ -222,6 +227,8 @@ class Learner {
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   // The end of the new rounds from `from` on, up to `to`, for which the limits leave room.
   [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
+  // Forgets retained rounds below `end`, as far as they form a run.
+  void forget_up_to(RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
   [[nodiscard]] ApplyResult give_to_state(const Plan& plan, const Entry& entry, Step& step);

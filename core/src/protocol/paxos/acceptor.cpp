@@ -275,10 +275,15 @@ void Acceptor::vote_on(Hearing& hearing, RoundNum from, RoundNum to) {
 [[gnu::flatten]] RoundNum Acceptor::take_room(const PlacedRun& run, RoundNum from, RoundNum to,
                                               bool is_free) {
   const RoundNum next = learner_.applied().next();
-  to = std::max(from, std::min(to, next.plus(shared_.options.limits.accepted_ahead_max)));
-  if (is_free) return to;
-  RoundNum round = from;
-  while (round < to && (round == next || take_room(round, run.at(round)))) round = round.next();
+  const Limits& limits = shared_.options.limits;
+  to = std::max(from, std::min(to, next.plus(limits.accepted_ahead_max)));
+  RoundNum round = from == next ? from.next() : from;
+  if (is_free || round >= to) return to;
+  const std::uint64_t bytes = Learner::cost(entries_in(run, round, to));
+  const bool is_whole = ahead_.fits_into_step(bytes, limits) &&
+                        ahead_.take(bytes, to.previous(), learner_.applied(), limits);
+  if (is_whole) return to;
+  while (round < to && take_room(round, run.at(round))) round = round.next();
   return round;
 }
 

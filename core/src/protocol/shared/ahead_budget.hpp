@@ -26,10 +26,14 @@ class AheadBudget {
     charge(bytes, round, limits);
     return true;
   }
+  // Whether taking so many bytes at once has the same effect as taking them entry by entry.
+  [[nodiscard]] bool fits_into_step(std::uint64_t bytes, const Limits& limits) const {
+    return open_.bytes + bytes <= limits.ahead_bytes_max / 64;
+  }
   // For an entry that the node already holds.
   void charge(std::uint64_t bytes, RoundNum round, const Limits& limits) {
     open_ = {std::max(open_.last, round), open_.bytes + bytes};
-    if (open_.bytes > limits.ahead_bytes_max / 64) {
+    if (!fits_into_step(0, limits)) {
       bytes_ += open_.bytes;
       full_.push_back(std::exchange(open_, {}));
     }

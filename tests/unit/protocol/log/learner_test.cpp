@@ -189,6 +189,27 @@ TEST_F(LearnerTest, KeepsOnlySoManyAppliedEntriesAndNoneAboveTheMarkGoes) {
   EXPECT_NE(learner_.settled(r(91)), nullptr);
 }
 
+TEST_F(LearnerTest, ForgetsAPartOfARunByEitherLimit) {
+  const PlacedRun run(r(1), c(1), std::vector(20, entry(1, "four")));
+  ASSERT_EQ(learner_.admit(run, r(1), r(21), true).end, r(21));
+  learner_.keep(run, 0);
+  ASSERT_EQ(apply_all(), 20);
+  learner_.emit_mark();
+  Limits& limits = parts_.shared.options.limits;
+  const auto retained_from = [this](RoundNum needed_from) {
+    learner_.forget_old(needed_from);
+    EXPECT_EQ(learner_.retained_bytes(), 132 * r(21).above(learner_.retained_from()));
+    return learner_.retained_from();
+  };
+  limits.retained_entries_max = 12;
+  EXPECT_EQ(retained_from(r(5)), r(5));
+  EXPECT_EQ(retained_from(r(21)), r(9));
+  limits.retained_bytes_max = 3 * 132;
+  EXPECT_EQ(retained_from(r(21)), r(18));
+  limits.retained_entries_max = 0;
+  EXPECT_EQ(retained_from(r(21)), r(21));
+}
+
 TEST_F(LearnerTest, GoesOnFromASnapshotAndWritesWhatIsAboveItAnew) {
   learn(12, entry(12));
   learner_.restart(r(10), 5, {}, Origins(1000));

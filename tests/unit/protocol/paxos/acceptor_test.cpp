@@ -45,6 +45,23 @@ TEST_F(AcceptorTest, ARestartDoesNotRenewTheBudgetForEntriesThatCannotBeApplied)
   EXPECT_FALSE(acceptor_.accept(c(1, 2), r(1), {entry(1, large)}).too_far) << "the next round";
 }
 
+TEST_F(AcceptorTest, ARunUsesTheBudgetAsItsEntriesWould) {
+  const auto count_accepted = [](std::size_t run_size) {
+    Parts parts;
+    ScriptedVoter voter;
+    Acceptor acceptor(parts.shared, parts.learner, voter);
+    parts.shared.options.limits.ahead_bytes_max = 64 * 1000;
+    const std::vector run(run_size, entry(1, "x"));
+    for (std::uint64_t round = 2; round < 1000; round += run_size) {
+      (void)acceptor.accept(c(5, 2), r(round), run);
+    }
+    return acceptor.accepted_count();
+  };
+  // A step is full with 8 entries of 129 bytes, and 63 steps exceed the budget.
+  for (const std::size_t size : {1, 2, 3, 7, 8, 20})
+    EXPECT_EQ(count_accepted(size), 63u * 8) << size;
+}
+
 TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
   parts_.shared.options.limits.ahead_bytes_max = 2500;
   const Entry large = entry(1, std::string(1000, 'x'));
