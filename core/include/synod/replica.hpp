@@ -280,6 +280,9 @@ class Replica {
   void take_back(Outgoing&& sent);
   // Not for applications. The same, but `applied` replaces the events Applied.
   void take_output(Output& output, std::vector<AppliedRun>& applied);
+  // Not for applications. Without listeners it may leave out the events that come with each batch:
+  // Committed, Directive and VoteReceived.
+  void set_listeners(bool exist);
   // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;

@@ -202,6 +202,7 @@ void Runner::end_replay() {
 
 void Runner::run() {
   replica_ = std::move(replaying_);
+  observe_each_entry(observes_each_entry_);
   options_.replica.incarnation = replica_->incarnation();
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));

@@ -112,8 +112,11 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void on_event(absl::AnyInvocable<void(const Event&)> observer) {
     observer_ = std::move(observer);
   }
-  // Whether that observer sees the events Applied. It does by default.
-  void observe_each_entry(bool wants) { observes_each_entry_ = wants; }
+  // Whether that observer wants the events Applied, and those of each batch. It does by default.
+  void observe_each_entry(bool wants) {
+    observes_each_entry_ = wants;
+    if (replica_ != nullptr) replica_->set_listeners(wants || hooks_.size() > 0);
+  }
 
   // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under
   // way, stops the communicator, then calls `done`; never blocks. Also after the node stopped by
@@ -128,6 +131,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // The same as view().cluster_id, but cheap once the node knows it.
   [[nodiscard]] ClusterId cluster_id() const {
     return founded_ != ClusterId() ? founded_ : view().cluster_id;
+  }
+  [[nodiscard]] Leader leader() const {
+    return replica_ != nullptr ? replica_->leader() : Leader();
   }
   // The row that a session opened with `nonce`, as far as the log is applied here; see Replica.
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {

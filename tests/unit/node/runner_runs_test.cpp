@@ -240,5 +240,21 @@ TEST_F(RunnerRunsTest, ADecorationSeesEachEntryOnlyIfItWantsTo) {
   EXPECT_EQ(few.offered, Numbers{});
 }
 
+TEST_F(RunnerRunsTest, TheReplicaKnowsWhetherAnObserverListens) {
+  start();
+  EXPECT_TRUE(script().has_listeners);
+  runner->observe_each_entry(false);
+  EXPECT_FALSE(script().has_listeners);
+  runner->observe_each_entry(true);
+  EXPECT_TRUE(script().has_listeners);
+}
+
+TEST_F(RunnerRunsTest, AnyDecorationListens) {
+  (void)judge(false);
+  start();
+  runner->observe_each_entry(false);
+  EXPECT_TRUE(script().has_listeners);
+}
+
 }  // namespace
 }  // namespace synod::testing

@@ -72,6 +72,7 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
 }
 
 void Replica::take_back(Outgoing&& /*sent*/) {}
+void Replica::set_listeners(bool exist) { testing::script().has_listeners = exist; }
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }

@@ -77,7 +77,7 @@ void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
   if (run.first == learner_.applied().next()) strangers_.supplied_by(told_by);
   proposer_.settled(run);
   if (discriminates(voter_)) show_to_voter(run);
-  shared_.outbox.event(Committed{std::move(run)});
+  shared_.outbox.frequent_event([&run] { return Committed{std::move(run)}; });
 }
 
 void Commits::show_to_voter(const PlacedRun& run) {

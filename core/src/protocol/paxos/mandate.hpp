@@ -61,7 +61,9 @@ class Mandate {
   [[nodiscard]] const Forced* forced(RoundNum round) const { return forced_.find(round); }
   // One past the highest round with a prescribed entry.
   [[nodiscard]] RoundNum forced_end() const { return forced_.end(); }
-  void forget_below(RoundNum round) { forced_.drop_below(round); }
+  void forget_below(RoundNum round) {
+    if (round > forced_.first()) forced_.drop_below(round);
+  }
 
  private:
   struct Promiser {

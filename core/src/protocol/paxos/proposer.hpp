@@ -121,7 +121,9 @@ class Proposer {
   }
 
   // --- Sending commits. tell_origins() serves the nodes that delegated the entries.
-  void tell_origins();
+  void tell_origins() {
+    if (!told_at_once_.empty()) send_to_origins();
+  }
   void flush_commits();
   // Repeats unanswered proposals. Returns false if no quorum has answered for too long.
   [[nodiscard]] bool tick();
@@ -193,6 +195,7 @@ class Proposer {
   void choose(Flight& flight);
   void fail_if_replaced(const Flight& flight, const PlacedRun& settled);
   void tell(const Flight& flight);
+  void send_to_origins();
   void resend();
   // Whether such an entry waits, or is in flight in another round than `except`.
   template <class Predicate>

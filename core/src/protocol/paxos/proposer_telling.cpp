@@ -47,8 +47,7 @@ void Proposer::tell(const Flight& flight) {
   tell_by_ = std::min(tell_by_, shared_.now.after(shared_.options.commit_delay));
 }
 
-void Proposer::tell_origins() {
-  if (told_at_once_.empty()) return;
+void Proposer::send_to_origins() {
   std::vector<NodeId> origins = std::exchange(told_at_once_, {});
   if (untold_.empty()) return;
   Commit commit;

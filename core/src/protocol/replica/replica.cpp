@@ -50,6 +50,8 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
   implementation_->take_output(output, applied);
 }
 void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
+// A replay compares all events, and this is no input.
+void Replica::set_listeners(bool exist) { implementation_->set_listeners(exist || recorder_); }
 std::vector<Payload> Replica::recording() {
   return recorder_ ? recorder_->parts() : std::vector<Payload>();
 }
@@ -341,7 +343,7 @@ void Replica::Implementation::on(const Tick& /*tick*/) {}
 void Replica::Implementation::tick() {
   founding_.tick();
   candidate_.conclude(election_.tick());
-  proposer_.expire_queue();
+  if (proposer_.queued() > 0) proposer_.expire_queue();
   if (!proposer_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (proposer_.take_wish_for_echoes()) beats_.send_soon();
   // The other nodes may be waiting for this one to elect a leader.

@@ -92,6 +92,7 @@ class Replica::Implementation {
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
   void take_back(Outgoing& sent) { shared_.take_back(sent); }
+  void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }

@@ -107,8 +107,11 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
   if (acceptance.coord.proposer == shared_.options.id) {
     shared_.pace.answered(Pace::Question::kAcceptance, acceptance.coord, acceptance.first,
                           acceptance.count, from.first, from.second, shared_.now);
-    shared_.outbox.event(VoteReceived{from.first, true, acceptance.coord, acceptance.first,
-                                      acceptance.vote, proposer_.sent_at(acceptance.first)});
+    shared_.outbox.frequent_event([&] {
+      return VoteReceived{from.first,       true,
+                          acceptance.coord, acceptance.first,
+                          acceptance.vote,  proposer_.sent_at(acceptance.first)};
+    });
     return commit_chosen(proposer_.on(from.first, from.second, acceptance));
   }
   std::vector<PlacedEntry> chosen;

@@ -1,6 +1,7 @@
 #include "protocol/shared/pace.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace synod::protocol {
@@ -34,18 +35,22 @@ void Pace::written(std::uint64_t sequence, Timestamp now) {
 
 void Pace::asked(Question question, const CoordNum& coord, RoundNum round, ElectoratePtr electorate,
                  Timestamp now) {
-  const bool is_followed = std::ranges::any_of(followed_, [&](const Followed& each) {
-    return each.electorate != nullptr && each.question == question && each.coord == coord;
-  });
-  if (is_followed || electorate == nullptr) return;
+  if (electorate == nullptr) return;
+  for (unsigned left = open_; left != 0; left &= left - 1) {
+    const Followed& each = followed_[std::countr_zero(left)];
+    if (each.question == question && each.coord == coord) return;
+  }
+  open_ |= 1U << next_;
   followed_[next_] = {question, coord, round, std::move(electorate), 0, now};
   next_ = (next_ + 1) % followed_.size();
 }
 
 void Pace::answered(Question question, const CoordNum& coord, RoundNum first, std::uint64_t count,
                     NodeId from, Incarnation incarnation, Timestamp now) {
-  for (Followed& each : followed_) {
-    if (each.electorate == nullptr || each.question != question || each.coord != coord) continue;
+  for (unsigned left = open_; left != 0; left &= left - 1) {
+    const int place = std::countr_zero(left);
+    Followed& each = followed_[place];
+    if (each.question != question || each.coord != coord) continue;
     if (each.round < first || each.round.above(first) >= count) continue;
     each.yes |= each.electorate->bit_of(from, incarnation);
     const bool is_quorum = question == Question::kPromise
@@ -54,6 +59,7 @@ void Pace::answered(Question question, const CoordNum& coord, RoundNum first, st
     if (!is_quorum) continue;
     learn(answer_, now.since(each.asked_at));
     each.electorate = nullptr;
+    open_ &= ~(1U << place);
   }
 }
 

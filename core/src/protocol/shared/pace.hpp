@@ -43,7 +43,7 @@ class Pace {
     Question question = Question::kPromise;
     CoordNum coord;
     RoundNum round;
-    ElectoratePtr electorate;  // Null: nothing is followed here.
+    ElectoratePtr electorate;
     AcceptorSet yes = 0;
     Timestamp asked_at;
   };
@@ -59,10 +59,11 @@ class Pace {
   Duration lately_ = Duration::zero();  // As write_, but it fades while the disk is idle.
   // The last few questions. Even an abandoned one may still get its answer.
   std::array<Followed, 8> followed_;
+  unsigned open_ = 0;  // A bit for each that waits for its quorum.
   std::size_t next_ = 0;
 
   SYNOD_RECORDED(write_, answer_, handed_sequence_, handed_at_, written_at_, lately_, followed_,
-                 next_);
+                 open_, next_);
 };
 
 }  // namespace synod::protocol

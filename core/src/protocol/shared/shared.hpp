@@ -81,12 +81,14 @@ class Outbox {
   void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
   void event(Event&& event) { output_.events.push_back(std::move(event)); }
-  // Those that come with each batch are made in their place.
-  template <class Kind>
-  requires kIsFrequent<Kind>
-  void event(Kind&& event) {
-    output_.events.emplace_back(std::in_place_type<Kind>, std::forward<Kind>(event));
+  // For those that come with each batch. Calls `make` only if somebody listens.
+  template <class Make>
+  requires kIsFrequent<std::invoke_result_t<Make>>
+  void frequent_event(Make make) {
+    if (has_listeners_)
+      output_.events.emplace_back(std::in_place_type<std::invoke_result_t<Make>>, make());
   }
+  void set_listeners(bool exist) { has_listeners_ = exist; }
   // The event Applied for a round of `run`. If it is like the round before (Learner::Plan), it
   // joins that one, unless the window has changed or another event has come between them.
   void applied(const PlacedRun& run, bool is_alike, AppliedRun::Detail&& detail,
@@ -141,8 +143,9 @@ class Outbox {
   Output output_;
   std::vector<AppliedRun> applied_;
   std::uint64_t taken_ = 0;
+  bool has_listeners_ = true;
 
-  SYNOD_RECORDED(output_, applied_, taken_);
+  SYNOD_RECORDED(output_, applied_, taken_, has_listeners_);
 };
 
 // For the lists that each proposal needs. They stay empty at a node that may rest, because
@@ -227,7 +230,7 @@ struct Shared {
 
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
-    outbox.event(Directive{kind, coord.proposer, round, coord, now});
+    outbox.frequent_event([&] { return Directive{kind, coord.proposer, round, coord, now}; });
   }
 
   ReplicaOptions options;

@@ -40,6 +40,27 @@ TEST_P(SettledBatches, CostAProposeAndAnAcceptanceForEachFollower) {
 
 INSTANTIATE_TEST_SUITE_P(Sizes, SettledBatches, ::testing::Values(3, 5));
 
+TEST(EventsOfEachBatch, AreMadeOnlyForListenersAndRecordings) {
+  for (const bool records : {false, true}) {
+    Nodes nodes(3, [records](ReplicaOptions& options) { options.recording_bytes = records << 20; });
+    nodes.append(1, 1, "first");
+    nodes.run(std::chrono::milliseconds(50));
+    std::uint64_t id = 100;
+    for (const bool listens : {false, true}) {
+      nodes.at(1).replica->set_listeners(listens);
+      std::vector<Event>& events = nodes.at(1).events;
+      events.clear();
+      nodes.append(1, ++id, "x");
+      nodes.run(std::chrono::milliseconds(2));
+      const std::size_t times = listens || records ? 1 : 0;
+      EXPECT_EQ(all_of<VoteReceived>(events).size(), 3 * times);
+      EXPECT_EQ(all_of<Directive>(events).size(), 2 * times);
+      EXPECT_EQ(all_of<Committed>(events).size(), times);
+      EXPECT_EQ(all_of<Applied>(events).size(), 1u);
+    }
+  }
+}
+
 // Three replicas driven by hand, so that only what they do themselves is counted.
 class Counted {
  public:
