@@ -107,6 +107,25 @@ TEST(Node, WorkThatThrowsThroughALinkTakesNothingFromTheAppends) {
   EXPECT_EQ(total, 10);
 }
 
+TEST(Node, AnObserverThatComesLaterSeesTheVotes) {
+  asio::io_context io;
+  const std::vector<Member> members = members_on_free_ports(1);
+  AccountNode node(io, options_of(NodeId(1), members), tcp(members[0].address), memory());
+  int votes = 0;
+  node.async_start([&](const absl::Status& status) { ASSERT_TRUE(status.ok()) << status; });
+  node.async_append(Deposit{10}, [&](const absl::StatusOr<std::int64_t>& /*total*/) {
+    EXPECT_TRUE(node.leader().is_self());
+    EXPECT_EQ(node.leader().coord, node.view().leader.coord);
+    node.on_event(
+        [&](const Event& event) { votes += std::holds_alternative<VoteReceived>(event); });
+    node.async_append(Deposit{10}, [&](const absl::StatusOr<std::int64_t>& /*total*/) {
+      node.async_shut_down([](const absl::Status& /*status*/) {});
+    });
+  });
+  io.run();
+  EXPECT_EQ(votes, 1);
+}
+
 // A service that watches for warnings was blind after its observer had thrown once.
 TEST(Node, AnObserverThatThrowsIsCalledAgain) {
   asio::io_context io;

@@ -475,6 +475,8 @@ class Node {
   [[nodiscard]] std::optional<Stall> stall() const { return core()->stall(); }
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
+  // The same as view().leader, but cheap enough for each request.
+  [[nodiscard]] Leader leader() const { return core()->leader(); }
 
   SYNOD_OLD("use async_status()") [[nodiscard]] std::string describe() const {
     return compat::describe_view(view());

@@ -460,6 +460,8 @@ ClusterId HostedNode::cluster_id() const {
   return runner_ != nullptr ? runner_->cluster_id() : ClusterId();
 }
 
+Leader HostedNode::leader() const { return runner_ != nullptr ? runner_->leader() : Leader(); }
+
 void HostedNode::status(Done<NodeStatus> done) {
   NodeStatus status = status_without_digest();
   status.state_digest = state_->digest();

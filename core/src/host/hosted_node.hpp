@@ -84,6 +84,7 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] NodeStatus status_without_digest() const override;
   [[nodiscard]] ReplicaView view() const override;
   [[nodiscard]] ClusterId cluster_id() const override;
+  [[nodiscard]] Leader leader() const override;
 
  private:
   enum class Phase : std::uint8_t { kNew, kRunning, kStopped };

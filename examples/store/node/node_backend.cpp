@@ -81,7 +81,7 @@ void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
     done(std::move(answer));
   };
   // With a leader, the entry leaves at once, so there is nothing to cancel.
-  if (node_.view().leader.is_known())
+  if (node_.leader().is_known())
     return node_.async_append(job.entry(), std::move(options), std::move(then));
   const auto signal = appends_[&job] = std::make_shared<asio::cancellation_signal>();
   auto kept = [signal, then = std::move(then)](absl::StatusOr<Answer> answer) mutable {
@@ -94,7 +94,7 @@ void NodeBackend::append_job(Job& job, Done<absl::StatusOr<Answer>> done) {
 void NodeBackend::abandon(Job& job) {
   job.is_abandoned = true;
   const auto found = appends_.find(&job);
-  if (found == appends_.end() || node_.view().leader.is_known()) return;
+  if (found == appends_.end() || node_.leader().is_known()) return;
   job.is_stranded = true;
   // This type of cancellation ends only an append whose entry has not left the node.
   found->second->emit(asio::cancellation_type::total);
@@ -186,7 +186,7 @@ Overview NodeBackend::overview() const {
 void NodeBackend::release_early_jobs() {
   for (EarlyJob& early : std::exchange(early_jobs_, {})) {
     const bool is_dropped =
-        early.job.is_abandoned && early.job.route == Route::kLog && !node_.view().leader.is_known();
+        early.job.is_abandoned && early.job.route == Route::kLog && !node_.leader().is_known();
     if (!is_dropped && (clock_.now().has_value() || is_stopped_)) {
       run(early.job, std::move(early.done));
     } else if (!is_dropped && steady_clock::now() < early.deadline) {

@@ -119,6 +119,7 @@ class NodeCore {
   [[nodiscard]] virtual NodeStatus status_without_digest() const = 0;
   [[nodiscard]] virtual ReplicaView view() const = 0;
   [[nodiscard]] virtual ClusterId cluster_id() const { return view().cluster_id; }
+  [[nodiscard]] virtual Leader leader() const { return view().leader; }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 
