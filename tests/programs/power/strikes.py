@@ -311,7 +311,7 @@ class StrikesCase(DisksCase):
             for node in self.nodes:
                 self.books.audit(node)
             return False
-        self.counts["holes beside a damaged last write"] += len(beside_a_torn_write)
+        self.counts["damaged segments beside a damaged last write"] += len(beside_a_torn_write)
         self.counts["doubtful ends"] += sum("last write is incomplete" in node.process.output() for node in victims)
         self.transfer(0)
         for damage in damages:
