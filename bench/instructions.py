@@ -7,14 +7,15 @@ It also runs synod-bench-counted, from the same directory. The directory PROFILE
 Unlike a time, a count hardly depends on the machine's load. The budgets are for the preset release with g++ 12 on x86-64,
 which links these two programs without link-time optimisation.
 """
-# synod-bench-counted runs three nodes without decorations, one process each, with entries of 256 bytes:
+# synod-bench-counted runs three nodes, one process each, with entries of 256 bytes. They have no decorations and no
+# observers, so they make no events for each batch.
 #   lone     one append outstanding, with journals
 #   batched  512 outstanding, in memory
 #   joint    the same as four calls of async_append_all, with 128 entries each
 #   checked  as batched, with the decoration outcome_check, against the same without. It has more entries, because the
 #            decoration hashes all of the first thousand outcomes of each five seconds, and ever fewer of the others.
 # The instructions are those of all threads of the leader, with the load and without the kernel. The allocations are the
-# calls of operator new at all nodes; Asio's handlers do not use it. A node's clock advances only when it is read, so
+# calls of operator new at all nodes; Asio's own handlers do not use it. A node's clock advances only when it is read, so
 # timers expire equally often on any machine. The order of the votes still changes a lone append by a few percent.
 # `callgrind_annotate PROFILES/lone.1` shows where node 1 spends its instructions.
 import pathlib
@@ -43,9 +44,9 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 47500, 17), Load("batched", 512, 1, 8192, False, 2600, 0.3),
-         Load("joint", 4, 128, 8192, False, 2350, 0.3)]
-BATCHED_FOLLOWER = 1550
+LOADS = [Load("lone", 1, 1, 200, True, 45000, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
+         Load("joint", 4, 128, 8192, False, 2100, 0.3)]
+BATCHED_FOLLOWER = 1400
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
 CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
 CHECKED_MORE = 120  # A difference of two runs, so it varies more than a count.

@@ -61,7 +61,7 @@ class Payload {
   std::size_t size_ = 0;
 };
 
-// Writes a var-int, and returns its end. Requires: `at` has room for it.
+// Not for applications. Writes a var-int, and returns its end. Requires: `at` has room for it.
 inline std::byte* put_varint(std::uint64_t value, std::byte* at) {
   for (; value >= 0x80; value >>= 7) *at++ = static_cast<std::byte>(value | 0x80);
   *at = static_cast<std::byte>(value);

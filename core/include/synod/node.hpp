@@ -475,7 +475,7 @@ class Node {
   [[nodiscard]] std::optional<Stall> stall() const { return core()->stall(); }
   // Call this only on get_executor().
   [[nodiscard]] ReplicaView view() const { return core()->view(); }
-  // The same as view().leader, but cheap enough for each request.
+  // The same as view().leader, but cheap enough for each request. Only on get_executor().
   [[nodiscard]] Leader leader() const { return core()->leader(); }
 
   SYNOD_OLD("use async_status()") [[nodiscard]] std::string describe() const {

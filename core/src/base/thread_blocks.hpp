@@ -10,7 +10,8 @@ namespace synod {
 namespace thread_blocks {
 
 // It has no destructor, so blocks can be taken and given while the thread or the program ends. It
-// keeps nothing until the thread has taken a block.
+// keeps nothing until the thread has taken a block. If that first happens in the destructor of a
+// pthread key, which runs after those of thread_local objects, what it keeps is never freed.
 extern constinit thread_local BlockPool pool;
 
 [[nodiscard]] void* take_new(std::size_t bytes);

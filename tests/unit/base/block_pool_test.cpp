@@ -1,16 +1,21 @@
 #include "base/block_pool.hpp"
 
 #include <cstring>
-#include <string>
 #include <thread>
-#include <utility>
 
+#include <absl/base/config.h>
 #include <gtest/gtest.h>
 
-#include <synod/bytes.hpp>
+#include "base/thread_blocks.hpp"
 
 namespace synod {
 namespace {
+
+#ifdef ABSL_HAVE_ADDRESS_SANITIZER
+constexpr bool kSanitizesAddresses = true;
+#else
+constexpr bool kSanitizesAddresses = false;
+#endif
 
 TEST(BlockPool, ReusesABlockOnlyForSizesThatFit) {
   BlockPool pool(3 * BlockPool::kBlockBytesMax);
@@ -43,11 +48,26 @@ TEST(BlockPool, ServesANewSizeAfterAnotherHasFilledIt) {
   pool.close();
 }
 
-TEST(ThreadBlocks, APayloadCanBeFreedByAThreadThatHasNoPool) {
-  const std::string text(100, 'x');
-  Payload made;
-  std::thread([&] { made = Payload::copy_of(text); }).join();
-  std::thread([&] { EXPECT_EQ(std::exchange(made, {}).text(), text); }).join();
+TEST(ThreadBlocks, AThreadThatHasTakenNoneKeepsNone) {
+  void* const block = take_block(100);
+  std::thread([block] {
+    give_block(block, 100);
+    EXPECT_FALSE(thread_blocks::pool.has(100));
+  }).join();
+}
+
+TEST(ThreadBlocks, AThreadKeepsThemUntilItEnds) {
+  struct LastWitness {
+    ~LastWitness() {
+      give_block(take_block(100), 100);
+      EXPECT_FALSE(thread_blocks::pool.has(100));
+    }
+  };
+  std::thread([] {
+    thread_local const LastWitness witness;
+    give_block(take_block(100), 100);
+    EXPECT_EQ(thread_blocks::pool.has(100), !kSanitizesAddresses);
+  }).join();
 }
 
 }  // namespace

@@ -139,6 +139,7 @@ std::size_t Appends::count_alike(const AppendWaiter& run, DiskLoad disk) const {
   const auto has_room_after = [&](std::size_t count, std::uint64_t bytes) {
     return bytes < bytes_max && count < unused && lack_of_room(count, bytes).detail == nullptr;
   };
+  if (!has_room_after(0, 0)) return 1;
   const bool all_have_room = has_room_after(run.size() - 1, run.payload_bytes(run.size() - 1));
   std::size_t count = 0;
   std::uint64_t bytes = 0;

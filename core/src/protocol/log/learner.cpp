@@ -1,6 +1,7 @@
 #include "protocol/log/learner.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <synod/detail/check.hpp>
 #include <synod/hash.hpp>
@@ -330,17 +331,22 @@ void Learner::forget_old(RoundNum needed_from) {
   while (retained_from_ < end) {
     const std::uint64_t later = applied_.above(retained_from_);
     if (later < entries_max && retained_bytes_ <= limits.retained_bytes_max) break;
-    forget_up_to(std::min(end, retained_from_.plus(later - std::min(later, entries_max) + 1)));
+    forget_from_run(retained_from_.plus(later - std::min(later, entries_max) + 1), end);
   }
   log_.drop_below(retained_from_);
 }
 
-[[gnu::noinline]] void Learner::forget_up_to(RoundNum end) {
+[[gnu::noinline]] void Learner::forget_from_run(RoundNum least, RoundNum end) {
   SYNOD_MARK("learner.forgets-applied-entries");
   const auto [run, run_end] = log_.from(retained_from_);
   end = std::min(end, run_end);
-  if (run != nullptr) retained_bytes_ -= cost(entries_in(*run, retained_from_, end));
-  retained_from_ = end;
+  const RoundNum from = std::exchange(retained_from_, std::min(least, end));
+  if (run == nullptr) return;
+  retained_bytes_ -= cost(entries_in(*run, from, retained_from_));
+  while (retained_from_ < end && retained_bytes_ > shared_.options.limits.retained_bytes_max) {
+    retained_bytes_ -= cost(run->at(retained_from_));
+    retained_from_ = retained_from_.next();
+  }
 }
 
 void Learner::drop_state() {

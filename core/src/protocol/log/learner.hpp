@@ -227,8 +227,8 @@ class Learner {
   [[nodiscard]] RoundNum open_from() const { return std::max(applied_.next(), log_.first()); }
   // The end of the new rounds from `from` on, up to `to`, for which the limits leave room.
   [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
-  // Forgets retained rounds below `end`, as far as they form a run.
-  void forget_up_to(RoundNum end);
+  // Within the oldest run and below `end`, forgets up to `least`, and on while too many bytes stay.
+  void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
   [[nodiscard]] ApplyResult give_to_state(const Plan& plan, const Entry& entry, Step& step);
