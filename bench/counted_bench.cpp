@@ -5,6 +5,7 @@
 // With a directory the nodes have journals. Each node prints its id, its process and its
 // allocations between begin_count() and end_count().
 #include <sys/syscall.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include <cinttypes>
@@ -12,6 +13,7 @@
 #include <ctime>
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <absl/strings/numbers.h>
@@ -38,6 +40,19 @@ constexpr std::int64_t kReading = 20'000;
 thread_local std::int64_t counted_monotonic_time = 0;
 thread_local std::int64_t counted_boot_time = 0;
 
+// The timer of Asio, and the monotonic time at which it expires.
+thread_local int counted_timer = -1;
+thread_local std::int64_t counted_timer_due = 0;
+
+timespec timespec_of(std::int64_t time) {
+  return {.tv_sec = time / kSecond, .tv_nsec = time % kSecond};
+}
+
+int set_timer(int timer, std::int64_t wait, itimerspec* before = nullptr) {
+  const itimerspec once = {.it_interval = {}, .it_value = timespec_of(wait)};
+  return static_cast<int>(syscall(SYS_timerfd_settime, timer, 0, &once, before));
+}
+
 std::int64_t time_of(clockid_t clock) {
   timespec time = {};
   syscall(SYS_clock_gettime, clock, &time);
@@ -55,9 +70,23 @@ extern "C" int clock_gettime(clockid_t clock, timespec* time) noexcept {
   }
   const std::int64_t monotonic = counted_monotonic_time += kReading;
   const std::int64_t boot = counted_boot_time += kReading;
-  const std::int64_t now = clock == CLOCK_MONOTONIC ? monotonic : boot;
-  *time = {.tv_sec = now / kSecond, .tv_nsec = now % kSecond};
+  *time = timespec_of(clock == CLOCK_MONOTONIC ? monotonic : boot);
+  if (counted_timer >= 0 && monotonic >= counted_timer_due)
+    set_timer(std::exchange(counted_timer, -1), 1);
   return 0;
+}
+
+// The timer follows that clock. By the system's it expires much later, in case all nodes wait.
+// NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): those names are reserved.
+extern "C" int timerfd_settime(int timer, int flags, const itimerspec* when,
+                               itimerspec* before) noexcept {
+  if (counted_boot_time == 0 || flags != 0) {
+    return static_cast<int>(syscall(SYS_timerfd_settime, timer, flags, when, before));
+  }
+  const std::int64_t wait = when->it_value.tv_sec * kSecond + when->it_value.tv_nsec;
+  counted_timer = timer;
+  counted_timer_due = counted_monotonic_time + wait;
+  return set_timer(timer, wait + kSecond, before);
 }
 
 namespace synod::bench {
