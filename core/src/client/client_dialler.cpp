@@ -37,17 +37,12 @@ void ClientDialler::connect() {
   const auto next = nodes_.current();
   if (!next.has_value()) return;
   if (!next->ok()) return leave(std::string(next->status().message()));
-  dialling_ = std::make_shared<Stream>(Socket(strand_));
+  dialling_ = std::make_shared<Stream>(strand_);
   // Give up early, since the next node may answer at once. Each lap allows more time.
   const std::size_t laps = nodes_left_ / nodes_.size();
   dial_by_ = AsioRuntime::boot_time().after(doubled(options_.patience / 4, laps));
-  if (const asio::error_code error = open_socket(dialling_->socket(), (*next)->protocol())) {
-    return leave(error.message());
-  }
-  dialling_->socket().async_connect(**next, [this, kept = owner_.kept_alive(), dial = ++dials_,
-                                             stream = dialling_](const asio::error_code& error) {
-    connected(dial, error ? error : stream->refuse_itself());
-  });
+  dialling_->connect(**next, [this, kept = owner_.kept_alive(), dial = ++dials_](
+                                 const asio::error_code& error) { connected(dial, error); });
 }
 
 void ClientDialler::connected(std::uint64_t dial, const asio::error_code& error) {

@@ -27,8 +27,7 @@ Bytes greeting() {
 
 ClientLink::ClientLink(std::shared_ptr<Stream> stream, Owner& owner, std::uint32_t frame_bytes_max)
     : stream_(std::move(stream)), owner_(&owner), frame_bytes_max_(frame_bytes_max) {
-  asio::error_code ignored;
-  stream_->socket().set_option(asio::ip::tcp::no_delay(true), ignored);
+  stream_->send_without_delay();
 }
 
 void ClientLink::welcome() {

@@ -315,7 +315,7 @@ void ClientPort::Implementation::serve(Socket socket) {
 void ClientPort::Implementation::add(std::shared_ptr<Stream> stream, std::string user) {
   if (connections_.size() >= options_.clients_max) make_room();
   if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
-  (void)::setsockopt(stream->socket().native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT,
+  (void)::setsockopt(stream->descriptor(), IPPROTO_TCP, TCP_USER_TIMEOUT,
                      &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
   const auto connection = std::make_shared<Connection>(*this);
   connection->user = std::move(user);

@@ -86,13 +86,10 @@ class RemoteNode {
 
   std::string dial(const asio::ip::tcp::endpoint& endpoint,
                    std::chrono::steady_clock::time_point until) {
-    stream_ = std::make_shared<tcp_detail::Stream>(tcp_detail::Socket(strand_));
-    if (const asio::error_code error = open_socket(stream_->socket(), endpoint.protocol()))
-      return error.message();
-    stream_->socket().async_connect(endpoint, on_done());
+    stream_ = std::make_shared<tcp_detail::Stream>(strand_);
+    stream_->connect(endpoint, on_done());
     io_.restart();
     io_.run_until(until);
-    if (result_ == asio::error_code()) result_ = stream_->refuse_itself();
     if (result_.has_value()) return wait();
     stream_->close();
     io_.restart();

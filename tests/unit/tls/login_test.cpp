@@ -81,9 +81,10 @@ class LoginTest : public ::testing::Test {
   }
   // Returns after a handshake without a certificate.
   std::shared_ptr<Stream> stranger(Bytes bytes = {}) {
-    const auto stream = std::make_shared<Stream>(Socket(Strand(io_.get_executor())));
-    stream->socket().connect({asio::ip::address_v4::loopback(),
-                              static_cast<std::uint16_t>(std::stoi(address().substr(10)))});
+    Socket socket(Strand(io_.get_executor()));
+    socket.connect({asio::ip::address_v4::loopback(),
+                    static_cast<std::uint16_t>(std::stoi(address().substr(10)))});
+    const auto stream = std::make_shared<Stream>(std::move(socket));
     bool is_done = false;
     stream->secure(login("x", "x")->begin(TlsRole::kDialsNode), 4096,
                    [&](const asio::error_code&) { is_done = true; });

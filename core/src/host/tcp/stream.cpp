@@ -1,21 +1,48 @@
 #include "host/tcp/stream.hpp"
 
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 
 #include <asio/post.hpp>
 
+#include <synod/destinations.hpp>
+
 #include "host/tcp/tcp_address.hpp"
 
 namespace synod::tcp_detail {
 
+Stream::Stream(Socket connected) : Stream(connected.get_executor()) {
+  asio::error_code error;
+  const asio::ip::tcp::endpoint local = connected.local_endpoint(error);
+  const int taken = error ? -1 : connected.release(error);
+  if (!error && socket_.assign(local.protocol(), taken, error)) ::close(taken);
+}
+
+void Stream::connect(const asio::ip::tcp::endpoint& endpoint, Done done) {
+  auto on_dialled = [self = shared_from_this(),
+                     done = std::move(done)](const asio::error_code& error) mutable {
+    done(error ? error : self->refuse_itself());
+  };
+  if (const asio::error_code error = open_socket(socket_, endpoint.protocol())) {
+    return strand_.post(
+        [on_dialled = std::move(on_dialled), error]() mutable { on_dialled(error); });
+  }
+  strand_.with_handler(std::move(on_dialled),
+                       [&](auto bound) { socket_.async_connect(endpoint, std::move(bound)); });
+}
+
+void Stream::send_without_delay() {
+  asio::error_code ignored;
+  socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
+}
+
 void Stream::secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done) {
   session_ = std::move(session);
   input_.resize(buffer_bytes);
-  asio::error_code ignored;
-  socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
+  send_without_delay();
   shake_hands(std::move(done));
 }
 
@@ -112,7 +139,7 @@ void Stream::flush() {
   }
   awaits_room_ = true;
   // After an error the next send fails too.
-  socket_.async_wait(Socket::wait_write, [self = shared_from_this()](const asio::error_code&) {
+  wait_for_room([self = shared_from_this()](const asio::error_code&) {
     self->awaits_room_ = false;
     self->flush();
   });
@@ -132,11 +159,15 @@ std::optional<std::size_t> Stream::send(std::span<iovec> parts) {
 }
 
 void Stream::wait_writable(Done done) {
-  if (session_ == nullptr) return socket_.async_wait(Socket::wait_write, std::move(done));
+  if (session_ == nullptr) return wait_for_room(std::move(done));
   if (!awaits_room_) return complete_later(std::move(done));
-  socket_.async_wait(Socket::wait_write, [self = shared_from_this(),
-                                          done = std::move(done)](const asio::error_code&) mutable {
-    self->wait_writable(std::move(done));
+  wait_for_room([self = shared_from_this(), done = std::move(done)](
+                    const asio::error_code&) mutable { self->wait_writable(std::move(done)); });
+}
+
+void Stream::wait_for_room(Done done) {
+  strand_.with_handler(std::move(done), [this](auto bound) {
+    socket_.async_wait(Socket::wait_write, std::move(bound));
   });
 }
 

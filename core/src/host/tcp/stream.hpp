@@ -35,8 +35,12 @@ class Stream : public std::enable_shared_from_this<Stream> {
   using Done = absl::AnyInvocable<void(const asio::error_code&)>;
   using Transferred = absl::AnyInvocable<void(const asio::error_code&, std::size_t)>;
 
-  explicit Stream(Socket socket) : socket_(std::move(socket)) {}
+  // For connect().
+  explicit Stream(const Strand& strand) : strand_(strand), socket_(strand.get_inner_executor()) {}
+  // If the system refuses to watch the socket, the stream is closed.
+  explicit Stream(Socket connected);
 
+  void connect(const asio::ip::tcp::endpoint& endpoint, Done done);
   // Call this before any read or write. All later bytes are encrypted.
   void secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done);
   // Null without TLS.
@@ -46,7 +50,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   }
 
   // These three let asio::async_read() and asio::async_write() use the stream.
-  [[nodiscard]] Strand get_executor() { return socket_.get_executor(); }
+  [[nodiscard]] Strand get_executor() const { return strand_.strand(); }
   template <class Handler>
   void async_read_some(asio::mutable_buffer room, Handler&& done) {
     if (session_ == nullptr) return read_socket(room, std::forward<Handler>(done));
@@ -54,7 +58,11 @@ class Stream : public std::enable_shared_from_this<Stream> {
   }
   template <class Buffers, class Handler>
   void async_write_some(const Buffers& parts, Handler&& done) {
-    if (session_ == nullptr) return socket_.async_write_some(parts, std::forward<Handler>(done));
+    if (session_ == nullptr) {
+      return strand_.with_handler(std::forward<Handler>(done), [&](auto bound) {
+        socket_.async_write_some(parts, std::move(bound));
+      });
+    }
     for (const asio::const_buffer& part : parts) stage(part.data(), part.size());
     write_tls(std::forward<Handler>(done));
   }
@@ -69,14 +77,12 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // The pending read ends, with operation_aborted unless it has a result already.
   void cancel_read();
   void close();
-  // Call it after dialling. A call to a closed port of this machine reaches itself if the system
-  // gives it that very port. This frees the port at once, and returns connection_refused.
-  [[nodiscard]] asio::error_code refuse_itself();
   // Keeps the first error that says more than that the stream has ended.
   void note_error(const asio::error_code& error);
   [[nodiscard]] const asio::error_code& error() const { return error_; }
 
-  [[nodiscard]] Socket& socket() { return socket_; }
+  [[nodiscard]] int descriptor() { return socket_.native_handle(); }
+  void send_without_delay();
   // The peer's host, and optionally its port.
   [[nodiscard]] std::string address(bool with_port) const;
 
@@ -86,6 +92,10 @@ class Stream : public std::enable_shared_from_this<Stream> {
     strand_.with_handler(std::move(done),
                          [&](auto bound) { socket_.async_read_some(room, std::move(bound)); });
   }
+  // A call to a closed port of this machine reaches itself if the system gives it that very port.
+  // This frees the port at once, and returns connection_refused.
+  [[nodiscard]] asio::error_code refuse_itself();
+  void wait_for_room(Done done);
   void shake_hands(Done done);
   void receive(Done done);
   void read_tls(std::span<std::byte> room, Transferred done);
@@ -98,8 +108,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] asio::error_code tls_error() const;
   void complete_later(Done done);
 
-  Socket socket_;
-  QuickStrand strand_{socket_.get_executor()};
+  QuickStrand strand_;
+  // With the strand as its executor, it would copy that several times for each read.
+  asio::ip::tcp::socket socket_;
   std::unique_ptr<TlsSession> session_;
   Bytes input_;   // Encrypted.
   Bytes staged_;  // Plain. Small frames are gathered here, so that they share a record.

@@ -227,7 +227,8 @@ void TcpCommunicator::Implementation::on_accepted(Socket socket) {
     greeting_.erase(dropped);
   }
   greeting_.push_back(std::make_shared<TcpConnection>(
-      std::move(socket), shared_.self, shared_.options, shared_.stats, *shared_.owner));
+      std::make_shared<tcp_detail::Stream>(std::move(socket)), shared_.self, shared_.options,
+      shared_.stats, *shared_.owner));
   greeting_.back()->accept();
 }
 

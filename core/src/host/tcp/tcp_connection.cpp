@@ -1,10 +1,8 @@
 #include "host/tcp/tcp_connection.hpp"
 
-#include <synod/destinations.hpp>
 #include <synod/wire.hpp>
 
 #include <asio/buffer.hpp>
-#include <asio/post.hpp>
 #include <asio/read.hpp>
 
 #include <netinet/tcp.h>
@@ -29,9 +27,9 @@ bool set_option(int socket, int level, int name, int value) {
 
 }  // namespace
 
-TcpConnection::TcpConnection(Socket socket, const Hello& self, const TcpOptions& options,
-                             TcpStats& stats, TcpConnectionOwner& owner)
-    : stream_(std::make_shared<Stream>(std::move(socket))),
+TcpConnection::TcpConnection(std::shared_ptr<Stream> stream, const Hello& self,
+                             const TcpOptions& options, TcpStats& stats, TcpConnectionOwner& owner)
+    : stream_(std::move(stream)),
       timer_(stream_->get_executor()),
       self_(self),
       options_(options),
@@ -45,18 +43,13 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
   ++stats_.dialled;
   end_after(std::min(options_.connect_timeout, options_.handshake_timeout));
   endpoint_ = endpoint;
-  const auto done = [self = shared_from_this()](const asio::error_code& error) {
+  stream_->connect(endpoint, [self = shared_from_this()](const asio::error_code& error) {
     self->on_dialled(error);
-  };
-  if (const asio::error_code error = open_socket(stream_->socket(), endpoint.protocol())) {
-    return asio::post(stream_->get_executor(), [done, error] { done(error); });
-  }
-  stream_->socket().async_connect(endpoint, done);
+  });
 }
 
 void TcpConnection::on_dialled(asio::error_code error) {
   if (owner_ == nullptr) return;
-  if (!error) error = stream_->refuse_itself();
   if (!error) error = prepare_socket();
   if (error) return end_because(error.message());
   end_after(options_.handshake_timeout);
@@ -120,7 +113,7 @@ void TcpConnection::end_because(std::string failure) {
 }
 
 asio::error_code TcpConnection::prepare_socket() {
-  const int native = stream_->socket().native_handle();
+  const int native = stream_->descriptor();
   const auto unacknowledged = std::chrono::milliseconds(
       std::chrono::duration_cast<std::chrono::milliseconds>(options_.unacknowledged_max));
   const bool is_set =
@@ -134,8 +127,7 @@ asio::error_code TcpConnection::prepare_socket() {
 
 bool TcpConnection::is_left() {
   std::byte next;
-  const ssize_t there =
-      ::recv(stream_->socket().native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  const ssize_t there = ::recv(stream_->descriptor(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
   return there == 0 || (there < 0 && errno != EAGAIN && errno != EWOULDBLOCK);
 }
 
@@ -145,8 +137,7 @@ void TcpConnection::send_hello(Verdict verdict) {
   std::array<std::byte, kHelloBytes> hello = encode_hello(self);
   iovec all = {hello.data(), hello.size()};
   // A new socket's buffer has room for the hello. If the send still fails, make the read fail.
-  if (stream_->write_now({&all, 1}) != hello.size())
-    ::shutdown(stream_->socket().native_handle(), SHUT_RDWR);
+  if (stream_->write_now({&all, 1}) != hello.size()) ::shutdown(stream_->descriptor(), SHUT_RDWR);
 }
 
 void TcpConnection::read_hello() {
@@ -186,7 +177,7 @@ void TcpConnection::on_hello(const asio::error_code& error) {
   has_parts_ = wants_parts(self_.session) && wants_parts(peer_.session);
   // A beat cannot overtake what the system has taken, which would otherwise be megabytes.
   if (has_parts_) {
-    set_option(stream_->socket().native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, kPartBytes);
+    set_option(stream_->descriptor(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, kPartBytes);
   }
   up_since_ = std::chrono::steady_clock::now();
   ++stats_.handshakes_completed;

@@ -51,8 +51,8 @@ class TcpConnectionOwner {
 // stops sending but reads until the peer closes it, so that no frame in flight is lost.
 class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
  public:
-  TcpConnection(Socket socket, const Hello& self, const TcpOptions& options, TcpStats& stats,
-                TcpConnectionOwner& owner);
+  TcpConnection(std::shared_ptr<Stream> stream, const Hello& self, const TcpOptions& options,
+                TcpStats& stats, TcpConnectionOwner& owner);
 
   // Call one of these first. `peer` is the node that the owner expects at `endpoint`.
   void dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint);

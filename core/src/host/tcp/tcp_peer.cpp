@@ -254,8 +254,9 @@ void TcpPeer::dial() {
     return dial_later();
   }
   shared_->dials(id_, **next);
-  dialling_ = std::make_shared<TcpConnection>(Socket(shared_->strand), shared_->self,
-                                              shared_->options, shared_->stats, *shared_->owner);
+  dialling_ =
+      std::make_shared<TcpConnection>(std::make_shared<Stream>(shared_->strand), shared_->self,
+                                      shared_->options, shared_->stats, *shared_->owner);
   dialling_->dial(id_, **next);
 }
 

@@ -38,10 +38,9 @@ class GroupUsersTest : protected ShopAuthority, public ServedHosts {
   // As `synod --connect` does it.
   std::string administer(std::uint64_t id, const std::string& line) {
     asio::io_context io;
-    const auto stream =
-        std::make_shared<tcp_detail::Stream>(tcp_detail::Socket(Strand(io.get_executor())));
-    stream->socket().connect(
-        *tcp_detail::numeric_endpoint(*tcp_detail::parse_address(address(id))));
+    tcp_detail::Socket socket(Strand(io.get_executor()));
+    socket.connect(*tcp_detail::numeric_endpoint(*tcp_detail::parse_address(address(id))));
+    const auto stream = std::make_shared<tcp_detail::Stream>(std::move(socket));
     const auto finish = [&io] {
       io.run();
       io.restart();
