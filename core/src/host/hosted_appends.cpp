@@ -5,9 +5,6 @@
 #include <utility>
 #include <variant>
 
-#include <asio/execution/outstanding_work.hpp>
-#include <asio/prefer.hpp>
-
 #include <synod/status.hpp>
 
 #include "base/thread_blocks.hpp"
@@ -109,7 +106,7 @@ Timestamp HostedNode::taken_at() {
 
 void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const std::size_t count = appends->entries.size();
-  if (waiting_ == 0) at_work_ = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
+  if (waiting_ == 0) at_work_.emplace(quick_strand_.hold());
   waiting_ += std::max<std::size_t>(count, 1);
   const auto calls =
       std::allocate_shared<Calls>(BlockAllocator<Calls>(), *this, std::move(appends), taken_at());
@@ -177,7 +174,7 @@ void HostedNode::complete(Calls& calls, std::size_t place, const RunResult& resu
 }
 
 void HostedNode::deliver_later() {
-  quick_strand_.post([self = shared_from_this()] { self->deliver(); });
+  quick_strand_.post_soon([self = shared_from_this()] { self->deliver(); });
 }
 
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the

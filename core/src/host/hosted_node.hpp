@@ -172,8 +172,8 @@ class HostedNode final : public NodeCore,
   std::size_t delivered_ = 0;  // Of completed_.
   std::size_t waiting_ = 0;    // Appends that have not ended.
   std::optional<Timestamp> taken_at_;
-  std::size_t taken_up_ = 0;       // Appends, in this drain.
-  std::optional<Strand> at_work_;  // Keeps the io_context running while appends are pending.
+  std::size_t taken_up_ = 0;                  // Appends, in this drain.
+  std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;
   std::vector<std::pair<CancellationPtr, Done<absl::Status>>> stop_waiters_;

@@ -1,6 +1,9 @@
 #include "host/shared/quick_strand.hpp"
 
 #include <chrono>
+#include <functional>
+#include <optional>
+#include <stdexcept>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -16,10 +19,16 @@ namespace {
 // With the plain executor of a context, and with one of another type.
 class QuickStrandTest : public ::testing::TestWithParam<bool> {
  protected:
+  void in_handler(std::function<void()> work) {
+    quick_.with_handler([work = std::move(work)](const asio::error_code& /*error*/) { work(); },
+                        [this](auto bound) { timer_.async_wait(std::move(bound)); });
+  }
+
   asio::io_context io_;
   Strand strand_{GetParam() ? asio::any_io_executor(io_.get_executor())
                             : asio::any_io_executor(asio::make_strand(io_))};
   QuickStrand quick_{strand_};
+  asio::steady_timer timer_{io_, std::chrono::seconds(0)};
   std::string order_;
 };
 
@@ -60,6 +69,51 @@ TEST_P(QuickStrandTest, AnObjectOfTheInnerExecutorReachesTheStrand) {
   timer.cancel();
   io_.run();
   EXPECT_EQ(order_, "a");
+}
+
+TEST_P(QuickStrandTest, OnlyOnePieceOfWorkFollowsAHandlerAtOnce) {
+  const auto adding = [this](char mark) { return [this, mark] { order_ += mark; }; };
+  const auto first = [&] {
+    EXPECT_TRUE(strand_.running_in_this_thread());
+    quick_.post_soon(adding('d'));
+    order_ += 'b';
+  };
+  in_handler([&] {
+    quick_.post(adding('p'));
+    quick_.post_soon(first);
+    quick_.post_soon(adding('c'));
+    order_ += 'a';
+  });
+  io_.run();
+  EXPECT_EQ(order_, GetParam() ? "abpcd" : "apbcd");
+}
+
+TEST_P(QuickStrandTest, WorkForAnotherStrandDoesNotFollowAHandler) {
+  const QuickStrand other(Strand(io_.get_executor()));
+  in_handler([&] {
+    other.post_soon([&] { order_ += other.strand().running_in_this_thread() ? 'a' : '!'; });
+  });
+  io_.run();
+  EXPECT_EQ(order_, "a");
+}
+
+TEST_P(QuickStrandTest, WorkOutlastsAHandlerThatThrows) {
+  in_handler([this] {
+    quick_.post_soon([this] { order_ += 'a'; });
+    throw std::runtime_error("from the handler");
+  });
+  EXPECT_THROW(io_.run(), std::runtime_error);
+  EXPECT_EQ(order_, "");
+  io_.run();
+  EXPECT_EQ(order_, "a");
+}
+
+TEST_P(QuickStrandTest, AHoldKeepsTheContextRunning) {
+  std::optional<QuickStrand::Hold> hold = quick_.hold();
+  io_.poll();
+  EXPECT_FALSE(io_.stopped());
+  hold.reset();
+  EXPECT_TRUE(io_.stopped());
 }
 
 INSTANTIATE_TEST_SUITE_P(Executors, QuickStrandTest, ::testing::Bool());

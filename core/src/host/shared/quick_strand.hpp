@@ -4,10 +4,14 @@
 #include <optional>
 #include <typeinfo>
 #include <utility>
+#include <variant>
 
+#include <absl/functional/any_invocable.h>
 #include <asio/bind_executor.hpp>
+#include <asio/executor_work_guard.hpp>
 #include <asio/io_context.hpp>
 #include <asio/post.hpp>
+#include <asio/prefer.hpp>
 #include <asio/require.hpp>
 #include <asio/strand.hpp>
 
@@ -20,7 +24,11 @@ namespace synod {
 // A Strand hides the type of its executor, and so copies and allocates for each handler. If that is
 // the plain executor of an io_context, this class reaches the same strand with the type known.
 class QuickStrand {
+  using Plain = asio::io_context::executor_type;
+
  public:
+  using Hold = std::variant<asio::executor_work_guard<Plain>, Strand>;
+
   explicit QuickStrand(Strand strand) : strand_(std::move(strand)) {
     if (strand_.get_inner_executor().target_type() != typeid(Plain)) return;
     typed_.emplace(asio::strand<Revealed>(strand_));
@@ -34,6 +42,19 @@ class QuickStrand {
   void post(Work work) const {
     later_.has_value() ? later_->execute(std::move(work)) : asio::post(strand_, std::move(work));
   }
+  // The same. Inside a handler of with_handler() it saves the way through the context, and a
+  // system call: `work` follows that handler at once, even before work that was posted earlier.
+  template <class Work>
+  void post_soon(Work work) const {
+    Visit* const visit = Visit::current;
+    const bool follows = visit != nullptr && visit->next == nullptr && typed_ == visit->strand;
+    follows ? void(visit->next = std::move(work)) : post(std::move(work));
+  }
+  // Keeps the context running while the result lives.
+  [[nodiscard]] Hold hold() const {
+    if (typed_.has_value()) return asio::executor_work_guard<Plain>(typed_->get_inner_executor());
+    return asio::prefer(strand_, asio::execution::outstanding_work.tracked);
+  }
   // Calls `begin` with a handler that runs `handler` on the strand. Requires: `begin` starts an
   // operation of an object whose executor is this strand, or the strand's inner executor.
   template <class Handler, class Begin>
@@ -43,11 +64,27 @@ class QuickStrand {
   }
 
  private:
-  using Plain = asio::io_context::executor_type;
   // A strand converts to one of another type, with the same queue, if its executor does.
   struct Revealed : Plain {
     Revealed(const asio::any_io_executor& hidden)
         : Plain(*hidden.target<Plain>()) {}  // NOLINT: converts.
+  };
+
+  // The time of one handler on the strand. Only one piece of work follows it, so that others get
+  // their turns. What is left at its end, also after an exception, is posted.
+  struct Visit {
+    explicit Visit(const asio::strand<Plain>& visited) : strand(visited) {}
+    ~Visit() {
+      current = outer;
+      if (next != nullptr) asio::post(strand, std::move(next));
+    }
+    Visit(const Visit&) = delete;
+    Visit& operator=(const Visit&) = delete;
+
+    static inline constinit thread_local Visit* current = nullptr;
+    const asio::strand<Plain>& strand;
+    Visit* const outer = std::exchange(current, this);
+    absl::AnyInvocable<void()> next;
   };
 
   // Asio keeps the memory of only two operations for each thread, and a node has more.
@@ -59,8 +96,11 @@ class QuickStrand {
     [[nodiscard]] Plain get_executor() const noexcept { return strand.get_inner_executor(); }
     [[nodiscard]] allocator_type get_allocator() const noexcept { return {}; }
     void operator()(auto... results) {
-      strand.execute(
-          [own = std::move(handler), results...]() mutable { std::move(own)(results...); });
+      strand.execute([visited = strand, own = std::move(handler), results...]() mutable {
+        Visit visit(visited);
+        std::move(own)(results...);
+        if (visit.next != nullptr) std::exchange(visit.next, nullptr)();
+      });
     }
 
     asio::strand<Plain> strand;
