@@ -72,8 +72,8 @@ std::span<std::byte> BatchBuffer::lay_out(const BatchKind& kind, std::uint64_t f
     bytes_.resize(kSegmentHeaderBytes + size + zeros);
     out = std::span(bytes_).subspan(kSegmentHeaderBytes - front);
   } else {
-    out = sectors_.resize(front + size + zeros);
-    spread_body(header, body, out.subspan(front + kHeaderBytes));
+    out = sectors_.resize(front + size, zeros);
+    spread_body(header, body, out.subspan(front + kHeaderBytes, size - kHeaderBytes));
   }
   tail.checksum = put(header, out.subspan(front));
   tail.batch = header.number;

@@ -88,19 +88,25 @@ bool is_stale(const SectorPlace& place, std::span<const std::byte> sector) {
   return written.segment < place.segment;
 }
 
-std::span<std::byte> SectorBuffer::resize(std::size_t size) {
+std::span<std::byte> SectorBuffer::resize(std::size_t size, std::size_t zeros) {
   constexpr std::size_t kStep = FileSystem::kSectorAlignment;
-  if (memory_.size() < size + kStep) memory_ = Bytes(size + size / 4 + kStep);
+  const std::size_t all = size + zeros;
+  if (memory_.size() < all + kStep) {
+    memory_ = Bytes(all + all / 4 + kStep);
+    used_ = 0;
+  }
   void* start = memory_.data();
   std::size_t room = memory_.size();
-  return {static_cast<std::byte*>(std::align(kStep, size, start, room)), size};
+  auto* const first = static_cast<std::byte*>(std::align(kStep, all, start, room));
+  if (zeros > 0 && used_ > size) std::fill(first + size, first + used_, std::byte{0});
+  used_ = zeros > 0 ? size : std::max(used_, size);
+  return {first, all};
 }
 
 void erase_sectors(FileSystem& files, const std::string& name, std::uint64_t offset,
                    std::size_t size, FileSystem::Done done) {
   auto buffer = std::make_unique<SectorBuffer>();
-  const std::span<std::byte> zeros = buffer->resize(size);
-  std::ranges::fill(zeros, std::byte{0});
+  const std::span<std::byte> zeros = buffer->resize(0, size);
   files.write_sectors(name, offset, zeros,
                       [buffer = std::move(buffer), done = std::move(done)](
                           const absl::Status& status) mutable { done(status); });

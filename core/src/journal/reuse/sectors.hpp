@@ -49,11 +49,12 @@ void spread_body(const BatchHeader& header, std::span<const std::byte> body,
 // Memory for FileSystem::write_sectors().
 class SectorBuffer {
  public:
-  // The content is arbitrary, and valid until the next call.
-  [[nodiscard]] std::span<std::byte> resize(std::size_t size);
+  // `size` arbitrary bytes, and then zeros, which must stay so. Valid until the next call.
+  [[nodiscard]] std::span<std::byte> resize(std::size_t size, std::size_t zeros = 0);
 
  private:
-  Bytes memory_;  // It never shrinks, because growing would fill it again.
+  Bytes memory_;          // It never shrinks, because growing would fill it again.
+  std::size_t used_ = 0;  // The later bytes are zeros.
 };
 
 // Writes zeros over whole sectors, durably.
