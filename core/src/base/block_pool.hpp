@@ -22,7 +22,9 @@ class BlockPool {
     if (!has(bytes)) return make(bytes);
     held_ -= rounded(bytes);
     Block*& first = free_[class_of(bytes)];
-    return std::exchange(first, first->next);
+    Block* const taken = std::exchange(first, first->next);
+    if (first != nullptr) prefetch(first, bytes);
+    return taken;
   }
   void give(void* block, std::size_t bytes) {
     if (room() < rounded(bytes)) return ::operator delete(block);
@@ -49,6 +51,12 @@ class BlockPool {
     return class_of(bytes) * 16 + 8;
   }
 
+  // A node retains its entries for long, so their blocks have left the processor's caches.
+  static void prefetch(const Block* block, std::size_t bytes) {
+    constexpr std::size_t kLineBytes = 64;
+    for (std::size_t at = kLineBytes; at < bytes; at += kLineBytes)
+      __builtin_prefetch(reinterpret_cast<const std::byte*>(block) + at, 1);
+  }
   // A pool that is full of other sizes would stay so, and never serve again.
   [[nodiscard, gnu::noinline]] void* make(std::size_t bytes) {
     if (held_ > 0 && room() < rounded(bytes)) free_all();

@@ -77,6 +77,7 @@ void FieldReader::get(GenesisMap& map) {
 
 void FieldReader::get(VoteSections& sections) {
   sections.clear();
+  if (ByteReader(in_).u8() == 0) return (void)in_.u8();  // Most votes have none.
   std::size_t room = limits_.vote_bytes;
   bool full = false;
   const std::size_t count = in_.count(spare() / bytes_min<VoteSection>(), bytes_min<VoteSection>());
