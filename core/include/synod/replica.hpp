@@ -276,6 +276,8 @@ class Replica {
   void step(Timestamp now, Input input);
   // Moves everything since the last call into `output`, whose buffers are reused.
   void take_output(Output& output);
+  // If false, take_output() would do nothing, and the driver may leave it out.
+  [[nodiscard]] bool may_have_output() const;
   // Optional: takes buffers out of a message that has left, which saves the next one allocations.
   void take_back(Outgoing&& sent);
   // Not for applications. The same, but `applied` replaces the events Applied.
@@ -300,7 +302,7 @@ class Replica {
   [[nodiscard]] std::optional<PlacedEntry> committed(RoundNum round) const;
   // Whether a master lease of length `lease` allows a linearizable read of the state as it is. If
   // not, step a Read. Requires: `now` is after the read began (H10), and no step since
-  // take_output().
+  // take_output() that may have output.
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   // Why the replica has halted (Violation, in event.hpp); empty while it works.

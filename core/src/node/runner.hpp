@@ -21,7 +21,6 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
-#include <synod/detail/check.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
@@ -212,9 +211,15 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void listen_to(Cancellation& cancellation);
   // Runs `work`, and whatever it leads to, as one turn.
   template <class Work>
-  void turn(Work work);
+  void turn(Work work) {
+    begin_turn();
+    work();
+    end_turn();
+  }
   void run_as_turn(absl::FunctionRef<void()> work) override { turn(work); }
   void begin_turn();
+  void end_turn();
+  [[nodiscard]] bool may_be_due() const { return armed_ <= now_ || armed_ == Timestamp::max(); }
   void run_pass();
   void refuse_requests();
   void settle();
@@ -316,19 +321,5 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};
   Appends appends_{shared_, hooks_, state_, stats_};
 };
-
-template <class Work>
-void Runner::turn(Work work) {
-  SYNOD_CHECK(!busy_, "A storage or a communicator must not call back inside a call of the node.");
-  busy_ = true;
-  begin_turn();
-  work();
-  settle();
-  finish_turn();
-  busy_ = false;
-  if (requests_wait()) {
-    schedule_turn();
-  }
-}
 
 }  // namespace synod

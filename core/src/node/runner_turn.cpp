@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/earliest.hpp"
@@ -98,22 +99,26 @@ void Runner::receive(std::span<Received> received) {
   if (!active()) {
     return;
   }
-  turn([this, received] {
-    for (Received& one : received) {
-      ++stats_.messages_received;
-      if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
-        const bool ours = founded_ != ClusterId() && one.cluster == founded_;
-        if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
-      } else if (brings_entries(one.message) && storage_work_.is_behind()) {
-        SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
-      } else {
-        if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
-          past_.hear(one.from, *fetch);
-        shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
-                     std::move(one.message), one.cluster, one.reached);
-      }
+  begin_turn();
+  bool has_notes = false;
+  for (Received& one : received) {
+    ++stats_.messages_received;
+    if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
+      has_notes = true;
+      const bool ours = founded_ != ClusterId() && one.cluster == founded_;
+      if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
+    } else if (brings_entries(one.message) && storage_work_.is_behind()) {
+      SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
+    } else {
+      if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
+        past_.hear(one.from, *fetch);
+      shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
+                   std::move(one.message), one.cluster, one.reached);
     }
-  });
+  }
+  if (stepped_ || has_notes || may_be_due()) return end_turn();
+  // Nothing has happened that concerns another part. A request has posted a turn of its own.
+  busy_ = false;
 }
 
 void Runner::warn(std::string text) {
@@ -153,8 +158,19 @@ bool Runner::requests_wait() const {
 }
 
 void Runner::begin_turn() {
+  SYNOD_CHECK(!busy_, "A storage or a communicator must not call back inside a call of the node.");
+  busy_ = true;
   ++stats_.turns;
   now_ = std::max(now_, runtime_.now());
+}
+
+void Runner::end_turn() {
+  settle();
+  finish_turn();
+  busy_ = false;
+  if (requests_wait()) {
+    schedule_turn();
+  }
 }
 
 void Runner::settle() {
@@ -212,12 +228,11 @@ void Runner::run_pass() {
 void Runner::run_timers() {
   // A replica that was stepped in this turn looks at its deadlines anyway. Unless it was stepped at
   // all, the timer is set for its deadline or earlier.
-  const bool may_be_due = stepped_ || armed_ <= now_ || armed_ == Timestamp::max();
-  if (stepped_at_ != now_ && may_be_due && replica_->deadline() <= now_) {
+  if (stepped_at_ != now_ && (stepped_ || may_be_due()) && replica_->deadline() <= now_) {
     step(protocol::Tick{});
     take_output();  // The replica goes first, because its errors are more precise.
   }
-  if (!active()) {
+  if (!active() || !(may_be_due() || storage_work_.owes_snapshot())) {
     return;
   }
   appends_.run_timers();

@@ -249,6 +249,18 @@ TEST_F(RunnerRunsTest, TheReplicaKnowsWhetherAnObserverListens) {
   EXPECT_TRUE(script().has_listeners);
 }
 
+TEST_F(RunnerRunsTest, TakesNoOutputThatTheReplicaCannotHave) {
+  start();
+  const std::size_t before = script().outputs_taken;
+  for (const bool may_have_output : {false, true}) {
+    script().may_have_output = may_have_output;
+    communicator.deliver({protocol::Acceptance{}});
+    run(std::chrono::milliseconds(1));
+    EXPECT_EQ(script().outputs_taken - before, may_have_output ? 1u : 0u);
+  }
+  EXPECT_EQ(script().count<protocol::Deliver>(), 2u);
+}
+
 TEST_F(RunnerRunsTest, AnyDecorationListens) {
   (void)judge(false);
   start();

@@ -395,6 +395,21 @@ TEST_F(RunnerTest, ACheckpointIsNoReasonForTheNextSnapshot) {
   EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 0u);
 }
 
+TEST_F(RunnerTest, WritesAllBatchesAtOnceAlthoughTheReplicaIsStill) {
+  start();
+  script().on_step = [](const protocol::Input& input) {
+    script().may_have_output = !std::holds_alternative<protocol::Written>(input);
+  };
+  const std::uint64_t before = disk.writes;
+  protocol::Output output = vote(1);
+  output.lazy_records.push_back(CommitMarkRecord{RoundNum(1)});
+  output.checkpoint = true;
+  output.records.insert(output.records.begin(), IdentityRecord{Incarnation(77)});
+  say(std::move(output));
+  EXPECT_EQ(disk.writes, before + 2);
+  EXPECT_EQ(left(), (std::vector<std::string>{"now", "vote"}));
+}
+
 // Otherwise the journal of a node that is restarted often would grow for ever.
 TEST_F(RunnerTest, WhatWasAppendedBeforeARestartCountsTowardsTheNextSnapshot) {
   options.replica.snapshot_every_bytes = 1000;

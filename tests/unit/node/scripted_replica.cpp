@@ -71,6 +71,7 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
   }
 }
 
+bool Replica::may_have_output() const { return testing::script().may_have_output; }
 void Replica::take_back(Outgoing&& /*sent*/) {}
 void Replica::set_listeners(bool exist) { testing::script().has_listeners = exist; }
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }

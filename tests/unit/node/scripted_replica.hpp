@@ -30,6 +30,7 @@ struct Script {
   protocol::Recovered recovered;
   std::size_t outputs_taken = 0;
   bool has_listeners = true;
+  bool may_have_output = true;
   // The table of origins: what became of entries (open, where nothing is said), and the rows.
   std::map<EntryId, EntryFate> fates;
   std::map<std::uint64_t, OriginId> rows;  // By nonce.

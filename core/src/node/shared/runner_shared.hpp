@@ -46,7 +46,7 @@ struct RunnerShared {
   const bool& in_turn;
   const std::unique_ptr<protocol::Replica>& replica;  // Null until the node runs.
   Prng& prng;
-  bool& stepped;  // Since the output was last taken.
+  bool& stepped;  // Since the output was last taken, by an input that may have some.
   Timestamp& stepped_at;
   mutable RunnerMemory memory = {};
   mutable std::shared_ptr<const Divergence> divergence = {};  // As a decoration has reported it.
@@ -61,7 +61,7 @@ struct RunnerShared {
   void step(Arguments&&... input) const {
     if (phase != RunnerPhase::kRunning && phase != RunnerPhase::kStopping) return;
     replica->step(now, protocol::Input(std::forward<Arguments>(input)...));
-    stepped = true;
+    stepped = stepped || replica->may_have_output();
     stepped_at = now;
   }
 };

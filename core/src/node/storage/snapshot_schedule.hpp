@@ -29,6 +29,7 @@ class SnapshotSchedule {
   // The state is on disk, so the snapshots that free the journal are small.
   void expect_stubs() { takes_stubs_ = true; }
   void make_due() { is_owed_ = true; }
+  [[nodiscard]] bool is_owed() const { return is_owed_; }
   // True once for each snapshot; ended() follows. `early`: the storage is nearly full.
   [[nodiscard]] bool begins(Timestamp now, bool early,
                             const std::optional<std::uint64_t>& space_left);

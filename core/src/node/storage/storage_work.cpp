@@ -108,6 +108,8 @@ void StorageWork::write_in_flight() {
   if (storage_.write(write_->batch->batch, std::move(done)) == WriteStart::kWritten) {
     write_->batch.reset();
     on_write_done(absl::OkStatus());
+    // The next batch needs another pass, even if the replica has nothing to say.
+    if (!writes_.idle()) shared_.stepped = true;
   }
 }
 

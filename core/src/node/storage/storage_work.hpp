@@ -60,7 +60,9 @@ class StorageWork {
   [[nodiscard]] SnapshotHolds& holds() { return holds_; }
 
   [[nodiscard]] Timestamp deadline() const;
+  // Call it at the node's deadlines, and in each turn while a snapshot is owed.
   void run_timers();
+  [[nodiscard]] bool owes_snapshot() const { return schedule_.is_owed(); }
   void watch_disk() {
     const Duration patience = kPatienceBehind * shared_.options.replica.quorum_timeout;
     const bool is_well = disk_watch_.is_quiet(shared_.now, patience, schedule_.last_size());

@@ -157,6 +157,7 @@ class Learner {
   void written(std::uint64_t sequence);
   // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
   void emit_mark();
+  [[nodiscard]] RoundNum marked() const { return marked_; }
   // The journal lacks applied rounds above `journaled_to`, so it gets no mark until a snapshot
   // replaces them.
   void hold_marks(RoundNum journaled_to = RoundNum(0)) {

@@ -93,6 +93,8 @@ class Proposer {
   void set_rate_max(std::uint64_t rate) {
     if (rate != allowance_.rate()) allowance_ = Allowance(rate);
   }
+  // Whether the next round needs neither an entry nor more promises.
+  [[nodiscard]] bool is_idle() const;
   // The next run of rounds to propose, within the window up to `window_end`; empty if there is
   // nothing to propose, or promises are missing. The caller lets the own acceptor vote first, then
   // calls send().
@@ -173,8 +175,6 @@ class Proposer {
   [[nodiscard]] AppendQueue::Iterator next_append(RoundNum round);
   // Whether the round must be settled, even if no append waits.
   [[nodiscard]] bool is_expected(RoundNum round) const;
-  // Whether the next round needs neither an entry nor more promises.
-  [[nodiscard]] bool is_idle() const;
   [[nodiscard]] std::optional<Batch> gather(RoundNum window_end, std::size_t entries_max);
   // Whether the batch may take an entry for round next_.
   [[nodiscard]] bool has_room(const Gathering& batch) const;

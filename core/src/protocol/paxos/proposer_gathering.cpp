@@ -112,7 +112,8 @@ bool Proposer::waits_for_open_rounds() const {
 }
 
 bool Proposer::is_idle() const {
-  return queue_.empty() && !is_expected(next_) && electorates_.at(next_) == covered_;
+  if (!queue_.empty()) return false;
+  return !leads() || (!is_expected(next_) && electorates_.at(next_) == covered_);
 }
 
 std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {

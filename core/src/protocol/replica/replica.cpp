@@ -49,6 +49,7 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
   if (recorder_) return recorder_->take_output(*implementation_, output, applied);
   implementation_->take_output(output, applied);
 }
+bool Replica::may_have_output() const { return implementation_->may_have_output(); }
 void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
 // A replay compares all events, and this is no input.
 void Replica::set_listeners(bool exist) { implementation_->set_listeners(exist || recorder_); }
@@ -165,11 +166,13 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   if (violations_.any()) return;
   if (!is_steady(input)) calm_.reset();
   if (shared_.options.rests) begin_step_of_rest();
+  const bool may_stay_still = is_still() && is_vote(input);
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
+  may_stay_still && !has_reason_to_settle() ? check_stillness() : stir();
 }
 
 void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun>& applied) {
-  if (!violations_.any()) settle();
+  if (!violations_.any() && !is_still()) settle();
   shared_.outbox.take(output);
   shared_.outbox.take(applied);
   output.held_snapshot = snapshots_.sender().held();
@@ -196,7 +199,7 @@ void Replica::Implementation::settle() {
   if (violations_.any()) return;
   if (!rest_.is_awake()) wake_for_work();
   if (!stays_calm()) review_roles();
-  pass_time();
+  if (may_be_due()) pass_time();
   if (!calm_.has_value()) campaign_if_due();
   if (!reads_.empty()) read_server_.settle(leader());
   repair_.settle();
@@ -221,15 +224,10 @@ void Replica::Implementation::settle() {
   learner_.refresh_gaps();
   proposer_.tell_origins();
   if (!stays_calm()) report_roles();
-  if (!rest_.is_resting()) {
-    beat();
-    greeter_.greet();
-  }
-  alarm_.settle();
-  if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
+  if (may_be_due()) speak_if_due();
   if (!calm_.has_value()) leave_if_removed();
   update_standing();
-  losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
+  if (may_be_due()) losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
   if (!calm_.has_value()) {
     if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
   }
@@ -237,6 +235,16 @@ void Replica::Implementation::settle() {
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
   learner_.forget_old(snapshots_.needed_from());
+  become_still();
+}
+
+void Replica::Implementation::speak_if_due() {
+  if (!rest_.is_resting()) {
+    beat();
+    greeter_.greet();
+  }
+  alarm_.settle();
+  if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
 }
 
 void Replica::Implementation::on(const MemoryLimits& lower) {
@@ -339,25 +347,31 @@ void Replica::Implementation::on(const StepDown& /*step_down*/) {
 
 void Replica::Implementation::on(const Tick& /*tick*/) {}
 
-// Each part checks its own deadlines, so any turn serves them.
+// Each part checks its own deadlines, so any turn serves them. An append may set one of the
+// proposer's that is due at once.
 void Replica::Implementation::tick() {
-  founding_.tick();
-  candidate_.conclude(election_.tick());
+  if (may_be_due()) {
+    founding_.tick();
+    candidate_.conclude(election_.tick());
+  }
   if (proposer_.queued() > 0) proposer_.expire_queue();
   if (!proposer_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (proposer_.take_wish_for_echoes()) beats_.send_soon();
+  if (!may_be_due()) return;
   // The other nodes may be waiting for this one to elect a leader.
   if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
   if (!backlog_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (!reads_.empty()) reads_.tick(learner_.applied());
 }
 
-[[gnu::flatten]] Timestamp Replica::Implementation::deadline() const {
+Timestamp Replica::Implementation::deadline() const {
   if (violations_.any()) return Timestamp::max();
   // Never return a past time: this turn has handled everything that was due.
   constexpr Duration kBreath = Duration(200);
-  return std::max(rest_.is_resting() ? rest_.deadline() : deadline_awake(),
-                  shared_.now.after(kBreath));
+  const Timestamp earliest = is_still()           ? calm_->deadline
+                             : rest_.is_resting() ? rest_.deadline()
+                                                  : deadline_awake();
+  return std::max(earliest, shared_.now.after(kBreath));
 }
 
 Timestamp Replica::Implementation::task_deadline() const {
@@ -372,7 +386,7 @@ Timestamp Replica::Implementation::task_deadline() const {
                      succession_.deadline(), pledges_.deadline(), skip_command_.deadline());
 }
 
-Timestamp Replica::Implementation::deadline_awake() const {
+[[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::deadline_awake() const {
   Timestamp deadline = earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(),
                                    canvass_.deadline(), next_beat(), acceptor_.lessor().deadline(),
                                    greeter_.deadline());

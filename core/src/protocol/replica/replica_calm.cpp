@@ -1,6 +1,9 @@
 // The work on roles: who is a member, who votes and who leads. A calm replica leaves it out of its
 // turns, because entries of the state, their votes and their commits change none of this (ADR 61).
 // Nor does it look at its chores, such as snapshots: it has none, and these inputs bring none.
+// Before its deadline it leaves out the timers too. It is *still* while it has only had votes that
+// choose nothing, and then does not settle at all. That could delay work only until the deadline.
+#include <tuple>
 #include <variant>
 
 #include <synod/detail/check.hpp>
@@ -96,6 +99,41 @@ void Replica::Implementation::check_calm() {
   report_roles();
   leave_if_removed();
   SYNOD_CHECK(digest_of_roles() == before, "a calm replica has no work on roles");
+}
+
+// A database and a rest depend on what is durable, and on more than inputs.
+void Replica::Implementation::become_still() {
+  if (!calm_.has_value() || shared_.is_on_disk || shared_.options.rests) return;
+  calm_->deadline = deadline_awake();
+  calm_->is_still = true;
+}
+
+void Replica::Implementation::stir() {
+  if (calm_.has_value()) calm_->is_still = false;
+}
+
+// The node's own vote counts once it is written.
+bool Replica::Implementation::is_vote(const Input& input) {
+  const auto* const deliver = std::get_if<Deliver>(&input);
+  return deliver != nullptr ? std::holds_alternative<Acceptance>(deliver->message)
+                            : std::holds_alternative<Written>(input);
+}
+
+bool Replica::Implementation::has_reason_to_settle() {
+  return learner_.has_pending() || may_be_due() || learner_.marked() < learner_.applied() ||
+         !proposer_.is_idle() || !reads_.empty() || !shared_.skips.voids.empty() ||
+         violations_.any() || !stays_calm();
+}
+
+// A simulation sometimes settles after all.
+void Replica::Implementation::check_stillness() {
+  if (!SYNOD_BUGGIFY("replica.settles-although-still")) return;
+  const auto progress = [this] {
+    return std::tuple(learner_.applied(), learner_.marked(), proposer_.in_flight());
+  };
+  const auto before = progress();
+  settle();
+  SYNOD_CHECK(progress() == before, "a still replica has nothing to apply, mark or propose");
 }
 
 }  // namespace synod::protocol

@@ -94,6 +94,7 @@ class Replica::Implementation {
   void take_back(Outgoing& sent) { shared_.take_back(sent); }
   void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
+  [[nodiscard]] bool may_have_output() const { return !is_still() || shared_.outbox.count() > 0; }
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
   [[nodiscard]] Timestamp deadline() const;
@@ -125,6 +126,7 @@ class Replica::Implementation {
   void on(const MemoryLimits& lower);
   void settle();
   void tick();
+  void speak_if_due();
   // Of the parts that have a deadline only while they work on something.
   [[nodiscard]] Timestamp task_deadline() const;
   // Of those among them that no steady input sets to work.
@@ -143,6 +145,8 @@ class Replica::Implementation {
   struct Calm {
     std::uint64_t peers = 0;   // Peers::version(), when the calm began.
     std::uint64_t wishes = 0;  // Electorates::wishes().
+    Timestamp deadline = {};   // After the last settle(); 0 if every turn must ask the parts.
+    bool is_still = false;     // No input since then has brought work.
   };
   void review_roles();
   void campaign_if_due();
@@ -156,6 +160,13 @@ class Replica::Implementation {
   // Ends the calm if its reasons are gone.
   [[nodiscard]] bool stays_calm();
   void check_calm();
+  [[nodiscard]] bool may_be_due() const { return !calm_ || shared_.now >= calm_->deadline; }
+  [[nodiscard]] bool is_still() const { return calm_.has_value() && calm_->is_still; }
+  void become_still();
+  void stir();
+  [[nodiscard]] static bool is_vote(const Input& input);
+  [[nodiscard]] bool has_reason_to_settle();
+  void check_stillness();
   // In recording/roles_digest.cpp: of all that the work on roles can change.
   [[nodiscard]] std::uint64_t digest_of_roles();
 
