@@ -27,7 +27,7 @@ import tempfile
 from typing import NamedTuple
 
 # For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 12600, 64: 1160, 512: 1010}
+BUDGETS = {1: 12200, 64: 1120, 512: 980}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
@@ -44,7 +44,7 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 36000, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
+LOADS = [Load("lone", 1, 1, 200, True, 35500, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
          Load("joint", 4, 128, 8192, False, 2100, 0.3)]
 BATCHED_FOLLOWER = 1400
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
