@@ -3,6 +3,7 @@
 import os
 import pathlib
 import re
+import resource
 import signal
 import socket
 import sys
@@ -150,6 +151,14 @@ class LongCauses(Case):
                          log=self.folder / "client.log")
         self.assertNotEqual(client.wait(PATIENCE), 0)
         self.assertEqual(a.shell("ss -Hatn sport = 40002"), "")
+
+    def test_a_node_without_descriptors_does_not_blame_its_peer(self):
+        a, = self.machines("a")
+        node = self.start(a, 1, "1=127.0.0.1:7101,2=127.0.0.1:7102")
+        wait_until(lambda: ask(a, "leader"), "the node answers")
+        resource.prlimit(node.pid, resource.RLIMIT_NOFILE, (3, 3))
+        node.wait_for("Too many open files. Raise this node's limit on open files (ulimit -n)")
+        self.assertNotIn("Start it if it is down", node.output())
 
     def test_a_node_and_a_client_say_why_they_cannot_connect(self):
         a, _ = self.machines("ab")

@@ -1,8 +1,11 @@
 #include "host/tcp/tcp_peer.hpp"
 
 #include <algorithm>
+#include <cerrno>
+#include <system_error>
 #include <utility>
 
+#include <absl/strings/match.h>
 #include <absl/strings/str_join.h>
 
 #include "protocol/values/lineage.hpp"
@@ -205,7 +208,10 @@ void TcpPeer::complain() {
   complained_ = true;
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
-  shared_->warn(text + ": " + absl::StrJoin(causes_, "; ") +
+  text += ": " + absl::StrJoin(causes_, "; ");
+  if (absl::StrContains(text, std::generic_category().message(EMFILE)))
+    return shared_->warn(text + ". Raise this node's limit on open files (ulimit -n)");
+  shared_->warn(text +
                 ". Start it if it is down. Otherwise check the network, or correct its address in "
                 "the replicated state, or in this node's "
                 "options if the state does not name the members. If the node was removed, do not "
