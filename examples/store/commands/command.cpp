@@ -6,6 +6,20 @@
 #include "store/streams/commands.hpp"
 
 namespace store {
+namespace {
+
+struct InAnyCase {
+  std::size_t operator()(Text name) const {
+    std::uint64_t letters = 0;
+    for (const char each : name.substr(0, 32)) letters = 33 * letters + (each & 0x1f);
+    return synod::mix(letters);
+  }
+  bool operator()(Text a, Text b) const {
+    return std::ranges::equal(a, b, {}, absl::ascii_tolower, absl::ascii_tolower);
+  }
+};
+
+}  // namespace
 
 const Commands& all_commands() {
   static const Commands kAll = [] {
@@ -24,11 +38,11 @@ const Commands& all_commands() {
 
 const Command* find_command(Text name) {
   static const auto kByName = [] {
-    std::unordered_map<Text, const Command*> index;
+    std::unordered_map<Text, const Command*, InAnyCase, InAnyCase> index;
     for (const Command& command : all_commands()) index[command.name] = &command;
     return index;
   }();
-  const auto found = kByName.find(lower(name));
+  const auto found = kByName.find(name);
   return found == kByName.end() ? nullptr : found->second;
 }
 

@@ -162,8 +162,8 @@ class BatchRun {
     database_.release();
 
     Work& work = database_.work();
-    work.done +=
-        answer_.replies.size() - reply_begin_ + (weight() - std::min(weight(), weight_before));
+    const std::uint64_t growth = std::max(weight(), weight_before) - weight_before;
+    work.done += answer_.replies.size() - reply_begin_ + growth;
     if (work.done > kSlowWork && answer_.slow_command.empty()) answer_.slow_command = command->name;
     if (!error.has_value()) return;
     answer_.replies.resize(reply_begin_);

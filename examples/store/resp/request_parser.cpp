@@ -17,12 +17,32 @@ constexpr Text kWrongLength = "ERR Protocol error: invalid bulk length";
 constexpr std::int64_t kRedisBulkBytesMax = 512 << 20;
 constexpr std::size_t kCapacityKept = 256;
 
-// A line such as "$5\r\n", without its end; nothing if it is incomplete.
-std::optional<Text> header_in(Text input, Text too_long) {
+// A line such as "$5\r\n". Its size is 0 if it is incomplete.
+struct Header {
+  std::size_t size = 0;
+  std::int64_t number = 0;
+};
+
+// Throws `too_long` for a line without an end, and `wrong` for one without a number.
+Header any_header_in(Text input, char mark, Text too_long, Text wrong) {
   const std::size_t end = input.substr(0, kInlineBytesMax).find('\r');
   require(end != Text::npos || input.size() <= kInlineBytesMax, too_long);
-  if (end == Text::npos || end + 2 > input.size()) return std::nullopt;
-  return input.substr(0, end);
+  if (end == Text::npos || end + 2 > input.size()) return {};
+  if (input[0] != mark)
+    fail(std::string("ERR Protocol error: expected '") + mark + "', got '" + input[0] + "'");
+  return {end + 2, to_integer(input.substr(1, end - 1), wrong)};
+}
+
+// The same. It reads a positive number of up to nine digits in one pass.
+inline Header header_in(Text input, char mark, Text too_long, Text wrong) {
+  const std::size_t end_max = std::min<std::size_t>(input.size(), 10);
+  std::size_t end = 1;
+  std::int64_t number = 0;
+  for (; end < end_max && absl::ascii_isdigit(input[end]); ++end)
+    number = 10 * number + (input[end] - '0');
+  const bool is_usual = end > 1 && end + 2 <= input.size() && input[0] == mark && input[1] != '0' &&
+                        input[end] == '\r';
+  return is_usual ? Header{end + 2, number} : any_header_in(input, mark, too_long, wrong);
 }
 
 // One word of a request.
@@ -32,14 +52,12 @@ struct Bulk {
 };
 
 // Nothing if its header is incomplete.
-std::optional<Bulk> bulk_in(Text input) {
-  const auto header = header_in(input, "ERR Protocol error: too big bulk count string");
-  if (!header.has_value()) return std::nullopt;
-  if (input[0] != '$')
-    fail(std::string("ERR Protocol error: expected '$', got '") + input[0] + "'");
-  const std::int64_t length = to_integer(header->substr(1), kWrongLength);
+inline std::optional<Bulk> bulk_in(Text input) {
+  const auto [size, length] =
+      header_in(input, '$', "ERR Protocol error: too big bulk count string", kWrongLength);
+  if (size == 0) return std::nullopt;
   require(0 <= length && length <= kRedisBulkBytesMax, kWrongLength);
-  return Bulk{header->size() + 2, static_cast<std::size_t>(length)};
+  return Bulk{size, static_cast<std::size_t>(length)};
 }
 
 Error too_long(std::size_t bytes_max) {
@@ -119,11 +137,12 @@ void RequestParser::release() {
 
 bool RequestParser::parse_array(Text input, std::size_t bytes_max, bool keeps_words) {
   if (checked_ == 0) {
-    const auto header = header_in(input, "ERR Protocol error: too big mbulk count string");
-    if (!header.has_value()) return false;
-    missing_ = to_integer(header->substr(1), kWrongCount);
-    require(missing_ <= std::numeric_limits<std::int32_t>::max(), kWrongCount);
-    checked_ = header->size() + 2;
+    const auto [size, count] =
+        header_in(input, '*', "ERR Protocol error: too big mbulk count string", kWrongCount);
+    if (size == 0) return false;
+    require(count <= std::numeric_limits<std::int32_t>::max(), kWrongCount);
+    missing_ = count;
+    checked_ = size;
   }
   for (; missing_ > 0; --missing_) {
     const Text rest = input.substr(checked_);

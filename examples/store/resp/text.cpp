@@ -64,9 +64,6 @@ bool take_symbol(Text& pattern, unsigned char byte) {
 
 void fail(Text error) { throw Error{std::string(error)}; }
 
-bool is(Text word, Text keyword) {
-  return std::ranges::equal(word, keyword, {}, absl::ascii_tolower);
-}
 std::string lower(Text word) { return absl::AsciiStrToLower({word.data(), word.size()}); }
 std::string upper(Text word) { return absl::AsciiStrToUpper({word.data(), word.size()}); }
 

@@ -1,11 +1,14 @@
 // Reads and writes the numbers, keywords and patterns in commands.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+
+#include <absl/strings/ascii.h>
 
 namespace store {
 
@@ -29,7 +32,9 @@ inline constexpr Text kNoInteger = "ERR value is not an integer or out of range"
 inline constexpr Text kNoFloat = "ERR value is not a valid float";
 
 // Whether `word` is `keyword` in any case. Give the keyword in lower case.
-[[nodiscard]] bool is(Text word, Text keyword);
+[[nodiscard]] inline bool is(Text word, Text keyword) {
+  return std::ranges::equal(word, keyword, {}, absl::ascii_tolower);
+}
 [[nodiscard]] std::string lower(Text word);
 [[nodiscard]] std::string upper(Text word);
 // The start of a client's word, for an error reply.

@@ -25,6 +25,10 @@ struct Draft {
   // `command` is null for a request that only concerns this node. That one stays out of the log.
   void add(const Command* command, Text request) {
     job.batch.requests += command != nullptr ? request : kGap;
+    note(command, request);
+  }
+  // The same, but the caller puts the request into the batch.
+  void note(const Command* command, Text request) {
     if (has_gap(command)) gap_requests.emplace_back(request);
     ++count;
     bytes += request.size();
@@ -34,9 +38,8 @@ struct Draft {
     if (command->effect != kReads) job.route = Route::kLog;
   }
   // MULTI or EXEC, within a pipeline.
-  void add_bracket(Text name, Text request) {
+  void note_bracket(Text name, Text request) {
     names.push_back(name);
-    job.batch.requests += request;
     ++count;
     bytes += request.size();
   }

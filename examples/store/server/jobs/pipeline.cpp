@@ -35,6 +35,7 @@ class Drafter {
       // The parser meets the error again when the requests before it have their replies.
     }
     parser_.restart();
+    draft_.job.batch.requests = input_.substr(0, draft_.bytes);
     return std::move(draft_);
   }
 
@@ -65,7 +66,7 @@ class Drafter {
     }
     is_blank_ &= command->name != "watch";
     client_.last_command = command->name;
-    draft_.add(command, request);
+    draft_.note(command, request);
     return true;
   }
 
@@ -79,9 +80,9 @@ class Drafter {
       size_ = parser_.parse(rest);
       if (size_ == 0) return false;
       if (is_word("exec") && !queued.empty()) {
-        draft_.add_bracket("multi", multi);
-        for (const auto& [command, request] : queued) draft_.add(command, request);
-        draft_.add_bracket("exec", rest.substr(0, size_));
+        draft_.note_bracket("multi", multi);
+        for (const auto& [command, request] : queued) draft_.note(command, request);
+        draft_.note_bracket("exec", rest.substr(0, size_));
         client_.last_command = "exec";
         return true;
       }
