@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <compare>
 #include <cstdint>
+#include <type_traits>
 
 #include <synod/hash.hpp>
 #include <synod/prng.hpp>
@@ -32,6 +33,8 @@ class Name {
 
 struct ByHash {
   using is_transparent = void;
+  // The processor then loads all cache lines of a node at once. A bisection waits for each in turn.
+  using absl_btree_prefer_linear_node_search = std::true_type;
   bool operator()(const auto& a, const auto& b) const {
     return a.hash() != b.hash() ? a.hash() < b.hash() : a.name() < b.name();
   }

@@ -1,33 +1,35 @@
 #include "store/keys/record.hpp"
 
 #include <algorithm>
-#include <cstring>
 
 #include "store/keys/value_digest.hpp"
 
 namespace store {
 
-Record::Record(Name key, Type type, Text packed) : hash_(key.hash()) {
+Record::Record(Name key, Type type, Text packed, Digest of_packed) : hash_(key.hash()) {
   const auto key_bytes = static_cast<std::uint32_t>(key.name().size());
   void* const memory = operator new(sizeof(Head) + key_bytes + packed.size());
-  head_.reset(new (memory) Head{type, key_bytes, packed.size()});
+  head_.reset(new (memory) Head{type, false, key_bytes, packed.size(), of_packed});
   std::copy_n(packed.data(), packed.size(),
               std::copy_n(key.name().data(), key_bytes, head_->text()));
 }
 
-Record::Record(Name key, ValuePtr value, std::optional<Digest> known)
-    : Record(key, type_of(*value),
-             is_small(*value) ? packer_of(*value)(Text::npos) : std::string(sizeof(Digest), '0')) {
-  if (is_small(*value)) return;
-  const Digest of_value = known.has_value() ? *known : digest_of(*value);
-  std::memcpy(head_->text() + head_->key_bytes, &of_value, sizeof(Digest));
-  head_->value_bytes = weight_of(*value);
-  head_->large = std::move(value);
+Record::Record(Name key, ValuePtr value, std::optional<Digest> known) : hash_(key.hash()) {
+  if (is_small(*value)) {
+    *this = Record(key, type_of(*value), packer_of(*value)(Text::npos));
+    return;
+  }
+  const auto key_bytes = static_cast<std::uint32_t>(key.name().size());
+  const Head head{type_of(*value), true, key_bytes, weight_of(*value),
+                  known.has_value() ? *known : digest_of(*value)};
+  void* const memory = operator new(sizeof(LargeHead) + key_bytes);
+  head_.reset(new (memory) LargeHead{head, std::move(value)});
+  std::copy_n(key.name().data(), key_bytes, head_->text());
 }
 
 Record Record::copy_as(Name key) const {
-  Record copy =
-      large() != nullptr ? Record(key, large(), value_digest()) : Record(key, type(), bytes());
+  Record copy = large() != nullptr ? Record(key, large(), value_digest())
+                                   : Record(key, type(), bytes(), value_digest());
   copy.stamp(expires(), written());
   return copy;
 }
@@ -35,13 +37,6 @@ Record Record::copy_as(Name key) const {
 Text Record::bytes() const {
   if (large() != nullptr) return std::get<std::string>(*large());
   return {head_->text() + head_->key_bytes, head_->value_bytes};
-}
-
-Digest Record::value_digest() const {
-  if (large() == nullptr) return text_digest(bytes());
-  Digest kept = 0;
-  std::memcpy(&kept, head_->text() + head_->key_bytes, sizeof(Digest));
-  return kept;
 }
 
 std::optional<Text> Record::field(Text name) const {
@@ -56,7 +51,13 @@ ValuePtr Record::unpacked() const {
 }
 
 void Record::Free::operator()(Head* head) const {
-  head->~Head();
+  if (head->is_large) {
+    static_cast<LargeHead*>(head)->~LargeHead();
+  } else {
+    // The allocator gives this memory to the next record of that size.
+    const std::size_t size = std::min<std::size_t>(head->key_bytes + head->value_bytes, 512);
+    for (std::size_t at = 0; at < size; at += 64) __builtin_prefetch(head->text() + size - at, 1);
+  }
   operator delete(head);
 }
 

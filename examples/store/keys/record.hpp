@@ -15,7 +15,7 @@ using Change = std::uint64_t;  // The keyspace numbers its writes from 1.
 
 class Record {
  public:
-  Record(Name key, Type type, Text packed);
+  Record(Name key, Type type, Text packed) : Record(key, type, packed, text_digest(packed)) {}
   // Packs a small value, and shares a large one. Without `known`, it reads that for its digest.
   Record(Name key, ValuePtr value, std::optional<Digest> known = {});
   // Shares a large value with this record.
@@ -27,7 +27,9 @@ class Record {
   [[nodiscard]] Name key() const { return {hash(), name()}; }
   [[nodiscard]] Type type() const { return head_->type; }
   // Null if the value is packed.
-  [[nodiscard]] const ValuePtr& large() const { return head_->large; }
+  [[nodiscard]] const ValuePtr& large() const {
+    return head_->is_large ? static_cast<const LargeHead&>(*head_).value : kPacked;
+  }
   // Requires: the value is packed, or a string.
   [[nodiscard]] Text bytes() const;
   // Requires: the value is a hash.
@@ -37,7 +39,7 @@ class Record {
   // Its estimated memory, when it was made.
   [[nodiscard]] std::size_t weight() const { return 96 + head_->key_bytes + head_->value_bytes; }
   // Of a large value: as it was when the record was made.
-  [[nodiscard]] Digest value_digest() const;
+  [[nodiscard]] Digest value_digest() const { return head_->value_digest; }
   [[nodiscard]] Digest digest() const {
     return mixed(hash_ << 8 | static_cast<Digest>(type()), value_digest(), expires(), written());
   }
@@ -53,20 +55,30 @@ class Record {
   }
 
  private:
-  // The key follows it, and then the packed value, or the digest of a large one.
+  // The key follows it, and then the packed value.
   struct Head {
     Type type;
+    bool is_large;
     std::uint32_t key_bytes;
     std::size_t value_bytes;
-    ValuePtr large = nullptr;
+    Digest value_digest;  // Kept, so that an overwrite need not read the old value.
     Time expires = kNoExpiry;
     Change written = 0;
 
-    [[nodiscard]] char* text() { return reinterpret_cast<char*>(this + 1); }
+    [[nodiscard]] char* text() {
+      return reinterpret_cast<char*>(this) + (is_large ? sizeof(LargeHead) : sizeof(Head));
+    }
+  };
+  struct LargeHead : Head {
+    ValuePtr value;
   };
   struct Free {
     void operator()(Head* head) const;
   };
+
+  static inline const ValuePtr kPacked;
+
+  Record(Name key, Type type, Text packed, Digest of_packed);
 
   std::uint64_t hash_;  // Not in the head, so that a search stays within the tree's nodes.
   std::unique_ptr<Head, Free> head_;
