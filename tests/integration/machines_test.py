@@ -157,7 +157,7 @@ class LongCauses(Case):
         node = self.start(a, 1, "1=127.0.0.1:7101,2=127.0.0.1:7102")
         wait_until(lambda: ask(a, "leader"), "the node answers")
         resource.prlimit(node.pid, resource.RLIMIT_NOFILE, (3, 3))
-        node.wait_for("Too many open files. Raise this node's limit on open files (ulimit -n)")
+        node.wait_for("Too many open files. Raise the limit on open files (ulimit -n)")
         self.assertNotIn("Start it if it is down", node.output())
 
     def test_a_node_and_a_client_say_why_they_cannot_connect(self):

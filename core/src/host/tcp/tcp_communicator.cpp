@@ -249,7 +249,11 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
       }
       if (!frame) frame = encode(outgoing.message, label.cargo.has_value());
       if (!frame) break;
-      receiver->push(frame, label);
+      if (turn.size() > 1) {
+        receiver->push(frame, label);
+      } else if (receiver->send_or_push(frame, label)) {
+        continue;
+      }
       if (std::find(touched_.begin(), touched_.end(), receiver) == touched_.end()) {
         touched_.push_back(receiver);
       }

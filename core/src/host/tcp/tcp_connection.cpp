@@ -182,17 +182,18 @@ void TcpConnection::on_hello(const asio::error_code& error) {
   up_since_ = std::chrono::steady_clock::now();
   ++stats_.handshakes_completed;
   owner_->on_up(*this);
-  if (owner_ != nullptr) read();
+  if (owner_ != nullptr) read(shared_from_this());
 }
 
-void TcpConnection::read() {
+void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
   const std::span<std::byte> room = frames_.room();
   if (buffer_bytes() > std::exchange(counted_buffer_bytes_, buffer_bytes())) owner_->on_grown();
   if (owner_ == nullptr) return;
   stream_->async_read_some(
       asio::buffer(room.data(), room.size()),
-      [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
+      [self = std::move(self)](const asio::error_code& error, std::size_t bytes) mutable {
         self->on_read(error, bytes);
+        if (TcpConnection& open = *self; open.owner_ != nullptr) open.read(std::move(self));
       });
 }
 
@@ -213,8 +214,7 @@ void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   hand_over();
   if (owner_ == nullptr) return;
   if (taken.fault == StreamFault::kDamaged) return end_because("a message was damaged");
-  if (taken.fault != StreamFault::kNone) return end_because("a message has an unknown format");
-  read();
+  if (taken.fault != StreamFault::kNone) end_because("a message has an unknown format");
 }
 
 void TcpConnection::hand_over() {
@@ -237,7 +237,7 @@ void TcpConnection::count(StreamFault fault) {
 }
 
 void TcpConnection::write(TcpSendQueue& queue) {
-  if (!up_ || writing_ || retired_ || owner_ == nullptr) return;
+  if (!may_write()) return;
   // TLS takes all that it gets into a buffer, where nothing can overtake it.
   const std::size_t bytes_wanted = has_parts_ && stream_->tls() != nullptr ? kPartBytes : SIZE_MAX;
   while (!queue.empty()) {
@@ -245,11 +245,24 @@ void TcpConnection::write(TcpSendQueue& queue) {
     const TcpSendQueue::Gathered gathered = queue.gather(parts, bytes_wanted);
     const auto written = stream_->write_now(std::span(parts).first(gathered.parts));
     if (!written.has_value()) return;  // The read fails, and its handler ends the connection.
-    if (*written > 0) ++stats_.writes;
-    stats_.bytes_sent += *written;
-    stats_.frames_sent += queue.written(*written);
+    count_write(*written, queue.written(*written));
     if (*written < gathered.bytes) return wait_writable();
   }
+}
+
+std::size_t TcpConnection::write(const Bytes& frame) {
+  if (!may_write() || frame.size() > kPartBytes) return 0;
+  // iovec needs a non-const pointer, but sendmsg() only reads.
+  iovec all = {const_cast<std::byte*>(frame.data()), frame.size()};
+  const std::size_t written = stream_->write_now({&all, 1}).value_or(0);
+  count_write(written, written == all.iov_len ? 1 : 0);
+  return written;
+}
+
+void TcpConnection::count_write(std::size_t bytes, std::size_t frames) {
+  if (bytes > 0) ++stats_.writes;
+  stats_.bytes_sent += bytes;
+  stats_.frames_sent += frames;
 }
 
 void TcpConnection::wait_writable() {

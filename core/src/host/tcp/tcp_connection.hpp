@@ -61,6 +61,9 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   // Writes as much as the socket takes, in as few system calls as possible. Does nothing while a
   // write is pending.
   void write(TcpSendQueue& queue);
+  // Returns how many bytes the socket took; none of a frame that may go in parts. Requires: nothing
+  // is queued, and the caller queues the rest.
+  [[nodiscard]] std::size_t write(const Bytes& frame);
   void retire();
   // Closes the socket at once and forgets the owner.
   void close();
@@ -97,10 +100,15 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   void send_hello(Verdict verdict = Verdict::kWelcome);
   void read_hello();
   void on_hello(const asio::error_code& error);
-  void read();
+  // Until the connection ends. Each read hands `self` to the next.
+  void read(std::shared_ptr<TcpConnection>&& self);
   void on_read(const asio::error_code& error, std::size_t bytes);
   void hand_over();
   void count(StreamFault fault);
+  [[nodiscard]] bool may_write() const {
+    return up_ && !writing_ && !retired_ && owner_ != nullptr;
+  }
+  void count_write(std::size_t bytes, std::size_t frames);
   void wait_writable();
   void end_after(Duration time);
   void end();

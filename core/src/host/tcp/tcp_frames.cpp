@@ -62,7 +62,7 @@ void TcpFrames::move_into(std::size_t capacity) {
   capacity_ = capacity;
 }
 
-TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
+[[gnu::flatten]] TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
   Taken taken;
   while (start_ < end_ && taken.fault == StreamFault::kNone) {
     if (part_left_ > 0) {

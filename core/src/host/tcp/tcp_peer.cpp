@@ -8,6 +8,7 @@
 #include <absl/strings/match.h>
 #include <absl/strings/str_join.h>
 
+#include "node/shared/descriptors.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::tcp_detail {
@@ -48,6 +49,14 @@ void TcpPeer::push(const Frame& frame, const FrameLabel& label) {
   constexpr std::uint64_t kBytesForAbsentPeer = 64u << 10;
   const bool is_absent = !connection_ && failures_ > 0;
   if (is_absent) shared_->stats.frames_dropped += queue_.trim(kBytesForAbsentPeer);
+}
+
+bool TcpPeer::send_or_push(const Frame& frame, const FrameLabel& label) {
+  const std::size_t written = connection_ && queue_.empty() ? connection_->write(*frame) : 0;
+  if (written == frame->size()) return true;
+  push(frame, label);
+  (void)queue_.written(written);
+  return false;
 }
 
 void TcpPeer::flush() {
@@ -210,7 +219,7 @@ void TcpPeer::complain() {
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
   text += ": " + absl::StrJoin(causes_, "; ");
   if (absl::StrContains(text, std::generic_category().message(EMFILE)))
-    return shared_->warn(text + ". Raise this node's limit on open files (ulimit -n)");
+    return shared_->warn(std::string(lack_of_descriptors(text).message()));
   shared_->warn(text +
                 ". Start it if it is down. Otherwise check the network, or correct its address in "
                 "the replicated state, or in this node's "

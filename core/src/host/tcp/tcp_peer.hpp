@@ -42,6 +42,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   void leave();
   void push(const Frame& frame, const FrameLabel& label);
   void flush();
+  // Instead of push(), for a turn's only frame. Returns whether it has left; if not, call flush().
+  [[nodiscard]] bool send_or_push(const Frame& frame, const FrameLabel& label);
   // A part of a large message from the peer has come.
   void report_arrival(Cargo cargo);
 

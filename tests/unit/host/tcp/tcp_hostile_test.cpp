@@ -317,7 +317,12 @@ TEST_F(TcpHostileTest, unread_answers_count_for_a_guest_but_not_for_a_member) {
   EXPECT_TRUE(node_->is_connected(8));
 }
 
-TEST_F(TcpHostileTest, a_reader_that_is_slow_gets_the_newest_and_costs_a_bounded_queue) {
+// The parameter is the size of a message. A small one is written without the queue, if that is
+// empty.
+class TcpSlowReaderTest : public TcpHostileTest, public testing::WithParamInterface<std::size_t> {};
+INSTANTIATE_TEST_SUITE_P(Sizes, TcpSlowReaderTest, testing::Values(60'000, 20'001));
+
+TEST_P(TcpSlowReaderTest, gets_the_newest_and_costs_a_bounded_queue) {
   TcpOptions options;
   options.queue_bytes_max = 1u << 20;
   build(options);
@@ -326,8 +331,8 @@ TEST_F(TcpHostileTest, a_reader_that_is_slow_gets_the_newest_and_costs_a_bounded
   ASSERT_TRUE(run_until(io_, [&] { return node_->is_connected(7); }));
   constexpr std::uint64_t kMessages = 1000;
   for (std::uint64_t i = 0; i < kMessages; ++i) {
-    node_->send({NodeId(7)},
-                {protocol::Note{std::to_string(i), Payload::copy_of(std::string(60'000, 'x'))}});
+    node_->send({NodeId(7)}, {protocol::Note{std::to_string(i),
+                                             Payload::copy_of(std::string(GetParam(), 'x'))}});
   }
   EXPECT_GT(stats().frames_dropped, 0u);
 
