@@ -164,8 +164,12 @@ class FieldWriter {
     std::conditional_t<kCopies, Sink, Sink&> out = out_;
     FieldWriter writer(out);
     out.varint(run.size());
-    LastOrigin last;
-    for (const auto& item : run) writer.put_in_run(item, last);
+    if (run.size() == 1) {
+      writer.put(run[0]);
+    } else {
+      LastOrigin last;
+      for (const auto& item : run) writer.put_in_run(item, last);
+    }
     if constexpr (kCopies) out_ = out;
   }
   void put_in_run(const Entry& entry, LastOrigin& last) {

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "journal/steps.hpp"
+#include "wire/codec.hpp"
 
 namespace synod::journal_format {
 
@@ -28,9 +29,8 @@ Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary) {
 
 absl::Status BatchBuffer::encode(std::span<const Record> records) {
   constexpr std::size_t kBodyAt = kSegmentHeaderBytes + kHeaderBytes;
-  bytes_.assign(kBodyAt, std::byte{0});
-  ByteWriter writer(bytes_);
-  for (const Record& record : records) encode_record(record, writer);
+  wire::write_records(records, kBodyAt, bytes_);
+  std::fill_n(bytes_.begin(), kBodyAt, std::byte{0});
   const std::size_t body = bytes_.size() - kBodyAt;
   if (body > std::numeric_limits<std::uint32_t>::max() - kBodyAt) {
     return absl::InvalidArgumentError("a batch of 4 GiB or more");

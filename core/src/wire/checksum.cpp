@@ -8,7 +8,9 @@
 namespace synod {
 namespace {
 
-std::uint32_t sum_by_library(std::span<const std::byte> bytes, std::uint32_t sum) {
+[[gnu::noinline]] std::uint32_t sum_by_library(std::span<const std::byte> bytes,
+                                               std::uint32_t before) {
+  std::uint32_t sum = ~before;
   constexpr std::size_t kStepMax = 1u << 30;  // The library counts in an int.
   while (!bytes.empty()) {
     const std::size_t step = std::min(bytes.size(), kStepMax);
@@ -17,31 +19,39 @@ std::uint32_t sum_by_library(std::span<const std::byte> bytes, std::uint32_t sum
     sum = crc32_iscsi(start, static_cast<int>(step), sum);
     bytes = bytes.subspan(step);
   }
-  return sum;
+  return ~sum;
 }
 
 #ifdef __x86_64__
+[[gnu::target("avx"), gnu::noinline]] std::uint32_t long_sum_on_x86(
+    std::span<const std::byte> bytes, std::uint32_t before) {
+  const std::uint32_t sum = sum_by_library(bytes, before);
+  __builtin_ia32_vzeroupper();
+  return sum;
+}
+
 // ISA-L uses the wide vector registers, and version 2.30 leaves them dirty. That stalls the next
 // SSE instruction for longer than a short input takes with the processor's own instruction.
 [[gnu::target("avx")]] std::uint32_t sum_on_x86(std::span<const std::byte> bytes,
-                                                std::uint32_t sum) {
-  if (bytes.size() > 4096) {
-    sum = sum_by_library(bytes, sum);
-    __builtin_ia32_vzeroupper();
-    return sum;
-  }
+                                                std::uint32_t before) {
+  if (bytes.size() > 4096) return long_sum_on_x86(bytes, before);
   const std::byte* at = bytes.data();
-  std::uint64_t wide = sum;
+  std::uint64_t wide = ~before;
 #pragma GCC unroll 4
   for (std::size_t words = bytes.size() / sizeof(wide); words > 0; --words, at += sizeof(wide)) {
     std::uint64_t word = 0;
     std::memcpy(&word, at, sizeof(word));
     wide = __builtin_ia32_crc32di(wide, word);
   }
-  sum = static_cast<std::uint32_t>(wide);
-  for (const std::byte byte : bytes.last(bytes.size() % sizeof(wide)))
+  auto sum = static_cast<std::uint32_t>(wide);
+  if ((bytes.size() & sizeof(sum)) != 0) {
+    std::uint32_t half = 0;
+    std::memcpy(&half, at, sizeof(half));
+    sum = __builtin_ia32_crc32si(sum, half);
+  }
+  for (const std::byte byte : bytes.last(bytes.size() % sizeof(sum)))
     sum = __builtin_ia32_crc32qi(sum, static_cast<std::uint8_t>(byte));
-  return sum;
+  return ~sum;
 }
 #endif
 
@@ -49,9 +59,9 @@ std::uint32_t sum_by_library(std::span<const std::byte> bytes, std::uint32_t sum
 
 std::uint32_t crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
 #ifdef __x86_64__
-  if (__builtin_cpu_supports("avx")) return ~sum_on_x86(bytes, ~before);
+  if (__builtin_cpu_supports("avx")) return sum_on_x86(bytes, before);
 #endif
-  return ~sum_by_library(bytes, ~before);
+  return sum_by_library(bytes, before);
 }
 
 }  // namespace synod

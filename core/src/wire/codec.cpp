@@ -25,15 +25,17 @@ bool wire::decode_body(std::uint8_t kind, std::span<const std::byte> body, Paylo
   return in.done();
 }
 
+void wire::write_records(std::span<const Record> records, std::size_t start, Bytes& out) {
+  write_measured(out, start, [records](auto& sink) {
+    for (const Record& record : records) {
+      sink.u8(static_cast<std::uint8_t>(record.index()));
+      std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, record);
+    }
+  });
+}
+
 void encode_record(const Record& record, ByteWriter& out) {
-  std::visit(
-      [&](const auto& each) {
-        wire::write_measured(out.out(), out.out().size(), [&](auto& sink) {
-          sink.u8(static_cast<std::uint8_t>(record.index()));
-          FieldWriter(sink).put(each);
-        });
-      },
-      record);
+  wire::write_records({&record, 1}, out.out().size(), out.out());
 }
 
 std::optional<Record> decode_record(ByteReader& in) {

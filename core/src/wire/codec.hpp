@@ -7,11 +7,14 @@
 #include <synod/fields.hpp>
 #include <synod/limits.hpp>
 #include <synod/message.hpp>
+#include <synod/record.hpp>
 
 namespace synod::wire {
 
 // The body replaces the bytes of `out` from `start` on, which may lie beyond its end.
 void write_body(const Message& message, std::size_t start, Bytes& out);
+// The same for records, one after the other.
+void write_records(std::span<const Record> records, std::size_t start, Bytes& out);
 
 [[nodiscard]] bool is_known_kind(std::uint8_t kind);
 // Decodes `body` as a message of this kind. Returns false if it is malformed or has extra bytes.

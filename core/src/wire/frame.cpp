@@ -80,6 +80,10 @@ absl::Status refused(FrameStatus status, const Header& header) {
   return absl::InvalidArgumentError("A frame was refused: " + std::string(to_string(status)));
 }
 
+[[gnu::noinline]] absl::Status refused(absl::StatusCode code, const char* why, std::uint8_t kind) {
+  return {code, std::string("A frame was refused: ") + why + std::to_string(kind)};
+}
+
 }  // namespace
 
 std::string_view to_string(FrameStatus status) {
@@ -162,12 +166,10 @@ absl::Status wire::read_body(const Header& header, std::shared_ptr<const void> o
     return absl::InvalidArgumentError("A frame was refused: damaged body");
   }
   if (!wire::is_known_kind(header.kind)) {
-    return absl::UnimplementedError("A frame was refused: unknown kind " +
-                                    std::to_string(header.kind));
+    return refused(absl::StatusCode::kUnimplemented, "unknown kind ", header.kind);
   }
   if (!decode_body(header.kind, body, PayloadSource(std::move(owner), body), limits, message)) {
-    return absl::InvalidArgumentError("A frame was refused: malformed body of kind " +
-                                      std::to_string(header.kind));
+    return refused(absl::StatusCode::kInvalidArgument, "malformed body of kind ", header.kind);
   }
   return absl::OkStatus();
 }

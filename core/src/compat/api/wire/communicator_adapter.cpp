@@ -64,7 +64,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   }
   // The founding can only say that it waits for these nodes. A communicator that reports where it
   // listens, as the one for TCP does, explains by itself why it does not reach them.
-  void watch_reached(const Received& received) {
+  [[gnu::noinline]] void watch_reached(const Received& received) {
     if (received.reached) may_lack_reached_ = false;
     if (received.reached || !listed_.contains(received.from) || ++unreached_ < kUnreachedMax)
       return;
@@ -84,8 +84,10 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
       received.reached = listed_.contains(received.from);
     }
     const auto* const note = std::get_if<protocol::Note>(&received.message);
-    if (note == nullptr || note->name != kCarrierName) return true;
-    auto frame = decode_frame(nullptr, note->bytes.bytes(), limits_);
+    return note == nullptr || note->name != kCarrierName || unpack(*note, received);
+  }
+  [[nodiscard, gnu::noinline]] bool unpack(const protocol::Note& note, Received& received) const {
+    auto frame = decode_frame(nullptr, note.bytes.bytes(), limits_);
     if (!frame.ok() || frame->first.from != received.from) return false;
     received.cluster = frame->first.cluster;
     received.message = std::move(frame->second);
