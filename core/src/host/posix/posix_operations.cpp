@@ -402,11 +402,6 @@ void Directory::close_file(const std::string& name) {
   if (name == direct_name_) close_direct_file();
 }
 
-bool Directory::is_first_use(const std::string& name, std::uint64_t end) const {
-  const auto unused = unused_from_.find(name);
-  return unused != unused_from_.end() && end > unused->second;
-}
-
 // Unused blocks are written twice as fast through the cache. The kernel writes whole pages from
 // there, so a page that earlier bytes share still gets a direct write.
 absl::Status Directory::write_sectors(const std::string& name, std::uint64_t offset,
@@ -415,12 +410,14 @@ absl::Status Directory::write_sectors(const std::string& name, std::uint64_t off
     return write(name, offset, bytes, true);
   const std::uint64_t end = offset + bytes.size();
   std::size_t direct = bytes.size();
-  if (is_first_use(name, end)) {
+  const auto unused = unused_from_.find(name);
+  direct_used_to_ = unused != unused_from_.end() ? unused->second : UINT64_MAX;
+  if (end > direct_used_to_) {
     const auto rest_of_page = [this](std::uint64_t at) {
       return (page_bytes_ - at % page_bytes_) % page_bytes_;
     };
     direct = std::min<std::size_t>(direct, rest_of_page(offset));
-    unused_from_[name] = end + rest_of_page(end);
+    direct_used_to_ = unused->second = end + rest_of_page(end);
   }
   const std::span<const std::byte> cached = bytes.subspan(direct);
   const absl::StatusOr<int> file = cached.empty() ? -1 : open_file(name, Access::kWrite);
@@ -441,7 +438,7 @@ absl::Status Directory::write_sectors(const std::string& name, std::uint64_t off
 std::optional<int> Directory::direct_descriptor(const std::string& name, std::uint64_t offset,
                                                 std::size_t size) const {
   if (!direct_.is_open() || name != direct_name_ || !is_direct_locked_) return std::nullopt;
-  if (is_first_use(name, offset + size)) return std::nullopt;
+  if (offset + size > direct_used_to_) return std::nullopt;
   return direct_.number();
 }
 

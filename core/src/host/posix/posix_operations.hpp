@@ -98,7 +98,6 @@ class Directory {
   absl::Status open();
   absl::StatusOr<int> open_file(const std::string& name, Access access);
   [[nodiscard]] absl::Status sync_data(int file, const std::string& name) const;
-  [[nodiscard]] bool is_first_use(const std::string& name, std::uint64_t end) const;
   [[nodiscard]] bool open_directly(const std::string& name);
   void close_direct_file();
   void close_file(const std::string& name);
@@ -115,7 +114,8 @@ class Directory {
   std::size_t page_bytes_ = 0;  // Known after lock().
   std::string direct_name_;     // Empty if `direct_` is closed.
   LockDescriptor direct_;
-  bool is_direct_locked_ = false;  // Only then may a write to it outlive the process.
+  std::uint64_t direct_used_to_ = 0;  // From `unused_from_`, at its last write on the thread.
+  bool is_direct_locked_ = false;     // Only then may a write to it outlive the process.
 };
 
 }  // namespace synod::posix
