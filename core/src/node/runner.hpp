@@ -64,7 +64,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void append(AppendRun&& run, Cancellation* cancellation = nullptr);
   void read(ReadRequest request) override;
   // Handles the waiting requests now. Otherwise the runner posts a turn for them by itself.
-  void run_turn();
+  void run_turn() { run_turn_at(runtime_.now()); }
+  // The same, for a caller that has just read the runtime's clock.
+  void run_turn_at(Timestamp now);
   // The caller promises to call run_turn() after its next requests, so they need not post a turn.
   void promise_turn() { turn_promised_ = true; }
 
@@ -217,8 +219,12 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
     end_turn();
   }
   void run_as_turn(absl::FunctionRef<void()> work) override { turn(work); }
-  void begin_turn();
+  void run_end_of_write(absl::FunctionRef<void()> work) override;
+  void begin_turn() { begin_turn(runtime_.now()); }
+  void begin_turn(Timestamp now);
   void end_turn();
+  // For a turn that has only stepped the replica, which then often has nothing to say.
+  void end_turn_if(bool has_more);
   [[nodiscard]] bool may_be_due() const { return armed_ <= now_ || armed_ == Timestamp::max(); }
   void run_pass();
   void refuse_requests();

@@ -116,9 +116,13 @@ void Runner::receive(std::span<Received> received) {
                    std::move(one.message), one.cluster, one.reached);
     }
   }
-  if (stepped_ || has_notes || may_be_due()) return end_turn();
-  // Nothing has happened that concerns another part. A request has posted a turn of its own.
-  busy_ = false;
+  end_turn_if(has_notes);
+}
+
+void Runner::run_end_of_write(absl::FunctionRef<void()> work) {
+  begin_turn();
+  work();
+  end_turn_if(!active() || !leaving_.empty() || !storage_work_.is_idle_until(armed_));
 }
 
 void Runner::warn(std::string text) {
@@ -130,11 +134,11 @@ void Runner::warn(std::string text) {
 // --- The turn ------------------------------------------------------------------------------------
 
 // Requests that arrive while the node loads wait until it has started.
-void Runner::run_turn() {
+void Runner::run_turn_at(Timestamp now) {
   turn_promised_ = false;
-  if (!busy_ && phase_ != Phase::kLoading) {
-    turn([] {});
-  }
+  if (busy_ || phase_ == Phase::kLoading) return;
+  begin_turn(now);
+  end_turn();
 }
 
 bool Runner::requests_wait() const {
@@ -157,11 +161,11 @@ bool Runner::requests_wait() const {
   return false;
 }
 
-void Runner::begin_turn() {
+void Runner::begin_turn(Timestamp now) {
   SYNOD_CHECK(!busy_, "A storage or a communicator must not call back inside a call of the node.");
   busy_ = true;
   ++stats_.turns;
-  now_ = std::max(now_, runtime_.now());
+  now_ = std::max(now_, now);
 }
 
 void Runner::end_turn() {
@@ -171,6 +175,12 @@ void Runner::end_turn() {
   if (requests_wait()) {
     schedule_turn();
   }
+}
+
+void Runner::end_turn_if(bool has_more) {
+  if (has_more || stepped_ || may_be_due()) return end_turn();
+  // Nothing has happened that concerns another part. A request has posted a turn of its own.
+  busy_ = false;
 }
 
 void Runner::settle() {
@@ -245,7 +255,7 @@ void Runner::hand_over_requests() {
   if (!inputs_.empty()) {
     for (protocol::Input& input : std::exchange(inputs_, {})) step(std::move(input));
   }
-  appends_.hand_over(storage_work_.load());
+  if (appends_.has_queued() || appends_.may_go_on()) appends_.hand_over(storage_work_.load());
   if (has_demand_changed()) {
     has_demand_ = !has_demand_;
     step(protocol::Demand{has_demand_});
@@ -321,7 +331,7 @@ void Runner::send_all() {
   leaving_.clear();
 }
 
-void Runner::run_completions() {
+inline void Runner::run_completions() {
   appends_.run_completions();
   read_waiters_.run_completions();
 }
@@ -347,7 +357,7 @@ void Runner::reach_members() {
 
 // --- Time ----------------------------------------------------------------------------------------
 
-Timestamp Runner::deadline() const {
+[[gnu::flatten]] Timestamp Runner::deadline() const {
   if (!active()) {
     return Timestamp::max();
   }

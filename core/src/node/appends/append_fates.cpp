@@ -56,7 +56,8 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   if (entry.kind == EntryKind::kOrigin) on_origin_change(entry);
 }
 
-RoundNum AppendFates::complete_from(const protocol::AppliedRun& applied, RoundNum round) {
+[[gnu::flatten]] RoundNum AppendFates::complete_from(const protocol::AppliedRun& applied,
+                                                     RoundNum round) {
   const Entry* const entries = &applied.held.at(round);
   WaiterSlot slot = waiters_.begin_at(entries[0].id);
   if (slot == kNoWaiter) return round.next();
@@ -170,8 +171,7 @@ void AppendFates::refuse(AppendRun&& run, const AppendError& error) {
   completions_.push_back({run.drop_front(1), {to_status(error)}});
 }
 
-void AppendFates::run_completions() {
-  if (completions_.empty()) return;
+void AppendFates::tell_callers() {
   std::swap(completions_, completions_at_hand_);
   for (auto& [callers, result] : completions_at_hand_) {
     callers.all->end(callers.place, std::move(result));

@@ -53,9 +53,12 @@ class AppendFates {
   // The append that asks the log about entries of unknown fate, if any. The caller must make it.
   [[nodiscard]] std::optional<AppendRequest> next_question();
 
-  void run_completions();
+  void run_completions() {
+    if (!completions_.empty()) tell_callers();
+  }
 
  private:
+  void tell_callers();
   struct Completion {
     AppendRun::Callers callers;
     RunResult result;

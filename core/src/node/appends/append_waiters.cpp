@@ -25,7 +25,7 @@ AppendWaiter AppendWaiter::split_off(std::size_t count) {
   return front;
 }
 
-WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
+[[gnu::flatten]] WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
   if (unused_from(waiter.id()) < waiter.size()) {
     SYNOD_CHECK(waiter.size() == 1, "Only single appends share an id.");
@@ -36,7 +36,7 @@ WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   return link(std::move(waiter));
 }
 
-AppendRun::Callers AppendWaiters::drop_front(WaiterSlot slot, std::size_t count) {
+[[gnu::flatten]] AppendRun::Callers AppendWaiters::drop_front(WaiterSlot slot, std::size_t count) {
   AppendWaiter& waiter = slots_[slot];
   SYNOD_CHECK(count > 0 && count <= waiter.size(), "A waiter has the appends that end.");
   if (count == waiter.size()) {

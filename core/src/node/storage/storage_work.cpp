@@ -85,8 +85,7 @@ bool StorageWork::may_run_out_of_space() const {
          disk_watch_.space_left().value_or(needed) < needed;
 }
 
-void StorageWork::start_write() {
-  if (writes_.in_flight() != nullptr || writes_wait()) return;
+void StorageWork::start_next_write() {
   // A disk with room gets all entries: a feed, or a node that lags, may read them there.
   if (schedule_.is_about_to_free() && may_run_out_of_space())
     writes_.drop_replaced(schedule_.saved_round());
@@ -101,7 +100,7 @@ void StorageWork::write_in_flight() {
   auto done = [write = write_](absl::Status status) {
     write->batch.reset();  // The queue may then use its buffers again.
     if (StorageWork* const self = write->owner) {
-      self->driver_.run_as_turn([self, &status] { self->on_write_done(status); });
+      self->driver_.run_end_of_write([self, &status] { self->on_write_done(status); });
     }
   };
   storage_.keep_free(schedule_.space_wanted());

@@ -46,7 +46,9 @@ class StorageWork {
     if (writes_.bytes() > unwritten_bytes_max() / 2) want_all();
   }
   // Begins the next write, if one is due and none is under way.
-  void start_write();
+  void start_write() {
+    if (writes_.in_flight() == nullptr && !writes_wait()) start_next_write();
+  }
   // Makes all queued batches due now.
   void want_all() { writes_.want_all(); }
 
@@ -64,9 +66,11 @@ class StorageWork {
   void run_timers();
   [[nodiscard]] bool owes_snapshot() const { return schedule_.is_owed(); }
   void watch_disk() {
-    const Duration patience = kPatienceBehind * shared_.options.replica.quorum_timeout;
-    const bool is_well = disk_watch_.is_quiet(shared_.now, patience, schedule_.last_size());
-    if (!is_well || storage_.is_nearly_full()) look_at_disk();
+    if (!is_disk_well()) look_at_disk();
+  }
+  // After a write: whether nothing is left to do before `time`.
+  [[nodiscard]] bool is_idle_until(Timestamp time) const {
+    return writes_.idle() && !owes_snapshot() && mark_at_ >= time && is_disk_well();
   }
   void expect_stubs() { schedule_.expect_stubs(); }
   void start_scrubbing() { scrubber_.start(); }
@@ -105,6 +109,11 @@ class StorageWork {
   [[nodiscard]] std::uint64_t unwritten_bytes_max() const {
     return std::min(shared_.options.replica.limits.unwritten_bytes_max, shared_.memory.bytes_max);
   }
+  [[nodiscard]] bool is_disk_well() const {
+    const Duration patience = kPatienceBehind * shared_.options.replica.quorum_timeout;
+    return disk_watch_.is_quiet(shared_.now, patience, schedule_.last_size()) &&
+           !storage_.is_nearly_full();
+  }
   void look_at_disk();
   void begin_snapshot_work(protocol::Output& output);
   void tell_format();
@@ -113,6 +122,7 @@ class StorageWork {
   void on_write_done(const absl::Status& status);
   void on_trouble(std::string why);
   void snapshot_if_due();
+  void start_next_write();
   void on_part_saved(const absl::Status& status);
   [[nodiscard]] bool writes_wait() const {
     return part_.has_value() && schedule_.puts_first(*part_);
