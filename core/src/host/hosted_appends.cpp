@@ -81,7 +81,7 @@ void HostedNode::put(Inbox::Item&& item) {
 
 void HostedNode::drain() {
   const bool took = inbox_.drain(std::bind_front(&HostedNode::take_all, this));
-  if (took && phase_ == Phase::kRunning) runner_->run_turn();
+  if (took && phase_ == Phase::kRunning) runner_->run_turn_at(taken_at());
 }
 
 void HostedNode::take_all(std::vector<Inbox::Item>& items) {
@@ -128,20 +128,24 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
 // `run` is a part of the `count` appends.
 void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count) {
   const AppendOptions& options = appends.options;
-  while (run.size() > 0) {
+  for (std::size_t left = run.size(); left > 0;) {
     if (const std::optional<AppendError> refusal = refusal_of_all(options, count)) {
       refuse_first(run, options, *refusal);
+      --left;
       continue;
     }
-    const std::size_t size = std::min(run.size(), Inbox::kTurnAppends - taken_up_);
+    const std::size_t size = std::min(left, Inbox::kTurnAppends - taken_up_);
+    left -= size;
     // Without a deadline, the runner applies its default time-out.
     if (options.timeout > Duration::zero()) run.terms.deadline = taken_at().after(options.timeout);
     runner_->promise_turn();
-    if (options.stream == nullptr) {
+    if (options.stream != nullptr) {
+      for (std::size_t i = 0; i < size; ++i)
+        streams_->append(options.stream, run.take_request(), appends.cancellation);
+    } else if (left > 0) {
       upgrades_->append(run.take_front(size), appends.cancellation.get());
     } else {
-      for (std::size_t left = size; left > 0; --left)
-        streams_->append(options.stream, run.take_request(), appends.cancellation);
+      upgrades_->append(std::move(run), appends.cancellation.get());
     }
     taken_up_ = (taken_up_ + size) % Inbox::kTurnAppends;
     if (taken_up_ == 0 && phase_ == Phase::kRunning) {

@@ -3,6 +3,7 @@
 // Carries appends and other work from any thread to a node's strand, in the order of their arrival.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -32,11 +33,15 @@ class Inbox {
   [[nodiscard]] bool put(Item&& item) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(item));
-    return !std::exchange(will_drain_, true);
+    has_items_.store(true, std::memory_order_relaxed);
+    if (will_drain_.load(std::memory_order_relaxed)) return false;
+    will_drain_.store(true, std::memory_order_relaxed);
+    return true;
   }
 
   // On any thread. As NodeCore::join(). The item that it joins has asked for a drain.
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, NodeCore::Join add) {
+    if (!has_items_.load(std::memory_order_relaxed)) return false;
     const std::lock_guard lock(mutex_);
     const Appends* const last = waiting_.empty() ? nullptr : std::get_if<Appends>(&waiting_.back());
     if (last == nullptr || (*last)->kind != kind) return false;
@@ -46,11 +51,8 @@ class Inbox {
     return true;
   }
 
-  // The caller will call drain(), so until then put() asks for none.
-  void promise_drain() {
-    const std::lock_guard lock(mutex_);
-    will_drain_ = true;
-  }
+  // On the strand. The caller will call drain(), so until then put() need not ask for one.
+  void promise_drain() { will_drain_.store(true, std::memory_order_relaxed); }
 
   // On the strand. Calls `take` once with all waiting items, and returns whether there were any.
   // What arrives meanwhile waits for the next drain. `take` must neither throw nor drain.
@@ -59,7 +61,8 @@ class Inbox {
     {
       const std::lock_guard lock(mutex_);
       std::swap(waiting_, at_hand_);
-      will_drain_ = false;
+      has_items_.store(false, std::memory_order_relaxed);
+      will_drain_.store(false, std::memory_order_relaxed);
     }
     if (at_hand_.empty()) return false;
     take(at_hand_);
@@ -74,10 +77,12 @@ class Inbox {
   }
 
  private:
-  std::mutex mutex_;  // Guards the next three.
+  std::mutex mutex_;  // Guards the next two.
   std::vector<Item> waiting_;
   std::size_t last_run_size_ = 0;  // The next run expects as many.
-  bool will_drain_ = false;
+  // They become false only under the lock. To miss a change to true costs only a post, or a join.
+  std::atomic<bool> has_items_ = false;
+  std::atomic<bool> will_drain_ = false;
   std::vector<Item> at_hand_;  // A member, so that a drain allocates nothing.
 };
 
