@@ -44,7 +44,7 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 35500, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
+LOADS = [Load("lone", 1, 1, 200, True, 31000, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
          Load("joint", 4, 128, 8192, False, 2100, 0.3)]
 BATCHED_FOLLOWER = 1400
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)

@@ -322,7 +322,7 @@ void Learner::refresh_gaps() {
   shared_.outbox.event(Gaps{gaps_});
 }
 
-void Learner::forget_old(RoundNum needed_from) {
+[[gnu::flatten]] void Learner::forget_old(RoundNum needed_from) {
   const Limits& limits = shared_.options.limits;
   const std::uint64_t entries_max =
       SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;

@@ -32,8 +32,11 @@ bool RollbackAlarm::shows_nothing_new(NodeId node, const Message& message) const
 }
 
 void RollbackAlarm::ask(NodeId node, const Message& message) {
-  if (!at_start_.has_value() || answered_.contains(node) || !is_in_use()) return;
-  if (!electorates_.has_member(node)) return;
+  if (at_start_.has_value() && !answered_.contains(node)) ask_if_due(node, message);
+}
+
+[[gnu::noinline]] void RollbackAlarm::ask_if_due(NodeId node, const Message& message) {
+  if (!is_in_use() || !electorates_.has_member(node)) return;
   if (has_sent_summary_ && shows_nothing_new(node, message)) return;
   const auto [asked, is_first] = asked_at_.try_emplace(node, shared_.now);
   if (!is_first && shared_.now.since(asked->second) < shared_.options.retransmit_after) return;

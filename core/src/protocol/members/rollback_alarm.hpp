@@ -64,6 +64,7 @@ class RollbackAlarm {
     VoteMark before = {};     // `last` when that question first came.
   };
 
+  void ask_if_due(NodeId node, const Message& message);
   void record_peers();
   void report(bool are_durable);
   [[nodiscard]] bool shows_nothing_new(NodeId node, const Message& message) const;

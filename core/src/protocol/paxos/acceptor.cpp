@@ -167,8 +167,9 @@ std::vector<Promise> Acceptor::pages(const Prepare& prepare, VoteSections vote) 
 }
 
 // Phase 2b: the acceptor accepts unless it has promised a higher number ("Paxos Made Simple", P1a).
-Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first, const EntryRun& entries,
-                                     std::uint32_t bound) {
+[[gnu::flatten]] Acceptor::Accepting Acceptor::accept(const CoordNum& coord, RoundNum first,
+                                                      const EntryRun& entries,
+                                                      std::uint32_t bound) {
   Accepting result;
   if (!reasonable(coord)) return result;
   note_counter(coord);
@@ -229,8 +230,9 @@ Acceptor::Judgement Acceptor::judge(const PlacedRun& run, RoundNum from, Accepti
   return {Judged::kOpen, to};
 }
 
-Acceptor::Judgement Acceptor::judge_repeat(const PlacedRun& run, const PlacedRun& before,
-                                           RoundNum from, RoundNum to, Accepting& result) {
+[[gnu::noinline]] Acceptor::Judgement Acceptor::judge_repeat(const PlacedRun& run,
+                                                             const PlacedRun& before, RoundNum from,
+                                                             RoundNum to, Accepting& result) {
   const auto is_same = [](const Entry& a, const Entry& b) {
     return a.id == b.id && a.kind == b.kind;
   };

@@ -78,6 +78,9 @@ class Flights {
     return found == end() ? nullptr : found;
   }
 
+  [[nodiscard]] bool has_none_below(RoundNum end) const {
+    return flights_.empty() || flights_.front().run.first >= end;
+  }
   // The flights of exactly the rounds [first, end). Earlier references to flights become invalid.
   [[nodiscard]] Stretch split_out(RoundNum first, RoundNum end) {
     const std::ptrdiff_t lower = split_at(first);

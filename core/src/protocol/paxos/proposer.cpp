@@ -183,7 +183,7 @@ std::vector<NodeId> Proposer::without_self(std::vector<NodeId> ids) const {
   return ids;
 }
 
-void Proposer::send(Batch batch) {
+[[gnu::flatten]] void Proposer::send(Batch batch) {
   SYNOD_CHECK(leads() && !batch.entries.empty(), "a proposal needs a mandate and an entry");
   shared_.pace.asked(Pace::Question::kAcceptance, mandate_->coord(), batch.first, batch.electorate,
                      shared_.now);
@@ -209,7 +209,7 @@ void Proposer::send(Batch batch) {
     propose.commits = std::exchange(untold_, {});
     if (untold_whole_.empty()) tell_by_ = Timestamp::max();
   }
-  shared_.outbox.send(std::move(to), std::move(propose));
+  shared_.outbox.send(std::move(to), Message(std::in_place_type<Propose>, std::move(propose)));
   if (resend_at_ == Timestamp::max()) {
     resend_at_ = shared_.now.after(shared_.jittered(shared_.wait_for_votes()));
   }
@@ -217,12 +217,13 @@ void Proposer::send(Batch batch) {
 
 // The leader is the distinguished learner of "Paxos Made Simple", section 2.3. It counts acceptors,
 // not messages, because the network can duplicate an acceptance.
-const std::vector<PlacedRun>& Proposer::on(NodeId from, Incarnation incarnation,
-                                           const Acceptance& acceptance) {
+[[gnu::flatten]] const std::vector<PlacedRun>& Proposer::on(NodeId from, Incarnation incarnation,
+                                                            const Acceptance& acceptance) {
   chosen_.clear();
   if (!leads() || acceptance.coord != mandate_->coord()) return chosen_;
-  for (Flight& flight :
-       flights_.split_out(acceptance.first, acceptance.first.plus(acceptance.count))) {
+  const RoundNum end = acceptance.first.plus(acceptance.count);
+  if (flights_.has_none_below(end)) return chosen_;
+  for (Flight& flight : flights_.split_out(acceptance.first, end)) {
     flight.accepted |= flight.electorate->vote_of(from, incarnation);
     if (flight.is_chosen || !flight.electorate->chooses(flight.accepted, shared_.assurances))
       continue;

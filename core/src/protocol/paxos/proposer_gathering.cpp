@@ -127,7 +127,8 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
 }
 
 // Only the first round of a batch may have a new electorate, and a settled round ends the batch.
-std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t entries_max) {
+[[gnu::noinline, gnu::flatten]] std::optional<Proposer::Batch> Proposer::gather(
+    RoundNum window_end, std::size_t entries_max) {
   if (!has_room({RoundNum::max(), entries_max})) return std::nullopt;
   RunTable::Stretch open = learner_.settled_from(next_);
   for (; open.run != nullptr && next_ <= window_end; open = learner_.settled_from(next_)) {
@@ -149,8 +150,7 @@ std::optional<Proposer::Batch> Proposer::gather(RoundNum window_end, std::size_t
   return batch;
 }
 
-[[gnu::flatten]] void Proposer::fill(Gathering batch, const ElectoratePtr& electorate,
-                                     RoundNum window_end) {
+void Proposer::fill(Gathering batch, const ElectoratePtr& electorate, RoundNum window_end) {
   batch.end = std::min(batch.end, electorates_.end_of_epoch(next_));
   while (has_room(batch) && !waits_for_open_rounds()) {
     const RoundNum first = next_;

@@ -56,7 +56,7 @@ void Proposer::send_to_origins() {
   shared_.outbox.send(std::move(origins), std::move(commit));
 }
 
-void Proposer::flush_commits() {
+[[gnu::noinline]] void Proposer::flush_commits() {
   tell_by_ = Timestamp::max();
   told_at_once_.clear();
   untold_bytes_ = 0;

@@ -9,7 +9,7 @@
 namespace synod::protocol {
 
 // A run goes into the queue as a whole, or else each of its entries is judged by itself.
-void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
+[[gnu::flatten]] void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
   if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
   const std::optional<AppendErrorKind> kind = refusal(append, standing);
   const bool is_whole = !kind.has_value() && is_uniform(append);

@@ -375,7 +375,8 @@ Timestamp Replica::Implementation::deadline() const {
 }
 
 Timestamp Replica::Implementation::task_deadline() const {
-  return earliest_of(reads_.deadline(), settle_requests_.deadline(),
+  return earliest_of(reads_.empty() ? Timestamp::max() : reads_.deadline(),
+                     settle_requests_.deadline(),
                      calm_.has_value() ? Timestamp::max() : chore_deadline());
 }
 

@@ -79,7 +79,7 @@ void Replica::Implementation::calm_down() {
   if (!has_chores()) calm_ = Calm{peers_.version(), electorates_.wishes()};
 }
 
-bool Replica::Implementation::stays_calm() {
+[[gnu::flatten]] bool Replica::Implementation::stays_calm() {
   if (!calm_.has_value()) return false;
   const bool is_same = calm_->peers == peers_.version() && calm_->wishes == electorates_.wishes();
   // An entry of the state can raise the version, which asks for a snapshot.
@@ -119,7 +119,7 @@ bool Replica::Implementation::is_vote(const Input& input) {
                             : std::holds_alternative<Written>(input);
 }
 
-bool Replica::Implementation::has_reason_to_settle() {
+[[gnu::flatten]] bool Replica::Implementation::has_reason_to_settle() {
   return learner_.has_pending() || may_be_due() || learner_.marked() < learner_.applied() ||
          !proposer_.is_idle() || !reads_.empty() || !shared_.skips.voids.empty() ||
          violations_.any() || !stays_calm();

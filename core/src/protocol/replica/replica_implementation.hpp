@@ -94,7 +94,7 @@ class Replica::Implementation {
   void take_back(Outgoing& sent) { shared_.take_back(sent); }
   void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
-  [[nodiscard]] bool may_have_output() const { return !is_still() || shared_.outbox.count() > 0; }
+  [[nodiscard]] bool may_have_output() const { return !is_still() || !shared_.outbox.is_empty(); }
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
   [[nodiscard]] Timestamp deadline() const;

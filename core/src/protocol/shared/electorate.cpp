@@ -91,8 +91,11 @@ Incarnation Electorate::incarnation_of(NodeId id) const {
 }
 
 std::uint64_t Electorate::weight(AcceptorSet set) const {
-  if (equal_weights_) return static_cast<std::uint64_t>(std::popcount(set));
   std::uint64_t sum = 0;
+  if (equal_weights_) {
+    for (; set != 0; set &= set - 1) ++sum;  // On plain x86-64, std::popcount is a call.
+    return sum;
+  }
   for (std::size_t i = 0; i < weights_.size(); ++i) {
     if ((set >> i & 1) != 0) sum += weights_[i];
   }

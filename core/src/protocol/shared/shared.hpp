@@ -56,12 +56,14 @@ class Outbox {
   }
   template <class Kind>
   void record(Kind&& record) {
-    output_.records.emplace_back(std::forward<Kind>(record));
+    output_.records.emplace_back(std::in_place_type<std::decay_t<Kind>>,
+                                 std::forward<Kind>(record));
   }
-  void lazy_record(Record record, Timestamp by) {
+  template <class Kind>
+  void lazy_record(Kind record, Timestamp by) {
     if (SYNOD_BUGGIFY("outbox.lazy-record-at-once")) by = Timestamp();
     if (SYNOD_BUGGIFY("outbox.lazy-record-late")) by = by.after(std::chrono::seconds(1));
-    output_.lazy_records.push_back(std::move(record));
+    output_.lazy_records.emplace_back(std::in_place_type<Kind>, std::move(record));
     if (by < output_.write_lazy_by) output_.write_lazy_by = by;
   }
   // The remaining records of this turn, with the snapshot of `round`, replace all earlier ones. The
@@ -111,6 +113,11 @@ class Outbox {
            output_.lazy_records.size() + output_.events.size() + applied_.size();
   }
 
+  [[nodiscard]] bool is_empty() const {
+    return output_.messages.empty() && output_.after_records.empty() && output_.records.empty() &&
+           output_.lazy_records.empty() && output_.events.empty() && applied_.empty();
+  }
+
   // Field by field: a swap of the whole costs a small turn a twentieth of its time.
   void take(Output& output) {
     if (!output_.records.empty() || !output_.lazy_records.empty()) ++taken_;
@@ -133,10 +140,12 @@ class Outbox {
   void take(std::vector<AppliedRun>& applied) { hand_over(applied_, applied); }
 
  private:
+  // A node has emptied its output before.
+  [[gnu::noinline]] static void discard(auto& items) { items.clear(); }
   // Both vectors keep their capacity.
   template <class Item>
   static void hand_over(std::vector<Item>& from, std::vector<Item>& to) {
-    to.clear();
+    if (!to.empty()) discard(to);
     if (!from.empty()) to.swap(from);
   }
 
