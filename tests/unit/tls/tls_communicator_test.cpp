@@ -38,7 +38,8 @@ TEST_F(TlsCommunicatorTest, CarriesMoreThanTheSocketTakesAtOnce) {
   two.reach({&one_});
   ASSERT_TRUE(run_until(io_, [&] { return two.is_connected(1); }));
   const Message large = protocol::Note{"n", Payload::copy_of(std::string(50'000, 'x'))};
-  for (int turn = 0; turn < 400; ++turn) two.send({NodeId(1)}, {large});
+  two.send({NodeId(1)}, {protocol::Note{"it passes the queue", {}}});
+  for (int turn = 1; turn < 400; ++turn) two.send({NodeId(1)}, {large});
   EXPECT_GT(two.communicator().status().peers.at(0).queued, 0u);
   ASSERT_TRUE(run_until(io_, [&] { return one_.received().size() == 400; }));
   EXPECT_EQ(two.communicator().status().peers.at(0).sent, one_.stats().bytes_received);

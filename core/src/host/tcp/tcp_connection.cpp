@@ -251,7 +251,7 @@ void TcpConnection::write(TcpSendQueue& queue) {
 }
 
 std::size_t TcpConnection::write(const Bytes& frame) {
-  if (!may_write() || frame.size() > kPartBytes) return 0;
+  if (!may_write()) return 0;
   // iovec needs a non-const pointer, but sendmsg() only reads.
   iovec all = {const_cast<std::byte*>(frame.data()), frame.size()};
   const std::size_t written = stream_->write_now({&all, 1}).value_or(0);

@@ -61,8 +61,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   // Writes as much as the socket takes, in as few system calls as possible. Does nothing while a
   // write is pending.
   void write(TcpSendQueue& queue);
-  // Returns how many bytes the socket took; none of a frame that may go in parts. Requires: nothing
-  // is queued, and the caller queues the rest.
+  // Returns how many bytes the socket took. Requires: the queue lets it pass, and gets the rest.
   [[nodiscard]] std::size_t write(const Bytes& frame);
   void retire();
   // Closes the socket at once and forgets the owner.

@@ -52,8 +52,12 @@ void TcpPeer::push(const Frame& frame, const FrameLabel& label) {
 }
 
 bool TcpPeer::send_or_push(const Frame& frame, const FrameLabel& label) {
-  const std::size_t written = connection_ && queue_.empty() ? connection_->write(*frame) : 0;
-  if (written == frame->size()) return true;
+  const std::size_t written =
+      connection_ && queue_.lets_pass(*frame) ? connection_->write(*frame) : 0;
+  if (written == frame->size()) {
+    queue_.count_passed(written);
+    return true;
+  }
   push(frame, label);
   (void)queue_.written(written);
   return false;

@@ -9,8 +9,6 @@ namespace synod::tcp_detail {
 
 namespace {
 
-// Fewer bytes than this are not worth overtaking.
-constexpr std::size_t kBacklogBytes = 16u << 10;
 constexpr std::size_t kWholePartBytes = kPartHeadBytes + kPartBytes;
 
 }  // namespace

@@ -48,6 +48,11 @@ class TcpSendQueue {
   [[nodiscard]] Gathered gather(std::span<iovec> parts, std::size_t bytes_wanted = SIZE_MAX) const;
   // Removes the written bytes. Returns the number of completed frames.
   std::size_t written(std::size_t bytes);
+  // Whether the frame may be written at once: nothing waits, and it has no parts and no transit.
+  [[nodiscard]] bool lets_pass(const Bytes& frame) const {
+    return empty() && frame.size() <= kBacklogBytes;
+  }
+  void count_passed(std::size_t bytes) { bytes_written_ += bytes; }
   // The next connection starts with a whole frame.
   void start_anew(bool in_parts = false);
   void clear();
@@ -62,6 +67,10 @@ class TcpSendQueue {
   [[nodiscard]] std::uint64_t bytes_written() const { return bytes_written_; }
 
  private:
+  // Fewer bytes than this are not worth overtaking.
+  static constexpr std::size_t kBacklogBytes = 16u << 10;
+  static_assert(kBacklogBytes <= kPartBytes);
+
   struct Item {
     Frame frame;
     FrameLabel label;
