@@ -22,6 +22,7 @@ synod_add_test(synod_unit_runner LABEL unit
     runner_append_test.cpp
     runner_origin_test.cpp
     runner_runs_test.cpp
+    runner_still_test.cpp
     runner_test.cpp
     scripted_replica.cpp
     small_world.cpp
