@@ -319,8 +319,9 @@ TEST_F(TcpHostileTest, unread_answers_count_for_a_guest_but_not_for_a_member) {
 
 // The parameter is the size of a message. A small one is written without the queue, if that is
 // empty.
-class TcpSlowReaderTest : public TcpHostileTest, public testing::WithParamInterface<std::size_t> {};
-INSTANTIATE_TEST_SUITE_P(Sizes, TcpSlowReaderTest, testing::Values(60'000, 15'001));
+class TcpSlowReaderTest : public TcpHostileTest,
+                          public ::testing::WithParamInterface<std::size_t> {};
+INSTANTIATE_TEST_SUITE_P(Sizes, TcpSlowReaderTest, ::testing::Values(60'000, 15'001));
 
 TEST_P(TcpSlowReaderTest, gets_the_newest_and_costs_a_bounded_queue) {
   TcpOptions options;
