@@ -128,6 +128,7 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
 // `run` is a part of the `count` appends.
 void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count) {
   const AppendOptions& options = appends.options;
+  // NOLINTBEGIN(bugprone-use-after-move): only the last pass moves the run.
   for (std::size_t left = run.size(); left > 0;) {
     if (const std::optional<AppendError> refusal = refusal_of_all(options, count)) {
       refuse_first(run, options, *refusal);
@@ -153,6 +154,7 @@ void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::si
       taken_at_.reset();
     }
   }
+  // NOLINTEND(bugprone-use-after-move)
 }
 
 std::optional<AppendError> HostedNode::refusal_of_all(const AppendOptions& options,
