@@ -62,6 +62,12 @@ std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
   if (uses_own_copy && given.own.is_passive) {
     text += " This machine's copy does not vote, so it may be far behind.";
   }
+  const std::vector<NodeId> named = ids_of(given.record.plan.members);
+  if (!named.empty() && std::ranges::count(named, given.self) == 0 &&
+      !given.record.has_member(given.self)) {
+    text += " The group was created on " + machine_names(named) +
+            ", and this machine takes the place of one of them.";
+  }
   return text + sentence_on(log.unconfirmed, "are not known to be committed") +
          sentence_on(log.without_effect, "have no effect") + sentence_on(log.holes, "are missing") +
          sentences_on_other_copies(given, uses_own_copy);

@@ -109,6 +109,11 @@ TEST_F(RecoveryRules, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
   EXPECT_EQ(report.next, RoundNum(3));
   EXPECT_THAT(report.loss, HasSubstr("Rounds 2 to 2 are not known to be committed."));
   EXPECT_THAT(report.loss, HasSubstr("The copy on machines 2, 3 is erased at its return."));
+  EXPECT_THAT(report.loss, ::testing::Not(HasSubstr("takes the place")));
+  RecoveryCase elsewhere = given;
+  elsewhere.self = NodeId(4);
+  EXPECT_THAT(plan_recovery(elsewhere, wish, {}).value().report.loss,
+              HasSubstr("created on machines 1, 2, 3, and this machine takes the place of one"));
   given.records->has_holes = true;
   EXPECT_THAT(plan_recovery(given, wish, {}).value().report.loss,
               HasSubstr("Rounds 1 to 2 are not"));
