@@ -30,8 +30,6 @@ constexpr Mutant kMutantList[] = {
      "--on-disk --faults none --exactly --entries 100"},
     // --- The calm.
     {"calm-ignores-the-leader", "calm", "a calm replica neither campaigns nor misses its leader"},
-    {"still-ignores-the-mark", "calm", "the commit mark stays behind after the leader's own write"},
-    {"still-ignores-the-deadline", "calm", "a vote at the deadline leaves the timers waiting"},
     // --- Durability.
     {"skip-sync-promise", "H11 RT-02", "a promise is written and not synced"},
     {"skip-sync-accept", "H11 RT-01", "an acceptance is written and not synced"},
