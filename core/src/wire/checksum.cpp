@@ -23,6 +23,8 @@ namespace {
 }
 
 #ifdef __x86_64__
+// ISA-L uses the wide vector registers, and version 2.30 leaves them dirty. That stalls the next
+// SSE instruction.
 [[gnu::target("avx"), gnu::noinline]] std::uint32_t long_sum_on_x86(
     std::span<const std::byte> bytes, std::uint32_t before) {
   const std::uint32_t sum = sum_by_library(bytes, before);
@@ -30,8 +32,7 @@ namespace {
   return sum;
 }
 
-// ISA-L uses the wide vector registers, and version 2.30 leaves them dirty. That stalls the next
-// SSE instruction for longer than a short input takes with the processor's own instruction.
+// For a short input, that stall takes longer than the processor's own instruction.
 [[gnu::target("avx")]] std::uint32_t sum_on_x86(std::span<const std::byte> bytes,
                                                 std::uint32_t before) {
   if (bytes.size() > 4096) return long_sum_on_x86(bytes, before);

@@ -1,7 +1,6 @@
 #include "protocol/shared/electorate.hpp"
 
 #include <algorithm>
-#include <bit>
 
 #include <synod/detail/check.hpp>
 
