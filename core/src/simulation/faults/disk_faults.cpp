@@ -308,6 +308,9 @@ class DiskFaultFamily final : public FaultFamily {
   // damage to the databases it goes on if another node is as far.
   void rot_everywhere() {
     if (rotted_everywhere_ || !stage_.atlas.none_at_risk()) return;
+    // Each is audited alone, but with a misread mark a node does not notice a lost end.
+    const auto will_misread = [](const auto& node) { return node->disk().will_misread(); };
+    if (std::ranges::any_of(stage_.nodes, will_misread)) return;
     const bool hits_databases = stage_.world.options.on_disk && stage_.prng.chance(0.5);
     for (SimulatedNode* node : stage_.atlas.too_many(stage_.prng)) {
       if (node->up()) stage_.crash(*node);
