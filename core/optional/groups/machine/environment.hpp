@@ -89,12 +89,18 @@ class Environment {
   virtual void warn(std::string text) = 0;
 
   // --- While an import or a recovery has a group's storage open, the machine does not erase it ---
-  void begin_filling(GroupId group) { filling_.insert(group); }
+  void begin_filling(GroupId group) {
+    filling_.insert(group);
+    filled_.insert(group);
+  }
   void end_filling(GroupId group) { filling_.extract(group); }
   [[nodiscard]] bool is_filling(GroupId group) const { return filling_.contains(group); }
+  // The groups that have got a storage that way since the last call.
+  [[nodiscard]] std::set<GroupId> take_filled() { return std::exchange(filled_, {}); }
 
  private:
   std::multiset<GroupId> filling_;
+  std::set<GroupId> filled_;
 };
 
 // A completion for any thread. It calls `work(result)` on the thread of group 0, later, if `owner`

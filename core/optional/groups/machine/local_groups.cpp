@@ -67,6 +67,7 @@ void LocalGroups::work() {
   is_work_posted_ = false;
   const Catalog* const catalog = shared_.is_closed() ? nullptr : shared_.catalog();
   if (catalog == nullptr) return;
+  stored_.merge(shared_.environment.take_filled());
   if (std::exchange(are_all_touched_, false)) {
     touched_.insert(stored_.begin(), stored_.end());
     for (const auto& [group, local] : groups_) touched_.insert(group);

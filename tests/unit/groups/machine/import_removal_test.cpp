@@ -1,4 +1,4 @@
-// A group is removed while its import waits for the disk.
+// A group is removed while its import waits for the disk, or before its machine has noticed it.
 #include "groups/backup/first_memory.hpp"
 #include "unit/groups/machine/fleet.hpp"
 
@@ -7,9 +7,10 @@ namespace {
 
 class ImportRemovalTest : public FleetTest {
  protected:
-  // Machine 2 has just opened the storage of group 1.
-  void SetUp() override {
-    found(3);
+  void SetUp() override { found(3); }
+
+  // Returns when machine 2 has just opened the storage of group 1.
+  void begin_import() {
     GenesisMap genesis;
     genesis.members = {{{NodeId(1)}, Incarnation(1)}};
     genesis.version.format = site.format;
@@ -46,11 +47,13 @@ class ImportRemovalTest : public FleetTest {
 };
 
 TEST_F(ImportRemovalTest, the_machine_waits_until_the_import_has_closed_the_storage) {
+  ASSERT_NO_FATAL_FAILURE(begin_import());
   disk().faults().hung = true;
   remove_and_wake_the_disk();
 }
 
 TEST_F(ImportRemovalTest, an_import_that_still_erases_an_earlier_attempt_makes_no_storage) {
+  ASSERT_NO_FATAL_FAILURE(begin_import());
   cut_off(2);
   run(seconds(1));
   at(2).kill();
@@ -59,6 +62,18 @@ TEST_F(ImportRemovalTest, an_import_that_still_erases_an_earlier_attempt_makes_n
   disk().faults().hung = true;
   cut_off(2, false);
   remove_and_wake_the_disk();
+}
+
+TEST_F(ImportRemovalTest, a_machine_that_reads_the_catalog_only_after_the_removal_erases_it) {
+  at(2).refuse_reads(true);
+  ASSERT_NO_FATAL_FAILURE(begin_import());
+  ASSERT_TRUE(becomes([this] { return at(2).imports().empty(); }));
+  ASSERT_EQ(remove(1), ok());
+  run(seconds(10));
+  ASSERT_THAT(at(2).stored(), ::testing::SizeIs(1));
+  at(2).refuse_reads(false);
+  run(seconds(10));
+  EXPECT_THAT(at(2).stored(), ::testing::IsEmpty());
 }
 
 }  // namespace

@@ -281,6 +281,7 @@ void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
 }
 
 void SimulatedMachine::read(Reply<absl::Status> reply) {
+  if (refuses_reads_) return outside_turns(std::move(reply))(absl::UnavailableError("refused"));
   life_->zero->read(site_.tuning.append_timeout, outside_turns(std::move(reply)));
 }
 

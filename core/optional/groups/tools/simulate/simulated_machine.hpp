@@ -91,6 +91,8 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   [[nodiscard]] MachineDatabases& databases() { return databases_; }
   // The next start finds them.
   [[nodiscard]] ImportFiles& imports() { return imports_; }
+  // Meanwhile its linearizable reads of the catalog fail, and all else works.
+  void refuse_reads(bool refuses) { refuses_reads_ = refuses; }
   // Runs a node of the group outside the catalog, as an import leaves it. Requires: is_ready().
   [[nodiscard]] RunnerNode& make_stray(const NodeRecipe& recipe);
 
@@ -159,6 +161,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   MachineDatabases databases_{site_};
   ImportFiles imports_;
   bool doubts_ = false;
+  bool refuses_reads_ = false;
   std::uint64_t errors_at_start_ = 0;
   std::uint64_t sync_errors_at_start_ = 0;
   std::vector<NodeRecipe> made_;
