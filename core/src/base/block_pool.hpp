@@ -27,7 +27,7 @@ class BlockPool {
     return taken;
   }
   void give(void* block, std::size_t bytes) {
-    if (room() < rounded(bytes)) return ::operator delete(block);
+    if (room() < rounded(bytes)) return refuse(block, bytes);
     held_ += rounded(bytes);
     Block*& first = free_[class_of(bytes)];
     first = ::new (block) Block{first};
@@ -40,6 +40,8 @@ class BlockPool {
   [[nodiscard]] std::size_t room() const { return bytes_max_ - held_; }
 
  private:
+  static constexpr std::size_t kNoClass = kBlockBytesMax;
+
   struct Block {
     Block* next;
   };
@@ -57,9 +59,14 @@ class BlockPool {
     for (std::size_t at = kLineBytes; at < bytes; at += kLineBytes)
       __builtin_prefetch(reinterpret_cast<const std::byte*>(block) + at, 1);
   }
-  // A pool that is full of other sizes would stay so, and never serve again.
+  void refuse(void* block, std::size_t bytes) {
+    refused_class_ = class_of(bytes);
+    ::operator delete(block);
+  }
+  // If the pool lacks a size that it had no room for, other sizes fill it, and would do so for
+  // good.
   [[nodiscard, gnu::noinline]] void* make(std::size_t bytes) {
-    if (held_ > 0 && room() < rounded(bytes)) free_all();
+    if (refused_class_ == class_of(bytes)) free_all();
     return ::operator new(rounded(bytes));
   }
   void free_all() {
@@ -67,11 +74,13 @@ class BlockPool {
       while (first != nullptr) ::operator delete(std::exchange(first, first->next));
     }
     held_ = 0;
+    refused_class_ = kNoClass;
   }
 
   std::array<Block*, (kBlockBytesMax + 7) / 16 + 1> free_ = {};
   std::size_t bytes_max_;
   std::size_t held_ = 0;
+  std::size_t refused_class_ = kNoClass;
 };
 
 }  // namespace synod

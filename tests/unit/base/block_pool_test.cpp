@@ -39,12 +39,13 @@ TEST(BlockPool, KeepsNoMoreThanItsLimit) {
   EXPECT_EQ(pool.room(), 0u);
 }
 
-TEST(BlockPool, ServesANewSizeAfterAnotherHasFilledIt) {
-  BlockPool pool(250);
+TEST(BlockPool, ServesANewSizeAfterAnotherHasFilledMostOfIt) {
+  BlockPool pool(300);
   for (void* const block : {pool.take(100), pool.take(100)}) pool.give(block, 100);
-  pool.give(pool.take(60), 60);
-  EXPECT_TRUE(pool.has(60));
-  EXPECT_FALSE(pool.has(100));
+  for (int batch = 0; batch < 2; ++batch) {
+    for (void* const block : {pool.take(56), pool.take(56)}) pool.give(block, 56);
+  }
+  EXPECT_EQ(pool.room(), 300u - 2 * 56);
   pool.close();
 }
 
