@@ -186,9 +186,9 @@ void HostedNode::deliver_later() {
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the
 // io_context's run(), and the next call runs the remaining handlers.
 void HostedNode::deliver() {
-  // Handlers often append. Their appends need no post of their own, which would cost a system call.
-  inbox_.promise_drain();
   try {
+    // Handlers often append. A post for that would cost a system call.
+    const Inbox::Handling handling(inbox_);
     call_handlers();
   } catch (...) {
     deliver_later();

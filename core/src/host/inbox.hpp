@@ -3,7 +3,9 @@
 // Carries appends and other work from any thread to a node's strand, in the order of their arrival.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
+#include <iterator>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -29,8 +31,27 @@ class Inbox {
   // more syncs.
   static constexpr std::size_t kTurnAppends = 256;
 
+  // On the strand, around handlers, after which the caller drains. So put() need not ask for that.
+  // What the handlers put needs no lock either, unless an item of another thread comes before it.
+  class Handling {
+   public:
+    explicit Handling(Inbox& inbox) : outer_(std::exchange(handled_, &inbox)) {
+      inbox.will_drain_.store(true, std::memory_order_relaxed);
+    }
+    ~Handling() { handled_ = outer_; }
+    Handling(const Handling&) = delete;
+    Handling& operator=(const Handling&) = delete;
+
+   private:
+    const Inbox* outer_;
+  };
+
   // On any thread. Returns whether the caller must arrange for a drain().
   [[nodiscard]] bool put(Item&& item) {
+    if (handled_ == this && !has_items_.load(std::memory_order_relaxed)) {
+      at_hand_.push_back(std::move(item));
+      return false;
+    }
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(item));
     has_items_.store(true, std::memory_order_relaxed);
@@ -41,18 +62,11 @@ class Inbox {
 
   // On any thread. As NodeCore::join(). The item that it joins has asked for a drain.
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, NodeCore::Join add) {
-    if (!has_items_.load(std::memory_order_relaxed)) return false;
+    if (!has_items_.load(std::memory_order_relaxed))
+      return handled_ == this && join_last(at_hand_, kind, options, add);
     const std::lock_guard lock(mutex_);
-    const Appends* const last = waiting_.empty() ? nullptr : std::get_if<Appends>(&waiting_.back());
-    if (last == nullptr || (*last)->kind != kind) return false;
-    PendingAppends& run = **last;
-    if (run.entries.size() >= kTurnAppends || !run.is_continued_by(options)) return false;
-    add(run, std::exchange(last_run_size_, run.entries.size() + 1));
-    return true;
+    return join_last(waiting_, kind, options, add);
   }
-
-  // On the strand. The caller will call drain(), so until then put() need not ask for one.
-  void promise_drain() { will_drain_.store(true, std::memory_order_relaxed); }
 
   // On the strand. Calls `take` once with all waiting items, and returns whether there were any.
   // What arrives meanwhile waits for the next drain. `take` must neither throw nor drain.
@@ -60,7 +74,9 @@ class Inbox {
   bool drain(Take take) {
     {
       const std::lock_guard lock(mutex_);
-      std::swap(waiting_, at_hand_);
+      if (at_hand_.empty()) std::swap(waiting_, at_hand_);
+      std::ranges::move(waiting_, std::back_inserter(at_hand_));
+      waiting_.clear();
       has_items_.store(false, std::memory_order_relaxed);
       will_drain_.store(false, std::memory_order_relaxed);
     }
@@ -77,13 +93,28 @@ class Inbox {
   }
 
  private:
-  std::mutex mutex_;  // Guards the next two.
-  std::vector<Item> waiting_;
-  std::size_t last_run_size_ = 0;  // The next run expects as many.
-  // They become false only under the lock. To miss a change to true costs only a post, or a join.
+  bool join_last(std::vector<Item>& items, const void* kind, const AppendOptions& options,
+                 NodeCore::Join add) {
+    const Appends* const last = items.empty() ? nullptr : std::get_if<Appends>(&items.back());
+    if (last == nullptr || (*last)->kind != kind) return false;
+    PendingAppends& run = **last;
+    if (run.entries.size() >= kTurnAppends || !run.is_continued_by(options)) return false;
+    const std::size_t expected = last_run_size_.load(std::memory_order_relaxed);
+    last_run_size_.store(run.entries.size() + 1, std::memory_order_relaxed);
+    add(run, expected);
+    return true;
+  }
+
+  static inline constinit thread_local const Inbox* handled_ = nullptr;
+
+  std::vector<Item> at_hand_;  // On the strand only. They come before those that wait.
+  std::mutex mutex_;
+  std::vector<Item> waiting_;  // Guarded by it.
+  // They become false only under the lock. A call that misses a change to true is concurrent with
+  // the call that made it, so either may come first.
   std::atomic<bool> has_items_ = false;
   std::atomic<bool> will_drain_ = false;
-  std::vector<Item> at_hand_;  // A member, so that a drain allocates nothing.
+  std::atomic<std::size_t> last_run_size_ = 0;  // The next run expects as many.
 };
 
 }  // namespace synod

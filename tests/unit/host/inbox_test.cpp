@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <string>
+#include <thread>
 #include <variant>
 #include <vector>
 
@@ -42,13 +43,49 @@ TEST_F(InboxTest, AnItemThatArrivesDuringADrainAsksForTheNext) {
   EXPECT_EQ(done_, "a");
 }
 
-TEST_F(InboxTest, APromiseLastsUntilTheNextDrain) {
-  inbox_.promise_drain();
+TEST_F(InboxTest, AfterHandlersNobodyAsksForTheNextDrain) {
+  { const Inbox::Handling handling(inbox_); }
   EXPECT_FALSE(put('a'));
   EXPECT_TRUE(drain());
-  inbox_.promise_drain();
+  { const Inbox::Handling handling(inbox_); }
   EXPECT_FALSE(drain());
   EXPECT_TRUE(put('b'));
+}
+
+TEST_F(InboxTest, HandlersAndOtherThreadsKeepTheirOrder) {
+  {
+    const Inbox::Handling handling(inbox_);
+    EXPECT_FALSE(put('a'));
+    std::thread([this] { EXPECT_FALSE(put('b')); }).join();
+    EXPECT_FALSE(put('c'));
+  }
+  EXPECT_TRUE(drain());
+  EXPECT_EQ(done_, "abc");
+  EXPECT_FALSE(drain());
+}
+
+TEST_F(InboxTest, AnAppendOfAHandlerJoinsOnlyTheLastItem) {
+  struct Appends final : PendingAppends {
+    bool complete(std::size_t /*place*/, const RunResult& /*result*/) override { return false; }
+    void deliver(std::size_t /*place*/) override {}
+  };
+  const auto joins = [this] { return inbox_.join(this, {}, [](PendingAppends&, std::size_t) {}); };
+  auto appends = std::make_unique<Appends>();
+  appends->kind = this;
+  const Inbox::Handling handling(inbox_);
+  EXPECT_FALSE(inbox_.put(Inbox::Appends(std::move(appends))));
+  EXPECT_TRUE(joins());
+  std::thread([&] {
+    EXPECT_FALSE(joins());
+    EXPECT_FALSE(put('a'));
+  }).join();
+  EXPECT_FALSE(joins());
+}
+
+TEST_F(InboxTest, AHandlerOfAnotherNodeAsksForADrain) {
+  Inbox other;
+  const Inbox::Handling handling(other);
+  EXPECT_TRUE(put('a'));
 }
 
 TEST_F(InboxTest, ClearDestroysWorkWithoutRunningIt) {
