@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cstring>
 #include <utility>
-#include <variant>
 
 namespace synod::tcp_detail {
 namespace {
@@ -72,10 +71,9 @@ void TcpFrames::move_into(std::size_t capacity) {
     const bool is_part = skip_ == 0 && starts_as_part(unread());
     if (!(is_part ? begin_part(taken) : take_frame(from, received, taken))) break;
   }
-  // Notes may feed thousands of nodes, which all get a turn before the next read. With small reads
-  // their timers would run while their messages, and this node's beats, wait in the socket.
-  wants_more_ = was_too_small_ && !received.empty() &&
-                std::holds_alternative<protocol::Note>(received.back().message);
+  // Each read costs a turn, and an answer. Notes may even feed thousands of nodes, whose timers
+  // would run while their messages, and this node's beats, wait in the socket.
+  wants_more_ = was_too_small_ && !received.empty();
   return taken;
 }
 

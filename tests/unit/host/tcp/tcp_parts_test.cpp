@@ -141,19 +141,18 @@ TEST(TcpFrames, pieces_of_any_size_give_the_same_messages) {
   }
 }
 
-TEST(TcpFrames, a_flood_of_notes_is_read_in_larger_pieces) {
+TEST(TcpFrames, only_a_backlog_is_read_in_larger_pieces) {
   const Envelope envelope = {
       .cluster = ClusterId(1), .from = NodeId(2), .incarnation = Incarnation(3)};
-  const auto capacity_after = [&envelope](const Message& message) {
-    Bytes bytes;
-    while (bytes.size() < 100'000) encode_frame(envelope, message, bytes);
+  Bytes bytes;
+  while (bytes.size() < 100'000) encode_frame(envelope, protocol::ReadQuery{1}, bytes);
+  const auto capacity_after_reads_of = [&bytes](std::size_t size_max) {
     TcpFrames frames(Limits(), 1024);
-    EXPECT_FALSE(fed(frames, bytes, bytes.size()).empty());
+    EXPECT_FALSE(fed(frames, bytes, size_max).empty());
     return frames.capacity();
   };
-  EXPECT_EQ(capacity_after(protocol::Note{"many", Payload::copy_of(std::string(100, 'x'))}),
-            16u * 1024);
-  EXPECT_EQ(capacity_after(protocol::ReadQuery{1}), 1024u);
+  EXPECT_EQ(capacity_after_reads_of(bytes.size()), 16u * 1024);
+  EXPECT_EQ(capacity_after_reads_of(500), 1024u);
 }
 
 TEST(TcpFrames, memory_grows_only_with_what_came) {
