@@ -88,6 +88,19 @@ TEST_P(QuickStrandTest, OnlyOnePieceOfWorkFollowsAHandlerAtOnce) {
   EXPECT_EQ(order_, GetParam() ? "abpcd" : "apbcd");
 }
 
+TEST_P(QuickStrandTest, AHandlerCanCatchUpOnlyWithItsOwnStrand) {
+  const QuickStrand other(Strand(io_.get_executor()));
+  in_handler([&] {
+    quick_.post_soon([this] { order_ += 's'; });
+    other.catch_up();
+    order_ += 'a';
+    quick_.catch_up();
+    order_ += 'b';
+  });
+  io_.run();
+  EXPECT_EQ(order_, GetParam() ? "asb" : "abs");
+}
+
 TEST_P(QuickStrandTest, WorkForAnotherStrandDoesNotFollowAHandler) {
   const QuickStrand other(Strand(io_.get_executor()));
   in_handler([&] {

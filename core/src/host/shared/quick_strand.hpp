@@ -50,6 +50,12 @@ class QuickStrand {
     const bool follows = visit != nullptr && visit->next == nullptr && typed_ == visit->strand;
     follows ? void(visit->next = std::move(work)) : post(std::move(work));
   }
+  // Inside a handler of with_handler(): runs now what post_soon() has left for its end.
+  void catch_up() const {
+    Visit* const visit = Visit::current;
+    if (visit != nullptr && visit->next != nullptr && typed_ == visit->strand)
+      std::exchange(visit->next, nullptr)();
+  }
   // Keeps the context running while the result lives.
   [[nodiscard]] Hold hold() const {
     if (typed_.has_value()) return asio::executor_work_guard<Plain>(typed_->get_inner_executor());

@@ -149,7 +149,11 @@ std::optional<std::size_t> Stream::send(std::span<iovec> parts) {
   msghdr message = {};
   message.msg_iov = parts.data();
   message.msg_iovlen = parts.size();
-  const ssize_t sent = ::sendmsg(socket_.native_handle(), &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+  constexpr int kFlags = MSG_NOSIGNAL | MSG_DONTWAIT;
+  // The system copies in no header and no list for send().
+  const ssize_t sent = parts.size() == 1
+                           ? ::send(descriptor(), parts[0].iov_base, parts[0].iov_len, kFlags)
+                           : ::sendmsg(descriptor(), &message, kFlags);
   if (sent >= 0) return static_cast<std::size_t>(sent);
   if (errno == EAGAIN || errno == EINTR) return 0;
   note_error({errno, asio::error::get_system_category()});

@@ -81,6 +81,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   void note_error(const asio::error_code& error);
   [[nodiscard]] const asio::error_code& error() const { return error_; }
 
+  [[nodiscard]] const QuickStrand& strand() const { return strand_; }
   [[nodiscard]] int descriptor() { return socket_.native_handle(); }
   void send_without_delay();
   // The peer's host, and optionally its port.

@@ -2,6 +2,7 @@
 
 #include <synod/wire.hpp>
 
+#include <absl/cleanup/cleanup.h>
 #include <asio/buffer.hpp>
 #include <asio/read.hpp>
 
@@ -193,7 +194,12 @@ void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
       asio::buffer(room.data(), room.size()),
       [self = std::move(self)](const asio::error_code& error, std::size_t bytes) mutable {
         self->on_read(error, bytes);
-        if (TcpConnection& open = *self; open.owner_ != nullptr) open.read(std::move(self));
+        // Asio begins a read with a system call, which nearly always finds nothing. So completions
+        // and their appends go first. They may throw.
+        const absl::Cleanup read_on = [&self] {
+          if (TcpConnection& open = *self; open.owner_ != nullptr) open.read(std::move(self));
+        };
+        self->stream_->strand().catch_up();
       });
 }
 
@@ -252,7 +258,7 @@ void TcpConnection::write(TcpSendQueue& queue) {
 
 std::size_t TcpConnection::write(const Bytes& frame) {
   if (!may_write()) return 0;
-  // iovec needs a non-const pointer, but sendmsg() only reads.
+  // iovec needs a non-const pointer, but the stream only reads.
   iovec all = {const_cast<std::byte*>(frame.data()), frame.size()};
   const std::size_t written = stream_->write_now({&all, 1}).value_or(0);
   count_write(written, written == all.iov_len ? 1 : 0);

@@ -48,7 +48,7 @@ class TcpSendQueue::Gathering {
 
   void add(std::span<const std::byte> bytes, std::size_t skip) {
     if (is_full() || skip >= bytes.size()) return;
-    // iovec needs a non-const pointer, but sendmsg() only reads.
+    // iovec needs a non-const pointer, but the stream only reads.
     parts_[gathered_.parts++] = {const_cast<std::byte*>(bytes.data()) + skip, bytes.size() - skip};
     gathered_.bytes += bytes.size() - skip;
   }

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <numeric>
+#include <stdexcept>
+
+#include "host/shared/quick_strand.hpp"
 
 namespace synod::test {
 namespace {
@@ -44,6 +47,31 @@ TEST_F(TcpCommunicatorTest, a_name_is_resolved) {
   two.start({kCluster, kTwo, Incarnation(200)}, one);
   two.reach({{kOne, {}, 1, "localhost:" + one.address().substr(one.address().rfind(':') + 1)}});
   EXPECT_TRUE(run_until(io_, [&] { return two.is_connected(kOne); }));
+}
+
+TEST_F(TcpCommunicatorTest, a_completion_that_throws_does_not_end_the_reading) {
+  struct Completing final : Receiver {
+    explicit Completing(const Strand& own) : strand(own) {}
+    void receive(std::span<Received> /*received*/) override {
+      strand.post_soon([] { throw std::runtime_error("from a handler"); });
+    }
+    void warn(std::string /*text*/) override {}
+    QuickStrand strand;
+  };
+  const Strand strand(io_.get_executor());
+  Completing receiver(strand);
+  TcpEnd one(io_, 1);
+  TcpCommunicator two(strand, "127.0.0.1:0");
+  ASSERT_TRUE(two.listen().ok());
+  two.start({kName, kTwo, Incarnation(200)}, receiver);
+  two.belong(kCluster);
+  two.reach({{kOne, {}, 1, one.address()}});
+  ASSERT_TRUE(run_until(io_, [&] { return one.is_connected(2) && two.is_connected(kOne); }));
+  for (const std::uint64_t ticket : {1, 2}) {
+    one.send({kTwo}, {protocol::ReadQuery{ticket}});
+    EXPECT_THROW((void)run_until(io_, [] { return false; }), std::runtime_error);
+  }
+  EXPECT_EQ(two.stats().handshakes_completed, 1u);
 }
 
 TEST_F(TcpCommunicatorTest, one_connection_serves_a_pair_in_both_directions) {
