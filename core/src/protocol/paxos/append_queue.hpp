@@ -29,6 +29,13 @@ struct QueuedRun {
   [[nodiscard]] Entry&& take() {
     return std::move(++left == 1 ? append.entry : append.following[left - 2]);
   }
+  // Moves the next entries to the end of `taken`. Requires: the first has left.
+  [[gnu::noinline]] void take_following(std::size_t count, std::vector<Entry>& taken) {
+    const std::span<Entry> later = std::span(append.following).subspan(left - 1, count);
+    taken.insert(taken.end(), std::make_move_iterator(later.begin()),
+                 std::make_move_iterator(later.end()));
+    left += count;
+  }
   // The first entry, with the same wishes.
   [[nodiscard]] Append take_append() {
     return {take(), append.importance, append.rounds, append.deadline, append.on_behalf_of};
@@ -82,11 +89,7 @@ class AppendQueue {
     size_ -= count;
     bytes_ -= payload + count * kEntryOverhead;
     taken.push_back(run->take());
-    const std::span<Entry> later =
-        std::span(run->append.following).subspan(run->left - 1, count - 1);
-    taken.insert(taken.end(), std::make_move_iterator(later.begin()),
-                 std::make_move_iterator(later.end()));
-    run->left += later.size();
+    if (count > 1) run->take_following(count - 1, taken);
   }
   // Cheap at the front, where runs are taken from nearly always. Requires: the run is empty.
   Iterator erase(Iterator run) {
