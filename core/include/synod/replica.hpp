@@ -282,6 +282,10 @@ class Replica {
   void take_back(Outgoing&& sent);
   // Not for applications. The same, but `applied` replaces the events Applied.
   void take_output(Output& output, std::vector<AppliedRun>& applied);
+  // Not for applications. If a follower has both votes to write and entries to apply, this fills
+  // the empty `output` with the records so far and the messages that wait for them, and returns
+  // true. The disk then works while take_output() applies.
+  [[nodiscard]] bool take_votes(Output& output);
   // Not for applications. Without listeners it may leave out the events that come with each batch:
   // Committed, Directive and VoteReceived.
   void set_listeners(bool exist);

@@ -101,6 +101,7 @@ void Runner::receive(std::span<Received> received) {
   }
   begin_turn();
   bool has_notes = false;
+  bool has_proposals = false;
   for (Received& one : received) {
     ++stats_.messages_received;
     if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
@@ -112,11 +113,23 @@ void Runner::receive(std::span<Received> received) {
     } else {
       if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
         past_.hear(one.from, *fetch);
+      has_proposals = has_proposals || std::holds_alternative<protocol::Propose>(one.message);
       shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
                    std::move(one.message), one.cluster, one.reached);
     }
   }
+  if (has_proposals) write_votes();
   end_turn_if(has_notes);
+}
+
+// A proposal brings the commit of an earlier one. The leader waits for the vote, but not for the
+// state.
+void Runner::write_votes() {
+  if (!active() || !storage_work_.may_write() || !replica_->take_votes(output_)) return;
+  storage_work_.gather(output_);
+  output_.clear();
+  storage_work_.start_write();
+  if (active()) send_all();
 }
 
 void Runner::run_end_of_write(absl::FunctionRef<void()> work) {

@@ -24,6 +24,7 @@ synod_add_test(synod_unit_runner LABEL unit
     runner_runs_test.cpp
     runner_still_test.cpp
     runner_test.cpp
+    runner_votes_test.cpp
     scripted_replica.cpp
     small_world.cpp
     storage/scrubber_test.cpp

@@ -58,6 +58,7 @@ void Replica::step(Timestamp now, Input input) {
 }
 
 void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
+  if (testing::script().on_take_output) testing::script().on_take_output();
   const std::uint64_t sequence = testing::script().output.sequence;
   output = std::move(testing::script().output);
   testing::script().output = Output{};
@@ -69,6 +70,12 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
     one == nullptr ? output.events.push_back(std::move(event))
                    : applied.push_back(testing::run_of(*one, output.events.size()));
   }
+}
+
+bool Replica::take_votes(Output& output) {
+  if (!testing::script().votes.has_value()) return false;
+  output = *std::exchange(testing::script().votes, std::nullopt);
+  return true;
 }
 
 bool Replica::may_have_output() const { return testing::script().may_have_output; }

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,11 +17,13 @@ namespace synod::testing {
 struct Script {
   // Called with each input; may add to `output`.
   std::function<void(const protocol::Input&)> on_step;
+  std::function<void()> on_take_output;
   std::vector<protocol::Input> inputs;  // With an Append for each entry of a run.
   std::vector<std::size_t> run_sizes;
   Timestamp stepped_at;  // Of the last input.
   Timestamp lease_until;
   protocol::Output output;
+  std::optional<protocol::Output> votes;      // For take_votes().
   std::vector<protocol::AppliedRun> applied;  // They come before its events.
   Timestamp deadline = Timestamp::max();
   ReplicaView view;

@@ -151,6 +151,7 @@ inline constexpr std::string_view kMarkNames[] = {
     "replica.stub-without-its-database",
     "replica.switches-to-a-stream",
     "replica.voter-refuses",
+    "replica.writes-before-it-applies",
     "rollback-alarm.goes-off",
     "runner.append-is-overdue",
     "runner.appends-join-a-run",

@@ -45,9 +45,10 @@ class StorageWork {
     // Otherwise lazy records would make the node refuse appends while its disk is idle.
     if (writes_.bytes() > unwritten_bytes_max() / 2) want_all();
   }
+  [[nodiscard]] bool may_write() const { return writes_.in_flight() == nullptr && !writes_wait(); }
   // Begins the next write, if one is due and none is under way.
   void start_write() {
-    if (writes_.in_flight() == nullptr && !writes_wait()) start_next_write();
+    if (may_write()) start_next_write();
   }
   // Makes all queued batches due now.
   void want_all() { writes_.want_all(); }

@@ -26,6 +26,9 @@ std::uint32_t digest_of(Output& output, const std::vector<AppliedRun>& applied) 
   return static_cast<std::uint32_t>(mix(tape.digest()));
 }
 
+// The calls of a replica, as a tape names them.
+enum Call : std::uint8_t { kTakeOutput, kStep, kTakeRecords };
+
 // The ring has two halves. Each is an image of the replica, and the steps that followed it. The
 // recorder pauses at a value that is too large for the tape, such as a whole state.
 class RingRecorder final : public Recorder {
@@ -40,7 +43,7 @@ class RingRecorder final : public Recorder {
     if (is_paused_) return replica.step(now, std::move(input));
     const std::size_t before = steps_.size();
     Duration passed = now.since(std::exchange(now_, now));
-    tape_.flag(true);
+    tape_.number(kStep);
     tape_(passed, input);
     application_.use(&tape_);
     replica.step(now, std::move(input));
@@ -58,7 +61,7 @@ class RingRecorder final : public Recorder {
       return;
     }
     const std::size_t before = steps_.size();
-    tape_.flag(false);
+    tape_.number(kTakeOutput);
     application_.use(&tape_);
     replica.take_output(output, applied);
     application_.use(nullptr);
@@ -69,6 +72,13 @@ class RingRecorder final : public Recorder {
     // An image never costs more than the steps before it.
     const auto half = std::max<std::uint64_t>(bytes_, newer_.front().size());
     if (!is_paused_ && closed_bytes_ + steps_.size() >= half) begin_half(replica);
+  }
+
+  void take_records(Replica::Implementation& replica, Output& output) override {
+    replica.take_records(output);
+    if (is_paused_) return;
+    tape_.number(kTakeRecords);
+    tape_.number(digest_of(output, {}));
   }
 
   std::vector<Payload> parts() override {
@@ -179,7 +189,8 @@ ReplayResult replay(std::span<const std::byte> file, ReplayObserver& observer) {
   observer.on_begin(result.from, replica.view());
   application.use(&tape);
   while (in.left() > 0 && result.is_same) {
-    if (tape.flag(false)) {
+    const std::uint64_t call = tape.number(0);
+    if (call == kStep) {
       Duration passed{};
       Input input;
       tape(passed, input);
@@ -188,6 +199,13 @@ ReplayResult replay(std::span<const std::byte> file, ReplayObserver& observer) {
       result.to = result.to.after(passed);
       observer.on_input(result.to, input);
       replica.step(replica.now().after(passed), std::move(input));
+      continue;
+    }
+    if (call == kTakeRecords) {
+      output.clear();
+      replica.take_records(output);
+      result.is_same = tape.number(0) == digest_of(output, {}) && in.ok();
+      observer.on_output(result.to, output);
       continue;
     }
     replica.take_output(output, applied);

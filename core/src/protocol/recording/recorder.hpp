@@ -18,10 +18,11 @@ class Recorder {
   // The replica must use these in place of the application's.
   [[nodiscard]] virtual StateMachine& state() = 0;
   [[nodiscard]] virtual Voter& voter() = 0;
-  // These two call `replica`.
+  // These three call `replica`.
   virtual void step(Replica::Implementation& replica, Timestamp now, Input&& input) = 0;
   virtual void take_output(Replica::Implementation& replica, Output& output,
                            std::vector<AppliedRun>& applied) = 0;
+  virtual void take_records(Replica::Implementation& replica, Output& output) = 0;
   // As Replica::recording().
   [[nodiscard]] virtual std::vector<Payload> parts() = 0;
 };

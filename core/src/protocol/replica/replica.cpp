@@ -49,6 +49,12 @@ void Replica::take_output(Output& output, std::vector<AppliedRun>& applied) {
   if (recorder_) return recorder_->take_output(*implementation_, output, applied);
   implementation_->take_output(output, applied);
 }
+bool Replica::take_votes(Output& output) {
+  if (!implementation_->has_votes_before_work()) return false;
+  recorder_ ? recorder_->take_records(*implementation_, output)
+            : implementation_->take_records(output);
+  return true;
+}
 bool Replica::may_have_output() const { return implementation_->may_have_output(); }
 void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
 // A replay compares all events, and this is no input.
@@ -176,16 +182,24 @@ void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun
   shared_.outbox.take(output);
   shared_.outbox.take(applied);
   output.held_snapshot = snapshots_.sender().held();
-  if (!output.records.empty()) {
-    shared_.pace.handed_over(output.sequence, shared_.now);
-    rest_.handed_over(output.sequence);
-  }
+  if (!output.records.empty()) note_hand_over(output.sequence);
   if (!violations_.any()) return;
   // After a violation, the node sends no messages and writes no records.
   output.messages.clear();
   output.after_records.clear();
   output.records.clear();
   output.lazy_records.clear();
+}
+
+void Replica::Implementation::take_records(Output& output) {
+  SYNOD_MARK("replica.writes-before-it-applies");
+  shared_.outbox.take_records(output);
+  note_hand_over(output.sequence);
+}
+
+inline void Replica::Implementation::note_hand_over(std::uint64_t sequence) {
+  shared_.pace.handed_over(sequence, shared_.now);
+  rest_.handed_over(sequence);
 }
 
 void Replica::Implementation::settle() {

@@ -101,6 +101,12 @@ void Replica::Implementation::check_calm() {
   SYNOD_CHECK(digest_of_roles() == before, "a calm replica has no work on roles");
 }
 
+// To take the records early only puts settle() off, as a further input would.
+bool Replica::Implementation::has_votes_before_work() const {
+  return calm_.has_value() && learner_.has_pending() && !violations_.any() &&
+         shared_.outbox.may_take_records();
+}
+
 // A database and a rest depend on what is durable, and on more than inputs.
 void Replica::Implementation::become_still() {
   if (!calm_.has_value() || shared_.is_on_disk || shared_.options.rests) return;

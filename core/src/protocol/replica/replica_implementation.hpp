@@ -94,6 +94,9 @@ class Replica::Implementation {
   void take_back(Outgoing& sent) { shared_.take_back(sent); }
   void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
+  // Replica::take_votes() does the second if the first holds.
+  [[nodiscard]] bool has_votes_before_work() const;
+  void take_records(Output& output);
   [[nodiscard]] bool may_have_output() const { return !is_still() || !shared_.outbox.is_empty(); }
   [[nodiscard]] Timestamp now() const { return shared_.now; }
   [[nodiscard]] Incarnation incarnation() const { return shared_.options.incarnation; }
@@ -124,6 +127,7 @@ class Replica::Implementation {
   void on(const ShutDown& shut_down);
   void on(const Tick& tick);
   void on(const MemoryLimits& lower);
+  void note_hand_over(std::uint64_t sequence);
   void settle();
   void tick();
   void speak_if_due();

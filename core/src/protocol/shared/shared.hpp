@@ -120,22 +120,31 @@ class Outbox {
 
   // Field by field: a swap of the whole costs a small turn a twentieth of its time.
   void take(Output& output) {
-    if (!output_.records.empty() || !output_.lazy_records.empty()) ++taken_;
     auto& [messages, records, sequence, after_records, lazy_records, write_lazy_by, checkpoint,
            checkpoint_round, snapshot_part, snapshot_reads, held_snapshot, events] = output;
+    take_records(output);
     hand_over(output_.messages, messages);
-    hand_over(output_.records, records);
-    hand_over(output_.after_records, after_records);
-    hand_over(output_.lazy_records, lazy_records);
     hand_over(output_.snapshot_reads, snapshot_reads);
     hand_over(output_.events, events);
-    sequence = taken_;
-    write_lazy_by = std::exchange(output_.write_lazy_by, Timestamp::max());
     checkpoint = std::exchange(output_.checkpoint, false);
     checkpoint_round = std::exchange(output_.checkpoint_round, RoundNum(0));
     snapshot_part.reset();
     if (output_.snapshot_part.has_value()) snapshot_part.swap(output_.snapshot_part);
     held_snapshot.reset();
+  }
+  // Whether the records may go ahead of the rest. No vote may overtake an earlier message, and a
+  // checkpoint is one batch.
+  [[nodiscard]] bool may_take_records() const {
+    return has_records() && output_.messages.empty() && !output_.checkpoint;
+  }
+  // With the messages that wait for them.
+  void take_records(Output& output) {
+    if (!output_.records.empty() || !output_.lazy_records.empty()) ++taken_;
+    hand_over(output_.records, output.records);
+    hand_over(output_.after_records, output.after_records);
+    hand_over(output_.lazy_records, output.lazy_records);
+    output.sequence = taken_;
+    output.write_lazy_by = std::exchange(output_.write_lazy_by, Timestamp::max());
   }
   void take(std::vector<AppliedRun>& applied) { hand_over(applied_, applied); }
 

@@ -1,4 +1,4 @@
-// The turns of votes that choose nothing (ADR 61).
+// The turns of a calm replica (ADR 61): votes that choose nothing, and votes that go first.
 #include <map>
 #include <optional>
 
@@ -87,6 +87,50 @@ TEST_F(StillnessTest, AVoteAtTheDeadlineServesTheTimers) {
 TEST_F(StillnessTest, AListenerSeesAVoteThatChoosesNothing) {
   replica(1).set_listeners(true);
   EXPECT_EQ(all_of<VoteReceived>(vote(2).value().events).size(), 1u);
+}
+
+// The next proposal has brought node 2 the commit of the last.
+class EarlyVoteTest : public StillnessTest {
+ protected:
+  void SetUp() override {
+    ASSERT_NO_FATAL_FAILURE(StillnessTest::SetUp());
+    replica(2).step(now_, Written{votes_[2].sequence});
+    for (const std::uint64_t id : {1, 2}) (void)vote(id);
+    Append append;
+    append.entry = entry(3, "third");
+    replica(1).step(now_, std::move(append));
+    replica(1).take_output(proposal_);
+    ASSERT_EQ(proposal_.messages.size(), 1u);
+    deliver(1, 2, proposal_.messages[0].message);
+  }
+
+  Output early_;
+  Output rest_;
+};
+
+TEST_F(EarlyVoteTest, GoesBeforeTheStateAndWaitsForItsRecord) {
+  ASSERT_TRUE(replica(2).take_votes(early_));
+  EXPECT_EQ(nodes_.view(2).applied, before_);
+  EXPECT_EQ(early_.records.size(), 1u);
+  EXPECT_EQ(early_.sequence, votes_[2].sequence + 1);
+  EXPECT_EQ(all_of<Acceptance>(early_.after_records).size(), 1u);
+  EXPECT_TRUE(early_.messages.empty());
+
+  ASSERT_TRUE(replica(2).may_have_output());
+  replica(2).take_output(rest_);
+  EXPECT_EQ(nodes_.view(2).applied, before_.next());
+  EXPECT_TRUE(rest_.records.empty());
+  EXPECT_TRUE(rest_.after_records.empty());
+  EXPECT_EQ(all_of<CommitMarkRecord>(rest_.lazy_records).size(), 1u);
+  EXPECT_EQ(rest_.sequence, early_.sequence + 1);
+}
+
+TEST_F(EarlyVoteTest, DoesNotOvertakeAMessage) {
+  deliver(3, 2, ReadQuery{1});
+  EXPECT_FALSE(replica(2).take_votes(early_));
+  replica(2).take_output(rest_);
+  EXPECT_EQ(all_of<ReadAnswer>(rest_.messages).size(), 1u);
+  EXPECT_EQ(all_of<Acceptance>(rest_.after_records).size(), 1u);
 }
 
 }  // namespace
