@@ -42,7 +42,7 @@ struct Received {
 };
 
 // The node's side. Pass all available messages in one call: the node then handles them in one turn,
-// with one write and one send.
+// and they share their writes and sends.
 class Receiver {
  public:
   virtual ~Receiver() = default;
@@ -77,9 +77,9 @@ class Communicator {
   // after start(). Override it: the default is for communicators of release 0.1, for which the
   // node wraps each message in a note.
   virtual void belong(ClusterId /*cluster*/) { has_ignored_belong_ = true; }
-  // Sends each message to its receivers, and skips unknown ones. The node passes all messages of a
-  // turn together, so one system call per peer can be enough. Encode each message only once. Must
-  // not call the Receiver.
+  // Sends each message to its receivers, and skips unknown ones. The node passes the messages of
+  // a turn in one call, or two, so one system call per peer can be enough. Encode each message only
+  // once. Must not call the Receiver.
   virtual void send(std::span<const Outgoing> turn) = 0;
   // The members that the node may want to talk to from now on, with their addresses; also those
   // that left but may still ask. A member may be listed several times, with different addresses:

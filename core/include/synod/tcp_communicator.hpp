@@ -55,8 +55,8 @@ struct TcpOptions {
   Duration stranger_redial = std::chrono::seconds(10);
   // The node closes a connection if sent data stays unacknowledged for this long.
   Duration unacknowledged_max = std::chrono::seconds(10);
-  // The size of one read, unless a longer frame is arriving. A flood of notes raises it up to 16
-  // times.
+  // The size of one read, unless a longer frame is arriving. While messages pile up, it grows up
+  // to 16 times.
   std::uint32_t read_bytes = 64u << 10;
   // Seeds the random pauses before dialling; 0: the system supplies a seed.
   std::uint64_t seed = 0;

@@ -66,7 +66,7 @@ class BlockPool {
   // If the pool lacks a size that it had no room for, other sizes fill it, and would do so for
   // good.
   [[nodiscard, gnu::noinline]] void* make(std::size_t bytes) {
-    if (refused_class_ == class_of(bytes)) free_all();
+    if (refused_class_ == class_of(bytes) && held_ > bytes_max_ / 2) free_all();
     return ::operator new(rounded(bytes));
   }
   void free_all() {

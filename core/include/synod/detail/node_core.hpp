@@ -70,7 +70,7 @@ class NodeCore {
   virtual void run(absl::AnyInvocable<void()> work) = 0;
   // Calls `add` with the last item of the inbox and the size that it will probably reach, if that
   // item is of this `kind` and is_continued_by(options). Returns whether it has. No other thread
-  // uses the inbox meanwhile.
+  // uses that item meanwhile.
   using Join = absl::FunctionRef<void(PendingAppends&, std::size_t)>;
   [[nodiscard]] virtual bool join(const void* /*kind*/, const AppendOptions& /*options*/,
                                   Join /*add*/) {

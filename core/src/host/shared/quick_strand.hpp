@@ -76,8 +76,8 @@ class QuickStrand {
         : Plain(*hidden.target<Plain>()) {}  // NOLINT: converts.
   };
 
-  // The time of one handler on the strand. Only one piece of work follows it, so that others get
-  // their turns. What is left at its end, also after an exception, is posted.
+  // The time of one handler on the strand. Only one piece of work follows its end, so that others
+  // get their turns. What is left at its end, also after an exception, is posted.
   struct Visit {
     explicit Visit(const asio::strand<Plain>& visited) : strand(visited) {}
     ~Visit() {

@@ -2,7 +2,6 @@
 
 #include <synod/wire.hpp>
 
-#include <absl/cleanup/cleanup.h>
 #include <asio/buffer.hpp>
 #include <asio/read.hpp>
 
@@ -188,18 +187,26 @@ void TcpConnection::on_hello(const asio::error_code& error) {
 
 void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
   const std::span<std::byte> room = frames_.room();
-  if (buffer_bytes() > std::exchange(counted_buffer_bytes_, buffer_bytes())) owner_->on_grown();
+  const std::size_t counted = std::exchange(counted_buffer_bytes_, buffer_bytes());
+  if (buffer_bytes() > counted) owner_->on_grown();
+  if (frames_.has_calmed_down()) received_.shrink_to_fit();
   if (owner_ == nullptr) return;
   stream_->async_read_some(
       asio::buffer(room.data(), room.size()),
       [self = std::move(self)](const asio::error_code& error, std::size_t bytes) mutable {
         self->on_read(error, bytes);
-        // Asio begins a read with a system call, which nearly always finds nothing. So completions
-        // and their appends go first. They may throw.
-        const absl::Cleanup read_on = [&self] {
+        const auto read_on = [&self] {
           if (TcpConnection& open = *self; open.owner_ != nullptr) open.read(std::move(self));
         };
-        self->stream_->strand().catch_up();
+        // Asio begins a read with a system call, which nearly always finds nothing. So completions
+        // and their appends go first.
+        try {
+          self->stream_->strand().catch_up();
+        } catch (...) {
+          read_on();
+          throw;
+        }
+        read_on();
       });
 }
 

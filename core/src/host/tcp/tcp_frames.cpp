@@ -40,7 +40,8 @@ std::span<std::byte> TcpFrames::room() {
     move_into(std::min(2 * capacity_, kKeptReads * read_bytes_));
   } else if (left == 0) {
     start_ = end_ = 0;
-    if (capacity_ == 0 || capacity_ > kKeptReads * read_bytes_) move_into(read_bytes_);
+    const std::size_t kept = short_reads_ < kCalmReads ? kKeptReads * read_bytes_ : read_bytes_;
+    if (capacity_ == 0 || capacity_ > kept) move_into(read_bytes_);
   } else if (capacity_ - end_ < read_bytes_ / 2) {
     // The remaining bytes belong to one frame, so the maximum capacity leaves room for a read.
     const std::size_t capacity_max = std::size_t{limits_.frame_bytes_max} + read_bytes_;

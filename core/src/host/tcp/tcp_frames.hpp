@@ -31,7 +31,10 @@ class TcpFrames {
   void filled(std::size_t bytes) {
     end_ += bytes;
     was_too_small_ = end_ == capacity_ && bytes >= capacity_ / 2;
+    short_reads_ = bytes < read_bytes_ / 2 ? short_reads_ + 1 : 0;
   }
+  // Whether the last read has shown that a backlog is over, so that its memory may go.
+  [[nodiscard]] bool has_calmed_down() const { return short_reads_ == kCalmReads; }
 
   struct Taken {
     StreamFault fault = StreamFault::kNone;
@@ -46,6 +49,8 @@ class TcpFrames {
   [[nodiscard]] std::size_t capacity() const { return capacity_ + joined_.capacity(); }
 
  private:
+  static constexpr std::uint64_t kCalmReads = 16;
+
   // Each handles the start of the unread bytes. False if that needs more of them.
   bool take_frame(NodeId from, std::vector<Received>& received, Taken& taken);
   bool begin_part(Taken& taken);
@@ -69,6 +74,7 @@ class TcpFrames {
   std::size_t end_ = 0;         // Their end.
   bool was_too_small_ = false;  // For the last read.
   bool wants_more_ = false;
+  std::uint64_t short_reads_ = 0;  // In a row, up to the last.
   // The bytes of all parts form a second stream of frames.
   JoinedFrame joined_;
   std::size_t part_left_ = 0;

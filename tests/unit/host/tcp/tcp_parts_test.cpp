@@ -153,6 +153,13 @@ TEST(TcpFrames, only_a_backlog_is_read_in_larger_pieces) {
   };
   EXPECT_EQ(capacity_after_reads_of(bytes.size()), 16u * 1024);
   EXPECT_EQ(capacity_after_reads_of(500), 1024u);
+
+  TcpFrames frames(Limits(), 1024);
+  EXPECT_FALSE(fed(frames, bytes, bytes.size()).empty());
+  bytes.clear();
+  encode_frame(envelope, protocol::ReadQuery{1}, bytes);
+  for (int read = 0; read < 20; ++read) EXPECT_EQ(fed(frames, bytes, bytes.size()).size(), 1u);
+  EXPECT_EQ(frames.capacity(), 1024u);
 }
 
 TEST(TcpFrames, memory_grows_only_with_what_came) {
