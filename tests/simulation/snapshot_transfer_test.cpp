@@ -77,12 +77,14 @@ TEST_P(SlowLinkTest, ANodeCatchesUpAtAboutTheSpeedOfTheLink) {
   for (int i = 0; i < 80; ++i) ASSERT_TRUE(cluster.append_now(1, std::string(100'000, 'x')));
   cluster.run(seconds(1));
   cluster.node(2).crash();
-  cluster.world.network.set_conditions(NodeId(1), NodeId(3),
-                                       NetworkConditions{.bytes_per_second = 400'000});
+  // The link keeps the order, as TCP does. An answer that a later one overtakes looks lost.
+  cluster.world.network.set_conditions(
+      NodeId(1), NodeId(3),
+      NetworkConditions{.delay_mean = Duration::zero(), .bytes_per_second = 400'000});
   const RoundNum goal = cluster.node(1).applied();
   SimulatedNode& node = cluster.node(3);
   node.start();
-  EXPECT_TRUE(cluster.run_until(seconds(26), [&] {
+  EXPECT_TRUE(cluster.run_until(seconds(22), [&] {
     return node.ready() && node.applied() >= goal;
   })) << "8 MB take 20 s";
   EXPECT_TRUE(cluster.append_now(1, "x", seconds(2)));

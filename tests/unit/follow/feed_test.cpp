@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include <gmock/gmock.h>
 
@@ -296,20 +297,21 @@ TEST(FeedTest, TheJournalReusesWhatTheFeedGivesUpWhileAConsumerReads) {
   cluster.start_all();
   cluster.world.run_for(3s);
   Consumer consumer;
-  const auto newest_file_after = [&](int steps) {
-    for (int step = 0; step < steps; ++step) {
-      cluster.append(1, 30);
+  std::set<std::string> segments;
+  std::set<std::uint64_t> files;
+  for (int step = 1; step <= 360; ++step) {
+    cluster.append(1, 5);
+    if (step % 6 == 0) {
       EXPECT_EQ(cluster.consume(1, consumer), absl::OkStatus());
     }
-    std::uint64_t newest = 0;
     for (const auto& [name, file] : cluster.disk(1).volume()) {
-      if (name.starts_with("segment")) newest = std::max(newest, file.identity.number);
+      if (!name.starts_with("segment") || name.ends_with(".new")) continue;
+      segments.insert(name);
+      files.insert(file.identity.number);
     }
-    return newest;
-  };
-  (void)newest_file_after(20);
-  const std::uint64_t made = cluster.disk(1).volume().rbegin()->second.identity.number;
-  EXPECT_LT(newest_file_after(10), made) << "no segment is younger than that snapshot";
+  }
+  // Some are new, because the segments come back in bursts, and few may wait.
+  EXPECT_LT(4 * files.size(), segments.size());
   EXPECT_EQ(consumer.entries, cluster.effects);
 }
 
