@@ -35,10 +35,10 @@ class Inbox {
   // What the handlers put needs no lock either, unless an item of another thread comes before it.
   class Handling {
    public:
-    explicit Handling(Inbox& inbox) : outer_(std::exchange(handled_, &inbox)) {
+    explicit Handling(Inbox& inbox) : outer_(std::exchange(handled, &inbox)) {
       inbox.will_drain_.store(true, std::memory_order_relaxed);
     }
-    ~Handling() { handled_ = outer_; }
+    ~Handling() { handled = outer_; }
     Handling(const Handling&) = delete;
     Handling& operator=(const Handling&) = delete;
 
@@ -48,7 +48,7 @@ class Inbox {
 
   // On any thread. Returns whether the caller must arrange for a drain().
   [[nodiscard]] bool put(Item&& item) {
-    if (handled_ == this && !has_items_.load(std::memory_order_relaxed)) {
+    if (handled == this && !has_items_.load(std::memory_order_relaxed)) {
       at_hand_.push_back(std::move(item));
       return false;
     }
@@ -63,7 +63,7 @@ class Inbox {
   // On any thread. As NodeCore::join(). The item that it joins has asked for a drain.
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, NodeCore::Join add) {
     if (!has_items_.load(std::memory_order_relaxed))
-      return handled_ == this && join_last(at_hand_, kind, options, add);
+      return handled == this && join_last(at_hand_, kind, options, add);
     const std::lock_guard lock(mutex_);
     return join_last(waiting_, kind, options, add);
   }
@@ -105,7 +105,7 @@ class Inbox {
     return true;
   }
 
-  static inline constinit thread_local const Inbox* handled_ = nullptr;
+  static inline constinit thread_local const Inbox* handled = nullptr;  // See Handling.
 
   std::vector<Item> at_hand_;  // On the strand only. They come before those that wait.
   std::mutex mutex_;
