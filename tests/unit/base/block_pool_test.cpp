@@ -39,6 +39,16 @@ TEST(BlockPool, KeepsNoMoreThanItsLimit) {
   EXPECT_EQ(pool.room(), 0u);
 }
 
+TEST(BlockPool, ServesANewSizeAfterAnotherHasFilledIt) {
+  BlockPool pool(250);
+  for (void* const block : {pool.take(100), pool.take(100)}) pool.give(block, 100);
+  pool.give(pool.take(60), 60);  // It has no room for this one.
+  pool.give(pool.take(60), 60);
+  EXPECT_TRUE(pool.has(60));
+  EXPECT_FALSE(pool.has(100));
+  pool.close();
+}
+
 TEST(BlockPool, ServesANewSizeAfterAnotherHasFilledMostOfIt) {
   BlockPool pool(300);
   for (void* const block : {pool.take(100), pool.take(100)}) pool.give(block, 100);

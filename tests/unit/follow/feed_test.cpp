@@ -310,7 +310,7 @@ TEST(FeedTest, TheJournalReusesWhatTheFeedGivesUpWhileAConsumerReads) {
       files.insert(file.identity.number);
     }
   }
-  // Some are new, because the segments come back in bursts, and few may wait.
+  // Without reuse, each segment would have a file of its own.
   EXPECT_LT(4 * files.size(), segments.size());
   EXPECT_EQ(consumer.entries, cluster.effects);
 }
