@@ -3,6 +3,7 @@
 #include <chrono>
 #include <future>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -126,6 +127,22 @@ asio::awaitable<void> make_everything_in_place(AnyNode& node) {
 TEST_F(NodeInACoroutine, TakesWhatIsMadeInPlace) { run(make_everything_in_place(node_)); }
 
 // --- Its end -------------------------------------------------------------------------------------
+
+TEST(DeferredAppend, FailsIfItBeginsAfterItsNodeIsGone) {
+  asio::io_context io;
+  auto node = std::make_unique<Node<Items>>(io, alone(), tcp("127.0.0.1:0"), memory());
+  const Put put{"k", kLong};
+  auto append = node->async_append(put, newer_tokens::deferred);
+  node.reset();
+  io.run();
+  io.restart();
+
+  std::optional<absl::StatusOr<std::string>> result;
+  std::move(append)([&](absl::StatusOr<std::string> ended) { result = std::move(ended); });
+  io.run();
+  ASSERT_TRUE(result.has_value());
+  EXPECT_EQ(append_error(result->status()).value().fate, Fate::kDidNotHappen);
+}
 
 asio::awaitable<void> run_a_node(asio::io_context& io, bool in_append,
                                  std::shared_ptr<int> /*held*/) {

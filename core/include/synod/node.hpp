@@ -518,19 +518,19 @@ class Node {
   template <class Token, class Request>
   auto append(Request&& request, AppendOptions&& options, Token& token) {
     using What = std::remove_cvref_t<Request>;
-    // Only a token that begins the call later makes a copy.
+    // Only a token that begins the call later copies the request, or the pointer to the core.
     using Passed = std::conditional_t<std::is_lvalue_reference_v<Request>, const What&, Request&&>;
+    const auto start = [](auto handler, const NodeCore* /*for its strand*/, const NodeCorePtr& core,
+                          StateAdapter<S>* adapter, const What& what, const AppendOptions& how) {
+      if constexpr (compat::MayBeOld<S>) {
+        compat::begin_old_append(NodeCorePtr(core), *adapter, what, how, std::move(handler));
+      } else {
+        begin_append(core, *adapter, what, how, std::move(handler));
+      }
+    };
     return initiate<AppendEnding<What, S>, Token>(
-        token,
-        at_core([](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
-                   const What& what, const AppendOptions& how) {
-          if constexpr (compat::MayBeOld<S>) {
-            compat::begin_old_append(core, *adapter, what, how, std::move(handler));
-          } else {
-            begin_append(core, *adapter, what, how, std::move(handler));
-          }
-        }),
-        adapter_, static_cast<Passed>(request), std::move(options));
+        token, InitiationAt<const NodeCore*, strand_at, decltype(start)>(core().get(), start),
+        core(), adapter_, static_cast<Passed>(request), std::move(options));
   }
   template <class Token, class Function>
   auto read(ReadOptions options, Function&& function, Token& token) {

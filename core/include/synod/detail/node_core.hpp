@@ -126,6 +126,9 @@ using NodeCorePtr = std::shared_ptr<NodeCore>;
 [[nodiscard]] inline asio::any_io_executor strand_of(const NodeCorePtr& core) {
   return core->executor();
 }
+[[nodiscard]] inline asio::any_io_executor strand_at(const NodeCore* const& core) {
+  return core->executor();
+}
 [[nodiscard]] std::shared_ptr<NodeLink> link_to(const NodeCorePtr& core);
 
 // Makes a core. The destructor begins its shutdown, and returns at once.

@@ -197,7 +197,8 @@ void begin_encoded_append(const NodeCorePtr& core, StateAdapter<S>& adapter, Enc
   calls->options = options;
   calls->cancellation = std::move(cancellation);
   calls->kind = kind;
-  core->append(std::move(calls));
+  // Another thread may run the handler, which may destroy the node, before this call returns.
+  NodeCorePtr(core)->append(std::move(calls));
 }
 
 template <class S, class R, class Handler>
