@@ -42,8 +42,10 @@ const Command* find_command(Text name) {
     for (const Command& command : all_commands()) index[command.name] = &command;
     return index;
   }();
+  static thread_local const Command* last = nullptr;  // A pipeline mostly repeats its command.
+  if (last != nullptr && is(name, last->name)) return last;
   const auto found = kByName.find(name);
-  return found == kByName.end() ? nullptr : found->second;
+  return last = found == kByName.end() ? nullptr : found->second;
 }
 
 }  // namespace store
