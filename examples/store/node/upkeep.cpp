@@ -71,6 +71,7 @@ void Upkeep::await_tick() {
     bound_replay();
     watch_leader();
     watch_memory();
+    huge_pages_.follow_heap();
     server_.sentinel.on_tick(outlook());
     server_.roll_call.on_tick();
     await_tick();

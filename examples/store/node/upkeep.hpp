@@ -3,6 +3,7 @@
 
 #include <asio/steady_timer.hpp>
 
+#include "store/node/huge_pages.hpp"
 #include "store/node/node_backend.hpp"
 
 namespace store {
@@ -41,6 +42,7 @@ class Upkeep {
   Server& server_;
   const Options& options_;
   asio::steady_timer timer_;
+  HugePages huge_pages_;
   std::string address_;
   synod::Duration without_leader_ = {};
   synod::Duration not_ready_ = {};

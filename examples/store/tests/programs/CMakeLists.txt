@@ -9,7 +9,7 @@ endif()
 add_custom_target(store_programs ALL DEPENDS synod-store $<TARGET_NAME_IF_EXISTS:synod-command>)
 set(programs SYNOD_STORE=$<TARGET_FILE:synod-store> SYNOD_COMMAND=${command})
 synod_add_integration_tests(store_test
-  CASES Replication Members Security Sockets RunScript SLOW Replication
+  CASES Replication Memory Members Security Sockets RunScript SLOW Replication
   ENVIRONMENT ${programs})
 synod_add_integration_tests(store_differential_test
   CASES Comparison Differential HEAVY Differential

@@ -103,6 +103,25 @@ class Replication(StoreCase):
         wait_until(lambda: list(self.servers.folder.glob("node-1/*snap*")), "a snapshot")
 
 
+class Memory(StoreCase):
+    @unittest.skipUnless(os.path.exists("/sys/kernel/mm/transparent_hugepage"), "the kernel has no huge pages")
+    def test_each_new_part_of_the_heap_asks_for_huge_pages(self):
+        node, = self.servers.found_cluster(1)
+        if node.memory("VmSize") > 1 << 40:
+            self.skipTest("a sanitizer has replaced the allocator")
+
+        def advised_bytes():
+            maps = pathlib.Path(f"/proc/{node.process.pid}/smaps").read_text()
+            parts = re.findall(r"\[heap\]\nSize: +(\d+) kB.*?VmFlags:([^\n]*)", maps, re.DOTALL)
+            return sum(1024 * int(size) for size, flags in parts if "hg" in flags.split())
+
+        connection = self.connect(node)
+        for mebibytes in 40, 80, 120:
+            for key in range(mebibytes - 40, mebibytes):
+                connection("SETRANGE", key, 1 << 20, "x")
+            wait_until(lambda stored=mebibytes << 20: advised_bytes() >= stored, "the hint")
+
+
 class Members(StoreCase):
     def test_are_replaced_added_and_removed_at_run_time(self):
         first, _, third = self.servers.start_cluster(3, "--admin", self.servers.folder / "{id}.sock")
