@@ -85,7 +85,12 @@ void HostedNode::drain() {
 }
 
 void HostedNode::take_all(std::vector<Inbox::Item>& items) {
-  taken_up_ = 0;
+  std::size_t appends_in_all = 0;
+  for (const Inbox::Item& item : items) {
+    if (const auto* appends = std::get_if<Inbox::Appends>(&item))
+      appends_in_all += (*appends)->entries.size();
+  }
+  turns_ = TurnShares(appends_in_all);
   watch_.on_drain();
   taken_at_.reset();
   for (Inbox::Item& item : items) {
@@ -104,7 +109,7 @@ Timestamp HostedNode::taken_at() {
   return *taken_at_;
 }
 
-void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
+[[gnu::flatten]] void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const std::size_t count = appends->entries.size();
   if (waiting_ == 0) at_work_.emplace(quick_strand_.hold());
   waiting_ += std::max<std::size_t>(count, 1);
@@ -126,7 +131,8 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
 }
 
 // `run` is a part of the `count` appends.
-void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count) {
+[[gnu::noinline]] void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run,
+                                           std::size_t count) {
   const AppendOptions& options = appends.options;
   // NOLINTBEGIN(bugprone-use-after-move): only the last pass moves the run.
   for (std::size_t left = run.size(); left > 0;) {
@@ -135,7 +141,7 @@ void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::si
       --left;
       continue;
     }
-    const std::size_t size = std::min(left, Inbox::kTurnAppends - taken_up_);
+    const std::size_t size = std::min(left, turns_.room());
     left -= size;
     // Without a deadline, the runner applies its default time-out.
     if (options.timeout > Duration::zero()) run.terms.deadline = taken_at().after(options.timeout);
@@ -148,8 +154,7 @@ void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::si
     } else {
       upgrades_->append(std::move(run), appends.cancellation.get());
     }
-    taken_up_ = (taken_up_ + size) % Inbox::kTurnAppends;
-    if (taken_up_ == 0 && phase_ == Phase::kRunning) {
+    if (turns_.take(size) && phase_ == Phase::kRunning) {
       runner_->run_turn();
       taken_at_.reset();
     }

@@ -24,6 +24,7 @@
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
 #include "host/shared/quick_strand.hpp"
+#include "host/shared/turn_shares.hpp"
 #include "host/watch/node_watch.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
@@ -172,7 +173,7 @@ class HostedNode final : public NodeCore,
   std::size_t delivered_ = 0;  // Of completed_.
   std::size_t waiting_ = 0;    // Appends that have not ended.
   std::optional<Timestamp> taken_at_;
-  std::size_t taken_up_ = 0;                  // Appends, in this drain.
+  TurnShares turns_;                          // Of the appends of this drain.
   std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.
   EventReporter reporter_;
   std::vector<Done<absl::Status>> shut_down_waiters_;

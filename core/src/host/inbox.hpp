@@ -16,6 +16,8 @@
 
 #include <synod/detail/node_core.hpp>
 
+#include "host/shared/turn_shares.hpp"
+
 namespace synod {
 
 // Posting to a strand may cost a system call, so one drain serves all items that arrive before it.
@@ -25,11 +27,6 @@ class Inbox {
   using Appends = std::unique_ptr<PendingAppends>;
   using Work = absl::AnyInvocable<void()>;
   using Item = std::variant<Appends, Work>;
-
-  // The node ends a turn after this many appends, so that the followers work on one batch while the
-  // leader prepares the next. With one long turn they would wait for each other. Shorter turns cost
-  // more syncs.
-  static constexpr std::size_t kTurnAppends = 256;
 
   // On the strand, around handlers, after which the caller drains. So put() need not ask for that.
   // What the handlers put needs no lock either, unless an item of another thread comes before it.
@@ -93,12 +90,15 @@ class Inbox {
   }
 
  private:
+  // A run spans several turns, so that a small rest is no run of its own.
+  static constexpr std::size_t kRunMax = 4 * TurnShares::kAppends;
+
   bool join_last(std::vector<Item>& items, const void* kind, const AppendOptions& options,
                  NodeCore::Join add) {
     const Appends* const last = items.empty() ? nullptr : std::get_if<Appends>(&items.back());
     if (last == nullptr || (*last)->kind != kind) return false;
     PendingAppends& run = **last;
-    if (run.entries.size() >= kTurnAppends || !run.is_continued_by(options)) return false;
+    if (run.entries.size() >= kRunMax || !run.is_continued_by(options)) return false;
     const std::size_t expected = last_run_size_.load(std::memory_order_relaxed);
     last_run_size_.store(run.entries.size() + 1, std::memory_order_relaxed);
     add(run, expected);
