@@ -322,7 +322,7 @@ void Learner::refresh_gaps() {
   shared_.outbox.event(Gaps{gaps_});
 }
 
-[[gnu::flatten]] void Learner::forget_old(RoundNum needed_from) {
+void Learner::forget_old(RoundNum needed_from) {
   const Limits& limits = shared_.options.limits;
   const std::uint64_t entries_max =
       SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;
@@ -333,7 +333,6 @@ void Learner::refresh_gaps() {
     if (later < entries_max && retained_bytes_ <= limits.retained_bytes_max) break;
     forget_from_run(retained_from_.plus(later - std::min(later, entries_max) + 1), end);
   }
-  log_.drop_below(retained_from_);
 }
 
 [[gnu::noinline]] void Learner::forget_from_run(RoundNum least, RoundNum end) {
@@ -341,12 +340,14 @@ void Learner::refresh_gaps() {
   const auto [run, run_end] = log_.from(retained_from_);
   end = std::min(end, run_end);
   const RoundNum from = std::exchange(retained_from_, std::min(least, end));
-  if (run == nullptr) return;
-  retained_bytes_ -= cost(entries_in(*run, from, retained_from_));
-  while (retained_from_ < end && retained_bytes_ > shared_.options.limits.retained_bytes_max) {
-    retained_bytes_ -= cost(run->at(retained_from_));
-    retained_from_ = retained_from_.next();
+  if (run != nullptr) {
+    retained_bytes_ -= cost(entries_in(*run, from, retained_from_));
+    while (retained_from_ < end && retained_bytes_ > shared_.options.limits.retained_bytes_max) {
+      retained_bytes_ -= cost(run->at(retained_from_));
+      retained_from_ = retained_from_.next();
+    }
   }
+  log_.drop_below(retained_from_);
 }
 
 void Learner::drop_state() {
