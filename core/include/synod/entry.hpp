@@ -75,6 +75,9 @@ class EntryRun {
   EntryRun(Entry entry);
   EntryRun(std::vector<Entry> entries);
   EntryRun(std::initializer_list<Entry> entries);
+  // Shares `owner`'s entries. Requires: `owner` keeps them alive, and they never change.
+  EntryRun(const std::shared_ptr<const void>& owner, std::span<const Entry> entries)
+      : first_(owner, entries.data()), size_(entries.size()) {}
 
   [[nodiscard]] const Entry* begin() const { return first_.get(); }
   [[nodiscard]] const Entry* end() const { return begin() + size(); }

@@ -116,8 +116,13 @@ struct Append {
   Timestamp deadline = Timestamp::max();
   // The node that delegated the entry: it gets the commit at once, or the acceptances. 0: none.
   NodeId on_behalf_of;
-  // Further entries. They have the effect of one Append each, in this order, and cost less.
-  std::vector<Entry> following = {};
+  // If it has entries, they take the place of `entry`. They have the effect of one Append each, in
+  // this order, and cost less.
+  EntryRun run = {};
+
+  [[nodiscard]] std::span<const Entry> entries() const {
+    return run.empty() ? std::span(&entry, 1) : std::span(run.begin(), run.size());
+  }
 };
 // Answered by ReadReady or ReadFailed with the same ticket.
 struct Read {

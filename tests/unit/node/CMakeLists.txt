@@ -1,6 +1,7 @@
 synod_add_test(synod_unit_node LABEL unit
   SOURCES
     address_book_test.cpp
+    appends/append_run_test.cpp
     appends/append_waiters_test.cpp
     storage/disk_watch_test.cpp
     duration_test.cpp

@@ -48,10 +48,10 @@ void Replica::step(Timestamp now, Input input) {
   testing::script().stepped_at = now;
   auto* const run = std::get_if<Append>(&input);
   if (run == nullptr) return testing::note(input);
-  const std::vector<Entry> following = std::exchange(run->following, {});
-  testing::script().run_sizes.push_back(1 + following.size());
-  testing::note(input);
-  for (const Entry& entry : following) {
+  const std::vector<Entry> entries(run->entries().begin(), run->entries().end());
+  run->run = {};
+  testing::script().run_sizes.push_back(entries.size());
+  for (const Entry& entry : entries) {
     run->entry = entry;
     testing::note(input);
   }

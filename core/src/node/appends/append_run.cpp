@@ -5,6 +5,8 @@
 
 #include <synod/detail/check.hpp>
 
+#include "base/payload_hints.hpp"
+
 namespace synod {
 namespace {
 
@@ -32,16 +34,49 @@ class ListedCallers final : public AppendCallers {
   Dones dones_;
 };
 
+// By the time that the last user frees a run, its payloads have left the processor's caches.
+struct SharedEntries {
+  explicit SharedEntries(AppendRun::Entries&& entries) : all(std::move(entries)) {}
+  SharedEntries(const SharedEntries&) = delete;
+  SharedEntries& operator=(const SharedEntries&) = delete;
+  ~SharedEntries() {
+    for (const Entry& entry : all) prefetch_counts(entry.payload);
+  }
+
+  AppendRun::Entries all;
+};
+
+AppendRun::Entries moved(std::span<Entry> entries) {
+  return {std::make_move_iterator(entries.begin()), std::make_move_iterator(entries.end())};
+}
+
 }  // namespace
 
 AppendRun::AppendRun(AppendRequest&& request)
-    : callers_(std::make_shared<ListedCallers>(std::move(request.done))) {
+    : size_(1), callers_(std::make_shared<ListedCallers>(std::move(request.done))) {
   terms_of(terms) = terms_of(request);
   entries_.push_back(std::move(request.entry));
 }
 
+const EntryRun& AppendRun::share() {
+  if (is_shared()) return shared_;
+  // A run may be retained for long, and the limits do not count unused capacity.
+  if (entries_.capacity() > 2 * size()) {
+    entries_ = moved(entries_to_change());
+    left_ = 0;
+  }
+  const auto owner = std::make_shared<SharedEntries>(std::exchange(entries_, {}));
+  shared_ = {owner, std::span(owner->all).subspan(std::exchange(left_, 0))};
+  return shared_;
+}
+
+void AppendRun::copy_shared() {
+  entries_.assign(shared_.begin(), shared_.end());
+  shared_ = {};
+}
+
 bool AppendRun::is_continued_by(const AppendRun& next) const {
-  const Entry& last = entries_.back();
+  const Entry& last = entries().back();
   if (last.kind != EntryKind::kState || next.entry().kind != EntryKind::kState) return false;
   const EntryId::Parts before = last.id.parts();
   const EntryId::Parts after = next.id().parts();
@@ -59,7 +94,9 @@ bool AppendRun::try_to_join(AppendRun& next) {
     return false;
   }
   std::ranges::move(std::span(*others).subspan(next.place_, next.size()), std::back_inserter(*own));
-  std::ranges::move(next.entries(), std::back_inserter(entries_));
+  unshare();
+  std::ranges::move(next.entries_to_change(), std::back_inserter(entries_));
+  size_ += next.size();
   next = {};
   return true;
 }
@@ -68,25 +105,26 @@ AppendRun::Callers AppendRun::drop_front(std::size_t count) {
   SYNOD_CHECK(count > 0, "At least one append leaves a run.");
   SYNOD_CHECK(count <= size(), "A run has the appends that leave it.");
   if (count == size()) {
+    shared_ = {};
     entries_.clear();
     left_ = 0;
     return {std::move(callers_), place_};
   }
-  for (Entry& each : entries().first(count)) each.payload = {};
+  for (Entry& each : entries_to_change().first(count)) each.payload = {};
   left_ += count;
+  size_ -= count;
   return {callers_, std::exchange(place_, place_ + count)};
 }
 
 AppendRun AppendRun::take_front(std::size_t count) {
   if (count == size()) return std::move(*this);
-  const std::span<Entry> front = entries().first(count);
-  Entries taken(std::make_move_iterator(front.begin()), std::make_move_iterator(front.end()));
+  Entries taken = moved(entries_to_change().first(count));
   auto [all, place] = drop_front(count);
   return {terms, std::move(taken), std::move(all), place};
 }
 
 AppendRequest AppendRun::take_request() {
-  AppendRequest request{.entry = std::move(entries_[left_]), .retry = {}, .done = {}};
+  AppendRequest request{.entry = std::move(entries_to_change()[0]), .retry = {}, .done = {}};
   terms_of(request) = terms_of(terms);
   Callers callers = drop_front(1);
   if (AppendCallers::Dones* const dones = callers.all->dones()) {

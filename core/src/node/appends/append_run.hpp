@@ -63,14 +63,20 @@ class AppendRun {
             std::size_t place)
       : terms(std::move(shared)),
         entries_(std::move(entries)),
+        size_(entries_.size()),
         callers_(std::move(callers)),
         place_(place) {}
 
-  [[nodiscard]] std::size_t size() const { return callers_ ? entries_.size() - left_ : 0; }
-  [[nodiscard]] std::span<Entry> entries() { return {entries_.data() + left_, size()}; }
-  [[nodiscard]] std::span<const Entry> entries() const { return {entries_.data() + left_, size()}; }
+  [[nodiscard]] std::size_t size() const { return callers_ ? size_ : 0; }
+  [[nodiscard]] std::span<const Entry> entries() const { return {first(), size()}; }
+  [[nodiscard]] std::span<Entry> entries_to_change() {
+    unshare();
+    return {entries_.data() + left_, size()};
+  }
+  // The entries, without a copy. The next change of this run makes one.
+  [[nodiscard]] const EntryRun& share();
   // These two are of the first entry.
-  [[nodiscard]] const Entry& entry() const { return entries_[left_]; }
+  [[nodiscard]] const Entry& entry() const { return *first(); }
   [[nodiscard]] const EntryId& id() const { return entry().id; }
   [[nodiscard]] std::uint64_t payload_bytes(std::size_t count) const {
     std::uint64_t bytes = 0;
@@ -96,9 +102,20 @@ class AppendRun {
 
  private:
   [[nodiscard]] bool is_continued_by(const AppendRun& next) const;
+  [[nodiscard]] bool is_shared() const { return shared_.begin() != nullptr; }
+  [[nodiscard]] const Entry* first() const {
+    return is_shared() ? shared_.begin() : entries_.data() + left_;
+  }
+  void unshare() {
+    if (is_shared()) copy_shared();
+  }
+  void copy_shared();
 
+  // At most one of these two has entries.
+  EntryRun shared_;
   Entries entries_;
   std::size_t left_ = 0;                    // So many at the front have left.
+  std::size_t size_ = 0;                    // Of those that stay.
   std::shared_ptr<AppendCallers> callers_;  // Null if the run is empty.
   std::size_t place_ = 0;
 };

@@ -101,10 +101,10 @@ void Appends::hand_to(Hooks::Taker taker, AppendWaiter&& waiter) {
 
 // Two appends of one entry that have the same rounds and importance share one attempt: an answer of
 // the replica names the entry, not the append.
-void Appends::step_or_share(AppendWaiter&& added) {
+[[gnu::flatten]] void Appends::step_or_share(AppendWaiter&& added) {
   ++added.attempts;
   added.state = AppendWaiter::State::kInReplica;
-  const AppendWaiter& waiter = waiters_[waiters_.add(std::move(added))];
+  AppendWaiter& waiter = waiters_[waiters_.add(std::move(added))];
   bool shared = false;
   for (WaiterSlot slot = waiter.next; slot != kNoWaiter; slot = waiters_[slot].next) {
     const AppendWaiter& other = waiters_[slot];
@@ -114,9 +114,11 @@ void Appends::step_or_share(AppendWaiter&& added) {
   const AppendTerms& terms = waiter.terms;
   fates_.watch(terms.deadline);
   if (shared) return SYNOD_MARK("runner.two-appends-share-an-attempt");
-  const std::span<const Entry> later = waiter.entries().subspan(1);
-  shared_.step(std::in_place_type<protocol::Append>, waiter.entry(), terms.importance, terms.rounds,
-               terms.deadline, terms.on_behalf_of, std::vector(later.begin(), later.end()));
+  const auto step = [&](const Entry& lone, const EntryRun& run) {
+    shared_.step(std::in_place_type<protocol::Append>, lone, terms.importance, terms.rounds,
+                 terms.deadline, terms.on_behalf_of, run);
+  };
+  waiter.size() == 1 ? step(waiter.entry(), {}) : step({}, waiter.share());
 }
 
 // Handles the attempts that decorations failed or resumed, and the appends that await a number.

@@ -164,7 +164,7 @@ void Appends::accept(AppendWaiter&& waiter, DiskLoad disk) {
       why.detail != nullptr && !waiter.is_awaited) {
     return refuse(std::move(waiter), why);
   }
-  if (Entry& entry = waiter.entries()[0]; entry.id.is_nil()) {
+  if (Entry& entry = waiter.entries_to_change()[0]; entry.id.is_nil()) {
     waiter.own = entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
     if (!waiter.own) entry.id = shared_.prng.entry_id();
   } else {

@@ -47,7 +47,8 @@ void Appends::resume_early(const protocol::AppliedRun& applied) {
 void Appends::wait_for_number(AppendWaiter&& waiter) {
   fates_.watch(waiter.terms.deadline);
   queue_awaited(row_.open_for(waiter.terms));
-  waiter.entries()[0].id = shared_.prng.entry_id();  // A provisional id, until it has a number.
+  // A provisional id, until it has a number.
+  waiter.entries_to_change()[0].id = shared_.prng.entry_id();
   row_.wait(waiters_.handle(waiters_.add(std::move(waiter))));
 }
 

@@ -36,7 +36,7 @@ class OwnRow {
   [[nodiscard]] bool number(AppendRun& run) {
     if (id().is_nil()) return false;
     if (run.id().origin == id()) return true;
-    for (Entry& entry : run.entries()) origin_.name(entry);
+    for (Entry& entry : run.entries_to_change()) origin_.name(entry);
     return true;
   }
   void release(const EntryId& first, std::size_t count = 1) { origin_.release_run(first, count); }

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <span>
 #include <utility>
 #include <vector>
@@ -13,6 +12,7 @@
 #include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
 
+#include "protocol/paxos/gathered_entries.hpp"
 #include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
@@ -22,19 +22,18 @@ struct QueuedRun {
   Append append;
   std::size_t left = 0;  // So many have.
 
-  [[nodiscard]] std::size_t size() const { return 1 + append.following.size() - left; }
+  [[nodiscard]] std::size_t size() const { return append.entries().size() - left; }
   [[nodiscard]] const Entry& operator[](std::size_t place) const {
-    return left + place == 0 ? append.entry : append.following[left + place - 1];
+    return append.entries()[left + place];
   }
-  [[nodiscard]] Entry&& take() {
-    return std::move(++left == 1 ? append.entry : append.following[left - 2]);
+  [[nodiscard]] Entry take() {
+    ++left;
+    if (append.run.empty()) return std::move(append.entry);
+    return append.run[left - 1];
   }
-  // Moves the next entries to the end of `taken`. Requires: the first has left.
-  [[gnu::noinline]] void take_following(std::size_t count, std::vector<Entry>& taken) {
-    const std::span<Entry> later = std::span(append.following).subspan(left - 1, count);
-    taken.insert(taken.end(), std::make_move_iterator(later.begin()),
-                 std::make_move_iterator(later.end()));
-    left += count;
+  void take(std::size_t count, GatheredEntries& taken) {
+    const std::size_t from = std::exchange(left, left + count);
+    append.run.empty() ? taken.add(std::move(append.entry)) : taken.add(append.run, from, count);
   }
   // The first entry, with the same wishes.
   [[nodiscard]] Append take_append() {
@@ -42,7 +41,7 @@ struct QueuedRun {
   }
   [[nodiscard]] std::uint64_t room() const {
     std::uint64_t bytes = 0;
-    for (std::size_t place = 0; place < size(); ++place) bytes += room_of((*this)[place]);
+    for (const Entry& entry : append.entries().subspan(left)) bytes += room_of(entry);
     return bytes;
   }
 };
@@ -79,23 +78,22 @@ class AppendQueue {
   void push_early(QueuedRun&& run);
 
   // The first entry of a run leaves. Call erase() after the last one.
-  [[nodiscard]] Entry&& take(Iterator run) {
+  [[nodiscard]] Entry take(Iterator run) {
     --size_;
     bytes_ -= room_of((*run)[0]);
     return run->take();
   }
   // The same for `count` entries with so many bytes of `payload`, which go to the end of `taken`.
-  void take(Iterator run, std::size_t count, std::uint64_t payload, std::vector<Entry>& taken) {
+  void take(Iterator run, std::size_t count, std::uint64_t payload, GatheredEntries& taken) {
     size_ -= count;
     bytes_ -= payload + count * kEntryOverhead;
-    taken.push_back(run->take());
-    if (count > 1) run->take_following(count - 1, taken);
+    run->take(count, taken);
   }
   // Cheap at the front, where runs are taken from nearly always. Requires: the run is empty.
   Iterator erase(Iterator run) {
     SYNOD_CHECK(run->size() == 0, "an entry leaves the queue only by take()");
     if (run != begin()) return runs_.erase(run);
-    run->append.following = std::vector<Entry>();
+    run->append.run = {};
     ++head_;
     if (empty()) clear();
     return begin();

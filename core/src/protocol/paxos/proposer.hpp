@@ -228,7 +228,7 @@ class Proposer {
   RoundNum settle_to_;
   RoundNum listened_end_;
   Flights flights_;
-  std::vector<Entry> gathered_;       // For the batch that is being made.
+  GatheredEntries gathered_;          // For the batch that is being made.
   std::vector<Stretch> provenances_;  // Of its rounds, in order.
   std::vector<PlacedRun> chosen_;     // By the last acceptance.
   std::size_t unchosen_ = 0;

@@ -65,15 +65,15 @@ inline void Proposer::add_appends(Gathering& batch, AppendQueue::Iterator run) {
                                batch.entries_max - gathered_.size()});
   const std::uint64_t bytes_left = limits.batch_bytes_max - batch.bytes;
   const std::uint64_t window_left = limits.window_bytes_max - unchosen_bytes_;
+  const Entry* const entries = &(*run)[0];
   std::size_t count = 0;
   std::uint64_t payload = 0;
   do {
-    const Entry& entry = (*run)[count++];
+    const Entry& entry = entries[count++];
     payload += entry.payload.size();
     allowance_.spend(Learner::cost(entry), shared_.now);
   } while (count < most && payload + count * kEntryOverhead < bytes_left &&
            payload <= window_left && allowance_.is_left(shared_.now));
-  if (gathered_.empty()) gathered_.reserve(std::min(queue_.size(), batch.entries_max));
   queue_.take(run, count, payload, gathered_);
   note_gathered(batch, count, payload);
   if (run->size() > 0) return SYNOD_MARK("proposer.takes-part-of-a-run");
@@ -94,12 +94,15 @@ inline std::optional<Provenance> Proposer::add_entries(Gathering& batch, RoundNu
     }
   } else if (const Mandate::Forced* const forced = mandate_->forced(next_)) {
     SYNOD_MARK("proposer.proposes-what-binds");
-    note_gathered(batch, 1, gathered_.emplace_back(forced->entry).payload.size());
+    gathered_.add(Entry(forced->entry));
+    note_gathered(batch, 1, forced->entry.payload.size());
     return Provenance{.is_bound = true};
   }
   if (!must_fill(next_, window_end)) return std::nullopt;
   SYNOD_MARK("proposer.fills-a-hole");
-  gathered_.emplace_back().id = shared_.prng.entry_id();
+  Entry noop;
+  noop.id = shared_.prng.entry_id();
+  gathered_.add(std::move(noop));
   note_gathered(batch, 1, 0);
   return Provenance{.is_appended_here = true, .is_bound = is_bound};
 }
@@ -116,7 +119,7 @@ bool Proposer::is_idle() const {
   return !leads() || (!is_expected(next_) && electorates_.at(next_) == covered_);
 }
 
-std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
+[[gnu::flatten]] std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   if (!leads() || wants_renewal()) return std::nullopt;
   const std::size_t entries_max =
       SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : shared_.options.limits.batch_entries_max;
@@ -138,13 +141,10 @@ std::optional<Proposer::Batch> Proposer::next_batch(RoundNum window_end) {
   if (next_ > window_end) return std::nullopt;
   Batch batch{.first = next_, .entries = {}, .electorate = electorates_.at(next_)};
   if (batch.electorate == nullptr || !covers(batch.electorate, next_)) return std::nullopt;
-  std::vector<Entry>& entries = gathered_;
   provenances_.clear();
   fill({std::min(open.end, window_end.next()), entries_max}, batch.electorate, window_end);
-  if (entries.empty()) return std::nullopt;
-  // A lone entry needs no vector, so the next batch can use this one.
-  batch.entries = entries.size() == 1 ? EntryRun(std::move(entries[0])) : std::move(entries);
-  entries.clear();
+  if (gathered_.size() == 0) return std::nullopt;
+  batch.entries = gathered_.take();
   batch.listeners = listening_learners(*batch.electorate);
   launch(batch);
   return batch;
@@ -160,7 +160,7 @@ void Proposer::fill(Gathering batch, const ElectoratePtr& electorate, RoundNum w
       provenances_.push_back({*provenance});
     provenances_.back().rounds += next_.above(first);
   }
-  SYNOD_CHECK(gathered_.empty() || electorates_.at(next_.previous()) == electorate,
+  SYNOD_CHECK(gathered_.size() == 0 || electorates_.at(next_.previous()) == electorate,
               "a batch has one electorate");
 }
 

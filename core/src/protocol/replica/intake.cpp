@@ -10,12 +10,12 @@ namespace synod::protocol {
 
 // A run goes into the queue as a whole, or else each of its entries is judged by itself.
 [[gnu::flatten]] void Intake::take(Append&& append, Standing standing, const std::string& ejected) {
-  if (append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
+  if (append.run.empty() && append.entry.id.is_nil()) append.entry.id = shared_.prng.entry_id();
   const std::optional<AppendErrorKind> kind = refusal(append, standing);
   const bool is_whole = !kind.has_value() && is_uniform(append);
   QueuedRun run{std::move(append)};
   if (is_whole && proposer_.try_to_enqueue(run)) return;
-  if (run.size() > 1) return take_each(run, standing, ejected);
+  if (!run.append.run.empty()) return take_each(run, standing, ejected);
   const bool fetches = run.append.importance == Importance::kMaintainOrFetch;
   if (fetches && kind.has_value() && kind != AppendErrorKind::kShutDown) ask_a_peer();
   fail(run[0].id, kind.value_or(AppendErrorKind::kOverloaded), ejected);
@@ -26,9 +26,8 @@ bool Intake::is_too_large(const Entry& entry) const {
 }
 
 bool Intake::is_uniform(const Append& append) const {
-  return std::ranges::all_of(append.following, [&](const Entry& entry) {
-    return entry.kind == EntryKind::kState && append.entry.kind == EntryKind::kState &&
-           !entry.id.is_nil() && !is_too_large(entry);
+  return std::ranges::all_of(append.run, [&](const Entry& entry) {
+    return entry.kind == EntryKind::kState && !entry.id.is_nil() && !is_too_large(entry);
   });
 }
 
@@ -40,7 +39,7 @@ bool Intake::is_uniform(const Append& append) const {
 
 std::optional<AppendErrorKind> Intake::refusal(const Append& append, Standing standing) const {
   if (shared_.is_shut_down) return AppendErrorKind::kShutDown;
-  if (is_too_large(append.entry)) return AppendErrorKind::kTooLarge;
+  if (is_too_large(append.entries()[0])) return AppendErrorKind::kTooLarge;
   if (participant_.has_storage_trouble()) return AppendErrorKind::kStorage;
   if (!participant_.may_vote()) {
     // A node that lacks entries may be a member without knowing it.

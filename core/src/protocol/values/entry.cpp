@@ -1,6 +1,4 @@
 #include <algorithm>
-#include <cstdint>
-#include <utility>
 
 #include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
@@ -8,32 +6,6 @@
 #include "base/thread_blocks.hpp"
 
 namespace synod {
-namespace {
-
-// The owner of a run. By the time that a run is freed, its payloads have left the caches.
-struct OwnedEntries {
-  explicit OwnedEntries(std::vector<Entry> entries) : all(std::move(entries)) {}
-  OwnedEntries(const OwnedEntries&) = delete;
-  OwnedEntries& operator=(const OwnedEntries&) = delete;
-  ~OwnedEntries() {
-    // Payload::copy_of() keeps its counts before the bytes. They take at least this much.
-    constexpr std::uintptr_t kCountsBytes = 32;
-    std::uintptr_t end_of_last = 0;
-    for (const Entry& entry : all) {
-      const auto first = reinterpret_cast<std::uintptr_t>(entry.payload.bytes().data());
-      const std::uintptr_t gap = first - std::exchange(end_of_last, first + entry.payload.size());
-      if (gap < kCountsBytes) continue;  // Both are parts of one buffer, and share its counts.
-      // NOLINTBEGIN(performance-no-int-to-ptr): these addresses may lie outside of any object.
-      __builtin_prefetch(reinterpret_cast<const void*>(first - kCountsBytes), 1);
-      __builtin_prefetch(reinterpret_cast<const void*>(first - 1), 1);
-      // NOLINTEND(performance-no-int-to-ptr)
-    }
-  }
-
-  std::vector<Entry> all;
-};
-
-}  // namespace
 
 EntryRun::EntryRun(Entry entry)
     : first_(std::allocate_shared<Entry>(BlockAllocator<Entry>(), std::move(entry))), size_(1) {}
@@ -42,8 +14,8 @@ EntryRun::EntryRun(std::vector<Entry> entries) : size_(entries.size()) {
   if (entries.empty()) return;
   // A run may be retained for long, and the limits do not count unused capacity.
   if (entries.capacity() > 2 * entries.size()) entries.shrink_to_fit();
-  const auto owner = std::make_shared<OwnedEntries>(std::move(entries));
-  first_ = {owner, owner->all.data()};
+  const auto owner = std::make_shared<std::vector<Entry>>(std::move(entries));
+  first_ = {owner, owner->data()};
 }
 
 EntryRun::EntryRun(std::initializer_list<Entry> entries) : EntryRun(std::vector(entries)) {}

@@ -54,12 +54,10 @@ void RecordedCluster::on_input(Timestamp now, const protocol::Input& input) {
   }
   if (now < from_) return;
   if (const auto* const append = std::get_if<protocol::Append>(&input)) {
-    const auto ask = [&](const Entry& entry) {
+    for (const Entry& entry : append->entries()) {
       add(now, {.happening = Happening::kAppendAsked,
                 .text = "asked to append " + synod::describe(entry)});
-    };
-    ask(append->entry);
-    std::ranges::for_each(append->following, ask);
+    }
   } else if (const auto* const gone = std::get_if<protocol::PeerGone>(&input)) {
     add(now, {.text = "the process of node " + to_string(gone->node) + " is gone"});
   } else if (std::holds_alternative<protocol::Read>(input)) {

@@ -63,9 +63,10 @@ Append draw_run(Prng& prng, Timestamp now, RoundNum window_end, std::uint64_t& l
     if (prng.chance(0.08)) made.kind = EntryKind::kComponent;
     return made;
   };
+  std::vector<Entry> entries{draw_entry()};
+  while (prng.chance(0.75)) entries.push_back(draw_entry());
   Append run;
-  run.entry = draw_entry();
-  while (prng.chance(0.75)) run.following.push_back(draw_entry());
+  run.run = std::move(entries);
   run.deadline = now.after(std::chrono::milliseconds(prng.below(80)));
   if (prng.chance(0.3)) {
     run.rounds.first = window_end.plus(prng.below(4));
@@ -95,6 +96,23 @@ TEST(AppendRuns, FareAsTheirEntriesWouldOneByOne) {
   for (std::uint64_t seed = 1; seed <= 300; ++seed) compare_runs_with_single_appends(seed);
 }
 
+TEST(GatheredEntries, ShareOnlyARunThatIsAllOfTheBatch) {
+  const EntryRun run{entry(1, "a"), entry(2, "b"), entry(3, "c")};
+  GatheredEntries gathered;
+  gathered.add(run, 0, 3);
+  EXPECT_EQ(gathered.take().begin(), run.begin());
+
+  gathered.add(run, 0, 2);
+  const EntryRun part = gathered.take();
+  EXPECT_EQ(part, run.slice(0, 2));
+  EXPECT_NE(part.begin(), run.begin());
+
+  gathered.add(run, 0, 3);
+  gathered.add(entry(4, "d"));
+  EXPECT_EQ(gathered.take(), (EntryRun{run[0], run[1], run[2], entry(4, "d")}));
+  EXPECT_EQ(gathered.size(), 0u);
+}
+
 // Node 1 leads, and appends these texts as one run of a new row. Returns the round before them.
 RoundNum append_run(Nodes& nodes, const std::vector<std::string>& texts) {
   Append open;
@@ -103,12 +121,10 @@ RoundNum append_run(Nodes& nodes, const std::vector<std::string>& texts) {
   nodes.run(kMoment);
   Origin origin(77);
   origin.found(nodes.at(1).replica->origin_of(77).value());
+  std::vector<Entry> entries;
+  for (const std::string& text : texts) origin.name(entries.emplace_back(entry(0, text)));
   Append run;
-  for (const std::string& text : texts) {
-    origin.name(run.following.emplace_back(entry(0, text)));
-  }
-  run.entry = run.following.front();
-  run.following.erase(run.following.begin());
+  run.run = std::move(entries);
   for (std::uint64_t id = 1; id <= nodes.count(); ++id) nodes.at(id).events.clear();
   const RoundNum before = nodes.view(1).applied;
   nodes.step(1, run);
