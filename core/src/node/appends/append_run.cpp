@@ -58,8 +58,8 @@ AppendRun::AppendRun(AppendRequest&& request)
   entries_.push_back(std::move(request.entry));
 }
 
-const EntryRun& AppendRun::share() {
-  if (is_shared()) return shared_;
+EntryRun AppendRun::share() {
+  if (is_shared()) return shared_.slice(left_, size());
   // A run may be retained for long, and the limits do not count unused capacity.
   if (entries_.capacity() > 2 * size()) {
     entries_ = moved(entries_to_change());
@@ -71,7 +71,7 @@ const EntryRun& AppendRun::share() {
 }
 
 void AppendRun::copy_shared() {
-  entries_.assign(shared_.begin(), shared_.end());
+  entries_.assign(shared_.begin() + std::exchange(left_, 0), shared_.end());
   shared_ = {};
 }
 
@@ -110,9 +110,12 @@ AppendRun::Callers AppendRun::drop_front(std::size_t count) {
     left_ = 0;
     return {std::move(callers_), place_};
   }
-  for (Entry& each : entries_to_change().first(count)) each.payload = {};
+  if (!is_shared()) {
+    for (Entry& each : entries_to_change().first(count)) each.payload = {};
+  }
   left_ += count;
   size_ -= count;
+  if (left_ > size_) unshare();  // The limits no longer count the payloads that have left.
   return {callers_, std::exchange(place_, place_ + count)};
 }
 

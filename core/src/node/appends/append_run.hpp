@@ -73,8 +73,8 @@ class AppendRun {
     unshare();
     return {entries_.data() + left_, size()};
   }
-  // The entries, without a copy. The next change of this run makes one.
-  [[nodiscard]] const EntryRun& share();
+  // The entries, without a copy. Later changes of this run do not touch the result.
+  [[nodiscard]] EntryRun share();
   // These two are of the first entry.
   [[nodiscard]] const Entry& entry() const { return *first(); }
   [[nodiscard]] const EntryId& id() const { return entry().id; }
@@ -93,7 +93,7 @@ class AppendRun {
     std::shared_ptr<AppendCallers> all;
     std::size_t place = 0;
   };
-  // These take the first appends out, in a time that does not depend on how many stay.
+  // These take the first appends out, at a cost in proportion to them, on average.
   [[nodiscard]] AppendRun take_front(std::size_t count);
   [[nodiscard]] AppendRequest take_request();
   [[nodiscard]] Callers drop_front(std::size_t count);
@@ -104,12 +104,12 @@ class AppendRun {
   [[nodiscard]] bool is_continued_by(const AppendRun& next) const;
   [[nodiscard]] bool is_shared() const { return shared_.begin() != nullptr; }
   [[nodiscard]] const Entry* first() const {
-    return is_shared() ? shared_.begin() : entries_.data() + left_;
+    return (is_shared() ? shared_.begin() : entries_.data()) + left_;
   }
   void unshare() {
     if (is_shared()) copy_shared();
   }
-  void copy_shared();
+  void copy_shared();  // Only those that stay.
 
   // At most one of these two has entries.
   EntryRun shared_;

@@ -114,9 +114,9 @@ void Appends::hand_to(Hooks::Taker taker, AppendWaiter&& waiter) {
   const AppendTerms& terms = waiter.terms;
   fates_.watch(terms.deadline);
   if (shared) return SYNOD_MARK("runner.two-appends-share-an-attempt");
-  const auto step = [&](const Entry& lone, const EntryRun& run) {
+  const auto step = [&](const Entry& lone, EntryRun&& run) {
     shared_.step(std::in_place_type<protocol::Append>, lone, terms.importance, terms.rounds,
-                 terms.deadline, terms.on_behalf_of, run);
+                 terms.deadline, terms.on_behalf_of, std::move(run));
   };
   waiter.size() == 1 ? step(waiter.entry(), {}) : step({}, waiter.share());
 }

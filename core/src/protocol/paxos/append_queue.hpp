@@ -33,7 +33,13 @@ struct QueuedRun {
   }
   void take(std::size_t count, GatheredEntries& taken) {
     const std::size_t from = std::exchange(left, left + count);
-    append.run.empty() ? taken.add(std::move(append.entry)) : taken.add(append.run, from, count);
+    if (append.run.empty()) return taken.add(std::move(append.entry));
+    taken.add(append.run, from, count);
+    if (left > size() && size() > 0) let_go();
+  }
+  // Frees the entries that have left, because the limits no longer count them.
+  [[gnu::noinline]] void let_go() {
+    append.run = std::vector(append.run.begin() + std::exchange(left, 0), append.run.end());
   }
   // The first entry, with the same wishes.
   [[nodiscard]] Append take_append() {

@@ -41,6 +41,23 @@ TEST(SharedRun, HasOneCopyOfTheEntries) {
   EXPECT_EQ(run.share().begin(), shared.begin());
 }
 
+TEST(SharedRun, MayBeASmallRestOfALongOne) {
+  AppendRun run = run_of("abcdefghijklmnop");
+  (void)run.take_front(13);
+  EXPECT_EQ(letters_of(run.share()), "nop");
+  EXPECT_EQ(letters_of(run.entries()), "nop");
+}
+
+TEST(SharedRun, IsCopiedOnceMostOfItHasLeft) {
+  AppendRun run = run_of("abcde");
+  const EntryRun shared = run.share();
+  (void)run.drop_front(2);
+  EXPECT_EQ(run.share().begin(), &shared[2]);
+  (void)run.drop_front(1);
+  EXPECT_NE(run.entries().data(), &shared[3]);
+  EXPECT_EQ(letters_of(run.entries()), "de");
+}
+
 TEST(SharedRun, IsNotTouchedByAnyChange) {
   using Change = std::function<void(AppendRun&)>;
   const std::vector<std::pair<Change, std::string>> changes = {

@@ -113,6 +113,17 @@ TEST(GatheredEntries, ShareOnlyARunThatIsAllOfTheBatch) {
   EXPECT_EQ(gathered.size(), 0u);
 }
 
+TEST(QueuedRun, FreesItsFrontOnceMostOfItHasLeft) {
+  QueuedRun run;
+  run.append.run = {entry(1, "a"), entry(2, "b"), entry(3, "c")};
+  GatheredEntries gathered;
+  run.take(2, gathered);
+  EXPECT_EQ(run.append.run, EntryRun{entry(3, "c")});
+  run.take(1, gathered);
+  EXPECT_EQ(gathered.take(), (EntryRun{entry(1, "a"), entry(2, "b"), entry(3, "c")}));
+  EXPECT_EQ(run.size(), 0u);
+}
+
 // Node 1 leads, and appends these texts as one run of a new row. Returns the round before them.
 RoundNum append_run(Nodes& nodes, const std::vector<std::string>& texts) {
   Append open;
