@@ -28,6 +28,7 @@ void HugePages::follow_heap() {
   const std::uintptr_t end = end_of_heap();
   if (std::exchange(end_, end) == end || end <= begin_) return;
   const std::uintptr_t first = begin_ - begin_ % static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): the heap is no object.
   (void)madvise(reinterpret_cast<void*>(first), end - first, MADV_HUGEPAGE);
 }
 

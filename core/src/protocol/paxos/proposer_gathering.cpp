@@ -160,8 +160,8 @@ void Proposer::fill(Gathering batch, const ElectoratePtr& electorate, RoundNum w
       provenances_.push_back({*provenance});
     provenances_.back().rounds += next_.above(first);
   }
-  SYNOD_CHECK(gathered_.size() == 0 || electorates_.at(next_.previous()) == electorate,
-              "a batch has one electorate");
+  if (gathered_.size() == 0) return;
+  SYNOD_CHECK(electorates_.at(next_.previous()) == electorate, "a batch has one electorate");
 }
 
 // Makes one flight of each stretch of rounds with the same provenance.
