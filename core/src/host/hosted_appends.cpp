@@ -109,7 +109,7 @@ Timestamp HostedNode::taken_at() {
   return *taken_at_;
 }
 
-[[gnu::flatten]] void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
+void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const std::size_t count = appends->entries.size();
   if (waiting_ == 0) at_work_.emplace(quick_strand_.hold());
   waiting_ += std::max<std::size_t>(count, 1);
@@ -131,8 +131,7 @@ Timestamp HostedNode::taken_at() {
 }
 
 // `run` is a part of the `count` appends.
-[[gnu::noinline]] void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run,
-                                           std::size_t count) {
+void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::size_t count) {
   const AppendOptions& options = appends.options;
   // NOLINTBEGIN(bugprone-use-after-move): only the last pass moves the run.
   for (std::size_t left = run.size(); left > 0;) {

@@ -171,7 +171,7 @@ void AppendFates::refuse(AppendRun&& run, const AppendError& error) {
   completions_.push_back({run.drop_front(1), {to_status(error)}});
 }
 
-[[gnu::flatten]] void AppendFates::tell_callers() {
+void AppendFates::tell_callers() {
   std::swap(completions_, completions_at_hand_);
   for (auto& [callers, result] : completions_at_hand_) {
     callers.all->end(callers.place, std::move(result));

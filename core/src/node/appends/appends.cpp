@@ -101,7 +101,7 @@ void Appends::hand_to(Hooks::Taker taker, AppendWaiter&& waiter) {
 
 // Two appends of one entry that have the same rounds and importance share one attempt: an answer of
 // the replica names the entry, not the append.
-[[gnu::flatten]] void Appends::step_or_share(AppendWaiter&& added) {
+void Appends::step_or_share(AppendWaiter&& added) {
   ++added.attempts;
   added.state = AppendWaiter::State::kInReplica;
   AppendWaiter& waiter = waiters_[waiters_.add(std::move(added))];
