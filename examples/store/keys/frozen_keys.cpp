@@ -57,10 +57,12 @@ void FrozenKeys::add_records(synod::Bytes& piece) {
   auto live = last_.has_value() ? live_->upper_bound(*last_) : live_->begin();
   auto old = preserved_.begin();
   const Record* record = nullptr;
-  for (auto ahead = live; piece.size() < piece_bytes_ && !parts_;) {
-    // The records are scattered in memory. This runs ahead of the walk.
-    for (int steps = record == nullptr ? 16 : 1; steps > 0 && ahead != live_->end(); --steps)
-      (ahead++)->prefetch();
+  for (auto heads = live, texts = live; piece.size() < piece_bytes_ && !parts_;) {
+    // The records are scattered in memory. These run ahead of the walk.
+    for (int steps = record == nullptr ? 16 : 1; steps > 0 && heads != live_->end(); --steps)
+      (heads++)->prefetch();
+    for (int steps = record == nullptr ? 4 : 1; steps > 0 && texts != live_->end(); --steps)
+      (texts++)->prefetch_text();
     const auto is_live_next = [&] {
       return live != live_->end() && (old == preserved_.end() || ByHash()(*live, *old));
     };

@@ -34,6 +34,10 @@ Record Record::copy_as(Name key) const {
   return copy;
 }
 
+void Record::prefetch_text() const {
+  if (!head_->is_large) head_->prefetch_text();
+}
+
 Text Record::bytes() const {
   if (large() != nullptr) return std::get<std::string>(*large());
   return {head_->text() + head_->key_bytes, head_->value_bytes};
@@ -50,13 +54,16 @@ ValuePtr Record::unpacked() const {
   return value;
 }
 
+void Record::Head::prefetch_text() {
+  const std::size_t size = std::min<std::size_t>(key_bytes + value_bytes, 512);
+  for (std::size_t at = 0; at < size; at += 64) __builtin_prefetch(text() + size - at);
+}
+
 void Record::Free::operator()(Head* head) const {
   if (head->is_large) {
     static_cast<LargeHead*>(head)->~LargeHead();
   } else {
-    // The allocator gives this memory to the next record of that size.
-    const std::size_t size = std::min<std::size_t>(head->key_bytes + head->value_bytes, 512);
-    for (std::size_t at = 0; at < size; at += 64) __builtin_prefetch(head->text() + size - at, 1);
+    head->prefetch_text();  // The allocator gives this memory to the next record of that size.
   }
   operator delete(head);
 }

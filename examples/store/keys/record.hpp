@@ -36,6 +36,8 @@ class Record {
   [[nodiscard]] std::optional<Text> field(Text name) const;
   [[nodiscard]] ValuePtr unpacked() const;
   void prefetch() const { __builtin_prefetch(head_.get()); }
+  // Of the key and a packed value. It reads the head, so prefetch() that earlier.
+  void prefetch_text() const;
   // Its estimated memory, when it was made.
   [[nodiscard]] std::size_t weight() const { return 96 + head_->key_bytes + head_->value_bytes; }
   // Of a large value: as it was when the record was made.
@@ -68,6 +70,7 @@ class Record {
     [[nodiscard]] char* text() {
       return reinterpret_cast<char*>(this) + (is_large ? sizeof(LargeHead) : sizeof(Head));
     }
+    void prefetch_text();  // Requires: it is not large.
   };
   struct LargeHead : Head {
     ValuePtr value;

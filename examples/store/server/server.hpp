@@ -37,9 +37,9 @@ struct CommandCount {
 };
 
 struct Counters {
-  void count(Text command, std::chrono::nanoseconds time) {
+  void count(Text command, std::chrono::nanoseconds time, std::int64_t calls = 1) {
     CommandCount& counted = by_command[command];
-    ++counted.calls;
+    counted.calls += static_cast<std::uint64_t>(calls);
     counted.time += time;
   }
 

@@ -191,7 +191,14 @@ void Conversation::count_commands(const Answer& answer) {
   if (count == 0 || client_.ticket != 0) return;
   const auto share =
       (std::chrono::steady_clock::now() - started_) / static_cast<std::int64_t>(count);
-  for (const Text name : std::span(draft_.names).first(count)) server_.counters.count(name, share);
+  // A pipeline mostly repeats its command.
+  const std::vector<Text>& names = draft_.names;
+  for (std::size_t first = 0, end = 1; first < count; ++end) {
+    if (end < count && names[end] == names[first]) continue;
+    const auto calls = static_cast<std::int64_t>(end - first);
+    server_.counters.count(names[first], share * calls, calls);
+    first = end;
+  }
 }
 
 // The waiter is woken or overdue. Its request, of `size` bytes, was just parsed.
