@@ -64,7 +64,8 @@ void NodeBackend::run(Job& job, Done<absl::StatusOr<Answer>> done) {
   job.batch.sender = node_.local().node;
   if (job.route == Route::kSweepAndRead) return sweep_and_read(job, std::move(done));
   if (job.route != Route::kLog) return read(job, std::move(done));
-  group_.add([this, &job, done = std::move(done)]() mutable { append_job(job, std::move(done)); });
+  group_.add([this, &job, done = std::move(done)]() mutable { append_job(job, std::move(done)); },
+             job.batch.requests.size());
 }
 
 // If the leader fails meanwhile, the node sends the entry to the next one. It takes effect once.
