@@ -15,6 +15,7 @@
 #include <synod/client.hpp>
 #include <synod/client_port.hpp>
 #include <synod/decoration.hpp>
+#include <synod/memory_storage.hpp>
 
 #include "integration/accounts.hpp"
 #include "integration/watched_call.hpp"
@@ -248,6 +249,59 @@ TEST_F(AppendAllTest, ACancellationSendsNoEntryThatWasWaiting) {
   const Values values = await(call);
   EXPECT_EQ(values.front(), kPerhaps);
   EXPECT_EQ(values.back(), kNever);
+}
+
+// Notes how many entries each write has.
+class CountingStorage final : public Storage {
+ public:
+  CountingStorage(Runtime& runtime, WriteStart start, std::vector<std::size_t>& counts)
+      : runtime_(runtime), memory_(runtime), start_(start), counts_(counts) {}
+
+  void load(LoadDone done) override { memory_.load(std::move(done)); }
+  WriteStart write(const WriteBatch& batch, WriteDone done) override {
+    std::size_t count = 0;
+    for (const Record& record : batch.records) {
+      if (const auto* accepted = std::get_if<AcceptedRecord>(&record))
+        count += accepted->run.entries.size();
+    }
+    if (count > 0) counts_.push_back(count);
+    if (start_ == WriteStart::kPending)
+      runtime_.post([done = std::move(done)]() mutable { done(absl::OkStatus()); });
+    return start_;
+  }
+  [[nodiscard]] std::uint64_t size() const override { return 0; }
+
+ private:
+  Runtime& runtime_;
+  MemoryStorage memory_;
+  WriteStart start_;
+  std::vector<std::size_t>& counts_;
+};
+
+std::vector<std::size_t> writes_for_512_appends(WriteStart start) {
+  std::vector<std::size_t> counts;
+  asio::io_context io;
+  const auto work = asio::make_work_guard(io);
+  const std::vector<Member> members = members_on_free_ports(1);
+  AccountNode node(io, options_of(NodeId(1), members), tcp(members[0].address),
+                   [&](const HostContext& context) {
+                     return std::make_unique<CountingStorage>(context.runtime, start, counts);
+                   });
+  WatchedCall<absl::Status> started;
+  node.async_start(started.token());
+  EXPECT_TRUE(started.await(io).ok());
+  for (const std::size_t count : {1, 512}) {
+    counts.clear();
+    WatchedCall<std::vector<absl::StatusOr<std::int64_t>>> call;
+    node.async_append_all(std::vector(count, Deposit{1}), call.token());
+    EXPECT_TRUE(call.await(io).back().ok());
+  }
+  return counts;
+}
+
+TEST(AppendAllOnAStorageTest, OneThatSyncsGetsFewerWrites) {
+  EXPECT_EQ(writes_for_512_appends(WriteStart::kWritten), (std::vector<std::size_t>{256, 256}));
+  EXPECT_EQ(writes_for_512_appends(WriteStart::kPending), (std::vector<std::size_t>{512}));
 }
 
 TEST(AppendAllInAClusterTest, AFollowerDelegatesTheEntriesOfAFuture) {

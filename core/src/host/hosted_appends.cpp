@@ -90,7 +90,8 @@ void HostedNode::take_all(std::vector<Inbox::Item>& items) {
     if (const auto* appends = std::get_if<Inbox::Appends>(&item))
       appends_in_all += (*appends)->entries.size();
   }
-  turns_ = TurnShares(appends_in_all);
+  const bool is_on_disk = runner_ != nullptr && runner_->writes_take_time();
+  turns_ = TurnShares(appends_in_all, is_on_disk ? TurnShares::kOnDisk : TurnShares::kInMemory);
   watch_.on_drain();
   taken_at_.reset();
   for (Inbox::Item& item : items) {

@@ -91,7 +91,7 @@ class Inbox {
 
  private:
   // A run spans several turns, so that a small rest is no run of its own.
-  static constexpr std::size_t kRunMax = 4 * TurnShares::kAppends;
+  static constexpr std::size_t kRunMax = 2 * TurnShares::kOnDisk;
 
   bool join_last(std::vector<Item>& items, const void* kind, const AppendOptions& options,
                  NodeCore::Join add) {

@@ -156,6 +156,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const;
+  [[nodiscard]] bool writes_take_time() const { return storage_work_.writes_take_time(); }
 
  private:
   using Phase = RunnerPhase;

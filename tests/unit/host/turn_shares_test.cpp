@@ -12,8 +12,9 @@ namespace {
 using Sizes = std::vector<std::size_t>;
 
 // The appends of each turn, if they arrive in runs of `run_size`.
-Sizes turns_of(std::size_t appends, std::size_t run_size) {
-  TurnShares shares(appends);
+Sizes turns_of(std::size_t appends, std::size_t run_size,
+               std::size_t share = TurnShares::kInMemory) {
+  TurnShares shares(appends, share);
   Sizes turns{0};
   for (std::size_t left = appends; left > 0;) {
     const std::size_t count = std::min({left, run_size, shares.room()});
@@ -33,6 +34,11 @@ TEST(TurnShares, GivesASmallRestToTheLastTurn) {
     EXPECT_EQ(turns_of(512, run_size), (Sizes{256, 256}));
     EXPECT_EQ(turns_of(1030, run_size), (Sizes{256, 256, 256, 262}));
   }
+}
+
+TEST(TurnShares, TakesMoreInEachTurnOnADisk) {
+  EXPECT_EQ(turns_of(768, 100, TurnShares::kOnDisk), (Sizes{768}));
+  EXPECT_EQ(turns_of(769, 100, TurnShares::kOnDisk), (Sizes{512, 257}));
 }
 
 }  // namespace

@@ -104,7 +104,8 @@ void StorageWork::write_in_flight() {
     }
   };
   storage_.keep_free(schedule_.space_wanted());
-  if (storage_.write(write_->batch->batch, std::move(done)) == WriteStart::kWritten) {
+  last_start_ = storage_.write(write_->batch->batch, std::move(done));
+  if (last_start_ == WriteStart::kWritten) {
     write_->batch.reset();
     on_write_done(absl::OkStatus());
     // The next batch needs another pass, even if the replica has nothing to say.

@@ -90,6 +90,8 @@ class StorageWork {
     if (!is_behind()) return DiskLoad::kKeepsUp;
     return trouble_ != Trouble::kNone ? DiskLoad::kBehindInTrouble : DiskLoad::kBehind;
   }
+  // Whether the storage answered the last write later, as one does that syncs.
+  [[nodiscard]] bool writes_take_time() const { return last_start_ == WriteStart::kPending; }
   [[nodiscard]] bool lacks_space() const { return write_again_ != Timestamp::max(); }
   // Whether a stopping node has nothing more to wait for.
   [[nodiscard]] bool is_finished() const {
@@ -142,6 +144,7 @@ class StorageWork {
   Timestamp write_again_ = Timestamp::max();  // After a write that found no space.
   Timestamp mark_at_ = Timestamp::max();      // The next call of Storage::mark_durable().
   bool needs_marks_;
+  WriteStart last_start_ = WriteStart::kWritten;
   DiskWatch disk_watch_;
   // It lasts until the disk has written what piled up meanwhile.
   enum class Trouble : std::uint8_t { kNone, kHangs, kFull };
