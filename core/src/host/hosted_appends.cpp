@@ -147,8 +147,7 @@ void HostedNode::pass_on(const PendingAppends& appends, AppendRun&& run, std::si
     if (options.timeout > Duration::zero()) run.terms.deadline = taken_at().after(options.timeout);
     runner_->promise_turn();
     if (options.stream != nullptr) {
-      for (std::size_t i = 0; i < size; ++i)
-        streams_->append(options.stream, run.take_request(), appends.cancellation);
+      streams_->append(options.stream, run.take_front(size), appends.cancellation);
     } else if (left > 0) {
       upgrades_->append(run.take_front(size), appends.cancellation.get());
     } else {

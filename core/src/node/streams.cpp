@@ -15,16 +15,16 @@ namespace synod {
 class OrderedStream {
  public:
   struct Waiting {
-    AppendRequest request;
-    CancellationPtr cancellation;
+    AppendRun lone;
+    Cancellation* cancellation;  // The callers of `lone` own it.
   };
 
   std::atomic<Streams*> owner = nullptr;
   std::atomic<bool> has_refusal = false;
-  CallOrder<AppendReceipt> order;
+  CallOrder<RunResult> order;
   OriginId row;                  // Nil before it is open, and after its end.
   std::vector<Waiting> waiting;  // For the row, from place 1 on.
-  std::uint64_t at_runner = 0;   // Callbacks that refer to this stream.
+  std::uint64_t at_runner = 0;   // Requests whose ends refer to this stream.
 };
 
 OrderedStreamPtr make_ordered_stream() { return std::make_shared<OrderedStream>(); }
@@ -43,7 +43,37 @@ void end_if_cancelled(OrderedStream* stream, std::uint64_t place,
   }
 }
 
+// Takes the callers out of `run`, for the order. Returns the place of its first append.
+std::uint64_t enlist(OrderedStream& stream, AppendRun& run,
+                     std::shared_ptr<AppendCallers> results) {
+  const std::size_t count = run.size();
+  const std::uint64_t place = stream.order.next();
+  auto tell = [callers = run.exchange_callers({std::move(results), place})](
+                  absl::StatusOr<RunResult> told) mutable {
+    RunResult result = told.ok() ? *std::move(told) : RunResult{told.status()};
+    const auto [all, first] = callers;  // The call may destroy this function.
+    callers.place += result.count;
+    all->end(first, std::move(result));
+  };
+  return stream.order.add(std::move(tell), count);
+}
+
 }  // namespace
+
+// Stands between the runner and the callers of a run. Its places are those of the stream.
+class Streams::Results final : public AppendCallers {
+ public:
+  Results(OrderedStream& stream, CancellationPtr cancellation)
+      : stream_(stream), cancellation_(std::move(cancellation)) {}
+
+  void end(std::size_t place, RunResult&& result) override {
+    stream_.owner.load()->on_ended(stream_, place, std::move(result));
+  }
+
+ private:
+  OrderedStream& stream_;
+  CancellationPtr cancellation_;  // The runner refers to it.
+};
 
 // A waiting call refers to its stream.
 Streams::~Streams() {
@@ -56,7 +86,7 @@ Streams::~Streams() {
 
 void Streams::note_refusal(OrderedStream& stream) { stream.has_refusal = true; }
 
-absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRequest& request) {
+absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRun& run) {
   Streams* owner = stream->owner;
   if (owner == nullptr && stream->owner.compare_exchange_strong(owner, this)) {
     forget_unused();
@@ -65,7 +95,7 @@ absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRequest&
     return stream_refusal(AppendErrorKind::kInvalid, "this ordered stream belongs to another node");
   }
   if (stream->has_refusal || stream->order.is_broken()) return after_failure(Fate::kDidNotHappen);
-  if (!request.entry.id.is_nil()) {
+  if (!run.id().is_nil()) {
     return stream_refusal(AppendErrorKind::kInvalid,
                           "an append cannot have both a stream and a session: open the session "
                           "with SessionOptions::ordered");
@@ -79,20 +109,32 @@ absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRequest&
   return absl::OkStatus();
 }
 
-void Streams::append(const OrderedStreamPtr& given, AppendRequest&& request,
-                     CancellationPtr cancellation) {
-  OrderedStream* const stream = given.get();
-  if (absl::Status refusal = admit(given, request); !refusal.ok()) {
-    note_refusal(*stream);
-    return request.done(std::move(refusal));
+void Streams::append(const OrderedStreamPtr& given, AppendRun&& run,
+                     const CancellationPtr& cancellation) {
+  while (run.size() > 0) {
+    if (absl::Status refusal = admit(given, run); !refusal.ok()) {
+      note_refusal(*given);
+      const auto [callers, place] = run.drop_front(1);
+      callers->end(place, {std::move(refusal)});
+    } else if (given->row.is_nil()) {
+      wait_for_row(given, run.take_front(1), cancellation);
+    } else {
+      const std::uint64_t place =
+          enlist(*given, run, std::make_shared<Results>(*given, cancellation));
+      return send(*given, place, std::move(run), cancellation.get());
+    }
   }
-  const std::uint64_t place = stream->order.add(std::exchange(request.done, nullptr));
-  if (!stream->row.is_nil())
-    return send(*stream, place, std::move(request), std::move(cancellation));
-  const Timestamp deadline = request.deadline;
+}
+
+void Streams::wait_for_row(const OrderedStreamPtr& given, AppendRun&& lone,
+                           CancellationPtr cancellation) {
+  OrderedStream* const stream = given.get();
+  const std::uint64_t place =
+      enlist(*stream, lone, std::make_shared<Results>(*stream, cancellation));
+  const Timestamp deadline = lone.terms.deadline;
   ++waiting_;
-  waiting_bytes_ += request.entry.payload.size();
-  stream->waiting.push_back({std::move(request), cancellation});
+  waiting_bytes_ += lone.entry().payload.size();
+  stream->waiting.push_back({std::move(lone), cancellation.get()});
   if (cancellation != nullptr) {
     cancellation->listen([weak = std::weak_ptr(given), place, own = cancellation.get()] {
       end_if_cancelled(weak.lock().get(), place, *own);
@@ -120,43 +162,32 @@ void Streams::on_opened(OrderedStream& stream, const absl::StatusOr<SessionId>& 
     stream.order.end(1, to_status(error));
   }
   std::uint64_t place = 0;
-  for (auto& [request, cancellation] : waiting) {
+  for (auto& [lone, cancellation] : waiting) {
     --waiting_;
-    waiting_bytes_ -= request.entry.payload.size();
-    if (stream.order.may_send(++place)) {
-      send(stream, place, std::move(request), std::move(cancellation));
-    }
+    waiting_bytes_ -= lone.entry().payload.size();
+    if (stream.order.may_send(++place)) send(stream, place, std::move(lone), cancellation);
   }
   --stream.at_runner;
 }
 
-void Streams::send(OrderedStream& stream, std::uint64_t place, AppendRequest&& request,
-                   CancellationPtr cancellation) {
-  request.entry.id = {stream.row, place};
-  request.entry.released_below = stream.order.first();
-  request.is_first = true;
-  // This one is small enough to need no allocation.
-  auto done = [&stream, place](absl::StatusOr<AppendReceipt> result) {
-    stream.owner.load()->on_ended(stream, place, std::move(result));
-  };
-  Cancellation* const watched = cancellation.get();
-  if (watched == nullptr) {
-    request.done = done;
-  } else {
-    request.done = [done, kept = std::move(cancellation)](absl::StatusOr<AppendReceipt> result) {
-      done(std::move(result));
-    };
+void Streams::send(OrderedStream& stream, std::uint64_t place, AppendRun&& run,
+                   Cancellation* cancellation) {
+  for (Entry& entry : run.entries_to_change()) {
+    entry.id = {stream.row, place++};
+    entry.released_below = stream.order.first();
   }
-  ++stream.at_runner;
-  parts_.upgrades.append(std::move(request), watched);
+  run.terms.is_first = true;
+  stream.at_runner += run.size();
+  parts_.upgrades.append(std::move(run), cancellation);
 }
 
 // The end of the row also ends the later entries, which wait at some node for the failed one.
-void Streams::on_ended(OrderedStream& stream, std::uint64_t place,
-                       absl::StatusOr<AppendReceipt>&& result) {
-  stream.order.end(place, std::move(result));
+void Streams::on_ended(OrderedStream& stream, std::uint64_t place, RunResult&& result) {
+  const std::size_t count = result.count;
+  result.first.ok() ? stream.order.end(place, std::move(result), count)
+                    : stream.order.end(place, result.first.status());
   if (stream.order.has_ended()) end_row(stream);
-  --stream.at_runner;
+  stream.at_runner -= count;
 }
 
 // If this append fails, the row stays until the table needs its place.

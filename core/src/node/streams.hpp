@@ -31,18 +31,21 @@ class Streams {
   Streams(const Streams&) = delete;
   Streams& operator=(const Streams&) = delete;
 
-  // As Upgrades::append(). `request.done` may be called inside this call, and may own `given`.
-  void append(const OrderedStreamPtr& given, AppendRequest&& request, CancellationPtr cancellation);
+  // As Upgrades::append(). The callers may hear inside this call, and may own both pointers.
+  void append(const OrderedStreamPtr& given, AppendRun&& run, const CancellationPtr& cancellation);
   // An append of this stream has failed before it came here. On any thread.
   static void note_refusal(OrderedStream& stream);
 
  private:
-  [[nodiscard]] absl::Status admit(const OrderedStreamPtr& stream, const AppendRequest& request);
+  class Results;
+
+  [[nodiscard]] absl::Status admit(const OrderedStreamPtr& stream, const AppendRun& run);
+  void wait_for_row(const OrderedStreamPtr& given, AppendRun&& lone, CancellationPtr cancellation);
   void open(OrderedStream& stream, Timestamp deadline);
   void on_opened(OrderedStream& stream, const absl::StatusOr<SessionId>& opened);
-  void send(OrderedStream& stream, std::uint64_t place, AppendRequest&& request,
-            CancellationPtr cancellation);
-  void on_ended(OrderedStream& stream, std::uint64_t place, absl::StatusOr<AppendReceipt>&& result);
+  void send(OrderedStream& stream, std::uint64_t place, AppendRun&& run,
+            Cancellation* cancellation);
+  void on_ended(OrderedStream& stream, std::uint64_t place, RunResult&& result);
   void end_row(OrderedStream& stream);
   void forget_unused();
 

@@ -71,8 +71,17 @@ class StreamCluster : public SmallCluster {
               const CancellationPtr& cancellation = nullptr) {
     request.entry = request_for(std::to_string(calls)).entry;
     request.done = [this, call = calls++](const auto& result) { note(call, result.status()); };
-    stream != nullptr ? streams_->append(stream, std::move(request), cancellation)
+    stream != nullptr ? streams_->append(stream, AppendRun(std::move(request)), cancellation)
                       : node(1).runner.append(std::move(request));
+  }
+  // As one run.
+  void append_many(const OrderedStreamPtr& stream, std::size_t count, AppendTerms terms = {}) {
+    AppendRun::Entries entries;
+    const std::uint64_t first = calls;
+    while (entries.size() < count) entries.push_back(request_for(std::to_string(calls++)).entry);
+    streams_->append(stream,
+                     {std::move(terms), std::move(entries), std::make_shared<Notes>(*this), first},
+                     nullptr);
   }
   void append(client_detail::ClientRequests& client) {
     const Payload entry = Payload::copy_of(std::to_string(calls));
@@ -131,8 +140,18 @@ class StreamCluster : public SmallCluster {
   std::vector<std::uint64_t> ended;  // The calls, as their results came.
   std::map<std::uint64_t, absl::Status> results;
   std::uint64_t leaders = 0;
+  std::size_t longest_result = 0;  // Of a run.
 
  private:
+  struct Notes final : AppendCallers {
+    explicit Notes(StreamCluster& own) : cluster(own) {}
+    void end(std::size_t call, RunResult&& result) override {
+      cluster.longest_result = std::max(cluster.longest_result, result.count);
+      for (std::size_t i = 0; i < result.count; ++i) cluster.note(call + i, result.first.status());
+    }
+    StreamCluster& cluster;
+  };
+
   ClientService::Done way_back(client_detail::ClientRequests& client, std::uint64_t number,
                                ClusterId id) {
     return [this, &client, number, id, own = connection_](absl::StatusOr<Payload> result) {
@@ -196,6 +215,38 @@ TEST(StreamsTest, AStreamKeepsItsOrderThroughLossAndChangesOfLeader) {
     run_node(cluster, make_ordered_stream());
     expect_in_order(cluster);
   }
+}
+
+TEST(StreamsTest, RunsKeepTheirOrderThroughTheSameFaults) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    SCOPED_TRACE(seed);
+    StreamCluster cluster(seed);
+    const OrderedStreamPtr stream = make_ordered_stream();
+    for (std::uint64_t turn = 0; turn < kCalls || cluster.results.size() < cluster.calls; ++turn) {
+      if (turn < kCalls && turn % 4 == 0) cluster.append_many(stream, 1 + cluster.prng.below(7));
+      cluster.pass_with_faults();
+    }
+    expect_in_order(cluster);
+    EXPECT_EQ(cluster.longest_result, 7u);
+  }
+}
+
+TEST(StreamsTest, AFailedRunEndsAllLaterOnes) {
+  StreamCluster cluster;
+  const OrderedStreamPtr stream = make_ordered_stream();
+  cluster.append(stream);
+  cluster.wait_for_all();
+  cluster.append_many(stream, 3);
+  cluster.append_many(stream, 3, {.deadline = cluster.world.now(), .retry = {}});
+  cluster.append_many(stream, 3);
+  cluster.wait_for_all();
+  cluster.append_many(stream, 3);
+  cluster.world.run_for(20s);
+  std::vector fates(4, Fate::kHappened);
+  fates.resize(13, Fate::kDidNotHappen);
+  EXPECT_EQ(cluster.fates(), fates);
+  EXPECT_EQ(cluster.ended, cluster.all_calls());
+  EXPECT_THAT(cluster.log(), ElementsAre(0, 1, 2, 3));
 }
 
 TEST(StreamsTest, AClientKeepsItsOrderThroughChangesOfNodeToo) {

@@ -93,6 +93,10 @@ class AppendRun {
     std::shared_ptr<AppendCallers> all;
     std::size_t place = 0;
   };
+  // Returns the callers that the run had. Requires: it is not empty.
+  [[nodiscard]] Callers exchange_callers(Callers others) {
+    return {std::exchange(callers_, std::move(others.all)), std::exchange(place_, others.place)};
+  }
   // These take the first appends out, at a cost in proportion to them, on average.
   [[nodiscard]] AppendRun take_front(std::size_t count);
   [[nodiscard]] AppendRequest take_request();

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <limits>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -38,32 +39,41 @@ class CallOrder {
   using Result = absl::StatusOr<Value>;
   using Done = absl::AnyInvocable<void(Result)>;
 
-  // Returns the place of the call, from 1 on. Requires: !is_broken().
-  [[nodiscard]] std::uint64_t add(Done done) {
-    calls_.push_back({std::move(done)});
-    return first_ + calls_.size() - 1;
+  // Adds `count` calls that share `done`, and returns the place of the first, from 1 on. `done`
+  // gets their results in order. Requires: !is_broken().
+  [[nodiscard]] std::uint64_t add(Done done, std::uint64_t count = 1) {
+    callers_.push_back({std::move(done), end_ + count});
+    return std::exchange(end_, end_ + count);
   }
-  // Does nothing if that caller has its result already.
-  void end(std::uint64_t place, Result&& result) {
-    if (place < first_ || place - first_ >= calls_.size()) return;
+  // Does nothing if that caller has its result already. Only a success may stand for several
+  // calls, and only for calls of one add().
+  void end(std::uint64_t place, Result&& result, std::uint64_t count = 1) {
+    if (place < first_ || place >= end_) return;
     if (took_effect(result.status())) {
-      last_effect_ = std::max(last_effect_, place);
+      last_effect_ = std::max(last_effect_, place + count - 1);
     } else {
       broken_at_ = std::min(broken_at_, place);
     }
-    place == first_ ? tell(std::move(result))
-                    : (void)calls_[place - first_].result.emplace(std::move(result));
-    while (!calls_.empty() && (has_ended() || calls_.front().result.has_value())) {
-      tell(std::move(calls_.front().result).value_or(after_failure(Fate::kUnknown)));
+    place == first_ ? tell(std::move(result), count)
+                    : (void)early_.insert_or_assign(place, Early{std::move(result), count});
+    while (first_ < end_ && (has_ended() || early_.contains(first_))) {
+      auto next = early_.extract(first_);
+      next.empty() ? tell(after_failure(Fate::kUnknown), 1)
+                   : tell(std::move(next.mapped().result), next.mapped().count);
     }
   }
   // A call has failed before it got a place.
-  void refuse_further() { broken_at_ = std::min(broken_at_, first_ + calls_.size()); }
+  void refuse_further() { broken_at_ = std::min(broken_at_, end_); }
   // Destroys the waiting calls.
-  void drop() { calls_.clear(); }
+  void drop() {
+    end_ = first_;
+    early_.clear();
+    callers_.clear();
+  }
 
   // The first call without a result.
   [[nodiscard]] std::uint64_t first() const { return first_; }
+  [[nodiscard]] std::uint64_t next() const { return end_; }  // The place of the next call.
   [[nodiscard]] bool is_broken() const { return broken_at_ != kNever; }
   [[nodiscard]] bool may_send(std::uint64_t place) const { return place < broken_at_; }
   // A caller has heard of a failure, and so have all later ones.
@@ -71,16 +81,22 @@ class CallOrder {
 
  private:
   static constexpr std::uint64_t kNever = std::numeric_limits<std::uint64_t>::max();
-  struct Call {
+  struct Callers {
     Done done;
-    std::optional<Result> result = std::nullopt;
+    std::uint64_t end = 0;  // The place after theirs.
+  };
+  struct Early {
+    Result result;
+    std::uint64_t count = 0;
   };
 
-  void tell(Result&& result) {
+  // A nested call may destroy a `done` that still expects results.
+  void tell(Result&& result, std::uint64_t count) {
     if (!result.ok()) judge(result);
-    Done done = std::move(calls_.front().done);
-    calls_.pop_front();
-    ++first_;
+    first_ += count;
+    if (first_ < callers_.front().end) return callers_.front().done(std::move(result));
+    Done done = std::move(callers_.front().done);
+    callers_.pop_front();
     done(std::move(result));
   }
   void judge(Result& result) {
@@ -97,8 +113,10 @@ class CallOrder {
     if (!is_first) result = after_failure(*later_fate_);
   }
 
-  std::deque<Call> calls_;
+  std::deque<Callers> callers_;
+  std::map<std::uint64_t, Early> early_;  // By place: results that wait for earlier ones.
   std::uint64_t first_ = 1;
+  std::uint64_t end_ = 1;
   std::uint64_t last_effect_ = 0;
   std::uint64_t broken_at_ = kNever;  // The first place that is known to have failed.
   std::optional<Fate> later_fate_;    // Of the calls after the failure that was told.
