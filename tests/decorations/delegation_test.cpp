@@ -139,6 +139,18 @@ TEST_F(DelegationTest, TheLeaderAppendsItselfAndTheOthersAskIt) {
   EXPECT_EQ(place(2).delegation.waiting(), 0u);
 }
 
+TEST_F(DelegationTest, ItIgnoresEntriesUnlessItForwardsThem) {
+  lead(1, 5);
+  EXPECT_TRUE(place(1).delegation.ignores_entries(EntryStage::kAppended));
+  const Delegation& follower = place(2).delegation;
+  EXPECT_FALSE(follower.ignores_entries(EntryStage::kAppended));
+  EXPECT_TRUE(follower.ignores_entries(EntryStage::kApplied));
+  append(2, 200);
+  EXPECT_FALSE(follower.ignores_entries(EntryStage::kApplied));
+  apply(2, 200, 9);
+  EXPECT_TRUE(follower.ignores_entries(EntryStage::kApplied));
+}
+
 TEST_F(DelegationTest, WhatTheEntrySettlesAndTheReservationTravelWithIt) {
   lead(1, 5);
   AppendRequest request;

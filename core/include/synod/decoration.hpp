@@ -80,6 +80,8 @@ enum class AppendVerdict : std::uint8_t {
            // here, or at its deadline; the decoration may end this attempt by fail() or resume().
 };
 enum class ReadVerdict : std::uint8_t { kProceed, kServeNow, kTaken };
+// Where a decoration meets entries: in on_append(), or in the events Applied.
+enum class EntryStage : std::uint8_t { kAppended, kApplied };
 
 // What a decoration may see and ask for. Requests are queued and run after the hook has returned,
 // so a decoration is never called from inside its own request.
@@ -206,11 +208,15 @@ class Decoration : public compat::OldAppendHook {
   // entries of the state that take effect together, it shows only the last one and those with an
   // Applied::outcome_hash. The node asks once, before its start.
   [[nodiscard]] virtual bool wants_each_entry() const { return true; }
+  // For one that wants each entry: whether it would ignore them now. The node asks before each run
+  // of entries, and may then treat it as one that does not want them.
+  [[nodiscard]] virtual bool ignores_entries(EntryStage /*stage*/) const { return false; }
 };
 SYNOD_OLD_NAMES_END
 
 SYNOD_PRINTS_NAMES(AppendVerdict);
 SYNOD_PRINTS_NAMES(ReadVerdict);
+SYNOD_PRINTS_NAMES(EntryStage);
 
 }  // namespace synod
 

@@ -15,7 +15,7 @@ void Runner::show(const Event& event) {
 
 // The runner makes an Applied only for those that want it.
 void Runner::show(const protocol::AppliedRun& applied) {
-  const bool shows_each = hooks_.want_each_entry() || observes_each_entry_;
+  const bool shows_each = observes_each_entry_ || hooks_.want_each_entry(EntryStage::kApplied);
   RoundNum next = applied.first;
   const auto show_up_to = [&](RoundNum round) {
     for (; shows_each && next < round; next = next.next()) show_applied(applied, next, false);

@@ -104,6 +104,12 @@ void Delegation::Implementation::on_event(const Event& event) {
   }
 }
 
+// The barrier of a read is no entry of the state, so the node always shows it.
+bool Delegation::Implementation::ignores_entries(EntryStage stage) const {
+  if (stage == EntryStage::kApplied) return forwarded_.empty();
+  return context_ != nullptr && context_->leader().is_self();
+}
+
 // The decoration batches the notes of a turn, and sends them in that turn.
 Timestamp Delegation::Implementation::deadline() const {
   if (stopped_ || context_ == nullptr) {
@@ -156,5 +162,8 @@ std::unique_ptr<Voter> Delegation::wrap_voter(std::unique_ptr<Voter> voter) {
   return implementation_->dissent.share(std::move(voter));
 }
 void Delegation::on_shut_down(DecorationContext& /*context*/) { implementation_->shut_down(); }
+bool Delegation::ignores_entries(EntryStage stage) const {
+  return implementation_->ignores_entries(stage);
+}
 
 }  // namespace synod

@@ -35,6 +35,7 @@ class Delegation::Implementation {
   AppendVerdict on_append(const AppendRequest& request);
   ReadVerdict on_read(ReadRequest& request);
   void shut_down();
+  [[nodiscard]] bool ignores_entries(EntryStage stage) const;
 
   [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + backlog_.size(); }
   Stats stats;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ class RunJudge final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return wants_each_ ? "each" : "few"; }
   [[nodiscard]] bool wants_each_entry() const override { return wants_each_; }
+  [[nodiscard]] bool ignores_entries(EntryStage stage) const override { return ignored == stage; }
   void on_start(DecorationContext& given) override { context = &given; }
   void on_event(DecorationContext& /*context*/, const Event& event) override {
     if (const auto* const one = std::get_if<Applied>(&event))
@@ -34,6 +36,7 @@ class RunJudge final : public Decoration {
   DecorationContext* context = nullptr;
   std::map<std::uint64_t, AppendVerdict> verdicts;
   std::uint64_t memory_bytes = 0;  // If set, it allows these, and less once the node holds some.
+  std::optional<EntryStage> ignored;
   Numbers offered;
   Numbers rounds;
 
@@ -238,6 +241,20 @@ TEST_F(RunnerRunsTest, ADecorationSeesEachEntryOnlyIfItWantsTo) {
   EXPECT_EQ(each.rounds, (Numbers{10, 11, 12, 13}));
   EXPECT_EQ(few.rounds, (Numbers{11, 13}));
   EXPECT_EQ(few.offered, Numbers{});
+}
+
+TEST_F(RunnerRunsTest, ADecorationIsAskedBeforeEachRunWhetherItIgnoresEntries) {
+  RunJudge& each = judge(true);
+  start();
+  runner->observe_each_entry(false);
+  each.ignored = EntryStage::kAppended;
+  append_numbers({1, 2, 3});
+  apply_numbers({1, 2, 3}, 10);
+  each.ignored = EntryStage::kApplied;
+  append_numbers({4, 5, 6});
+  apply_numbers({4, 5, 6}, 13);
+  EXPECT_EQ(each.offered, (Numbers{4, 5, 6}));
+  EXPECT_EQ(each.rounds, (Numbers{10, 11, 12, 15}));
 }
 
 TEST_F(RunnerRunsTest, TheReplicaKnowsWhetherAnObserverListens) {

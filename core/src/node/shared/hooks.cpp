@@ -10,7 +10,7 @@ namespace synod {
 void Hooks::add(std::unique_ptr<Decoration> decoration,
                 std::unique_ptr<DecorationContext> context) {
   const bool wants_each_entry = decoration->wants_each_entry();
-  want_each_entry_ = want_each_entry_ || wants_each_entry;
+  if (wants_each_entry) attentive_.push_back(hooks_.size());
   hooks_.push_back({std::move(decoration), std::move(context), wants_each_entry});
 }
 
@@ -35,6 +35,13 @@ void Hooks::shut_down() {
 void Hooks::show_without_label(const Event& event, bool is_for_all) {
   const std::optional<Event> plain = old_.without_label(event);
   show_as_it_is(plain.has_value() ? *plain : event, is_for_all);
+}
+
+bool Hooks::one_heeds(EntryStage stage) const {
+  return std::ranges::any_of(attentive_, [&](std::size_t place) {
+    const ThreadMark mark(watched_, StallPlace::kHook, place);
+    return !hooks_[place].decoration->ignores_entries(stage);
+  });
 }
 
 void Hooks::deliver(NodeId from, const protocol::Note& note) {

@@ -37,8 +37,10 @@ class Hooks {
   // Does nothing before start(), or a second time.
   void shut_down();
 
-  // Whether any decoration does: Decoration::wants_each_entry().
-  [[nodiscard]] bool want_each_entry() const { return want_each_entry_; }
+  // Whether any decoration wants each entry, and would not ignore them now.
+  [[nodiscard]] bool want_each_entry(EntryStage stage) const {
+    return !attentive_.empty() && one_heeds(stage);
+  }
 
   // Unless the event `is_for_all`, only the decorations that want each entry see it.
   void show(const Event& event, bool is_for_all = true) {
@@ -86,11 +88,12 @@ class Hooks {
     }
   }
   void show_without_label(const Event& event, bool is_for_all);
+  [[nodiscard]] bool one_heeds(EntryStage stage) const;
 
   compat::OldDecorations old_;
   WatchedNode* watched_;
   std::vector<Hook> hooks_;
-  bool want_each_entry_ = false;
+  std::vector<std::size_t> attentive_;  // The places of those that want each entry.
   bool are_running_ = false;
 };
 

@@ -84,6 +84,7 @@ class Delegation final : public Decoration {
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;
   std::unique_ptr<Voter> wrap_voter(std::unique_ptr<Voter> voter) override;
   void on_shut_down(DecorationContext& context) override;
+  [[nodiscard]] bool ignores_entries(EntryStage stage) const override;
 
  private:
   class Implementation;
