@@ -29,7 +29,10 @@ void BudgetShare::on_start(DecorationContext& context) {
 
 void BudgetShare::on_event(DecorationContext& context, const Event& event) {
   if (const auto* const applied = std::get_if<Applied>(&event)) {
-    applied_ += applied->placed.entry.payload.size() + kBytesPerEntry;
+    // The last entry of a run stands for all of them.
+    const RoundNum round = applied->placed.round;
+    const std::uint64_t rounds = round.above(std::exchange(seen_, round));
+    applied_ += rounds * (applied->placed.entry.payload.size() + kBytesPerEntry);
   } else if (std::holds_alternative<SnapshotTaken>(event)) {
     is_taking_snapshot_ = false;
   } else if (std::holds_alternative<ClusterChanged>(event) ||

@@ -37,6 +37,9 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   [[nodiscard]] Timestamp deadline() const override { return trim_at_; }
   void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& /*context*/) override { leave(); }
+  [[nodiscard]] bool ignores_entries(EntryStage stage) const override {
+    return stage == EntryStage::kApplied;
+  }
 
  private:
   void ask_to_release() override { post(&BudgetShare::release); }
@@ -57,6 +60,7 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
   DecorationContext* context_ = nullptr;  // Null unless the node runs.
   std::uint64_t reported_ = 0;
+  RoundNum seen_;                       // The last round that it was shown.
   std::uint64_t applied_ = 0;           // Bytes of entries since the last report.
   std::optional<std::uint64_t> limit_;  // As the node has it; empty after a release.
   Timestamp trim_at_ = Timestamp::max();
