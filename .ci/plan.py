@@ -1,6 +1,6 @@
 """What CI runs, and when. steps.sh has the commands: the step `a-b` is its function `step_a_b`.
 
-Budgets are processor minutes from an empty cache, on the machine of docs/performance.md.
+Budgets are processor minutes from an empty cache, on two virtual cores of an AMD EPYC at 2.4 GHz.
 """
 import dataclasses
 
