@@ -113,6 +113,8 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
      QUIET + " state host",
      "knows a decoration's option: the core serves every subset"),
 ]
+# The decorations that need each entry, are a base of others, or are short for teaching.
+SEE_EACH_ENTRY = ("/clerk.hpp", "/verification.hpp", "/snapshots.hpp", "/feed_source.hpp", "/roll_call.hpp")
 HASHED = re.compile(r"(?:unordered|flat_hash|node_hash)_(?:map|set)<[^;]*>\s+(\w+)\s*[;={]")
 EVERYWHERE = [  # in every text file
     (r"[ \t]+$", "trailing white space"), (r"\t", "a tab"),

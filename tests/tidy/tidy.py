@@ -9,8 +9,8 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, SEEDED, SHIPPED,
-                   SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY, WITHOUT_VALUES)
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, SEE_EACH_ENTRY,
+                   SEEDED, SHIPPED, SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY, WITHOUT_VALUES)
 
 
 def is_shipped(path):
@@ -139,6 +139,9 @@ def check_code(path, source, hashed):
         yield 1, "no #pragma once"
     if re.fullmatch(r"(data|info|manager|utils?)\.[hc]pp", os.path.basename(path)):
         yield 1, "a file name that says nothing"
+    is_decoration = floor and re.search(r"public (synod::)?Decoration\b", code)
+    if is_decoration and not re.search("wants_each_entry|ignores_entries", code) and not path.endswith(SEE_EACH_ENTRY):
+        yield 1, "a decoration that makes its node handle each entry of a run: see Decoration::wants_each_entry"
     for line, name in unrecorded_members(code):
         yield line, f"SYNOD_RECORDED omits {name}"
     for line, name in unprinted_fields(code):

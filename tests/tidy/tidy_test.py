@@ -53,6 +53,7 @@ BAD = {
                    "#pragma once\nclass A {\n  int a_;\n  std::map<int, int> b_ = {};\n  SYNOD_RECORDED(a_);\n};\n", "omits b_"),
     "unprinted": ("core/include/synod/x.hpp",
                   "#pragma once\nstruct A {\n  int a;\n  const B& b = c;\n  SYNOD_PRINTED(a);\n};\n", "omits b"),
+    "eager": ("core/src/node/x.hpp", "#pragma once\nclass A : public Decoration {};\n", "each entry of a run"),
     "unlisted": ("core/src/node/forgotten.cpp", "\n", "in no CMakeLists.txt"),
     "white space": ("docs/x.md", "word \n", "trailing white space"),
     "tab": ("docs/x.md", "a\tb\n", "a tab"),

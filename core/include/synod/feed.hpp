@@ -69,6 +69,9 @@ class Feed final : public FeedSource {
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& context) override;
+  [[nodiscard]] bool ignores_entries(EntryStage stage) const override {
+    return stage == EntryStage::kAppended;
+  }
 
  private:
   class Implementation;

@@ -58,6 +58,7 @@ class CatalogFinder final : public Decoration {
   explicit CatalogFinder(std::shared_ptr<const StateAdapter<Catalog>*> state)
       : state_(std::move(state)) {}
   [[nodiscard]] std::string_view name() const override { return "catalog_finder"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override {
     *state_ = dynamic_cast<const StateAdapter<Catalog>*>(&context.state());
   }

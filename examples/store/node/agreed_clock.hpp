@@ -34,6 +34,7 @@ class AgreedClock final : public synod::Decoration {
   [[nodiscard]] bool is_confirmed() const { return is_confirmed_; }
 
   [[nodiscard]] std::string_view name() const override { return "store_clock"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(synod::DecorationContext& context) override { due_ = context.now(); }
   [[nodiscard]] synod::Timestamp deadline() const override { return due_; }
   void on_deadline(synod::DecorationContext& context) override;

@@ -25,6 +25,7 @@ class Courier final : public synod::Decoration {
   }
 
   [[nodiscard]] std::string_view name() const override { return "store_courier"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(synod::DecorationContext& context) override { context_ = &context; }
   void on_shut_down(synod::DecorationContext& /*context*/) override { context_ = nullptr; }
   void on_message(synod::DecorationContext& /*context*/, synod::NodeId from,

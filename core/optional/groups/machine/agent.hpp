@@ -39,6 +39,7 @@ class Agent final : public Decoration {
   [[nodiscard]] std::uint64_t held_bytes() const;
 
   [[nodiscard]] std::string_view name() const override { return "group_agent"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }

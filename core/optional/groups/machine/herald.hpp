@@ -32,6 +32,7 @@ class Herald final : public Decoration {
   Herald& operator=(const Herald&) = delete;
 
   [[nodiscard]] std::string_view name() const override { return "groups/bulletin"; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override { board_->context = &context; }
   void on_message(DecorationContext& context, NodeId from,
                   std::span<const std::byte> bytes) override;
