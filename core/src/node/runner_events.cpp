@@ -15,10 +15,14 @@ void Runner::show(const Event& event) {
 
 // The runner makes an Applied only for those that want it.
 void Runner::show(const protocol::AppliedRun& applied) {
-  const bool shows_each = observes_each_entry_ || hooks_.want_each_entry(EntryStage::kApplied);
+  const bool hooks_want_each = hooks_.want_each_entry(EntryStage::kApplied);
+  const bool shows_each = hooks_want_each || (observes_each_entry_ && observer_);
   RoundNum next = applied.first;
   const auto show_up_to = [&](RoundNum round) {
-    for (; shows_each && next < round; next = next.next()) show_applied(applied, next, false);
+    for (; shows_each && next < round; next = next.next()) {
+      hooks_want_each ? show_applied(applied, next, false)
+                      : observer_(Event(std::in_place_type<Applied>, applied.event_of(next)));
+    }
     show_applied(applied, round, true);
     next = round.next();
   };

@@ -246,7 +246,6 @@ TEST_F(RunnerRunsTest, ADecorationSeesEachEntryOnlyIfItWantsTo) {
 TEST_F(RunnerRunsTest, ADecorationIsAskedBeforeEachRunWhetherItIgnoresEntries) {
   RunJudge& each = judge(true);
   start();
-  runner->observe_each_entry(false);
   each.ignored = EntryStage::kAppended;
   append_numbers({1, 2, 3});
   apply_numbers({1, 2, 3}, 10);
