@@ -15,8 +15,8 @@ namespace synod {
 class OrderedStream {
  public:
   struct Waiting {
-    AppendRun lone;
-    Cancellation* cancellation;  // The callers of `lone` own it.
+    AppendRun run;
+    Cancellation* cancellation;  // The callers of `run` own it.
   };
 
   std::atomic<Streams*> owner = nullptr;
@@ -100,8 +100,7 @@ absl::Status Streams::admit(const OrderedStreamPtr& stream, const AppendRun& run
                           "an append cannot have both a stream and a session: open the session "
                           "with SessionOptions::ordered");
   }
-  if (stream->row.is_nil() && (waiting_ >= parts_.limits.appends_max ||
-                               waiting_bytes_ >= parts_.limits.appends_bytes_max)) {
+  if (stream->row.is_nil() && room_to_wait(run) == 0) {
     return stream_refusal(
         AppendErrorKind::kOverloaded,
         "wait for earlier appends, or raise Limits::appends_max and appends_bytes_max");
@@ -117,7 +116,7 @@ void Streams::append(const OrderedStreamPtr& given, AppendRun&& run,
       const auto [callers, place] = run.drop_front(1);
       callers->end(place, {std::move(refusal)});
     } else if (given->row.is_nil()) {
-      wait_for_row(given, run.take_front(1), cancellation);
+      wait_for_row(given, run.take_front(room_to_wait(run)), cancellation);
     } else {
       const std::uint64_t place =
           enlist(*given, run, std::make_shared<Results>(*given, cancellation));
@@ -126,15 +125,27 @@ void Streams::append(const OrderedStreamPtr& given, AppendRun&& run,
   }
 }
 
-void Streams::wait_for_row(const OrderedStreamPtr& given, AppendRun&& lone,
+std::size_t Streams::room_to_wait(const AppendRun& run) const {
+  std::size_t count = 0;
+  std::uint64_t bytes = waiting_bytes_;
+  for (const Entry& entry : run.entries()) {
+    if (waiting_ + count >= parts_.limits.appends_max || bytes >= parts_.limits.appends_bytes_max)
+      break;
+    ++count;
+    bytes += entry.payload.size();
+  }
+  return count;
+}
+
+void Streams::wait_for_row(const OrderedStreamPtr& given, AppendRun&& run,
                            CancellationPtr cancellation) {
   OrderedStream* const stream = given.get();
   const std::uint64_t place =
-      enlist(*stream, lone, std::make_shared<Results>(*stream, cancellation));
-  const Timestamp deadline = lone.terms.deadline;
-  ++waiting_;
-  waiting_bytes_ += lone.entry().payload.size();
-  stream->waiting.push_back({std::move(lone), cancellation.get()});
+      enlist(*stream, run, std::make_shared<Results>(*stream, cancellation));
+  const Timestamp deadline = run.terms.deadline;
+  waiting_ += run.size();
+  waiting_bytes_ += run.payload_bytes(run.size());
+  stream->waiting.push_back({std::move(run), cancellation.get()});
   if (cancellation != nullptr) {
     cancellation->listen([weak = std::weak_ptr(given), place, own = cancellation.get()] {
       end_if_cancelled(weak.lock().get(), place, *own);
@@ -161,11 +172,12 @@ void Streams::on_opened(OrderedStream& stream, const absl::StatusOr<SessionId>& 
     error.fate = Fate::kDidNotHappen;  // The entries never left.
     stream.order.end(1, to_status(error));
   }
-  std::uint64_t place = 0;
-  for (auto& [lone, cancellation] : waiting) {
-    --waiting_;
-    waiting_bytes_ -= lone.entry().payload.size();
-    if (stream.order.may_send(++place)) send(stream, place, std::move(lone), cancellation);
+  std::uint64_t next = 1;
+  for (auto& [run, cancellation] : waiting) {
+    waiting_ -= run.size();
+    waiting_bytes_ -= run.payload_bytes(run.size());
+    const std::uint64_t place = std::exchange(next, next + run.size());
+    if (stream.order.may_send(place)) send(stream, place, std::move(run), cancellation);
   }
   --stream.at_runner;
 }

@@ -231,6 +231,19 @@ TEST(StreamsTest, RunsKeepTheirOrderThroughTheSameFaults) {
   }
 }
 
+TEST(StreamsTest, ARunWaitsForItsRowAsFarAsTheLimitsAllow) {
+  StreamCluster cluster;
+  cluster.append(nullptr);  // There is a leader.
+  cluster.wait_for_all();
+  cluster.options.replica.limits.appends_max = 5;
+  cluster.append_many(make_ordered_stream(), 7);
+  cluster.wait_for_all();
+  EXPECT_EQ(cluster.longest_result, 5u);
+  EXPECT_EQ(append_error(cluster.results[6]).value().kind, AppendErrorKind::kOverloaded);
+  EXPECT_EQ(fate_in(cluster.results[7]), Fate::kDidNotHappen);
+  EXPECT_THAT(cluster.log(), ElementsAre(0, 1, 2, 3, 4, 5));
+}
+
 TEST(StreamsTest, AFailedRunEndsAllLaterOnes) {
   StreamCluster cluster;
   const OrderedStreamPtr stream = make_ordered_stream();

@@ -40,7 +40,8 @@ class CallOrder {
   using Done = absl::AnyInvocable<void(Result)>;
 
   // Adds `count` calls that share `done`, and returns the place of the first, from 1 on. `done`
-  // gets their results in order. Requires: !is_broken().
+  // gets their results in order. If it calls end(), later results may come inside that call, and it
+  // may be destroyed. Requires: !is_broken().
   [[nodiscard]] std::uint64_t add(Done done, std::uint64_t count = 1) {
     callers_.push_back({std::move(done), end_ + count});
     return std::exchange(end_, end_ + count);
@@ -90,7 +91,6 @@ class CallOrder {
     std::uint64_t count = 0;
   };
 
-  // A nested call may destroy a `done` that still expects results.
   void tell(Result&& result, std::uint64_t count) {
     if (!result.ok()) judge(result);
     first_ += count;
