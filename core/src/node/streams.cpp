@@ -138,7 +138,7 @@ std::size_t Streams::room_to_wait(const AppendRun& run) const {
 }
 
 void Streams::wait_for_row(const OrderedStreamPtr& given, AppendRun&& run,
-                           CancellationPtr cancellation) {
+                           const CancellationPtr& cancellation) {
   OrderedStream* const stream = given.get();
   const std::uint64_t place =
       enlist(*stream, run, std::make_shared<Results>(*stream, cancellation));

@@ -42,7 +42,8 @@ class Streams {
   [[nodiscard]] absl::Status admit(const OrderedStreamPtr& stream, const AppendRun& run);
   // How many of the first appends of `run` may still wait for a row.
   [[nodiscard]] std::size_t room_to_wait(const AppendRun& run) const;
-  void wait_for_row(const OrderedStreamPtr& given, AppendRun&& run, CancellationPtr cancellation);
+  void wait_for_row(const OrderedStreamPtr& given, AppendRun&& run,
+                    const CancellationPtr& cancellation);
   void open(OrderedStream& stream, Timestamp deadline);
   void on_opened(OrderedStream& stream, const absl::StatusOr<SessionId>& opened);
   void send(OrderedStream& stream, std::uint64_t place, AppendRun&& run,
