@@ -44,8 +44,9 @@ constexpr std::uint32_t kFewGroups = 10;
 constexpr std::uint32_t kSpreadOutstanding = 1000;
 constexpr int kRepeats = 3;
 constexpr std::size_t kVictim = 2;  // The place of the process that is killed.
-// The last timers of a group run about a second after its work.
-constexpr double kSettlingSeconds = 1.5;
+// The last timers of a group run five seconds after its work: it writes its commit mark, and
+// compares its outcomes.
+constexpr double kSettlingSeconds = 5.5;
 // After a machine's return, the others tell their groups of it within this time, and a millisecond
 // for each group. A member that has not called by then is called.
 constexpr double kReturnSeconds = 9;
@@ -204,7 +205,7 @@ void measure_failure(Machines& hosts, std::uint32_t groups) {
     hosts.tell_all({Order::kRecover, kVictim + 1});
   });
   print_row("  groups that lost their leader", led);
-  pause_for(2 * kSettlingSeconds);
+  pause_for(kSettlingSeconds);
   print_times("restart, until all groups answer a read there", used, [&] {
     is_back = true;
     restart_victim(hosts, groups);
