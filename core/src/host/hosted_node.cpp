@@ -1,8 +1,8 @@
 #include "host/hosted_node.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <functional>
-#include <set>
 #include <utility>
 #include <variant>
 
@@ -128,9 +128,11 @@ absl::Status HostedNode::build() {
     return absl::InvalidArgumentError(why);
   }
   if (absl::Status opened = open_reactor(strand()); !opened.ok()) return opened;
-  std::set<std::string_view> names;
+  std::vector<std::string_view> names;
+  names.reserve(decorations_.size());
   for (const auto& decoration : decorations_) {
-    if (names.insert(decoration->name()).second) continue;
+    names.push_back(decoration->name());
+    if (std::ranges::count(names, names.back()) == 1) continue;
     return absl::InvalidArgumentError(
         "the node has the decoration " + std::string(decoration->name()) +
         " twice. To change one of the recommended set, use set_options()");

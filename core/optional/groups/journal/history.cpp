@@ -29,9 +29,9 @@ void add_hole(History& history) {
   if (!last.follows_hole || !last.records.empty()) history.parts.push_back({{}, true});
 }
 
-void add_mended(std::vector<Record> records, History& history) {
+void add_mended(std::span<Record> records, History& history) {
   history.parts.back().records.push_back(records.front());
-  for (Record& record : std::span(records).subspan(kMendedHeadRecords)) {
+  for (Record& record : records.subspan(kMendedHeadRecords)) {
     is_a<IdentityRecord>(record) ? add_hole(history)
                                  : history.parts.back().records.push_back(std::move(record));
   }
@@ -49,15 +49,17 @@ std::vector<Record> History::records() && {
 
 std::optional<History> read_history(std::span<const Item> writes) {
   History history{writes.front().round, {RecordPart{}}};
+  history.parts.back().records.reserve(2 * writes.size());
+  std::vector<Record> records;
   for (const Item& write : writes) {
-    std::vector<Record> records;
+    records.clear();
     if (write.is_lost()) {
       add_hole(history);
     } else if (!append_records(write, records)) {
       return std::nullopt;
     } else if (is_mended(records)) {
       if (&write == writes.data()) history.snapshot = std::get<CommitMarkRecord>(records[2]).round;
-      add_mended(std::move(records), history);
+      add_mended(records, history);
     } else {
       std::ranges::move(records, std::back_inserter(history.parts.back().records));
     }

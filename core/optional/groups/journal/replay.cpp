@@ -80,8 +80,9 @@ std::vector<Item> restore(const Listing& listing, std::vector<Item> items, std::
 void sum_up(StoredGroup& group, const ListedGroup* listed) {
   const bool is_listed = listed != nullptr && listed->creation.number == group.creation.number;
   if (is_listed) group.facts = listed->facts;
+  std::vector<Record> records;
   for (const Item& write : group.writes) {
-    std::vector<Record> records;
+    records.clear();
     if ((is_listed && write.index <= listed->last_index) || !append_records(write, records))
       continue;
     group.facts.add(records, write.round);

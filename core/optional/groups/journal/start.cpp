@@ -160,13 +160,16 @@ void SharedLog::refuse_lost_copies(const std::vector<std::string>& names, LoadDo
 
 void SharedLog::open_files(const std::vector<std::string>& names, Loaded loaded, LoadDone done) {
   const auto is_of_a_group = [](const auto& name) { return name.starts_with(kGroupFilePrefix); };
-  if (loaded.memory == MemoryKind::kAbsent && std::ranges::any_of(names, is_of_a_group)) {
+  const bool has_files = std::ranges::any_of(names, is_of_a_group);
+  if (loaded.memory == MemoryKind::kAbsent && has_files) {
     loaded.memory = MemoryKind::kDamaged;
     loaded.detail = "the shared journal has snapshots of groups, but no segments";
   }
   std::map<std::string, StoredGroup*> by_prefix;
-  for (const auto& [id, group] : table_.groups()) {
-    by_prefix[files_prefix(incarnation_, group.creation.number)] = table_.find(id);
+  if (has_files) {
+    for (const auto& [id, group] : table_.groups()) {
+      by_prefix[files_prefix(incarnation_, group.creation.number)] = table_.find(id);
+    }
   }
   // The files of a journal that was set aside stay, for a person to recover.
   const std::string own = files_prefix(incarnation_);

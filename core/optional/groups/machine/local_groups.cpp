@@ -114,12 +114,12 @@ bool LocalGroups::must_clear(GroupId group, const GroupRecord& record) const {
 }
 
 void LocalGroups::note_condition(GroupId group) {
-  idle_.erase(group);
   units_.erase(group);
   const auto found = groups_.find(group);
+  const bool is_idle = found != groups_.end() && !found->second->works();
+  is_idle ? void(idle_.insert(group)) : void(idle_.erase(group));
   if (found == groups_.end()) return;
   const LocalGroup& local = *found->second;
-  if (!local.works()) idle_.insert(group);
   const std::uint64_t units = local.snapshot_bytes() / shared_.options.placement.copy_bytes;
   if (units > 0) units_[group] = static_cast<std::uint32_t>(std::min(units, kUnitsMax));
 }
