@@ -93,7 +93,8 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
             carrying(std::move(communicator), board_, hangs_), storages_->of_machines()),
       state_(std::make_shared<const StateAdapter<Catalog>*>()) {
   const asio::any_io_executor strand = node_.get_executor();
-  runtime_ = std::make_unique<AsioRuntime>(*strand.target<Strand>());
+  strand_ = std::make_shared<const QuickStrand>(*strand.target<Strand>());
+  runtime_ = std::make_unique<AsioRuntime>(strand_->strand());
   const NodeOptions& own = workshop_.inherited();
   machine_ = std::make_unique<Machine>(machine_options_of(own, options), *runtime_, *this);
   node_.decorate(machine_->make_herald());
@@ -103,8 +104,7 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
 }
 
 void MachineHost::run(Task work) {
-  post_to(node_.get_executor(),
-          [self = shared_from_this(), work = std::move(work)]() mutable { work(); });
+  strand_->post([self = shared_from_this(), work = std::move(work)]() mutable { work(); });
 }
 
 // --- Life ----------------------------------------------------------------------------------------
@@ -159,6 +159,10 @@ void MachineHost::start_machines(Reply<absl::Status> reply) {
 }
 
 void MachineHost::start_storages(MachineLife::Alarm on_failure, Reply<MachineLife::Stored> reply) {
+  if (catalog() != nullptr && catalog()->loads().contains(workshop_.inherited().id)) {
+    const Load& load = catalog()->loads().at(workshop_.inherited().id);
+    workshop_.expect(static_cast<std::uint64_t>(load.copies));
+  }
   StorageHooks hooks = hooks_of(workshop_.budget());
   hooks.tuning = workshop_.inherited().tuning;
   hooks.log = workshop_.inherited().log;
@@ -340,8 +344,8 @@ void MachineHost::status(Done<HostStatus> done) {
 // --- For the machine -----------------------------------------------------------------------------
 
 Environment::Post MachineHost::way_back() {
-  return [weak = weak_from_this(), strand = node_.get_executor()](Task task) {
-    post_to(strand, [weak, task = std::move(task)]() mutable {
+  return [weak = weak_from_this(), strand = strand_](Task task) {
+    strand->post([weak, task = std::move(task)]() mutable {
       if (const auto self = weak.lock()) task();
     });
   };

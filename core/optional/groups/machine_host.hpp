@@ -21,6 +21,7 @@
 #include "groups/network/switchboard.hpp"
 #include "groups/node_workshop.hpp"
 #include "host/shared/context_member.hpp"
+#include "host/shared/quick_strand.hpp"
 
 namespace synod::groups {
 
@@ -111,6 +112,7 @@ class MachineHost final : public HostCore,
   const Strand eraser_strand_;
   RegularBackups regular_backups_;
   Node<Catalog> node_;
+  std::shared_ptr<const QuickStrand> strand_;  // That node's.
   // Where the state of that node is, from its start on.
   std::shared_ptr<const StateAdapter<Catalog>*> state_;
   std::unique_ptr<AsioRuntime> runtime_;  // Until the machine closes.

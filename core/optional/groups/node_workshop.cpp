@@ -9,15 +9,9 @@
 
 #include "groups/memory/budget_share.hpp"
 #include "groups/network/group_communicator.hpp"
-#include "host/warm_heap.hpp"
 
 namespace synod::groups {
 namespace {
-
-// Each frame reaches another of thousands of nodes, so with small pages nearly each one misses the
-// processor's cache of addresses. So many empty nodes take three quarters of that memory.
-constexpr std::uint64_t kNodesPerHint = 256;
-constexpr std::size_t kHintBytes = 15u << 20;
 
 NodeOptions inherited_from(const NodeOptions& machines) {
   NodeOptions options;
@@ -60,7 +54,7 @@ absl::Status NodeWorkshop::check_kind(const std::string& kind) const {
 absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorages& storages,
                                            std::function<void(const Stall*)> on_stall) {
   if (absl::Status known = check_kind(recipe.kind); !known.ok()) return known;
-  if (++made_ % kNodesPerHint == 0) ask_for_huge_pages(kHintBytes);
+  heap_.note_node();
   NodeParts parts{recipe.group, executor_, options_of(recipe), communicator_of(recipe.group),
                   storages.of(recipe.group, recipe.cluster_id != ClusterId())};
   if (storages.scrubs()) parts.options.tuning.scrub_bytes_per_second = 0;

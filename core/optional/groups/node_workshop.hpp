@@ -12,6 +12,7 @@
 #include <synod/groups/group_storages.hpp>
 #include <synod/log.hpp>
 
+#include "groups/heap_hints.hpp"
 #include "groups/log_thinner.hpp"
 #include "groups/machine/environment.hpp"
 #include "groups/memory/memory_budget.hpp"
@@ -28,6 +29,8 @@ class NodeWorkshop {
   void define(std::string kind, NodeMaker maker);
   // InvalidArgument unless the kind is defined.
   [[nodiscard]] absl::Status check_kind(const std::string& kind) const;
+  // So many calls of make() will follow soon.
+  void expect(std::uint64_t nodes) { heap_.expect(nodes); }
   // The node calls `on_stall` before the program's own WatchOptions::on_stall.
   [[nodiscard]] absl::StatusOr<AnyNode> make(const NodeRecipe& recipe, GroupStorages& storages,
                                              std::function<void(const Stall*)> on_stall);
@@ -50,7 +53,7 @@ class NodeWorkshop {
   std::shared_ptr<MemoryBudget> budget_;
   std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
-  std::uint64_t made_ = 0;
+  HeapHints heap_;
 };
 
 }  // namespace synod::groups

@@ -4,10 +4,13 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdlib>
+#include <functional>
 #include <memory>
+#include <span>
 
 namespace synod {
 
@@ -25,18 +28,37 @@ inline void keep_heap_warm() {
   // NOLINTEND(cppcoreguidelines-no-malloc)
 }
 
-// Asks for huge pages where this thread's next allocations will probably lie. It touches no memory.
-// It has an effect only after keep_heap_warm(), and where the system gives huge pages on request.
-inline void ask_for_huge_pages(std::size_t bytes) {
+// Asks for huge pages where this thread's next allocations will probably lie, and returns these
+// addresses. It touches no memory. It has an effect only after keep_heap_warm(), and where the
+// system gives huge pages on request.
+inline std::span<std::byte> ask_for_huge_pages(std::size_t bytes) {
   const auto page = static_cast<std::size_t>(sysconf(_SC_PAGESIZE));
   // NOLINTBEGIN(cppcoreguidelines-no-malloc): as above.
   void* const block = std::malloc(bytes);
   void* first = block;
+  std::span<std::byte> pages;
   if (block != nullptr && std::align(page, page, first, bytes) != nullptr) {
-    (void)madvise(first, bytes / page * page, MADV_HUGEPAGE);
+    pages = {static_cast<std::byte*>(first), bytes / page * page};
+    (void)madvise(first, pages.size(), MADV_HUGEPAGE);
   }
   std::free(block);
   // NOLINTEND(cppcoreguidelines-no-malloc)
+  return pages;
+}
+
+[[nodiscard]] inline bool is_in_main_heap(std::span<const std::byte> pages) {
+  return !pages.empty() && std::less_equal<>()(static_cast<const void*>(&pages.back()), sbrk(0));
+}
+
+inline constexpr int kPopulateWrite = 23;  // MADV_POPULATE_WRITE, which glibc names from 2.35 on.
+
+// Makes the pages resident, and changes no byte. Other threads may use them meanwhile. Does nothing
+// before Linux 5.14. Requires: `pages` begins at a page.
+inline void fetch_pages(std::span<std::byte> pages) {
+  constexpr std::size_t kPieceBytes = 2u << 20;  // The heap cannot grow during a call.
+  for (std::size_t at = 0; at < pages.size(); at += kPieceBytes) {
+    if (madvise(&pages[at], std::min(kPieceBytes, pages.size() - at), kPopulateWrite) != 0) return;
+  }
 }
 
 }  // namespace synod

@@ -1,6 +1,6 @@
 if(TARGET synod::delegation)
   synod_add_test(groups_host_test LABEL unit
-    SOURCES host_test.cpp host_parts_test.cpp log_thinner_test.cpp server_test.cpp
+    SOURCES heap_hints_test.cpp host_test.cpp host_parts_test.cpp log_thinner_test.cpp server_test.cpp
     DEPENDS synod::groups_serve synod::simulated_disk synod::checksum synod::delegation)
   if(TARGET synod::groups_config)
     target_sources(groups_host_test PRIVATE server_config_test.cpp)
