@@ -1,8 +1,8 @@
 #include "groups/heap_hints.hpp"
 
-#include <cstddef>
-#include <span>
+#include <memory>
 
+#include "host/job_pool.hpp"
 #include "host/warm_heap.hpp"
 
 namespace synod::groups {
@@ -12,6 +12,16 @@ namespace {
 constexpr std::size_t kHintBytes = 15u << 20;
 
 }  // namespace
+
+PageFetcher fetcher_of_main_heap() {
+  // With room for a second thread, an idle one ends.
+  auto pool = std::make_unique<JobPool>(JobPool::Size{.jobs_max = 1, .threads_max = 2});
+  return [pool = std::move(pool)](std::span<std::byte> pages) {
+    if (!is_in_main_heap(pages)) return;
+    pool->add([pages] { fetch_pages(pages); });
+    (void)pool->staff();  // Without a thread, the nodes fetch their own pages.
+  };
+}
 
 void HeapHints::expect(std::uint64_t nodes) {
   expected_ = made_ + nodes;
@@ -24,12 +34,7 @@ void HeapHints::note_node() {
 
 void HeapHints::hint() {
   const std::span<std::byte> pages = ask_for_huge_pages(kHintBytes);
-  if (made_ + kNodesPerHint > expected_) return;
-  ++fetched_;
-  // Elsewhere the allocator may have given the addresses back, and they may be a file's by now.
-  if (!is_in_main_heap(pages)) return;
-  pool_.add([pages] { fetch_pages(pages); });
-  (void)pool_.staff();  // Without a thread, the nodes fetch their own pages.
+  if (made_ + kNodesPerHint <= expected_) fetch_(pages);
 }
 
 }  // namespace synod::groups

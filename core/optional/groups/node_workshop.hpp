@@ -53,7 +53,7 @@ class NodeWorkshop {
   std::shared_ptr<MemoryBudget> budget_;
   std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
-  HeapHints heap_;
+  HeapHints heap_{fetcher_of_main_heap()};
 };
 
 }  // namespace synod::groups

@@ -1,14 +1,16 @@
 // Hints that spare the heap page faults.
 #pragma once
 
+#include <sys/auxv.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
+#include <bit>
 #include <cstddef>
+#include <cstdint>
 #include <cstdlib>
-#include <functional>
 #include <memory>
 #include <span>
 
@@ -46,8 +48,11 @@ inline std::span<std::byte> ask_for_huge_pages(std::size_t bytes) {
   return pages;
 }
 
+// That heap follows the program's own image. Mappings lie above it, or below the image.
 [[nodiscard]] inline bool is_in_main_heap(std::span<const std::byte> pages) {
-  return !pages.empty() && std::less_equal<>()(static_cast<const void*>(&pages.back()), sbrk(0));
+  const auto first = std::bit_cast<std::uintptr_t>(pages.data());
+  return first > getauxval(AT_PHDR) &&
+         first + pages.size() <= std::bit_cast<std::uintptr_t>(sbrk(0));
 }
 
 inline constexpr int kPopulateWrite = 23;  // MADV_POPULATE_WRITE, which glibc names from 2.35 on.

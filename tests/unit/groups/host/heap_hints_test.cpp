@@ -17,10 +17,11 @@ namespace synod::groups {
 namespace {
 
 std::uint64_t fetched_for(std::uint64_t expected, std::uint64_t made) {
-  HeapHints hints;
+  std::uint64_t fetched = 0;
+  HeapHints hints([&fetched](std::span<std::byte> /*pages*/) { ++fetched; });
   hints.expect(expected);
   for (std::uint64_t count = 0; count < made; ++count) hints.note_node();
-  return hints.fetched();
+  return fetched;
 }
 
 TEST(HeapHints, FetchOnlyPagesThatTheExpectedNodesWillUse) {
@@ -34,6 +35,17 @@ TEST(HeapHints, FetchOnlyPagesThatTheExpectedNodesWillUse) {
 TEST(HeapHints, StayOneHintAheadOfTheNodes) {
   EXPECT_EQ(fetched_for(10'000, 0), 1u);
   EXPECT_EQ(fetched_for(10'000, HeapHints::kNodesPerHint), 2u);
+}
+
+TEST(HeapHints, TheMainHeapEndsAtTheBreakAndHasNoMapping) {
+  const auto* const end = static_cast<const std::byte*>(sbrk(0));
+  EXPECT_TRUE(is_in_main_heap({end - 1, 1}));
+  EXPECT_FALSE(is_in_main_heap({end - 1, 1u << 30}));
+  EXPECT_FALSE(is_in_main_heap({}));
+  void* const mapped = mmap(nullptr, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  ASSERT_NE(mapped, MAP_FAILED);
+  EXPECT_FALSE(is_in_main_heap({static_cast<const std::byte*>(mapped), 1}));
+  EXPECT_EQ(munmap(mapped, 1), 0);
 }
 
 TEST(HeapHints, FetchedPagesAreResidentAndKeepTheirBytes) {
