@@ -244,6 +244,18 @@ TEST(StreamsTest, ARunWaitsForItsRowAsFarAsTheLimitsAllow) {
   EXPECT_THAT(cluster.log(), ElementsAre(0, 1, 2, 3, 4, 5));
 }
 
+TEST(StreamsTest, TheLimitOfBytesCutsARunThatWaitsForItsRow) {
+  StreamCluster cluster;
+  cluster.append(nullptr);  // There is a leader.
+  cluster.wait_for_all();
+  cluster.options.replica.limits.appends_bytes_max = 3;  // Each entry has one digit.
+  cluster.append_many(make_ordered_stream(), 5);
+  ASSERT_EQ(cluster.ended.size(), 3u);
+  EXPECT_EQ(append_error(cluster.results[4]).value().kind, AppendErrorKind::kOverloaded);
+  cluster.wait_for_all();
+  EXPECT_THAT(cluster.log(), ElementsAre(0, 1, 2, 3));
+}
+
 TEST(StreamsTest, AFailedRunEndsAllLaterOnes) {
   StreamCluster cluster;
   const OrderedStreamPtr stream = make_ordered_stream();
