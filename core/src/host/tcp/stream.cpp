@@ -18,7 +18,9 @@ Stream::Stream(Socket connected) : Stream(connected.get_executor()) {
   asio::error_code error;
   const asio::ip::tcp::endpoint local = connected.local_endpoint(error);
   const int taken = error ? -1 : connected.release(error);
-  if (!error && socket_.assign(local.protocol(), taken, error)) ::close(taken);
+  if (error) return;
+  socket_.assign(local.protocol(), taken, error);
+  if (error) ::close(taken);
 }
 
 void Stream::connect(const asio::ip::tcp::endpoint& endpoint, Done done) {
