@@ -188,11 +188,13 @@ step_fuzz() { run_ctest build/asan/tests/fuzz; }
 
 # One seed is one history, whatever the compiler, the optimisation and the sanitizers.
 step_histories() {
-  local preset hashes=()
-  for preset in dev asan; do
-    hashes+=("$(hashes_of "$preset" --seeds 40 && hashes_of "$preset" --seeds 10 --groups 4)") || return 1
+  local flags dev asan
+  for flags in '--seeds 30' '--seeds 5 --decorations' '--seeds 5 --on-disk' '--seeds 7 --groups 4' \
+    '--seeds 3 --groups 4 --on-disk'; do
+    # shellcheck disable=SC2086  # Several words.
+    dev=$(hashes_of dev $flags) && asan=$(hashes_of asan $flags) || return 1
+    [ "$dev" = "$asan" ] || { echo "the two builds play different histories with $flags" && return 1; }
   done
-  [ "${hashes[0]}" = "${hashes[1]}" ] || { echo 'the two builds play different histories' && return 1; }
   echo 'two builds play 50 seeds alike'
 }
 

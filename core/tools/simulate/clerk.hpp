@@ -41,7 +41,8 @@ class Clerk final : public Decoration {
       held_.release();
       leadership_->set_options({});  // The simulator expects no hand-over in the final calm.
     } else if (errand == 1) {
-      desk_->call(&WindowControl::set, ignore, WindowBounds(1 + prng.below(4), 4 + prng.below(9)));
+      const std::uint64_t least = 1 + prng.below(4);  // The order of arguments is the compiler's.
+      desk_->call(&WindowControl::set, ignore, WindowBounds(least, 4 + prng.below(9)));
     } else if (errand == 2) {
       leadership_->set_options(
           {.priorities = {{NodeId(1 + prng.below(3)), 1}}, .probation = 100ms});

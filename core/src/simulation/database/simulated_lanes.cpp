@@ -16,8 +16,8 @@ void SimulatedLanes::run(Lane lane, Duration delay, absl::AnyInvocable<void()> j
                          absl::AnyInvocable<void()> done) {
   jobs_->emplace(++last_number_, Job{lane, std::move(job), std::move(done)});
   const Duration slowness = lane == Lane::kWrite ? database_.slowness : Duration::zero();
-  go_on_after(delay + draw_pause(lane) + database_.prng().between(Duration::zero(), slowness),
-              last_number_);
+  const Duration pause = draw_pause(lane);  // In one sum, the compiler would order the two draws.
+  go_on_after(delay + pause + database_.prng().between(Duration::zero(), slowness), last_number_);
 }
 
 void SimulatedLanes::answer(absl::AnyInvocable<void()> done) {
