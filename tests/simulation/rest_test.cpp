@@ -70,6 +70,19 @@ class RestingCluster : public ComponentCluster<Locked> {
     report(id, Presence::kAnew);
     node(id).start();
   }
+  // That node is down during one append, which may need a new leader.
+  void miss_an_append(std::uint64_t id) {
+    stop(id);
+    EXPECT_TRUE(count_at(id == 1 ? 2 : 1));
+    EXPECT_TRUE(falls_silent());
+  }
+  // Until it has all entries, and rests.
+  [[nodiscard]] bool restart_and_catch_up(std::uint64_t id) {
+    restart(id);
+    return run_until(1500ms, [&] {
+      return node(id).ready() && node(id).applied() == node(2).applied() && rests(id);
+    });
+  }
   // One append on slow links, which are quick afterwards.
   void stretch_time_outs() {
     world.network.set_conditions({.delay_min = 300ms});
@@ -310,6 +323,16 @@ TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
   EXPECT_EQ(cluster.node(2).view().durably_applied, first);
   cluster.run(7s);
   EXPECT_EQ(cluster.node(2).view().durably_applied, cluster.node(1).applied());
+}
+
+// Such no-ops also end a change of members, which waits for the mark.
+TEST(Rest, TheMarkOfALastNoOpDoesNotWait) {
+  RestingCluster cluster;
+  const RoundNum before = cluster.node(2).applied();
+  cluster.stop(1);
+  cluster.restart(1);
+  cluster.run(500ms);
+  EXPECT_EQ(cluster.node(2).view().durably_applied, before.next());
 }
 
 TEST(Rest, ANodeAnnouncesANewLeaderBeforeItRests) {
@@ -630,9 +653,7 @@ TEST(RestingStart, TheLeaderTakesANewNumberWithoutABeat) {
 
 TEST(RestingStart, ALeaderThatWasReplacedFollows) {
   RestingCluster cluster;
-  cluster.stop(1);
-  ASSERT_TRUE(cluster.count_at(2));
-  ASSERT_TRUE(cluster.falls_silent());
+  cluster.miss_an_append(1);
   const std::uint64_t leader = cluster.leader();
   const CoordNum mandate = cluster.node(leader).view().mandate;
   cluster.restart(1);
@@ -644,9 +665,7 @@ TEST(RestingStart, ALeaderThatWasReplacedFollows) {
 
 TEST(RestingStart, ANodeThatIsALittleBehindAnswersAReadAfterOneRoundTrip) {
   RestingCluster cluster;
-  cluster.stop(3);
-  ASSERT_TRUE(cluster.count_at(1));
-  ASSERT_TRUE(cluster.falls_silent());
+  cluster.miss_an_append(3);
   cluster.world.network.set_conditions({.delay_min = 20ms, .delay_mean = 0ms});
   cluster.world.network.gather_for(1ms);  // As in a bundle.
   cluster.restart(3);
@@ -659,6 +678,61 @@ TEST(RestingStart, ANodeThatIsALittleBehindAnswersAReadAfterOneRoundTrip) {
   const Counts expected = {
       {"beat", 4}, {"echo", 2}, {"entries", 2}, {"read-query", 2}, {"read-answer", 2}};
   EXPECT_EQ(cluster.kinds, expected);
+}
+
+// Meanwhile its machine starts the other groups.
+TEST(RestingStart, ANodeThatHasCaughtUpWritesAndTellsThatLater) {
+  for (const std::uint64_t id : {1, 3}) {
+    RestingCluster cluster;
+    cluster.miss_an_append(id);
+    cluster.count_kinds();
+    ASSERT_TRUE(cluster.restart_and_catch_up(id));
+    const std::uint64_t syncs = cluster.node(id).syncs();
+    cluster.run(1500ms);
+    EXPECT_EQ(cluster.node(id).syncs(), syncs) << id;
+    EXPECT_EQ(cluster.kinds["beat"], 2u) << id;
+    EXPECT_FALSE(cluster.wakes(2, 10s));
+    EXPECT_EQ(cluster.kinds["beat"], 4u) << id;
+    EXPECT_EQ(cluster.node(id).view().durably_applied, cluster.node(2).applied());
+    EXPECT_TRUE(cluster.falls_silent());
+  }
+}
+
+TEST(RestingStart, ANodeThatWakesSendsItsLastSummaryAtOnce) {
+  RestingCluster cluster;
+  cluster.miss_an_append(3);
+  ASSERT_TRUE(cluster.restart_and_catch_up(3));
+  cluster.count_kinds();
+  EXPECT_LT(cluster.time_of_read(3), 30ms);
+  EXPECT_EQ(cluster.kinds["beat"], 2u);
+  ASSERT_TRUE(cluster.falls_silent());
+  const std::uint64_t beats = std::exchange(cluster.kinds["beat"], 0);
+  EXPECT_LT(cluster.time_of_read(3), 30ms);
+  ASSERT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(beats, cluster.kinds["beat"] + 2)
+      << "Only the summary comes on top of any read's beats.";
+}
+
+// Only the node that starts sees a slow echo, and stretches its time-outs.
+TEST(RestingStart, TheLastSummaryIsInTimeOnSlowLinks) {
+  RestingCluster cluster;
+  cluster.miss_an_append(3);
+  cluster.world.network.set_conditions({.delay_min = 100ms, .delay_mean = 0ms});
+  cluster.world.network.gather_for(1ms);
+  ASSERT_TRUE(cluster.restart_and_catch_up(3));
+  EXPECT_FALSE(cluster.wakes(1, 20s));
+}
+
+TEST(RestingStart, ANodeThatDiesBeforeItWritesWhatItMissedCatchesUpAgain) {
+  RestingCluster cluster;
+  cluster.miss_an_append(3);
+  ASSERT_TRUE(cluster.restart_and_catch_up(3));
+  cluster.run(2500ms);
+  cluster.stop(3);
+  cluster.count_kinds();
+  ASSERT_TRUE(cluster.restart_and_catch_up(3));
+  EXPECT_EQ(cluster.kinds["entries"], 2u);
+  EXPECT_TRUE(cluster.falls_silent());
 }
 
 TEST(RestingStart, ANodeThatIsFurtherBehindGetsEachEntryOnce) {
@@ -697,9 +771,7 @@ TEST(RestingStart, ARollbackIsFoundAlsoIfTheLeaderMissesTheFirstSummary) {
 
 TEST(RestingStart, AMemberThatDoesNotCatchUpIsCalled) {
   RestingCluster cluster;
-  cluster.stop(3);
-  ASSERT_TRUE(cluster.count_at(1));
-  ASSERT_TRUE(cluster.falls_silent());
+  cluster.miss_an_append(3);
   cluster.lose([](NodeId from, NodeId /*to*/, const Message& message) {
     if (std::holds_alternative<protocol::Entries>(message)) return true;
     const auto* const beat = std::get_if<protocol::Beat>(&message);

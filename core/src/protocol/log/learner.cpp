@@ -76,7 +76,8 @@ void Learner::keep(const PlacedRun& run, const std::optional<std::uint64_t>& hel
   if (held_by.has_value() || replaying_) return;
   // Without these records, a replay would take an older acceptance for the committed entry (H18).
   SYNOD_MARK("learner.committed-and-not-accepted");
-  const Timestamp by = shared_.now.after(shared_.options.lazy_after);
+  // The mark takes them along if it is due earlier.
+  const Timestamp by = shared_.now.after(longest_wait());
   for (RoundNum at = run.first; at < run.end(); at = at.next()) {
     is_urgent ? shared_.outbox.record(CommittedRecord{run.placed(at)})
               : shared_.outbox.lazy_record(CommittedRecord{run.placed(at)}, by);
@@ -283,13 +284,22 @@ void Learner::emit_mark() {
 }
 
 // Among many groups few appends follow each other closely, and a write for the mark alone would be
-// a third of their work. Only changes of members, and states on disk, wait until a mark is durable.
-Duration Learner::wait_of_mark(RoundNum mark) const {
+// a third of their work. And a machine that restarts should serve all its groups before it writes
+// what each has missed. Only changes of members, and states on disk, need a durable commit.
+Duration Learner::longest_wait() const {
   constexpr int kTimesAsLazy = 50;
   const Duration usual = shared_.options.lazy_after;
-  if (shared_.is_on_disk || usual > Duration::max() / kTimesAsLazy) return usual;
+  const bool may_wait = shared_.options.rests && !shared_.is_on_disk;
+  return may_wait && usual <= Duration::max() / kTimesAsLazy ? kTimesAsLazy * usual : usual;
+}
+
+// A no-op at the end may have completed a change of members.
+Duration Learner::wait_of_mark(RoundNum mark) const {
+  const Duration usual = shared_.options.lazy_after;
+  if (log_.find(mark)->at(mark).kind == EntryKind::kNoop) return usual;
   const auto may_wait = [](const Entry& entry) {
-    return entry.kind == EntryKind::kState || entry.kind == EntryKind::kOrigin;
+    return entry.kind == EntryKind::kState || entry.kind == EntryKind::kOrigin ||
+           entry.kind == EntryKind::kNoop;
   };
   for (RoundNum round = marked_.next(); round <= mark;) {
     const auto [run, end] = log_.from(round);
@@ -297,7 +307,7 @@ Duration Learner::wait_of_mark(RoundNum mark) const {
       return usual;
     round = end;
   }
-  return kTimesAsLazy * usual;
+  return longest_wait();
 }
 
 void Learner::refresh_gaps() {

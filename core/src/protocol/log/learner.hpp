@@ -237,6 +237,7 @@ class Learner {
   void hash_outcome(Step& step);
   // The next round that ReplicaOptions::hold names; max() if there is none.
   [[nodiscard]] RoundNum held_round() const;
+  [[nodiscard]] Duration longest_wait() const;
   [[nodiscard]] Duration wait_of_mark(RoundNum mark) const;
 
   Shared& shared_;

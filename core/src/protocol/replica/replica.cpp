@@ -253,6 +253,7 @@ void Replica::Implementation::settle() {
 }
 
 void Replica::Implementation::speak_if_due() {
+  if (rest_.owes_last_summary()) rest_.send_last_summary(report());
   if (!rest_.is_resting()) {
     beat();
     greeter_.greet();

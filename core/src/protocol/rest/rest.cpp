@@ -179,7 +179,8 @@ Timestamp Rest::next_step_of_time() const {
 }
 
 Timestamp Rest::deadline() const {
-  return std::min({next_step_of_time(), acceptor_.lessor().deadline(), roll_call_.deadline()});
+  return std::min({next_step_of_time(), acceptor_.lessor().deadline(), roll_call_.deadline(),
+                   last_summary_at_.value_or(Timestamp::max())});
 }
 
 }  // namespace synod::protocol

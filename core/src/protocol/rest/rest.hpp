@@ -105,16 +105,21 @@ class Rest {
   // Corrects the row by what the host and the summaries have said.
   void amend(PeerStatus& peer) const;
 
-  // --- The start. The last two require is_starting(), and belong to each turn.
+  // --- The start.
   // Whether it is starting, and its journal lets it go on with a summary.
   [[nodiscard]] bool starts_at_rest() const;
   // Whether the message leads to no vote, and the members are checking the node's first summary for
   // a rollback. If one misses it, the start ends with beats or another summary, whose echoes count.
   [[nodiscard]] bool is_answer_to_start(const Message& message) const;
-  // Before the campaigns.
+  // Both require is_starting(), and belong to each turn: before the campaigns, and before the
+  // beats.
   void reclaim_lead();
-  // Before the beats.
   void go_on_starting(const PeerReport& report);
+  // Ask in each turn. A node that wakes owes it at once, so that it does not replace later news.
+  [[nodiscard]] bool owes_last_summary() const {
+    return last_summary_at_.has_value() && (is_awake() || *last_summary_at_ <= shared_.now);
+  }
+  void send_last_summary(const PeerReport& report);
 
  private:
   // Only while the node is starting, from its first summary on.
@@ -123,7 +128,7 @@ class Rest {
     RoundNum told;                     // By the last summary.
     RoundNum goal = {};                // The furthest that a member has applied.
     std::vector<NodeId> unmoved = {};  // These have this node's promise, and no later round.
-    bool has_caught_up = false;        // It has sent a later summary.
+    bool has_caught_up = false;        // It has sent a later summary, or planned one.
   };
 
   void wake();
@@ -159,12 +164,14 @@ class Rest {
 
   State state_;
   std::optional<Start> start_;
+  std::optional<Timestamp> last_summary_at_;
   RollCall roll_call_{shared_, peers_};
   Slowdown slowdown_{shared_.options};
   bool has_demand_ = false;
   std::uint64_t awaited_sequence_ = 0;  // Of the last records that are not lazy; 0 once written.
 
-  SYNOD_RECORDED(state_, start_, roll_call_, slowdown_, has_demand_, awaited_sequence_);
+  SYNOD_RECORDED(state_, start_, last_summary_at_, roll_call_, slowdown_, has_demand_,
+                 awaited_sequence_);
 };
 
 }  // namespace synod::protocol

@@ -1,10 +1,11 @@
 // The start of a node that may rest. Its first beat is a *summary*: the members echo it without
 // waking, and take it for an echo of their own. So an idle group needs two frames on each link.
 //
-// A node that is behind catches up, and sends a second summary. That needs no echo if the first
-// ones show all members level. A node that differs otherwise, or gets no answer, wakes and goes on
-// with ordinary beats. A program that knows no summary takes it for a search for a leader, and
-// wakes.
+// A node that is behind catches up, and sends a second summary. If the first echoes show all
+// members level, that needs no echo, and no caller waits for it. So it leaves later, when the
+// machine has probably started its other groups. A node that differs otherwise, or gets no answer,
+// wakes and goes on with ordinary beats. A program that knows no summary takes it for a search for
+// a leader, and wakes.
 #include <algorithm>
 #include <utility>
 #include <variant>
@@ -42,9 +43,17 @@ void Rest::go_on_starting(const PeerReport& report) {
     if (!is_level && shared_.now < echoes_due) return beats_.plan(echoes_due);
     start_->told = applied;
     start_->has_caught_up = true;
-    is_level ? beats_.send_last_summary(report) : beats_.send_summary(report);
+    // The members' excuse must outlast this, although their time-outs may not be stretched.
+    const Duration delay = roll_call_.time_to_start() * 2 / 3 / slowdown_.factor();
+    is_level ? void(last_summary_at_ = start_->at.after(delay)) : beats_.send_summary(report);
   }
   beats_.plan(end_of_start());
+}
+
+// The members would take a leader's summary for the end of its mandate.
+void Rest::send_last_summary(const PeerReport& report) {
+  last_summary_at_.reset();
+  if (!proposer_.leads()) beats_.send_last_summary(report);
 }
 
 // A later summary no longer shows where the journal ended.
