@@ -63,11 +63,14 @@ absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) {
     loaded.detail = "the shared journal was damaged or a copy, so " + name() + " has no memory";
     return loaded;
   }
-  std::optional<History> history = read_history(group_.writes);
+  GroupFacts facts;
+  std::optional<History> history =
+      read_history(group_.writes, group_.facts.has_value() ? nullptr : &facts);
   if (!history.has_value()) {
     return absl::FailedPreconditionError(
         name() + " has a record that this program does not know: use a newer one");
   }
+  if (!group_.facts.has_value()) group_.facts = std::move(facts);
   loaded.memory = MemoryKind::kIntact;
   loaded.is_doubtful = group_.writes.back().number < log_->header().doubted_at;
   loaded.was_closed = group_.writes.back().number > log_->header().crashed_at;

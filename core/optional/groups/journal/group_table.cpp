@@ -12,6 +12,16 @@ constexpr std::uint64_t kWorthSavingMin = 4u << 10;
 
 }  // namespace
 
+// A write with another format keeps its group from loading, so its facts do not matter.
+GroupFacts StoredGroup::sum_up(GroupFacts known, std::uint64_t known_to) const {
+  std::vector<Record> records;
+  for (const Item& write : writes) {
+    records.clear();
+    if (write.index > known_to && append_records(write, records)) known.add(records, write.round);
+  }
+  return known;
+}
+
 std::optional<SavedSnapshot> StoredGroup::snapshot() const {
   if (!small_snapshot.has_value()) return large_snapshot;
   return SavedSnapshot{small_snapshot->round, small_snapshot->body().size()};

@@ -30,7 +30,9 @@ struct StoredGroup {
   std::uint64_t memory = 0;
   RoundNum checkpoint_round;  // Of the last one.
 
-  GroupFacts facts;                   // Of all its durable writes.
+  // Of all its durable writes. A start without damage leaves them to the group's load, which
+  // decodes the writes anyway.
+  std::optional<GroupFacts> facts = GroupFacts();
   std::shared_ptr<GroupFiles> files;  // Null until it has a large snapshot.
   bool is_open = false;
   bool is_being_removed = false;
@@ -39,6 +41,9 @@ struct StoredGroup {
   std::uint32_t under_way = 0;     // Writes and saves.
   std::vector<absl::AnyInvocable<void()>> waiting;  // For these to end.
 
+  [[nodiscard]] GroupFacts present_facts() const { return facts.has_value() ? *facts : sum_up(); }
+  // Adds the facts of the writes after the index `known_to`.
+  [[nodiscard]] GroupFacts sum_up(GroupFacts known = {}, std::uint64_t known_to = 0) const;
   [[nodiscard]] std::optional<SavedSnapshot> snapshot() const;
   // 0 if there is no snapshot.
   [[nodiscard]] RoundNum saved_round() const { return snapshot().value_or(SavedSnapshot{}).round; }

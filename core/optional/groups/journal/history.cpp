@@ -13,6 +13,7 @@ namespace {
 // A mended write begins with the identity twice, and a commit mark of its snapshot's round. Each
 // further identity stands for a hole. No node writes that, and no release's replay minds it.
 constexpr std::size_t kMendedHeadRecords = 3;
+constexpr std::size_t kUsualRecords = 4;  // Of a write.
 
 template <class Kind>
 bool is_a(const Record& record) {
@@ -47,17 +48,20 @@ std::vector<Record> History::records() && {
   return all;
 }
 
-std::optional<History> read_history(std::span<const Item> writes) {
+std::optional<History> read_history(std::span<const Item> writes, GroupFacts* facts) {
   History history{writes.front().round, {RecordPart{}}};
   history.parts.back().records.reserve(2 * writes.size());
   std::vector<Record> records;
+  records.reserve(kUsualRecords);
   for (const Item& write : writes) {
     records.clear();
     if (write.is_lost()) {
       add_hole(history);
-    } else if (!append_records(write, records)) {
-      return std::nullopt;
-    } else if (is_mended(records)) {
+      continue;
+    }
+    if (!append_records(write, records)) return std::nullopt;
+    if (facts != nullptr) facts->add(records, write.round);
+    if (is_mended(records)) {
       if (&write == writes.data()) history.snapshot = std::get<CommitMarkRecord>(records[2]).round;
       add_mended(records, history);
     } else {

@@ -24,8 +24,10 @@ struct History {
   [[nodiscard]] std::vector<Record> records() &&;
 };
 
-// Empty if a record has another format. Requires: there are writes.
-[[nodiscard]] std::optional<History> read_history(std::span<const Item> writes);
+// Empty if a record has another format. Adds to `facts`, unless that is null. Requires: there
+// are writes.
+[[nodiscard]] std::optional<History> read_history(std::span<const Item> writes,
+                                                  GroupFacts* facts = nullptr);
 
 // A checkpoint that takes the place of `writes`, some of which may be lost. Empty if the group has
 // no genesis, without which it cannot keep its memory.

@@ -70,9 +70,10 @@ void put_group(std::uint64_t id, const StoredGroup* group, ByteWriter& out) {
   out.varint(group->last_index);
   out.varint(group->writes.back().number);
   out.varint(group->small_snapshot.has_value() ? group->small_snapshot->round.value() : 0);
-  out.u64(group->facts.identity.value());
-  out.bytes(group->facts.genesis.bytes());
-  out.bytes(group->facts.summary.encode());
+  const GroupFacts facts = group->present_facts();
+  out.u64(facts.identity.value());
+  out.bytes(facts.genesis.bytes());
+  out.bytes(facts.summary.encode());
 }
 
 Bytes block_of(std::span<const std::byte> body, std::uint32_t& checksum) {

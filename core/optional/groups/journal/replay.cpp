@@ -76,17 +76,12 @@ std::vector<Item> restore(const Listing& listing, std::vector<Item> items, std::
   return rest;
 }
 
-// A write with another format keeps its group from loading, so its facts do not matter.
-void sum_up(StoredGroup& group, const ListedGroup* listed) {
+// Only the listing has the facts of lost writes.
+std::optional<GroupFacts> facts_at_start(const StoredGroup& group, const Listing* listing) {
+  if (listing == nullptr) return std::nullopt;
+  const ListedGroup* const listed = listing->group_of(group.creation);
   const bool is_listed = listed != nullptr && listed->creation.number == group.creation.number;
-  if (is_listed) group.facts = listed->facts;
-  std::vector<Record> records;
-  for (const Item& write : group.writes) {
-    records.clear();
-    if ((is_listed && write.index <= listed->last_index) || !append_records(write, records))
-      continue;
-    group.facts.add(records, write.round);
-  }
+  return is_listed ? group.sum_up(listed->facts, listed->last_index) : group.sum_up();
 }
 
 absl::Status unknown_items() {
@@ -119,9 +114,8 @@ absl::StatusOr<Replayed> replay(std::vector<Record> records, GroupTable& table,
   for (Item& item : items) {
     if (std::exchange(applied, item.number) != item.number) table.apply(std::move(item));
   }
-  for (const auto& [id, group] : table.groups()) {
-    sum_up(*table.find(id), listing != nullptr ? listing->group_of(group.creation) : nullptr);
-  }
+  for (const auto& [id, group] : table.groups())
+    table.find(id)->facts = facts_at_start(group, listing);
   return replayed;
 }
 

@@ -158,7 +158,8 @@ void SharedLog::on_durable(Batch& batch) {
     request.item.epoch = header_.epoch;
     const std::uint64_t id = request.item.group;
     table_.apply(std::move(request.item));
-    if (StoredGroup* const group = table_.find(id)) group->facts.add(request.facts);
+    StoredGroup* const group = table_.find(id);
+    if (group != nullptr && group->facts.has_value()) group->facts->add(request.facts);
     inventory_->note_change(id);
   }
   link_ = journal_.last_link();

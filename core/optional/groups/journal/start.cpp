@@ -258,7 +258,7 @@ std::vector<Item> SharedLog::plan_mending() {
     if (!lacks_snapshot && std::ranges::none_of(group.writes, &Item::is_lost)) continue;
     oldest_write = std::min(oldest_write, group.writes.back().number);
     const std::optional<WriteBatch> mended =
-        mend(writes_after(snapshot, group.writes), group.facts);
+        mend(writes_after(snapshot, group.writes), group.present_facts());
     if (!mended.has_value()) {
       items.push_back(make_item({ItemKind::kReplacement, id, take_number()}));
       continue;

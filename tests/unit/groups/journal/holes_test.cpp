@@ -69,6 +69,24 @@ TEST_F(SharedJournalHoles, AGroupKeepsItsPromiseAndKnowsItsLossUntilACheckpoint)
   EXPECT_EQ(await<absl::StatusOr<RecordPart>>(read_again).value().records, load(1).records);
 }
 
+// The next inventory comes from the writes that the start has found.
+TEST_F(SharedJournalHoles, APromiseFromBeforeAStartIsKeptWhetherOrNotItsGroupWasLoaded) {
+  for (const std::uint64_t group : {1, 2}) {
+    const auto [name, offset] = next_batch();
+    ASSERT_TRUE(write(group, batch_of({promise(7)})).ok());
+    ASSERT_EQ(restart().detail, "");
+    if (group == 1) load(group);
+    ASSERT_TRUE(write(3, batch_of({promise(group)})).ok());
+    journal->mark_durable();
+    loop.run();
+    close();
+    disk.make_unreadable(name, offset);
+    EXPECT_TRUE(restart().detail.ends_with("1 of 3 groups: " + std::to_string(group)));
+    EXPECT_EQ(replayed(group),
+              (std::vector<Record>{kIdentity, genesis_, accepted(1, 10), hole_, promise(7)}));
+  }
+}
+
 TEST_F(SharedJournalHoles, ACreationStaysAndARemovalToo) {
   lose([&] { return create(4); });
   ASSERT_TRUE(write(4, batch_of(founded_)).ok());
