@@ -70,27 +70,31 @@ void Catalog::on_loaded(Local& local) const {
 }
 
 void Catalog::add(GroupId group, GroupRecord record) {
-  count(record, 1);
-  if (record.move.has_value()) moving_.insert(group);
+  count(group, record, 1);
   groups_.emplace(group, std::move(record));
-  touched_.insert(group);
+}
+
+void Catalog::add_all(std::map<GroupId, GroupRecord> records) {
+  for (const auto& [group, record] : records) count(group, record, 1);
+  groups_.merge(records);
 }
 
 GroupRecord Catalog::take(GroupId group) {
   GroupRecord record = std::move(groups_.extract(group).mapped());
-  count(record, -1);
-  moving_.erase(group);
-  touched_.insert(group);
+  count(group, record, -1);
   return record;
 }
 
 void Catalog::edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change) {
-  GroupRecord record = take(group);
+  GroupRecord& record = groups_.at(group);
+  count(group, record, -1);
   change(record);
-  add(group, std::move(record));
+  count(group, record, 1);
 }
 
-void Catalog::count(const GroupRecord& record, std::int64_t step) {
+void Catalog::count(GroupId group, const GroupRecord& record, std::int64_t step) {
+  touched_.insert(group);
+  if (record.move.has_value()) step > 0 ? void(moving_.insert(group)) : void(moving_.erase(group));
   loads_[record.leader].leads += step;
   const auto count_copy = [this, step](NodeId machine) {
     Load& load = loads_[machine];

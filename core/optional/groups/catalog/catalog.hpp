@@ -126,9 +126,11 @@ class Catalog {
 
   // Only these change `groups_`, and what is derived from it.
   void add(GroupId group, GroupRecord record);
+  void add_all(std::map<GroupId, GroupRecord> records);
   GroupRecord take(GroupId group);
   void edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change);
-  void count(const GroupRecord& record, std::int64_t step);
+  // `step` is 1 for a record that comes, and -1 for one that goes.
+  void count(GroupId group, const GroupRecord& record, std::int64_t step);
 
   [[nodiscard]] std::string to_text() const;
   [[nodiscard]] bool from_text(const std::string& text);

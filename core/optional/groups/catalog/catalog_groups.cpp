@@ -73,7 +73,7 @@ absl::StatusOr<std::map<GroupId, GroupRecord>> Catalog::draft(const Creation& cr
 absl::Status Catalog::on(const Creation& creation) {
   auto made = draft(creation);
   if (!made.ok()) return made.status();
-  for (auto& [group, record] : *made) add(group, std::move(record));
+  add_all(*std::move(made));
   return absl::OkStatus();
 }
 
@@ -87,9 +87,11 @@ absl::Status Catalog::choose_members(GroupId group, const Creation& creation, Lo
     const bool is_full = std::cmp_greater_equal(copies, creation.groups_max);
     ranked[{is_full, is_unheard, copies, mix(mix(group.value()) + machine.value())}] = machine;
   };
-  for (const NodeId machine : creation.heard) rank(machine, false);
-  for (const NodeId machine : creation.unheard) rank(machine, true);
   members = creation.plan.members;
+  if (members.empty() || members.size() < creation.plan.copies) {
+    for (const NodeId machine : creation.heard) rank(machine, false);
+    for (const NodeId machine : creation.unheard) rank(machine, true);
+  }
   const std::size_t candidates = ranked.size();
   const auto fitness = [&](const auto& each) {
     return std::tuple(std::get<0>(each.first), std::get<1>(each.first),

@@ -106,13 +106,15 @@ void LocalGroup::start(const Catalog& catalog) {
   life_.node = *std::move(made);
   give_order(catalog, record);
   life_.node->start(back_to(&LocalGroup::on_started));
+  life_.node->wait_stopped(back_to(&LocalGroup::on_stopped));
 }
 
+void LocalGroup::on_stopped(const absl::Status& reason) { fail(in_words_for_group(reason)); }
+
 void LocalGroup::on_started(const absl::Status& status) {
-  if (!status.ok()) return fail(in_words_for_group(status));
+  if (!status.ok()) return on_stopped(status);
   life_.has_started = true;
   life_.started_at = shared_.now();
-  life_.node->wait_stopped(back_to(&LocalGroup::fail));
   touch_();
 }
 

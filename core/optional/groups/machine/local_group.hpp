@@ -97,6 +97,7 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void tell_catalog(const GroupRecord& record);
 
   void on_started(const absl::Status& status);
+  void on_stopped(const absl::Status& reason);
   void on_news(const News& news);
   void on_summary(const NodeSummary& summary) { life_.summary = summary; }
   void on_founding_ended(const absl::StatusOr<ClusterId>& result);

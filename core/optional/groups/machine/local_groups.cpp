@@ -67,7 +67,7 @@ void LocalGroups::work() {
   is_work_posted_ = false;
   const Catalog* const catalog = shared_.is_closed() ? nullptr : shared_.catalog();
   if (catalog == nullptr) return;
-  stored_.merge(shared_.environment.take_filled());
+  for (const GroupId filled : shared_.environment.take_filled()) stored_.insert(filled);
   if (std::exchange(are_all_touched_, false)) {
     touched_.insert(stored_.begin(), stored_.end());
     for (const auto& [group, local] : groups_) touched_.insert(group);
@@ -168,7 +168,7 @@ void LocalGroups::start_next(const Catalog& catalog) {
 
 void LocalGroups::end_long_starts() {
   const Timestamp long_ago = shared_.now().after(-kStartCountsFor);
-  std::erase_if(starting_, [long_ago](const auto& each) { return each.second <= long_ago; });
+  absl::erase_if(starting_, [long_ago](const auto& each) { return each.second <= long_ago; });
   is_timer_set_ = !starting_.empty() && !shared_.is_closed();
   if (is_timer_set_) shared_.after(kStartCountsFor / 4, [this] { end_long_starts(); });
   work_later();

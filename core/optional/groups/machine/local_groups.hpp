@@ -14,6 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include <absl/container/btree_map.h>
+#include <absl/container/btree_set.h>
+
 #include "groups/machine/local_group.hpp"
 #include "groups/machine/machine_shared.hpp"
 
@@ -83,16 +86,17 @@ class LocalGroups {
   [[nodiscard]] std::vector<GroupStatus> known_status() const;
 
   MachineShared& shared_;
-  std::map<GroupId, std::shared_ptr<LocalGroup>> groups_;
-  std::set<GroupId> stored_;
-  std::set<GroupId> touched_;
+  absl::btree_map<GroupId, std::shared_ptr<LocalGroup>> groups_;
+  absl::btree_set<GroupId> stored_;
+  absl::btree_set<GroupId> touched_;
   bool are_all_touched_ = false;
-  std::set<std::pair<std::uint64_t, GroupId>> waiting_;  // By rank. Some may have started since.
-  std::map<GroupId, Timestamp> starting_;                // Since when.
+  // By rank. Some may have started since.
+  absl::btree_set<std::pair<std::uint64_t, GroupId>> waiting_;
+  absl::btree_map<GroupId, Timestamp> starting_;  // Since when.
   std::set<GroupId> leaving_;
   std::map<GroupId, std::uint32_t> cleared_;  // The attempt of each Clearance on its way.
   // For the bulletin.
-  std::set<GroupId> idle_;
+  absl::btree_set<GroupId> idle_;
   std::map<GroupId, std::uint32_t> units_;
   bool has_compared_all_ = false;
   bool has_begun_ = false;

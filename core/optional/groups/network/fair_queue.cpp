@@ -10,7 +10,7 @@ namespace synod::groups {
 namespace {
 
 constexpr std::size_t kSparesMax = 512;
-constexpr std::size_t kSmallLaneFrames = 4;
+constexpr std::size_t kSmallLaneFrames = 8;
 
 // Wraps around, unlike Number::next().
 GroupId group_after(GroupId group) { return GroupId(group.value() + 1); }

@@ -55,6 +55,7 @@ void GroupCommunicator::send(std::span<const Outgoing> turn) {
 void GroupCommunicator::reach(const std::vector<Member>& members) {
   if (receiver_ == nullptr) return;
   std::vector<NodeId> peers;
+  peers.reserve(members.size());
   for (const Member& member : members) {
     if (member.id != envelope_.from) peers.push_back(member.id);
   }
