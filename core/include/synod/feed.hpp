@@ -38,7 +38,7 @@ namespace synod {
 class Feed final : public FeedSource {
  public:
   // The name of the decoration.
-  static constexpr std::string_view kName = "feed";
+  static constexpr std::string_view kName = FeedSource::kName;
 
   // The nodes of a cluster may have different ones.
   struct Options {

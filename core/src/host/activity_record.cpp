@@ -35,21 +35,30 @@ void ActivityRecord::on(const Event& event) {
     ++activity_.warnings;
 }
 
-// Other threads may read the old list, so this makes a new one.
+NodeActivity ActivityRecord::activity() const {
+  NodeActivity activity = activity_;
+  activity.history = history_;
+  is_history_lent_ = true;
+  return activity;
+}
+
 void ActivityRecord::remember(const Event& event) {
   constexpr std::size_t kEventsMax = 100;
   constexpr std::size_t kTextBytesMax = 2000;
-  auto history = std::make_shared<std::vector<PastEvent>>(*activity_.history);
+  constexpr std::size_t kEventsOfAStart = 4;
+  if (std::exchange(is_history_lent_, false))
+    history_ = std::make_shared<std::vector<PastEvent>>(*history_);
+  history_->reserve(kEventsOfAStart);
   // Under load, snapshots would push out everything else.
   const auto* const taken = std::get_if<SnapshotTaken>(&event);
   const bool is_snapshot = taken != nullptr && taken->snapshot.has_value();
-  if (std::exchange(last_was_snapshot_, is_snapshot) && is_snapshot) history->pop_back();
-  if (history->size() == kEventsMax) history->erase(history->begin());
+  if (std::exchange(last_was_snapshot_, is_snapshot) && is_snapshot) history_->pop_back();
+  if (history_->size() == kEventsMax) history_->erase(history_->begin());
   const auto* const warning = std::get_if<Warning>(&event);
   const bool is_good_news = warning != nullptr && level_of(event) < LogLevel::kWarning;
-  const std::string text = is_good_news ? warning->text : describe(event);
-  history->push_back({std::chrono::system_clock::now(), text.substr(0, kTextBytesMax)});
-  activity_.history = std::move(history);
+  std::string text = is_good_news ? warning->text : describe(event);
+  if (text.size() > kTextBytesMax) text = text.substr(0, kTextBytesMax);
+  history_->push_back({std::chrono::system_clock::now(), std::move(text)});
 }
 
 bool ActivityRecord::on_client_refused(RefusalReason reason, Timestamp now) {

@@ -13,13 +13,13 @@
 #include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/detail/feed_source.hpp>
+#include <synod/hash.hpp>
 #include <synod/status.hpp>
 
 #include "compat/api/host/old_options.hpp"
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/reactor.hpp"
-#include "host/shared/system_seed.hpp"
 #include "host/warm_heap.hpp"
 
 namespace synod {
@@ -30,8 +30,6 @@ bool is_frequent(const Event& event) {
   return std::holds_alternative<VoteReceived>(event) || std::holds_alternative<Directive>(event) ||
          std::holds_alternative<Committed>(event);
 }
-
-absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
 
 // A user's factory may throw: Asio does so if a port is taken.
 template <class Factory>
@@ -71,6 +69,9 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
 
 void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!start_begun_, "Decorations are added before the node starts.");
+  constexpr std::size_t kUsualDecorations = 12;
+  added_.reserve(kUsualDecorations);
+  decorations_.reserve(kUsualDecorations);
   added_.push_back(decoration.get());
   decorations_.push_back(std::move(decoration));
 }
@@ -158,9 +159,12 @@ absl::Status HostedNode::build() {
     return storage.status();
   }
   for (Decoration* const each : added_) {
+    if (each->name() != FeedSource::kName) continue;  // A cast that fails is slow.
     if (auto* const feed = dynamic_cast<FeedSource*>(each)) feed->attach(**storage);
   }
   RunnerOptions wanted = watched_runner_options(**storage);
+  // A second seed would cost a system call.
+  const std::uint64_t seed_of_streams = mix(~wanted.replica.seed);
   storage_ = compat::adapted(*std::move(storage), runtime_);
   communicator_ = compat::adapted(*std::move(communicator), options_.limits);
   uses_tls_ = communicator_->status().tls.has_value();
@@ -169,7 +173,7 @@ absl::Status HostedNode::build() {
   sessions_.emplace(*runner_);
   upgrades_.emplace(*runner_);
   streams_.emplace(Streams::Parts{*runner_, *sessions_, *upgrades_, *state_, options_.limits},
-                   system_seed());
+                   seed_of_streams);
   backups_.emplace(options_, runtime_, *runner_, *storage_,
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
@@ -279,129 +283,7 @@ void HostedNode::drop() {
   founding_waiters_.clear();
 }
 
-// --- Requests ------------------------------------------------------------------------------------
-
-void HostedNode::open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) {
-  if (!takes_requests()) return done(to_status(why_not_running()));
-  if (options.nonce == 0) options.nonce = system_seed();
-  sessions_->open(options, deadline_after(options.within), std::move(done));
-}
-
-void HostedNode::end_session(SessionId session, Done<absl::Status> done) {
-  if (!takes_requests()) return done(to_status(why_not_running()));
-  sessions_->end(session, std::move(done));
-}
-
-void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
-  if (!takes_requests()) return done(to_status(why_not_running()));
-  if (!upgrades_->has(options.needs_version))
-    return upgrades_->catch_up_to(options.needs_version, deadline_after(options.timeout),
-                                  std::move(done));
-  if (options.consistency == Consistency::kStale) {
-    const ReplicaView view = runner_->view();
-    if (view.cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
-    // A new memory has learned nothing yet, and its initial state is not a valid stale value.
-    const bool is_empty =
-        view.applied == RoundNum(0) && view.participation == Participation::kPassive;
-    if (!is_empty) return done(absl::OkStatus());
-    return done(to_status({.kind = AppendErrorKind::kNoState,
-                           .fate = Fate::kDidNotHappen,
-                           .detail = "the node has lost its state and not learned it again yet"}));
-  }
-  ReadRequest request;
-  request.deadline = deadline_after(options.timeout);
-  request.done = std::move(done);
-  request.only_by_lease = options.consistency == Consistency::kByLease;
-  runner_->promise_turn();
-  runner_->read(std::move(request));
-}
-
-void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
-  if (!runs()) return done(does_not_run());
-  runner_->take_snapshot(std::move(done));
-}
-
-void HostedNode::scrub_database(std::uint64_t bytes, Done<std::uint64_t> done) {
-  const auto answer = [kept = std::make_shared<Done<std::uint64_t>>(std::move(done))](
-                          std::uint64_t read) { (*kept)(read); };
-  if (!runs() || !runner_->scrub_database(bytes, answer)) answer(0);
-}
-
-void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
-  if (!runs()) return done(does_not_run());
-  runner_->copy_snapshot(std::move(done));
-}
-
-void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
-  if (!runs()) return done(does_not_run());
-  backups_->back_up(std::move(directory), options, std::move(done));
-}
-
-void HostedNode::save_recording(RecordingFiles::Done done) {
-  if (runner_ == nullptr) return done(does_not_run());
-  recordings_.save(runner_->recording(), std::move(done));
-}
-
-void HostedNode::save_last_recording() {
-  if (runner_->recording().empty()) return;
-  save_recording([self = shared_from_this()](const absl::StatusOr<std::string>& path) {
-    self->show(Warning{path.ok() ? "the node's last inputs are in " + *path
-                                 : std::string(path.status().message())});
-  });
-}
-
-void HostedNode::install_snapshot(SnapshotPtr snapshot) {
-  if (runner_ != nullptr && snapshot != nullptr) {
-    runner_->install_snapshot(std::move(snapshot));
-    runner_->run_turn();
-  }
-}
-
-void HostedNode::eject(std::string reason) {
-  if (runner_ != nullptr) {
-    runner_->eject(std::move(reason));
-    runner_->run_turn();
-  }
-}
-
-void HostedNode::transfer_leadership(NodeId successor, Done<absl::Status> done) {
-  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
-  transfer_waiters_.emplace(successor, std::move(done));
-  runner_->transfer_leadership(successor);
-}
-
-void HostedNode::ask_versions(Upgrades::Done done) {
-  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
-  upgrades_->ask(std::move(done));
-}
-
-void HostedNode::upgrade(Upgrades::Done done) {
-  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
-  upgrades_->upgrade(std::move(done));
-}
-
-void HostedNode::found(Done<absl::StatusOr<ClusterId>> done) {
-  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
-  founding_waiters_.push_back(std::move(done));
-  runner_->found();
-}
-
-void HostedNode::on(const FoundingEnded& ended) {
-  absl::StatusOr<ClusterId> result = ended.cluster;
-  if (!ended.failure.empty()) {
-    result = ended.has_timed_out ? absl::DeadlineExceededError(ended.failure)
-                                 : absl::FailedPreconditionError(ended.failure);
-  }
-  for (auto& waiter : std::exchange(founding_waiters_, {})) waiter(result);
-}
-
-void HostedNode::on(const TransferEnded& ended) {
-  while (auto waiter = transfer_waiters_.extract(ended.successor)) {
-    waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
-                    : ended.may_still_happen ? absl::UnknownError(ended.failure)
-                                             : absl::UnavailableError(ended.failure));
-  }
-}
+// --- Events --------------------------------------------------------------------------------------
 
 void HostedNode::on(const ClusterChanged& changed) {
   const bool could_found_again = options_.found_alone && options_.cluster_id == ClusterId() &&

@@ -112,6 +112,11 @@ class HostedNode final : public NodeCore,
   void deliver();
   void call_handlers();
 
+  // hosted_requests.cpp
+  void on(const TransferEnded& ended);
+  void on(const FoundingEnded& ended);
+  void save_last_recording();
+
   // hosted_watch.cpp
   void begin_watch();
   void post_weakly(std::function<void(HostedNode&)> work);
@@ -128,11 +133,8 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] absl::Status build();
   void on_started();
   void show(const Event& event);
-  void on(const TransferEnded& ended);
-  void on(const FoundingEnded& ended);
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);
-  void save_last_recording();
   void close_state();
   void ended();
 

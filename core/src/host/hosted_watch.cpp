@@ -19,6 +19,7 @@ void HostedNode::begin_watch() {
             post_weakly(
                 [warning = Warning{std::move(text)}](HostedNode& node) { node.show(warning); });
           }};
+  subject.decorations.reserve(added_.size());
   for (const Decoration* const each : added_) subject.decorations.emplace_back(each->name());
   if (const absl::Status begun = watch_.begin(std::move(subject)); !begun.ok()) {
     run([this, why = std::string(begun.message())] {

@@ -58,6 +58,7 @@ void HookContext::limit_memory(std::uint64_t bytes) {
 }
 
 void HookContext::warn(std::string text) {
+  if (alive_ == nullptr) alive_ = std::make_shared<bool>(true);
   node_.runtime.post([this, alive = std::weak_ptr<bool>(alive_), text = std::move(text)]() mutable {
     if (!alive.expired()) node_.driver.warn(std::move(text));
   });

@@ -33,7 +33,7 @@ class HookContext final : public DecorationContext {
    protected:
     ~Driver() = default;
   };
-  // The same for all decorations of a node.
+  // The same for all decorations of a node. A context only refers to it.
   struct Surroundings {
     const RunnerShared& shared;
     Driver& driver;
@@ -87,10 +87,10 @@ class HookContext final : public DecorationContext {
     if (!node_.shared.in_turn) node_.driver.schedule_turn();
   }
 
-  Surroundings node_;
+  const Surroundings& node_;
   const Decoration& decoration_;
   std::size_t place_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  std::shared_ptr<bool> alive_;  // From the first warning on.
 };
 
 }  // namespace synod

@@ -40,11 +40,10 @@ Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
   for (Member& founder : options_.replica.founders.members) {
     if (!communicator_.address_refusal(founder.address).empty()) founder.address.clear();
   }
-  const HookContext::Surroundings node{shared_, *this,    runtime_, communicator_,
-                                       state_,  appends_, leaving_};
+  hooks_.reserve(decorations.size());
   for (std::unique_ptr<Decoration>& decoration : decorations) {
     if (decoration->wants_outcomes()) options_.replica.hashes_outcomes = true;
-    auto context = std::make_unique<HookContext>(node, *decoration, hooks_.size());
+    auto context = std::make_unique<HookContext>(surroundings_, *decoration, hooks_.size());
     hooks_.add(std::move(decoration), std::move(context));
   }
 }

@@ -328,6 +328,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   SkipCallers skip_callers_{runtime_};
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};
   Appends appends_{shared_, hooks_, state_, stats_};
+  const HookContext::Surroundings surroundings_{shared_, *this,    runtime_, communicator_,
+                                                state_,  appends_, leaving_};
 };
 
 }  // namespace synod

@@ -98,6 +98,7 @@ bool is_chosen(const Row& each, const Names& with, const Names& without) {
 
 DecorationList make_chosen(const Names& with, const Names& without) {
   DecorationList list;
+  list.reserve(std::size(kRows));
   for (const Row& each : kRows) {
     if (each.make != nullptr && is_chosen(each, with, without)) list.push_back(each.make());
   }

@@ -46,7 +46,7 @@ void WindowControl::on_event(DecorationContext& context, const Event& event) {
   if (may_change<Window>(event)) {
     const Window* const state = context.component<Window>();
     adapts_ = state != nullptr && state->bounds().min < state->bounds().max;
-    applied_ = context.replica().applied;
+    if (adapts_) applied_ = context.replica().applied;
   }
   if (std::holds_alternative<MandateWon>(event)) on_mandate();
   if (!adapts_ || context_ == nullptr) return;

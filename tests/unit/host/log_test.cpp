@@ -79,6 +79,16 @@ TEST(LogRecordTest, TheEndOfAProblemIsNoWarning) {
   EXPECT_EQ(record.activity().history->back().text, "this node has repaired its storage");
 }
 
+TEST(ActivityRecordTest, NeverChangesAHistoryThatItHasHandedOut) {
+  ActivityRecord record;
+  record.on(Warning{"first"});
+  const NodeActivity earlier = record.activity();
+  record.on(Warning{"second"});
+  record.on(Warning{"third"});
+  EXPECT_EQ(earlier.history->size(), 1u);
+  EXPECT_EQ(record.activity().history->size(), 3u);
+}
+
 TEST(LogRecordTest, IsOneLineAndKeepsOtherText) {
   EXPECT_EQ(describe(LogRecord{.text = "大阪\n{} %n\xff"}), "大阪 {} %n\\xff");
 }

@@ -4,6 +4,8 @@
 // applications: they use synod/feed.hpp.
 #pragma once
 
+#include <string_view>
+
 #include <absl/functional/any_invocable.h>
 #include <absl/status/statusor.h>
 
@@ -21,6 +23,8 @@ using PageDone = absl::AnyInvocable<void(absl::StatusOr<FeedPage<Payload>>)>;
 // Call it on the node's thread.
 class FeedSource : public Decoration {
  public:
+  static constexpr std::string_view kName = "feed";
+
   // Called once, before the storage is loaded.
   virtual void attach(Storage& storage) = 0;
   // A turn of the node must follow. `done` may run inside this call or inside a turn.

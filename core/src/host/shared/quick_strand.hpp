@@ -32,7 +32,8 @@ class QuickStrand {
   explicit QuickStrand(Strand strand) : strand_(std::move(strand)) {
     if (strand_.get_inner_executor().target_type() != typeid(Plain)) return;
     typed_.emplace(asio::strand<Revealed>(strand_));
-    later_.emplace(asio::require(*typed_, asio::execution::blocking.never));
+    later_.emplace(asio::require(*typed_, asio::execution::blocking.never,
+                                 asio::execution::allocator(BlockAllocator<void>())));
   }
 
   [[nodiscard]] const Strand& strand() const { return strand_; }
@@ -115,7 +116,9 @@ class QuickStrand {
 
   Strand strand_;
   std::optional<asio::strand<Plain>> typed_;
-  std::optional<asio::strand<Plain>> later_;  // Never runs a function at once.
+  // Never runs a function at once.
+  std::optional<asio::strand<asio::io_context::basic_executor_type<BlockAllocator<void>, 0>>>
+      later_;
 };
 
 }  // namespace synod

@@ -15,6 +15,7 @@ void release_if_oversized(std::vector<Item>& items) {
 // allocator, where it is still in the processor's cache.
 template <class Item>
 void release_unless_busy(std::vector<Item>& items) {
+  if (items.capacity() == 0) return;
   if (items.size() < 32) items = std::vector<Item>();
   release_if_oversized(items);
 }

@@ -29,6 +29,7 @@ class Hooks {
   explicit Hooks(const compat::Labeller* labeller, WatchedNode* watched = nullptr)
       : old_(labeller), watched_(watched) {}
 
+  void reserve(std::size_t decorations) { hooks_.reserve(decorations); }
   void add(std::unique_ptr<Decoration> decoration, std::unique_ptr<DecorationContext> context);
   [[nodiscard]] std::size_t size() const { return hooks_.size(); }
 

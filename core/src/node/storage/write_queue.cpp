@@ -58,6 +58,7 @@ QueuedBatch& WriteQueue::open_batch() {
 }
 
 void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
+  if (batch.batch.records.capacity() == 0) batch.batch.records.reserve(records.size());
   for (Record& record : records) {
     const std::size_t size = size_of(record);
     batch.bytes += size;

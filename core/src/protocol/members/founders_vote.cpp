@@ -22,6 +22,7 @@ GenesisMap terms_of(GenesisMap map) {
 
 std::vector<NodeId> voting_founders(const ReplicaOptions& options) {
   std::vector<NodeId> ids;
+  ids.reserve(options.founders.members.size());
   for (const Member& member : options.founders.members) {
     if (member.roles.accept || !options.found_by_quorum) ids.push_back(member.id);
   }

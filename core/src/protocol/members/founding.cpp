@@ -26,6 +26,7 @@ std::string listed(const std::vector<Member>& members) {
 
 Founding::Founding(Shared& shared)
     : shared_(shared), vote_(shared), search_(shared), command_(shared) {
+  founders_.reserve(shared_.options.founders.members.size());
   for (const Member& member : shared_.options.founders.members) {
     const bool self = member.id == shared_.options.id;
     founders_.push_back({member, self ? shared_.options.incarnation : Incarnation(0)});
@@ -133,7 +134,7 @@ void Founding::start() {
   // If a quorum founds, this node's map may have lost against one that differs only in its version,
   // which the identity omits.
   const std::optional<GenesisMap>& accepted = vote_.vote().accepted;
-  if (accepted.has_value() && !shared_.options.found_by_quorum &&
+  if (!map_.has_value() && accepted.has_value() && !shared_.options.found_by_quorum &&
       identity_of(shared_.options.cluster, *accepted) == shared_.options.cluster_id) {
     adopt(*accepted);
   }

@@ -18,7 +18,9 @@ void Greeter::greet() {
   std::vector<NodeId> nodes = electorates_.missing();
   if (participant_.may_vote()) {
     for (const NodeId peer : shared_.options.peers) add_once(nodes, peer);
-    for (const Member& founder : shared_.options.founders.members) add_once(nodes, founder.id);
+    for (const Member& founder : shared_.options.founders.members) {
+      if (!electorates_.has_member(founder.id)) add_once(nodes, founder.id);
+    }
   }
   std::erase(nodes, shared_.options.id);
   std::erase_if(nodes, [&](NodeId id) {

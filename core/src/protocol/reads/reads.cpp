@@ -36,7 +36,9 @@ std::optional<RoundNum> Reads::bound(RoundNum applied) {
   blocked_below_.reset();
   // An acceptor that is untouched from some round on is untouched from every later one. So the
   // candidates for h are the answers themselves, and the first round that is not applied.
-  std::vector<RoundNum> candidates{applied.next()};
+  std::vector<RoundNum> candidates;
+  candidates.reserve(1 + answers_.size());
+  candidates.push_back(applied.next());
   for (const RoundNum start : electorates_.starts_above(applied)) candidates.push_back(start);
   for (const Answer& answer : answers_) {
     if (answer.untouched_from > applied) candidates.push_back(answer.untouched_from);
@@ -95,12 +97,13 @@ void Reads::ask(RoundNum applied, bool again) {
   ask_again_at_ =
       shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
   ++attempts_;
-  std::vector<NodeId> to;
-  for (const NodeId id : electorates_.acceptors_from(applied.next())) {
+  std::vector<NodeId> to = electorates_.acceptors_from(applied.next());
+  answers_.reserve(to.size());
+  std::erase_if(to, [&](NodeId id) {
     const bool answered = std::any_of(answers_.begin(), answers_.end(),
                                       [&](const Answer& answer) { return answer.id == id; });
-    if (id != shared_.options.id && !(again && answered)) to.push_back(id);
-  }
+    return id == shared_.options.id || (again && answered);
+  });
   shared_.outbox.send(std::move(to), ReadQuery{nonce_});
 }
 

@@ -12,7 +12,14 @@ namespace synod::protocol {
 Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const IncarnationOf& incarnation_of,
                        RoundNum from)
     : cluster_(std::move(cluster)), from_(from) {
+  const std::size_t count = cluster_->members.size();
+  members_.reserve(count);
+  memories_.reserve(count);
+  acceptors_.reserve(count);
+  incarnations_.reserve(count);
+  weights_.reserve(count);
   std::vector<const Member*> sorted;
+  sorted.reserve(count);
   for (const Member& member : cluster_->members) sorted.push_back(&member);
   std::sort(sorted.begin(), sorted.end(),
             [](const Member* a, const Member* b) { return a->id < b->id; });
@@ -102,14 +109,15 @@ std::uint64_t Electorate::weight(AcceptorSet set) const {
 }
 
 int Electorate::losses_stood(AcceptorSet lost) const {
+  std::uint64_t sum = weight(living_ & ~lost);
+  const std::uint64_t needed = std::max(phase1_, phase2_);
+  if (sum < needed) return -1;
+  if (equal_weights_) return static_cast<int>(sum - needed);
   std::vector<std::uint32_t> left;
   for (std::size_t i = 0; i < weights_.size(); ++i) {
     if (((living_ & ~lost) >> i & 1) != 0) left.push_back(weights_[i]);
   }
   std::sort(left.rbegin(), left.rend());
-  std::uint64_t sum = weight(living_ & ~lost);
-  const std::uint64_t needed = std::max(phase1_, phase2_);
-  if (sum < needed) return -1;
   int losses = 0;
   for (const std::uint32_t heaviest : left) {
     if (sum - heaviest < needed) break;

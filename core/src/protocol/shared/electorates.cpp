@@ -217,6 +217,7 @@ bool Electorates::was_dismissed(NodeId node) const {
 }
 
 std::vector<NodeId> Electorates::acceptors_from(RoundNum round) const {
+  if (epochs_.size() == 1) return epochs_.front().electorate->acceptors();
   std::vector<NodeId> acceptors;
   for (std::size_t i = 0; i < epochs_.size(); ++i) {
     const Epoch& epoch = epochs_[i];
@@ -244,6 +245,7 @@ std::vector<NodeId> Electorates::members_and_wanted() const {
 }
 
 std::vector<NodeId> Electorates::members_of(std::span<const Epoch> epochs) {
+  if (epochs.size() == 1) return epochs.front().electorate->members();
   std::vector<NodeId> members;
   for (const Epoch& epoch : epochs) {
     for (const NodeId id : epoch.electorate->members()) {

@@ -207,6 +207,7 @@ Duration Peers::distance_to(NodeId node) const {
 std::vector<PeerStatus> Peers::status(Timestamp now) const {
   std::vector<PeerStatus> peers;
   if (electorates_.newest() == nullptr) return peers;
+  peers.reserve(electorates_.newest()->members().size());
   for (const NodeId node : electorates_.newest()->members()) {
     if (node == shared_.options.id) continue;
     PeerStatus& peer = peers.emplace_back();

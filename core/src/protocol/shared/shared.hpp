@@ -42,7 +42,7 @@ class Outbox {
  public:
   // Leaves at once.
   void send(std::vector<NodeId> to, Message&& message) {
-    if (!to.empty()) output_.messages.emplace_back(std::move(to), std::move(message));
+    if (!to.empty()) with_room(output_.messages).emplace_back(std::move(to), std::move(message));
   }
   void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
   // Asks for a sign of life: a node that votes answers any ReadQuery.
@@ -63,7 +63,7 @@ class Outbox {
   void lazy_record(Kind record, Timestamp by) {
     if (SYNOD_BUGGIFY("outbox.lazy-record-at-once")) by = Timestamp();
     if (SYNOD_BUGGIFY("outbox.lazy-record-late")) by = by.after(std::chrono::seconds(1));
-    output_.lazy_records.emplace_back(std::in_place_type<Kind>, std::move(record));
+    with_room(output_.lazy_records).emplace_back(std::in_place_type<Kind>, std::move(record));
     if (by < output_.write_lazy_by) output_.write_lazy_by = by;
   }
   // The remaining records of this turn, with the snapshot of `round`, replace all earlier ones. The
@@ -82,13 +82,14 @@ class Outbox {
   }
   void save(SnapshotPart part) { output_.snapshot_part = std::move(part); }
   void read(SnapshotRead read) { output_.snapshot_reads.push_back(std::move(read)); }
-  void event(Event&& event) { output_.events.push_back(std::move(event)); }
+  void event(Event&& event) { with_room(output_.events).push_back(std::move(event)); }
   // For those that come with each batch. Calls `make` only if somebody listens.
   template <class Make>
   requires kIsFrequent<std::invoke_result_t<Make>>
   void frequent_event(Make make) {
     if (has_listeners_)
-      output_.events.emplace_back(std::in_place_type<std::invoke_result_t<Make>>, make());
+      with_room(output_.events)
+          .emplace_back(std::in_place_type<std::invoke_result_t<Make>>, make());
   }
   void set_listeners(bool exist) { has_listeners_ = exist; }
   // The event Applied for a round of `run`. If it is like the round before (Learner::Plan), it
@@ -149,6 +150,14 @@ class Outbox {
   void take(std::vector<AppliedRun>& applied) { hand_over(applied_, applied); }
 
  private:
+  // A node that may rest begins most turns without buffers.
+  template <class Item>
+  static std::vector<Item>& with_room(std::vector<Item>& items) {
+    if (items.capacity() == 0) [[unlikely]]
+      make_room(items);
+    return items;
+  }
+  [[gnu::noinline]] static void make_room(auto& items) { items.reserve(4); }
   // A node has emptied its output before.
   [[gnu::noinline]] static void discard(auto& items) { items.clear(); }
   // Both vectors keep their capacity.

@@ -119,6 +119,7 @@ bool GenesisMap::is_complete() const {
 
 ClusterId identity_of(ClusterId name, const GenesisMap& map) {
   Bytes bytes;
+  bytes.reserve(64 + 32 * map.members.size());
   ByteWriter out(bytes);
   out.u64(name.value());
   out.u64(map.policy.phase1);

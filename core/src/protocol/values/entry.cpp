@@ -34,11 +34,14 @@ std::vector<PlacedRun> runs_of(std::span<const PlacedEntry> entries) {
   std::vector<PlacedRun> runs;
   for (auto next = entries.begin(); next != entries.end();) {
     const PlacedEntry& first = *next;
+    const auto is_apart = [](const PlacedEntry& one, const PlacedEntry& other) {
+      return other.coord != one.coord || other.round != one.round.plus(1);
+    };
+    const auto last = std::adjacent_find(next, entries.end(), is_apart);
+    const auto end = last == entries.end() ? last : last + 1;
     std::vector<Entry> run;
-    while (next != entries.end() && next->coord == first.coord &&
-           next->round == first.round.plus(run.size())) {
-      run.push_back((next++)->entry);
-    }
+    run.reserve(end - next);
+    for (; next != end; ++next) run.push_back(next->entry);
     runs.emplace_back(first.round, first.coord, std::move(run));
   }
   return runs;

@@ -35,8 +35,8 @@ NodeOptions with_old_options(NodeOptions options, const StateMachine& state) {
 SYNOD_OLD_NAMES_END
 
 std::unique_ptr<Storage> adapted(std::unique_ptr<Storage> storage, Runtime& runtime) {
-  if (dynamic_cast<Journal*>(storage.get()) || dynamic_cast<MemoryStorage*>(storage.get()) ||
-      dynamic_cast<SelfMarkingStorage*>(storage.get())) {
+  if (dynamic_cast<SelfMarkingStorage*>(storage.get()) || dynamic_cast<Journal*>(storage.get()) ||
+      dynamic_cast<MemoryStorage*>(storage.get())) {
     return storage;
   }
   return std::make_unique<StorageAdapter>(

@@ -1,6 +1,6 @@
 #include <synod/compat/communicator_adapter.hpp>
 
-#include <set>
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,7 +36,8 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   }
   void reach(const std::vector<Member>& members) override {
     listed_.clear();
-    for (const Member& member : members) listed_.insert(member.id);
+    listed_.reserve(members.size());
+    for (const Member& member : members) listed_.push_back(member.id);
     CommunicatorWrapper::reach(members);
   }
   void send(std::span<const Outgoing> turn) override {
@@ -66,8 +67,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   // listens, as the one for TCP does, explains by itself why it does not reach them.
   [[gnu::noinline]] void watch_reached(const Received& received) {
     if (received.reached) may_lack_reached_ = false;
-    if (received.reached || !listed_.contains(received.from) || ++unreached_ < kUnreachedMax)
-      return;
+    if (received.reached || !is_listed(received.from) || ++unreached_ < kUnreachedMax) return;
     may_lack_reached_ = false;
     if (!status().listens_at.empty()) return;
     warn(
@@ -77,11 +77,12 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
         "address that reach() gave, or derive from synod::PacketCommunicator: "
         "docs/how-to/communicator.md");
   }
+  [[nodiscard]] bool is_listed(NodeId node) const { return std::ranges::count(listed_, node) > 0; }
   // False for a note whose frame is damaged.
   [[nodiscard]] bool complete(Received& received) const {
     if (may_be_old_ && received.cluster == ClusterId()) {
       received.cluster = name_;
-      received.reached = listed_.contains(received.from);
+      received.reached = is_listed(received.from);
     }
     const auto* const note = std::get_if<protocol::Note>(&received.message);
     return note == nullptr || note->name != kCarrierName || unpack(*note, received);
@@ -98,7 +99,7 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
   bool may_be_old_;  // Release 0.1 had no become(), and all communicators of the library have it.
   ClusterId name_;
   Envelope self_;
-  std::set<NodeId> listed_;
+  std::vector<NodeId> listed_;
   bool uses_notes_ = false;
   bool may_lack_reached_ = true;
   int unreached_ = 0;  // Messages of listed nodes.

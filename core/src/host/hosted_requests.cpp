@@ -1,0 +1,138 @@
+// What callers ask of a HostedNode, apart from appends.
+#include <utility>
+
+#include <synod/status.hpp>
+
+#include "host/hosted_node.hpp"
+#include "host/shared/system_seed.hpp"
+
+namespace synod {
+namespace {
+
+absl::Status does_not_run() { return absl::FailedPreconditionError("the node does not run"); }
+
+}  // namespace
+
+void HostedNode::open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) {
+  if (!takes_requests()) return done(to_status(why_not_running()));
+  if (options.nonce == 0) options.nonce = system_seed();
+  sessions_->open(options, deadline_after(options.within), std::move(done));
+}
+
+void HostedNode::end_session(SessionId session, Done<absl::Status> done) {
+  if (!takes_requests()) return done(to_status(why_not_running()));
+  sessions_->end(session, std::move(done));
+}
+
+void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
+  if (!takes_requests()) return done(to_status(why_not_running()));
+  if (!upgrades_->has(options.needs_version))
+    return upgrades_->catch_up_to(options.needs_version, deadline_after(options.timeout),
+                                  std::move(done));
+  if (options.consistency == Consistency::kStale) {
+    const ReplicaView view = runner_->view();
+    if (view.cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
+    // A new memory has learned nothing yet, and its initial state is not a valid stale value.
+    const bool is_empty =
+        view.applied == RoundNum(0) && view.participation == Participation::kPassive;
+    if (!is_empty) return done(absl::OkStatus());
+    return done(to_status({.kind = AppendErrorKind::kNoState,
+                           .fate = Fate::kDidNotHappen,
+                           .detail = "the node has lost its state and not learned it again yet"}));
+  }
+  ReadRequest request;
+  request.deadline = deadline_after(options.timeout);
+  request.done = std::move(done);
+  request.only_by_lease = options.consistency == Consistency::kByLease;
+  runner_->promise_turn();
+  runner_->read(std::move(request));
+}
+
+void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
+  if (!runs()) return done(does_not_run());
+  runner_->take_snapshot(std::move(done));
+}
+
+void HostedNode::scrub_database(std::uint64_t bytes, Done<std::uint64_t> done) {
+  const auto answer = [kept = std::make_shared<Done<std::uint64_t>>(std::move(done))](
+                          std::uint64_t read) { (*kept)(read); };
+  if (!runs() || !runner_->scrub_database(bytes, answer)) answer(0);
+}
+
+void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
+  if (!runs()) return done(does_not_run());
+  runner_->copy_snapshot(std::move(done));
+}
+
+void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
+  if (!runs()) return done(does_not_run());
+  backups_->back_up(std::move(directory), options, std::move(done));
+}
+
+void HostedNode::save_recording(RecordingFiles::Done done) {
+  if (runner_ == nullptr) return done(does_not_run());
+  recordings_.save(runner_->recording(), std::move(done));
+}
+
+void HostedNode::save_last_recording() {
+  if (runner_->recording().empty()) return;
+  save_recording([self = shared_from_this()](const absl::StatusOr<std::string>& path) {
+    self->show(Warning{path.ok() ? "the node's last inputs are in " + *path
+                                 : std::string(path.status().message())});
+  });
+}
+
+void HostedNode::install_snapshot(SnapshotPtr snapshot) {
+  if (runner_ != nullptr && snapshot != nullptr) {
+    runner_->install_snapshot(std::move(snapshot));
+    runner_->run_turn();
+  }
+}
+
+void HostedNode::eject(std::string reason) {
+  if (runner_ != nullptr) {
+    runner_->eject(std::move(reason));
+    runner_->run_turn();
+  }
+}
+
+void HostedNode::transfer_leadership(NodeId successor, Done<absl::Status> done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  transfer_waiters_.emplace(successor, std::move(done));
+  runner_->transfer_leadership(successor);
+}
+
+void HostedNode::ask_versions(Upgrades::Done done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  upgrades_->ask(std::move(done));
+}
+
+void HostedNode::upgrade(Upgrades::Done done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  upgrades_->upgrade(std::move(done));
+}
+
+void HostedNode::found(Done<absl::StatusOr<ClusterId>> done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  founding_waiters_.push_back(std::move(done));
+  runner_->found();
+}
+
+void HostedNode::on(const FoundingEnded& ended) {
+  absl::StatusOr<ClusterId> result = ended.cluster;
+  if (!ended.failure.empty()) {
+    result = ended.has_timed_out ? absl::DeadlineExceededError(ended.failure)
+                                 : absl::FailedPreconditionError(ended.failure);
+  }
+  for (auto& waiter : std::exchange(founding_waiters_, {})) waiter(result);
+}
+
+void HostedNode::on(const TransferEnded& ended) {
+  while (auto waiter = transfer_waiters_.extract(ended.successor)) {
+    waiter.mapped()(ended.failure.empty()    ? absl::OkStatus()
+                    : ended.may_still_happen ? absl::UnknownError(ended.failure)
+                                             : absl::UnavailableError(ended.failure));
+  }
+}
+
+}  // namespace synod
