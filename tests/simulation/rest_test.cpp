@@ -325,14 +325,23 @@ TEST(Rest, TheMarkOfALoneAppendWaitsForTheNextWrite) {
   EXPECT_EQ(cluster.node(2).view().durably_applied, cluster.node(1).applied());
 }
 
-// Such no-ops also end a change of members, which waits for the mark.
-TEST(Rest, TheMarkOfALastNoOpDoesNotWait) {
+// On slow links the window is filled after the admission's own mark, here by ordinary entries.
+TEST(Rest, TheMarksThatAnAdmissionNeedsDoNotWait) {
   RestingCluster cluster;
-  const RoundNum before = cluster.node(2).applied();
-  cluster.stop(1);
-  cluster.restart(1);
-  cluster.run(500ms);
-  EXPECT_EQ(cluster.node(2).view().durably_applied, before.next());
+  cluster.replace_disk(3);
+  cluster.world.network.set_conditions({.delay_min = 100ms, .delay_mean = 0ms});
+  cluster.node(3).start();
+  const auto appends_until = [&cluster](Participation wanted, Duration time) {
+    const Timestamp end = cluster.now().after(time);
+    while (cluster.now() < end) {
+      if (cluster.node(3).ready() && cluster.node(3).view().participation == wanted) return true;
+      cluster.count_later(1, [](bool /*ok*/) {});
+      cluster.run(10ms);
+    }
+    return false;
+  };
+  ASSERT_TRUE(appends_until(Participation::kPartiallyActive, 20s));
+  EXPECT_TRUE(appends_until(Participation::kActive, 3s));
 }
 
 TEST(Rest, ANodeAnnouncesANewLeaderBeforeItRests) {

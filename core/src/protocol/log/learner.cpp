@@ -257,7 +257,7 @@ void Learner::written(std::uint64_t sequence) {
 
 // The mark may pass a round once its record is durable. It need not wait for an earlier lazy
 // record, because the storage writes those in order, before the mark.
-void Learner::emit_mark() {
+void Learner::emit_mark(RoundNum awaited) {
   // A node that comes to rest has no later turn.
   if (!shared_.options.rests && SYNOD_BUGGIFY("learner.mark-a-turn-later")) return;
   if (marks_wait_for_ != RoundNum(0)) return;
@@ -271,7 +271,8 @@ void Learner::emit_mark() {
     mark = std::min(applied_, end.previous());
   }
   if (mark == marked_) return;
-  const Duration wait = shared_.options.rests ? wait_of_mark(mark) : shared_.options.lazy_after;
+  const bool may_wait = shared_.options.rests && marked_ >= awaited;
+  const Duration wait = may_wait ? wait_of_mark(mark) : shared_.options.lazy_after;
   marked_ = mark;
   shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(wait));
   last_mark_ = mark;
@@ -293,10 +294,8 @@ Duration Learner::longest_wait() const {
   return may_wait && usual <= Duration::max() / kTimesAsLazy ? kTimesAsLazy * usual : usual;
 }
 
-// A no-op at the end may have completed a change of members.
 Duration Learner::wait_of_mark(RoundNum mark) const {
   const Duration usual = shared_.options.lazy_after;
-  if (log_.find(mark)->at(mark).kind == EntryKind::kNoop) return usual;
   const auto may_wait = [](const Entry& entry) {
     return entry.kind == EntryKind::kState || entry.kind == EntryKind::kOrigin ||
            entry.kind == EntryKind::kNoop;

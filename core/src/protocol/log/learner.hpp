@@ -155,8 +155,9 @@ class Learner {
 
   // Records up to `sequence` are durable; may let the commit mark rise.
   void written(std::uint64_t sequence);
-  // Records the commit mark, up to which a replay may apply entries. Call it once a turn.
-  void emit_mark();
+  // Records the commit mark, up to which a replay may apply entries. Call it once a turn. A change
+  // of members waits until the marks have reached `awaited`.
+  void emit_mark(RoundNum awaited = {});
   [[nodiscard]] RoundNum marked() const { return marked_; }
   // The journal lacks applied rounds above `journaled_to`, so it gets no mark until a snapshot
   // replaces them.

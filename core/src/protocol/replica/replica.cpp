@@ -234,7 +234,7 @@ void Replica::Implementation::settle() {
     fetcher_.fetch_state(failure_ != nullptr ? failure_->round : learner_.applied(),
                          strangers_.with_trusted(right.empty() ? sources_.all() : right));
   }
-  learner_.emit_mark();
+  learner_.emit_mark(shared_.options.rests ? electorates_.last_change().previous() : RoundNum(0));
   learner_.refresh_gaps();
   proposer_.tell_origins();
   if (!stays_calm()) report_roles();
@@ -253,6 +253,7 @@ void Replica::Implementation::settle() {
 }
 
 void Replica::Implementation::speak_if_due() {
+  if (rest_.is_starting()) rest_.go_on_starting(report());
   if (rest_.owes_last_summary()) rest_.send_last_summary(report());
   if (!rest_.is_resting()) {
     beat();
@@ -405,7 +406,7 @@ Timestamp Replica::Implementation::task_deadline() const {
 [[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::deadline_awake() const {
   Timestamp deadline = earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(),
                                    canvass_.deadline(), next_beat(), acceptor_.lessor().deadline(),
-                                   greeter_.deadline());
+                                   greeter_.deadline(), rest_.last_summary_at());
   if (may_fetch()) deadline = earliest_of(deadline, fetcher_.deadline(learner_.settled_to()));
   if (lacks_state()) deadline = earliest_of(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = earliest_of(deadline, lease_.deadline());

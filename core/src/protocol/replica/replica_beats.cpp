@@ -66,7 +66,6 @@ Timestamp Replica::Implementation::next_beat() const {
 }
 
 void Replica::Implementation::beat() {
-  if (rest_.is_starting()) rest_.go_on_starting(report());
   if (shared_.now < next_beat()) return;
   beats_.send(report(), proposer_.leads());
   if (shared_.options.rests) rest_.note_beat();

@@ -180,7 +180,7 @@ Timestamp Rest::next_step_of_time() const {
 
 Timestamp Rest::deadline() const {
   return std::min({next_step_of_time(), acceptor_.lessor().deadline(), roll_call_.deadline(),
-                   last_summary_at_.value_or(Timestamp::max())});
+                   last_summary_at_});
 }
 
 }  // namespace synod::protocol

@@ -117,8 +117,9 @@ class Rest {
   void go_on_starting(const PeerReport& report);
   // Ask in each turn. A node that wakes owes it at once, so that it does not replace later news.
   [[nodiscard]] bool owes_last_summary() const {
-    return last_summary_at_.has_value() && (is_awake() || *last_summary_at_ <= shared_.now);
+    return last_summary_at_ != Timestamp::max() && (is_awake() || last_summary_at_ <= shared_.now);
   }
+  [[nodiscard]] Timestamp last_summary_at() const { return last_summary_at_; }
   void send_last_summary(const PeerReport& report);
 
  private:
@@ -164,7 +165,7 @@ class Rest {
 
   State state_;
   std::optional<Start> start_;
-  std::optional<Timestamp> last_summary_at_;
+  Timestamp last_summary_at_ = Timestamp::max();
   RollCall roll_call_{shared_, peers_};
   Slowdown slowdown_{shared_.options};
   bool has_demand_ = false;

@@ -52,7 +52,7 @@ void Rest::go_on_starting(const PeerReport& report) {
 
 // The members would take a leader's summary for the end of its mandate.
 void Rest::send_last_summary(const PeerReport& report) {
-  last_summary_at_.reset();
+  last_summary_at_ = Timestamp::max();
   if (!proposer_.leads()) beats_.send_last_summary(report);
 }
 
