@@ -78,7 +78,7 @@ std::vector<Item> restore(const Listing& listing, std::vector<Item> items, std::
 
 // Only the listing has the facts of lost writes.
 std::optional<GroupFacts> facts_at_start(const StoredGroup& group, const Listing* listing) {
-  if (listing == nullptr) return std::nullopt;
+  if (listing == nullptr) return group.writes.empty() ? std::optional(GroupFacts()) : std::nullopt;
   const ListedGroup* const listed = listing->group_of(group.creation);
   const bool is_listed = listed != nullptr && listed->creation.number == group.creation.number;
   return is_listed ? group.sum_up(listed->facts, listed->last_index) : group.sum_up();
