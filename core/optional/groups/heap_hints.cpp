@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "host/job_pool.hpp"
-#include "host/warm_heap.hpp"
+#include "host/shared/warm_heap.hpp"
 
 namespace synod::groups {
 namespace {

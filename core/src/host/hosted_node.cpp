@@ -20,7 +20,7 @@
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/reactor.hpp"
-#include "host/warm_heap.hpp"
+#include "host/shared/warm_heap.hpp"
 
 namespace synod {
 namespace {

@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-#include "host/warm_heap.hpp"
+#include "host/shared/warm_heap.hpp"
 
 namespace synod::groups {
 namespace {
