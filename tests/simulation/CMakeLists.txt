@@ -57,7 +57,7 @@ endif()
 
 if(TARGET synod::delegation AND TARGET synod::leases AND TARGET synod::membership)
   synod_add_test(rest_test LABEL simulation
-    SOURCES rest_test.cpp resting_start_test.cpp
+    SOURCES rest_test.cpp resting_links_test.cpp resting_start_test.cpp
     DEPENDS synod::simulation synod::state synod::recommended synod::leases synod::membership)
 endif()
 

@@ -2,58 +2,17 @@
 // some path are served, and leadership comes to rest.
 #include <gtest/gtest.h>
 
-#include <bit>
 #include <cstdio>
 
 #include <synod/decorations/delegation.hpp>
 
+#include "simulation/link_graph.hpp"
 #include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation {
 namespace {
 
 using namespace std::chrono_literals;
-
-// The bits of `graph` say which links work. Nodes count from 0.
-class LinkGraph {
- public:
-  LinkGraph(unsigned size, bool directed, unsigned graph) : hears_(size) {
-    for (unsigned a = 0; a < size; ++a) {
-      hears_[a] |= 1u << a;
-      for (unsigned b = directed ? 0 : a + 1; b < size; ++b) {
-        if (a == b) continue;
-        hears_[b] |= (graph & 1) << a;
-        if (!directed) hears_[a] |= (graph & 1) << b;
-        graph >>= 1;
-      }
-    }
-  }
-  [[nodiscard]] unsigned size() const { return static_cast<unsigned>(hears_.size()); }
-  [[nodiscard]] bool works(unsigned from, unsigned to) const {
-    return (hears_[to] >> from & 1) != 0;
-  }
-  // The nodes with a path, both ways, to one that talks to a majority.
-  [[nodiscard]] unsigned connected() const {
-    unsigned nodes = 0;
-    for (unsigned step = 0; step < size() * size(); ++step) {
-      const unsigned near = neighbours(step % size());
-      const bool has_majority = 2 * std::popcount(near) > static_cast<int>(size());
-      if (has_majority || (near & nodes) != 0) nodes |= near;
-    }
-    return nodes;
-  }
-
- private:
-  [[nodiscard]] unsigned neighbours(unsigned node) const {
-    unsigned near = 0;
-    for (unsigned other = 0; other < size(); ++other) {
-      if (works(node, other) && works(other, node)) near |= 1u << other;
-    }
-    return near;
-  }
-
-  std::vector<unsigned> hears_;
-};
 
 // Cuts the links under load, and returns the longest time that a connected client had to wait.
 Duration longest_wait(const LinkGraph& graph, std::uint64_t seed) {

@@ -135,6 +135,7 @@ FOUND = (
           "swapped-database"]),
     (661004797, ["--groups", "3", "--entries", "40", "--on-disk"]),  # So did the move of a group.
     (662002331, ["--groups", "3", "--entries", "40", "--on-disk"]),  # A group was removed during its import.
+    (713014550, ["--entries", "40", "--rest", "--decorations", "--faults", "all"]),  # A follower took no detour.
 )
 
 

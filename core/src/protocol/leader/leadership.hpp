@@ -21,7 +21,7 @@ class Leadership {
   // knows a later leader.
   void shown(const CoordNum& coord, Duration trust);
   void on(NodeId from, Incarnation incarnation, const PeerReport& report);
-  // `from` said in a beat whether it hears this node.
+  // A beat, an echo or the lack of one has shown whether `from` hears this node.
   void heard_by(NodeId from, bool hears);
   // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
   void gone(NodeId node);

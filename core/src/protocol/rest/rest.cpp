@@ -12,7 +12,19 @@ bool Rest::begin_step() {
   const std::int64_t before = slowdown_.factor();
   slowdown_.begin_step(shared_.now, shared_.options);
   if (is_resting()) proposer_.presume_quorum();
+  if (is_awake() && is_unheard_by_leader()) leadership_.heard_by(leadership_.view().id(), false);
   return slowdown_.factor() < before;
+}
+
+// 1. The link to the leader fails in one direction. 2. The leader rests between the appends of
+// others, so no beat of it names this node as unheard. 3. Its proposals renew the trust, and this
+// node would forward into that link for ever (H15). The host's word alone may be out of date.
+bool Rest::is_unheard_by_leader() const {
+  const NodeId leader = leadership_.view().id();
+  if (!follows_directly() || roll_call_.hears(leader) || has_fresh_summary(leader)) return false;
+  if (shared_.now.since(beats_.last()) < shared_.beat() / 2) return false;
+  const auto row = peers_.rows().find(leader);
+  return row == peers_.rows().end() || !row->second.has_echoed(beats_.last());
 }
 
 // --- What the host and the members say.
@@ -46,6 +58,7 @@ void Rest::on(NodeId from, Incarnation incarnation, const Beat& beat) {
 
 void Rest::on(NodeId from, Incarnation incarnation, const Echo& echo) {
   slowdown_.note_echo(peers_.rows().at(from).round_trip, shared_.now, shared_.options);
+  leadership_.heard_by(from, true);
   if (is_starting()) compare(from, incarnation, echo.report);
 }
 

@@ -139,6 +139,7 @@ class Rest {
   [[nodiscard]] bool has_open_rounds() const;
   [[nodiscard]] bool is_settled_member() const;
   [[nodiscard]] bool follows_directly() const;
+  [[nodiscard]] bool is_unheard_by_leader() const;
   // Whether this node has sent no beat since that member's summary, which then stands for an echo.
   [[nodiscard]] bool has_fresh_summary(NodeId node) const;
   [[nodiscard]] Timestamp next_step_of_time() const;
