@@ -411,13 +411,13 @@ void MachineHost::erase(GroupId group, Reply<absl::Status> reply) {
   workshop_.erase_notes(group);
   if (eraser_ == nullptr) return storages_->erase(group, std::move(reply));
   // The machine does not close before the reply, so the storages stay.
-  post_to(eraser_strand_, [self = shared_from_this(), home = node_.get_executor(), group,
-                           reply = std::move(reply)]() mutable {
-    const absl::Status status = self->call_eraser(group);
-    post_to(home, [self = std::move(self), group, status, reply = std::move(reply)]() mutable {
-      status.ok() ? self->storages_->erase(group, std::move(reply)) : reply(status);
-    });
-  });
+  post_to(eraser_strand_,
+          [self = shared_from_this(), home = strand_, group, reply = std::move(reply)]() mutable {
+            const absl::Status status = self->call_eraser(group);
+            home->post([self = std::move(self), group, status, reply = std::move(reply)]() mutable {
+              status.ok() ? self->storages_->erase(group, std::move(reply)) : reply(status);
+            });
+          });
 }
 
 // A stop waits for all queued erasures, and what the eraser has captured may end with the Host.

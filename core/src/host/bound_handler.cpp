@@ -15,7 +15,7 @@ asio::any_io_executor kept_at_work(const asio::any_io_executor& executor) {
 void post_to(const asio::any_io_executor& executor, absl::AnyInvocable<void()> work) {
   const Strand* const strand =
       executor.target_type() == typeid(Strand) ? executor.target<Strand>() : nullptr;
-  strand != nullptr ? QuickStrand(*strand).post(std::move(work))
+  strand != nullptr ? QuickStrand::post_once(*strand, std::move(work))
                     : asio::post(executor, std::move(work));
 }
 

@@ -128,7 +128,8 @@ absl::Status HostedNode::build() {
   if (const std::string why = refusal_of(options_); !why.empty()) {
     return absl::InvalidArgumentError(why);
   }
-  if (absl::Status opened = open_reactor(strand()); !opened.ok()) return opened;
+  if (absl::Status opened = open_reactor(strand().get_inner_executor()); !opened.ok())
+    return opened;
   std::vector<std::string_view> names;
   names.reserve(decorations_.size());
   for (const auto& decoration : decorations_) {

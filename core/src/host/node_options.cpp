@@ -72,7 +72,7 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.members.empty()) {
     return {};
   }
-  if (Cluster{options.members, {}}.find(options.id) == nullptr) {
+  if (std::ranges::count(options.members, options.id, &Member::id) == 0) {
     return "NodeOptions::members does not contain this node, node " + to_string(options.id) +
            ". To found a cluster, list all founders, including this node. To join a cluster, leave "
            "`members` empty and set `peers`";

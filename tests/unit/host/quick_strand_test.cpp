@@ -46,6 +46,21 @@ TEST_P(QuickStrandTest, WorkWaitsInTheQueueOfTheStrand) {
   EXPECT_EQ(order_, "abcde");
 }
 
+TEST_P(QuickStrandTest, AStrandThatCountsAsWorkKeepsItsOrderAndLetsTheContextEnd) {
+  quick_.post([this] {
+    asio::post(strand_, [this] { order_ += 'b'; });
+    post_to(kept_at_work(strand_), [this] {
+      EXPECT_TRUE(strand_.running_in_this_thread());
+      order_ += 'c';
+    });
+    asio::post(strand_, [this] { order_ += 'd'; });
+    order_ += 'a';
+  });
+  io_.poll();
+  EXPECT_EQ(order_, "abcd");
+  EXPECT_TRUE(io_.stopped());
+}
+
 TEST_P(QuickStrandTest, AHandlerGetsItsResultOnTheStrand) {
   asio::steady_timer timer(strand_, std::chrono::hours(1));
   const auto handler = [this](const asio::error_code& error) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <type_traits>
 #include <typeinfo>
 #include <utility>
 #include <variant>
@@ -25,6 +26,10 @@ namespace synod {
 // the plain executor of an io_context, this class reaches the same strand with the type known.
 class QuickStrand {
   using Plain = asio::io_context::executor_type;
+  using Tracked = std::decay_t<
+      asio::prefer_result<Plain, asio::execution::outstanding_work_t::tracked_t>::type>;
+  // As later_of() makes it, it never runs a function at once.
+  using Later = asio::io_context::basic_executor_type<BlockAllocator<void>, 0>;
 
  public:
   using Hold = std::variant<asio::executor_work_guard<Plain>, Strand>;
@@ -32,8 +37,15 @@ class QuickStrand {
   explicit QuickStrand(Strand strand) : strand_(std::move(strand)) {
     if (strand_.get_inner_executor().target_type() != typeid(Plain)) return;
     typed_.emplace(asio::strand<Revealed>(strand_));
-    later_.emplace(asio::require(*typed_, asio::execution::blocking.never,
-                                 asio::execution::allocator(BlockAllocator<void>())));
+    later_.emplace(later_of<Plain>(strand_));
+  }
+
+  // As post(), without the copies that an object costs. `strand` may count as work of its context.
+  static void post_once(const Strand& strand, absl::AnyInvocable<void()> work) {
+    const std::type_info& type = strand.get_inner_executor().target_type();
+    if (type == typeid(Tracked)) return later_of<Tracked>(strand).execute(std::move(work));
+    if (type == typeid(Plain)) return later_of<Plain>(strand).execute(std::move(work));
+    asio::post(strand, std::move(work));
   }
 
   [[nodiscard]] const Strand& strand() const { return strand_; }
@@ -77,6 +89,20 @@ class QuickStrand {
         : Plain(*hidden.target<Plain>()) {}  // NOLINT: converts.
   };
 
+  template <class Hidden>
+  struct RevealedAsLater : Later {
+    explicit(false) RevealedAsLater(const asio::any_io_executor& hidden)
+        : Later(asio::require(hidden.target<Hidden>()->context().get_executor(),
+                              asio::execution::blocking.never,
+                              asio::execution::allocator(synod::BlockAllocator<void>()))) {}
+  };
+
+  // Requires: the strand's executor is a Hidden.
+  template <class Hidden>
+  [[nodiscard]] static asio::strand<Later> later_of(const Strand& strand) {
+    return asio::strand<RevealedAsLater<Hidden>>(strand);
+  }
+
   // The time of one handler on the strand. Only one piece of work follows its end, so that others
   // get their turns. What is left at its end, also after an exception, is posted.
   struct Visit {
@@ -116,9 +142,7 @@ class QuickStrand {
 
   Strand strand_;
   std::optional<asio::strand<Plain>> typed_;
-  // Never runs a function at once.
-  std::optional<asio::strand<asio::io_context::basic_executor_type<BlockAllocator<void>, 0>>>
-      later_;
+  std::optional<asio::strand<Later>> later_;
 };
 
 }  // namespace synod
