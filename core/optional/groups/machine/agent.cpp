@@ -9,8 +9,8 @@
 
 namespace synod::groups {
 
-Agent::Agent(std::shared_ptr<AgentLink> link, std::function<void(const News&)> tell)
-    : link_(std::move(link)), tell_(std::move(tell)) {
+Agent::Agent(std::shared_ptr<AgentLink> link, News known, std::function<void(const News&)> tell)
+    : link_(std::move(link)), tell_(std::move(tell)), news_(std::move(known)) {
   link_->agent = this;
 }
 
@@ -50,7 +50,7 @@ void Agent::on_deadline(DecorationContext& context) {
   news.identity = view.cluster_id;
   news.can_move = news.can_move || context.component<Membership>() != nullptr;
   news.leads = view.leader.is_self();
-  news.has_had_leader = news.has_had_leader || view.leader.is_known();
+  news.awaits_first_leader = news.awaits_first_leader && !view.leader.is_known();
   news.votes = view.participation == Participation::kActive;
   news.snapshot_bytes = view.snapshots.saved.has_value() ? view.snapshots.saved->size : 0;
   news.failure = view.failure != nullptr ? view.failure->detail : "";

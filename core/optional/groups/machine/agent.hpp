@@ -28,8 +28,8 @@ struct AgentLink {
 // move is open, the members read once a second, so that a resting group replaces a dead leader.
 class Agent final : public Decoration {
  public:
-  // It calls `tell` on the node's thread, whenever the news change.
-  Agent(std::shared_ptr<AgentLink> link, std::function<void(const News&)> tell);
+  // It calls `tell` on the node's thread, whenever the news change. They begin as `known`.
+  Agent(std::shared_ptr<AgentLink> link, News known, std::function<void(const News&)> tell);
   ~Agent() override { link_->agent = nullptr; }
   Agent(const Agent&) = delete;
   Agent& operator=(const Agent&) = delete;

@@ -63,7 +63,7 @@ bool LocalGroup::runs() const {
 }
 
 bool LocalGroup::is_starting() const {
-  return phase_ == GroupPhase::kStarting || (runs() && life_.is_new && !life_.news.has_had_leader);
+  return phase_ == GroupPhase::kStarting || (runs() && life_.news.awaits_first_leader);
 }
 
 // --- Starting and serving ------------------------------------------------------------------------
@@ -85,8 +85,7 @@ NodeRecipe LocalGroup::recipe_of(const GroupRecord& record) const {
   return recipe;
 }
 
-void LocalGroup::start(const Catalog& catalog) {
-  const GroupRecord& record = *catalog.find(group_);
+void LocalGroup::start(const Catalog& catalog, const GroupRecord& record) {
   phase_ = GroupPhase::kStarting;
   ++lives_;
   life_.is_new = record.identity == ClusterId();
@@ -100,11 +99,13 @@ void LocalGroup::start(const Catalog& catalog) {
     }
   }
   life_.link = std::make_shared<AgentLink>();
-  auto agent = std::make_unique<Agent>(life_.link, back_to(&LocalGroup::on_news));
+  life_.news.awaits_first_leader = life_.is_new;
+  life_.order = order_of(catalog, record);
+  auto agent = std::make_unique<Agent>(life_.link, life_.news, back_to(&LocalGroup::on_news));
+  agent->take(life_.order, spread_of(catalog));
   auto made = shared_.environment.make_node(recipe_of(record), std::move(agent));
   if (!made.ok()) return fail(made.status());
   life_.node = *std::move(made);
-  give_order(catalog, record);
   life_.node->start(back_to(&LocalGroup::on_started));
   life_.node->wait_stopped(back_to(&LocalGroup::on_stopped));
 }
@@ -139,8 +140,7 @@ void LocalGroup::on_identity_due(const ClusterId& recorded) {
   });
 }
 
-void LocalGroup::advance(const Catalog& catalog) {
-  const GroupRecord& record = *catalog.find(group_);
+void LocalGroup::advance(const Catalog& catalog, const GroupRecord& record) {
   const NodeId self = shared_.options.id;
   const bool is_target = record.move.has_value() && record.move->to == self;
   if (phase_ == GroupPhase::kFailed && is_target && !record.move->is_abandoned) {
@@ -188,7 +188,7 @@ void LocalGroup::follow_suspension(bool is_suspended) {
   }
 }
 
-void LocalGroup::give_order(const Catalog& catalog, const GroupRecord& record) {
+Order LocalGroup::order_of(const Catalog& catalog, const GroupRecord& record) const {
   const NodeId self = shared_.options.id;
   Order order{record.present(), record.moves};
   if (record.move.has_value()) {
@@ -200,8 +200,18 @@ void LocalGroup::give_order(const Catalog& catalog, const GroupRecord& record) {
   } else {
     order.heirs = heirs_of(self, record, catalog, shared_.machines());
   }
-  if (std::exchange(life_.order, order) == order) return;
-  const Duration spread = kSpreadPerLead * catalog.loads().at(self).leads;
+  return order;
+}
+
+Duration LocalGroup::spread_of(const Catalog& catalog) const {
+  return kSpreadPerLead * catalog.loads().at(shared_.options.id).leads;
+}
+
+void LocalGroup::give_order(const Catalog& catalog, const GroupRecord& record) {
+  Order order = order_of(catalog, record);
+  if (order == life_.order) return;
+  life_.order = order;
+  const Duration spread = spread_of(catalog);
   life_.node->run([link = life_.link, order = std::move(order), spread]() mutable {
     if (link->agent != nullptr) link->agent->take(std::move(order), spread);
   });

@@ -28,9 +28,9 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
       : shared_(shared), group_(group), touch_(std::move(touch)) {}
 
   // Requires: kWaiting, and the catalog was up to date at some time since the machine's start.
-  void start(const Catalog& catalog);
+  void start(const Catalog& catalog, const GroupRecord& record);
   // Both require that the catalog has a copy on this machine.
-  void advance(const Catalog& catalog);
+  void advance(const Catalog& catalog, const GroupRecord& record);
   void open(Reply<absl::StatusOr<GroupNodePtr>> reply);
   // Ends the calls of open() with `reason`, and calls `done` when the node has stopped.
   void close(absl::Status reason, Task done);
@@ -93,6 +93,8 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   [[nodiscard]] absl::Status as_own(const absl::Status& cause) const;
   void follow_suspension(bool is_suspended);
   [[nodiscard]] NodeRecipe recipe_of(const GroupRecord& record) const;
+  [[nodiscard]] Order order_of(const Catalog& catalog, const GroupRecord& record) const;
+  [[nodiscard]] Duration spread_of(const Catalog& catalog) const;
   void give_order(const Catalog& catalog, const GroupRecord& record);
   void tell_catalog(const GroupRecord& record);
 

@@ -102,7 +102,7 @@ void LocalGroups::compare_own(const Catalog& catalog, GroupId group, const Group
       local.phase() != GroupPhase::kWaiting && local.phase() != GroupPhase::kSuspended;
   if (must_clear(group, record) || (record.annex.is_suspended && has_begun)) return pause(group);
   if (!record.is_uncleared(shared_.options.id)) cleared_.erase(group);
-  local.advance(catalog);
+  local.advance(catalog, record);
   if (local.phase() == GroupPhase::kWaiting) enqueue(group, record);
   if (!local.is_starting()) starting_.erase(group);
 }
@@ -131,8 +131,9 @@ void LocalGroups::hurry(GroupId group) {
   const GroupRecord* const record = catalog != nullptr ? catalog->find(group) : nullptr;
   if (record == nullptr || record->identity == ClusterId()) return;
   if (groups_.at(group)->phase() != GroupPhase::kWaiting) return;
+  waiting_.erase({kRankOfFounded, group});
   waiting_.emplace(kRankOfHurried, group);
-  touch(group);
+  if (has_begun_) work_later();
 }
 
 // All machines found groups in the order of their creation. Otherwise each could fill its places
@@ -159,9 +160,10 @@ void LocalGroups::start_next(const Catalog& catalog) {
   const GroupRecord& record = *catalog.find(group);
   if (record.import_attempt != 0) return;  // Its data is still to come.
   if (record.is_uncleared(shared_.options.id)) return;
-  if (find(group)->phase() != GroupPhase::kWaiting) return;
+  LocalGroup& local = *find(group);
+  if (local.phase() != GroupPhase::kWaiting) return;
   starting_[group] = shared_.now();
-  groups_.at(group)->start(catalog);
+  local.start(catalog, record);
   if (std::exchange(is_timer_set_, true)) return;
   shared_.after(kStartCountsFor, [this] { end_long_starts(); });
 }

@@ -26,9 +26,9 @@ struct News {
   ClusterId identity;
   bool can_move = false;
   bool leads = false;
-  bool has_had_leader = false;
-  std::uint32_t sealed_move = 0;  // The node durably holds the log up to the seal of this move.
-  bool has_moved = false;         // What that seal says.
+  bool awaits_first_leader = false;  // Only in a new group.
+  std::uint32_t sealed_move = 0;     // The node durably holds the log up to the seal of this move.
+  bool has_moved = false;            // What that seal says.
   bool votes = false;
   std::uint64_t snapshot_bytes = 0;
   std::string failure = {};  // Of its state, for a person; empty if that works.
