@@ -12,8 +12,8 @@ namespace {
 
 bool read_items(const AcceptedRecord& batch, Replayed& replayed, std::vector<Item>& items) {
   for (const Entry& entry : batch.run.entries) {
-    // A copy, so that a live item does not keep the dead ones beside it in memory.
-    std::optional<Item> item = parse_item(Payload::copy_of(entry.payload.bytes()));
+    // decode_record() has copied each payload, so a live item keeps no dead one in memory.
+    std::optional<Item> item = parse_item(entry.payload);
     if (!item.has_value()) return false;
     replayed.last_number = std::max(replayed.last_number, item->number);
     if (item->kind != ItemKind::kHeader) {
@@ -37,6 +37,15 @@ bool read_items(std::span<Record> records, Replayed& replayed, std::vector<Item>
     const auto* const batch = std::get_if<AcceptedRecord>(&record);
     return batch != nullptr && read_items(*batch, replayed, items);
   });
+}
+
+std::size_t count_items(std::span<const Record> records) {
+  std::size_t count = 0;
+  for (const Record& record : records) {
+    if (const auto* const batch = std::get_if<AcceptedRecord>(&record))
+      count += batch->run.entries.size();
+  }
+  return count;
 }
 
 // By group and index.
@@ -95,6 +104,7 @@ absl::StatusOr<Replayed> replay(std::vector<Record> records, GroupTable& table,
                                 const Listing* listing, std::size_t listed_records) {
   Replayed replayed;
   std::vector<Item> items;
+  items.reserve(count_items(records));
   if (!read_items(std::span(records).first(listed_records), replayed, items))
     return unknown_items();
   const std::size_t earlier = items.size();
@@ -107,9 +117,10 @@ absl::StatusOr<Replayed> replay(std::vector<Record> records, GroupTable& table,
   }
   if (listing != nullptr) items = restore(*listing, std::move(items), earlier, table);
   // Of an item's copies the latest counts, so that an interrupted compaction does not begin anew.
-  std::ranges::sort(items, [](const Item& a, const Item& b) {
+  const auto is_before = [](const Item& a, const Item& b) {
     return std::tie(a.number, b.epoch) < std::tie(b.number, a.epoch);
-  });
+  };
+  if (!std::ranges::is_sorted(items, is_before)) std::ranges::sort(items, is_before);
   std::uint64_t applied = 0;
   for (Item& item : items) {
     if (std::exchange(applied, item.number) != item.number) table.apply(std::move(item));

@@ -39,6 +39,10 @@ std::vector<PlacedRun> runs_of(std::span<const PlacedEntry> entries) {
     };
     const auto last = std::adjacent_find(next, entries.end(), is_apart);
     const auto end = last == entries.end() ? last : last + 1;
+    if (end - next == 1) {
+      runs.emplace_back(first.round, first.coord, EntryRun(next++->entry));
+      continue;
+    }
     std::vector<Entry> run;
     run.reserve(end - next);
     for (; next != end; ++next) run.push_back(next->entry);
