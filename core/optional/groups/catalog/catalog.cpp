@@ -94,7 +94,8 @@ void Catalog::edit(GroupId group, absl::FunctionRef<void(GroupRecord&)> change) 
 
 void Catalog::count(GroupId group, const GroupRecord& record, std::int64_t step) {
   touched_.insert(group);
-  if (record.move.has_value()) step > 0 ? void(moving_.insert(group)) : void(moving_.erase(group));
+  moving_.erase(group);
+  if (step > 0 && record.move.has_value()) moving_.insert(group);
   loads_[record.leader].leads += step;
   const auto count_copy = [this, step](NodeId machine) {
     Load& load = loads_[machine];

@@ -43,9 +43,12 @@ void Rest::go_on_starting(const PeerReport& report) {
     if (!is_level && shared_.now < echoes_due) return beats_.plan(echoes_due);
     start_->told = applied;
     start_->has_caught_up = true;
-    // The members' excuse must outlast this, although their time-outs may not be stretched.
-    const Duration delay = roll_call_.time_to_start() * 2 / 3 / slowdown_.factor();
-    is_level ? void(last_summary_at_ = start_->at.after(delay)) : beats_.send_summary(report);
+    if (is_level) {
+      // The members' excuse must outlast this, although their time-outs may not be stretched.
+      last_summary_at_ = start_->at.after(roll_call_.time_to_start() * 2 / 3 / slowdown_.factor());
+    } else {
+      beats_.send_summary(report);
+    }
   }
   beats_.plan(end_of_start());
 }
