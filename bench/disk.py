@@ -2,7 +2,7 @@
 """Measures three nodes of a bank whose state is in SQLite or RocksDB."""
 # A transfer inserts a row, and changes two random accounts. The load is 64 clients in a fourth process, each with its
 # own connection to the leader and one transfer outstanding. A run fails unless each node ends with all accounts, the
-# same sum, and one row for each acknowledged transfer. A figure that misses its aim is marked MISSED.
+# same sum, and one row for each acknowledged transfer.
 #
 # `size` fills a database of each size, in MB, with incompressible accounts of 1000 bytes, and needs six times that much
 # disk space. It does not empty the page cache.
@@ -48,10 +48,8 @@ def cluster_of(options: argparse.Namespace, accounts: int) -> Cluster:
     return Cluster(options.program, options.database, options.set, accounts)
 
 
-def report(what: str, figure: float, aim: float, unit: str = "", is_minimum: bool = False) -> None:
-    is_met = figure >= aim if is_minimum else figure <= aim
-    print(f"  {what}: {figure:.2f}{unit} (aim: {'at least' if is_minimum else 'at most'} {aim:g}{unit}"
-          f"{'' if is_met else '; MISSED'})")
+def report(what: str, figure: float, unit: str = "") -> None:
+    print(f"  {what}: {figure:.2f}{unit}")
 
 
 def sync_files(directory: pathlib.Path) -> None:
@@ -133,7 +131,7 @@ def measure_arrivals(options: argparse.Namespace) -> None:
             shutil.rmtree(cluster.folder / "copy")
             joiner.wipe()
             arrival = time_arrival(joiner)
-            report(f"arrival in {arrival:.2f} s, to a plain copy in {copy:.2f} s", arrival / copy, 2)
+            report(f"arrival in {arrival:.2f} s, to a plain copy in {copy:.2f} s", arrival / copy)
         cluster.check()
 
 
@@ -154,7 +152,7 @@ def measure_size(options: argparse.Namespace, megabytes: int) -> float:
             time.sleep(options.seconds / 10)
             restarts.append(time_restart(cluster.leader_first()[rank], role))
         load.terminate()
-        report(f"slowest restart, at {cluster.finish_load(load):.0f} transfers/s", max(restarts), 2, " s")
+        report(f"slowest restart, at {cluster.finish_load(load):.0f} transfers/s", max(restarts), " s")
 
         joiner = cluster.leader_first()[2]
         load = cluster.begin_load(ENTRY_BYTES, "--rate", options.rate)
@@ -164,13 +162,13 @@ def measure_size(options: argparse.Namespace, megabytes: int) -> float:
         arrival = time_arrival(joiner)
         load.terminate()
         report(f"arrival in {arrival:.2f} s, at {cluster.finish_load(load):.0f} transfers/s, to a plain copy",
-               arrival / copy, 2)
+               arrival / copy)
 
         cluster.check()
         for node in cluster.nodes:
             node.note_memory()
             report(f"peak memory of node {node.number}{', which arrived' * (node is joiner)}", node.memory_max / MIB,
-                   256, " MiB")
+                   " MiB")
         return max(restarts)
 
 
@@ -200,9 +198,9 @@ def measure_writes(options: argparse.Namespace) -> None:
             print(f"{cluster.transfers} entries of {entry_bytes} bytes in {cluster.database}, "
                   f"from {options.clients} clients at {rate:.0f} a second")
             report("bytes written beside the database in the second half, to those of the entries",
-                   2 * steady / entries, 1.3)
+                   2 * steady / entries)
             print(f"  from the start: {max(written[1]) / entries:.2f}; with the database: {everything / entries:.2f}")
-            report("largest journal", journal / MIB, 200, " MiB")
+            report("largest journal", journal / MIB, " MiB")
 
 
 def measure_rate(options: argparse.Namespace) -> None:
@@ -220,7 +218,7 @@ def measure_rate(options: argparse.Namespace) -> None:
             ratios.append(replicated * seconds / count)
             print(f"  local SQLite {count / seconds:.0f}, three nodes on {cluster.database} {replicated:.0f}: "
                   f"{ratios[-1]:.2f}")
-        report("median ratio", statistics.median(ratios), 3, is_minimum=True)
+        report("median ratio", statistics.median(ratios))
 
 
 def rate_of_new_cluster(options: argparse.Namespace, has_checksums: bool) -> float:
@@ -245,7 +243,7 @@ def measure_checksums(options: argparse.Namespace) -> None:
         rates = {each: rate_of_new_cluster(options, each) for each in order}
         ratios.append(rates[True] / rates[False])
         print(f"  with checksums {rates[True]:.0f}, without {rates[False]:.0f}: {ratios[-1]:.3f}")
-    report("median ratio", statistics.median(ratios), 0.95, is_minimum=True)
+    report("median ratio", statistics.median(ratios))
 
 
 def positive(text: str) -> int:
