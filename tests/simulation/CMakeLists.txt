@@ -10,6 +10,7 @@ synod_add_test(simulation_test LABEL simulation
     linearizability_test.cpp
     list_state_test.cpp
     liveness_test.cpp
+    long_promise_test.cpp
     minimize_test.cpp
     network_test.cpp
     no_excuse_test.cpp

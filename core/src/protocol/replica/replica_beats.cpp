@@ -135,6 +135,7 @@ void Replica::Implementation::on(const PeerGone& gone) {
   leadership_.gone(gone.node);
   canvass_.gone(gone.node);
   rest_.gone(gone.node);
+  if (gone.node == acceptor_.promised().proposer) promises_.end_pause_by(shared_.now);
 }
 
 // Large messages that are on their way (ADR 50). Reports only postpone repeats and time-outs.
@@ -207,6 +208,7 @@ void Replica::Implementation::on(From from, const HandOver& message) {
   if (!is_own_number(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
   acceptor_.lessor().release(message.coord);
+  promises_.end_pause_by(shared_.now);  // The campaign that needed the promise is over.
   if (message.successor == shared_.options.id) return succession_.designate();
   canvass_.stand_back(message.successor);
 }
