@@ -78,7 +78,8 @@ class Simulation {
   void demand_calm(int repeats_left);
   void judge_calm(std::uint64_t leads_taken);
   void demand_snapshots();
-  void demand_convergence();
+  void demand_convergence(Duration limit);
+  void demand_detour(Duration limit);
   void demand_rest();
   // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
   void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);

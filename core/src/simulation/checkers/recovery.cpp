@@ -32,9 +32,6 @@ constexpr std::int64_t kEqualTimeouts = 200;
 constexpr std::int64_t kUnrestTimeouts = 20;
 constexpr std::int64_t kCalmTimeouts = 50;
 constexpr int kCalmRepeats = 2;
-// For a follower that lost messages in a healthy, idle cluster. It sends a beat each second, and
-// fetches from a node that echoes it.
-constexpr std::int64_t kConvergeTimeouts = 2;
 // A client's pause before a retry, and its pause between appends.
 constexpr Duration kRetry = milliseconds(100);
 constexpr Duration kNowAndThen = milliseconds(300);
@@ -172,8 +169,9 @@ void Simulation::recover() {
   heal();
   demand_rest();
   demand_liveness();
-  if (world_.checker.ok() && unrecoverable_.empty()) demand_convergence();
+  if (world_.checker.ok() && unrecoverable_.empty()) demand_convergence(patience(kEqualTimeouts));
   demand_rest();
+  if (world_.checker.ok() && unrecoverable_.empty()) demand_detour(patience(kAppendTimeouts));
 }
 
 void Simulation::demand_standstill() {
@@ -553,47 +551,6 @@ void Simulation::demand_rest() {
   };
   (void)demand(patience(kEqualTimeouts), "I16: the members do not converge and rest",
                [&] { return std::ranges::all_of(nodes_, rests); });
-}
-
-void Simulation::leave_behind(const SimulatedNode& follower, SimulatedNode& leader) {
-  const auto set_loss = [&](double loss) {
-    for (const auto& other : nodes_) {
-      world_.network.set_conditions(other->id(), follower.id(), NetworkConditions{.loss = loss});
-    }
-  };
-  world_.trace(follower.id(), "loses messages while the last entry is appended");
-  const std::uint64_t lost = world_.network.stats().lost;
-  set_loss(prng_.chance(0.5) ? 1 : 0.7);
-  append_at(leader, [](const absl::Status&) {});
-  (void)run_until(prng_.between(milliseconds(10), seconds(3)), [] { return false; });
-  set_loss(0);
-  lost_at_rest_ = world_.network.stats().lost - lost;
-  world_.trace(follower.id(), "hears all again");
-}
-
-// No further append shows a follower what it has missed. Requires: all nodes are healed.
-void Simulation::demand_convergence() {
-  // Buggify lets a node answer with nothing, any number of times in a row.
-  Probes plain(options_.seed, false);
-  const ProbeScope scope(plain);
-  ++late_client_;  // Stops the appending client.
-  const std::vector<Member>& members = world_.checker.next_cluster().members;
-  const SimulatedNode& follower = *nodes_[members[prng_.below(members.size())].id.value() - 1];
-  if (!follower.ready() || !follower.view().leader.is_another()) return;
-  SimulatedNode& leader = *nodes_[follower.view().leader.id().value() - 1];
-  if (!leader.ready()) return;
-  leave_behind(follower, leader);
-  const auto has_all = [&follower, settled = world_.checker.settled_to()] {
-    return !follower.ready() || follower.applied() >= settled;
-  };
-  // Keep waiting while snapshot chunks arrive: with tiny chunks a transfer is slow.
-  const Timestamp end = world_.scheduler.now().after(patience(kEqualTimeouts));
-  do {
-    chunks_ = 0;
-    if (run_until(patience(kConvergeTimeouts), has_all) || !world_.checker.ok()) return;
-  } while (chunks_ > 0 && world_.scheduler.now() < end);
-  world_.checker.violation("I16", "node " + to_string(follower.id()) +
-                                      " stays behind in an idle cluster: " + standings());
 }
 
 }  // namespace synod::simulation
