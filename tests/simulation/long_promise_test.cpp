@@ -1,5 +1,5 @@
-// An acceptor that has sent a long promise does not campaign for seconds. That pause must end with
-// the candidate's need for the promise.
+// An acceptor that has sent a long promise does not campaign for seconds. That pause ends when the
+// candidate is known to have resigned, or to be gone.
 #include <gtest/gtest.h>
 
 #include "simulation/scripted_cluster.hpp"
@@ -60,6 +60,17 @@ TEST_F(AfterALongPromise, ALeaderWhoseProcessEndsIsReplacedAtOnce) {
   EXPECT_TRUE(elects_within(500ms));
 }
 
+TEST_F(AfterALongPromise, ALeaderThatResignsIsReplacedWithoutAHandOver) {
+  cluster_.lose([](NodeId from, NodeId /*to*/, const Message& message) {
+    return from == NodeId(2) && (std::holds_alternative<protocol::HandOver>(message) ||
+                                 std::holds_alternative<protocol::Prepare>(message));
+  });
+  cluster_.node(2).transfer_leadership(NodeId(3));
+  ASSERT_TRUE(cluster_.step_until([this] { return cluster_.leader() == 0; }));
+  EXPECT_TRUE(elects_within(500ms));
+}
+
+// On a slow link, its large proposals may be on their way.
 TEST_F(AfterALongPromise, ALeaderThatOnlyFallsSilentGetsItsTime) {
   cluster_.isolate(2);
   cluster_.node(2).crash();

@@ -136,6 +136,8 @@ FOUND = (
     (661004797, ["--groups", "3", "--entries", "40", "--on-disk"]),  # So did the move of a group.
     (662002331, ["--groups", "3", "--entries", "40", "--on-disk"]),  # A group was removed during its import.
     (713014550, ["--entries", "40", "--rest", "--decorations", "--faults", "all"]),  # A follower took no detour.
+    (714000099, ["--entries", "10", "--rest", "--decorations", "--exactly", "--faults",
+                 "one-way,one-way-pair,reservations"]),
 )
 
 

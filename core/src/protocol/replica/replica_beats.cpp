@@ -161,7 +161,11 @@ void Replica::Implementation::take(From from, const PeerReport& report) {
   if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
     candidate_.resign(report.leader, AppendErrorKind::kLost);
   }
-  canvass_.on(from.first, report, acceptor_.promised());
+  const CoordNum& promised = acceptor_.promised();
+  const bool has_resigned = from.first == promised.proposer && leadership_.latest() == promised &&
+                            report.promised >= promised && report.leader.proposer != from.first;
+  if (has_resigned) promises_.end_pause_by(shared_.now);
+  canvass_.on(from.first, report, promised);
   if (report.applied > learner_.applied()) fetcher_.gap_below(report.applied, from.first);
 }
 

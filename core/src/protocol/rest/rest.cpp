@@ -16,8 +16,8 @@ bool Rest::begin_step() {
   return slowdown_.factor() < before;
 }
 
-// 1. The link to the leader fails in one direction. 2. The leader rests between the appends of
-// others, so no beat of it names this node as unheard. 3. Its proposals renew the trust, and this
+// 1. The link to the leader fails in one direction. 2. The leader often wakes and rests, so
+// it names no node as unheard. 3. Its beats or proposals renew the trust, and this
 // node would forward into that link for ever (H15). The host's word alone may be out of date.
 bool Rest::is_unheard_by_leader() const {
   const NodeId leader = leadership_.view().id();

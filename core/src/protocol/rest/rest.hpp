@@ -83,7 +83,7 @@ class Rest {
   void on(const PeerSeen& seen);
   // Of a member.
   void on(NodeId from, Incarnation incarnation, const Beat& beat);
-  // The echo of this node's latest beat.
+  // It is newer than that member's last echo.
   void on(NodeId from, Incarnation incarnation, const Echo& echo);
   // A proposal without entries.
   void on_roll(NodeId leader, const Propose& roll);
