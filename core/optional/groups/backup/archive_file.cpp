@@ -9,6 +9,7 @@
 #include <absl/strings/str_cat.h>
 
 #include <synod/checksum.hpp>
+#include <synod/fields.hpp>
 
 #include "journal/format.hpp"
 #include "journal/steps.hpp"
@@ -69,6 +70,11 @@ void ArchiveFile::open(Done done) {
     files_.remove(kUnfinishedArchive, [](const absl::Status& /*there may be none*/) {});
     files_.create(kUnfinishedArchive, 0, std::move(done));
   });
+}
+
+void ArchiveFile::add_label(const BackupLabel& label) {
+  encoder_.add({BlockKind::kBackupLabel}, to_payload(label).bytes());
+  beginning_ = ArchiveEncoder(encoder_).take();
 }
 
 void ArchiveFile::flush(Done done) { write(false, as_operation(std::move(done))); }
@@ -168,11 +174,29 @@ void ArchiveFile::rename(std::vector<std::string> names, const std::string& pref
   std::uint64_t last = 0;
   if (!names.empty() && !absl::SimpleAtoi(names.back().substr(prefix.size()), &last)) last = 0;
   name_ = absl::StrCat(prefix, absl::Dec(last + 1, absl::kZeroPad10));
-  names.resize(names.size() - std::min<std::size_t>(names.size(), keep - 1));
-  give_name(
-      [this, old = std::move(names), done = std::move(done)](const absl::Status& status) mutable {
-        status.ok() ? remove_files(files_, old, std::move(done)) : done(status);
-      });
+  give_name([this, old = std::move(names), keep,
+             done = std::move(done)](const absl::Status& status) mutable {
+    status.ok() ? prune(std::move(old), keep - 1, std::move(done)) : done(status);
+  });
+}
+
+// Machines may share a directory by mistake, and each has other groups. A file stays also if its
+// label is damaged or cannot be read.
+void ArchiveFile::prune(std::vector<std::string> names, std::uint32_t keep, Done done) {
+  if (names.size() <= keep) return done(absl::OkStatus());
+  const std::string name = std::move(names.back());
+  names.pop_back();
+  auto judge = [this, name, older = std::move(names), keep,
+                done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
+    const bool is_own = read.ok() && std::ranges::equal(*read, beginning_.bytes());
+    if (!is_own) return prune(std::move(older), keep, std::move(done));
+    if (keep > 0) return prune(std::move(older), keep - 1, std::move(done));
+    files_.remove(name, [this, rest = std::move(older),
+                         end = std::move(done)](const absl::Status& status) mutable {
+      status.ok() ? prune(std::move(rest), 0, std::move(end)) : end(status);
+    });
+  };
+  files_.read_part(name, 0, beginning_.size(), std::move(judge));
 }
 
 }  // namespace synod::groups

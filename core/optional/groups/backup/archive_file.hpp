@@ -26,6 +26,8 @@ class ArchiveFile {
   ArchiveFile& operator=(const ArchiveFile&) = delete;
 
   void open(Done done);
+  // The first block. finish() removes only backups that begin with the same.
+  void add_label(const BackupLabel& label);
   [[nodiscard]] ArchiveEncoder& encoder() { return encoder_; }
   // Writes what the encoder has.
   void flush(Done done);
@@ -51,10 +53,13 @@ class ArchiveFile {
   void give_name(Done done);
   void rename(std::vector<std::string> names, const std::string& prefix, std::uint32_t keep,
               Done done);
+  // Removes all but the last `keep` of this machine's backups among `names`.
+  void prune(std::vector<std::string> names, std::uint32_t keep, Done done);
 
   std::string directory_;
   Runtime& runtime_;
   ArchiveEncoder encoder_;
+  Payload beginning_;  // Of the file, up to the end of the label.
   std::uint64_t written_ = 0;
   std::uint64_t synced_ = 0;
   std::uint32_t copied_checksum_ = 0;

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include <synod/fields.hpp>
 #include <synod/status.hpp>
 
 #include "groups/backup/offline_catalog.hpp"
@@ -69,8 +68,7 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
   }
   identity_ = host_.core.machines()->view().cluster_id;
   round_ = (*snapshot)->round;
-  const BackupLabel label{own.id, Payload::copy_of(std::string_view(own.cluster)), identity_};
-  file_.encoder().add({BlockKind::kBackupLabel}, to_payload(label).bytes());
+  file_.add_label({own.id, Payload::copy_of(std::string_view(own.cluster)), identity_});
   file_.encoder().add({BlockKind::kSnapshot, GroupId(0), round_}, (*snapshot)->bytes);
   for (const GroupId group : awaited) {
     note_failure(group, absl::UnavailableError("it waits for its recovery"));

@@ -292,6 +292,18 @@ TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
   EXPECT_EQ(host(1).async_status(asio::use_future).get().machines.backups.failed, 1u);
 }
 
+TEST_F(HostBackup, MachinesThatShareADirectoryRemoveOnlyTheirOwnBackups) {
+  start_all();
+  std::vector<std::string> files;
+  for (const std::uint64_t id : {1u, 2u, 1u, 2u, 3u, 2u, 2u}) {
+    auto made = async_back_up(host(id), path(1, "shared"), {.keep = 2}, asio::use_future);
+    files.push_back(made.get().value().path);
+  }
+  std::string kept;
+  for (const std::string& file : files) kept += fs::exists(file) ? 'y' : '-';
+  EXPECT_EQ(kept, "y-y-yyy");
+}
+
 TEST_F(HostBackup, ItHasAFailedGroupAsItWasBeforeItsEntry) {
   machines_.resize(1);
   start(1);
