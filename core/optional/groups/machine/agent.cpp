@@ -52,6 +52,7 @@ void Agent::on_deadline(DecorationContext& context) {
   news.leads = view.leader.is_self();
   news.awaits_first_leader = news.awaits_first_leader && !view.leader.is_known();
   news.votes = view.participation == Participation::kActive;
+  news.is_only_member = news.leads && view.cluster != nullptr && view.cluster->members.size() == 1;
   news.snapshot_bytes = view.snapshots.saved.has_value() ? view.snapshots.saved->size : 0;
   news.failure = view.failure != nullptr ? view.failure->detail : "";
   look_at_ = mover_.look(context, view, order_, news);

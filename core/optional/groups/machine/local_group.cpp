@@ -375,7 +375,7 @@ GroupStatus LocalGroup::status(const Catalog* catalog) const {
     const Machines& machines = shared_.machines();
     return lacks_leader ? machines.may_have_working_copy(id, group_) : machines.heard.contains(id);
   };
-  if (!std::ranges::all_of(status.members, counts)) {
+  if (!life_.news.is_only_member && !std::ranges::all_of(status.members, counts)) {
     std::vector<NodeId> counted = status.members;
     std::erase_if(counted, std::not_fn(counts));
     status.hears_quorums = record->present().has_quorums(counted);

@@ -30,6 +30,7 @@ struct News {
   std::uint32_t sealed_move = 0;     // The node durably holds the log up to the seal of this move.
   bool has_moved = false;            // What that seal says.
   bool votes = false;
+  bool is_only_member = false;  // As after a recovery, whatever the catalog lists.
   std::uint64_t snapshot_bytes = 0;
   std::string failure = {};  // Of its state, for a person; empty if that works.
 

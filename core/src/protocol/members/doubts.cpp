@@ -6,6 +6,7 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
@@ -184,8 +185,11 @@ std::string Doubts::explain(const Wait& wait) const {
     return "the cluster waits for the entry of round " + to_string(open_floor_of(wait.absent[0])) +
            ": the journal of node " + to_string(wait.absent[0]) + " has lost it, and " + unsure +
            " may have lost votes before starting. If this lasts, no node has a copy that is "
-           "certain to be the last one. Delete nothing: stop all nodes, and run `synod recover` "
-           "with all their directories (docs/how-to/recover.md)";
+           "certain to be the last one. Delete nothing: " +
+           (is_one_of_many(shared_.options)
+                ? "run `synod groups recover` (docs/how-to/groups-backups.md)"
+                : "stop all nodes, and run `synod recover` with all their directories "
+                  "(docs/how-to/recover.md)");
   }
   return "the cluster waits for " + list_of_nodes(wait.absent, " or ") + ", because " + unsure +
          " may have lost votes before starting. Start the missing node. Only if its disk is gone "

@@ -5,6 +5,8 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/shared/one_of_many.hpp"
+
 namespace synod::protocol {
 
 // Why the members that the state wants do not take part yet, for a person.
@@ -31,6 +33,11 @@ std::string Reconfiguration::objection() const {
   }
   if (!silent.empty() && electorates_.genesis()->survivor.has_value() &&
       electorates_.newest()->members().size() == 1) {
+    if (is_one_of_many(shared_.options)) {
+      return "this recovered group keeps new entries on one disk only, until all members run. "
+             "Start the machine of " +
+             silent;
+    }
     return "this recovered cluster keeps new entries on one disk only, until all members run. "
            "Start " +
            silent + " with an empty directory and cluster id " + to_string(cluster_id_);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocol/shared/one_of_many.hpp"
+
 namespace synod::protocol {
 
 namespace {
@@ -18,8 +20,7 @@ constexpr const char* kAdviceForAGroup =
 }  // namespace
 
 std::string LossWatch::advice() const {
-  // The command of one of many groups names that group.
-  if (shared_.options.command != ReplicaOptions().command) return kAdviceForAGroup;
+  if (is_one_of_many(shared_.options)) return kAdviceForAGroup;
   return "the cluster has stopped: so many members have lost their journals that the others cannot "
          "form a quorum. Delete nothing: only the journals may hold the last acknowledged entries. "
          "If a member runs with a wrong, an older or an empty directory, restart it with the "

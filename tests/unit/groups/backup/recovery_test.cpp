@@ -317,6 +317,26 @@ TEST_F(LongGroupRecovery, EachMachineOfARestoredClusterTakesItsOwnBackup) {
 }
 
 // No balancer can part them later.
+TEST_F(LongGroupRecovery, AGroupThatCannotMoveServesAloneAndAsksForNoEmptyDirectory) {
+  start_all();
+  create(1, "fixed", {1, 3});
+  add(1, 1, "one");
+  stop(3);
+  await_unheard(1, 3);
+  const auto hears_quorums = [this] {
+    return host(1).async_status(asio::use_future).get().groups.at(0).hears_quorums;
+  };
+  EXPECT_FALSE(hears_quorums());
+  ASSERT_THAT(ask(1, "recover 1 force"), StartsWith("ok "));
+  EXPECT_EQ(add(1, 1, "!"), 4u);
+  await(hears_quorums);
+  const auto advice = [this] {
+    return node(1, 1)->async_status(asio::use_future).get().members_detail;
+  };
+  await([&] { return advice().find("one disk") != std::string::npos; });
+  EXPECT_THAT(advice(), ::testing::EndsWith("Start the machine of node 3"));
+}
+
 TEST_F(LongGroupRecovery, AGroupThatCannotMoveIsRestoredAndImportedIntoDifferentRacks) {
   racks_ = {"a", "a", "b"};
   start_all();
