@@ -47,10 +47,11 @@ void BackupRun::start(Done done) {
 // --- The catalog ---------------------------------------------------------------------------------
 
 void BackupRun::read_catalog() {
-  host_.core.machines()->post(&NodeCore::read, wish_.consistency, if_ok(&BackupRun::copy_catalog));
+  host_.core.machines()->post(&NodeCore::read, wish_.consistency, then(&BackupRun::copy_catalog));
 }
 
-void BackupRun::copy_catalog() {
+void BackupRun::copy_catalog(const absl::Status& read) {
+  if (!read.ok()) return done_(blaming_group_0(read, "make a `stale` backup"));
   host_.core.machines()->post(&NodeCore::copy_snapshot, then(&BackupRun::on_catalog));
 }
 

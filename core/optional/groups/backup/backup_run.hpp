@@ -46,7 +46,7 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
   [[nodiscard]] Reply<absl::Status> if_ok(void (BackupRun::*method)());
 
   void read_catalog();
-  void copy_catalog();
+  void copy_catalog(const absl::Status& read);
   void on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot);
 
   void begin_jobs();

@@ -337,6 +337,20 @@ TEST_F(LongGroupRecovery, AGroupThatCannotMoveServesAloneAndAsksForNoEmptyDirect
   EXPECT_THAT(advice(), ::testing::EndsWith("Start the machine of node 3"));
 }
 
+TEST_F(LongGroupRecovery, WithoutAQuorumOfTheMachinesTheErrorsNameGroup0AndTheWayOut) {
+  start_all();
+  create(1, "fixed", {1, 2});
+  stop_all();
+  adjust_ = [](NodeOptions& options) {
+    options.tuning.append_timeout = std::chrono::milliseconds(100);
+  };
+  start(1);
+  EXPECT_THAT(ask(1, "recover 1 force"),
+              AllOf(HasSubstr("a quorum of group 0"), HasSubstr("recover all groups")));
+  EXPECT_THAT(back_up(1).status().ToString(),
+              AllOf(HasSubstr("a quorum of group 0"), HasSubstr("`stale` backup")));
+}
+
 TEST_F(LongGroupRecovery, AGroupThatCannotMoveIsRestoredAndImportedIntoDifferentRacks) {
   racks_ = {"a", "a", "b"};
   start_all();
