@@ -97,7 +97,7 @@ const std::vector<Section> kSections = {
        "for --timeout; the drain then goes on. The machine gets no new work, also after a restart, "
        "until `groups undrain`."},
       {"groups undrain MACHINE", "Let the machine take its share again."},
-      {"groups copies ID[..ID] N", "Change the number of a group's copies."},
+      {"groups copies ID[..ID] N [force]", "Change the number of copies; 1 needs force."},
       {"groups suspend ID", "Stop a group, and keep its data."},
       {"groups resume ID", "Let a suspended group run again."},
       {"groups recover ID [BACKUP...]", "Make a group go on from this machine's copy.",

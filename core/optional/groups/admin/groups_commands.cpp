@@ -210,9 +210,15 @@ void recover_group(const HostCorePtr& host, Arguments words, Answer done) {
 
 void set_copies_of_groups(const HostCorePtr& host, Arguments words, Answer done) {
   std::uint32_t copies = 0;
-  if (words.size() != 2 || !absl::SimpleAtoi(words[1], &copies)) return done(senseless());
+  const bool is_forced = words.size() == 3 && words[2] == "force";
+  if ((words.size() != 2 && !is_forced) || !absl::SimpleAtoi(words[1], &copies))
+    return done(senseless());
   std::vector<GroupId> groups = range_of(words[0]);
   if (groups.empty()) return done(no_range());
+  if (copies == 1 && !is_forced) {
+    return done(absl::FailedPreconditionError("this would erase all copies but one of group " +
+                                              words[0] + ". If you mean that, add `force`"));
+  }
   auto then =
       answering("changed=" + std::to_string(groups.size()) + " copies=" + std::to_string(copies),
                 std::move(done));
@@ -326,7 +332,7 @@ constexpr GroupsCommand kGroupsCommands[] = {
     {"recover", "groups recover ID [BACKUP...] [force [despite-quorum]]", recover_group<true>},
     {"restore", "groups restore ID|deferred BACKUP... [force [despite-quorum] [other-history]]",
      recover_group<false>},
-    {"copies", "groups copies ID[..ID] N", set_copies_of_groups},
+    {"copies", "groups copies ID[..ID] N [force]", set_copies_of_groups},
     {"move", "groups move ID FROM TO [SECONDS]", move_group},
     {"drain", "groups drain MACHINE [SECONDS]", drain_machine},
     {"undrain", "groups undrain MACHINE", undrain_machine},

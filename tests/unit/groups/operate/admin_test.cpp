@@ -102,6 +102,8 @@ TEST_F(HostAdminTest, SuspendsResizesAndShowsWhatIsMissingOrCrowded) {
   ASSERT_EQ(ask(1, "groups create 5 movable on 2"), "ok created=1");
   ask_until(1, "groups list", "group5=");
   ask_until(1, "status", "groups_incomplete=none groups_crowded=none");
+  EXPECT_THAT(ask(1, "groups copies 5 1"), HasSubstr("all copies but one of group 5"));
+  EXPECT_EQ(ask(1, "groups copies 5 1 force"), "ok changed=1 copies=1");
   EXPECT_EQ(ask(1, "groups copies 5 3"), "ok changed=1 copies=3");
   ask_until(1, "status",
             "groups_incomplete=none groups_crowded=\"group 5 has 2 copies in rack b\"");
