@@ -138,6 +138,7 @@ FOUND = (
     (713014550, ["--entries", "40", "--rest", "--decorations", "--faults", "all"]),  # A follower took no detour.
     (714000099, ["--entries", "10", "--rest", "--decorations", "--exactly", "--faults",
                  "one-way,one-way-pair,reservations"]),
+    (713020271, ["--entries", "20", "--rest", "--decorations", "--faults", "all"]),  # Silence passed for load.
 )
 
 

@@ -72,6 +72,19 @@ TEST_P(RestingLinks, AWrongReportOfTheHostCausesNoDetour) {
   EXPECT_LT(cluster.time_of_append(2), 30ms);
 }
 
+TEST(RestingIsolation, TimeOutsShrinkAgainWhileTheHostHearsNoMember) {
+  RestingCluster cluster;
+  cluster.stretch_time_outs();
+  for (const std::uint64_t other : {2, 3}) cluster.cut(1, other);
+  cluster.count_later(1, [](bool /*ok*/) {});
+  cluster.run(30s);
+  cluster.node(2).crash();
+  cluster.node(3).crash();
+  cluster.count_kinds();
+  cluster.run(10s);
+  EXPECT_EQ(cluster.kinds["beat"], 2 * 10s / 250ms);
+}
+
 INSTANTIATE_TEST_SUITE_P(Pauses, RestingLinks, ::testing::Values(50, 300, 900, 1500));
 
 }  // namespace

@@ -124,10 +124,14 @@ bool Rest::must_announce(const Leader& before) const {
   return !is_starting() && !is_renewal;
 }
 
-// A node that is left alone gets no echo, not even of an earlier beat.
+// A node that is left alone, or cut off, gets no echo, not even of an earlier beat. That is no sign
+// of load, and must not keep its time-outs stretched.
 void Rest::note_beat() {
+  const auto may_echo = [this](NodeId node) {
+    return node != shared_.options.id && roll_call_.hears(node);
+  };
   const bool is_alone =
-      peers_.rows().empty() || electorates_.members_left() == std::vector{shared_.options.id};
+      peers_.rows().empty() || std::ranges::none_of(electorates_.members_left(), may_echo);
   is_alone ? slowdown_.note_rest() : slowdown_.note_beat(shared_.now);
 }
 
