@@ -40,11 +40,12 @@ void Balancer::weigh() {
   }
 }
 
-// A move that is given up, or whose group cannot work, must not keep others waiting.
+// A move that is given up or cut off, or whose group cannot work, must not keep others waiting.
 void Balancer::count_move(GroupId group, const GroupRecord& record) {
   const Move& move = *record.move;
   count_copy(group, record, move.is_abandoned ? move.to : move.from, -1);
   if (move.is_abandoned || obstacle(group, record) != nullptr) return;
+  if (machines_.member_cut_from(move.to, record, move.from) != NodeId()) return;
   if (move.to != NodeId()) {
     ++shares_.at(move.to).moves;
     shares_.at(move.to).coming_units += units_of(group);
@@ -264,6 +265,8 @@ Balancer::DrainProgress Balancer::progress_of(NodeId drained) const {
     if (why == nullptr && !record.move.has_value() &&
         target_for(group, record, drained) == NodeId()) {
       why = "finds no other machine that answers, has room and lacks a copy";
+      if (!machines_.cuts.empty())
+        why = "finds no other machine with room that its members reach: check the network";
     }
     if (why == nullptr) {
       ++progress.copies;

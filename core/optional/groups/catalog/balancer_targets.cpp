@@ -36,6 +36,13 @@ const char* Balancer::obstacle(GroupId group, const GroupRecord& record) const {
   if (loses_quorums([&](NodeId machine) { return machines_.has_failed_copy(machine, group); })) {
     return "has failed: `synod groups list failed` at its machines gives the cause";
   }
+  const auto could_lead = [&](NodeId machine) {
+    std::vector<NodeId> reached = left;
+    std::erase_if(reached, [&](NodeId other) { return machines_.cuts.contains({machine, other}); });
+    return record.present().has_quorums(reached);
+  };
+  if (!machines_.cuts.empty() && std::ranges::none_of(left, could_lead))
+    return "has too few members that reach each other: check the network";
   return nullptr;
 }
 
@@ -82,6 +89,8 @@ NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId fro
   for (const auto& [machine, share] : shares_) {
     const bool is_named = std::ranges::count(record.plan.members, machine, &Member::id) > 0;
     if ((takes_only_named && !is_named) || !can_take(machine, group, record)) continue;
+    // Any member that stays may lead, and must then reach the target directly.
+    if (machines_.member_cut_from(machine, record, from) != NodeId()) continue;
     const std::tuple rank(!is_named, !share.is_open, crowding(machine, record, from), share.weight);
     if (best != NodeId() && rank >= best_rank) continue;
     best = machine;

@@ -22,6 +22,13 @@ bool Machines::has_failed_copy(NodeId machine, GroupId group) const {
   return found != bulletins.end() && std::ranges::binary_search(found->second.failed, group);
 }
 
+NodeId Machines::member_cut_from(NodeId machine, const GroupRecord& record, NodeId leaving) const {
+  for (const Member& member : record.members) {
+    if (member.id != leaving && cuts.contains({machine, member.id})) return member.id;
+  }
+  return {};
+}
+
 bool Machines::has_space(NodeId machine, std::uint64_t units) const {
   const auto found = bulletins.find(machine);
   if (found == bulletins.end()) return true;

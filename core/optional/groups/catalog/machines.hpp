@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "groups/catalog/catalog.hpp"
@@ -33,11 +34,12 @@ struct Bulletin {
   std::optional<std::uint64_t> free_units = {};
   bool is_nearly_full = false;
   std::uint64_t disk_groups_max = 0;
+  std::vector<NodeId> absent = {};  // Its Machines::absent.
 
   friend bool operator==(const Bulletin&, const Bulletin&) = default;
   static auto fields(auto& m) {
     return std::tie(m.is_starting, m.idle, m.failed, m.largest, m.free_units, m.is_nearly_full,
-                    m.disk_groups_max);
+                    m.disk_groups_max, m.absent);
   }
 };
 
@@ -53,6 +55,8 @@ struct Machines {
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
   bool are_many_unheard = false;              // More than PlacementOptions::unheard_percent_max.
+  // Pairs of machines that are heard here, and miss each other. Each is listed in both orders.
+  std::set<std::pair<NodeId, NodeId>> cuts = {};
   // These three are this machine's own.
   std::string cluster = {};
   std::set<std::string> disk_kinds = {};  // Their states are on disk.
@@ -64,6 +68,9 @@ struct Machines {
   // The same, but with the benefit of the doubt for a machine that is heard.
   [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;
   [[nodiscard]] bool has_failed_copy(NodeId machine, GroupId group) const;
+  // A member other than `leaving` whose link to `machine` is among the cuts; 0: none.
+  [[nodiscard]] NodeId member_cut_from(NodeId machine, const GroupRecord& record,
+                                       NodeId leaving = {}) const;
   // Whether its disk takes a further copy of this size, and then has as much left.
   [[nodiscard]] bool has_space(NodeId machine, std::uint64_t units) const;
   // The copies with a state on disk, with those that move to a machine.

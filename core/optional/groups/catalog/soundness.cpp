@@ -48,6 +48,12 @@ std::string what_group_lacks(GroupId group, const GroupRecord& record, const Mac
     return "has a copy on " + (is_member ? name + ", which is unheard" : "the removed " + name) +
            prospect_of(member.id, record, machines);
   }
+  for (const Member& member : record.members) {
+    const NodeId other = machines.member_cut_from(member.id, record);
+    if (other == NodeId()) continue;
+    return "has copies on " + machine_names({member.id, other}) +
+           ", which do not reach each other: check the network";
+  }
   return {};
 }
 

@@ -178,6 +178,13 @@ void MachineShared::read_bulletins(Timestamp moment) {
   });
   for (const auto& [machine, posted] : board_->posted) {
     machines_.bulletins.emplace(machine, posted.bulletin);
+    // Both must say so: one alone may not yet have noticed that the other has started.
+    for (const NodeId other : posted.bulletin.absent) {
+      const auto found = board_->posted.find(other);
+      if (found != board_->posted.end() &&
+          std::ranges::binary_search(found->second.bulletin.absent, machine))
+        machines_.cuts.emplace(machine, other);
+    }
   }
 }
 

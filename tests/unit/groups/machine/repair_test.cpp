@@ -16,6 +16,10 @@ class RepairTest : public FleetTest {
   }
   std::uint64_t crowded() { return status(1).placement.crowded_groups; }
   bool has_copies(std::uint64_t id) { return catalog().loads().contains(NodeId(id)); }
+  void cut(std::uint64_t one, std::uint64_t other, bool is_cut = true) {
+    site.network.cut(NodeId(one), NodeId(other), is_cut);
+    site.network.cut(NodeId(other), NodeId(one), is_cut);
+  }
 };
 
 TEST_F(RepairTest, the_loss_of_a_rack_stops_no_group_and_all_get_their_copies_again) {
@@ -42,6 +46,44 @@ TEST_F(RepairTest, the_loss_of_a_rack_stops_no_group_and_all_get_their_copies_ag
   EXPECT_TRUE(status(1).placement.machines.at(4).is_dead);
   start(5);
   EXPECT_TRUE(becomes([this] { return crowded() == 0; }));
+}
+
+TEST_F(RepairTest, a_dead_link_holds_up_only_the_groups_that_need_it) {
+  fill_racks(6);
+  site.placement.replace_after = seconds(20);
+  site.placement.replacements_max = 1;
+  found(6);
+  populate(1, 18, copies(3));
+  const std::uint64_t leader = status(1).machines.leader.id().value();
+  ASSERT_LE(leader, 4u);
+  const std::uint64_t one = leader == 2 ? 1 : 2;
+  const std::uint64_t other = leader == 4 ? 3 : 4;
+  const auto groups_with = [this](std::uint64_t first, std::uint64_t second) {
+    return std::ranges::count_if(catalog().groups(), [&](const auto& each) {
+      return each.second.has_member(NodeId(first)) && each.second.has_member(NodeId(second));
+    });
+  };
+  const auto without_quorum = groups_with(one, other);
+  ASSERT_GT(without_quorum, 0);
+  ASSERT_LT(without_quorum, 18);
+  cut(one, other);
+  for (const std::uint64_t id : {5u, 6u}) at(id).crash();
+  EXPECT_TRUE(becomes([&] { return groups_with(5, 5) + groups_with(6, 6) == without_quorum; }));
+  EXPECT_EQ(groups_with(one, other), without_quorum);
+  cut(one, other, false);
+  EXPECT_TRUE(becomes([this] { return lack().empty(); }));
+}
+
+TEST_F(RepairTest, a_machine_names_a_dead_link_between_two_others) {
+  found(3);
+  populate(1, 1, copies(3));
+  const auto lack_at_2 = [this] { return status(2).placement.first_incomplete; };
+  cut(1, 3);
+  run(seconds(10));
+  EXPECT_THAT(lack_at_2(), ::testing::HasSubstr("machines 1, 3, which do not reach each other"));
+  cut(1, 3, false);
+  run(seconds(3));
+  EXPECT_EQ(lack_at_2(), "");
 }
 
 TEST_F(RepairTest, the_status_says_why_a_copy_is_not_replaced) {
