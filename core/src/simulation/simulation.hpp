@@ -65,6 +65,12 @@ class Simulation {
   void besiege(Prng prng);
   [[nodiscard]] std::uint64_t acknowledged_so_far() const;
 
+  // lone_follower.cpp: the links of one follower fail in a quiet cluster.
+  void demand_convergence(Duration limit);
+  void demand_detour(Duration limit);
+  // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
+  void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
+
   // recovery.cpp: what must work again, and how soon.
   void make_progress_watch();
   void recover();
@@ -78,11 +84,7 @@ class Simulation {
   void demand_calm(int repeats_left);
   void judge_calm(std::uint64_t leads_taken);
   void demand_snapshots();
-  void demand_convergence(Duration limit);
-  void demand_detour(Duration limit);
   void demand_rest();
-  // Appends an entry at `leader` while `follower` loses most messages or all, then heals the links.
-  void leave_behind(const SimulatedNode& follower, SimulatedNode& leader);
   [[nodiscard]] bool is_shielded_by_delegation() const;
   [[nodiscard]] bool may_be_disturbed() const;
   // Like run_until(), but reports a violation if a sufficient core misses the goal.
