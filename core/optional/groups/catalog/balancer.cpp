@@ -264,9 +264,7 @@ Balancer::DrainProgress Balancer::progress_of(NodeId drained) const {
     const char* why = obstacle(group, record);
     if (why == nullptr && !record.move.has_value() &&
         target_for(group, record, drained) == NodeId()) {
-      why = "finds no other machine that answers, has room and lacks a copy";
-      if (!machines_.cuts.empty())
-        why = "finds no other machine with room that its members reach: check the network";
+      why = lack_of_target(group, record);
     }
     if (why == nullptr) {
       ++progress.copies;

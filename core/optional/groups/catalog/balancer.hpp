@@ -78,6 +78,8 @@ class Balancer {
   [[nodiscard]] bool can_take(NodeId machine, GroupId group, const GroupRecord& record) const;
   // For the copy on `from`, or for a further one if that is 0. 0: none.
   [[nodiscard]] NodeId target_for(GroupId group, const GroupRecord& record, NodeId from) const;
+  // Why target_for() finds none for a copy that must leave.
+  [[nodiscard]] const char* lack_of_target(GroupId group, const GroupRecord& record) const;
   // Between the machines whose weights differ most, and no more crowded. `to` is 0 if none is.
   [[nodiscard]] Move lightening_move(GroupId group, const GroupRecord& record) const;
 

@@ -99,6 +99,13 @@ NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId fro
   return best;
 }
 
+const char* Balancer::lack_of_target(GroupId group, const GroupRecord& record) const {
+  const auto could_take = [&](const auto& each) { return can_take(each.first, group, record); };
+  return std::ranges::any_of(shares_, could_take)
+             ? "finds no other machine with room that its members reach: check the network"
+             : "finds no other machine that answers, has room and lacks a copy";
+}
+
 Move Balancer::lightening_move(GroupId group, const GroupRecord& record) const {
   Move best;
   std::int64_t best_gap = 0;

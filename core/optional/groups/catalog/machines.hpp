@@ -34,12 +34,14 @@ struct Bulletin {
   std::optional<std::uint64_t> free_units = {};
   bool is_nearly_full = false;
   std::uint64_t disk_groups_max = 0;
-  std::vector<NodeId> absent = {};  // Its Machines::absent.
+  // As in its Machines.
+  std::vector<NodeId> absent = {};
+  std::vector<NodeId> heard = {};
 
   friend bool operator==(const Bulletin&, const Bulletin&) = default;
   static auto fields(auto& m) {
     return std::tie(m.is_starting, m.idle, m.failed, m.largest, m.free_units, m.is_nearly_full,
-                    m.disk_groups_max, m.absent);
+                    m.disk_groups_max, m.absent, m.heard);
   }
 };
 
@@ -50,7 +52,7 @@ struct Machines {
   std::set<NodeId> heard = {};
   std::set<NodeId> absent = {};               // Unheard for some seconds.
   std::set<NodeId> lost = {};                 // Unheard for PlacementOptions::patience.
-  std::set<NodeId> dead = {};                 // Unheard for PlacementOptions::replace_after.
+  std::set<NodeId> dead = {};                 // Unheard, also by others, for `replace_after`.
   std::set<NodeId> shunned = {};              // A move to them was given up lately.
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
@@ -68,6 +70,8 @@ struct Machines {
   // The same, but with the benefit of the doubt for a machine that is heard.
   [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;
   [[nodiscard]] bool has_failed_copy(NodeId machine, GroupId group) const;
+  // Whether at least half of the bulletins, with this machine's own, say that it is heard.
+  [[nodiscard]] bool is_heard_by_others(NodeId machine) const;
   // A member other than `leaving` whose link to `machine` is among the cuts; 0: none.
   [[nodiscard]] NodeId member_cut_from(NodeId machine, const GroupRecord& record,
                                        NodeId leaving = {}) const;

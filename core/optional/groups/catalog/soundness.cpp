@@ -9,6 +9,8 @@ namespace {
 
 // What becomes of the copy on a machine that is unheard or removed.
 std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
+  if (machines.absent.contains(machine) && machines.is_heard_by_others(machine))
+    return " here. Other machines hear it: check the network";
   std::vector<NodeId> heard = ids_of(record.members);
   std::erase_if(heard, [&machines](NodeId id) { return !machines.heard.contains(id); });
   if (!record.present().has_quorums(heard))

@@ -71,7 +71,9 @@ void Machine::look_around() {
     own.is_nearly_full = storage.is_nearly_full && *left < kAmpleBytes;
   }
   own.disk_groups_max = shared_.options.disk_groups_max;
-  own.absent.assign(shared_.machines().absent.begin(), shared_.machines().absent.end());
+  const Machines& machines = shared_.machines();
+  own.absent.assign(machines.absent.begin(), machines.absent.end());
+  own.heard.assign(machines.heard.begin(), machines.heard.end());
   shared_.post_bulletin(std::move(own));
   shared_.look_at_machines();
 }

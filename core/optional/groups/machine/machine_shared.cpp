@@ -106,11 +106,13 @@ void MachineShared::look_at_machines() {
   for (const PeerStatus& peer : status.peers) {
     if (peer.link == PeerLink::kUp) machines_.heard.insert(peer.id);
   }
+  read_bulletins(moment);
   for (const Member& member : status.cluster->members) {
     machines_.members.insert(member.id);
-    const auto [heard_at, is_new] = heard_at_.try_emplace(member.id, moment);
+    const auto [heard_at, is_new] = heard_at_.try_emplace(member.id, HeardAt{moment, moment});
     if (is_new) newest_since_ = moment;
-    if (machines_.heard.contains(member.id)) heard_at->second = moment;
+    if (machines_.heard.contains(member.id)) heard_at->second.here = moment;
+    if (machines_.is_heard_by_others(member.id)) heard_at->second.by_others = moment;
   }
   if (before.members != machines_.members || before.heard != machines_.heard) have_changed_ = true;
   std::erase_if(heard_at_, [this](auto& each) { return !machines_.members.contains(each.first); });
@@ -124,7 +126,6 @@ void MachineShared::look_at_machines() {
                      "`copies` leave it, if they have a quorum and there is room: see `synod "
                      "groups`. Start it, or remove it");
   }
-  read_bulletins(moment);
 }
 
 // If many vanish at once, the cause is likely the network or the power, and moves would only add
@@ -135,12 +136,12 @@ void MachineShared::judge_silences(Timestamp moment) {
   if (machines_.are_many_unheard) many_unheard_at_ = moment;
   const bool replaces = machines_.is_upgraded && placement.replace_after > Duration::zero();
   for (const auto& [machine, heard_at] : heard_at_) {
-    const Duration silence = moment.since(heard_at);
+    const Duration silence = moment.since(heard_at.here);
     if (silence > 3 * options.tuning.idle_interval) machines_.absent.insert(machine);
     if (silence > placement.patience) machines_.lost.insert(machine);
-    if (replaces && moment.since(std::max(heard_at, many_unheard_at_)) > placement.replace_after) {
+    const Timestamp excused_at = std::max({heard_at.here, heard_at.by_others, many_unheard_at_});
+    if (replaces && moment.since(excused_at) > placement.replace_after)
       machines_.dead.insert(machine);
-    }
   }
 }
 

@@ -95,7 +95,11 @@ class MachineShared {
   bool have_changed_ = false;
   bool leads_machines_ = false;
   Timestamp newest_since_;  // When this machine learned of the newest member.
-  std::map<NodeId, Timestamp> heard_at_;
+  struct HeardAt {
+    Timestamp here;
+    Timestamp by_others;
+  };
+  std::map<NodeId, HeardAt> heard_at_;
   std::map<NodeId, Timestamp> shunned_until_;
   Timestamp many_unheard_at_;
   std::shared_ptr<BulletinBoard> board_ = std::make_shared<BulletinBoard>();

@@ -86,6 +86,40 @@ TEST_F(RepairTest, a_machine_names_a_dead_link_between_two_others) {
   EXPECT_EQ(lack_at_2(), "");
 }
 
+TEST_F(RepairTest, a_machine_that_only_the_leader_misses_keeps_its_copies) {
+  site.placement.replace_after = seconds(10);
+  found(5);
+  populate(1, 5, copies(3));
+  ASSERT_TRUE(calms_down());
+  const std::uint64_t leader = status(1).machines.leader.id().value();
+  const std::uint64_t missed = leader == 5 ? 4 : 5;
+  const Ids before = loads(&Load::copies);
+  cut(leader, missed);
+  run(seconds(30));
+  ASSERT_TRUE(status(leader).machines.leader.is_self());
+  EXPECT_EQ(loads(&Load::copies), before);
+  EXPECT_THAT(status(leader).placement.first_incomplete,
+              ::testing::EndsWith("unheard here. Other machines hear it: check the network"));
+  at(missed).crash();
+  run(seconds(8));
+  EXPECT_EQ(loads(&Load::copies), before);
+  EXPECT_TRUE(becomes([&] { return !has_copies(missed); }));
+}
+
+TEST_F(RepairTest, a_drain_blames_a_dead_link_only_if_that_is_in_its_way) {
+  found(4);
+  populate(1, 1, on({1, 2, 3}));
+  Machines view{.members = {NodeId(1), NodeId(2), NodeId(3), NodeId(4)}};
+  view.heard = view.members;
+  view.cuts = {{NodeId(2), NodeId(4)}, {NodeId(4), NodeId(2)}};
+  const auto reason = [&] {
+    return Balancer(catalog(), view, site.placement, 9).progress_of(NodeId(3)).remainder.reason;
+  };
+  EXPECT_THAT(reason(), ::testing::EndsWith("check the network"));
+  view.bulletins[NodeId(4)].is_nearly_full = true;
+  EXPECT_THAT(reason(), ::testing::EndsWith("has room and lacks a copy"));
+}
+
 TEST_F(RepairTest, the_status_says_why_a_copy_is_not_replaced) {
   site.placement.replace_after = seconds(20);
   found(5);
