@@ -61,8 +61,8 @@ struct PlacementOptions {
   // A move is given up if its target is unheard for this long. That machine, like one that cannot
   // run a group, then gets no copy for as long again.
   Duration patience = std::chrono::seconds(30);
-  // Groups that were created with `copies` leave a machine that is unheard for this long. Zero:
-  // they wait until it is removed. It needs format 9.
+  // Groups created with `copies` leave a machine that most others miss for this long. Zero: they
+  // wait until it is removed. It needs format 9.
   Duration replace_after = std::chrono::minutes(10);
   // So many such copies move at once, in the whole cluster.
   std::uint32_t replacements_max = 4;
