@@ -89,8 +89,10 @@ std::string trouble_in_status(Json fields) {
     return "this node is behind";
   if (fields["members_detail"].is_string()) return fields["members_detail"];
   for (Json& peer : fields["peers"]) {
-    if (peer["link"] != "up")
-      return "node " + peer["id"].dump() + " does not answer: start it, or remove it if it is gone";
+    if (peer["link"] != "up") {
+      return "node " + peer["id"].dump() +
+             " does not answer: start it, check the network, or remove it if it is gone";
+    }
     if (peer.contains("passive")) return "node " + peer["id"].dump() + " is passive";
     if (peer.contains("unsure")) return "node " + peer["id"].dump() + " is unsure of its votes";
     if (peer.contains("behind")) return "node " + peer["id"].dump() + " is behind";
