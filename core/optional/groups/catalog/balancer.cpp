@@ -40,12 +40,11 @@ void Balancer::weigh() {
   }
 }
 
-// A move that is given up or cut off, or whose group cannot work, must not keep others waiting.
+// A move that is given up, or whose group cannot work, must not keep others waiting.
 void Balancer::count_move(GroupId group, const GroupRecord& record) {
   const Move& move = *record.move;
   count_copy(group, record, move.is_abandoned ? move.to : move.from, -1);
   if (move.is_abandoned || obstacle(group, record) != nullptr) return;
-  if (machines_.member_cut_from(move.to, record, move.from) != NodeId()) return;
   if (move.to != NodeId()) {
     ++shares_.at(move.to).moves;
     shares_.at(move.to).coming_units += units_of(group);
@@ -96,7 +95,8 @@ void Balancer::abandon_moves() {
     };
     const bool is_futile = move.to == NodeId()
                                ? std::ranges::any_of(record.members, is_missed)
-                               : !shares_.at(move.to).is_open || machines_.lost.contains(move.to);
+                               : !shares_.at(move.to).is_open || machines_.lost.contains(move.to) ||
+                                     machines_.member_cut_from(move.to, record) != NodeId();
     if (!is_futile || move.is_abandoned || is_full()) continue;
     changes_.emplace_back(Abandonment{group, record.moves});
   }

@@ -89,8 +89,8 @@ NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId fro
   for (const auto& [machine, share] : shares_) {
     const bool is_named = std::ranges::count(record.plan.members, machine, &Member::id) > 0;
     if ((takes_only_named && !is_named) || !can_take(machine, group, record)) continue;
-    // Any member that stays may lead, and must then reach the target directly.
-    if (machines_.member_cut_from(machine, record, from) != NodeId()) continue;
+    // Any member may lead, even the one that leaves, and must then reach the target directly.
+    if (machines_.member_cut_from(machine, record) != NodeId()) continue;
     const std::tuple rank(!is_named, !share.is_open, crowding(machine, record, from), share.weight);
     if (best != NodeId() && rank >= best_rank) continue;
     best = machine;

@@ -22,16 +22,19 @@ bool Machines::has_failed_copy(NodeId machine, GroupId group) const {
   return found != bulletins.end() && std::ranges::binary_search(found->second.failed, group);
 }
 
-bool Machines::is_heard_by_others(NodeId machine) const {
-  const auto hearers = std::ranges::count_if(bulletins, [machine](const auto& each) {
+std::size_t Machines::hearers_of(NodeId machine) const {
+  return std::ranges::count_if(bulletins, [machine](const auto& each) {
     return std::ranges::binary_search(each.second.heard, machine);
   });
-  return hearers > 0 && 2 * hearers >= std::ssize(bulletins);
 }
 
-NodeId Machines::member_cut_from(NodeId machine, const GroupRecord& record, NodeId leaving) const {
+bool Machines::is_heard_by_others(NodeId machine) const {
+  return !bulletins.empty() && 2 * hearers_of(machine) >= bulletins.size();
+}
+
+NodeId Machines::member_cut_from(NodeId machine, const GroupRecord& record) const {
   for (const Member& member : record.members) {
-    if (member.id != leaving && cuts.contains({machine, member.id})) return member.id;
+    if (cuts.contains({machine, member.id})) return member.id;
   }
   return {};
 }

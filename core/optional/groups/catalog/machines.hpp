@@ -57,7 +57,7 @@ struct Machines {
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
   bool are_many_unheard = false;              // More than PlacementOptions::unheard_percent_max.
-  // Pairs of machines that are heard here, and miss each other. Each is listed in both orders.
+  // Pairs of machines that run, and miss each other. Each is listed in both orders.
   std::set<std::pair<NodeId, NodeId>> cuts = {};
   // These three are this machine's own.
   std::string cluster = {};
@@ -70,11 +70,12 @@ struct Machines {
   // The same, but with the benefit of the doubt for a machine that is heard.
   [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;
   [[nodiscard]] bool has_failed_copy(NodeId machine, GroupId group) const;
-  // Whether at least half of the bulletins, with this machine's own, say that it is heard.
+  // So many bulletins, with this machine's own, say that it is heard.
+  [[nodiscard]] std::size_t hearers_of(NodeId machine) const;
+  // Whether these are at least half.
   [[nodiscard]] bool is_heard_by_others(NodeId machine) const;
-  // A member other than `leaving` whose link to `machine` is among the cuts; 0: none.
-  [[nodiscard]] NodeId member_cut_from(NodeId machine, const GroupRecord& record,
-                                       NodeId leaving = {}) const;
+  // A member whose link to `machine` is among the cuts; 0: none.
+  [[nodiscard]] NodeId member_cut_from(NodeId machine, const GroupRecord& record) const;
   // Whether its disk takes a further copy of this size, and then has as much left.
   [[nodiscard]] bool has_space(NodeId machine, std::uint64_t units) const;
   // The copies with a state on disk, with those that move to a machine.

@@ -138,6 +138,8 @@ void MachineShared::judge_silences(Timestamp moment) {
   for (const auto& [machine, heard_at] : heard_at_) {
     const Duration silence = moment.since(heard_at.here);
     if (silence > 3 * options.tuning.idle_interval) machines_.absent.insert(machine);
+    if (machines_.absent.contains(machine) && machines_.is_heard_by_others(machine))
+      machines_.cuts.insert({{options.id, machine}, {machine, options.id}});
     if (silence > placement.patience) machines_.lost.insert(machine);
     const Timestamp excused_at = std::max({heard_at.here, heard_at.by_others, many_unheard_at_});
     if (replaces && moment.since(excused_at) > placement.replace_after)

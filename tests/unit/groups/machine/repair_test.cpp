@@ -106,12 +106,28 @@ TEST_F(RepairTest, a_machine_that_only_the_leader_misses_keeps_its_copies) {
   EXPECT_TRUE(becomes([&] { return !has_copies(missed); }));
 }
 
+TEST_F(RepairTest, a_move_across_a_dead_link_is_given_up) {
+  found(6);
+  populate(1, 1, on({4, 5, 6}));
+  ASSERT_TRUE(calms_down());
+  ASSERT_LE(status(1).machines.leader.id().value(), 3u);  // So it is one of the targets.
+  const std::uint64_t from = catalog().find(GroupId(1))->leader.value();
+  for (const std::uint64_t to : {1u, 2u, 3u}) {
+    cut(from, to);
+    EXPECT_THAT(move(1, from, to, seconds(25)), is_error(StatusCode::kAborted, "cut off")) << to;
+    cut(from, to, false);
+    run(seconds(5));
+  }
+  EXPECT_EQ(members(1), Ids({4, 5, 6}));
+  EXPECT_EQ(add(1), 2u);
+}
+
 TEST_F(RepairTest, a_drain_blames_a_dead_link_only_if_that_is_in_its_way) {
   found(4);
   populate(1, 1, on({1, 2, 3}));
   Machines view{.members = {NodeId(1), NodeId(2), NodeId(3), NodeId(4)}};
   view.heard = view.members;
-  view.cuts = {{NodeId(2), NodeId(4)}, {NodeId(4), NodeId(2)}};
+  view.cuts = {{NodeId(3), NodeId(4)}, {NodeId(4), NodeId(3)}};
   const auto reason = [&] {
     return Balancer(catalog(), view, site.placement, 9).progress_of(NodeId(3)).remainder.reason;
   };
