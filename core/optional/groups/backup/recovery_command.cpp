@@ -72,7 +72,7 @@ void RecoveryCommand::survey() {
 void RecoveryCommand::on_surveyed(const absl::Status& status) {
   const MachineShared& shared = host_.machine.shared();
   if (!status.ok()) return fail(blaming_group_0(status, "recover all groups"));
-  if (!shared.knows_who_runs()) {
+  if (!shared.knows_who_runs() || is_silence_disputed(shared.machines())) {
     return runtime_.wake_at(runtime_.now().after(shared.options.tuning.retransmit_after));
   }
   if (!shared.machines().is_upgraded) {

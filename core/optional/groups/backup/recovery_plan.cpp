@@ -13,7 +13,12 @@ namespace {
 
 using protocol::Salvage;
 
+bool runs_unheard(NodeId machine, const Machines& machines) {
+  return !machines.heard.contains(machine) && machines.hearers_of(machine) > 0;
+}
+
 bool may_vote(NodeId machine, const RecoveryCase& given) {
+  if (runs_unheard(machine, given.machines)) return true;
   return given.record.annex.is_suspended
              ? given.machines.heard.contains(machine)
              : given.machines.may_have_working_copy(machine, given.group);
@@ -93,11 +98,18 @@ absl::StatusOr<Salvage::Result> salvage_case(RecoveryCase& given, ClusterId name
 
 }  // namespace
 
+bool is_silence_disputed(const Machines& machines) {
+  return std::ranges::any_of(machines.members, [&machines](NodeId machine) {
+    return runs_unheard(machine, machines) && !machines.absent.contains(machine);
+  });
+}
+
 std::string sign_of_life(const RecoveryCase& given) {
   const GroupRecord& record = given.record;
   if (record.awaits_recovery()) {
     const NodeId survivor = record.annex.survivor;
-    if (!given.machines.heard.contains(survivor)) return {};
+    if (!given.machines.heard.contains(survivor) && !runs_unheard(survivor, given.machines))
+      return {};
     return "is being recovered on " + machine_name(survivor) + ", whose log says what it waits for";
   }
   // A recovered group that cannot move has fewer members than the catalog says.
@@ -107,7 +119,11 @@ std::string sign_of_life(const RecoveryCase& given) {
   for (const Cluster& cluster : clusters) {
     std::vector<NodeId> voting = ids_of(cluster.members);
     std::erase_if(voting, [&given](NodeId machine) { return !may_vote(machine, given); });
-    if (cluster.has_quorums(voting)) return "still has a quorum, on " + machine_names(voting);
+    if (!cluster.has_quorums(voting)) continue;
+    const auto is_cut_off = [&given](NodeId id) { return runs_unheard(id, given.machines); };
+    return "still has a quorum, on " + machine_names(voting) +
+           (std::ranges::any_of(voting, is_cut_off) ? ", as other machines hear: check the network"
+                                                    : "");
   }
   return {};
 }

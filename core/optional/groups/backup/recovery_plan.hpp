@@ -41,8 +41,10 @@ struct RecoveryPlan {
   bool has_other_history = false;
 };
 
+// A machine has just fallen silent, and those that claim to hear it may not have noticed yet.
+[[nodiscard]] bool is_silence_disputed(const Machines& machines);
 // Why the group may still go on by itself, for a person; empty if it cannot. A copy counts unless
-// its machine is unheard, or says that it does not vote.
+// nobody hears its machine, or that says that it does not vote.
 [[nodiscard]] std::string sign_of_life(const RecoveryCase& given);
 // It reads the backups, so it blocks the caller.
 [[nodiscard]] absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given,

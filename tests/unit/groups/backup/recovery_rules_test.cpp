@@ -89,6 +89,18 @@ TEST_F(RecoveryRules, ACopyCountsUnlessItsMachineIsUnheardOrSaysThatItDoesNotVot
             "still has a quorum, on machines 1, 4");
 }
 
+TEST_F(RecoveryRules, ACopyCountsIfAnyMachineHearsIt) {
+  RecoveryCase given = case_with({NodeId(1), NodeId(4)});
+  given.machines.members = {NodeId(1), NodeId(2), NodeId(3), NodeId(4)};
+  EXPECT_FALSE(is_silence_disputed(given.machines));
+  given.machines.bulletins[NodeId(4)].heard = {NodeId(1), NodeId(2), NodeId(4)};
+  EXPECT_TRUE(is_silence_disputed(given.machines));
+  given.machines.absent = {NodeId(2)};
+  EXPECT_FALSE(is_silence_disputed(given.machines));
+  EXPECT_EQ(sign_of_life(given),
+            "still has a quorum, on machines 1, 2, as other machines hear: check the network");
+}
+
 TEST_F(RecoveryRules, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
   RecoveryCase given = case_with({NodeId(1)});
   GenesisMap genesis;
