@@ -7,10 +7,22 @@
 namespace synod::groups {
 namespace {
 
+// Empty if no link between two members is known to be dead.
+std::string dead_link_in(const GroupRecord& record, const Machines& machines) {
+  for (const Member& member : record.members) {
+    const NodeId other = machines.member_cut_from(member.id, record);
+    if (other == NodeId()) continue;
+    return "has copies on " + machine_names({member.id, other}) +
+           ", which do not reach each other: check the network";
+  }
+  return {};
+}
+
 // What becomes of the copy on a machine that is unheard or removed.
 std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
-  if (machines.absent.contains(machine) && machines.is_heard_by_others(machine))
+  if (machines.absent.contains(machine) && machines.hearers_of(machine) > 0)
     return " here. Other machines hear it: check the network";
+  if (const std::string link = dead_link_in(record, machines); !link.empty()) return ". It " + link;
   std::vector<NodeId> heard = ids_of(record.members);
   std::erase_if(heard, [&machines](NodeId id) { return !machines.heard.contains(id); });
   if (!record.present().has_quorums(heard))
@@ -50,13 +62,7 @@ std::string what_group_lacks(GroupId group, const GroupRecord& record, const Mac
     return "has a copy on " + (is_member ? name + ", which is unheard" : "the removed " + name) +
            prospect_of(member.id, record, machines);
   }
-  for (const Member& member : record.members) {
-    const NodeId other = machines.member_cut_from(member.id, record);
-    if (other == NodeId()) continue;
-    return "has copies on " + machine_names({member.id, other}) +
-           ", which do not reach each other: check the network";
-  }
-  return {};
+  return dead_link_in(record, machines);
 }
 
 // Empty unless two copies lie together.

@@ -86,6 +86,15 @@ TEST_F(RepairTest, a_machine_names_a_dead_link_between_two_others) {
   EXPECT_EQ(lack_at_2(), "");
 }
 
+TEST_F(RepairTest, a_dead_copy_does_not_hide_a_dead_link_between_the_others) {
+  found(5);
+  populate(1, 1, on({3, 4, 5}));
+  cut(3, 5);
+  at(4).crash();
+  run(seconds(10));
+  EXPECT_THAT(lack(), ::testing::HasSubstr("4, which is unheard. It has copies on machines 3, 5,"));
+}
+
 TEST_F(RepairTest, a_machine_that_only_the_leader_misses_keeps_its_copies) {
   site.placement.replace_after = seconds(10);
   found(5);
