@@ -61,8 +61,8 @@ std::int64_t time_of(clockid_t clock) {
 
 }  // namespace
 
-// Replaces the C library's function. During the count, time passes only when it is read. Otherwise
-// the number of timers that expire would depend on the machine's load.
+// Replaces the C library's function. While entries come, time passes only when it is read.
+// Otherwise the number of timers that expire would depend on the machine's load.
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): those names are reserved.
 extern "C" int clock_gettime(clockid_t clock, timespec* time) noexcept {
   if (counted_boot_time == 0 || (clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)) {
@@ -110,12 +110,15 @@ struct Count {
   const Control* control = nullptr;
 } count;
 
-// callgrind knows these two by their names.
-[[gnu::noinline]] void begin_count() {
+// From the first entry on, so that the count begins at the same point of each period, such as that
+// of the outcomes' samples.
+void use_counted_time() {
   counted_monotonic_time = time_of(CLOCK_MONOTONIC);
   counted_boot_time = time_of(CLOCK_BOOTTIME);
-  count.allocations = allocations();
 }
+
+// callgrind knows these two by their names.
+[[gnu::noinline]] void begin_count() { count.allocations = allocations(); }
 
 [[gnu::noinline]] void end_count() {
   std::printf("%" PRIu64 " %d %" PRIu64 "\n", count.node.value(), getpid(),
@@ -127,6 +130,7 @@ struct Count {
 struct CountedState : BlobCount {
   Outcome apply(const ApplyContext& context, const Blob& blob) {
     const Outcome applied = BlobCount::apply(context, blob);
+    if (applied == 1) use_counted_time();
     if (applied == bench::count.first) begin_count();
     if (applied == bench::count.last) end_count();
     return applied;
