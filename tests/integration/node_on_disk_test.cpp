@@ -85,10 +85,11 @@ class StateOnDisk : public ::testing::Test {
     options.log = [](const LogRecord& /*record*/) {};
     return options;
   }
-  void make(std::size_t i) {
-    nodes_.at(i) = std::make_unique<Node<Book>>(threads_.io, options(i), tcp(members_[i].address),
-                                                journal(journal_of(i)), sqlite(file_of(i)),
-                                                arguments(&spies_.at(i)));
+  void make(std::size_t i) { make(i, options(i)); }
+  void make(std::size_t i, NodeOptions given) {
+    nodes_.at(i) = std::make_unique<Node<Book>>(threads_.io, std::move(given),
+                                                tcp(members_[i].address), journal(journal_of(i)),
+                                                sqlite(file_of(i)), arguments(&spies_.at(i)));
     decorate_recommended(*nodes_[i]);
   }
   absl::Status start(std::size_t i) {
@@ -247,11 +248,14 @@ TEST_F(StateOnDisk, ReplacesADatabaseInWhichAReadOrTheScrubMeetsDamage) {
     stop(i);
     // The root of the table `book`, which the node does not read at its start.
     std::fstream(file_of(i)).seekp(3 * 4096 + 700).put('x');
-    make(i);
+    const bool meets_it_by_read = i == 1;
+    NodeOptions given = options(i);
+    if (meets_it_by_read) given.tuning.scrub_bytes_per_second = 0;  // The scrub might come first.
+    make(i, std::move(given));
     std::future<void> ejected = event<Ejected>(i, "page 4 is malformed");
     std::future<void> replaced = event<Warning>(i, "has replaced its damaged database");
     ASSERT_EQ(nodes_[i]->async_start(asio::use_future).get(), absl::OkStatus());
-    if (i == 1) {
+    if (meets_it_by_read) {
       EXPECT_FALSE(nodes_[i]->async_read(total_of_book, asio::use_future).get().ok());
     }
     ejected.get();
