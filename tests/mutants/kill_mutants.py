@@ -4,7 +4,7 @@
 Tries the killer that killers.toml records. Only if that misses, it searches the traces and then seeds, or the tests
 of a decoration. A killer fails with the mutant, and passes without it. A trace fails by an invariant or by one of
 its expectations, never by lines that merely differ. A crash or a sanitizer's report counts; a run that does not
-end does not. Fails if a mutant survives.
+end does not. Fails if a mutant survives. No search tries the tests in tests/simulation: record one by hand.
 """
 import argparse
 import concurrent.futures
@@ -61,6 +61,7 @@ class Build:
         self.simulate = folder / "bin/synod-simulate"
         self.traces = folder / "tests/traces/trace_test"
         self.decorations = folder / "tests/decorations"
+        self.scenarios = folder / "tests/simulation"
         self.seconds = seconds
 
     def run(self, *command, mutant=None):
@@ -79,11 +80,11 @@ class Build:
     def has_mutant(self, name):
         return self.run(self.simulate, "--mutant", name, "--mutants").status == 0
 
-    @functools.cached_property
-    def tests(self):
-        """The program of each test of the decorations."""
+    @functools.cache
+    def tests_in(self, folder):
+        """The program of each test."""
         tests = {}
-        for program in sorted(self.decorations.rglob("*_test")):
+        for program in sorted(folder.rglob("*_test")):
             listing = self.run(program, "--gtest_list_tests").text if program.is_file() else ""
             for suite, names in re.findall(r"(?m)^(\S+\.).*\n((?:  .*\n)*)", listing):
                 tests |= {suite + name: program for name in re.findall(r"(?m)^  (\S+)", names)}
@@ -98,9 +99,10 @@ class Build:
             return self.run(self.traces, *chosen, name)
         if kind == "trace":
             return self.run(self.traces, f"--gtest_filter=*/{name}")
-        if name not in self.tests:
+        program = self.tests_in(self.decorations).get(name) or self.tests_in(self.scenarios).get(name)
+        if program is None:
             return Run(2, f"no test {name}")
-        return self.run(self.tests[name], f"--gtest_filter={name}", mutant=mutant)
+        return self.run(program, f"--gtest_filter={name}", mutant=mutant)
 
     @functools.cache
     def passes(self, killer):
@@ -127,7 +129,8 @@ def candidates(build, mutant):
     """What may kill the mutant, cheap ones first."""
     if (ROOT / "decorations" / mutant.guards).is_dir():
         own = mutant.guards.replace("_", "")[:6]
-        yield from (f"test {name}" for name in sorted(build.tests, key=lambda name: not name.lower().startswith(own)))
+        names = build.tests_in(build.decorations)
+        yield from (f"test {name}" for name in sorted(names, key=lambda name: not name.lower().startswith(own)))
     else:
         yield from trace_candidates(build, mutant)
         yield from seed_candidates(mutant)
