@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <type_traits>
+#include <typeindex>
 #include <typeinfo>
 #include <utility>
 #include <variant>
@@ -42,7 +43,7 @@ class QuickStrand {
 
   // As post(), without the copies that an object costs. `strand` may count as work of its context.
   static void post_once(const Strand& strand, absl::AnyInvocable<void()> work) {
-    const std::type_info& type = strand.get_inner_executor().target_type();
+    const std::type_index type = strand.get_inner_executor().target_type();
     if (type == typeid(Tracked)) return later_of<Tracked>(strand).execute(std::move(work));
     if (type == typeid(Plain)) return later_of<Plain>(strand).execute(std::move(work));
     asio::post(strand, std::move(work));
