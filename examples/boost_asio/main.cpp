@@ -56,6 +56,6 @@ int main(int count, char** arguments) {
   absl::Status status = counter.start();
   if (status.ok()) count_from(1, io, counter, status);
   io.run();
-  if (!status.ok()) std::cerr << status.message() << '\n';
+  if (!status.ok()) std::cerr << std::string(status.message()) + '\n';
   return status.ok() ? 0 : 1;
 }

@@ -153,7 +153,7 @@ int run_client(std::vector<std::string> arguments) {
   try {
     run(words[0], {client, first, last - first + 1});
   } catch (const std::runtime_error& error) {
-    std::cerr << error.what() << '\n';
+    std::cerr << std::string(error.what()) + '\n';
     status = 1;
   }
   client.async_close(asio::use_future).wait();  // Lets the groups forget its sessions.

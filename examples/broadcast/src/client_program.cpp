@@ -57,8 +57,9 @@ class Feed {
         },
         [this] { stop(); });
     if (status == examples::kCannotStart) return status;
-    std::cerr << life_.name << ": " << client_.acknowledged() << " of " << client_.submitted()
-              << " values acknowledged\n";
+    // In one write, because the thread of the log writes there too.
+    std::cerr << life_.name + ": " + std::to_string(client_.acknowledged()) + " of " +
+                     std::to_string(client_.submitted()) + " values acknowledged\n";
     return is_done() && input_error_.empty() ? status : examples::kFailed;
   }
 
