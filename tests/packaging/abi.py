@@ -10,7 +10,7 @@ import re
 import subprocess
 import sys
 
-LAST_RELEASE = "ec18c245"
+LAST_RELEASE = "9df0711b"
 # abidiff reads the types from the debugging information.
 OPTIONS = ["-G", "Ninja", "-Wno-dev", "--log-level=WARNING", "-DCMAKE_BUILD_TYPE=Debug", "-DSYNOD_TESTS=OFF",
            "-DSYNOD_EXAMPLES=OFF", "--no-warn-unused-cli"]
