@@ -32,6 +32,7 @@ nav:
       - how-to/install.md
       - tutorial.md
       - concepts.md
+      - faq.md
       - guarantees.md
       - performance.md
       - support.md
@@ -58,6 +59,7 @@ nav:
           - top/examples/calculator/README.md
           - top/examples/embedding/README.md
           - top/examples/ledger/README.md
+          - top/examples/sql/README.md
           - top/examples/shards/README.md
           - top/examples/store/README.md
           - top/examples/store/LIMITS.md
