@@ -34,6 +34,7 @@ struct EndingHeader {
 };
 constexpr std::size_t kEndingAt = 2 * kHeaderBytes;
 constexpr std::size_t kSummaryAt = kEndingAt + kHeaderBytes;
+static_assert(kSummaryAt + kSummaryBytesMax == kMarkSlotBytes);
 
 // The format's version follows a file's magic, but not a batch's, which is shorter.
 template <std::size_t kSize>
@@ -186,8 +187,8 @@ void put(const Mark& mark, std::span<std::byte> out) {
   put_header(mark, out);
   put(mark.file, out.subspan(kHeaderBytes));
   if (!mark.ending.has_value()) return;
-  std::span<const std::byte> summary = mark.summary;
-  if (summary.size() > kMarkSlotBytes - kSummaryAt) summary = {};
+  const std::span<const std::byte> summary = mark.summary;
+  SYNOD_CHECK(summary.size() <= kSummaryBytesMax, "a summary fits into the mark");
   std::ranges::copy(summary, out.subspan(kSummaryAt).begin());
   put_header(EndingHeader{mark.number, mark.checksum, *mark.ending,
                           static_cast<std::uint32_t>(summary.size()), crc32c(summary)},

@@ -26,6 +26,7 @@ inline constexpr std::size_t kSegmentHeaderBytes = 2 * kHeaderBytes;
 // Batches start at multiples of this, so that a search for headers need not look at every byte.
 inline constexpr std::size_t kAlignment = 8;
 inline constexpr std::size_t kMarkSlotBytes = 512;
+inline constexpr std::size_t kSummaryBytesMax = kMarkSlotBytes - 3 * kHeaderBytes;
 inline constexpr std::size_t kMarkFileBytes = 2 * kMarkSlotBytes;
 inline constexpr std::string_view kMarkName = "mark";
 inline constexpr std::string_view kDoubtName = "doubt";
@@ -100,8 +101,8 @@ struct Mark {
   FileIdentity file = {};      // Has a header of its own, as in a segment.
   // Has a header of its own, too. Release 0.2 neither writes nor reads it.
   std::optional<Ending> ending = std::nullopt;
-  // An encoded Summary of the batches up to `number`. Empty without an ending, or if it did not
-  // fit.
+  // An encoded Summary of the batches up to `number`, of at most kSummaryBytesMax. Empty without
+  // an ending, or if the writer had none.
   Bytes summary = {};
   static auto fields(auto& m) {
     return std::tie("SYNODMRK", m.owner, m.incarnation, m.number, m.segment, m.checksum);

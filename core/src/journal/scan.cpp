@@ -116,7 +116,7 @@ bool Scan::last_is_proven() const {
 
 bool Scan::knows_its_loss() const {
   return options_.allows_holes && genesis_.has_value() &&
-         (chain_.holes().empty() || summary_.is_known());
+         (chain_.holes().empty() || summary_.is_whole());
 }
 
 bool Scan::damaged() const {
@@ -296,6 +296,8 @@ void Scan::take(const BatchHeader& header) {
     const bool is_checkpoint = header.checkpoint != Checkpoint::kNone;
     summary_.add(header.number,
                  is_checkpoint ? std::optional(header.checkpoint_round) : std::nullopt, decoded_);
+  } else {
+    summary_.complete_from(decoded_);
   }
   for (const Record& record : decoded_) {
     if (genesis_.has_value() || !std::holds_alternative<GenesisRecord>(record)) continue;

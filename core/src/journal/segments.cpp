@@ -23,7 +23,7 @@ std::uint16_t sector_bytes_of(const FileSystem& files) {
 Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary) {
   Mark mark{owner, tail.incarnation, tail.batch, tail.segment, tail.checksum};
   mark.ending = Ending{.segment_bytes = tail.segment_bytes};
-  mark.summary = summary.encode();
+  mark.summary = summary.encode(kSummaryBytesMax);
   return mark;
 }
 

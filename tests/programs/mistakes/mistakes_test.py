@@ -17,6 +17,7 @@ import urllib.error
 import urllib.request
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from integration.volumes import batches_in, flip_bit, segments_in  # noqa: E402
 from support.processes import PATIENCE, ProcessCase, free_ports, wait_until  # noqa: E402
 
 PROGRAM, COMMAND = os.environ["SYNOD_MISTAKEN"], os.environ["SYNOD_COMMAND"]
@@ -290,6 +291,33 @@ class LongDivergence(Cluster):
             self.assertEqual(node.synod("wait")["result"], "ok")
         self.serve_entries()
         self.expect_count("pid", 1)
+
+
+class LongAge(Cluster):
+    SKIPS = 250  # Their rounds do not fit into the journal's mark.
+
+    def test_a_flipped_bit_costs_an_old_node_only_one_batch(self):
+        node = self.nodes[0]
+        caller = self.call("append", *["throw"] * self.SKIPS)
+
+        def skips_the_next():
+            status = node.synod("status")
+            if "failed_round" in status:
+                node.synod("skip", status["failed_round"])
+            return status.get("skipped_rounds") == self.SKIPS
+        wait_until(skips_the_next, "all are skipped", 4 * PATIENCE, pause=0)
+        self.answers(caller)
+        self.serve_entries()
+        node.process.stop()
+        contents = {path: path.read_bytes() for path in segments_in(node.directory)}
+        path, at = next((path, begin) for path, content in contents.items() for begin, end in batches_in(path)
+                        if self.acknowledged[-1].encode() in content[begin:end])
+        flip_bit(path, at + 64)
+        node.start()
+        node.process.wait_for("has all entries again")
+        self.assertEqual(list(node.directory.glob("damaged-*")), [])
+        self.serve_entries()
+        self.assertEqual(node.synod("status")["skipped_rounds"], self.SKIPS)
 
 
 if __name__ == "__main__":

@@ -3,10 +3,15 @@
 
 #include <algorithm>
 
+#include <synod/wire.hpp>
+
+#include "journal/reading/summary.hpp"
 #include "unit/journal/three_batches.hpp"
 
 namespace synod::testing {
 namespace {
+
+using journal_format::Summary;
 
 struct Streamed {
   Loaded loaded;
@@ -187,6 +192,78 @@ TEST(JournalHoles, WhatTheSummaryCannotTellIsDamage) {
     node.disk.rot(segment(1), offsets[which == kEndOfAnOpenJournal ? 4 : 1] + 64);
     EXPECT_EQ(stream(node).loaded.memory, MemoryKind::kDamaged) << which;
   }
+}
+
+// So many void rounds, as high as those after a restore, and a pledge with so many parties.
+SkipRecord skips_of(std::uint64_t voids, std::uint64_t parties) {
+  constexpr std::uint64_t kHigh = std::uint64_t{1} << 62;
+  SkipRecord skips;
+  for (std::uint64_t i = 0; i < voids; ++i) skips.voids.emplace_back(kHigh + i);
+  if (parties > 0) skips.pledges = {{kHigh, RoundNum(kHigh + voids), RoundNum(kHigh + voids), {}}};
+  for (std::uint64_t i = 1; i <= parties; ++i) {
+    skips.pledges[0].parties.push_back({NodeId(i), kMemory, kHigh});
+  }
+  return skips;
+}
+
+// The five batches, one for each of `skips`, and a last one. Returns where they begin.
+std::vector<std::uint64_t> write_old_journal(JournalOnDisk& node,
+                                             const std::vector<SkipRecord>& skips) {
+  node.options.segment_bytes = 1u << 20;
+  write_five(node);
+  for (const SkipRecord& each : skips) EXPECT_TRUE(node.write(batch_of({each})).ok());
+  EXPECT_TRUE(node.write(batch_of({accepted(3, 10)})).ok());
+  node.close();
+  return batch_offsets(node.disk);
+}
+
+TEST(JournalHoles, AnyNumberOfVoidRoundsSurvivesTheLossOfAnyBatch) {
+  for (const std::uint64_t voids : {1, 20, 30, 40, 5000}) {
+    const std::vector<SkipRecord> skips = {skips_of(voids, 0), skips_of(voids + 1, 3)};
+    for (std::size_t lost = 1; lost < kFiveBatches.size() + 3; ++lost) {
+      SCOPED_TRACE(::testing::Message() << voids << " void rounds, without batch " << lost);
+      JournalOnDisk node;
+      const std::vector<std::uint64_t> offsets = write_old_journal(node, skips);
+      ASSERT_TRUE(node.disk.rot(segment(1), offsets[lost] + 64));
+      for (int start = 0; start < 2; ++start) {
+        const Streamed streamed = stream(node);
+        ASSERT_TRUE(streamed.loaded.loss.has_value()) << streamed.loaded.detail;
+        EXPECT_TRUE(streamed.records().back() == Record(skips.back()));
+        node.crash();
+      }
+    }
+  }
+}
+
+TEST(JournalHoles, ALongSkipRecordThatNoOtherBatchSuppliesIsDamage) {
+  const SkipRecord many_at_once = skips_of(100 + Summary::kAbridgedVoids + 1, 0);
+  for (const SkipRecord& last : {many_at_once, skips_of(100, 64)}) {
+    for (const bool is_lost : {false, true}) {
+      JournalOnDisk node;
+      const std::vector<std::uint64_t> offsets = write_old_journal(node, {skips_of(100, 0), last});
+      ASSERT_TRUE(node.disk.rot(segment(1), offsets[is_lost ? 6 : 5] + 64));
+      const Streamed streamed = stream(node);
+      EXPECT_EQ(streamed.loaded.memory, is_lost ? MemoryKind::kDamaged : MemoryKind::kIntact);
+      EXPECT_TRUE(is_lost || streamed.records().back() == Record(last));
+    }
+  }
+}
+
+TEST(JournalHoles, TheLongestSummaryFitsAndOlderReleasesIgnoreIt) {
+  const CoordNum highest{~std::uint64_t{0}, NodeId(~std::uint64_t{0}), kMemory};
+  const std::vector<Record> records = {
+      PromiseRecord{highest},       AdmissionRecord{RoundNum::max()},
+      ReplacementRecord{},          kSuccessor,
+      LeaseRecord{Duration::max()}, skips_of(1000, 64)};
+  Summary summary;
+  summary.add(1, RoundNum::max(), records);
+  const Bytes bytes = summary.encode(Summary::kBytesMin);
+  EXPECT_LE(bytes.size(), Summary::kBytesMin);
+  EXPECT_TRUE(Summary::decode(bytes).is_known());
+  // Release 0.3 expects only records after the round.
+  ByteReader in(bytes);
+  (void)in.varint();
+  EXPECT_FALSE(decode_record(in).has_value());
 }
 
 TEST(JournalHoles, AStartSumsUpAJournalOfRelease02) {
