@@ -95,8 +95,9 @@ if(TARGET synod-calculator)
     CASES LongSwitches Multicast
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   synod_add_integration_tests(forgetting_test
-    CASES LongBadTail LongRollback LongHoleBesideARollback LongPowerCuts SLOW LongPowerCuts
-    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
+    CASES LongBadTail LongRollback LongHoleBesideARollback LongFilesAside LongOnceAlone LongPowerCuts
+    SLOW LongPowerCuts
+    ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>)
   if(SYNOD_TLS AND SYNOD_MONITOR AND SYNOD_COMMAND AND NOT left_out)
     add_dependencies(integration_programs synod-command)
     set(programs SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)

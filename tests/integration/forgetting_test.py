@@ -7,12 +7,14 @@ gives each node a file system that really loses what was not synced.
 import collections
 import os
 import random
+import re
 import signal
 import struct
+import subprocess
 import unittest
 
 from cluster import Cluster, Load, wait_until
-from volumes import Directory, Ext4, batches_in, flip_bit, last_batches, overwrite, segments_in
+from volumes import Directory, Ext4, batches_in, flip_bit, flip_bit_in_batch, last_batches, overwrite, segments_in
 
 STRICT = ("--doubt", "every-start")
 
@@ -34,6 +36,17 @@ def wait_until_sure(cluster):
     def is_sure(status):
         return status.get("participation") == "active" and "votes" not in status and status["leader"] != "none"
     wait_until(lambda: all(is_sure(node.status()) for node in cluster.nodes), "all nodes are sure of their votes")
+
+
+def recover(cluster, nodes):
+    """Gives the first of the nodes the result, and returns the flags for the new cluster."""
+    new = cluster.folder / "recovered"
+    done = subprocess.run([os.environ["SYNOD_JOURNAL"], "recover", *(node.directory for node in nodes), "--into", new],
+                          capture_output=True, text=True, check=True)
+    for node in cluster.nodes:
+        node.forget()
+    new.rename(nodes[0].directory)
+    return "--cluster-id", re.search(r"new cluster id is (\w+)", done.stdout)[1]
 
 
 class ForgettingTest(unittest.TestCase):
@@ -168,6 +181,75 @@ class LongHoleBesideARollback(ForgettingTest):
             follower.wait_to_say(f"the journal of node {leader.number} has lost it")
             for node in cluster.nodes:
                 self.assertRegex(node.ask("value within=300ms"), "^failed ")
+
+
+class LongFilesAside(ForgettingTest):
+    def test_the_cluster_waits_and_the_recovery_that_it_names_finds_the_entry(self):
+        with Cluster() as cluster:
+            add(cluster, 1)
+            volume = take_snapshot(Directory(cluster[2]))
+            cluster[3].stop()
+            self.assertEqual(add(cluster, 100), "101")
+            cluster[1].stop()
+            cluster[2].stop()
+            volume.roll_back()
+            flip_bit_in_batch(cluster[1].directory, 1)
+            cluster[1].start()
+            cluster[2].start(*STRICT)
+            cluster[3].start()
+            cluster[3].wait_to_say("the files that node 1 has set aside may hold the only copy .* run `synod recover`")
+            for node in cluster.nodes:
+                self.assertRegex(node.ask("value within=300ms"), "^failed ")
+            for node in cluster.nodes:
+                node.stop()
+            cluster[3].start(*recover(cluster, cluster.nodes[::-1]))
+            self.assertRegex(cluster.settle("value"), "^ok 101 ")
+
+
+class LongOnceAlone(ForgettingTest):
+    def grow_and_roll_back(self, cluster, has_served):
+        """Node 1 returns to its time alone after a recovery. The nodes are stopped, and the value was 101."""
+        add(cluster, 1)
+        for node in cluster.nodes:
+            node.stop()
+        self.flags = (*STRICT, *recover(cluster, cluster.nodes))
+        volume = Directory(cluster[1])
+        if not has_served:
+            volume.take_snapshot()
+        cluster[1].start(*self.flags)
+        self.assertRegex(cluster.settle("value"), "^ok 1 ")
+        if has_served:
+            add(cluster, 0)
+            take_snapshot(volume)
+        for node in cluster.nodes[1:]:
+            node.start(*self.flags)
+        wait_until_sure(cluster)
+        cluster[1].stop()
+        self.assertEqual(add(cluster, 100), "101")
+        for node in cluster.nodes[1:]:
+            node.stop()
+        volume.roll_back()
+        cluster[1].start(*self.flags)
+
+    def test_it_waits_for_its_list_and_rejoins(self):
+        with Cluster() as cluster:
+            self.grow_and_roll_back(cluster, has_served=True)
+            cluster[1].wait_to_say("does not vote until node 2 and node 3 have answered")
+            self.assertRegex(cluster[1].ask("value within=300ms"), "^failed ")
+            for node in cluster.nodes[1:]:
+                node.start(*self.flags)
+            wait_until_sure(cluster)
+            self.assertRegex(cluster[1].ask("value"), "^ok 101 ")
+
+    def test_a_first_start_that_has_acted_alone_stands_down(self):
+        with Cluster() as cluster:
+            self.grow_and_roll_back(cluster, has_served=False)
+            self.assertEqual(add(cluster, 10), "11")
+            for node in cluster.nodes[1:]:
+                node.start(*self.flags[len(STRICT):])
+            wait_until(lambda: not cluster[1].is_running(), "node 1 stops")
+            self.assertIn("a quorum alone", (cluster[1].directory / "violation").read_text())
+            self.assertRegex(cluster.settle("value"), "^ok 101 ")
 
 
 class ClusterOnVolumes(Cluster):

@@ -26,18 +26,22 @@ class Directory:
         """Requires: the node is not running, or is suspended."""
         if self.kept is not None:
             shutil.rmtree(self.kept)
-        self.kept = pathlib.Path(tempfile.mkdtemp(dir=self.node.cluster.folder))
+        self.kept = pathlib.Path(tempfile.mkdtemp(dir=self.node.directory.parent))
         self.contents = {}
-        for path in self.node.directory.iterdir():
-            os.link(path, self.kept / path.name)  # The file keeps its identity even if the node removes it.
-            self.contents[path.name] = (path.stat().st_size, path.read_bytes().rstrip(b"\0"))
+        for number, path in enumerate(self.files()):
+            link = self.kept / str(number)
+            os.link(path, link)  # The file keeps its identity even if the node removes it.
+            self.contents[path] = (link, path.stat().st_size, path.read_bytes().rstrip(b"\0"))
+
+    def files(self):
+        return [path for path in self.node.directory.rglob("*") if path.is_file()]
 
     def roll_back(self):
-        for path in self.node.directory.iterdir():
+        for path in self.files():
             path.unlink()
-        for name, (size, content) in self.contents.items():
-            os.link(self.kept / name, self.node.directory / name)
-            with open(self.node.directory / name, "wb") as file:
+        for path, (link, size, content) in self.contents.items():
+            os.link(link, path)
+            with open(path, "wb") as file:
                 file.write(content)
                 file.truncate(size)
 

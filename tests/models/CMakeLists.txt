@@ -15,6 +15,8 @@ add_test(NAME models.placement COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_S
 add_test(NAME models.refounding COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refounding.py)
 add_test(NAME models.recovery COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery.py)
 add_test(NAME models.skip COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/skip.py)
+add_test(NAME models.growth COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/growth.py)
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
-                     models.placement models.refounding models.recovery models.skip PROPERTIES LABELS models TIMEOUT 600)
+                     models.placement models.refounding models.recovery models.skip models.growth
+                     PROPERTIES LABELS models TIMEOUT 600)

@@ -96,6 +96,7 @@ Casting casting_of(const std::vector<std::string>& words, std::string& letters) 
   options.limits.promise_page_entries_max =
       static_cast<std::uint32_t>(std::stoul(value_of(words, "page", "4096")));
   options.acceptances_to_learners = value_of(words, "acceptances") == "learners";
+  for (const char peer : value_of(words, "peers")) options.peers.push_back(node_called(peer));
   options.found_alone = value_of(words, "found_alone") == "yes";
   casting.found_on_command = value_of(words, "on_command");
   options.found_by_quorum = value_of(words, "found_by") == "quorum";

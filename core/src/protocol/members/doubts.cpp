@@ -6,23 +6,11 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/members/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
-namespace {
-
-std::string list_of_nodes(const std::vector<NodeId>& nodes, const char* between) {
-  std::string text;
-  for (const NodeId node : nodes) {
-    if (!text.empty()) text += between;
-    text += "node ";
-    text += to_string(node);
-  }
-  return text;
-}
-
-}  // namespace
 
 void Doubts::restore(const SuccessorRecord& record) {
   recorded_ = shared_.options.incarnation = record.incarnation;
@@ -136,14 +124,16 @@ bool Doubts::answers(const Peers::Row& row) const {
 // something to say about the open rounds. A late message proves nothing, but an echo does.
 //
 // A floor is no such loss: 1. A and C choose y. 2. A loses another round. 3. C forgets y. 4. B and
-// C would find y's round free, although A has y.
+// C would find y's round free, although A has y. Nor is a journal that was set aside, because its
+// files may still have y.
 void Doubts::find_lost_memories() {
   std::vector<NodeMemory>& lost = shared_.assurances.lost;
   for (const auto& [node, row] : peers_.rows()) {
     const bool knows_nothing = row.is_passive() && row.report->applied <= learner_.applied();
-    if (answers(row) && knows_nothing) lost.push_back({node, row.memory});
+    if (answers(row) && knows_nothing && !row.has_files_aside()) lost.push_back({node, row.memory});
   }
-  if (participant_.may_vote() || learner_.is_below_floor()) return;
+  if (participant_.may_vote() || learner_.is_below_floor() || participant_.has_files_aside())
+    return;
   lost.push_back({shared_.options.id, shared_.options.incarnation});
 }
 
@@ -154,6 +144,12 @@ RoundNum Doubts::open_floor_of(NodeId node) const {
   if (floor == floors_.end() || row == peers_.rows().end()) return RoundNum(0);
   const bool repairs = answers(row->second) && row->second.is_passive();
   return repairs && floor->second > learner_.applied() ? floor->second : RoundNum(0);
+}
+
+bool Doubts::has_files_aside(NodeId node) const {
+  if (node == shared_.options.id) return participant_.has_files_aside();
+  const auto row = peers_.rows().find(node);
+  return row != peers_.rows().end() && answers(row->second) && row->second.has_files_aside();
 }
 
 std::optional<Votes> Doubts::find_quorum(const Electorate& electorate) const {
@@ -180,18 +176,35 @@ std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,
 
 std::string Doubts::explain(const Wait& wait) const {
   const std::string unsure = list_of_nodes(wait.unsure, " and ");
+  const bool is_group = is_one_of_many(shared_.options);
+  const std::string recover =
+      is_group ? "run `synod groups recover` (docs/how-to/groups-backups.md)"
+               : "stop all nodes, and run `synod recover` with all their directories "
+                 "(docs/how-to/recover.md)";
+  std::vector<NodeId> aside;
+  std::vector<NodeId> others;
+  for (const NodeId node : wait.absent) (has_files_aside(node) ? aside : others).push_back(node);
   const auto repairs = [this](NodeId node) { return open_floor_of(node) != RoundNum(0); };
-  if (!wait.absent.empty() && std::ranges::all_of(wait.absent, repairs)) {
-    return "the cluster waits for the entry of round " + to_string(open_floor_of(wait.absent[0])) +
-           ": the journal of node " + to_string(wait.absent[0]) + " has lost it, and " + unsure +
+  if (others.empty() && !aside.empty()) {
+    const std::string owners = list_of_nodes(aside, " and ");
+    return "the cluster waits for a person, because " + unsure +
+           " may have lost votes before starting, and the files that " + owners +
+           " has set aside may hold the only copy of an acknowledged entry. Delete nothing: " +
+           (is_group ? "stop all machines, and run `synod recover` with all their directories "
+                       "(docs/how-to/groups-backups.md)"
+                     : recover) +
+           ". To go on without those files instead, start " + owners +
+           " with an empty directory, or restart " + unsure +
+           " with `--doubt never`: either can lose acknowledged entries";
+  }
+  if (!others.empty() && std::ranges::all_of(others, repairs)) {
+    return "the cluster waits for the entry of round " + to_string(open_floor_of(others[0])) +
+           ": the journal of node " + to_string(others[0]) + " has lost it, and " + unsure +
            " may have lost votes before starting. If this lasts, no node has a copy that is "
            "certain to be the last one. Delete nothing: " +
-           (is_one_of_many(shared_.options)
-                ? "run `synod groups recover` (docs/how-to/groups-backups.md)"
-                : "stop all nodes, and run `synod recover` with all their directories "
-                  "(docs/how-to/recover.md)");
+           recover;
   }
-  return "the cluster waits for " + list_of_nodes(wait.absent, " or ") + ", because " + unsure +
+  return "the cluster waits for " + list_of_nodes(others, " or ") + ", because " + unsure +
          " may have lost votes before starting. Start the missing node. Only if its disk is gone "
          "for good, start it with an empty directory, or restart " +
          unsure + " with `--doubt never`: either can lose acknowledged entries";

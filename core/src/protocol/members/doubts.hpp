@@ -66,6 +66,8 @@ class Doubts {
   void find_lost_memories();
   // The floor of a node that answers, if this node has not applied that round; otherwise 0.
   [[nodiscard]] RoundNum open_floor_of(NodeId node) const;
+  // Whether this node, or one that answers, has set the files of its journal aside.
+  [[nodiscard]] bool has_files_aside(NodeId node) const;
   // The votes of the nodes that answer; empty unless they are a quorum in both phases.
   [[nodiscard]] std::optional<Votes> find_quorum(const Electorate& electorate) const;
   // Set if the quorum has no vote to spare.

@@ -33,6 +33,7 @@ class Founding {
   // This memory takes the place of a damaged one: it never founds a cluster, it finds one.
   // Otherwise founders that are all damaged would begin anew, without what they acknowledged.
   void replaces_a_memory() { is_replacement_ = true; }
+  [[nodiscard]] bool is_replacement() const { return is_replacement_; }
   // After the replay: how the options contradict the journal; empty if they do not.
   [[nodiscard]] std::string contradiction() const;
 

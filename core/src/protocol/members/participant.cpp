@@ -43,6 +43,7 @@ Participant::Verdict Participant::judge() {
   const bool counted_later = !was_admitted() && next < earlier_admission_;
   if (is_relative(counts, shared_.options.incarnation) || counted_later) {
     is_unsure_ = true;
+    if (!objection_.empty()) return {.reason = PassiveReason::kRepairing, .detail = objection_};
     return active_from(RoundNum(1));
   }
   const bool was_unsure = std::exchange(is_unsure_, false);

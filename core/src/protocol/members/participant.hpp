@@ -43,10 +43,18 @@ class Participant {
   }
   // While it is below its floor: the rounds before its admission, which it once held. Otherwise 0.
   [[nodiscard]] RoundNum held_before_the_damage() const;
+  // The node has set the files of its earlier journal aside, and has not been admitted since. They
+  // may hold the only copy of a chosen entry, so the node does not count as a lost journal (H32).
+  [[nodiscard]] bool has_files_aside() const {
+    return founding_.is_replacement() && !was_admitted() && !earlier_admission_.has_value();
+  }
   // The node has a new incarnation of its journal, which has yet to be admitted.
   void begin_as_successor();
   // It needs one, but cannot take it in this process.
   void wait_for_restart() { waits_for_restart_ = true; }
+
+  // Why an unsure node must not vote yet, from GrowthCheck::review(); empty if it may.
+  void set_objection(std::string why) { objection_ = std::move(why); }
 
   // Why the storage takes no records; nothing if it does.
   void set_storage_trouble(std::optional<std::string> why) { storage_trouble_ = std::move(why); }
@@ -81,11 +89,12 @@ class Participant {
   std::uint64_t admission_sequence_ = 0;   // Until the record is durable.
   std::optional<std::string> storage_trouble_;
   std::optional<RoundNum> earlier_admission_;  // Of an earlier incarnation of this journal.
+  std::string objection_;
   bool is_unsure_ = false;
   bool waits_for_restart_ = false;
 
   SYNOD_RECORDED(now_, admitted_from_, admission_sequence_, storage_trouble_, earlier_admission_,
-                 is_unsure_, waits_for_restart_);
+                 objection_, is_unsure_, waits_for_restart_);
 };
 
 }  // namespace synod::protocol

@@ -287,6 +287,11 @@ void Replica::Implementation::on(const Deliver& deliver) {
   if (founding) return hear_of_founding(speaker, deliver.message);
   if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
   if (!doorkeeper_.is_ours(deliver)) return;
+  if (growth_.awaits_answers()) {
+    const auto* const entries = std::get_if<Entries>(&deliver.message);
+    if (entries != nullptr) growth_.on(deliver.from, *entries, may_vote());
+    if (violations_.any()) return;
+  }
   const bool is_known = knows(deliver.from);
   if (!is_known) doubt(deliver.from);
   if (voids_.has_any() && !voids_.admits(deliver.from, deliver.incarnation, deliver.message))
@@ -400,7 +405,8 @@ Timestamp Replica::Implementation::task_deadline() const {
   return earliest_of(founding_.deadline(), election_.deadline(), readmission_.deadline(),
                      snapshots_.deadline(), promises_.deadline(), backlog_.deadline(),
                      survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
-                     succession_.deadline(), pledges_.deadline(), skip_command_.deadline());
+                     succession_.deadline(), pledges_.deadline(), skip_command_.deadline(),
+                     growth_.deadline());
 }
 
 [[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::deadline_awake() const {

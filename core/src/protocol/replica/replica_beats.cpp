@@ -11,6 +11,9 @@ namespace synod::protocol {
 PeerReport Replica::Implementation::report() const {
   const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
+  const bool could_win = participant_.may_campaign() &&
+                         peers_.reaches_quorums(*electorates_.newest()) &&
+                         !acceptor_.lessor().bars(leader.coord);
   return {
       // A passive node without its state, or with a floor, must not seem to know nothing
       // (Assurances::lost).
@@ -26,8 +29,7 @@ PeerReport Replica::Implementation::report() const {
       .may_vote = may_vote(),
       .may_campaign = participant_.may_campaign() && !shared_.state_hangs,
       .rate_max = snapshots_.sender().rate_max(),
-      .could_win = participant_.may_campaign() && peers_.reaches_quorums(*electorates_.newest()) &&
-                   !acceptor_.lessor().bars(leader.coord),
+      .could_win = may_vote() ? could_win : participant_.has_files_aside(),
       .write_time = shared_.pace.write_time(shared_.now),
       .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
 }
@@ -85,6 +87,7 @@ void Replica::Implementation::warn_if_out_of_touch() {
 // A node that this one does not know gets its echo, too: it may have been removed without hearing
 // of it.
 void Replica::Implementation::on(From from, const Beat& beat) {
+  if (!electorates_.has_member(from.first)) growth_.on(from.first, beat.report, may_vote());
   if (knows(from.first)) heed(from, beat);
   follow_leader();
   if (is_last_summary(from.first, beat)) return;

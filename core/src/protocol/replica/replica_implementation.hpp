@@ -26,6 +26,7 @@
 #include "protocol/members/doubts.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/greeter.hpp"
+#include "protocol/members/growth_check.hpp"
 #include "protocol/members/participant.hpp"
 #include "protocol/members/readmission.hpp"
 #include "protocol/members/reconfiguration.hpp"
@@ -362,6 +363,7 @@ class Replica::Implementation {
   SkipCommand skip_command_{shared_, electorates_, voids_, pledges_};
   JournalContent journal_;
   Sources sources_;
+  GrowthCheck growth_{shared_, state_, electorates_, learner_, acceptor_, sources_, violations_};
   Doorkeeper doorkeeper_;
   Greeter greeter_;
   Beats beats_;
@@ -410,7 +412,7 @@ class Replica::Implementation {
                  campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
                  ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
                  below_store_, journal_snapshot_, calm_, rest_, voids_, pledges_, skip_command_,
-                 failure_);
+                 failure_, growth_);
 };
 
 }  // namespace synod::protocol

@@ -84,6 +84,7 @@ void Replica::Implementation::found() {
 
 void Replica::Implementation::update_participation() {
   found();
+  participant_.set_objection(growth_.review());
   if (!participant_.update()) return;
   if (participant_.participation() == Participation::kPassive) election_.stop();
   // The others learn this node's incarnation at once, and their answers show what it missed.

@@ -34,6 +34,8 @@ class Peers {
     bool has_caught_up = false;  // With this node, when its last echo came.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
+    // As Participant::has_files_aside(). A passive node cannot win, so it says this in `could_win`.
+    [[nodiscard]] bool has_files_aside() const { return is_passive() && report->could_win; }
     // Whether the peer's last echo arrived at `since` or later.
     [[nodiscard]] bool has_echoed(Timestamp since) const {
       return reached_at >= since.after(-round_trip);

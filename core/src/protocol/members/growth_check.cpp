@@ -1,0 +1,208 @@
+#include "protocol/members/growth_check.hpp"
+
+#include <algorithm>
+
+#include <synod/hash.hpp>
+
+#include "base/add_once.hpp"
+#include "protocol/members/list_of_nodes.hpp"
+#include "protocol/shared/one_of_many.hpp"
+#include "protocol/values/lineage.hpp"
+
+namespace synod::protocol {
+
+// --- Asking before the first vote.
+
+std::string GrowthCheck::review() {
+  if (phase_ == Phase::kOver) return {};
+  const Electorate* const electorate = lone_electorate();
+  if (electorate == nullptr || !is_unsure_in(*electorate)) {
+    phase_ = Phase::kNeedless;
+    return {};
+  }
+  if (phase_ == Phase::kNeedless) began_at_ = ask_at_ = shared_.now;
+  phase_ = Phase::kAsking;
+  const std::vector<NodeId> nodes = awaited();
+  if (nodes.empty() && shared_.now >= listens_until()) {
+    phase_ = Phase::kOver;
+    return {};
+  }
+  if (waives()) {
+    phase_ = Phase::kOver;
+    shared_.outbox.event(
+        Warning{"this node may have lost votes, but acts alone without hearing from other nodes, "
+                "as its options say. If the cluster has grown, this makes a second cluster"});
+    return {};
+  }
+  if (shared_.now >= ask_at_) {
+    ask_at_ = shared_.now.after(shared_.beat());
+    for (const NodeId node : nodes) ask(node);
+  }
+  return explain(nodes);
+}
+
+Timestamp GrowthCheck::deadline() const {
+  return phase_ == Phase::kAsking ? ask_at_ : Timestamp::max();
+}
+
+const Electorate* GrowthCheck::lone_electorate() const {
+  const ElectoratePtr& electorate = electorates_.at_or_newest(learner_.applied().next());
+  if (electorate == nullptr) return nullptr;
+  const AcceptorSet self = electorate->bit_of(shared_.options.id, shared_.options.incarnation);
+  if (!electorate->is_phase1_quorum(self) || !electorate->is_phase2_quorum(self)) return nullptr;
+  // After a restore or a recovery, even a state with fixed members gets its founders back.
+  const bool can_grow = state_.may_change_members() || electorates_.genesis()->survivor.has_value();
+  return can_grow ? electorate.get() : nullptr;
+}
+
+bool GrowthCheck::is_unsure_in(const Electorate& electorate) const {
+  return is_relative(electorate.incarnation_of(shared_.options.id), shared_.options.incarnation);
+}
+
+std::vector<NodeId> GrowthCheck::listed() {
+  std::vector<NodeId> nodes = sources_.all();
+  if (!state_.may_change_members()) return nodes;
+  for (const Member& member : shared_.options.founders.members) add_once(nodes, member.id);
+  std::erase(nodes, shared_.options.id);
+  return nodes;
+}
+
+// A list that a person keeps may name nodes that have left for good, and a restored node must be
+// able to serve before the other machines exist. The list of a group that can move comes from the
+// catalog, which is up to date, and names only this machine after a restore.
+bool GrowthCheck::needs_answer_of(NodeId node) const {
+  if (electorates_.was_dismissed(node)) return false;
+  if (is_one_of_many(shared_.options) && state_.may_change_members()) return true;
+  const GenesisMap& genesis = *electorates_.genesis();
+  if (!genesis.survivor.has_value()) return true;
+  const bool has_ever_voted = acceptor_.promised() != CoordNum();
+  const bool was_given_up = genesis.cluster().find(node) != nullptr && !electorates_.welcomes(node);
+  return has_ever_voted && !was_given_up;
+}
+
+std::vector<NodeId> GrowthCheck::awaited() {
+  std::vector<NodeId> nodes = listed();
+  if (shared_.now >= gives_up_on_optional_nodes_at())
+    std::erase_if(nodes, [this](NodeId node) { return !needs_answer_of(node); });
+  for (const auto& [node, claim] : claims_) {
+    if (claim.heard_at >= shared_.lately()) add_once(nodes, node);
+  }
+  for (const auto& [node, settled_to] : answers_) {
+    settled_to > learner_.applied() ? (void)add_once(nodes, node) : (void)std::erase(nodes, node);
+  }
+  return nodes;
+}
+
+// Members that this node's list lacks call it every second, as they call an emptied founder (H26).
+Timestamp GrowthCheck::listens_until() const {
+  return state_.may_change_members() ? began_at_.after(shared_.options.founding_delay) : began_at_;
+}
+
+Timestamp GrowthCheck::gives_up_on_optional_nodes_at() const {
+  const ReplicaOptions& options = shared_.options;
+  return began_at_.after(std::max(options.founding_delay, 2 * options.quorum_timeout));
+}
+
+bool GrowthCheck::waives() const {
+  const ReplicaOptions& options = shared_.options;
+  return options.doubt == Doubt::kNever || shared_.now.since(began_at_) >= options.doubt_patience;
+}
+
+std::string GrowthCheck::explain(const std::vector<NodeId>& awaited) const {
+  const std::string cause =
+      "this node may have lost votes before starting, and its journal shows it as a quorum alone";
+  const auto is_further = [this](NodeId node) { return answers_.contains(node); };
+  if (const auto further = std::ranges::find_if(awaited, is_further); further != awaited.end()) {
+    return cause + ". Node " + to_string(*further) +
+           " has later entries, so this node does not vote until it has fetched them: make sure "
+           "that the other nodes run";
+  }
+  std::vector<NodeId> needed = awaited;
+  std::erase_if(needed, [this](NodeId node) { return !needs_answer_of(node); });
+  if (needed.empty()) {
+    return cause + ". It listens for a few seconds whether the cluster has grown, and then votes";
+  }
+  return cause + ". The cluster may have grown since, so this node does not vote until " +
+         list_of_nodes(needed, " and ") + (needed.size() == 1 ? " has" : " have") +
+         " answered. Start the missing nodes; an empty directory will do for one that has never "
+         "joined. Only if you are certain that the cluster has not grown, restart this node once "
+         "with `--doubt never`: otherwise that makes a second cluster";
+}
+
+// The first answer brings the entry that this node has applied last. If the two differ, an earlier
+// process has acted alone, and later entries must not be applied on top of its own.
+void GrowthCheck::ask(NodeId node) {
+  constexpr std::size_t kComparedBytesMax = 16u << 10;
+  const RoundNum last = learner_.applied();
+  const PlacedRun* const run = learner_.settled(last);
+  const bool compares = !answers_.contains(node) && run != nullptr &&
+                        run->at(last).payload.size() <= kComparedBytesMax;
+  shared_.outbox.send(node, Fetch{nonce_for(node), compares ? last : last.next(), last});
+}
+
+// An answer that an earlier process asked for would say nothing about the present.
+std::uint64_t GrowthCheck::nonce_for(NodeId node) const {
+  return mix(mix(~shared_.options.seed) ^ node.value());
+}
+
+void GrowthCheck::on(NodeId from, const Entries& entries, bool votes) {
+  if (entries.nonce != nonce_for(from)) return;
+  if (phase_ == Phase::kAsking) answers_[from] = entries.settled_to;
+  for (const PlacedEntry& placed : entries.entries) {
+    const PlacedRun* const run = learner_.settled(placed.round);
+    if (run == nullptr || run->at(placed.round) == placed.entry) continue;
+    return report_second_history("node " + to_string(from) + " has another entry in round " +
+                                 to_string(placed.round) + " than this node");
+  }
+  if (const auto claim = claims_.extract(from)) judge(from, claim.mapped().applied, votes);
+}
+
+// --- Standing down.
+
+// One frame from any address must not stop the node, so a caller outside the list has to answer a
+// question first (H29).
+void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
+  if (!report.may_campaign || lone_electorate() == nullptr || was_ever_a_member(from)) return;
+  if (electorates_.welcomes(from) || std::ranges::count(listed(), from) > 0) {
+    judge(from, report.applied, votes);
+    if (phase_ == Phase::kAsking && report.applied > learner_.applied())
+      answers_[from] = report.applied;
+    return;
+  }
+  if (!state_.may_change_members()) return;
+  std::erase_if(claims_, [&](const auto& each) { return each.second.heard_at < shared_.lately(); });
+  if (!claims_.contains(from) && claims_.size() >= shared_.options.limits.members_max) return;
+  claims_[from] = {report.applied, shared_.now};
+  ask(from);
+}
+
+bool GrowthCheck::was_ever_a_member(NodeId node) const {
+  return electorates_.last_chosen(node) != Incarnation(0) || electorates_.was_dismissed(node) ||
+         std::ranges::count(electorates_.members_known(), node) > 0;
+}
+
+// The claimant has applied the entry that made it a member. If this node has applied as much, their
+// logs differ. Otherwise the claimant may know of a round that could not be chosen without a vote
+// that this node lacks. A node that still asks then catches up, but one that votes may have used
+// that round again.
+void GrowthCheck::judge(NodeId claimant, RoundNum applied, bool votes) {
+  if (!learner_.has_state() || learner_.is_below_floor() || was_ever_a_member(claimant)) return;
+  const RoundNum untouched = std::max(learner_.end(), acceptor_.accepted_end());
+  const ElectoratePtr& electorate = electorates_.at(untouched);
+  const bool has_forgotten =
+      applied >= untouched && electorate != nullptr &&
+      !electorate->is_phase2_quorum(electorate->all() & ~electorate->bit_of(shared_.options.id));
+  if (applied > learner_.applied() && !(has_forgotten && votes)) return;
+  report_second_history("node " + to_string(claimant) +
+                        " is a member of this cluster, but this node's log has never admitted it");
+}
+
+void GrowthCheck::report_second_history(const std::string& proof) {
+  violations_.report(
+      proof +
+      ". This node's directory was probably rolled back to a time when it was a quorum alone. The "
+      "other nodes keep running, and lack whatever this node has acknowledged since. Keep the "
+      "directory, and follow docs/how-to/recover.md");
+}
+
+}  // namespace synod::protocol
