@@ -6,7 +6,8 @@ add_test(NAME docs.links COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_
 add_test(NAME docs.contents COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/contents.py ${PROJECT_SOURCE_DIR})
 add_test(NAME docs.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py)
 add_test(NAME docs.reference COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reference_test.py)
-set_tests_properties(docs.links docs.contents docs.self_test docs.reference PROPERTIES LABELS docs)
+add_test(NAME docs.status_keys COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/status_keys_test.py)
+set_tests_properties(docs.links docs.contents docs.self_test docs.reference docs.status_keys PROPERTIES LABELS docs)
 
 file(GLOB_RECURSE documents CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}
      ${PROJECT_SOURCE_DIR}/docs/*.md ${PROJECT_SOURCE_DIR}/decorations/*.md ${PROJECT_SOURCE_DIR}/examples/*.md)
