@@ -13,10 +13,12 @@ LINK = re.compile(r'`[^`\n]*`|\]\(([^)\s]+)\)|<img [^>]*?src="([^"]+)"')
 
 
 def anchors(path):
-    """The anchors of a document's headings, as the usual renderers make them."""
-    with open(path, encoding="utf-8") as text:
-        headings = re.findall(r"(?m)^#+ +(.*?) *$", mentions.without_fences(text.read()))
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    """The anchors of a document's headings, as the usual renderers make them, and those that it gives in HTML."""
+    with open(path, encoding="utf-8") as file:
+        text = mentions.without_fences(file.read())
+    headings = re.findall(r"(?m)^#+ +(.*?) *$", text)
+    explicit = set(re.findall(r'<a id="([^"]+)">', text))
+    return explicit | {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 def tests_in(root):
