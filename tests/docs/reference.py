@@ -10,7 +10,7 @@ from typing import Collection, Iterator
 
 from reference_headers import Header, public_headers
 from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
-from reference_pages import headers_page, options_page, with_targets
+from reference_pages import headers_page, linked, options_page, with_targets
 
 PAGES = {"headers.md": headers_page, "options.md": options_page}
 
@@ -25,7 +25,7 @@ def obstacles(headers: dict[str, Header]) -> Iterator[str]:
     structs = {struct.name: struct for header in headers.values() for struct in header.structs_of_options()}
     placed = [name for words in HEADERS.values() for name, _ in with_targets(words)]
     yield from differences("reference_layout.py", headers, placed)
-    yield from differences("reference_layout.py", structs, " ".join(OPTIONS.values()).split() + DEPRECATED_OPTIONS)
+    yield from differences("reference_layout.py", structs, [*" ".join(OPTIONS.values()).split(), *DEPRECATED_OPTIONS])
     yield from (f"{name} has no comment at its top" for name, header in headers.items() if not header.summary())
     for name in sorted(structs.keys() - DEPRECATED_OPTIONS):
         fields = structs[name].fields
@@ -38,7 +38,8 @@ def complaints(root: pathlib.Path) -> Iterator[str]:
 
     headers = public_headers(root)
     yield from list(obstacles(headers)) or (
-        f"{name} is stale: run tests/docs/reference.py" for name, make in PAGES.items() if make(headers) != page(name))
+        f"{name} is stale: run tests/docs/reference.py" for name, make in PAGES.items()
+        if linked(make(headers), root / "docs") != page(name))
     enums = "".join(re.findall(r"enum class (?:AppendErrorKind|Fate)\b.*?\}", headers["append.hpp"].code, re.S))
     errors = re.findall(r"\bk[A-Z]\w+\b(?! SYNOD_OLD)", re.sub(r'"[^"]*"|=\s*k\w+', "", enums))
     errors += re.findall(r"int (kServer\w+|kWrongSettings) =", "".join(header.code for header in headers.values()))
@@ -54,7 +55,7 @@ def generate(root: pathlib.Path) -> list[str]:
     headers = public_headers(root)
     found = list(obstacles(headers))
     for name, make in [] if found else PAGES.items():
-        (root / "docs/reference" / name).write_text(make(headers), encoding="utf-8")
+        (root / "docs/reference" / name).write_text(linked(make(headers), root / "docs"), encoding="utf-8")
     return found
 
 

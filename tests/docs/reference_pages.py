@@ -1,10 +1,13 @@
 """Makes the text of docs/reference/headers.md and options.md."""
+import pathlib
 import re
+import runpy
 from typing import Iterable, Iterator
 
 from reference_headers import Field, Header, Struct
 from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
 
+CITATIONS = runpy.run_path(str(pathlib.Path(__file__).resolve().parents[2] / "docs/reference/citations.py"))
 GENERATED = "<!-- Generated from the headers' comments. Edit these, and run tests/docs/reference.py. -->"
 HEADERS_INTRODUCTION = """\
 Include a header as `<synod/NAME>`, and link its target. A target brings those that it needs: `synod::serve` is
@@ -17,8 +20,9 @@ New programs need none of these. The compiler warns at each use, or refuses thos
 function has several overloads, only the one that warns is meant. The
 [deprecated options](options.md#deprecated-and-ignored-options) have a table of their own."""
 OPTIONS_INTRODUCTION = """\
-Every field of every struct of options, with its default. A server can take them from
-[flags and a file](../how-to/deploy.md)."""
+This page lists every field of every struct of options, with its type and its default. A server can take them from
+[flags and a file](../how-to/deploy.md). `Duration` is `std::chrono::microseconds`, to which values such as
+`500ms` or `10s` convert. `S` is the type of your state."""
 # The largest unit in which a value is whole is the one that the page uses.
 TIMES = {"min": 60_000, "s": 1000, "ms": 1}
 SIZES = {"MiB": 1 << 20, "KiB": 1 << 10}
@@ -37,6 +41,15 @@ def markdown(comment: str) -> str:
 
     parts = re.split(r"(`[^`]*`)", comment)
     return "".join(part if number % 2 else plain(part) for number, part in enumerate(parts)).replace("|", r"\|")
+
+
+def linked(text: str, docs: pathlib.Path) -> str:
+    """A page whose codes of decisions and hazards, and whose numbers of formats, lead to their explanations."""
+    def link(title: str, target: str, anchor: str) -> str:
+        return f"[{title}](../{target}.md#{anchor})"
+
+    text = re.sub(r"\bformat \d+\b", r"[\g<0>](older-releases.md#formats)", text)
+    return str(CITATIONS["with_links"](text, CITATIONS["cited_sections"](docs), link))
 
 
 def table(columns: str, rows: Iterable[Iterable[str]]) -> str:
@@ -81,6 +94,10 @@ def link_to(struct: str) -> str:
     return f"[`{struct}`](#{struct.replace(':', '').lower()})"
 
 
+def type_of(field: Field, structs: dict[str, Struct]) -> str:
+    return link_to(field.type) if field.type in structs else f"`{field.type.removeprefix('typename ')}`"
+
+
 def default_of(field: Field, structs: dict[str, Struct], constants: dict[str, str]) -> str:
     value = constants.get(field.initializer, field.initializer)
     if time := re.fullmatch(r"std::chrono::(minutes|seconds|milliseconds)\((\d+)\)", value):
@@ -90,7 +107,7 @@ def default_of(field: Field, structs: dict[str, Struct], constants: dict[str, st
     if value not in ("", "{}"):
         return WORDS.get(value, f"`{value}`")
     if field.type in structs:
-        return link_to(field.type)
+        return "its defaults"
     if field.type.startswith(("std::function", "std::shared_ptr", "std::unique_ptr")):
         return "null"
     return "empty" if field.type.startswith(("std::string", "std::vector", "std::map")) else "none"
@@ -106,12 +123,12 @@ def options_page(headers: dict[str, Header]) -> str:
         for struct in map(structs.__getitem__, names.split()):
             inherits = f"It also has the fields of {link_to(struct.base)}." if struct.base else ""
             about = filter(None, [f"In `<synod/{struct.header}>`.", markdown(struct.comment), inherits])
-            rows = ((f"`{field.name}`", default_of(field, structs, constants), markdown(field.comment))
-                    for field in struct.fields if not field.advice)
-            parts += [f"### `{struct.name}`", " ".join(about), table("field, default, meaning", rows)]
+            rows = ((f"`{field.name}`", type_of(field, structs), default_of(field, structs, constants),
+                     markdown(field.comment)) for field in struct.fields if not field.advice)
+            parts += [f"### `{struct.name}`", " ".join(about), table("field, type, default, meaning", rows)]
     old = [(f"`{struct.name}::{field.name}`", markdown(field.advice))
            for struct in structs.values() for field in struct.fields if field.advice]
-    old += [(f"`{name}`", markdown(structs[name].comment)) for name in DEPRECATED_OPTIONS]
+    old += [(f"`{name}`", advice) for name, advice in DEPRECATED_OPTIONS.items()]
     parts += ["## Deprecated and ignored options",
               "New programs need none of these. One that is not ignored, and differs from its default, overrides its "
               "replacement.", table("option, advice", old)]
