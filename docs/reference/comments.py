@@ -4,8 +4,11 @@
 The comments are plain text, so whatever Doxygen would take for markup is escaped. Every line keeps its number.
 Deprecated and ignored declarations are left out, so that the reference shows only what a new program should use.
 
-The comment at the top, after `// File: name.hpp`, describes the header, and the type of that name unless it has its
-own. One above a declaration or on its line describes that declaration. One before an empty line is a heading.
+The comment at the top, after `// File: name.hpp`, describes the header. One above a declaration or on its line
+describes that declaration. One before an empty line is a heading.
+
+A type's own comment often gives only its rules, so its page begins with an introduction: its line in
+introductions.txt, or else the comment at the top if the header is named after the type.
 """
 import dataclasses
 import itertools
@@ -21,6 +24,7 @@ LIST_MARK = re.compile(r"^ *(?=([-+*]|\d+\.) )")
 # A trailing comment on one of these lines describes no name.
 NO_DECLARATION = re.compile(r"\s*(#|}\s*$|namespace\b|(public|protected|private):|(class|struct) \w+;)")
 TYPE = re.compile(r"\s*(?:class|struct|enum class|enum) (?:\[\[\w+\]\] )?(\w+)[^;]*$")
+DEFINITION = re.compile(r"\s*(?:class|struct) (?:\[\[\w+\]\] )?(\w+)\b(?!;|::)")
 OLD = re.compile(r"\bSYNOD_(OLD|GONE)\(|\bcompat::Ignored")
 # The line after one of these begins a declaration.
 COMPLETE = re.compile(r"^\s*(#.*|SYNOD_OLD_NAMES_\w+)?\s*$|[;{}:,]\s*$")
@@ -59,7 +63,8 @@ def end_of_declaration(lines: list[Line], first: int) -> int:
 def drop_old_names(lines: list[Line]) -> None:
     """Empties the lines of each deprecated declaration, and of the comment above it."""
     for number in range(len(lines)):
-        if OLD.search(lines[number].code) and not lines[number].code.startswith("#"):
+        is_ignored_struct = any("using AreIgnored" in line.code for line in lines[number + 1:number + 2])
+        if (OLD.search(lines[number].code) or is_ignored_struct) and not lines[number].code.startswith("#"):
             first = number
             while not COMPLETE.search(lines[first - 1].code):
                 first -= 1
@@ -103,15 +108,46 @@ def block(lines: list[Line], before: Line, after: Line) -> list[str]:
     return [f"///{text}" for text in prose(texts)] + blanks
 
 
-def main_type(lines: list[Line], path: pathlib.Path) -> int | None:
-    """The line at which the type with the file's name begins, if that type has no comment of its own."""
+def introductions() -> dict[tuple[str, str], str]:
+    """The sentences of introductions.txt, by header and type."""
+    sentences, header = {}, ""
+    for line in pathlib.Path(__file__).with_name("introductions.txt").read_text(encoding="utf-8").splitlines():
+        if line.startswith(" "):
+            name, _, sentence = line.strip().partition(": ")
+            sentences[header, name] = sentence
+        elif line.endswith(".hpp"):
+            header = line
+    return sentences
+
+
+def introduce(lines: list[Line], output: list[str], number: int, introduction: str) -> None:
+    """Puts the introduction before the comment of the type that is defined at that line."""
+    if output[number].startswith("/**"):  # Its comment stood on its own line.
+        output[number] = f"/** {introduction}{output[number][3:]}"
+        return
+    while lines[number - 1].code.lstrip().startswith(("template", "requires")):
+        number -= 1
+    first = number
+    while lines[first - 1].is_comment() and re.match("///(?!<)", output[first - 1]):
+        first -= 1
+    if first < number:
+        output[first] = f"/// {introduction}{output[first][3:]}"
+    else:
+        output[number] = f"/** {introduction} */ {output[number]}"
+
+
+def introduce_types(lines: list[Line], output: list[str], path: pathlib.Path, has_head: bool) -> None:
+    header = path.as_posix().rpartition("include/synod/")[2]
+    sentences = introductions()
+    main_type = path.stem.replace("_", "") if has_head else None
     for number, line in enumerate(lines):
-        found = TYPE.match(line.code)
-        if found and found.group(1).lower() == path.stem.replace("_", "") and line.comment is None:
-            while lines[number - 1].code.startswith(("template", "requires")):
-                number -= 1
-            return None if lines[number - 1].is_comment() else number
-    return None
+        if not (found := DEFINITION.match(line.code)):
+            continue
+        if sentence := sentences.get((header, found[1])):
+            introduce(lines, output, number, rf"\brief {escaped(sentence)} \details")
+        elif found[1].lower() == main_type:
+            introduce(lines, output, number, rf"\copybrief synod/{header} \details \copydetails synod/{header} <p>")
+            main_type = None  # Specialisations follow.
 
 
 def documented(source: str, path: pathlib.Path) -> str:
@@ -129,10 +165,7 @@ def documented(source: str, path: pathlib.Path) -> str:
             output += block(run, lines[len(output) - 1], lines[end] if end < len(lines) else Line(""))
         else:
             output += map(with_trailing_comment, run)
-    # The head of a file describes its main type too.
-    number = main_type(lines, path)
-    if has_head and number is not None:
-        output[number] = rf"/** \copydoc {path.as_posix().rpartition('include/')[2]} */ {output[number]}"
+    introduce_types(lines, output, path, has_head)
     return "\n".join(output)
 
 

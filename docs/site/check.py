@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Fails where the built site loads something from another host, or the manual has a dead link: check.py SITE.
+"""Fails where the built site loads something from another host, has a dead link, or a class without a description.
+
+check.py SITE
 
 MkDocs itself checks neither anchors nor the pictures in <img>.
 """
@@ -14,6 +16,9 @@ from typing import Iterator
 REFERENCE = re.compile(r'<(\w+)\b[^>]*?\s(?:href|src|data)="([^"]*)"')
 IN_STYLE = re.compile(r"""(?:url\(|@import +)["']?((?:https?:)?//[^"')]+)""")
 REMOTE = re.compile(r"(https?:)?//")
+CLASS_PAGE = re.compile(r"api/(class|struct)synod[^-]*\.html")
+# Doxygen begins a class's page with its description, and without one with the #include or the members.
+DESCRIPTION = re.compile(r'<div class="contents">\s*<p>(?!<code>#include|\s*<a [^>]*>More)')
 
 
 def dead(page: pathlib.Path, target: str, texts: dict[pathlib.Path, str]) -> bool:
@@ -33,6 +38,8 @@ def complaints(site: pathlib.Path) -> Iterator[str]:
         references = dict.fromkeys(REFERENCE.findall(text))
         loaded = [target for tag, target in references if tag != "a" and REMOTE.match(target)]
         yield from (f"{name}: loads {target}" for target in loaded + IN_STYLE.findall(text))
+        if CLASS_PAGE.fullmatch(name) and not DESCRIPTION.search(text):
+            yield f"{name}: the type has no comment that says what it is"
         # Doxygen makes the links within api/, and those of 404.html begin at the top of the server.
         links = [target for _, target in references if not name.startswith("api/") or target.startswith("../")]
         if path.suffix == ".html" and name != "404.html":

@@ -27,8 +27,8 @@ markdown_extensions:
 
 nav:
   - Start:
-      - Contents: README.md
       - Overview: top/README.md
+      - Contents: README.md
       - how-to/install.md
       - tutorial.md
       - concepts.md
@@ -66,6 +66,8 @@ nav:
           - top/examples/chat/README.md
           - top/examples/broadcast/README.md
           - top/examples/console/README.md
+          - top/examples/checked/README.md
+          - top/examples/boost_asio/README.md
           - top/examples/common/README.md
   - Operate:
       - how-to/deploy.md
@@ -84,7 +86,7 @@ nav:
       - reference/headers.md
       - reference/options.md
       - reference/errors.md
-      - reference/command.md
+      - The command synod: reference/command.md
       - reference/older-releases.md
   - Internals:
       - top/CONTRIBUTING.md

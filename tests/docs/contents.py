@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Fails where the manual has grown too long, or a page is not in the site's navigation: contents.py ROOT.
+"""Fails where the manual has grown too long, or the site's navigation lacks a page or an example: contents.py ROOT.
 
-Words are counted as by `wc -w`. To add to a full manual, cut something that a header or another page already says.
+Words are counted as by `wc -w`. Never shorten a sentence to fit: drop a subject that the reference has.
 """
 import pathlib
 import re
@@ -16,6 +16,12 @@ NAVIGATION = "docs/site/mkdocs.yml"
 
 def pages_in(root):
     return sorted(path.relative_to(root).as_posix() for path in root.glob("docs/**/*.md"))
+
+
+def example_pages_in(root):
+    """Every example needs a README, whether it has one or not."""
+    readmes = {path.with_name("README.md") for path in root.glob("examples/*/CMakeLists.txt")}
+    return sorted(path.relative_to(root).as_posix() for path in readmes.union(root.glob("examples/*/*.md")))
 
 
 def words_in(root):
@@ -33,7 +39,7 @@ def complaints(root):
             yield f"{readers}: {words:,} words; at most {WORDS_MAX[readers]:,}"
     entries = re.findall(r"(?m)^ *- (?:.*: )?(\S+\.md)$", (root / NAVIGATION).read_text(encoding="utf-8"))
     listed = [entry.removeprefix("top/") if entry.startswith("top/") else f"docs/{entry}" for entry in entries]
-    yield from (f"{NAVIGATION} omits {name}" for name in pages_in(root) if name not in listed)
+    yield from (f"{NAVIGATION} omits {name}" for name in pages_in(root) + example_pages_in(root) if name not in listed)
     yield from (f"{NAVIGATION} names {name}, which does not exist" for name in listed if not (root / name).exists())
 
 

@@ -63,7 +63,7 @@ class DocsTest(unittest.TestCase):
 
     def test_broken_links_are_seen(self):
         root = self.tree({"a.md": "# A b: c\n[x](b.md) [y](#a-b-c) [z](#d) [w](a.md#a-b-c) [v](https://example.org/)\n"
-                                  '```\n# d\n```\n`f[0](x)` <img alt="" src="c.svg">\n'})
+                                  '```\n# d\n```\n`f[0](x)` <img alt="" src="c.svg">\n<a id="e"></a> [u](#e)\n'})
         self.assertEqual(list(links.broken(root)),
                          ["a.md:2: no such file: b.md", "a.md:2: no such heading: #d", "a.md:6: no such file: c.svg"])
 
@@ -106,6 +106,20 @@ class DocsTest(unittest.TestCase):
             "users: 50,001 words; at most 50,000", "internals: 35,001 words; at most 35,000",
             "docs/site/mkdocs.yml omits docs/c.md", "docs/site/mkdocs.yml names docs/d.md, which does not exist"])
 
+    def test_an_example_outside_the_navigation_is_seen(self):
+        files = {name: "" for names in contents.OUTSIDE.values() for name in names}
+        files |= {"examples/a/CMakeLists.txt": "", "examples/a/README.md": "", "examples/a/MORE.md": "",
+                  "examples/b/CMakeLists.txt": "", contents.NAVIGATION: "- top/examples/a/README.md\n"}
+        self.assertEqual(list(contents.complaints(self.tree(files))), [
+            "docs/site/mkdocs.yml omits examples/a/MORE.md", "docs/site/mkdocs.yml omits examples/b/README.md"])
+
+    def test_a_class_without_a_description_is_seen_in_the_site(self):
+        site = self.tree({"api/classsynod_A.html": '<div class="contents">\n<p>A thing.</p>',
+                          "api/classsynod_A-members.html": "",
+                          "api/structsynod_B.html": '<div class="contents">\n<p><code>#include'})
+        self.assertEqual(list(runpy.run_path(DOCS / "site/check.py")["complaints"](site)),
+                         ["api/structsynod_B.html: the type has no comment that says what it is"])
+
     def test_a_dead_link_and_another_host_are_seen_in_the_site(self):
         site = self.tree({"a.css": "@import url(//example.org/f.css);", "b.html": '<h1 id="x">',
                           "a.html": '<a href="b.html#x"><a href="b.html#y"><img src="c.svg">'
@@ -117,7 +131,8 @@ class DocsTest(unittest.TestCase):
     def test_the_api_reference_omits_deprecated_names(self):
         old = ['  kOld SYNOD_OLD("use kNew, or;") =', "      kNew,", "  // Old.", "  template <class T>",
                '  SYNOD_OLD("use g()")', "  A(T t)", "      : a_(t),", "        b_(t) {", "    g();", "  }",
-               "  compat::IgnoredDuration turn = {};"]
+               "  compat::IgnoredDuration turn = {};", "  // Ignored.", "  struct Options {",
+               "    using AreIgnored = void;", "  };"]
         header = "\n".join(["#pragma once", "  kNew,", *old, "  void g();"])
         shown = runpy.run_path(str(DOCS / "reference/comments.py"))["documented"](header, pathlib.Path("a.hpp"))
         self.assertEqual(shown.split("\n"), ["#pragma once", "  kNew,", *[""] * len(old), "  void g();"])

@@ -1,22 +1,25 @@
 #!/usr/bin/env python3
 """The pages of docs/reference agree with the headers, and Doxygen's filter keeps the comments' text."""
 import pathlib
+import re
 import runpy
 import shutil
 import tempfile
 import unittest
 
 import reference
-from reference_headers import Header
-from reference_pages import default_of, markdown
+from reference_headers import Header, public_headers
+from reference_pages import default_of, linked, markdown, type_of
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+COMMENTS = runpy.run_path(str(ROOT / "docs/reference/comments.py"))
 STALE = "{}.md is stale: run tests/docs/reference.py"
 # A header, a text in it, what replaces the text, and the complaint that must follow.
 CHANGES = [
     ("limits.hpp", "struct Limits {", "struct Limits {\n  std::function<int(int a)> more = nullptr;",
      "Limits::more has no comment"),
     ("limits.hpp", "reads_max = 65'536", "reads_max = 9", STALE.format("options")),
+    ("limits.hpp", "std::uint64_t reads_max", "int reads_max", STALE.format("options")),
     ("limits.hpp", "Reads that wait.", "Reads.", STALE.format("options")),
     ("retry.hpp", "// File: retry.hpp\n//\n", "// File: retry.hpp\n//\n// New.\n", STALE.format("headers")),
     ("retry.hpp", "// File: retry.hpp\n//\n", "", "retry.hpp has no comment at its top"),
@@ -53,7 +56,7 @@ class Pages(unittest.TestCase):
 
     def copy(self):
         root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for folder in ("core/include", "decorations", "docs/reference"):
+        for folder in ("core/include", "decorations", "docs"):
             shutil.copytree(ROOT / folder, root / folder)
         return root
 
@@ -80,8 +83,30 @@ class Pages(unittest.TestCase):
         self.assertEqual([(each.name, default_of(each, {}, {}), each.comment, each.advice) for each in struct.fields],
                          [("size_bytes", "2 MiB", "Above. Beside, and below.", ""), ("wait", "90 s", "Late.", ""),
                           ("pause", "0", "", "use wait")])
+        self.assertEqual([type_of(each, {"Duration": struct}) for each in struct.fields],
+                         ["`std::uint64_t`", "[`Duration`](#duration)", "`int`"])
         self.assertEqual([(old.name, old.compiles) for old in header.old_names()],
                          [("Outer::Options::pause", True), ("Outer::Kind::kOld", True), ("Outer::call()", False)])
+
+    def test_codes_become_the_linked_titles_of_their_sections(self):
+        docs = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (docs / "design").mkdir()
+        (docs / "design/a.md").write_text("## It's so (ADR 1, 2)\n## Other (ADR 3)\n", encoding="utf-8")
+        (docs / "hazards.md").write_text("## H4 A loss\n", encoding="utf-8")
+        first, other = "[It's so](../design/a.md#its-so-adr-1-2)", "[Other](../design/a.md#other-adr-3)"
+        for comment, shown in [("Safe (H4).", "Safe (hazard: [A loss](../hazards.md#h4-a-loss))."),
+                               ("Fast (ADR 2).", f"Fast (design: {first})."),
+                               ("ADR 1 and 3 say why.", f"“{first}” and “{other}” say why."),
+                               ("In format 9.", "In [format 9](older-releases.md#formats)."),
+                               ("XXH3 and H4x stay.", "XXH3 and H4x stay.")]:
+            self.assertEqual(linked(comment, docs), shown)
+        with self.assertRaisesRegex(ValueError, "cites H5"):
+            linked("(H5)", docs)
+
+    def test_no_code_is_left_in_the_pages(self):
+        for name in reference.PAGES:
+            text = (ROOT / "docs/reference" / name).read_text(encoding="utf-8")
+            self.assertEqual(re.findall(r"\bADR\b|\b[HI]\d+\b|\bRT-\d+", text), [], name)
 
 
 class Filter(unittest.TestCase):
@@ -96,9 +121,37 @@ class Filter(unittest.TestCase):
             ("int size = 1'000;  // It's 5%.", "int size = 1'000;  ///< It's 5\\%."),
             ("}  // namespace synod", "}  "),
         ]
-        documented = runpy.run_path(str(ROOT / "docs/reference/comments.py"))["documented"]
-        output = documented("\n".join(["#pragma once", *(line for line, _ in lines)]), pathlib.Path("some.hpp"))
-        self.assertEqual(output.split("\n")[1:], [line for _, line in lines])
+        self.assert_filtered("some.hpp", lines)
+
+    def assert_filtered(self, header, lines):
+        source = "\n".join(["// File: a.hpp", "//", "// The head.", "#pragma once", *(line for line, _ in lines)])
+        output = COMMENTS["documented"](source, pathlib.Path("core/include/synod", header))
+        self.assertEqual(output.split("\n")[4:], [line for _, line in lines])
+
+    def test_the_head_of_a_file_comes_before_the_comment_of_its_main_type(self):
+        head = r"\copybrief synod/my_type.hpp \details \copydetails synod/my_type.hpp <p>"
+        self.assert_filtered("my_type.hpp", [
+            ("class MyType;", "class MyType;"), ("// One rule,", f"/// {head} One rule,"), ("// two.", "/// two."),
+            ("template <class T>", "template <class T>"), ("class MyType {};", "class MyType {};"),
+            ("class MyType<int> {};", "class MyType<int> {};")])
+        self.assert_filtered("my_type.hpp", [("struct MyType {};", f"/** {head} */ struct MyType {{}};")])
+
+    def test_an_introduction_takes_the_place_of_the_head(self):
+        sentence = rf"\brief {COMMENTS['introductions']()['entry.hpp', 'Entry']} \details"
+        self.assert_filtered("entry.hpp",
+                             [("struct Entry {  // A rule.", f"/** {sentence} A rule. */ struct Entry {{  ")])
+
+    def test_each_introduction_has_its_type(self):
+        defined = {(name, found[1]) for name, header in public_headers(ROOT).items()
+                   for found in map(COMMENTS["DEFINITION"].match, header.code_lines) if found}
+        self.assertEqual(COMMENTS["introductions"]().keys() - defined, set())
+
+    def test_comments_link_to_the_manual(self):
+        with_markup = runpy.run_path(str(ROOT / "docs/site/api.py"))["with_markup"]
+        sections = {"H4": ("A loss", "hazards", "a")}
+        self.assertEqual(with_markup('f("(H4)");  ///< See `x.y` in docs/faq.md (H4).', sections),
+                         'f("(H4)");  ///< See <tt>x.y</tt> in <a href="../faq.html">docs/faq.md</a>'
+                         ' (hazard: <a href="../hazards.html#a">A loss</a>).')
 
 
 if __name__ == "__main__":
