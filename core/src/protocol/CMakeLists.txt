@@ -1,7 +1,7 @@
 add_subdirectory(values)
 
 file(GLOB parts CONFIGURE_DEPENDS shared/*.cpp log/*.cpp leader/*.cpp reads/*.cpp paxos/*.cpp snapshots/*.cpp
-                                  members/*.cpp learning/*.cpp rest/*.cpp skipping/*.cpp replica/*.cpp)
+                                  members/*.cpp doubt/*.cpp learning/*.cpp rest/*.cpp skipping/*.cpp replica/*.cpp)
 file(GLOB recording CONFIGURE_DEPENDS recording/*.cpp)
 synod_add_library(protocol
   SOURCES ${parts} ${recording}

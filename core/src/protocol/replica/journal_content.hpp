@@ -6,11 +6,11 @@
 
 #include <synod/record.hpp>
 
+#include "protocol/doubt/doubts.hpp"
+#include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/log/learner.hpp"
-#include "protocol/members/doubts.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/members/rollback_alarm.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"

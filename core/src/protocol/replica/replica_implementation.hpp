@@ -12,6 +12,9 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/doubt/doubts.hpp"
+#include "protocol/doubt/growth_check.hpp"
+#include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/leader/beats.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
@@ -23,15 +26,12 @@
 #include "protocol/learning/witness.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/log/log_time.hpp"
-#include "protocol/members/doubts.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/greeter.hpp"
-#include "protocol/members/growth_check.hpp"
 #include "protocol/members/participant.hpp"
 #include "protocol/members/readmission.hpp"
 #include "protocol/members/reconfiguration.hpp"
 #include "protocol/members/removal.hpp"
-#include "protocol/members/rollback_alarm.hpp"
 #include "protocol/members/sources.hpp"
 #include "protocol/members/strangers.hpp"
 #include "protocol/members/version_survey.hpp"

@@ -7,6 +7,7 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/leader/beats.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
@@ -16,7 +17,6 @@
 #include "protocol/log/learner.hpp"
 #include "protocol/log/log_time.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/members/rollback_alarm.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/paxos/proposer.hpp"
 #include "protocol/reads/reads.hpp"

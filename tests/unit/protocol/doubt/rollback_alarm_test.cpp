@@ -1,4 +1,4 @@
-#include "protocol/members/rollback_alarm.hpp"
+#include "protocol/doubt/rollback_alarm.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "protocol/members/doubts.hpp"
+#include "protocol/doubt/doubts.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
-#include "protocol/members/list_of_nodes.hpp"
+#include "protocol/doubt/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 

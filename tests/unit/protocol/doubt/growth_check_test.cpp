@@ -1,4 +1,4 @@
-#include "protocol/members/growth_check.hpp"
+#include "protocol/doubt/growth_check.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
-#include "protocol/members/growth_check.hpp"
+#include "protocol/doubt/growth_check.hpp"
 
 #include <algorithm>
 
 #include <synod/hash.hpp>
 
 #include "base/add_once.hpp"
-#include "protocol/members/list_of_nodes.hpp"
+#include "protocol/doubt/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
