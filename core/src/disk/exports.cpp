@@ -56,7 +56,8 @@ void Exports::on(Reached reached) {
   if (is_stopped_) return;
   const auto found = exports_.find(reached.number);
   if (found != exports_.end()) {
-    if (!reached.failure.empty()) return fail(found->second, std::move(reached.failure));
+    if (health_.report(health_.era(), reached.failure)) return;
+    if (!reached.failure.ok()) return fail(found->second, std::string(reached.failure.message()));
     found->second.view = std::move(reached.view);
   }
   sync(reached.number, 0);

@@ -94,7 +94,7 @@ struct Answers {
 struct Reached {
   std::uint64_t number = 0;
   std::unique_ptr<DatabaseView> view;
-  std::string failure;  // Why there is no view.
+  absl::Status failure;  // Why there is no view.
 };
 
 // Travels to the writer and back.

@@ -280,11 +280,13 @@ absl::Status Writer::on(const Distrust& /*distrust*/, Job& /*job*/) {
 }
 
 absl::Status Writer::on(const Mark& mark, Job& job) {
-  Reached reached{mark.number, nullptr, is_lost_ ? "the node has no state" : ""};
+  Reached reached{
+      mark.number, nullptr,
+      is_lost_ ? absl::FailedPreconditionError("the node has no state") : absl::OkStatus()};
   if (mark.needs_view && !is_lost_) {
     absl::StatusOr<std::unique_ptr<DatabaseView>> view = database_.view();
     if (will_pass(view.status())) return view.status();
-    reached.failure = std::string(view.status().message());
+    reached.failure = view.status();
     if (view.ok()) reached.view = *std::move(view);
   }
   job.reached.push_back(std::move(reached));

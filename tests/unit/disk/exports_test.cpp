@@ -1,4 +1,4 @@
-// The sync with which a node begins, if the database turns out to be damaged.
+// The sync with which a node begins, and a snapshot, if the database turns out to be damaged.
 #include "disk/exports.hpp"
 
 #include <gtest/gtest.h>
@@ -71,6 +71,16 @@ TEST_F(ExportsTest, AfterACommitTheDamageCostsOnlyTheState) {
   health_.on_commit();
   EXPECT_EQ(sync(), "");
   EXPECT_NE(health_.fault(), "");
+}
+
+// A snapshot that failed would make the node blame the program.
+TEST_F(ExportsTest, DamageThatPreventsAViewCostsTheStateAndFailsNoSnapshot) {
+  health_.on_commit();
+  std::uint64_t number = 0;
+  const std::unique_ptr<FrozenState> pieces = exports_.add_pieces(number);
+  exports_.on({number, nullptr, database_.view().status()});
+  EXPECT_NE(health_.fault(), "");
+  EXPECT_EQ(exports_.last_trouble(), "");
 }
 
 TEST_F(ExportsTest, DamageAloneDoesNotStopAStart) {
