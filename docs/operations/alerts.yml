@@ -140,7 +140,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: The node's newest backup is older than two intervals. Read its log, and check the disk of its backups.
+          summary: The node's newest complete backup is older than two intervals. Read its log, and check the disk of its backups.
 
       - alert: SynodBackupsFail
         expr: increase(synod_backups_total{outcome="failed"}[15m]) > 0

@@ -74,6 +74,7 @@ class Backups : public ::testing::Test {
     options.cluster_id = cluster;
     options.limits.snapshot_part_bytes = 32;
     options.backup_directory = automatic;
+    options.backup_interval = interval;
     options.backup.keep = 2;
     nodes[id - 1] = std::make_unique<AccountNode>(threads.io, std::move(options),
                                                   tcp(members[id - 1].address), journal(directory));
@@ -131,6 +132,13 @@ class Backups : public ::testing::Test {
   absl::StatusOr<Backup> back_up(std::uint64_t id = 1, std::uint32_t keep = 3) {
     return node(id).async_back_up(path("backups"), {.keep = keep}, asio::use_future).get();
   }
+  // Waits until node 1 knows when its newest complete backup was written.
+  BackupStatus status_with_newest() {
+    while (true) {
+      const BackupStatus status = node(1).async_status(asio::use_future).get().backups;
+      if (status.newest.has_value()) return status;
+    }
+  }
   RoundNum take_snapshot() {
     return node(1).async_take_snapshot(asio::use_future).get().value().round;
   }
@@ -145,6 +153,7 @@ class Backups : public ::testing::Test {
 
   TemporaryDirectory root;
   std::string automatic;
+  Duration interval = Duration::zero();
   std::string awaited_words = "never";
   std::promise<std::string> warning;  // The first one with these words.
   std::atomic<int> warnings = 0;
@@ -196,9 +205,44 @@ TEST_F(Backups, ARestoredClusterHasTheStateOfTheBackupAndRefusesTheOldNodes) {
   EXPECT_EQ(total(3), 15);
 }
 
+TEST_F(Backups, ACutOffNodeMakesAStaleBackupThatNeverPassesForTheCompleteOne) {
+  found(3);
+  stop(1);
+  ASSERT_EQ(deposit(2, 20), 30);
+  automatic = path("backups");
+  interval = std::chrono::hours(1);
+  start(1, path("1"));
+  EXPECT_EQ(status_with_newest().stale, 0u);
+  stop(1);
+  const std::string complete = files_in("backups").at(0);
+  fs::last_write_time(complete, fs::last_write_time(complete) - std::chrono::minutes(30));
+  const auto written = std::chrono::file_clock::to_sys(fs::last_write_time(complete));
+  ASSERT_EQ(deposit(2, 40), 70);
+  stop(2), stop(3);
+
+  start(1, path("1"));
+  const Backup stale = back_up(1, 1).value();
+  EXPECT_TRUE(stale.is_stale);
+  EXPECT_EQ(status_with_newest().stale, 1u);
+  EXPECT_EQ(status_with_newest().newest, written);
+  stop(1);
+  start(1, path("1"));
+  EXPECT_EQ(status_with_newest().newest, written);
+  stop(1);
+
+  fs::copy_file(stale.path, path("copy"));
+  for (const std::string verb : {"verify ", "inspect ", "recover "}) {
+    EXPECT_THAT(journal_command(verb + path("copy")).output, HasSubstr("  stale: "));
+    EXPECT_THAT(journal_command(verb + complete).output, HasSubstr("  complete: "));
+  }
+  start(1, path("new"), recover(complete, "new"));
+  EXPECT_EQ(total(1), 30);
+}
+
 TEST_F(Backups, ARestoredClusterHasBackupsOfItsOwn) {
   found(1);
   const Backup first = back_up().value();
+  EXPECT_FALSE(first.is_stale);
   for (int i = 0; i < 20; ++i) deposit(1, 1);
   const Backup second = back_up().value();
   stop(1);
@@ -325,6 +369,7 @@ TEST_F(Backups, TheNodeKeepsItsLastSnapshotsAndWarnsIfItCannot) {
   const std::vector<std::string> kept = files_in("automatic");
   ASSERT_EQ(kept.size(), 2u);
   EXPECT_TRUE(kept[0].ends_with("0" + std::to_string(rounds[2].value()))) << kept[0];
+  EXPECT_THAT(journal_command("verify " + kept[1]).output, HasSubstr("  stale: "));
   stop(1);
   start(1, path("new"), recover(kept[1], "new"));
   EXPECT_EQ(total(1), 14);

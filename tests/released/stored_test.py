@@ -57,6 +57,7 @@ class Restoring(Opening):
     def test_backup(self):
         self.unpack("backup")
         self.assertEqual(self.synod("journal", "verify", "backup")["condition"], "whole")
+        self.assertEqual(self.synod("journal", "verify", "backup")["completeness"], "unknown")
         self.synod("restore", "backup", "--into", "data")
         self.serve(self.expected["contents"])
 

@@ -434,13 +434,13 @@ class Node {
   auto async_copy_snapshot(Token&& token) {
     return post<absl::StatusOr<SnapshotPtr>>(std::forward<Token>(token), &NodeCore::copy_snapshot);
   }
-  // Takes a snapshot, and copies it into a file in `directory` while the node works:
-  // void(absl::StatusOr<Backup>). The backup contains what this node has applied, so it needs no
-  // quorum. The node creates the directory if necessary. See docs/how-to/recover.md.
+  // Copies a new snapshot into a file in `directory`, which it creates, while the node works:
+  // void(absl::StatusOr<Backup>). Backup::is_stale is set unless a quorum confirms within a second
+  // that the node has all acknowledged entries. See docs/how-to/recover.md.
   template <class Token>
   auto async_back_up(std::string directory, BackupOptions options, Token&& token) {
     return post<absl::StatusOr<Backup>>(std::forward<Token>(token), &NodeCore::back_up,
-                                        std::move(directory), options);
+                                        std::move(directory), options, BackupDemand::kIfPossible);
   }
   // The same, and it removes no older backup.
   template <class Token>

@@ -97,8 +97,8 @@ struct NodeOptions {
   // Can refuse promises and acceptances. Null: the node gives every vote that is safe.
   std::unique_ptr<Voter> voter = nullptr;
 
-  // Not empty: the node copies each snapshot that it takes into this directory, as a backup. It
-  // warns if that fails. See docs/how-to/recover.md.
+  // Not empty: the node copies each snapshot that it takes into this directory, as a stale backup.
+  // It warns if that fails. See docs/how-to/recover.md.
   std::string backup_directory = {};
   BackupOptions backup = {};  // For the backups in `backup_directory`.
 
@@ -118,8 +118,8 @@ struct NodeOptions {
   // Gets the records that the node writes by itself: of backups, and of warnings while it has no
   // observer. It runs on the node's strand, and must not block. Null: the log of the process.
   std::function<void(const LogRecord&)> log = nullptr;
-  // Not 0: the node makes a backup in `backup_directory` this often, and does not copy its other
-  // snapshots. It counts from the newest backup there. At least a second.
+  // Not 0: the node makes a complete backup in `backup_directory` this often, and does not copy its
+  // other snapshots. It counts from the newest complete backup there. At least a second.
   Duration backup_interval = Duration::zero();
 
   // The options of release 0.1. One that differs from its default overrides its replacement.

@@ -106,10 +106,12 @@ struct DiskStatus {
 struct BackupStatus {
   std::uint64_t made = 0;    // Since the start.
   std::uint64_t failed = 0;  // Since the start.
-  // When the newest backup was complete. With an `interval`, those of earlier starts count too.
+  // When the newest complete backup was written; stale ones do not count. With an `interval`, those
+  // of earlier starts count too.
   std::optional<std::chrono::system_clock::time_point> newest = {};
   Duration interval = Duration::zero();  // NodeOptions::backup_interval.
-  SYNOD_PRINTED(made, failed, newest, interval);
+  std::uint64_t stale = 0;               // How many of those in `made` were stale.
+  SYNOD_PRINTED(made, failed, newest, interval, stale);
 };
 
 // The state of a node at one moment.

@@ -215,10 +215,12 @@ void add_storage(Families& out, const NodeStatus& status) {
 void add_backups(Families& out, const NodeStatus& status) {
   const BackupStatus& backups = status.backups;
   for (const auto& [outcome, count] :
-       {std::pair("ok", backups.made), std::pair("failed", backups.failed)}) {
+       {std::pair("ok", backups.made - backups.stale), std::pair("stale", backups.stale),
+        std::pair("failed", backups.failed)}) {
     out.add("synod_backups_total", "Backups that have ended.", count, {{"outcome", outcome}});
   }
-  out.add("synod_backup_timestamp_seconds", "When the newest backup was complete; 0: unknown.",
+  out.add("synod_backup_timestamp_seconds",
+          "When the newest complete backup was written; 0: unknown.",
           backups.newest.value_or(std::chrono::system_clock::time_point()).time_since_epoch());
   out.add("synod_backup_interval_seconds", "How often a backup is due; 0 without a schedule.",
           backups.interval);

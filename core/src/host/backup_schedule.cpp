@@ -2,19 +2,29 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <system_error>
 #include <thread>
 #include <utility>
 
 #include "host/posix/start_thread.hpp"
+#include "journal/format.hpp"
 
 namespace synod {
 namespace {
 
 constexpr Duration kBackupRetryMax = std::chrono::minutes(1);
 
+bool is_complete_backup(const std::filesystem::path& path, CompletenessReader reader) {
+  Bytes beginning(journal_format::kHeaderBytes);
+  std::ifstream file(path, std::ios::binary);
+  file.read(reinterpret_cast<char*>(beginning.data()), journal_format::kHeaderBytes);
+  return !file.fail() && reader(beginning) == journal_format::Completeness::kComplete;
+}
+
 std::optional<BackupSchedule::Time> time_of_newest_file(const std::string& directory,
-                                                        const std::string& prefix) {
+                                                        const std::string& prefix,
+                                                        CompletenessReader reader) {
   namespace fs = std::filesystem;
   std::optional<fs::file_time_type> newest;
   std::error_code error;
@@ -23,7 +33,8 @@ std::optional<BackupSchedule::Time> time_of_newest_file(const std::string& direc
     if (!file->path().filename().string().starts_with(prefix)) continue;
     std::error_code gone;
     const fs::file_time_type written = file->last_write_time(gone);
-    if (!gone) newest = std::max(newest.value_or(written), written);
+    const bool is_candidate = !gone && newest < written && file->is_regular_file(gone);
+    if (is_candidate && is_complete_backup(file->path(), reader)) newest = written;
   }
   if (!newest.has_value()) return std::nullopt;
   return std::chrono::file_clock::to_sys(*newest);
@@ -62,10 +73,11 @@ void BackupSchedule::on_ended(bool has_succeeded, Timestamp now) {
 }
 
 std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::string& directory,
-                                                                    ClusterId cluster) {
+                                                                    ClusterId cluster,
+                                                                    CompletenessReader reader) {
   std::packaged_task<std::optional<BackupSchedule::Time>()> task(
-      [directory, prefix = "backup-" + to_string(cluster) + "-"] {
-        return time_of_newest_file(directory, prefix);
+      [directory, reader, prefix = "backup-" + to_string(cluster) + "-"] {
+        return time_of_newest_file(directory, prefix, reader);
       });
   auto result = task.get_future();
   absl::StatusOr<std::thread> started = posix::start_thread(std::move(task));

@@ -4,22 +4,25 @@
 #include <chrono>
 #include <future>
 #include <optional>
+#include <span>
 #include <string>
 
 #include <synod/replica_view.hpp>
 
+#include "journal/backup/completeness.hpp"
+
 namespace synod {
 
-// A backup is due an interval after the newest one in the directory, so restarts neither delay
-// backups nor push the older ones out. It waits until the node has caught up with a leader: a node
-// that is cut off would make new files of an old state.
+// A backup is due an interval after the newest complete one in the directory, so restarts neither
+// delay backups nor push the older ones out. It waits until the node has caught up with a leader,
+// because it would fail before that.
 class BackupSchedule {
  public:
   using Time = std::chrono::system_clock::time_point;
 
   explicit BackupSchedule(Duration interval);
 
-  // Nothing is due before this call. `newest` is the time of the directory's newest backup.
+  // Nothing is due before this call. `newest` is the time of the newest complete backup.
   void begin(std::optional<Time> newest, Time now, Timestamp steady_now);
   [[nodiscard]] bool has_begun() const { return has_begun_; }
   // Whether to make a backup now. After true, nothing is due until on_ended().
@@ -34,9 +37,12 @@ class BackupSchedule {
   std::optional<RoundNum> goal_;  // The highest round that the node knew when a backup was due.
 };
 
-// The time of the newest backup of `cluster` in `directory`. Another thread looks, because that
-// disk may hang; the future's destructor does not wait for it.
+// Tells the completeness of a backup from the first journal_format::kHeaderBytes of its file.
+using CompletenessReader = journal_format::Completeness (*)(std::span<const std::byte>);
+
+// The time of the newest complete backup of `cluster` in `directory`. Another thread looks, because
+// that disk may hang; the future's destructor does not wait for it.
 [[nodiscard]] std::future<std::optional<BackupSchedule::Time>> find_newest_backup(
-    const std::string& directory, ClusterId cluster);
+    const std::string& directory, ClusterId cluster, CompletenessReader reader);
 
 }  // namespace synod

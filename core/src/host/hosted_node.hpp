@@ -64,7 +64,8 @@ class HostedNode final : public NodeCore,
   void end_session(SessionId session, Done<absl::Status> done) override;
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
   void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) override;
-  void back_up(std::string directory, BackupOptions options, NodeBackups::Done done) override;
+  void back_up(std::string directory, BackupOptions options, BackupDemand demand,
+               NodeBackups::Done done) override;
   void install_snapshot(SnapshotPtr snapshot) override;
   void eject(std::string reason) override;
   void transfer_leadership(NodeId successor, Done<absl::Status> done) override;

@@ -64,9 +64,10 @@ void HostedNode::copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) {
   runner_->copy_snapshot(std::move(done));
 }
 
-void HostedNode::back_up(std::string directory, BackupOptions options, NodeBackups::Done done) {
+void HostedNode::back_up(std::string directory, BackupOptions options, BackupDemand demand,
+                         NodeBackups::Done done) {
   if (!runs()) return done(does_not_run());
-  backups_->back_up(std::move(directory), options, std::move(done));
+  backups_->back_up(std::move(directory), options, demand, std::move(done));
 }
 
 void HostedNode::save_recording(RecordingFiles::Done done) {

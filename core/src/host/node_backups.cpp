@@ -8,6 +8,7 @@
 #include <asio/prefer.hpp>
 
 #include <synod/log.hpp>
+#include <synod/status.hpp>
 
 #include "host/node_options.hpp"
 
@@ -16,9 +17,17 @@ namespace {
 
 constexpr std::size_t kWaitingBackupsMax = 16;
 constexpr std::chrono::milliseconds kScheduleTick(250);
+constexpr std::chrono::seconds kOptionalReadTime(1);
 
 absl::Status stopped_before_backup() {
   return absl::CancelledError("the node was shut down before the backup was whole");
+}
+
+absl::Status unconfirmed_backup(const absl::Status& read) {
+  return absl::UnavailableError(
+      "this node cannot confirm that it has all acknowledged entries (" +
+      std::string(read.message()) +
+      "). Back up another node, or save what this one has with `synod backup DIR stale`");
 }
 
 }  // namespace
@@ -51,11 +60,14 @@ void NodeBackups::follow_schedule() {
   if (view.cluster_id == ClusterId()) return;
   if (!schedule_.has_begun()) begin_schedule(view.cluster_id);
   if (schedule_.take_turn(view, runtime_.now()))
-    snapshot_and_add({options_.backup_directory, options_.backup, nullptr});
+    read_for({options_.backup_directory, options_.backup, nullptr}, BackupDemand::kComplete);
 }
 
 void NodeBackups::begin_schedule(ClusterId cluster) {
-  if (!newest_.valid()) newest_ = find_newest_backup(options_.backup_directory, cluster);
+  if (!newest_.valid()) {
+    newest_ = find_newest_backup(options_.backup_directory, cluster,
+                                 journal_format::completeness_in_header);
+  }
   if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
   const std::optional<BackupSchedule::Time> newest = newest_.get();
   const BackupSchedule::Time now = std::chrono::system_clock::now();
@@ -63,18 +75,44 @@ void NodeBackups::begin_schedule(ClusterId cluster) {
   schedule_.begin(newest, now, runtime_.now());
 }
 
-void NodeBackups::back_up(std::string directory, BackupOptions options, Done done) {
+void NodeBackups::back_up(std::string directory, BackupOptions options, BackupDemand demand,
+                          Done done) {
   if (directory.empty()) return done(absl::InvalidArgumentError("name a directory for the backup"));
   if (options.keep == 0) {
     return done(absl::InvalidArgumentError("BackupOptions::keep must be at least 1"));
   }
   if (waiting_.size() + without_snapshot_ >= kWaitingBackupsMax) {
     return done(absl::UnavailableError(
-        running_.has_value() ? "too many backups wait for the one into " +
-                                   running_->request.directory + ": check that disk"
-                             : "too many backups wait for a snapshot: wait for their answers"));
+        running_.has_value()
+            ? "too many backups wait for the one into " + running_->request.directory +
+                  ": check that disk"
+            : "too many backups wait for a read or a snapshot: wait for their answers"));
   }
-  snapshot_and_add({std::move(directory), options, std::move(done)});
+  read_for({std::move(directory), options, std::move(done)}, demand);
+}
+
+void NodeBackups::read_for(Request request, BackupDemand demand) {
+  if (demand == BackupDemand::kNone) return snapshot_and_add(std::move(request));
+  ReadRequest read;
+  if (demand == BackupDemand::kIfPossible) read.deadline = runtime_.now().after(kOptionalReadTime);
+  read.done = [this, demand, request = std::move(request)](const absl::Status& status) mutable {
+    --without_snapshot_;
+    on_read(std::move(request), demand, status);
+  };
+  ++without_snapshot_;
+  runner_.read(std::move(read));
+}
+
+void NodeBackups::on_read(Request request, BackupDemand demand, const absl::Status& read) {
+  const std::optional<AppendError> error = append_error(read);
+  if (is_stopping_ || (error.has_value() && error->kind == AppendErrorKind::kShutDown)) {
+    return answer(std::move(request), stopped_before_backup());
+  }
+  if (!read.ok() && demand == BackupDemand::kComplete) {
+    return answer(std::move(request), unconfirmed_backup(read));
+  }
+  request.completeness = journal_format::stale_if(!read.ok());
+  snapshot_and_add(std::move(request));
 }
 
 void NodeBackups::snapshot_and_add(Request request) {
@@ -112,7 +150,8 @@ void NodeBackups::start_next() {
                                         .identity = runner_.view().cluster_id,
                                         .snapshot = *snapshot,
                                         .keep = waiting_.front().options.keep,
-                                        .part_bytes = options_.limits.snapshot_part_bytes};
+                                        .part_bytes = options_.limits.snapshot_part_bytes,
+                                        .completeness = waiting_.front().completeness};
   auto files = std::make_unique<PosixFileSystem>(waiting_.front().directory, runtime_);
   const auto writer = std::make_shared<journal_format::BackupWriter>(storage_, *files, plan);
   running_.emplace(
@@ -157,13 +196,20 @@ void NodeBackups::record(const Request& request, const absl::StatusOr<Backup>& r
                             {"event", result.ok() ? "backup" : "backup_failed"}}};
   if (result.ok()) {
     ++status_.made;
-    // A copy elsewhere must not hide that the regular backups are old.
-    if (options_.backup_directory.empty() || request.directory == options_.backup_directory)
-      status_.newest = line.time;
+    // Neither a stale backup nor a copy elsewhere may hide that the regular backups are old.
+    const bool is_regular =
+        options_.backup_directory.empty() || request.directory == options_.backup_directory;
+    if (is_regular && !result->is_stale) status_.newest = line.time;
     line.text = "backed up round " + to_string(result->round) + " as " + result->path;
-    line.fields.insert(
-        line.fields.end(),
-        {{"round", result->round.value()}, {"bytes", result->bytes}, {"path", result->path}});
+    if (result->is_stale) {
+      ++status_.stale;
+      line.text += " (" + explain_completeness(request.completeness) + ")";
+    }
+    line.fields.insert(line.fields.end(),
+                       {{"round", result->round.value()},
+                        {"bytes", result->bytes},
+                        {"path", result->path},
+                        {"completeness", completeness_word(request.completeness)}});
   } else {
     ++status_.failed;
     line.level = LogLevel::kWarning;

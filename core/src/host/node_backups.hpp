@@ -9,6 +9,7 @@
 #include <asio/steady_timer.hpp>
 
 #include <synod/backup.hpp>
+#include <synod/detail/node_core.hpp>
 #include <synod/node_options.hpp>
 #include <synod/posix_file_system.hpp>
 
@@ -19,6 +20,7 @@
 namespace synod {
 
 // Writes one backup at a time, with a thread of its own for the disk. Called on the node's strand.
+// A backup is complete only if its snapshot was asked for after a linearizable read had succeeded.
 class NodeBackups {
  public:
   using Done = absl::AnyInvocable<void(absl::StatusOr<Backup>)>;
@@ -28,9 +30,10 @@ class NodeBackups {
   NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runner& runner, Storage& storage,
               Warn warn);
 
-  // Takes a snapshot, and backs it up.
-  void back_up(std::string directory, BackupOptions options, Done done);
-  // Backs the snapshot up, if NodeOptions::backup_directory is set without an interval.
+  // Reads if `demand` asks for that, takes a snapshot, and backs it up.
+  void back_up(std::string directory, BackupOptions options, BackupDemand demand, Done done);
+  // Backs the snapshot up, if NodeOptions::backup_directory is set without an interval. No read has
+  // preceded that snapshot, so the backup is stale.
   void on(const SnapshotTaken& taken);
   // Makes no more scheduled backups. Until then, the schedule keeps the executor at work.
   void end_schedule() { timer_.reset(); }
@@ -44,6 +47,7 @@ class NodeBackups {
     std::string directory;
     BackupOptions options;
     Done done;  // Empty: it is for NodeOptions::backup_directory.
+    journal_format::Completeness completeness = journal_format::Completeness::kKnownStale;
   };
   struct Running {
     Request request;
@@ -55,6 +59,8 @@ class NodeBackups {
   void wait_for_turn();
   void follow_schedule();
   void begin_schedule(ClusterId cluster);
+  void read_for(Request request, BackupDemand demand);
+  void on_read(Request request, BackupDemand demand, const absl::Status& read);
   void snapshot_and_add(Request request);
   void add(Request request);
   void start_next();
@@ -68,7 +74,7 @@ class NodeBackups {
   Storage& storage_;
   Warn warn_;
   std::list<Request> waiting_;
-  std::size_t without_snapshot_ = 0;  // Requests that will wait once their snapshot is saved.
+  std::size_t without_snapshot_ = 0;  // Requests that wait for their read or their snapshot.
   std::optional<Running> running_;
   bool has_warned_ = false;  // Since the last automatic backup that succeeded.
   bool is_stopping_ = false;

@@ -1,4 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp custody/*.cpp follow/*.cpp reading/*.cpp reuse/*.cpp scrub/*.cpp writing/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp backup/*.cpp custody/*.cpp follow/*.cpp reading/*.cpp reuse/*.cpp scrub/*.cpp writing/*.cpp)
 synod_add_library(journal
   SOURCES ${sources}
   DEPENDS synod::node

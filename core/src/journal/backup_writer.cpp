@@ -1,7 +1,7 @@
 #include "journal/backup_writer.hpp"
 
 #include <algorithm>
-#include <functional>
+#include <string_view>
 #include <utility>
 
 #include <synod/checksum.hpp>
@@ -14,6 +14,7 @@ namespace {
 
 constexpr const char* kUnfinishedBackup = "backup.new";
 constexpr std::size_t kRoundDigits = 20;
+constexpr std::string_view kStaleSuffix = ".stale";
 
 // A recovered cluster uses the rounds of the old one again, so each cluster has its own names.
 std::string backup_prefix(const BackupPlan& plan) {
@@ -26,7 +27,19 @@ std::string backup_name(const BackupPlan& plan) {
   return backup_prefix(plan) + std::string(kRoundDigits - round.size(), '0') + round;
 }
 
-bool is_backup_name(const std::string& name, const std::string& prefix) {
+std::string_view without_stale_suffix(std::string_view name) {
+  if (name.ends_with(kStaleSuffix)) name.remove_suffix(kStaleSuffix.size());
+  return name;
+}
+
+// The highest round comes first. Within a round, the name without a suffix does.
+bool is_newer_backup(const std::string& one, const std::string& other) {
+  return std::pair(without_stale_suffix(one), other.size()) >
+         std::pair(without_stale_suffix(other), one.size());
+}
+
+bool is_backup_name(std::string_view name, const std::string& prefix) {
+  name = without_stale_suffix(name);
   return name.starts_with(prefix) && name.size() == prefix.size() + kRoundDigits &&
          name.find_first_not_of("0123456789", prefix.size()) == std::string::npos;
 }
@@ -62,8 +75,8 @@ void BackupWriter::write_file() {
     steps.push_back([this](auto next) { copy_part(std::move(next)); });
   }
   steps.push_back([this](auto next) { write_header(std::move(next)); });
-  steps.push_back(
-      [this](auto next) { files_.rename(kUnfinishedBackup, backup_name(plan_), std::move(next)); });
+  steps.push_back([this](auto next) { choose_name(std::move(next)); });
+  steps.push_back([this](auto next) { files_.rename(kUnfinishedBackup, name_, std::move(next)); });
   run_in_turn(std::move(steps), [this, self = shared_from_this()](const absl::Status& status) {
     if (!status.ok()) {
       return remove_unfinished(
@@ -107,9 +120,22 @@ void BackupWriter::write_header(FileSystem::Done done) {
   if (ByteReader(seal_).u64() != sealed_.value()) {
     return done(absl::AbortedError("the snapshot changed while the node copied it: back up again"));
   }
-  put(SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_, Incarnation()},
-      header_);
+  const Incarnation mark(completeness_field(plan_.completeness));
+  put(SnapshotHeader{plan_.owner, plan_.snapshot.round, copied_, checksum_, mark}, header_);
   files_.write(kUnfinishedBackup, 0, header_, true, std::move(done));
+}
+
+// A backup replaces one of the same round, unless that is better. A stale one then gets a suffix.
+void BackupWriter::choose_name(FileSystem::Done done) {
+  name_ = backup_name(plan_);
+  if (plan_.completeness == Completeness::kComplete) return done(absl::OkStatus());
+  auto choose = [this, done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
+    const bool may_replace = read.ok() ? completeness_in_header(*read) == Completeness::kKnownStale
+                                       : absl::IsNotFound(read.status());
+    if (!may_replace) name_ += kStaleSuffix;
+    done(absl::OkStatus());
+  };
+  files_.read_part(name_, 0, kHeaderBytes, std::move(choose));
 }
 
 void BackupWriter::remove_unfinished(FileSystem::Done done) {
@@ -123,21 +149,43 @@ void BackupWriter::remove_unfinished(FileSystem::Done done) {
 void BackupWriter::remove_old(std::vector<std::string> names) {
   const std::string prefix = backup_prefix(plan_);
   std::erase_if(names, [&](const std::string& name) { return !is_backup_name(name, prefix); });
-  std::ranges::sort(names, std::greater());
+  if (names.size() <= plan_.keep) return finish(absl::OkStatus());
+  std::ranges::sort(names, is_newer_backup);
   std::vector<Step> steps;
-  for (std::size_t i = plan_.keep; i < names.size(); ++i) {
-    if (names[i] == backup_name(plan_)) continue;
-    steps.push_back([this, name = names[i]](auto next) { files_.remove(name, std::move(next)); });
+  // After a complete backup, it does not matter what the kept ones are.
+  const std::size_t first = plan_.completeness == Completeness::kComplete ? plan_.keep : 0;
+  for (std::size_t i = first; i < names.size(); ++i) {
+    if (names[i] == name_) continue;
+    steps.push_back([this, name = names[i], is_surplus = i >= plan_.keep](auto next) {
+      judge_old(name, is_surplus, std::move(next));
+    });
   }
   run_in_turn(std::move(steps),
               [self = shared_from_this()](const absl::Status& status) { self->finish(status); });
 }
 
+// A surplus backup stays if it is better than all newer ones. A file that cannot be read may be
+// the last complete backup, so it stays too, until one is found.
+void BackupWriter::judge_old(const std::string& name, bool is_surplus, FileSystem::Done done) {
+  if (is_surplus && best_ == Completeness::kComplete) return files_.remove(name, std::move(done));
+  auto judge = [this, name, is_surplus,
+                done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
+    if (!read.ok()) return done(absl::OkStatus());
+    const Completeness found = completeness_in_header(*read);
+    if (is_surplus && found <= best_) return files_.remove(name, std::move(done));
+    best_ = std::max(best_, found);
+    done(absl::OkStatus());
+  };
+  files_.read_part(name, 0, kHeaderBytes, std::move(judge));
+}
+
 void BackupWriter::finish(const absl::Status& removal) {
-  const std::string name = backup_name(plan_);
-  if (removal.ok()) return done_(Backup{name, plan_.snapshot.round, kHeaderBytes + copied_});
+  if (removal.ok()) {
+    return done_(Backup{name_, plan_.snapshot.round, kHeaderBytes + copied_,
+                        plan_.completeness == Completeness::kKnownStale});
+  }
   done_(
-      absl::Status(removal.code(), name + " is whole, but the node cannot remove older backups (" +
+      absl::Status(removal.code(), name_ + " is whole, but the node cannot remove older backups (" +
                                        std::string(removal.message()) + "): remove them by hand"));
 }
 

@@ -11,6 +11,7 @@
 #include <synod/hash.hpp>
 #include <synod/storage.hpp>
 
+#include "journal/backup/completeness.hpp"
 #include "journal/format.hpp"
 #include "journal/steps.hpp"
 
@@ -22,10 +23,11 @@ struct BackupPlan {
   SavedSnapshot snapshot;
   std::uint32_t keep = 1;
   std::uint64_t part_bytes = 0;
+  Completeness completeness = Completeness::kKnownStale;
 };
 
 // Holds one part in memory. A file gets a backup's name only when it is whole and synced, and older
-// backups go only after that.
+// backups go only after that. A stale backup neither replaces nor removes the last complete one.
 class BackupWriter : public std::enable_shared_from_this<BackupWriter> {
  public:
   // Backup::path is the name in the directory.
@@ -44,14 +46,18 @@ class BackupWriter : public std::enable_shared_from_this<BackupWriter> {
   void copy_part(FileSystem::Done done);
   void write_part(const Payload& bytes, FileSystem::Done done);
   void write_header(FileSystem::Done done);
+  void choose_name(FileSystem::Done done);
   void remove_unfinished(FileSystem::Done done);
   void remove_old(std::vector<std::string> names);
+  void judge_old(const std::string& name, bool is_surplus, FileSystem::Done done);
   void finish(const absl::Status& removal);
 
   Storage& storage_;
   FileSystem& files_;
   BackupPlan plan_;
   Done done_;
+  std::string name_;
+  Completeness best_ = plan_.completeness;  // Of the backups that remove_old() has spared so far.
   absl::Status cancelled_;
   std::uint64_t copied_ = 0;
   std::uint32_t checksum_ = 0;

@@ -55,7 +55,8 @@ const std::vector<Section> kSections = {
       {"snapshot", "Take a snapshot, which shortens the journal."},
       {"backup DIR [stale]", "Write a backup into DIR.",
        "The node writes the file, so its user needs access. The backup contains all acknowledged "
-       "entries. With `stale` it needs no quorum, but may be old."},
+       "entries, or the command fails. With `stale` it needs no quorum and works at a node that "
+       "has failed, but may lack entries."},
       {"recording", "Save the node's latest inputs.",
        "The node must have been started with a directory for recordings. `synod replay` reads the "
        "file."},

@@ -86,10 +86,17 @@ absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use) {
   if (!head.has_value()) return backup_of_another_release();
   return BackupFile{
       header->owner, identity_of(header->owner.cluster, head->membership.genesis), header->round,
-      use == BackupUse::kLoad ? std::make_shared<Snapshot>(std::move(whole)) : nullptr};
+      use == BackupUse::kLoad ? std::make_shared<Snapshot>(std::move(whole)) : nullptr,
+      completeness_in_field(header->memory.value())};
 }
 
 std::string describe(const BackupFile& backup) {
   return "backup of node " + to_string(backup.owner.node) + " in cluster " +
          to_string(backup.identity) + ", up to round " + std::to_string(backup.round.value());
+}
+
+void report_completeness(const std::string& path, Completeness completeness,
+                         tools::Output& output) {
+  output.print_line("  " + explain_completeness(completeness));
+  output.add("backups", {{"path", path}, {"completeness", completeness_word(completeness)}});
 }

@@ -8,13 +8,16 @@
 
 #include <synod/snapshot.hpp>
 
+#include "journal/backup/completeness.hpp"
 #include "journal/format.hpp"
+#include "tools/shared/output.hpp"
 
 struct BackupFile {
   synod::journal_format::Owner owner;
   synod::ClusterId identity;
   synod::RoundNum round;
   synod::SnapshotPtr snapshot;  // Null after BackupUse::kCheck.
+  synod::journal_format::Completeness completeness = synod::journal_format::Completeness::kUnknown;
 };
 
 enum class BackupUse : std::uint8_t {
@@ -26,3 +29,7 @@ enum class BackupUse : std::uint8_t {
 [[nodiscard]] absl::StatusOr<BackupFile> read_backup(const std::string& path, BackupUse use);
 // One line for a person.
 [[nodiscard]] std::string describe(const BackupFile& backup);
+// Says whether the backup is complete, below the line that names it. The answer's list `backups`
+// gets the same.
+void report_completeness(const std::string& path, synod::journal_format::Completeness completeness,
+                         synod::tools::Output& output);

@@ -102,6 +102,7 @@ absl::Status Survivors::add_backup(const std::string& path) {
   if (!backup.ok()) return backup.status();
   if (absl::Status status = add_owner(backup->owner); !status.ok()) return status;
   output_.print_line(path + ": " + describe(*backup));
+  report_completeness(path, backup->completeness, output_);
   return add_snapshot(backup->owner, backup->snapshot);
 }
 

@@ -222,9 +222,11 @@ int examine_backup(const std::string& path, bool inspect, Output& output) {
   const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kCheck);
   if (backup.ok()) {
     output.print("%s: whole\n", describe(*backup).c_str());
+    report_completeness(path, backup->completeness, output);
     output.set({{"node", backup->owner.node.value()},
                 {"cluster_id", to_string(backup->identity)},
                 {"last_round", backup->round.value()},
+                {"completeness", completeness_word(backup->completeness)},
                 {"condition", "whole"}});
     return kFine;
   }

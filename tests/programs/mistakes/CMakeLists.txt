@@ -5,7 +5,7 @@ endif()
 
 synod_add_executable(mistaken SOURCES mistaken.cpp DEPENDS synod::serve synod::monitor synod::sqlite)
 add_custom_target(mistakes_programs ALL DEPENDS mistaken synod-command)
-set(long LongThrowOnDisk LongCrashes LongHang LongHangOnDisk LongDivergence LongOwnFuture LongKills LongAge)
+set(long LongThrowOnDisk LongFailedAloneOnDisk LongCrashes LongHang LongHangOnDisk LongDivergence LongOwnFuture LongKills LongAge)
 synod_add_integration_tests(mistakes_test
-  CASES Throw ${long} SLOW ${long}
+  CASES Throw FailedAlone ${long} SLOW ${long}
   ENVIRONMENT SYNOD_MISTAKEN=$<TARGET_FILE:mistaken> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)

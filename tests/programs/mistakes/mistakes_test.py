@@ -139,7 +139,7 @@ class Throw(Cluster):
         self.assertTrue(node.synod("failure")["entry_hex"].endswith(b"throw".hex()))
         self.assertIn(f"cannot apply round {failed}", node.synod("--timeout", 1, "wait")["text"])
 
-        backup = node.synod("backup", self.folder / "backups")
+        backup = node.synod("backup", self.folder / "backups", "stale")
         self.assertEqual((backup["result"], backup.get("round")), ("ok", failed - 1), backup)
         self.assertEqual(node.synod("journal", "verify", backup["backup"])["result"], "ok")
 
@@ -150,6 +150,48 @@ class Throw(Cluster):
 
 
 class LongThrowOnDisk(Throw):
+    state = "disk"
+
+
+class FailedAlone(Cluster):
+    def test_its_backup_is_complete_or_called_stale(self):
+        sick, others = self.nodes[0], self.nodes[1:]
+        self.call("append", "throw")
+        sick.status_with("failed_round")
+        sick.process.send_signal(signal.SIGSTOP)  # It must not fetch the state of the others.
+        for node in others:
+            node.restart(CORRECTED=1)
+        self.assertEqual(self.answers(self.call("append", "acknowledged", at=others)), ["1"])
+        for node in others:
+            node.process.close()
+        sick.process.send_signal(signal.SIGCONT)
+
+        refused = sick.synod("backup", "backups")
+        self.assertEqual(refused["result"], "failed", refused)
+        words = re.search(r"`synod (backup DIR stale)`", refused["text"])[1].replace("DIR", "backups").split()
+        stale = sick.synod(*words)
+        self.assertEqual((stale["result"], stale["completeness"]), ("ok", "stale"))
+        sick.process.wait_for(f"{stale['backup']} (stale: ")
+        self.expect_metric(sick, 'synod_backups_total{.*outcome="stale".*} 1')
+        self.expect_metric(sick, 'synod_backups_total{.*outcome="ok".*} 0')
+        self.expect_metric(sick, "synod_backup_timestamp_seconds{.*} 0")
+        shutil.copy(stale["backup"], self.folder / "copy")
+        self.assertEqual(sick.synod("journal", "verify", "copy")["completeness"], "stale")
+        self.assertEqual(sick.synod("restore", "copy")["backups"], [{"path": "copy", "completeness": "stale"}])
+
+        for node in self.nodes:
+            node.restart(CORRECTED=1)
+        self.assertEqual(sick.synod("wait")["result"], "ok")
+        complete = sick.synod("backup", "backups")
+        self.assertEqual((complete["result"], complete["completeness"]), ("ok", "complete"))
+        self.assertIn(b"acknowledged", pathlib.Path(complete["backup"]).read_bytes())
+        self.assertEqual(sick.synod("journal", "verify", complete["backup"])["completeness"], "complete")
+
+    def expect_metric(self, node, pattern):
+        wait_until(lambda: re.search(f"(?m)^{pattern}$", node.fetch("/metrics")[1]), pattern, pause=0.2)
+
+
+class LongFailedAloneOnDisk(FailedAlone):
     state = "disk"
 
 
@@ -171,7 +213,7 @@ class LongCrashes(Cluster):
 
     def test_an_abort_is_skipped(self):
         caller, status = self.crash_until_all_hold("abort", signal.SIGABRT)
-        self.assertEqual(self.nodes[0].synod("backup", self.folder / "backups")["result"], "ok")
+        self.assertEqual(self.nodes[0].synod("backup", self.folder / "backups", "stale")["result"], "ok")
         self.skip_as_told(status["failure_detail"], "abort", caller)
 
     def test_a_corrected_program_needs_no_command(self):

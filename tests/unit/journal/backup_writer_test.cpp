@@ -12,6 +12,7 @@ namespace {
 
 using journal_format::BackupPlan;
 using journal_format::BackupWriter;
+using journal_format::Completeness;
 
 // From a journal on one simulated disk to another disk.
 class BackupWriterTest : public ::testing::Test {
@@ -56,13 +57,23 @@ class BackupWriterTest : public ::testing::Test {
     begin(round);
     return finish();
   }
+  // A backup of unknown completeness has the bytes that older releases wrote.
+  void back_up_as(Completeness completeness, std::uint64_t round) {
+    plan_.completeness = completeness;
+    ASSERT_EQ(back_up(round), absl::OkStatus());
+  }
+  // The eight bytes at offset 52, as in docs/formats/journal.md.
+  std::string mark_of(const std::string& file) {
+    return {reinterpret_cast<const char*>(disk_.content(file)->data()) + 52, 8};
+  }
   static std::string name(std::uint64_t round) {
     return "backup-00000000000000aa-000000000000000000" + std::to_string(100 + round).substr(1);
   }
   bool is_whole(std::uint64_t round) {
     const Bytes* const content = disk_.content(name(round));
     if (content == nullptr) return false;
-    const auto read = journal_format::read_snapshot(plan_.owner, {}, RoundNum(round), *content);
+    const Incarnation mark(completeness_field(plan_.completeness));
+    const auto read = journal_format::read_snapshot(plan_.owner, mark, RoundNum(round), *content);
     return read.ok() && (*read)->bytes == body(round);
   }
 
@@ -71,7 +82,7 @@ class BackupWriterTest : public ::testing::Test {
   SimulatedDisk disk_{Prng(5)};
   std::unique_ptr<FileSystem> files_;
   std::shared_ptr<BackupWriter> writer_;
-  BackupPlan plan_{{kCluster, kNode}, ClusterId(0xaa), {}, 2, 1000};
+  BackupPlan plan_{{kCluster, kNode}, ClusterId(0xaa), {}, 2, 1000, Completeness::kComplete};
   absl::StatusOr<Backup> result_;
 };
 
@@ -95,6 +106,44 @@ TEST_F(BackupWriterTest, ANodeThatIsBehindRemovesNoLaterBackup) {
   for (const std::uint64_t round : {50, 60}) disk_.put(name(round), {});
   for (const std::uint64_t round : {1, 2}) ASSERT_TRUE(back_up(round).ok());
   EXPECT_EQ(disk_.names(), (Names{name(2), name(50), name(60)}));
+}
+
+TEST_F(BackupWriterTest, TheFileSaysWhetherItIsComplete) {
+  back_up_as(Completeness::kComplete, 1);
+  EXPECT_FALSE(result_->is_stale);
+  back_up_as(Completeness::kKnownStale, 2);
+  EXPECT_TRUE(result_->is_stale);
+  EXPECT_EQ(mark_of(name(1)), "complete");
+  EXPECT_EQ(mark_of(name(2)), std::string("stale\0\0\0", 8));
+}
+
+TEST_F(BackupWriterTest, StaleBackupsNeverPushOutTheLastCompleteOne) {
+  for (const std::uint64_t round : {1, 2}) back_up_as(Completeness::kComplete, round);
+  for (const std::uint64_t round : {3, 4, 5}) back_up_as(Completeness::kKnownStale, round);
+  EXPECT_EQ(disk_.names(), (Names{name(2), name(4), name(5)}));
+  back_up_as(Completeness::kComplete, 6);
+  EXPECT_EQ(disk_.names(), (Names{name(5), name(6)}));
+}
+
+TEST_F(BackupWriterTest, StaleBackupsSpareTheLastOneOfAnOlderRelease) {
+  for (const std::uint64_t round : {1, 2}) back_up_as(Completeness::kUnknown, round);
+  for (const std::uint64_t round : {2, 3, 4}) back_up_as(Completeness::kKnownStale, round);
+  EXPECT_EQ(disk_.names(), (Names{name(2), name(3), name(4)}));
+  EXPECT_EQ(mark_of(name(2)), std::string(8, '\0'));
+}
+
+TEST_F(BackupWriterTest, AStaleBackupDoesNotReplaceACompleteOneOfItsRound) {
+  plan_.keep = 1;
+  back_up_as(Completeness::kKnownStale, 1);
+  back_up_as(Completeness::kKnownStale, 1);
+  back_up_as(Completeness::kComplete, 1);
+  EXPECT_EQ(disk_.names(), Names{name(1)});
+  back_up_as(Completeness::kKnownStale, 1);
+  EXPECT_EQ(result_->path, name(1) + ".stale");
+  EXPECT_EQ(disk_.names(), (Names{name(1), name(1) + ".stale"}));
+  EXPECT_EQ(mark_of(name(1)), "complete");
+  back_up_as(Completeness::kComplete, 1);
+  EXPECT_EQ(disk_.names(), Names{name(1)});
 }
 
 TEST_F(BackupWriterTest, APowerFailureAtAnyStepLeavesAWholeBackupAndNoBrokenOne) {

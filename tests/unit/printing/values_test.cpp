@@ -152,7 +152,7 @@ TEST(Printing, AnotherStructPrintsItsFields) {
             "{members=[{id=1, roles={propose=true, accept=true, learn=true}, weight=1, "
             "address=\"a\\x0a\"}], policy={phase1=2, phase2=3}}");
   EXPECT_EQ(streamed(BackupStatus{.made = 1, .interval = std::chrono::milliseconds(1500)}),
-            "{made=1, failed=0, newest=none, interval=1500ms}");
+            "{made=1, failed=0, newest=none, interval=1500ms, stale=0}");
   EXPECT_EQ(streamed(LogField{"round", std::uint64_t{7}}), "{name=\"round\", value=7}");
   EXPECT_TRUE(streamed(NodeStatus()).starts_with("{id=0, ")) << "the fields of its base";
 }

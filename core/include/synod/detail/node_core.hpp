@@ -39,6 +39,14 @@ namespace synod {
 class Decoration;  // synod/decoration.hpp
 class NodeLink;    // synod/node_link.hpp
 
+// Whether a backup must have every entry that was acknowledged before it began. Only a linearizable
+// read can confirm that, and such a read needs a quorum.
+enum class BackupDemand : std::uint8_t {
+  kComplete,    // The backup fails if the read does.
+  kIfPossible,  // The backup is stale unless the read succeeds within a second.
+  kNone,        // The node does not read, and the backup is stale.
+};
+
 // The inside of a Node. It calls every `done` exactly once, on the node's strand. It outlives the
 // Node while it shuts down, and while an operation that has not begun refers to it.
 class NodeCore {
@@ -91,7 +99,7 @@ class NodeCore {
   virtual void end_session(SessionId session, Done<absl::Status> done) = 0;
   virtual void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) = 0;
   virtual void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) = 0;
-  virtual void back_up(std::string directory, BackupOptions options,
+  virtual void back_up(std::string directory, BackupOptions options, BackupDemand demand,
                        Done<absl::StatusOr<Backup>> done) = 0;
   virtual void install_snapshot(SnapshotPtr snapshot) = 0;
   virtual void eject(std::string reason) = 0;

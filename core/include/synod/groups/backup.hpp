@@ -14,8 +14,9 @@
 namespace synod::groups {
 
 // Any thread may call it, and `done` runs on the strand of group 0. Backup::round is the catalog's.
-// Each group is saved after a read with this `consistency`. Unavailable: a group could not be read
-// or saved; the text names it, and the file that has the others. The call then removes no backup.
+// Each group is saved after a read with this `consistency`, so kStale makes a stale backup.
+// Unavailable: a group could not be read or saved; the text names it, and the file that has the
+// others. The call then removes no backup.
 inline void back_up(const HostCorePtr& host, std::string directory, BackupOptions options,
                     HostCore::Done<absl::StatusOr<Backup>> done,
                     Consistency consistency = Consistency::kLinearizable) {

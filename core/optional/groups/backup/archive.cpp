@@ -129,6 +129,21 @@ void ArchiveEncoder::end() { ByteWriter(out_).u32(checksum_); }
 
 Payload ArchiveEncoder::take() { return Payload::of(std::exchange(out_, {})); }
 
+journal_format::Completeness completeness_in_label(std::span<const std::byte> beginning) {
+  constexpr std::size_t kRoundAt = kArchiveStartBytes + sizeof(BlockKind) + sizeof(std::uint64_t);
+  const bool has_label = beginning.size() >= kArchiveStartBytes + kBlockHeadBytes &&
+                         std::ranges::equal(beginning.first(kArchiveMagic.size()),
+                                            std::as_bytes(std::span(kArchiveMagic)));
+  return journal_format::completeness_in_field(
+      has_label ? ByteReader(beginning.subspan(kRoundAt)).u64() : 0);
+}
+
+journal_format::Completeness completeness_in_blocks(const std::vector<ArchiveBlock>& blocks) {
+  const bool has_flaw = std::ranges::count(blocks, BlockKind::kFlaw, &ArchiveBlock::kind) > 0;
+  return has_flaw ? journal_format::Completeness::kKnownStale
+                  : journal_format::completeness_in_field(blocks.front().round.value());
+}
+
 bool is_archive(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   Bytes start;

@@ -13,6 +13,8 @@
 #include <synod/groups/group_id.hpp>
 #include <synod/snapshot.hpp>
 
+#include "journal/backup/completeness.hpp"
+
 namespace synod::groups {
 
 enum class BlockKind : std::uint32_t {
@@ -29,7 +31,7 @@ enum class BlockKind : std::uint32_t {
 struct BlockHead {
   BlockKind kind = BlockKind::kEnd;
   GroupId group = {};
-  RoundNum round = {};
+  RoundNum round = {};  // In a backup's label: journal_format::completeness_field().
   std::uint64_t size = 0;
 };
 
@@ -64,6 +66,13 @@ struct ArchiveBlock : BlockHead {
   std::uint32_t checksum_before = 0;
   std::uint32_t checksum_after = 0;
 };
+
+// What the label of a backup says, from the first bytes of the file.
+[[nodiscard]] journal_format::Completeness completeness_in_label(
+    std::span<const std::byte> beginning);
+// The same from all blocks of a backup. One with a flaw is stale, whatever its label says.
+[[nodiscard]] journal_format::Completeness completeness_in_blocks(
+    const std::vector<ArchiveBlock>& blocks);
 
 // These block the caller, and their errors do not name the file. DataLoss: it is damaged or cut.
 

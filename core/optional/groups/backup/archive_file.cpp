@@ -30,6 +30,20 @@ void remove_files(FileSystem& files, const std::vector<std::string>& names, File
   journal_format::run_in_turn(std::move(steps), std::move(done));
 }
 
+void encode_label(ArchiveEncoder& encoder, const BackupLabel& label,
+                  journal_format::Completeness completeness) {
+  encoder.add({BlockKind::kBackupLabel, GroupId(0), RoundNum(completeness_field(completeness))},
+              to_payload(label).bytes());
+}
+
+// The bytes of such a backup up to the end of its label. Their number is the same for any
+// completeness.
+Payload beginning_of_backup(const BackupLabel& label, journal_format::Completeness completeness) {
+  ArchiveEncoder encoder;
+  encode_label(encoder, label, completeness);
+  return encoder.take();
+}
+
 }  // namespace
 
 ArchiveFile::ArchiveFile(std::string directory, Runtime& runtime)
@@ -72,9 +86,10 @@ void ArchiveFile::open(Done done) {
   });
 }
 
-void ArchiveFile::add_label(const BackupLabel& label) {
-  encoder_.add({BlockKind::kBackupLabel}, to_payload(label).bytes());
-  beginning_ = ArchiveEncoder(encoder_).take();
+void ArchiveFile::add_label(const BackupLabel& label, journal_format::Completeness completeness) {
+  encode_label(encoder_, label, completeness);
+  label_ = label;
+  best_ = completeness;
 }
 
 void ArchiveFile::flush(Done done) { write(false, as_operation(std::move(done))); }
@@ -188,15 +203,20 @@ void ArchiveFile::prune(std::vector<std::string> names, std::uint32_t keep, Done
   names.pop_back();
   auto judge = [this, name, older = std::move(names), keep,
                 done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
-    const bool is_own = read.ok() && std::ranges::equal(*read, beginning_.bytes());
+    if (!read.ok()) return prune(std::move(older), keep, std::move(done));
+    const journal_format::Completeness found = completeness_in_label(*read);
+    const bool is_own = std::ranges::equal(*read, beginning_of_backup(label_, found).bytes());
     if (!is_own) return prune(std::move(older), keep, std::move(done));
+    const bool is_better = found > best_;
+    best_ = std::max(best_, found);
     if (keep > 0) return prune(std::move(older), keep - 1, std::move(done));
+    if (is_better) return prune(std::move(older), 0, std::move(done));
     files_.remove(name, [this, rest = std::move(older),
                          end = std::move(done)](const absl::Status& status) mutable {
       status.ok() ? prune(std::move(rest), 0, std::move(end)) : end(status);
     });
   };
-  files_.read_part(name, 0, beginning_.size(), std::move(judge));
+  files_.read_part(name, 0, beginning_of_backup(label_, best_).size(), std::move(judge));
 }
 
 }  // namespace synod::groups

@@ -26,8 +26,9 @@ class ArchiveFile {
   ArchiveFile& operator=(const ArchiveFile&) = delete;
 
   void open(Done done);
-  // The first block. finish() removes only backups that begin with the same.
-  void add_label(const BackupLabel& label);
+  // The first block. finish() removes only backups that have the same label, and among them
+  // none that is more complete than all newer ones.
+  void add_label(const BackupLabel& label, journal_format::Completeness completeness);
   [[nodiscard]] ArchiveEncoder& encoder() { return encoder_; }
   // Writes what the encoder has.
   void flush(Done done);
@@ -59,7 +60,9 @@ class ArchiveFile {
   std::string directory_;
   Runtime& runtime_;
   ArchiveEncoder encoder_;
-  Payload beginning_;  // Of the file, up to the end of the label.
+  BackupLabel label_;
+  // The best of the new backup and of those that prune() has spared so far.
+  journal_format::Completeness best_ = journal_format::Completeness::kKnownStale;
   std::uint64_t written_ = 0;
   std::uint64_t synced_ = 0;
   std::uint32_t copied_checksum_ = 0;

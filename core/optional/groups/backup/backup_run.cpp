@@ -69,7 +69,8 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
   }
   identity_ = host_.core.machines()->view().cluster_id;
   round_ = (*snapshot)->round;
-  file_.add_label({own.id, Payload::copy_of(std::string_view(own.cluster)), identity_});
+  file_.add_label({own.id, Payload::copy_of(std::string_view(own.cluster)), identity_},
+                  journal_format::stale_if(wish_.is_stale()));
   file_.encoder().add({BlockKind::kSnapshot, GroupId(0), round_}, (*snapshot)->bytes);
   for (const GroupId group : awaited) {
     note_failure(group, absl::UnavailableError("it waits for its recovery"));
@@ -153,7 +154,11 @@ void BackupRun::copy_large() {
   const Job job = std::move(large_.front());
   large_.pop_front();
   streamed_ = job.group;
+  // This run has made the read that counts. The node reads again only so that its own log and
+  // status do not call the scratch file stale.
+  const bool is_stale = wish_.is_stale() || !flaws_.empty();
   job.node->post(&NodeCore::back_up, file_.scratch_folder(), BackupOptions{.keep = 1},
+                 is_stale ? BackupDemand::kNone : BackupDemand::kIfPossible,
                  then(&BackupRun::on_backed_up, job));
 }
 
@@ -183,7 +188,7 @@ void BackupRun::note_failure(GroupId group, const absl::Status& why) {
 }
 
 void BackupRun::finish() {
-  if (flaws_.empty()) return done_(Backup{file_.path(), round_, file_.size()});
+  if (flaws_.empty()) return done_(Backup{file_.path(), round_, file_.size(), wish_.is_stale()});
   std::string flawed = flawed_;
   if (flaws_.size() > kFlawsNamedMax)
     flawed += ", and " + std::to_string(flaws_.size() - kFlawsNamedMax) + " more";

@@ -17,6 +17,8 @@ struct BackupWish {
   std::string directory;
   BackupOptions options;
   Consistency consistency = Consistency::kLinearizable;
+
+  [[nodiscard]] bool is_stale() const { return consistency == Consistency::kStale; }
 };
 
 // It saves a few groups at once. A small snapshot passes through memory. A large one is streamed:

@@ -86,6 +86,7 @@ absl::Status BackupShelf::add_archive(const std::string& path, const std::string
   if (BackupLabel label; !from_bytes(*body, label) || label.cluster.text() != hosts) {
     return absl::FailedPreconditionError("belongs to a cluster with another name");
   }
+  warn_if_stale(path, completeness_in_blocks(*blocks));
   std::map<GroupId, std::string> kinds = kinds_in(path, *blocks);
   for (const ArchiveBlock& block : *blocks) {
     if (block.kind != BlockKind::kSnapshot) continue;
@@ -96,8 +97,16 @@ absl::Status BackupShelf::add_archive(const std::string& path, const std::string
 
 absl::Status BackupShelf::add_single(const std::string& path) {
   const auto header = header_of_single(path);
-  if (header.ok()) by_name_.emplace(header->owner.cluster, Place{path, std::nullopt});
-  return header.status();
+  if (!header.ok()) return header.status();
+  warn_if_stale(path, journal_format::completeness_in_field(header->memory.value()));
+  by_name_.emplace(header->owner.cluster, Place{path, std::nullopt});
+  return absl::OkStatus();
+}
+
+void BackupShelf::warn_if_stale(const std::string& path,
+                                journal_format::Completeness completeness) {
+  if (completeness != journal_format::Completeness::kKnownStale) return;
+  warnings_ += " " + path + " is " + explain_completeness(completeness) + ".";
 }
 
 std::vector<BackupShelf::Place> BackupShelf::places_of(GroupId group, ClusterId name) const {

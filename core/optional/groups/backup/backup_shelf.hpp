@@ -32,6 +32,8 @@ class BackupShelf {
   // are of several histories, or of another one than `identity`, unless that is 0.
   [[nodiscard]] absl::StatusOr<Found> newest(GroupId group, ClusterId name,
                                              ClusterId identity) const;
+  // A sentence for each stale backup, each with a space before it.
+  [[nodiscard]] const std::string& warnings() const { return warnings_; }
 
  private:
   struct Place {
@@ -42,10 +44,12 @@ class BackupShelf {
 
   [[nodiscard]] absl::Status add_archive(const std::string& path, const std::string& hosts);
   [[nodiscard]] absl::Status add_single(const std::string& path);
+  void warn_if_stale(const std::string& path, journal_format::Completeness completeness);
   [[nodiscard]] std::vector<Place> places_of(GroupId group, ClusterId name) const;
 
   std::multimap<GroupId, Place> by_group_;
   std::multimap<ClusterId, Place> by_name_;
+  std::string warnings_;
 };
 
 }  // namespace synod::groups

@@ -36,7 +36,9 @@ void HostBackups::follow_schedule() {
   const ReplicaView view = host_.core.machines()->view();
   if (view.cluster_id == ClusterId()) return;
   if (!schedule_.has_begun()) {
-    if (!newest_.valid()) newest_ = find_newest_backup(regular_.directory, view.cluster_id);
+    if (!newest_.valid()) {
+      newest_ = find_newest_backup(regular_.directory, view.cluster_id, completeness_in_label);
+    }
     if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
     const std::optional<BackupSchedule::Time> found = newest_.get();
     const BackupSchedule::Time now = std::chrono::system_clock::now();
@@ -91,10 +93,15 @@ void HostBackups::on_ended(absl::StatusOr<Backup> result) {
   const std::string& directory = request.wish.directory;
   if (result.ok()) {
     ++status_.made;
-    // A copy elsewhere must not hide that the regular backups are old.
-    const bool counts = regular_.directory.empty() || directory == regular_.directory;
-    if (counts) status_.newest = std::chrono::system_clock::now();
-    host_.workshop.log(GroupId(0), LogLevel::kInfo, "backed up the groups as " + result->path);
+    // Neither a stale backup nor a copy elsewhere may hide that the regular backups are old.
+    const bool is_regular = regular_.directory.empty() || directory == regular_.directory;
+    if (is_regular && !result->is_stale) status_.newest = std::chrono::system_clock::now();
+    std::string text = "backed up the groups as " + result->path;
+    if (result->is_stale) {
+      ++status_.stale;
+      text += " (" + explain_completeness(journal_format::Completeness::kKnownStale) + ")";
+    }
+    host_.workshop.log(GroupId(0), LogLevel::kInfo, text);
   } else {
     ++status_.failed;
     const std::string text =

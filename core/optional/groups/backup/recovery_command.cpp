@@ -100,7 +100,8 @@ absl::Status RecoveryCommand::choose_groups(const Catalog& catalog) {
   return absl::FailedPreconditionError(
       "these backups hold " + std::to_string(left_.size()) +
       " deferred groups that can run on this machine. Their later entries are lost, even "
-      "acknowledged ones. Nothing was changed: to restore them, add `force`");
+      "acknowledged ones." +
+      shelf_->warnings() + " Nothing was changed: to restore them, add `force`");
 }
 
 absl::Status RecoveryCommand::check_group(const Catalog& catalog, GroupId group) const {

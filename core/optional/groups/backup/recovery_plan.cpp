@@ -166,7 +166,7 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   }
   RecoveryPlan plan;
   plan.report = {1, restoration.identity, log->last, log->next,
-                 loss_of(given, *log, backup, wish.uses_own_copy)};
+                 loss_of(given, *log, backup, wish.uses_own_copy) + shelf.warnings()};
   plan.has_other_history = log->old_cluster != record.identity;
   plan.file.memory = std::move(log->memory);
   plan.file.recovery = Recovery{std::move(restoration),

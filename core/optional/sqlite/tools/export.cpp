@@ -22,8 +22,9 @@ bool is_sqlite_file(const std::string& path) {
 }
 
 // A snapshot has its head, the text that says "on disk", the database's pieces, and the fields.
-void unpack_backup(const std::string& path, const std::string& target) {
-  if (const auto backup = read_backup(path, BackupUse::kCheck); !backup.ok()) {
+journal_format::Completeness unpack_backup(const std::string& path, const std::string& target) {
+  const absl::StatusOr<BackupFile> backup = read_backup(path, BackupUse::kCheck);
+  if (!backup.ok()) {
     database::refuse_call(path + " is no SQLite file, and as a backup it " +
                           std::string(backup.status().message()));
   }
@@ -40,11 +41,12 @@ void unpack_backup(const std::string& path, const std::string& target) {
     }
   }
   if (!receiver.is_complete()) database::refuse_call(path + " is not of a state in SQLite");
+  return backup->completeness;
 }
 
 }  // namespace
 
-void export_plain(const std::string& source, const std::string& target) {
+journal_format::Completeness export_plain(const std::string& source, const std::string& target) {
   for (const char* suffix : {"", "-wal", "-journal"}) {
     if (database::exists(target + suffix)) {
       database::refuse_call(target + suffix + " exists: name a new file");
@@ -57,7 +59,8 @@ void export_plain(const std::string& source, const std::string& target) {
   const ScratchFile unpacked(target + "-unpacked");
   const ScratchFile plain(target + "-unfinished");
   const bool is_backup = !is_sqlite_file(source);
-  if (is_backup) unpack_backup(source, unpacked.path());
+  const journal_format::Completeness completeness =
+      is_backup ? unpack_backup(source, unpacked.path()) : journal_format::Completeness::kUnknown;
   PlainConnection(is_backup ? unpacked.path() : source, PlainConnection::Use::kReadChecked)
       .copy_to(plain.path(), /*is_for_node=*/false);
   {
@@ -75,6 +78,7 @@ void export_plain(const std::string& source, const std::string& target) {
   write_trailers(plain.path(), /*has_checksums=*/false);
   database::rename_file(plain.path(), target);
   database::sync_path(database::parent_of(database::resolved(target)));
+  return completeness;
 }
 
 }  // namespace synod::sqlite_tool

@@ -96,21 +96,22 @@ std::string path_value(const std::string& path) {
   return escape_text(path, " \"") == path ? path : quote_text(path);
 }
 
-// After the read, the backup contains every entry that was acknowledged before the command.
-// A node that has failed at an entry cannot read. It saves the state from before that entry.
+// The stale read fails at a node that has lost its state, and so has nothing to save. A node that
+// has failed at an entry saves the state from before that entry.
 void write_backup(const NodeCorePtr& core, const std::string& directory, BackupOptions options,
                   bool is_stale, NodeCore::Done<absl::StatusOr<Backup>> done) {
+  if (!is_stale) {
+    return core->post(&NodeCore::back_up, directory, options, BackupDemand::kComplete,
+                      std::move(done));
+  }
   auto then = [weak = std::weak_ptr(core), directory, options,
                done = std::move(done)](absl::Status read) mutable {
     const NodeCorePtr node = weak.lock();
     if (node == nullptr) return done(absl::CancelledError("the node has stopped"));
     if (!read.ok() && node->view().failure == nullptr) return done(std::move(read));
-    node->post(&NodeCore::back_up, directory, options, std::move(done));
+    node->post(&NodeCore::back_up, directory, options, BackupDemand::kNone, std::move(done));
   };
-  core->run([node = core.get(), is_stale, then = std::move(then)]() mutable {
-    const bool needs_no_quorum = is_stale || node->view().failure != nullptr;
-    node->read(needs_no_quorum ? kStale : kLinearizable, std::move(then));
-  });
+  core->post(&NodeCore::read, kStale, std::move(then));
 }
 
 void save_backup(const NodeCorePtr& core, Command command) {
@@ -260,7 +261,8 @@ void run_backup_command(Command command, BackupWriter write) {
         [done = std::move(command.done)](const absl::StatusOr<Backup>& backup) mutable {
           if (!backup.ok()) return done(backup.status());
           done("backup=" + path_value(backup->path) + " round=" + to_string(backup->round) +
-               " bytes=" + std::to_string(backup->bytes));
+               " bytes=" + std::to_string(backup->bytes) +
+               " completeness=" + (backup->is_stale ? "stale" : "complete"));
         });
 }
 

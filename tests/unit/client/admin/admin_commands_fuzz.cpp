@@ -34,7 +34,7 @@ struct IdleCore final : NodeCore {
   void end_session(SessionId, Done<absl::Status>) override {}
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>>) override {}
   void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>>) override {}
-  void back_up(std::string, BackupOptions, Done<absl::StatusOr<Backup>>) override {}
+  void back_up(std::string, BackupOptions, BackupDemand, Done<absl::StatusOr<Backup>>) override {}
   void install_snapshot(SnapshotPtr) override {}
   void eject(std::string) override {}
   void transfer_leadership(NodeId, Done<absl::Status>) override {}

@@ -8,6 +8,7 @@
 
 #include <synod/groups/shared_journal.hpp>
 
+#include "groups/backup/backup_shelf.hpp"
 #include "tools/journal/disk.hpp"
 #include "unit/groups/backup/stored_hosts.hpp"
 
@@ -289,7 +290,57 @@ TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
   EXPECT_TRUE(fs::exists(older) && fs::exists(newest.path));
   const std::string text(partial.message());
   EXPECT_TRUE(tool_says({"verify", text.substr(text.rfind(' ') + 1)}, 1, "group 7 is missing"));
+  EXPECT_THAT(printed_, HasSubstr("  stale: "));
   EXPECT_EQ(host(1).async_status(asio::use_future).get().machines.backups.failed, 1u);
+}
+
+TEST_F(HostBackup, AStaleOneSaysSoAndNeverPushesOutTheLastCompleteOne) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  add(1, 1, "one");
+  const auto status = [&] { return host(1).async_status(asio::use_future).get().machines.backups; };
+  const Backup complete = back_up(1, 1).value();
+  const auto newest = status().newest;
+  const Backup older = back_up(1, 1, kStale).value();
+  const Backup stale = back_up(1, 1, kStale).value();
+  EXPECT_FALSE(complete.is_stale);
+  EXPECT_TRUE(stale.is_stale);
+  EXPECT_FALSE(fs::exists(older.path));
+  EXPECT_EQ(status().newest, newest);
+  EXPECT_EQ(status().stale, 2u);
+  EXPECT_THAT(log(), HasSubstr(stale.path + " (stale: "));
+
+  const std::string copy = path(1, "copy");
+  fs::copy_file(stale.path, copy);
+  for (const char* const verb : {"verify", "recover"}) {
+    EXPECT_TRUE(tool_says({verb, complete.path}, 0, "  complete: "));
+    EXPECT_TRUE(tool_says({verb, copy}, 0, "  stale: "));
+  }
+  EXPECT_EQ(BackupShelf::read({complete.path}, "texts").value().warnings(), "");
+  EXPECT_THAT(BackupShelf::read({copy}, "texts").value().warnings(), HasSubstr(copy + " is stale"));
+  ASSERT_TRUE(back_up(1, 1).ok());
+  EXPECT_FALSE(fs::exists(complete.path) || fs::exists(stale.path));
+}
+
+TEST_F(HostBackup, TheScheduleCountsFromTheLastCompleteOne) {
+  machines_.resize(1);
+  start(1);
+  create(1, "fixed", {1});
+  const std::string complete = back_up(1).value().path;
+  fs::last_write_time(complete, fs::last_write_time(complete) - std::chrono::minutes(30));
+  ASSERT_TRUE(back_up(1, 3, kStale).ok());
+  stop(1);
+  adjust_ = [&](NodeOptions& options) {
+    options.backup_directory = path(1, "backups");
+    options.backup_interval = std::chrono::hours(1);
+  };
+  start(1);
+  const auto newest = [&] {
+    return host(1).async_status(asio::use_future).get().machines.backups.newest;
+  };
+  await([&] { return newest().has_value(); });
+  EXPECT_EQ(newest(), std::chrono::file_clock::to_sys(fs::last_write_time(complete)));
 }
 
 TEST_F(HostBackup, MachinesThatShareADirectoryRemoveOnlyTheirOwnBackups) {

@@ -58,6 +58,7 @@ std::uint64_t describe_backup(const std::string& path, const OpenedBackup& backu
                     " in cluster " + to_string(backup.label.identity) + ", with " +
                     std::to_string(count - 1) + " groups and the catalog up to round " +
                     to_string(backup.blocks[1].round));
+  report_completeness(path, groups::completeness_in_blocks(backup.blocks), output);
   std::uint64_t flaws = 0;
   for (const ArchiveBlock& block : backup.blocks) {
     if (block.kind != BlockKind::kFlaw) continue;
@@ -305,6 +306,7 @@ absl::Status examine_archive(const std::string& path, bool lists, Output& output
   output.set({{"node", backup->label.machine.value()},
               {"cluster_id", to_string(backup->label.identity)},
               {"last_round", backup->blocks[1].round.value()},
+              {"completeness", completeness_word(groups::completeness_in_blocks(backup->blocks))},
               {"condition", is_partial ? "partial" : "whole"}});
   if (is_partial) return about(path, absl::DataLossError("is undamaged, but partial"));
   output.print_line("whole");
