@@ -1,5 +1,5 @@
 """Programs that were written against the releases compile, link and pass with the installed package."""
-from case import LATEST, PREFIX, RELEASE, WORK, Case, free_ports
+from case import EC18C245, PREFIX, V0_2, WORK, Case, free_ports
 
 
 class Consumer(Case):
@@ -10,7 +10,7 @@ class Consumer(Case):
 
 class Programs(Consumer):
     def build_0_2(self):
-        self.build_with_package(RELEASE / "api", WORK / "api")
+        self.build_with_package(V0_2.folder / "api", WORK / "api")
 
     def test_they_build_and_pass(self):
         self.build_0_2()
@@ -19,20 +19,27 @@ class Programs(Consumer):
 
 
 class WithProgram(Consumer):
-    """For the program of ec18c245."""
+    """For a release that has one program."""
+    release = None
 
-    def build_program(self):
-        self.build_with_package(LATEST / "api", WORK / "api-ec18c245")
+    def program_of(self, release):
+        self.build_with_package(release.folder / "api", WORK / f"api-{release.name}")
+        return str(WORK / f"api-{release.name}/program")
+
+    def build_programs(self):
+        for release in [EC18C245]:
+            self.program_of(release)
 
     def run_program(self, *words, status=0):
-        self.build_program()
-        return self.call(WORK / "api-ec18c245/program", *words, status=status,
+        return self.call(self.program_of(self.release), *words, status=status,
                          environment={"COMPAT_FIRST_PORT": free_ports(3)[0]}).split()
 
-
-class Latest(WithProgram):
     def check(self, part):
         self.assertEqual(self.run_program(part)[-1], "passed")
+
+
+class Program_ec18c245(WithProgram):
+    release = EC18C245
 
     def test_databases(self):
         self.check("databases")

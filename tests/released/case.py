@@ -1,4 +1,5 @@
 """Where the programs under test are, and how the tests of this folder run them."""
+import dataclasses
 import json
 import os
 import pathlib
@@ -16,15 +17,46 @@ from support.processes import PATIENCE, ProcessCase, free_ports, multicast_group
 __all__ = ["Connection", "PATIENCE", "free_ports", "multicast_group", "wait_until"]
 
 ROOT = HERE.parents[1]
-RELEASE = HERE / "0.2"
-COMMIT = "10fef325"
-LATEST = HERE / "ec18c245"
+NEWEST_FORMAT = 9  # Of today's tree.
 PREFIX, BUILD = (pathlib.Path(os.environ[name]) for name in ("SYNOD_PREFIX", "SYNOD_BUILD"))
 WORK = pathlib.Path(os.environ.get("SYNOD_RELEASED_WORK", BUILD / "released")).resolve()
 EXAMPLES = {"synod-calculator": "calculator", "synod-store": "store", "synod-abcast": "broadcast",
             "synod-console": "console", "synod-chat-server": "chat", "synod-chat-client": "chat",
             "synod-chat-harness": "chat", "synod-ledger": "ledger", "synod-shards-server": "shards",
-            "synod-shards-client": "shards"}
+            "synod-shards-client": "shards", "synod-sql": "sql"}
+
+
+@dataclasses.dataclass(frozen=True)
+class Release:
+    name: str
+    commit: str
+    format: int  # The newest one that it writes.
+    options: tuple = ("-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON")  # With which the tests of mixed clusters build it.
+
+    @property
+    def folder(self):
+        return HERE / self.name
+
+
+V0_2 = Release("0.2", "10fef325", 7)
+EC18C245 = Release("ec18c245", "ec18c245", 8, ("-DSYNOD_TLS=OFF", "-DSYNOD_MONITOR=OFF"))
+V0_3 = Release("0.3", "9df0711b", 9)
+RELEASES = (V0_2, EC18C245, V0_3)  # The oldest first. 0.1 has tests of its own.
+LATEST = RELEASES[-1]
+
+
+def since(release):
+    return RELEASES[RELEASES.index(release):]
+
+
+def for_each(*releases):
+    """Replaces a class of tests by one for each release, such as `Name_0_3`, which has the attribute `release`."""
+    def replace(tests):
+        for release in releases:
+            name = f"{tests.__name__}_{release.name.replace('.', '_')}"
+            own = type(name, (tests,), {"release": release, "__module__": tests.__module__})
+            setattr(sys.modules[tests.__module__], name, own)
+    return replace
 
 
 def path_of(program):
@@ -99,13 +131,16 @@ class Case(ProcessCase):
                   *targets, patience=1800, group=True)
         Case.built.add((folder, options, *targets))
 
-    def build_release(self, commit, *options, targets):
-        """Builds these targets of a commit from the Git history, and returns the build folder."""
+    def build_release(self, release, *targets):
+        """Builds these targets from the Git history, and returns the build folder, unless a variable names one."""
+        commit = release.commit
+        if given := os.environ.get(f"SYNOD_BUILD_{commit}"):
+            return pathlib.Path(given).resolve()
         source, build = WORK / commit / "source", WORK / commit / "build"
         if not source.exists():
             status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", commit)
             self.assertEqual(status, 0, f"this clone lacks the commit {commit}: run `git fetch --unshallow`\n{errors}")
             shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
             source.with_suffix(".new").rename(source)
-        self.build(source, build, "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF", *options, targets=targets)
+        self.build(source, build, "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF", *release.options, targets=targets)
         return build

@@ -2,14 +2,14 @@
 import hashlib
 import unittest
 
-from case import LATEST, RELEASE
+from case import RELEASES
 
 
 class Checksums(unittest.TestCase):
     def test_no_frozen_file_is_changed_added_or_removed(self):
-        for release in (RELEASE, LATEST):
+        for release in RELEASES:
             with self.subTest(release.name):
-                self.compare(release)
+                self.compare(release.folder)
 
     def compare(self, release):
         found = {f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.relative_to(release)}"

@@ -4,7 +4,7 @@ import unittest
 
 from case import HERE
 
-BUILDS = ["api_test.Programs.build_0_2", "api_test.WithProgram.build_program",
+BUILDS = ["api_test.Programs.build_0_2", "api_test.WithProgram.build_programs",
           "programs_0_1_test.Samples.build_samples", "programs_0_1_test.Shipped.build_shipped"]
 
 names = BUILDS if sys.argv[1:] == ["--compile"] else sys.argv[1:]

@@ -1,17 +1,16 @@
-"""Calculators of the release and of today's tree form one cluster, and serve each other's clients."""
+"""Calculators of a release and of today's tree form one cluster, and serve each other's clients."""
 # They talk over TCP, TLS and multicast, and each leads. Over TCP, each installs the other's snapshot, and takes over
-# the other's directory in place. `synod upgrade` waits for the last old program, which cannot return after it.
-# SYNOD_RELEASED_CALCULATOR names a calculator of the release; without it, the test builds one from the Git history.
-import os
-import pathlib
+# the other's directory in place. If today's tree has a newer format, `synod upgrade` waits for the last old program,
+# which cannot return after it.
 import re
 import shutil
 import socket
 import struct
 
-from case import COMMIT, PATIENCE, Case, fetch, free_ports, local, multicast_group, path_of
+from case import (NEWEST_FORMAT, PATIENCE, V0_2, V0_3, Case, fetch, for_each, free_ports, local, multicast_group,
+                  path_of, since)
 
-NEW = path_of("synod-calculator")
+NEW, NEW_VERSION = path_of("synod-calculator"), f"{NEWEST_FORMAT}/0"
 
 
 def crc32c(body):
@@ -23,20 +22,12 @@ def crc32c(body):
     return crc ^ 0xFFFFFFFF
 
 
-class OldCalculator(Case):
-    path = os.environ.get("SYNOD_RELEASED_CALCULATOR")
-
-    def old_calculator(self):
-        if not OldCalculator.path:
-            build = self.build_release(COMMIT, "-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON", targets=["synod-calculator"])
-            OldCalculator.path = build / "examples/calculator/synod-calculator"
-        return pathlib.Path(OldCalculator.path).resolve()
-
-
-class MixedCluster(OldCalculator):
+@for_each(V0_2, *since(V0_3))
+class MixedCluster(Case):
     def setUp(self):
         super().setUp()
-        self.old, self.nodes, self.sum = self.old_calculator(), {}, 0
+        self.old = self.build_release(self.release, "synod-calculator") / "examples/calculator/synod-calculator"
+        self.old_version, self.nodes, self.sum = f"{self.release.format}/0", {}, 0
         ports = free_ports(9)
         self.peers, self.clients, self.monitors = (dict(zip((1, 2, 3), ports[at::3])) for at in range(3))
         self.addresses = {number: local(port) for number, port in self.peers.items()}
@@ -115,16 +106,15 @@ class MixedCluster(OldCalculator):
 
     def test_an_upgrade_node_by_node(self):
         self.found(NEW, self.old, self.old)
-        self.expect_version("7/0")
+        self.expect_version(self.old_version)
         self.serve_under(1)
         self.assertIn(b"needs version 1", self.answer_to_a_query_of_version_1(1))
-        self.assertNotIn(b"needs version", self.answer_to_a_query_of_version_1(2))
+        self.assertEqual(b"needs version" in self.answer_to_a_query_of_version_1(2), self.release != V0_2)
         self.serve_under(2)
         self.lose_disk(1, NEW)
         self.replace(2, NEW)
         for number in (1, 3):
-            refusal = self.synod("--admin", f"{number}.sock", "upgrade", status=1)["text"]
-            self.assertIn("the cluster stays at version 7/0: node 3 supports only 7/0.", refusal)
+            self.upgrade_beside_old_node_3(number)
         self.serve_under(3)
         self.lose_disk(3, self.old)
         self.serve_under(2)
@@ -134,6 +124,14 @@ class MixedCluster(OldCalculator):
         self.replace(1, NEW)
         self.upgrade()
         self.serve_under(1)
+
+    def upgrade_beside_old_node_3(self, number):
+        command, old = ("--admin", f"{number}.sock", "upgrade"), self.old_version
+        if old == NEW_VERSION:
+            self.assertEqual(self.synod(*command)["version"], old)
+        else:
+            self.assertIn(f"the cluster stays at version {old}: node 3 supports only {old}.",
+                          self.synod(*command, status=1)["text"])
 
     def go_back(self, number):
         """The old program continues with a snapshot and a log that the new one wrote, and keeps its memory."""
@@ -147,12 +145,18 @@ class MixedCluster(OldCalculator):
         self.assertEqual(memory(), before)
         self.assertEqual(self.calculate(self.old, number, "value"), f"{self.sum}\n")
         self.assertFalse(self.has_installed_a_snapshot(number))
-        self.expect_version("7/0")
+        self.expect_version(self.old_version)
 
     def upgrade(self):
-        """After it the old program stops at a node's directory, and the new one continues there."""
-        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], "9/0")
-        self.expect_version("9/0")
+        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], NEW_VERSION)
+        self.expect_version(NEW_VERSION)
+        if self.old_version == NEW_VERSION:
+            self.go_back(1)
+        else:
+            self.fail_to_go_back()
+
+    def fail_to_go_back(self):
+        """The old program stops at a node's directory, and the new one continues there."""
         self.synod("--admin", "3.sock", "snapshot")
         self.nodes[3].close()
         self.start_node(3, self.old)
@@ -160,7 +164,7 @@ class MixedCluster(OldCalculator):
         self.assertRegex(self.nodes[3].output(),
                          "of another version of Synod|a record that this version cannot read|has another format")
         self.replace(3, NEW)
-        self.expect_version("9/0")
+        self.expect_version(NEW_VERSION)
 
     def answer_to_a_query_of_version_1(self, number):
         """The calculator has no such query, so these are the bytes of docs/formats/client.md."""
@@ -185,6 +189,6 @@ class MixedCluster(OldCalculator):
         self.addresses = dict.fromkeys(self.peers, f"{multicast_group(self.peers[1])}:{self.peers[1]}")
         self.node_options = ("--transport", "multicast", "--interface", "127.0.0.1")
         self.found(self.old, NEW, NEW)
-        self.expect_version("7/0")
+        self.expect_version(self.old_version)
         self.serve_under(1)
         self.serve_under(2)

@@ -1,4 +1,5 @@
 """The example servers, each as a cluster of one node with its data in the folder `data`."""
+import shutil
 import socket
 
 from case import PATIENCE, Connection, free_ports, local
@@ -8,7 +9,7 @@ FOUND = ("--found-alone", "--set", "founding_delay=0s")
 
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
-    version = "9/0"
+    version, journals, restores_with = "9/0", ("data",), "restore"
 
     def __init__(self, case):
         self.case, self.process = case, None
@@ -23,6 +24,20 @@ class Calculator:
 
     def words(self):
         return ("node",)
+
+    def stop(self):
+        self.case.assertEqual(self.process.stop(), 0)
+
+    def kill(self):
+        self.process.close()
+
+    def back_up(self):
+        """Into the file `backup`."""
+        shutil.copy(self.case.folder / self.admin("backup", "backups")["backup"], self.case.folder / "backup")
+
+    def restore(self):
+        self.case.assertEqual(self.case.synod("journal", "verify", "backup")["condition"], "whole")
+        self.case.synod(self.restores_with, "backup", "--into", "data")
 
     def admin(self, *words):
         return self.case.synod("--admin", "admin.sock", *words)
@@ -70,9 +85,16 @@ class Ledger(Calculator):
         return self.case.call("synod-ledger", "--connect", local(self.port), "--timeout", "60s", *question)
 
 
+class Sql(Calculator):
+    name = "sql"
+
+    def ask_as_client(self, question):
+        return self.case.call("synod-sql", "--connect", local(self.port), "--timeout", "60s", given=" ".join(question))
+
+
 class Shards(Calculator):
     """A host of groups. A question that begins with `groups` goes to its admin port."""
-    name = "shards-server"
+    name, journals, restores_with = "shards-server", ("data/machines", "data/groups"), "recover"
 
     def words(self):
         return ()

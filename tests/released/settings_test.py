@@ -2,7 +2,7 @@
 import re
 import tomllib
 
-from case import LATEST
+from case import RELEASES
 from surface import SurfaceCase
 
 # No port is opened: --check-config only reads.
@@ -11,8 +11,9 @@ SERVERS = {"calculator": (("synod-calculator", "node"), (*MEMBER, "--with", "ver
            "store": (("synod-store",), MEMBER),
            "chat": (("synod-chat-server",), ("-i", 0, "-c", 1, "-p", 7201, "--peers", "127.0.0.1:7101")),
            "ledger": (("synod-ledger", "node"), MEMBER),
-           "shards": (("synod-shards-server",), MEMBER)}
-CLIENTS = (("synod-calculator", "client"), ("synod-ledger",), ("synod-shards-client",))
+           "shards": (("synod-shards-server",), MEMBER),
+           "sql": (("synod-sql", "node"), MEMBER)}
+CLIENTS = (("synod-calculator", "client"), ("synod-ledger",), ("synod-shards-client",), ("synod-sql",))
 
 
 def values_of(table, path=""):
@@ -41,9 +42,9 @@ class Settings(SurfaceCase):
         self.compare()
 
     def test_files_keep_their_meaning(self):
-        for name, (command, _) in SERVERS.items():
-            with self.subTest(name):
-                file = LATEST / f"lists/{name}.toml"
+        for file in (each for release in RELEASES for each in sorted(release.folder.glob("lists/*.toml"))):
+            with self.subTest(str(file)):
+                command, _ = SERVERS[file.stem]
                 given = dict(values_of(tomllib.loads(file.read_text())))
                 taken = dict(values_of(tomllib.loads(self.call(*command, "--config", file, "--check-config"))))
                 self.assertEqual({key: taken.get(key) for key in given}, given)

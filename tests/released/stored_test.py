@@ -1,8 +1,8 @@
-"""Directories and backups that the release's programs wrote open whole. freeze/data.py made them."""
+"""Directories and backups that the programs of 0.2 wrote open whole. freeze/data.py made them."""
 import json
 import shutil
 
-from case import RELEASE, Case
+from case import V0_2, Case
 from services import Calculator, Chat, Store
 
 
@@ -11,8 +11,8 @@ class Opening:
     kind = None
 
     def unpack(self, name):
-        shutil.unpack_archive(RELEASE / f"data/{self.kind.name}-{name}.tar.xz", self.folder)
-        self.expected = json.loads((RELEASE / "data/expected.json").read_text())[f"{self.kind.name}-{name}"]
+        shutil.unpack_archive(V0_2.folder / f"data/{self.kind.name}-{name}.tar.xz", self.folder)
+        self.expected = json.loads((V0_2.folder / "data/expected.json").read_text())[f"{self.kind.name}-{name}"]
 
     def open_directory(self, name):
         self.unpack(name)

@@ -6,9 +6,9 @@ it may see more.
 import json
 import re
 
-from case import LATEST, RELEASE, Case, fetch
+from case import RELEASES, Case, fetch
 
-WITH_VERBS = ("synod-calculator", "synod-abcast", "synod-journal")
+WITH_VERBS = ("synod-calculator", "synod-abcast", "synod-journal", "synod-sqlite")
 # What all example programs take, with values that do little harm.
 TESTING = ("--stats", "stats.json", "--loss", "0%", "--loss-types", "2B=0:first1,prepare=0", "--delay", "0-1",
            "--duplicate", "0.01", "--reorder", "1%", "--loss-seed", 7, "--cut-file", "cut", "--interface", "127.0.0.1")
@@ -37,7 +37,7 @@ class SurfaceCase(Case):
     def setUp(self):
         super().setUp()
         self.facts = set()
-        self.lists = [each / "lists" / (self.id().split(".test_")[-1] + ".txt") for each in (RELEASE, LATEST)]
+        self.lists = [each.folder / "lists" / (self.id().split(".test_")[-1] + ".txt") for each in RELEASES]
 
     def compare(self):
         frozen = {line for each in self.lists if each.exists() for line in each.read_text().splitlines()}
@@ -46,7 +46,7 @@ class SurfaceCase(Case):
         self.assertFalse(missing, "\n".join(["the release had these, and they are gone or changed:", *missing]))
 
     def note_command(self, program, words, environment):
-        if not program.startswith("synod"):
+        if not str(program).startswith("synod"):
             return
         words = [str(each) for each in words]
         name = f"{program} {words[0]}" if program in WITH_VERBS and words[0][0] != "-" else program

@@ -1,7 +1,7 @@
 """The flags, JSON fields, metrics and routes that an operator's scripts use."""
 import shutil
 
-from case import RELEASE, fetch, free_ports, local
+from case import V0_2, fetch, free_ports, local
 from surface import SurfaceCase
 
 
@@ -128,7 +128,7 @@ class Tools(SurfaceCase):
         self.call("synod-journal", "recover", "data", "--into", "first")
         self.answer("recover", "data", "--into", "second")
         self.answer("restore", backup, "--into", "third")
-        shutil.unpack_archive(RELEASE / "data/store-log-killed.tar.xz", self.folder / "killed")
+        shutil.unpack_archive(V0_2.folder / "data/store-log-killed.tar.xz", self.folder / "killed")
         self.assertTrue(self.answer("recover", "killed/data")["risks"])
         self.examine_damage()
         self.compare()

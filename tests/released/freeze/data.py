@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes data/ with the programs of a release, which SYNOD_PREFIX and SYNOD_BUILD name."""
+"""Writes 0.2/data/ with the programs of that release, which SYNOD_PREFIX and SYNOD_BUILD name."""
 import json
 import pathlib
 import shutil
@@ -8,7 +8,7 @@ import tarfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from case import RELEASE, Case  # noqa: E402
+from case import V0_2, Case  # noqa: E402
 from services import Calculator, Chat, Store  # noqa: E402
 
 ALL_BYTES = "".join(map(chr, range(256)))
@@ -88,7 +88,7 @@ class Write(Case):
         if name == "backup":
             shutil.copy(service.admin("backup", "backups")["backup"], self.folder / kept)
         self.assertEqual(service.process.stop(), -9 if "killed" in name else 0)
-        with tarfile.open(RELEASE / f"data/{kind.name}-{name}.tar.xz", "w:xz") as archive:
+        with tarfile.open(V0_2.folder / f"data/{kind.name}-{name}.tar.xz", "w:xz") as archive:
             archive.add(self.folder / kept, kept, filter=without_owner)
         service.start()
         parts = {"identity": identity, "contents": contents, "then": PLANS[kind]["then"]}
@@ -105,7 +105,7 @@ class Write(Case):
         text = ",\n".join(f'"{name}": {{\n' + ",\n".join(
             f'  "{part}": [' + ",".join("\n    " + json.dumps(each) for each in answers) + "]"
             for part, answers in parts.items()) + "}" for name, parts in EXPECTED.items())
-        (RELEASE / "data/expected.json").write_text("{\n" + text + "\n}\n")
+        (V0_2.folder / "data/expected.json").write_text("{\n" + text + "\n}\n")
 
 
 if __name__ == "__main__":

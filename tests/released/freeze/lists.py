@@ -26,7 +26,7 @@ def write_list(test):
 
 def write_files(test):
     for name in settings_test.SERVERS:
-        (LATEST / f"lists/{name}.toml").write_text(test.printed(name))
+        (LATEST.folder / f"lists/{name}.toml").write_text(test.printed(name))
 
 
 if __name__ == "__main__":

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""Writes ec18c245/data/ with the programs of that commit, which SYNOD_PREFIX and SYNOD_BUILD name."""
+"""Writes data/ of the latest release with its programs, which SYNOD_PREFIX and SYNOD_BUILD name."""
 import json
 import pathlib
-import shutil
 import sys
 import tarfile
 import unittest
@@ -11,7 +10,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 import data  # noqa: E402
 from api_test import WithProgram  # noqa: E402
 from case import LATEST  # noqa: E402
-from services import FOUND, Calculator, Ledger, Shards, Store  # noqa: E402
+from services import FOUND, Calculator, Ledger, Shards, Sql, Store  # noqa: E402
 
 # As in data.py. Only the same cluster can answer `identity`; `admin` comes first; `idle` writes, and changes nothing.
 PLANS = {
@@ -22,9 +21,11 @@ PLANS = {
             "XADD stream 1-1 a b", "XADD stream 2-1 c d", "XGROUP CREATE stream readers 0",
             "XREADGROUP GROUP readers ann COUNT 1 STREAMS stream >"),
         "late": data.PLANS[Store]["late"] + data.lines(
-            "XADD stream 3-1 e f", ["EVAL", "return redis.call('INCRBY', KEYS[1], 6)", "1", "scripted"]),
-        "contents": data.PLANS[Store]["contents"] + data.lines("XRANGE stream - +", "XPENDING stream readers",
-                                                               "GET scripted")},
+            "XADD stream 3-1 e f", "SET moved away", "MOVE moved 3",
+            ["EVAL", "return redis.call('INCRBY', KEYS[1], 6)", "1", "scripted"]),
+        "contents": data.PLANS[Store]["contents"] + data.lines(
+            "XRANGE stream - +", "XPENDING stream readers", "GET scripted",
+            ["EVAL", "redis.call('SELECT', 3) return redis.call('GET', 'moved')", "0"])},
     Ledger: {
         "idle": "transfer rent ann bob 30",
         "early": data.lines("open ann 100", "open bob 0", "transfer rent ann bob 30"),
@@ -33,6 +34,20 @@ PLANS = {
                                ["sql", "SELECT * FROM transfers ORDER BY 1"], "transfer rent ann bob 30"),
         "identity": data.lines("history"),  # It needs the kept files.
         "then": data.lines("transfer new ann bob 1", "balance bob")},
+    Sql: {
+        "idle": "DELETE FROM notes WHERE id = 0; SELECT 1;",
+        "early": [["CREATE TABLE notes (id INTEGER PRIMARY KEY, text UNIQUE, luck DEFAULT (random()),"
+                   " at DEFAULT (strftime('%Y-%m-%d %H:%M:%f')));"],
+                  ["INSERT INTO notes (text) VALUES ('milk'), (hex(randomblob(8))), (1.5), (NULL);"],
+                  ["CREATE TABLE tags (note REFERENCES notes DEFERRABLE INITIALLY DEFERRED, tag);"]],
+        "late": [["INSERT INTO notes (text) VALUES ('grüße'), (hex(randomblob(8)));"],
+                 ["PRAGMA foreign_keys = ON; BEGIN; INSERT INTO tags VALUES (7, CURRENT_TIMESTAMP);"
+                  " INSERT INTO notes (text) VALUES ('tea'); INSERT INTO tags VALUES (last_insert_rowid(), changes());"
+                  " COMMIT;"],
+                 ["BEGIN; PRAGMA user_version = 3; ALTER TABLE tags ADD weight DEFAULT 2; ANALYZE; COMMIT;"]],
+        "contents": [["SELECT * FROM notes ORDER BY id;"], ["SELECT * FROM tags ORDER BY rowid;"],
+                     ["PRAGMA user_version;"]],
+        "then": [["INSERT INTO notes (text) VALUES ('new') RETURNING id;"], ["SELECT count(*) FROM notes;"]]},
     Shards: {
         "idle": "get 1",
         "admin": data.lines("groups create 1..5 counter copies 1", "groups remove 5 force"),
@@ -40,7 +55,7 @@ PLANS = {
         "late": data.lines("add 3", "add 1-3"),
         "contents": data.lines("get 1-4", "groups list"),
         "then": data.lines("add 1-4", "get 1-4")}}
-EXPECTED = LATEST / "data/expected.json"
+EXPECTED = LATEST.folder / "data/expected.json"
 
 
 def is_padded(segment):
@@ -55,9 +70,9 @@ def is_reused(segment):
                for at in range(0, len(content), int.from_bytes(content[12:16], "little")))
 
 
-class Write(WithProgram):
+class Keeping(WithProgram):
     def keep(self, name, part):
-        with tarfile.open(LATEST / f"data/{name}.tar.xz", "w:xz") as archive:
+        with tarfile.open(LATEST.folder / f"data/{name}.tar.xz", "w:xz") as archive:
             archive.add(self.folder / part, part, filter=data.without_owner)
 
     def expect(self, name, answers):
@@ -65,6 +80,28 @@ class Write(WithProgram):
         lines = (f'"{key}": {json.dumps(value)}' for key, value in sorted((known | {name: answers}).items()))
         EXPECTED.write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
+    def finish(self, service, name, questions, known=None):
+        """Keeps the data as the end of the name says, and what the release then answers from it.
+
+        Without the `known` answers about the contents it asks first, so a kill does not follow a write at once.
+        """
+        known = known or [service.ask(each) for each in questions["contents"]]
+        if name.endswith("backup"):
+            service.back_up()
+        service.kill() if name.endswith("killed") else service.stop()
+        self.keep(name, "backup" if name.endswith("backup") else "data")
+        self.ask_again(service, name, questions, known)
+        return known
+
+    def ask_again(self, service, name, questions, known):
+        service.start()
+        expected = {part: [[each, service.ask(each)] for each in own] for part, own in questions.items()}
+        self.assertEqual([answer for _, answer in expected["contents"]], known)
+        service.kill()
+        self.expect(name, expected)
+
+
+class Write(Keeping):
     def reuse_a_segment(self, store):
         """Only a segment that was filled becomes a spare."""
         for _ in range(48):
@@ -75,7 +112,7 @@ class Write(WithProgram):
         return is_reused(max(filter(is_padded, self.folder.glob("data/segment-*[0-9a-f]"))))
 
     def fill(self, service, plan, reuses):
-        """Returns the questions about the contents, and those that only the same cluster can answer."""
+        """Returns the questions."""
         service.start(*FOUND)
         for words in plan.get("admin", ()):
             service.admin(*words)
@@ -94,27 +131,17 @@ class Write(WithProgram):
             self.assertTrue(any(self.reuse_a_segment(service) for _ in range(5)))
         for question in plan["late"]:
             service.ask(question)
-        return [[word.replace("{token}", token) for word in each] for each in plan["contents"]], identity
+        contents = [[word.replace("{token}", token) for word in each] for each in plan["contents"]]
+        return {"identity": identity, "contents": contents, "then": plan["then"]}
 
     def write(self, kind, reused=""):
+        known = None
         for end in ("stopped", "killed") if reused else ("stopped", "killed", "backup"):
             self.setUp()
-            service, name = kind(self), f"{kind.name}-{reused}{end}"
-            contents, identity = self.fill(service, PLANS[kind], bool(reused))
-            if end == "killed":  # At once, so that the journal may lack the last commits.
-                service.process.close()
-            else:
-                before_the_end = [service.ask(each) for each in contents]
-            if end == "backup":
-                shutil.copy(self.folder / service.admin("backup", "backups")["backup"], self.folder / "backup")
-            self.assertEqual(service.process.stop(), -9 if end == "killed" else 0)
-            self.keep(name, "backup" if end == "backup" else "data")
-            service.start()
-            parts = {"identity": identity, "contents": contents, "then": PLANS[kind]["then"]}
-            expected = {part: [[each, service.ask(each)] for each in questions] for part, questions in parts.items()}
-            self.assertEqual([answer for _, answer in expected["contents"]], before_the_end)
-            service.process.close()
-            self.expect(name, expected)
+            service = kind(self)
+            questions = self.fill(service, PLANS[kind], bool(reused))
+            is_known = end == "killed" and kind is not Sql  # Its values are random.
+            known = self.finish(service, f"{kind.name}-{reused}{end}", questions, known if is_known else None)
 
     def test_calculator(self):
         self.write(Calculator)
@@ -131,16 +158,26 @@ class Write(WithProgram):
     def test_reused_segments(self):
         self.write(Store, "reused-")
 
-    def test_rocksdb(self):
-        for mode, end, status in (("stop", "stopped", 0), ("kill", "killed", -9)):
-            self.setUp()
-            (self.folder / "data").mkdir()
-            self.run_program("stop", "ann", "bob")  # The next start moves these into a table.
-            self.run_program(mode, "ann", "snapshot", "ann", "carl", "bob", status=status)
-            for log in self.folder.glob("data/words/*/LOG*"):
-                log.unlink()
-            self.keep(f"rocksdb-{end}", "data")
-            self.expect(f"rocksdb-{end}", {"ann": 3, "bob": 2, "carl": 1})
+    def test_sql(self):
+        self.write(Sql)
+
+    def test_sql_behind(self):
+        """The database lacks the late entries, as after a power failure."""
+        sql, database = Sql(self), self.folder / "data/sql.db"
+        questions = self.fill(sql, PLANS[Sql] | {"late": []}, False)
+        sql.stop()
+        older = {each: each.read_bytes() for each in database.parent.glob("sql.db*")}
+        sql.start()
+        for question in PLANS[Sql]["late"]:
+            sql.ask(question)
+        known = [sql.ask(each) for each in questions["contents"]]
+        sql.kill()
+        for each in database.parent.glob("sql.db*"):
+            each.unlink()
+        for each, content in older.items():
+            each.write_bytes(content)
+        self.keep("sql-behind", "data")
+        self.ask_again(sql, "sql-behind", questions, known)
 
 
 if __name__ == "__main__":

@@ -1,17 +1,17 @@
-"""What the programs of ec18c245 wrote opens whole, and takes new writes. freeze/data_ec18c245.py made it."""
+"""What the releases after 0.2 wrote opens whole, and takes new writes. The scripts in freeze/ made it."""
 import json
 import shutil
 
 from api_test import WithProgram
-from case import LATEST, Case
-from services import Calculator, Ledger, Shards, Store
+from case import EC18C245, V0_3, for_each, since
+from services import Calculator, Ledger, Shards, Sql, Store
 
 
-class Unpacking(Case):
+class Unpacking(WithProgram):
     def unpack(self, name):
         """Returns questions, with what the release's own program answers."""
-        shutil.unpack_archive(LATEST / f"data/{name}.tar.xz", self.folder)
-        return json.loads((LATEST / "data/expected.json").read_text())[name]
+        shutil.unpack_archive(self.release.folder / f"data/{name}.tar.xz", self.folder)
+        return json.loads((self.release.folder / "data/expected.json").read_text())[name]
 
     def adopt(self, *journals):
         """A node takes unpacked files for a copy, and would set them aside."""
@@ -20,27 +20,36 @@ class Unpacking(Case):
             self.assertEqual(self.synod("journal", "verify", journal)["condition"], "whole")
 
 
-class Opening:
-    kind, journals = None, ("data",)
+class Serving(Unpacking):
+    kind = None
 
-    def compare(self, service, answers):
-        self.assertEqual([[question, service.ask(question)] for question, _ in answers], answers)
+    def setUp(self):
+        super().setUp()
+        self.service = self.kind(self)
+
+    def compare(self, answers):
+        self.assertEqual([[question, self.service.ask(question)] for question, _ in answers], answers)
 
     def serve(self, answers, then):
         """The old contents are there, and so is a new write after kill -9."""
-        service = self.kind(self)
-        service.start()
-        self.compare(service, answers + then[:1])
-        service.process.close()
-        service.start()
-        self.compare(service, then[1:])
-        self.assertEqual(service.process.stop(), 0)
+        self.service.start()
+        self.compare(answers + then[:1])
+        self.service.kill()
+        self.service.start()
+        self.compare(then[1:])
+        self.service.stop()
+
+    def unpack_directory(self, name):
+        expected = self.unpack(f"{self.kind.name}-{name}")
+        self.adopt(*self.service.journals)
+        return expected
 
     def open_directory(self, name):
-        expected = self.unpack(f"{self.kind.name}-{name}")
-        self.adopt(*self.journals)
+        expected = self.unpack_directory(name)
         self.serve(expected["contents"] + expected["identity"], expected["then"])
 
+
+class Opening:
     def test_after_a_clean_stop(self):
         self.open_directory("stopped")
 
@@ -49,16 +58,17 @@ class Opening:
 
     def test_backup(self):
         expected = self.unpack(f"{self.kind.name}-backup")
-        self.assertEqual(self.synod("journal", "verify", "backup")["condition"], "whole")
-        self.synod("recover" if self.kind is Shards else "restore", "backup", "--into", "data")
+        self.service.restore()
         self.serve(expected["contents"], expected["then"])
 
 
-class PaddedJournal(Opening, Unpacking):
+@for_each(*since(EC18C245))
+class PaddedJournal(Opening, Serving):
     kind = Calculator
 
 
-class OfTheStore(Opening, Unpacking):
+@for_each(*since(EC18C245))
+class OfTheStore(Opening, Serving):
     kind = Store
 
     def test_reused_segment_after_a_clean_stop(self):
@@ -68,15 +78,27 @@ class OfTheStore(Opening, Unpacking):
         self.open_directory("reused-killed")
 
 
-class SqliteAndKeptFiles(Opening, Unpacking):
+@for_each(*since(EC18C245))
+class SqliteAndKeptFiles(Opening, Serving):
     kind = Ledger
 
 
-class SharedJournal(Opening, Unpacking):
-    kind, journals = Shards, ("data/machines", "data/groups")
+@for_each(*since(EC18C245))
+class SharedJournal(Opening, Serving):
+    kind = Shards
 
 
-class RocksDb(Unpacking, WithProgram):
+@for_each(*since(V0_3))
+class SqlWithTimeAndRandomNumbers(Opening, Serving):
+    kind = Sql
+
+    def test_a_database_behind_its_journal_gets_the_same_values_again(self):
+        self.open_directory("behind")
+
+
+class RocksDb_ec18c245(Unpacking):
+    release = EC18C245
+
     def open_directory(self, name):
         counts = self.unpack(name)
         self.adopt("data/journal")
