@@ -1,0 +1,103 @@
+"""The machines of one cluster, how they are started, and how to wait for them."""
+import itertools
+import pathlib
+import random
+import time
+from collections.abc import Callable
+from typing import TypeVar
+
+from history import History
+from machine import PATIENCE, PEER_PORT, Answer, Machine
+from network import Impairment, Network, between
+from package import Package
+from setups import Setup
+from story import Guilty, Story, Verdict
+
+NAME = "judge"
+IDS = range(1, 8)  # A member's id is also its host in the network.
+ISOLATED = 100  # The host on which backups are tried.
+
+Found = TypeVar("Found")
+
+
+class Cluster:
+    """A *log* is the number of a group, or 0 for the only log of a cluster without groups."""
+
+    def __init__(self, setup: Setup, package: Package, folder: pathlib.Path, chance: random.Random) -> None:
+        self.setup, self._package, self._folder = setup, package, folder
+        self.story, self.history = Story(folder / "story.txt"), History()
+        self.network = Network([*IDS, ISOLATED], random.Random(chance.random()))
+        self.network.impair(Impairment(between([ISOLATED], IDS), loss=1))
+        self.logs = [1, 2, 3] if setup.has_groups else [0]
+        self.size = 5 if setup.has_groups else chance.choice((3, 3, 3, 4, 5))  # Except while the members change.
+        self.copies = chance.choice((3, 4)) if setup.has_groups else self.size  # Of each log.
+        self.id: str | None = None  # For --cluster-id.
+        self.release = 0  # Of the service.
+        self._serial = itertools.count(1)
+        self.members: list[Machine] = []
+        for id in IDS[:self.size]:
+            self.members.append(self.new_machine(id))
+        self.last_touched = self.members[0]  # Where the operator has last repaired or changed something.
+
+    @property
+    def minority(self) -> int:
+        """How many machines each log can spare."""
+        return (self.copies - 1) // 2
+
+    def new_machine(self, id: int, host: int | None = None) -> Machine:
+        folder = self._folder / f"{'node' if host is None else 'trial'}-{id}-{next(self._serial)}"
+        machine = Machine(id, host or id, folder, self._package, self.network)
+        if self.setup.has_groups:
+            racks = [["--rack", f"rack{number}"] for number in range(self.copies)]
+            machine.flags = [*min(racks, key=lambda rack: sum(each.flags[:2] == rack for each in self.members))]
+        return machine
+
+    def start(self, *machines: Machine, cluster_id: str | None = None) -> None:
+        for machine in machines:
+            listed = {each.id: f"{each.id}={each.address}:{PEER_PORT}" for each in [*self.members, machine]}
+            identity = cluster_id or self.id
+            machine.start([self.setup.state, str(self.release), "--name", NAME, "--cluster", ",".join(listed.values()),
+                           *self.setup.flags, *(["--cluster-id", identity] if identity else [])])
+
+    def cut_off(self, machine: Machine) -> Impairment:
+        """From the other nodes, but not from the clients."""
+        return self.network.impair(Impairment(between([machine.host], IDS), loss=1))
+
+    def replicas_of(self, log: int) -> list[Machine]:
+        """The machines that run a node of it now."""
+        return [each for each in self.members if each.status(log)]
+
+    def check(self) -> None:
+        """Raises what has gone wrong in the background."""
+        if self.history.guilt:
+            raise self.history.guilt
+        for machine in self.members:
+            if (status := machine.exit_status()) is not None:
+                last_lines = (machine.folder / "log").read_text(errors="replace").splitlines()[-3:]
+                raise Guilty(Verdict.NODE_ENDED, "\n".join([f"{machine}, with status {status}", *last_lines]))
+
+    def within(self, seconds: float, condition: Callable[[], Found | None]) -> Found | None:
+        """The first true value of `condition()`, or None if there is none in time."""
+        end, pause = time.monotonic() + seconds, 0.005
+        while True:
+            found = condition()
+            self.check()
+            if found or time.monotonic() > end:
+                return found or None
+            time.sleep(pause := min(2 * pause, 0.3))
+
+    def until(self, condition: Callable[[], Found | None], what: str) -> Found:
+        if found := self.within(PATIENCE, condition):
+            return found
+        raise Guilty(Verdict.NO_SERVICE, f"not in {PATIENCE} s: {what}")
+
+    def insist(self, machine: Machine, *words: object) -> Answer:
+        """Repeats a command that the manual allows to repeat, until it succeeds."""
+        answers: list[Answer] = []
+
+        def succeeds() -> Answer:
+            answers.append(machine.synod(*words, patience=PATIENCE // 2))
+            return answers[-1]
+        if not self.within(PATIENCE, succeeds):
+            raise Guilty(Verdict.PROCEDURE_FAILED, f"`synod {' '.join(map(str, words))}` at {machine}: {answers[-1]}")
+        return answers[-1]

@@ -1,0 +1,142 @@
+"""Faults of a node's disk. Each ends the victim's process, and then changes its files."""
+import pathlib
+
+import upkeep
+from scene import Fault
+from setups import Setup
+from table import Harm
+from volume import Write
+
+
+class _DiskFault(Fault):
+    def strike(self) -> None:
+        """Half of the victims stop cleanly instead, just before the damage."""
+        if self.chance.random() < 0.5:
+            self.victim.kill()
+            self.tell("is killed")
+
+    def damage(self) -> None:
+        self.victim.stop()
+        self.spoil()
+
+    def spoil(self) -> None:
+        raise NotImplementedError
+
+    def flip_bit(self, writes: list[Write], folder: pathlib.Path, when: str) -> None:
+        if write := self.scene.choose(writes, folder):
+            write.flip_bit(self.chance)
+            self.tell(f"a bit flips in the {write}, written {when}")
+
+    def drop(self, writes: list[Write], folder: pathlib.Path, when: str) -> None:
+        if write := self.scene.choose(writes, folder):
+            write.drop()
+            self.tell(f"the write of the {write}, made {when}, is dropped")
+
+
+class _Forgetting(_DiskFault):
+    """Only `--doubt every-start` covers it."""
+    harm = Harm.FORGETTING
+
+    @staticmethod
+    def fits(setup: Setup) -> bool:
+        return setup.is_production
+
+
+class _DatabaseFault(_DiskFault):
+    harm = Harm.LOSS
+
+    @staticmethod
+    def fits(setup: Setup) -> bool:
+        return setup.has_database
+
+    def finish(self) -> None:
+        """Damage that the node has not found yet would meet the faults of the next episode."""
+        upkeep.wait_for_scrub(self.cluster, self.victim)
+        self.victim.may_answer_wrongly = False
+
+
+class FlippedBit(_DiskFault):
+    harm = Harm.ROT
+    weight = 4
+
+    def spoil(self) -> None:
+        self.flip_bit(self.scene.earlier_writes(self.victim), self.victim.volume.journal, "earlier")
+
+
+class DroppedWrite(_DiskFault):
+    """Later writes show that it is missing, so it is damage like any other."""
+    harm = Harm.ROT
+
+    def spoil(self) -> None:
+        self.drop(self.scene.earlier_writes(self.victim), self.victim.volume.journal, "earlier")
+
+
+class DamagedLastWrite(_DiskFault):
+    harm = Harm.FORGETTING
+    weight = 4
+
+    def strike(self) -> None:
+        self.victim.kill()
+        self.tell("is killed")
+
+    def spoil(self) -> None:
+        self.flip_bit(self.scene.last_writes(self.victim), self.victim.volume.journal, "last")
+
+
+class DroppedLastWrite(_Forgetting):
+    def spoil(self) -> None:
+        self.drop(self.scene.last_writes(self.victim), self.victim.volume.journal, "last")
+
+
+class Rollback(_Forgetting):
+    weight = 4
+
+    def begin(self) -> None:
+        self.victim.take_image("the time before the last entries")
+
+    def spoil(self) -> None:
+        """The oldest image differs most from the present, so it is chosen most often."""
+        image = self.chance.choice([self.victim.images[0], self.chance.choice(self.victim.images)])
+        self.victim.volume.roll_back(image)
+        self.tell(f"its volume is rolled back to {image.occasion}")
+
+
+class LostDisk(_DiskFault):
+    harm = Harm.LOSS
+
+    def spoil(self) -> None:
+        self.victim.volume.erase()
+        self.tell("loses its disk")
+
+
+class OldCopy(_DiskFault):
+    harm = Harm.LOSS
+
+    def spoil(self) -> None:
+        self.victim.volume.replace_by(self.scene.before_shared[self.victim])
+        self.tell("its files are replaced by an old copy")
+
+
+class FlippedBitInDatabase(_DatabaseFault):
+    def spoil(self) -> None:
+        self.flip_bit(self.scene.last_writes(self.victim), self.victim.volume.database, "last")
+
+
+class DroppedWriteInDatabase(_DatabaseFault):
+    """The node may serve the older page until its scrub finds it, but must never pass it on."""
+    weight = 4
+
+    def spoil(self) -> None:
+        self.victim.may_answer_wrongly = True
+        self.drop(self.scene.last_writes(self.victim), self.victim.volume.database, "last")
+
+
+class MissingDatabase(_DatabaseFault):
+    def spoil(self) -> None:
+        for path in self.victim.volume.database.iterdir():
+            path.unlink()
+        self.tell("loses its database")
+
+
+DISK_FAULTS: list[type[Fault]] = [FlippedBit, DroppedWrite, DamagedLastWrite, DroppedLastWrite, Rollback, LostDisk,
+                                  OldCopy, FlippedBitInDatabase, DroppedWriteInDatabase, MissingDatabase]

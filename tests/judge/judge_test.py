@@ -1,0 +1,192 @@
+#!/usr/bin/env python3
+"""The parts of the judge that need no cluster: each verdict on a history, the bookkeeping, and files as bytes."""
+import pathlib
+import random
+import tempfile
+import unittest
+
+from client import crc32c
+from history import History
+from story import Verdict
+from table import Harm, is_survived, may_need_recovery
+from volume import BLOCK, Volume, writes_between
+
+
+class Verdicts(unittest.TestCase):
+    def setUp(self):
+        self.history = History()
+
+    def append(self, value, outcome):
+        self.history.succeed(self.history.begin([1], value), {1: outcome}, "node 1")
+
+    def read(self, values, *verdict):
+        self.history.succeed(self.history.begin([1]), {1: values} if values else {}, "node 2", *verdict)
+
+    def assert_verdict(self, verdict):
+        self.assertEqual(self.history.guilt and self.history.guilt.verdict, verdict, self.history.guilt)
+
+    def test_a_sound_history_passes(self):
+        self.read([])
+        self.append(10, [10])
+        self.history.fail(self.history.begin([1], 11))
+        self.history.give_up(self.history.begin([1], 12))
+        self.append(13, [10, 13])
+        self.read([10, 13])
+        self.read([10, 13, 12])
+        self.assert_verdict(None)
+
+    def test_a_read_may_miss_what_is_acknowledged_meanwhile(self):
+        slow = self.history.begin([1])
+        self.append(10, [10])
+        self.history.succeed(slow, {}, "node 2")
+        self.assert_verdict(None)
+
+    def test_a_read_lacks_an_acknowledged_entry(self):
+        self.append(10, [10])
+        self.append(11, [10, 11])
+        self.read([10])
+        self.assert_verdict(Verdict.LOST)
+
+    def test_a_whole_list_is_missing(self):
+        self.append(10, [10])
+        self.read([])
+        self.assert_verdict(Verdict.LOST)
+
+    def test_an_outcome_lacks_an_acknowledged_entry(self):
+        self.append(10, [10])
+        self.append(11, [11])
+        self.assert_verdict(Verdict.LOST)
+
+    def test_an_outcome_lacks_its_own_entry(self):
+        self.append(10, [])
+        self.assert_verdict(Verdict.LOST)
+
+    def test_an_entry_vanishes_that_was_only_read(self):
+        self.history.give_up(self.history.begin([1], 10))
+        self.read([10])
+        self.read([])
+        self.assert_verdict(Verdict.LOST)
+
+    def test_an_entry_takes_effect_twice(self):
+        self.append(10, [10])
+        self.read([10, 10])
+        self.assert_verdict(Verdict.TWICE)
+
+    def test_two_nodes_acknowledge_different_entries_in_one_place(self):
+        first, second = self.history.begin([1], 10), self.history.begin([1], 11)
+        self.history.succeed(first, {1: [10]}, "node 1")
+        self.history.succeed(second, {1: [11]}, "node 2")
+        self.assert_verdict(Verdict.SECOND_HISTORY)
+
+    def test_entries_change_places(self):
+        self.append(10, [10])
+        self.append(11, [10, 11])
+        self.read([11, 10])
+        self.assert_verdict(Verdict.SECOND_HISTORY)
+
+    def test_an_entry_appears_before_it_is_sent(self):
+        self.read([10])
+        self.assert_verdict(Verdict.UNWANTED)
+
+    def test_an_entry_appears_after_it_has_failed(self):
+        self.history.fail(self.history.begin([1], 10))
+        self.read([10])
+        self.assert_verdict(Verdict.UNWANTED)
+
+    def test_an_entry_fails_after_it_has_appeared(self):
+        append = self.history.begin([1], 10)
+        self.read([10])
+        self.history.fail(append)
+        self.assert_verdict(Verdict.UNWANTED)
+
+    def test_a_recovery_excuses_only_earlier_failures(self):
+        self.history.fail(self.history.begin([1], 10))
+        self.history.note_recovery()
+        self.history.fail(self.history.begin([1], 11))
+        self.read([10])
+        self.assert_verdict(None)
+        self.read([10, 11])
+        self.assert_verdict(Verdict.UNWANTED)
+
+    def test_a_backup_lacks_an_entry(self):
+        self.append(10, [10])
+        self.read([], Verdict.INCOMPLETE_BACKUP)
+        self.assert_verdict(Verdict.INCOMPLETE_BACKUP)
+
+    def test_the_file_has_jepsens_form_and_no_process_goes_on_after_an_unknown_end(self):
+        self.append(10, [10])
+        self.history.give_up(self.history.begin([1], 11))
+        self.history.succeed(self.history.begin([1, 2]), {1: [10, 11]}, "node 2")
+        path = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "history.edn"
+        self.history.save(path)
+        lines = path.read_text().splitlines()
+        for index, line in enumerate(lines):
+            self.assertRegex(line, rf"^{{:index {index}, :time \d+, ")
+        self.assertEqual([line.split(", ", 2)[2] for line in lines], [
+            ":type :invoke, :process 0, :f :txn, :value [[:append 1 10] [:r 1 nil]]}",
+            ':type :ok, :process 0, :f :txn, :value [[:append 1 10] [:r 1 [10]]], :node "node 1"}',
+            ":type :invoke, :process 0, :f :txn, :value [[:append 1 11] [:r 1 nil]]}",
+            ":type :info, :process 0, :f :txn, :value [[:append 1 11] [:r 1 nil]]}",
+            ":type :invoke, :process 1, :f :txn, :value [[:r 1 nil] [:r 2 nil]]}",
+            ':type :ok, :process 1, :f :txn, :value [[:r 1 [10 11]] [:r 2 []]], :node "node 2"}'])
+
+
+class Bookkeeping(unittest.TestCase):
+    def test_pairs_at_two_nodes(self):
+        for first, second, of_three, of_five in (
+                (Harm.ROT, Harm.ROT, True, True), (Harm.ROT, Harm.FORGETTING, True, True),
+                (Harm.LOSS, Harm.LOSS, False, True), (Harm.LOSS, Harm.WRONG_STATE, False, True),
+                (Harm.FORGETTING, Harm.FORGETTING, False, False), (Harm.FORGETTING, Harm.LOSS, False, False),
+                (Harm.MEMBERS_CHANGE, Harm.LOSS, False, False), (Harm.MEMBERS_CHANGE, Harm.NONE, True, True)):
+            blows = [(first, "a"), (second, "b")]
+            self.assertEqual((is_survived(blows, 1), is_survived(blows, 2)), (of_three, of_five), blows)
+
+    def test_only_damage_beyond_a_minority_may_need_a_recovery(self):
+        self.assertTrue(may_need_recovery([(Harm.ROT, "a"), (Harm.LOSS, "b")], 1, needs_spare_vote=False))
+        self.assertFalse(may_need_recovery([(Harm.ROT, "a"), (Harm.LOSS, "b")], 2, needs_spare_vote=False))
+        self.assertFalse(may_need_recovery([(Harm.ROT, "a"), (Harm.NONE, "b")], 1, needs_spare_vote=False))
+        self.assertTrue(may_need_recovery([(Harm.ROT, "a"), (Harm.NONE, "b")], 1, needs_spare_vote=True))
+
+
+class Bytes(unittest.TestCase):
+    def setUp(self):
+        self.volume = Volume(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "volume")
+        self.file = self.volume.database / "file"
+        self.old = bytes(BLOCK) + b"one two three"
+        self.file.write_bytes(self.old)
+
+    def write(self):
+        earlier = self.volume.copy()
+        self.file.write_bytes(bytes(BLOCK) + b"one TWO three")
+        [write] = writes_between(earlier, self.volume.copy())
+        return write
+
+    def test_a_dropped_write_leaves_the_older_bytes_and_the_newer_time(self):
+        write, time = self.write(), self.file.stat().st_mtime_ns
+        self.assertEqual((write.offset, write.old, write.new), (BLOCK + 4, b"two", b"TWO"))
+        self.assertTrue(write.is_in(self.volume.copy()))
+        write.drop()
+        self.assertEqual((self.file.read_bytes(), self.file.stat().st_mtime_ns), (self.old, time))
+        self.assertFalse(write.is_in(self.volume.copy()))
+
+    def test_one_bit_flips_among_the_written_bytes(self):
+        self.write().flip_bit(random.Random(1))
+        found = self.file.read_bytes()[BLOCK:]
+        self.assertEqual((found[:4], found[7:]), (b"one ", b" three"))
+        self.assertEqual((int.from_bytes(found[4:7]) ^ int.from_bytes(b"TWO")).bit_count(), 1)
+
+    def test_a_rollback_brings_a_removed_file_back_with_its_inode(self):
+        inode, image = self.file.stat().st_ino, self.volume.take_image("now")
+        self.write()
+        self.file.unlink()
+        (self.volume.database / "later").touch()
+        self.volume.roll_back(image)
+        self.assertEqual(list(self.volume.database.iterdir()), [self.file])
+        self.assertEqual((self.file.read_bytes(), self.file.stat().st_ino), (self.old, inode))
+
+    def test_the_checksum_of_frames_has_the_standard_check_value(self):
+        self.assertEqual(crc32c(b"123456789"), 0xE3069283)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,187 @@
+"""The operator's daily work, as the manual describes it."""
+import collections
+import contextlib
+import pathlib
+import random
+import time
+
+from client import Failed
+from cluster import IDS, Cluster
+from machine import PATIENCE, PEER_PORT, Machine
+from workload import connect, name_of
+
+CALM_SECONDS = 10  # docs/how-to/members.md asks for them between two lost disks.
+
+
+def found(cluster: Cluster) -> None:
+    first = cluster.members[0]
+    cluster.story.tell(f"{cluster.size} machines found a cluster, with {cluster.copies} copies of each log")
+    cluster.start(*cluster.members)
+    if cluster.setup.is_production:
+        cluster.until(lambda: all(each.status() for each in cluster.members), "all founders run")
+        cluster.insist(first, "found")
+    wait_until_healthy(cluster)
+    if cluster.setup.is_production:
+        cluster.id = first.status()["cluster_id"]
+    if cluster.setup.has_groups:
+        cluster.insist(first, "groups", "create", f"1..{cluster.logs[-1]}", "lists", "copies", cluster.copies)
+        wait_until_healthy(cluster)
+    for machine in cluster.members:
+        machine.take_image("the founding")
+
+
+def is_healthy(cluster: Cluster) -> bool:
+    """Meanwhile the operator skips what fails at all nodes."""
+    for log in cluster.logs:
+        while skip_failed_entry(cluster, log):
+            cluster.check()
+    return all(each.synod("wait", patience=2) for each in cluster.members)
+
+
+def wait_until_healthy(cluster: Cluster) -> None:
+    cluster.until(lambda: is_healthy(cluster), "`synod wait` succeeds at every node")
+
+
+def wait_until_calm(cluster: Cluster) -> None:
+    """After a loss or damage: waits until the cluster can bear the next, and deletes the files that were set aside."""
+    last_alarm = time.monotonic()
+
+    def is_calm() -> bool:
+        nonlocal last_alarm
+        if any(each.status().get("further_losses", "0") == "0" for each in cluster.members):
+            last_alarm = time.monotonic()
+        return time.monotonic() > last_alarm + CALM_SECONDS
+    cluster.until(is_calm, "`further_losses` stays above 0 at every node")
+    wait_until_healthy(cluster)
+    for machine in cluster.members:
+        for path in files_set_aside(machine):
+            path.unlink()
+
+
+def files_set_aside(machine: Machine) -> list[pathlib.Path]:
+    return [*machine.volume.journal.rglob("damaged-*"), *machine.volume.journal.rglob("copied-*")]
+
+
+def wait_for_scrub(cluster: Cluster, machine: Machine) -> None:
+    """Waits for a whole pass without damage. That takes two ends of a pass, since one may be under way."""
+    def passes() -> float:
+        return machine.metric("synod_scrub_passes_total") or 0
+    before = passes()
+    cluster.until(lambda: passes() >= before + 2, f"the scrub of {machine} ends a pass")
+
+
+def skip_failed_entry(cluster: Cluster, log: int) -> bool:
+    """Whether it has skipped one. An entry that fails at only a minority is no reason to."""
+    failing = collections.defaultdict(list)
+    for machine in cluster.members:
+        if round := machine.status(log).get("failed_round"):
+            failing[round].append(machine)
+    for round, machines in failing.items():
+        if len(machines) > cluster.copies // 2 and machines[0].ask(f"skip {round}", log).startswith("ok"):
+            cluster.story.counts["skips"] += 1
+            return True
+    return False
+
+
+class Poisoner:
+    """A client whose entries throw at every node."""
+
+    def __init__(self, cluster: Cluster, log: int, machine: Machine) -> None:
+        self._cluster, self._log, self._connection = cluster, log, connect(machine, patience=30)
+        self._session = cluster.until(self._open, f"{machine} opens a session")
+
+    def send(self, count: int) -> None:
+        """Call it only once."""
+        for number in range(1, count + 1):
+            self._connection.begin_append(name_of(self._log), self._session, number, b"poison")
+
+    def finish(self) -> None:
+        """Ends its session, so that none of its entries can arrive later. All members must run."""
+        self._connection.close()
+        self._cluster.until(lambda: is_healthy(self._cluster) and self._end(), "a session ends")
+
+    def _open(self) -> bytes | None:
+        with contextlib.suppress(Failed):
+            return self._connection.open_session(name_of(self._log))
+        return None
+
+    def _end(self) -> bool:
+        for machine in self._cluster.replicas_of(self._log):
+            with contextlib.suppress(Failed), contextlib.closing(connect(machine)) as connection:
+                connection.end_session(name_of(self._log), self._session)
+                return True
+        return False
+
+
+def skip_many(cluster: Cluster, log: int, count: int) -> None:
+    cluster.story.tell(f"{count} entries fail at all nodes of {name_of(log)}, and are skipped")
+    goal, end = cluster.story.counts["skips"] + count, time.monotonic() + PATIENCE
+    while (missing := goal - cluster.story.counts["skips"]) > 0 and time.monotonic() < end:
+        poisoner = Poisoner(cluster, log, cluster.replicas_of(log)[0])
+        poisoner.send(min(missing, 100))
+        while cluster.story.counts["skips"] < goal and cluster.within(2, lambda: skip_failed_entry(cluster, log)):
+            pass
+        poisoner.finish()
+
+
+def restart_one_by_one(cluster: Cluster) -> None:
+    cluster.story.tell("the nodes are restarted one by one")
+    for machine in cluster.members:
+        machine.stop()
+        cluster.start(machine)
+        cluster.insist(machine, "wait")
+    wait_until_healthy(cluster)
+
+
+def upgrade(cluster: Cluster) -> None:
+    cluster.story.tell("the service is upgraded")
+    cluster.story.counts["upgrades"] += 1
+    cluster.release = 1
+    restart_one_by_one(cluster)
+    if cluster.setup.has_groups:
+        for machine in cluster.members:
+            cluster.insist(machine, "groups", "upgrade")
+    else:
+        cluster.insist(cluster.members[0], "upgrade")
+
+
+def start_newcomer(cluster: Cluster, chance: random.Random) -> Machine:
+    """It may get the id of a node that was removed."""
+    newcomer = cluster.new_machine(chance.choice([id for id in IDS if all(id != each.id for each in cluster.members)]))
+    cluster.story.tell(f"{newcomer} starts, to join")
+    newcomer.flags.append("--join")
+    cluster.id = cluster.until(lambda: next(filter(None, (each.status().get("cluster_id") for each in cluster.members)),
+                                            None), "a node tells the cluster id")
+    cluster.members = [*cluster.members, newcomer]
+    cluster.start(newcomer)
+    return newcomer
+
+
+def words_to_add(newcomer: Machine) -> list[str]:
+    return ["members", "add", f"{newcomer.id}={newcomer.address}:{PEER_PORT}"]
+
+
+def admit_and_retire(cluster: Cluster, newcomer: Machine, chance: random.Random) -> None:
+    """Adds the newcomer, and then removes another member. With groups, that is one of the same rack."""
+    cluster.insist(cluster.members[0], *words_to_add(newcomer))
+    wait_until_healthy(cluster)
+    newcomer.take_image("its joining")
+    others = [each for each in cluster.members if each is not newcomer]
+    leaver = chance.choice([each for each in others
+                            if not cluster.setup.has_groups or each.flags[:2] == newcomer.flags[:2]])
+    cluster.story.tell(f"{newcomer} has joined, and {leaver} is removed")
+    cluster.story.counts["changes of members"] += 1
+    if cluster.setup.has_groups:
+        cluster.insist(newcomer, "groups", "drain", leaver.id)
+
+    def is_removed() -> bool:
+        members = newcomer.status().get("members")
+        if members and str(leaver.id) not in members.split(","):
+            return True
+        return bool(newcomer.synod("members", "remove", leaver.id))
+    cluster.until(is_removed, f"{leaver} is removed")
+    cluster.members = [each for each in cluster.members if each is not leaver]
+    wait_until_healthy(cluster)
+    leaver.stop()
+    leaver.forget_images()
+    leaver.volume.erase()
