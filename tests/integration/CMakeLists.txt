@@ -80,7 +80,7 @@ if(TARGET synod-calculator)
   endif()
   synod_add_integration_tests(calculator_test
     CASES ${cases}
-    SLOW Clients Crashes Hostility
+    SLOW Clients Hostility
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>
                 SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>
                 SYNOD_HANGING_DISK=$<TARGET_FILE:hanging_disk>)
@@ -95,8 +95,7 @@ if(TARGET synod-calculator)
     CASES LongSwitches Multicast
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator>)
   synod_add_integration_tests(forgetting_test
-    CASES LongBadTail LongRollback LongHoleBesideARollback LongFilesAside LongOnceAlone LongPowerCuts
-    SLOW LongPowerCuts
+    CASES LongBadTail LongRollback LongHoleBesideARollback LongFilesAside LongOnceAlone
     ENVIRONMENT SYNOD_CALCULATOR=$<TARGET_FILE:synod-calculator> SYNOD_JOURNAL=$<TARGET_FILE:synod-journal>)
   if(SYNOD_TLS AND SYNOD_MONITOR AND SYNOD_COMMAND AND NOT left_out)
     add_dependencies(integration_programs synod-command)

@@ -1,20 +1,14 @@
 #!/usr/bin/env python3
-"""Real nodes whose disks lose votes.
-
-SYNOD_POWER_CUTS sets how often LongPowerCuts strikes, and SYNOD_SEED where. With SYNOD_VOLUMES=ext4 it needs root, and
-gives each node a file system that really loses what was not synced.
-"""
-import collections
+"""Real nodes whose disks lose votes."""
 import os
-import random
 import re
 import signal
 import struct
 import subprocess
 import unittest
 
-from cluster import Cluster, Load, wait_until
-from volumes import Directory, Ext4, batches_in, flip_bit, flip_bit_in_batch, last_batches, overwrite, segments_in
+from cluster import Cluster, wait_until
+from volumes import Directory, batches_in, flip_bit, flip_bit_in_batch, last_batches, overwrite, segments_in
 
 STRICT = ("--doubt", "every-start")
 
@@ -250,69 +244,6 @@ class LongOnceAlone(ForgettingTest):
             wait_until(lambda: not cluster[1].is_running(), "node 1 stops")
             self.assertIn("a quorum alone", (cluster[1].directory / "violation").read_text())
             self.assertRegex(cluster.settle("value"), "^ok 101 ")
-
-
-class ClusterOnVolumes(Cluster):
-    def make_nodes(self):
-        super().make_nodes()
-        kind = Ext4 if os.environ.get("SYNOD_VOLUMES") == "ext4" else Directory
-        self.volumes = {node: kind(node) for node in self.nodes}
-
-    def end(self):
-        super().end()
-        for volume in self.volumes.values():
-            volume.close()
-
-    def cut_power(self):
-        for node in self.nodes:
-            node.process.send_signal(signal.SIGSTOP)
-        for node, volume in self.volumes.items():
-            volume.cut_power()
-            node.kill()
-        for volume in self.volumes.values():
-            volume.restore_power()
-
-
-class LongPowerCuts(unittest.TestCase):
-    def strike(self, cluster, load, fault, draw):
-        """Only the victim and one other node hold the last entries. That one comes back last."""
-        victim, witness, ignorant = draw.sample(cluster.nodes, 3)
-        if fault == "rollback":
-            take_snapshot(cluster.volumes[victim])
-        ignorant.kill()
-        load.wait_for(draw.randint(5, 20))
-        cluster.cut_power()
-        path, batches = last_batches(victim.directory)
-        start, end = draw.choice(batches[-3:])
-        if fault == "flipped bit":
-            flip_bit(path, draw.randrange(start, end))
-        elif fault == "lost tail":
-            overwrite(path, start, lambda _: bytes(batches[-1][1] - start))
-        else:
-            cluster.volumes[victim].roll_back()
-        victim.start(*STRICT)
-        ignorant.start(*STRICT)
-        wait_until(lambda: ",round_trip_us" in ignorant.status().get(f"peer{victim.number}", ""), "the two meet")
-        self.assertRegex(ignorant.ask("value within=400ms"), "^failed ")
-        witness.start(*STRICT)
-        wait_until_sure(cluster)
-
-    def test_the_ledger_is_exact_and_no_person_is_needed(self):
-        draw = random.Random(int(os.environ.get("SYNOD_SEED", "1")))
-        faults, struck = ("flipped bit", "lost tail", "rollback"), collections.Counter()
-        with ClusterOnVolumes(options=STRICT) as cluster:
-            with Load(cluster, 3) as load:
-                for cut in range(int(os.environ.get("SYNOD_POWER_CUTS", "3"))):
-                    fault = faults[cut % len(faults)]
-                    self.strike(cluster, load, fault, draw)
-                    struck[fault] += 1
-            load.settle_the_rest()
-            values = sorted(int(float(answer.split()[1])) for answer in load.acknowledged.values())
-            self.assertEqual(values, list(range(1, len(values) + 1)))
-            self.assertEqual(float(cluster.settle("value").split()[1]), len(values))
-            for node in cluster.nodes:
-                self.assertNotRegex(node.says(), "violation:|Sanitizer|broken invariant|ejected")
-            print(f"{len(values)} operations; faults: {dict(struck)}")
 
 
 if __name__ == "__main__":

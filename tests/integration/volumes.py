@@ -9,18 +9,12 @@ import tempfile
 
 
 class Directory:
-    """A plain directory. A power cut takes nothing that the process has written."""
+    """A plain directory, which can be rolled back."""
 
     def __init__(self, node):
         self.node = node
         self.kept = None
         self.contents = {}
-
-    def cut_power(self):
-        pass
-
-    def restore_power(self):
-        pass
 
     def take_snapshot(self):
         """Requires: the node is not running, or is suspended."""
@@ -44,9 +38,6 @@ class Directory:
             with open(path, "wb") as file:
                 file.write(content)
                 file.truncate(size)
-
-    def close(self):
-        pass
 
 
 class Ext4:
@@ -72,25 +63,9 @@ class Ext4:
         self.close()
         subprocess.run(["mount", "-o", "loop,discard", self.image, self.mounted], check=True)
 
-    def take_snapshot(self):
-        subprocess.run(["fsfreeze", "--freeze", self.mounted], check=True)
-        try:
-            self.copy(self.image, self.image.with_suffix(".old"))
-        finally:
-            subprocess.run(["fsfreeze", "--unfreeze", self.mounted], check=True)
-
-    def roll_back(self):
-        self.close()
-        self.copy(self.image.with_suffix(".old"), self.image)
-        self.restore_power()
-
     def close(self):
         if os.path.ismount(self.mounted):
             subprocess.run(["umount", self.mounted], check=True)
-
-    @staticmethod
-    def copy(source, target):
-        subprocess.run(["cp", "--sparse=always", "--remove-destination", source, target], check=True)
 
 
 def batches_in(path):
