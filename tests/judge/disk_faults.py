@@ -128,7 +128,8 @@ class DroppedWriteInDatabase(_DatabaseFault):
 
     def spoil(self) -> None:
         self.victim.may_answer_wrongly = True
-        self.drop(self.scene.last_writes(self.victim), self.victim.volume.database, "last")
+        overwrites = [each for each in self.scene.last_writes(self.victim) if any(each.old)]
+        self.drop(overwrites, self.victim.volume.database, "last")
 
 
 class MissingDatabase(_DatabaseFault):

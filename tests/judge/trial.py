@@ -1,6 +1,6 @@
 """The life of one cluster: it is founded, grows old, and is struck until the time is over.
 
-`run` starts this program in a network namespace of its own: trial.py SETUP SEED SECONDS SKIPS PREFIX FOLDER
+main.py starts this program in a network namespace of its own: trial.py SETUP SEED SECONDS SKIPS PREFIX FOLDER
 """
 import itertools
 import os

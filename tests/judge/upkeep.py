@@ -3,6 +3,7 @@ import collections
 import contextlib
 import pathlib
 import random
+import re
 import time
 
 from client import Failed
@@ -77,10 +78,19 @@ def skip_failed_entry(cluster: Cluster, log: int) -> bool:
         if round := machine.status(log).get("failed_round"):
             failing[round].append(machine)
     for round, machines in failing.items():
-        if len(machines) > cluster.copies // 2 and machines[0].ask(f"skip {round}", log).startswith("ok"):
+        if len(machines) > cluster.copies // 2 and _skip(cluster, machines[0], log, round):
             cluster.story.counts["skips"] += 1
             return True
     return False
+
+
+def _skip(cluster: Cluster, machine: Machine, log: int, round: str) -> bool:
+    """No program can apply the entry, so the operator vouches for other nodes if the answer asks for that."""
+    answer = machine.ask(f"skip {round}", log)
+    if advice := re.search(rf"skip {round} without( \d+)+", answer):
+        cluster.story.tell(f"the operator follows this advice: {answer}")
+        answer = machine.ask(advice[0], log)
+    return answer.startswith("ok")
 
 
 class Poisoner:
