@@ -95,6 +95,7 @@ constexpr Mutant kMutantList[] = {
     {"floor-excuses-its-node", "H12 H30",
      "unsure nodes do without the votes of a node with a hole"},
     {"files-aside-count-as-lost", "H32", "unsure nodes do without a node that has set files aside"},
+    {"files-aside-answer", "H32 H33", "a node with files aside says that it has nothing later"},
     {"unsure-node-acts-alone", "H33", "an unsure node that is a quorum alone asks no other node"},
     {"lone-node-gives-up-waiting", "H33", "such a node waits only briefly for its list"},
     {"lone-node-does-not-listen", "H33", "such a node does not wait for calls of unlisted members"},

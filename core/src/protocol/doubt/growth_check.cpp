@@ -10,6 +10,12 @@
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
+namespace {
+
+// The upper half of a question's nonce. It tells the question from the fetch of a node that lags.
+constexpr std::uint64_t kQuestionTag = 0x67726f77;
+
+}  // namespace
 
 // --- Asking before the first vote.
 
@@ -122,11 +128,21 @@ std::string GrowthCheck::explain(const std::vector<NodeId>& awaited) const {
   if (needed.empty()) {
     return cause + ". It listens for a few seconds whether the cluster has grown, and then votes";
   }
-  return cause + ". The cluster may have grown since, so this node does not vote until " +
-         list_of_nodes(needed, " and ") + (needed.size() == 1 ? " has" : " have") +
-         " answered. Start the missing nodes; an empty directory will do for one that has never "
-         "joined. Only if you are certain that the cluster has not grown, restart this node once "
-         "with `--doubt never`: otherwise that makes a second cluster";
+  const std::string wait =
+      cause + ". The cluster may have grown since, so this node does not vote until " +
+      list_of_nodes(needed, " and ") + (needed.size() == 1 ? " has" : " have") +
+      " answered. Start the missing nodes; an empty directory will do for one that has never "
+      "joined. A node that has set files aside does not answer, because those may hold later "
+      "entries. ";
+  if (is_one_of_many(shared_.options)) {
+    return wait +
+           "If a machine is gone for good, run `synod groups recover` here "
+           "(docs/how-to/groups-backups.md)";
+  }
+  return wait +
+         "In that case, recover from all directories (docs/how-to/recover.md). Only if you are "
+         "certain that the cluster has not grown, restart this node once with `--doubt never`: "
+         "otherwise that makes a second cluster";
 }
 
 // The first answer brings the entry that this node has applied last. If the two differ, an earlier
@@ -142,7 +158,16 @@ void GrowthCheck::ask(NodeId node) {
 
 // An answer that an earlier process asked for would say nothing about the present.
 std::uint64_t GrowthCheck::nonce_for(NodeId node) const {
-  return mix(mix(~shared_.options.seed) ^ node.value());
+  return kQuestionTag << 32 | mix(mix(~shared_.options.seed) ^ node.value()) >> 32;
+}
+
+bool GrowthCheck::is_question(const Fetch& fetch) { return fetch.nonce >> 32 == kQuestionTag; }
+
+std::vector<NodeId> GrowthCheck::with_further(std::vector<NodeId> sources) const {
+  for (const auto& [node, settled_to] : answers_) {
+    if (settled_to > learner_.applied()) add_once(sources, node);
+  }
+  return sources;
 }
 
 void GrowthCheck::on(NodeId from, const Entries& entries, bool votes) {
@@ -162,7 +187,9 @@ void GrowthCheck::on(NodeId from, const Entries& entries, bool votes) {
 // One frame from any address must not stop the node, so a caller outside the list has to answer a
 // question first (H29).
 void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
-  if (!report.may_campaign || lone_electorate() == nullptr || was_ever_a_member(from)) return;
+  if (!report.may_campaign || lone_electorate() == nullptr) return;
+  // A node that has only missed its removal has not applied that far.
+  if (!electorates_.is_outside_from(from, report.applied.next())) return;
   if (electorates_.welcomes(from) || std::ranges::count(listed(), from) > 0) {
     judge(from, report.applied, votes);
     if (phase_ == Phase::kAsking && report.applied > learner_.applied())
@@ -176,32 +203,29 @@ void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
   ask(from);
 }
 
-bool GrowthCheck::was_ever_a_member(NodeId node) const {
-  return electorates_.last_chosen(node) != Incarnation(0) || electorates_.was_dismissed(node) ||
-         std::ranges::count(electorates_.members_known(), node) > 0;
-}
-
 // The claimant has applied the entry that made it a member. If this node has applied as much, their
 // logs differ. Otherwise the claimant may know of a round that could not be chosen without a vote
 // that this node lacks. A node that still asks then catches up, but one that votes may have used
 // that round again.
 void GrowthCheck::judge(NodeId claimant, RoundNum applied, bool votes) {
-  if (!learner_.has_state() || learner_.is_below_floor() || was_ever_a_member(claimant)) return;
+  if (!learner_.has_state() || learner_.is_below_floor()) return;
+  if (!electorates_.is_outside_from(claimant, applied.next())) return;
   const RoundNum untouched = std::max(learner_.end(), acceptor_.accepted_end());
   const ElectoratePtr& electorate = electorates_.at(untouched);
   const bool has_forgotten =
       applied >= untouched && electorate != nullptr &&
       !electorate->is_phase2_quorum(electorate->all() & ~electorate->bit_of(shared_.options.id));
   if (applied > learner_.applied() && !(has_forgotten && votes)) return;
-  report_second_history("node " + to_string(claimant) +
-                        " is a member of this cluster, but this node's log has never admitted it");
+  report_second_history(
+      "node " + to_string(claimant) +
+      " is a member of this cluster, but this node's log does not have it as one");
 }
 
 void GrowthCheck::report_second_history(const std::string& proof) {
   violations_.report(
       proof +
       ". This node's directory was probably rolled back to a time when it was a quorum alone. The "
-      "other nodes keep running, and lack whatever this node has acknowledged since. Keep the "
+      "other nodes keep running, and may lack what this node has acknowledged since. Keep the "
       "directory, and follow docs/how-to/recover.md");
 }
 

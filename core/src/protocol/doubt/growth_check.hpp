@@ -41,11 +41,18 @@ class GrowthCheck {
   // empty text if it may. Call it whenever the node's participation is brought up to date.
   [[nodiscard]] std::string review();
   [[nodiscard]] Timestamp deadline() const;
+  [[nodiscard]] bool is_asking() const { return phase_ == Phase::kAsking; }
+  // `sources`, and the nodes whose answers were further than this node is.
+  [[nodiscard]] std::vector<NodeId> with_further(std::vector<NodeId> sources) const;
+  // Whether another node's GrowthCheck has sent this.
+  [[nodiscard]] static bool is_question(const Fetch& fetch);
 
   // Call it for each beat of a node that is no member. `votes` says whether this node does.
   void on(NodeId from, const PeerReport& report, bool votes);
+  // This node's entries may be of another history than the caller's, so it must not offer them.
+  [[nodiscard]] bool has_open_claim(NodeId caller) const { return claims_.contains(caller); }
   // Whether on() needs the answers to fetches, also those of nodes that this one does not know.
-  [[nodiscard]] bool awaits_answers() const { return phase_ == Phase::kAsking || !claims_.empty(); }
+  [[nodiscard]] bool awaits_answers() const { return is_asking() || !claims_.empty(); }
   void on(NodeId from, const Entries& entries, bool votes);
 
  private:
@@ -54,7 +61,7 @@ class GrowthCheck {
     kAsking,
     kOver,  // The node has got its answers, and does not ask again in this process.
   };
-  // A node that this node's log has never had as a member says that it is one.
+  // A node says that it is a member in a round in which this node's log does not have it as one.
   struct Claim {
     RoundNum applied;  // By the claimant, whose log has it as a member in the round after this one.
     Timestamp heard_at;
@@ -75,7 +82,6 @@ class GrowthCheck {
   void ask(NodeId node);
   [[nodiscard]] std::uint64_t nonce_for(NodeId node) const;
 
-  [[nodiscard]] bool was_ever_a_member(NodeId node) const;
   // Stops this node if the claim proves that its log is not the cluster's.
   void judge(NodeId claimant, RoundNum applied, bool votes);
   void report_second_history(const std::string& proof);

@@ -6,6 +6,7 @@
 
 #include "base/add_once.hpp"
 
+#include "protocol/shared/electorates.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {

@@ -226,8 +226,12 @@ void Replica::Implementation::settle() {
   if (may_fetch() && !rest_.is_resting()) {
     // A node that founded the cluster alone may know no other node, and still need a snapshot.
     const std::vector<NodeId>& known = sources_.all();
-    known.empty() ? fetcher_.settle(learner_.settled_to(), strangers_.with_trusted({}))
-                  : fetcher_.settle(learner_.settled_to(), known);
+    if (growth_.is_asking()) {
+      fetcher_.settle(learner_.settled_to(), growth_.with_further(known));
+    } else {
+      known.empty() ? fetcher_.settle(learner_.settled_to(), strangers_.with_trusted({}))
+                    : fetcher_.settle(learner_.settled_to(), known);
+    }
   }
   if (lacks_state()) {
     const std::vector<NodeId>& right = fetcher_.right_sources();

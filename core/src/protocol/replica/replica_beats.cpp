@@ -87,7 +87,10 @@ void Replica::Implementation::warn_if_out_of_touch() {
 // A node that this one does not know gets its echo, too: it may have been removed without hearing
 // of it.
 void Replica::Implementation::on(From from, const Beat& beat) {
-  if (!electorates_.has_member(from.first)) growth_.on(from.first, beat.report, may_vote());
+  if (!electorates_.has_member(from.first)) {
+    growth_.on(from.first, beat.report, may_vote());
+    if (growth_.has_open_claim(from.first)) return;
+  }
   if (knows(from.first)) heed(from, beat);
   follow_leader();
   if (is_last_summary(from.first, beat)) return;

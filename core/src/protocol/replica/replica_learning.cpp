@@ -144,6 +144,9 @@ void Replica::Implementation::stop_serving() {
 // --- Fetching.
 
 void Replica::Implementation::on(From from, const Fetch& fetch) {
+  if (growth_.has_open_claim(from.first)) return;
+  // The files may hold later rounds than the answer would name (H32).
+  if (GrowthCheck::is_question(fetch) && participant_.has_files_aside()) return;
   doorkeeper_.charge(from.first, fetch_server_.serve(from.first, fetch));
 }
 

@@ -204,6 +204,13 @@ bool Electorates::was_dismissed(NodeId node) const {
                      [node](const IncarnationChange& change) { return change.node == node; });
 }
 
+// The last change of a node that is no member is the one by which it left.
+bool Electorates::is_outside_from(NodeId node, RoundNum round) const {
+  if (has_member(node)) return false;
+  const IncarnationChange* const left = change_in_force(node, RoundNum::max());
+  return left == nullptr || left->from <= round;
+}
+
 [[gnu::noinline]] void Electorates::add(RoundNum round,
                                         const std::shared_ptr<const Cluster>& cluster) {
   const std::shared_ptr<const Cluster>& before = newest_cluster();

@@ -96,6 +96,8 @@ class Electorates {
   [[nodiscard]] bool needs_no_memory(const Member& member) const;
   // Whether `node` was a member, and has not been admitted again since.
   [[nodiscard]] bool was_dismissed(NodeId node) const;
+  // Whether the log has `node` as no member in `round`, nor in any later round that it knows.
+  [[nodiscard]] bool is_outside_from(NodeId node, RoundNum round) const;
   // The voters that `change` would give.
   [[nodiscard]] Electorate electorate_after(const MembersChange& change) const;
   // Applies an entry that was chosen in `chosen_in`. On every node it takes effect in the first

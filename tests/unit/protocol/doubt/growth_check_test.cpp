@@ -143,10 +143,27 @@ TEST_F(GrowthCheckTest, AMemberThatIsNoFurtherProvesAnotherLog) {
   EXPECT_TRUE(violations_.any());
 }
 
+TEST_F(GrowthCheckTest, ARemovedNodeProvesAnotherLogOnlyIfItIsAMemberAfterItsRemoval) {
+  options_.peers = {n(2)};
+  parts_.state.wanted = std::make_shared<const Cluster>(cluster_of({1}));
+  found({.members = {{{.id = n(1)}, kFirst}, {{.id = n(2)}, memory_of(2)}}, .policy = {}});
+  MembersChange removal = change_to(cluster_of({1}), {});
+  removal.wish = electorates_.wishes();
+  ASSERT_TRUE(electorates_.change(removal, r(5)));  // It takes effect in round 11.
+  electorates_.extend(r(20), parts_.state.wanted);
+  parts_.apply_to(15);
+  EXPECT_EQ(after_silence(), "") << "a list may name a node that is gone";
+  claim(2, 9, true);
+  EXPECT_FALSE(violations_.any());
+  claim(2, 10, true);
+  EXPECT_TRUE(violations_.any());
+}
+
 TEST_F(GrowthCheckTest, AnUnlistedCallerMustAnswerBeforeItStopsTheNode) {
   found();
   claim(9, 9, true);
   EXPECT_FALSE(violations_.any());
+  EXPECT_TRUE(check_.has_open_claim(n(9)));
   answer(9, 9, true);
   EXPECT_THAT(violations_.first(), HasSubstr("node 9 is a member of this cluster"));
 }
