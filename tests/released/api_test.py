@@ -1,5 +1,5 @@
 """Programs that were written against the releases compile, link and pass with the installed package."""
-from case import EC18C245, PREFIX, V0_2, WORK, Case, free_ports
+from case import EC18C245, PREFIX, V0_2, V0_3, WORK, Case, free_ports, since
 
 
 class Consumer(Case):
@@ -19,7 +19,7 @@ class Programs(Consumer):
 
 
 class WithProgram(Consumer):
-    """For a release that has one program."""
+    """Each release after 0.2 has one program."""
     release = None
 
     def program_of(self, release):
@@ -27,7 +27,7 @@ class WithProgram(Consumer):
         return str(WORK / f"api-{release.name}/program")
 
     def build_programs(self):
-        for release in [EC18C245]:
+        for release in since(EC18C245):
             self.program_of(release)
 
     def run_program(self, *words, status=0):
@@ -52,3 +52,13 @@ class Program_ec18c245(WithProgram):
 
     def test_server_of_groups(self):
         self.check("groups-server")
+
+
+class Program_0_3(WithProgram):
+    release = V0_3
+
+    def test_voter_communicator_skip_and_feed(self):
+        self.check("node")
+
+    def test_racks_and_suspended_groups(self):
+        self.check("host")

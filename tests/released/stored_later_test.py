@@ -5,6 +5,7 @@ import shutil
 from api_test import WithProgram
 from case import EC18C245, V0_3, for_each, since
 from services import Calculator, Ledger, Shards, Sql, Store
+from tallies import DyingTally, OldTally, Racks, Tally, TallyInRocksDb
 
 
 class Unpacking(WithProgram):
@@ -94,6 +95,60 @@ class SqlWithTimeAndRandomNumbers(Opening, Serving):
 
     def test_a_database_behind_its_journal_gets_the_same_values_again(self):
         self.open_directory("behind")
+
+
+@for_each(*since(V0_3))
+class SkippedRounds(Opening, Serving):
+    kind = Tally
+
+
+@for_each(*since(V0_3))
+class ManySkippedRounds(Opening, Serving):
+    kind = OldTally
+
+
+@for_each(*since(V0_3))
+class SkippedRoundsInRocksDb(Opening, Serving):
+    kind = TallyInRocksDb
+
+
+@for_each(*since(V0_3))
+class GroupsInRacks(Opening, Serving):
+    kind = Racks
+
+    def test_the_catalog_knows_the_rack_of_a_machine_that_is_down(self):
+        self.unpack_directory("stopped")
+        for number in (1, 2, 3):
+            self.service.start_node(number)
+        self.service.nodes[1].wait_for("serving clients")
+        self.assertEqual(self.service.talk(1, 1, "new"), ["ok"])  # So the machine has read the catalog.
+        self.assertEqual(self.service.ask(["machines", "zone", "rack"]), list(map(list, Racks.places.values())))
+
+    def test_a_suspended_group_stays_so_and_keeps_its_data(self):
+        expected = self.unpack_directory("suspended")
+        for number in self.service.numbers:
+            self.service.start_node(number)
+        self.service.wait_until_suspended(expected["group"])
+        self.service.admin("groups", "resume", expected["group"])
+        self.service.settle()
+        self.compare(expected["contents"])
+
+
+@for_each(*since(V0_3))
+class NoteOfDeaths(Serving):
+    kind = DyingTally
+
+    def test_a_corrected_program_applies_the_entry(self):
+        expected = self.unpack_directory("held")
+        self.service.start(environment={"TALLY_CORRECTED": 1})
+        self.compare(expected["corrected"])
+
+    def test_a_program_that_still_dies_lets_the_operator_skip_it(self):
+        expected = self.unpack_directory("held")
+        self.assertEqual(self.service.start_until_it_holds(), expected["round"])
+        self.service.admin("skip", expected["round"])
+        self.service.settle()
+        self.compare(expected["skipped"])
 
 
 class RocksDb_ec18c245(Unpacking):

@@ -72,7 +72,7 @@ def is_reused(segment):
 
 class Keeping(WithProgram):
     def keep(self, name, part):
-        with tarfile.open(LATEST.folder / f"data/{name}.tar.xz", "w:xz") as archive:
+        with tarfile.open(LATEST.folder / f"data/{name}.tar.xz", "w:xz", preset=1) as archive:
             archive.add(self.folder / part, part, filter=data.without_owner)
 
     def expect(self, name, answers):
