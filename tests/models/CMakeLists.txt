@@ -10,6 +10,7 @@ add_test(NAME models.self_test
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run_test.py)
 add_test(NAME models.state_on_disk COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/state_on_disk.py)
 add_test(NAME models.reused_segment COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reused_segment.py)
+add_test(NAME models.page_versions COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/page_versions.py)
 add_test(NAME models.rest COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/rest.py)
 add_test(NAME models.placement COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/placement.py)
 add_test(NAME models.refounding COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refounding.py)
@@ -19,4 +20,4 @@ add_test(NAME models.growth COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOUR
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
                      models.placement models.refounding models.recovery models.skip models.growth
-                     PROPERTIES LABELS models TIMEOUT 600)
+                     models.page_versions PROPERTIES LABELS models TIMEOUT 600)
