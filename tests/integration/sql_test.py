@@ -98,6 +98,8 @@ class Moving(SqlCase):
             self.assertIn("its pages get no checksums", self.found())
             self.assertEqual(self.sql("INSERT INTO u VALUES (1) RETURNING b", nodes=self.nodes[1:2]), (0, "1\n", ""))
             self.assertEqual(self.sql("SELECT b FROM u", nodes=self.nodes[1:2]), (0, "1\n", ""))
+            self.assertTrue(self.nodes[1].status()["engine"].endswith("+unchecked"))
+            self.nodes[1].process.wait_for("has no checksums")
             self.assertEqual(tool("export", self.nodes[1].directory / "sql.db", plain), (0, ""))
             with connect_with_own_code(plain) as database:
                 self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
@@ -159,6 +161,45 @@ class Moving(SqlCase):
         node.process.wait_for("has replaced its damaged database")
         self.assertEqual(self.sql("SELECT a FROM t", nodes=[node]), (0, "balance 100\n", ""))
         self.assertRegex(node.tell("versions"), r"^ok (?!.*failed)")
+
+    def test_an_older_page_is_neither_served_nor_passed_on(self):
+        self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('balance 100')")
+        self.found()
+        node, query = self.nodes[1], "SELECT a FROM t"
+        file = node.directory / "sql.db"
+        self.assertEqual(self.sql(query, nodes=[node]), (0, "balance 100\n", ""))
+        older = file.read_bytes()
+        page = older.index(b"balance 100") // 4096 * 4096
+        self.assertEqual(self.sql("UPDATE t SET a = 'balance 7'", nodes=[node]), (0, "", ""))
+        node.process.stop()
+        with file.open("r+b") as opened:
+            os.pwrite(opened.fileno(), older[page:page + 4096], page)
+        for words in (("export", file, self.folder / "plain.db"), ("rewrite", file)):
+            self.assertIn("has lost a write", tool(*words)[1])
+        node.start()
+        self.assertNotIn("100", self.sql(query, nodes=[node])[1])
+        node.process.wait_for("has replaced its damaged database")
+        self.assertEqual(self.sql(query, nodes=[node]), (0, "balance 7\n", ""))
+        self.assertEqual(node.status()["damage_found"], "1")
+
+    def test_a_file_that_reserves_more_bytes_than_a_checksum_needs_gets_them(self):
+        self.make_file("PRAGMA user_version = 1")
+        with self.file.open("r+b") as opened:  # The reserved bytes, and the end of the empty schema's page.
+            os.pwrite(opened.fileno(), bytes([32]), 20)
+            os.pwrite(opened.fileno(), (4096 - 32).to_bytes(2, "big"), 105)
+        self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('balance 100')")
+        self.assertNotIn("warning", self.found())
+        node, plain = self.nodes[0], self.folder / "plain.db"
+        file = node.directory / "sql.db"
+        self.assertEqual(self.sql("INSERT INTO t VALUES (zeroblob(9000))", nodes=[node]), (0, "", ""))
+        self.assertTrue(node.status()["engine"].endswith("+checksums"))
+        node.process.stop()
+        self.assertEqual(tool("rewrite", file), (0, ""))
+        self.assertEqual(file.read_bytes()[20], 32)
+        self.assertEqual(tool("export", file, plain), (0, ""))
+        self.assertEqual(dump_at(plain), dump_at(file))
+        file.write_bytes(file.read_bytes().replace(b"balance 100", b"balance 900"))
+        self.assertIn("does not match its checksum", tool("export", file, self.folder / "wrong.db")[1])
 
     def test_a_founding_that_fails_can_be_repeated(self):
         self.make_file()

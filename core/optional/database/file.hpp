@@ -83,6 +83,10 @@ class File {
     return done;
   }
 
+  void truncate() const {
+    if (::ftruncate(descriptor_, 0) != 0) fail_on_file("truncate", path_);
+  }
+
   // Lets the disk work meanwhile, so that sync() has little left to do. That reports the errors.
   void start_sync() const { ::sync_file_range(descriptor_, 0, 0, SYNC_FILE_RANGE_WRITE); }
 

@@ -69,16 +69,40 @@ void SqliteCheckpointer::on_commit(std::int64_t frames) {
   }
 }
 
-int SqliteCheckpointer::checkpoint(int mode) {
-  return watch_.exclude_checks([&] {
-    return sqlite3_wal_checkpoint_v2(connection_.handle(), "main", mode, nullptr, nullptr);
+void SqliteCheckpointer::before_close() {
+  if (connection_.versions() == nullptr) return;
+  if (pass_.valid()) pass_.wait();
+  int frames_left = 0;
+  if (!note(checkpoint(SQLITE_CHECKPOINT_PASSIVE, &frames_left)) || frames_left != 0) return;
+  update_versions([](PageVersions& versions) { versions.end_log(); });
+}
+
+int SqliteCheckpointer::checkpoint(int mode, int* frames_left) {
+  int frames = 0;
+  int copied = 0;
+  const int code = watch_.exclude_checks([&] {
+    return sqlite3_wal_checkpoint_v2(connection_.handle(), "main", mode, &frames, &copied);
   });
+  if (frames_left != nullptr) *frames_left = frames - copied;
+  update_versions([](PageVersions& versions) { versions.after_checkpoint(); });
+  return code;
+}
+
+void SqliteCheckpointer::update_versions(absl::FunctionRef<void(PageVersions&)> update) {
+  if (connection_.versions() == nullptr) return;
+  const absl::Status status = catch_sql_errors(connection_.path(), [&] {
+    update(*connection_.versions());
+    return absl::OkStatus();
+  });
+  const std::lock_guard lock(mutex_);
+  if (!will_pass(status)) failure_.Update(status);
 }
 
 void SqliteCheckpointer::run_pass() {
   if (!note(checkpoint(SQLITE_CHECKPOINT_PASSIVE))) return;
   // SQLite syncs the file only after the last frame, and would leave that to the writer.
   note(file_->pMethods->xSync(file_, SQLITE_SYNC_NORMAL));
+  update_versions([](PageVersions& versions) { versions.sync(); });
 }
 
 bool SqliteCheckpointer::is_idle() const {

@@ -10,6 +10,8 @@
 #include <mutex>
 #include <string>
 
+#include <absl/functional/function_ref.h>
+
 #include "sqlite/checks/file_watch.hpp"
 #include "sqlite/connection.hpp"
 
@@ -40,6 +42,9 @@ class SqliteCheckpointer {
   // Between transactions. The file gets its size only from a checkpoint of the whole log.
   void after_shrinking() { std::ignore = restart_log(false); }
 
+  // Copies the whole log if no reader is in the way, and then records that the file is whole.
+  void before_close();
+
   // Of the log, beyond twice its limit.
   [[nodiscard]] std::uint64_t bytes_beyond_bound() const {
     return frames_ > 2 * frames_max_ ? std::uint64_t(frames_ - 2 * frames_max_) * frame_bytes_ : 0;
@@ -54,7 +59,9 @@ class SqliteCheckpointer {
  private:
   void on_commit(std::int64_t frames);
   void run_pass();
-  [[nodiscard]] int checkpoint(int mode);
+  [[nodiscard]] int checkpoint(int mode, int* frames_left = nullptr);
+  // Does nothing if the file has no versions. Remembers a lasting error.
+  void update_versions(absl::FunctionRef<void(PageVersions&)> update);
   [[nodiscard]] bool is_idle() const;
   // Returns SQLite's result code.
   [[nodiscard]] int restart_log(bool waits_for_views);

@@ -31,6 +31,7 @@ SqlConnection::SqlConnection(SqlFile file, Role role, const SqliteOptions& optio
   if (opened == nullptr) throw std::bad_alloc();
   check(note_unreadable(code, path(), &damage()));
   report_damage_to(opened, &damage());
+  check_versions_with(opened, file_.versions);
   set_up(options);
 }
 
@@ -129,7 +130,9 @@ void SqlConnection::commit() {
   database::require(trouble());
   // That page may be free now, and would stay a hole in the file, without a trailer.
   if (set_committed_pages(handle(), UINT32_MAX)) run_own("PRAGMA incremental_vacuum");
+  const std::uint64_t round = versions() == nullptr ? 0 : read_sql_round(*this);
   run_own("COMMIT");
+  if (versions() != nullptr) versions()->on_commit(round);
   is_in_transaction_ = false;
   entry_->after_commit();
 }
@@ -139,6 +142,7 @@ void SqlConnection::roll_back() {
   if (sqlite3_get_autocommit(handle()) == 0) force("ROLLBACK");
   if (!std::exchange(is_in_transaction_, false) || entry_ == nullptr) return;
   set_committed_pages(handle(), UINT32_MAX);
+  if (versions() != nullptr) versions()->on_roll_back();
   entry_->after_roll_back();
 }
 
@@ -204,6 +208,10 @@ absl::Status SqlConnection::trouble() const {
 void SqlConnection::require_no_trouble() {
   const bool has_ended = is_in_transaction_ && sqlite3_get_autocommit(handle()) != 0;
   if (!trouble_.ok() || has_ended) throw SqlError(SQLITE_ABORT, std::string(trouble().message()));
+}
+
+PageVersions* SqlConnection::versions() const {
+  return checked_page_bytes(handle()) == 0 ? nullptr : file_.versions.get();
 }
 
 void SqlConnection::tidy_on_close() {

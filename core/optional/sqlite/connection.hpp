@@ -19,6 +19,7 @@
 #include <synod/sqlite.hpp>
 
 #include "database/damage.hpp"
+#include "sqlite/checks/page_versions.hpp"
 #include "sqlite/entry/commands.hpp"
 #include "sqlite/guard.hpp"
 
@@ -36,6 +37,7 @@ struct SqlFile {
   std::string path;
   std::shared_ptr<database::Damage> damage = std::make_shared<database::Damage>();
   Layout layout = Layout::kEarly;
+  std::shared_ptr<PageVersions> versions = nullptr;  // Null in a simulation.
 };
 
 // Where an error comes from. By default, that is not known.
@@ -104,6 +106,8 @@ class SqlConnection {
   [[nodiscard]] const std::string& path() const { return file_.path; }
   [[nodiscard]] const SqlFile& file() const { return file_; }
   [[nodiscard]] database::Damage& damage() const { return *file_.damage; }
+  // Null in a simulation, and if the file's pages have no trailers.
+  [[nodiscard]] PageVersions* versions() const;
   // Only a writer has one.
   [[nodiscard]] SqlEntry& entry() const { return *entry_; }
 

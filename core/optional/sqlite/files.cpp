@@ -32,6 +32,20 @@ void remove_unreadable_index(const std::string& path) {
   }
 }
 
+// Notes as damage what the log or the file has lost while no node had them open.
+void check_opened_file(SqlConnection& writer, PageVersions& versions) {
+  check_recovered_log(writer);
+  const std::string& path = writer.path();
+  const OpenedCommit commit{read_log_state(writer.handle(), path),
+                            has_sql_head_table(writer) ? read_sql_round(writer) : 0};
+  versions.adopt(
+      VersionFile::find(path), path, [&] { return commit; }, writer.damage());
+  versions.load_log(path, commit.log, checked_page_bytes(writer.handle()), writer.damage());
+  // The pages that SQLite has read so far were not compared with their versions.
+  writer.check(sqlite3_db_release_memory(writer.handle()));
+  writer.run_own("SELECT sum(length(sql)) FROM sqlite_schema");
+}
+
 }  // namespace
 
 SqliteFiles::SqliteFiles(std::string path, SqliteOptions options)
@@ -42,8 +56,7 @@ SqliteFiles::SqliteFiles(std::string path, SqliteOptions options)
 
 SqliteFiles::~SqliteFiles() {
   if (!options_.simulated) SqliteOpenFiles::of_process().forget(*this);
-  if (live_ != nullptr && failure_.ok() && live_->check_files().ok())
-    live_->writer().tidy_on_close();
+  if (live_ != nullptr && failure_.ok() && live_->check_files().ok()) live_->tidy_on_close();
 }
 
 // --- Opening.
@@ -71,8 +84,7 @@ std::vector<HeadRow> SqliteFiles::open() {
 
 std::vector<HeadRow> SqliteFiles::open_live_file() {
   if (database::exists(path_ + "-ready")) finish_promotion();
-  // The mark concerns a file that is gone.
-  if (!database::exists(path_)) database::remove_file(path_ + "-damaged");
+  if (!database::exists(path_)) remove_notes();
   remove_unreadable_index(path_ + "-shm");
   // A killed process may have renamed the file without a sync. A new log must not outlast that.
   sync_directory();
@@ -104,8 +116,7 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   // SQLite would report the error of a second attempt, which is only for reading.
   if (!database::exists(path_)) database::create_file(path_);
   std::unique_ptr<SqlConnection> writer = connect_writer(file);
-  if (checked_page_bytes(writer->handle()) != 0 && !options_.simulated)
-    check_recovered_log(*writer);
+  if (PageVersions* const versions = writer->versions()) check_opened_file(*writer, *versions);
   std::vector<HeadRow> rows = read_sql_head(*writer);
   database::require(file.damage->status());
   if (rows.empty() && has_sql_data(*writer)) {
@@ -117,15 +128,27 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   remove_with_logs(path_ + "-incoming");
   live_ = make_live(std::move(writer));
   is_blank_ = rows.empty();
+  if (!is_blank_) warn_if_unchecked();
   return rows;
 }
 
 SqlFile SqliteFiles::live_file() const {
-  return {path_, std::make_shared<database::Damage>(path_ + "-damaged")};
+  SqlFile file = file_at(path_);
+  file.damage = std::make_shared<database::Damage>(path_ + "-damaged");
+  return file;
+}
+
+SqlFile SqliteFiles::file_at(std::string path) const {
+  SqlFile file{std::move(path)};
+  if (!options_.simulated) file.versions = std::make_shared<PageVersions>();
+  return file;
+}
+
+void SqliteFiles::remove_notes() const {
+  for (const char* suffix : {"-damaged", kVersionsSuffix}) database::remove_file(path_ + suffix);
 }
 
 std::shared_ptr<SqliteLiveFile> SqliteFiles::make_live(std::unique_ptr<SqlConnection> writer) {
-  has_checksums_ = checked_page_bytes(writer->handle()) != 0;
   return std::make_shared<SqliteLiveFile>(std::move(writer), options_,
                                           [this](std::string text) { warn(std::move(text)); });
 }
@@ -174,7 +197,7 @@ void SqliteFiles::begin() {
   if (live_ == nullptr) return;
   // Only now is it known that no earlier release will write to the file.
   if (is_blank_ && format_ >= kEntryRulesFormat) return start_empty_successor();
-  warn_if_unchecked();
+  if (format_ >= kEntryRulesFormat) warn_if_unchecked();
   const absl::Status status = catch_sql_errors(path_, [&] {
     live_->begin();
     return absl::OkStatus();
@@ -198,6 +221,7 @@ void SqliteFiles::commit(std::span<const HeadRow> rows) {
   }
   if (receiver_) receiver_->commit();
   is_blank_ = false;
+  note_checksums();
   verdicts_.clear();
   bytes_kept_for_views_ = live_->bytes_kept_for_views();
   release();
@@ -236,12 +260,19 @@ void SqliteFiles::apply_stamp(std::span<const std::byte> bytes) {
   if (std::string text = stamper_.compare(*stamp); !text.empty()) warn(std::move(text));
 }
 
+void SqliteFiles::note_checksums() {
+  const bool has_them = checked_page_bytes(live_->writer().handle()) != 0;
+  checksums_ = has_them ? Checksums::kPresent : Checksums::kAbsent;
+  if (has_them) has_warned_of_checksums_ = false;
+}
+
 void SqliteFiles::warn_if_unchecked() {
-  if (has_checksums_ || format_ < kEntryRulesFormat || options_.simulated) return;
+  note_checksums();
+  if (checksums_ == Checksums::kPresent || options_.simulated) return;
   if (std::exchange(has_warned_of_checksums_, true)) return;
   warn(path_ +
        " has no checksums, so damage in it can go unnoticed: stop the node, and run `synod-sqlite "
-       "rewrite` on it");
+       "rewrite` on it. That needs a cluster of format 9 or later");
 }
 
 void SqliteFiles::warn(std::string text) {
@@ -280,7 +311,7 @@ std::uint64_t SqliteFiles::scrub(std::uint64_t bytes) {
   if (was_closed) database::require(damage_at_open_);
   const std::shared_ptr<SqliteLiveFile> file = live_;
   lock.unlock();
-  return file == nullptr ? 0 : file->scrub(bytes);
+  return file == nullptr ? 0 : file->scrub(bytes, scrub_place_);
 }
 
 // The node does not repeat a read, so this waits up to a second for other databases to close.

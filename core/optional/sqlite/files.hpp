@@ -32,6 +32,9 @@ namespace synod::detail {
 // synced then, and count as damaged unless the next use finds them unchanged.
 class SqliteFiles final : private SqliteOpenFiles::Member {
  public:
+  // Whether the pages have them. That is unknown until a sound file has a commit.
+  enum class Checksums : std::uint8_t { kUnknown, kPresent, kAbsent };
+
   SqliteFiles(std::string path, SqliteOptions options);
   SqliteFiles(const SqliteFiles&) = delete;
   SqliteFiles& operator=(const SqliteFiles&) = delete;
@@ -59,7 +62,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   [[nodiscard]] bool end_entry();
   [[nodiscard]] Payload make_stamp() { return stamper_.make(); }
   void apply_stamp(std::span<const std::byte> bytes);
-  [[nodiscard]] bool has_checksums() const { return has_checksums_; }
+  [[nodiscard]] Checksums checksums() const { return checksums_; }
   [[nodiscard]] std::string take_warning();
 
   // The connection that has the transaction.
@@ -90,6 +93,9 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   [[nodiscard]] std::vector<HeadRow> open_live_file();
   [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file);
   [[nodiscard]] SqlFile live_file() const;
+  [[nodiscard]] SqlFile file_at(std::string path) const;
+  // Removes the mark of damage and the versions, which concern a file that is gone.
+  void remove_notes() const;
   [[nodiscard]] std::shared_ptr<SqliteLiveFile> make_live(std::unique_ptr<SqlConnection> writer);
   [[nodiscard]] std::unique_ptr<SqlConnection> connect_writer(SqlFile file) const;
   // Null if no connection has a transaction.
@@ -102,6 +108,8 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   void require_begin();
   void start_empty_successor();
   void warn(std::string text);
+  // These two look at the live file. The second warns only once.
+  void note_checksums();
   void warn_if_unchecked();
   void require_open() const;
   void require_transaction();
@@ -109,8 +117,8 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   // Closes and syncs the committed successor, and returns its path. After an error it is gone.
   [[nodiscard]] std::string seal_successor();
   void promote_successor();
-  // The caller holds the mutex.
-  void replace_live_file(const std::string& path);
+  // The caller holds the mutex. `versions` knows the pages that the successor's commit wrote.
+  void replace_live_file(const std::string& path, const std::shared_ptr<PageVersions>& versions);
   void finish_promotion() const;
   void sync_directory() const;
   static void remove_logs_of(const std::string& path);
@@ -124,7 +132,8 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   SqlStamper stamper_;
   bool is_blank_ = false;  // The live file has had no commit.
   bool has_warned_of_checksums_ = false;
-  std::atomic<bool> has_checksums_ = false;
+  std::atomic<Checksums> checksums_ = Checksums::kUnknown;
+  SqliteScrubPlace scrub_place_;  // Here, so that a pass goes on after the files were closed.
   std::atomic<std::uint64_t> bytes_kept_for_views_ = 0;
   std::atomic<SqliteOpenFiles::Clock::time_point> used_at_ = SqliteOpenFiles::Clock::now();
   std::mutex warning_mutex_;

@@ -46,7 +46,7 @@ absl::Status SqliteFiles::close_files() {
   database::require(synced);
   Closed closed{read_sql_head(live_->writer()), live_->file().damage, database::OpenedFile(path_)};
   database::require(closed.damage->status());
-  live_->writer().tidy_on_close();
+  live_->tidy_on_close();
   live_.reset();
   closed_ = std::move(closed);
   closed_->written_at = time_of_last_write(path_);

@@ -55,7 +55,7 @@ void SqliteFiles::clear() {
 }
 
 void SqliteFiles::start_empty_successor() {
-  SqlFile file{path_ + "-empty"};
+  SqlFile file = file_at(path_ + "-empty");
   if (format_ >= kEntryRulesFormat) {
     file.layout =
         options_.page_checksums ? SqlFile::Layout::kChecked : SqlFile::Layout::kShrinkable;
@@ -108,7 +108,7 @@ void SqliteFiles::start_incoming_successor() {
   }
   receiver_->sync();
   remove_logs_of(path);
-  std::unique_ptr<SqlConnection> incoming = connect_writer({path});
+  std::unique_ptr<SqlConnection> incoming = connect_writer(file_at(path));
   if (!has_sql_head_table(*incoming)) database::refuse_piece("it lacks the table synod_head");
   start_successor(std::move(incoming));
   // Only the node's commits decide which rows there are.
@@ -140,9 +140,11 @@ void SqliteFiles::promote_successor() {
   }
   std::unique_lock lock(mutex_, std::defer_lock);
   const absl::Status status = catch_sql_errors(path_, [&] {
+    const std::shared_ptr<PageVersions> versions = successor_->file().versions;
     const std::string path = seal_successor();
     lock.lock();
-    replace_live_file(path);
+    replace_live_file(path, versions);
+    if (ends_load) warn_if_unchecked();
     return absl::OkStatus();
   });
   if (status.ok()) return;
@@ -151,7 +153,8 @@ void SqliteFiles::promote_successor() {
   database::require(ends_load ? database::as_lasting(status) : status);
 }
 
-void SqliteFiles::replace_live_file(const std::string& path) {
+void SqliteFiles::replace_live_file(const std::string& path,
+                                    const std::shared_ptr<PageVersions>& versions) {
   // No view may open the name from here on, unless all steps succeed.
   failure_ = absl::InternalError(path_ + " is half replaced: restart the node");
   try {
@@ -165,7 +168,9 @@ void SqliteFiles::replace_live_file(const std::string& path) {
   std::shared_ptr<SqliteLiveFile> old;
   outwait_shortage(path_, [&] {
     database::exists(path_ + "-ready") ? finish_promotion() : sync_directory();
-    old = std::exchange(live_, make_live(connect_writer(live_file())));
+    SqlFile file = live_file();
+    file.versions = versions;
+    old = std::exchange(live_, make_live(connect_writer(std::move(file))));
   });
   failure_ = damage_at_open_ = absl::OkStatus();
   if (!options_.simulated) database::close_in_background(std::move(old), closing_);
@@ -176,7 +181,7 @@ void SqliteFiles::finish_promotion() const {
   // and the new file with the old log is corrupt.
   sync_directory();
   remove_logs_of(path_);
-  database::remove_file(path_ + "-damaged");
+  remove_notes();
   sync_directory();
   database::rename_file(path_ + "-ready", path_);
   sync_directory();

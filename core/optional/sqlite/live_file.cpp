@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sqlite/checks/log_check.hpp"
 #include "sqlite/entry/entry.hpp"
 #include "sqlite/tables.hpp"
 
@@ -22,6 +23,10 @@ SqliteLiveFile::SqliteLiveFile(std::unique_ptr<SqlConnection> writer, const Sqli
   adopt_sqlite_file(*writer_);
   can_shrink_ = first_number(*writer_, "PRAGMA auto_vacuum") == 2;
   if (options.simulated) return;
+  if (PageVersions* const versions = writer_->versions()) {
+    const std::string& path = writer_->path();
+    versions->keep(path, {read_log_state(writer_->handle(), path), read_sql_round(*writer_)});
+  }
   checkpointer_.emplace(
       *writer_, options, [this] { return has_only_recent_views(); }, std::move(warn));
 }
@@ -36,6 +41,11 @@ void SqliteLiveFile::commit() {
   if (checkpointer_) checkpointer_->before_commit();
   writer_->commit();
   if (checkpointer_ && has_shrunk) checkpointer_->after_shrinking();
+}
+
+void SqliteLiveFile::tidy_on_close() {
+  if (checkpointer_) checkpointer_->before_close();
+  writer_->tidy_on_close();
 }
 
 // No statement can tell where a row lies, so each node does this when it likes.
@@ -53,8 +63,8 @@ absl::Status SqliteLiveFile::check_files() {
   return writer_->damage().status();
 }
 
-std::uint64_t SqliteLiveFile::scrub(std::uint64_t bytes) {
-  const std::uint64_t done = checkpointer_ ? checkpointer_->watch().scrub(bytes) : 0;
+std::uint64_t SqliteLiveFile::scrub(std::uint64_t bytes, SqliteScrubPlace& place) {
+  const std::uint64_t done = checkpointer_ ? checkpointer_->watch().scrub(bytes, place) : 0;
   database::require(writer_->damage().status());
   return done;
 }

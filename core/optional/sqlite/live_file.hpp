@@ -27,6 +27,8 @@ class SqliteLiveFile {
   [[nodiscard]] SqlConnection& writer() { return *writer_; }
   void begin();
   void commit();
+  // Moves the log into the file, so that closing removes it. No commit may follow.
+  void tidy_on_close();
   [[nodiscard]] std::uint64_t bytes_kept_for_views() const {
     return checkpointer_ ? checkpointer_->bytes_beyond_bound() : 0;
   }
@@ -35,7 +37,7 @@ class SqliteLiveFile {
   void sync();
   // Looks whether the files are still in their place, and returns all that is known.
   [[nodiscard]] absl::Status check_files();
-  [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes);
+  [[nodiscard]] std::uint64_t scrub(std::uint64_t bytes, SqliteScrubPlace& place);
   [[nodiscard]] const SqlFile& file() const { return writer_->file(); }
   // Null if no reader is idle.
   [[nodiscard]] std::unique_ptr<SqlConnection> take_reader();

@@ -120,8 +120,11 @@ Payload Sqlite::make_stamp() { return files_->make_stamp(); }
 void Sqlite::apply_stamp(std::span<const std::byte> stamp) { files_->apply_stamp(stamp); }
 
 std::string Sqlite::status_word() const {
-  return std::string("sqlite-") + sqlite3_libversion() +
-         (files_->has_checksums() ? "+checksums" : "");
+  using enum detail::SqliteFiles::Checksums;
+  const std::string engine = std::string("sqlite-") + sqlite3_libversion();
+  const auto checksums = files_->checksums();
+  if (checksums == kUnknown) return engine;
+  return engine + (checksums == kPresent ? "+checksums" : "+unchecked");
 }
 
 std::string Sqlite::take_warning() { return files_->take_warning(); }

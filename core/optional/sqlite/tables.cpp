@@ -94,6 +94,11 @@ Payload read_sql_head_row(SqlConnection& connection, std::int64_t key) {
   return value;
 }
 
+std::uint64_t read_sql_round(SqlConnection& connection) {
+  const Payload row = read_sql_head_row(connection, 0);
+  return round_in_head_row(row.bytes());
+}
+
 void write_sql_head_row(SqlConnection& writer, std::int64_t key, std::span<const std::byte> value) {
   if (value.empty()) {
     return writer.run_own("DELETE FROM synod_head WHERE key = ?", {SqlParameter(key)});

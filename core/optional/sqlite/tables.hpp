@@ -33,6 +33,8 @@ void adopt_sqlite_file(SqlConnection& writer);
 // Empty if there is no table for them.
 [[nodiscard]] std::vector<HeadRow> read_sql_head(SqlConnection& connection);
 [[nodiscard]] Payload read_sql_head_row(SqlConnection& connection, std::int64_t key);
+// That of row 0, or zero. Requires: the table exists.
+[[nodiscard]] std::uint64_t read_sql_round(SqlConnection& connection);
 void write_sql_head_row(SqlConnection& writer, std::int64_t key, std::span<const std::byte> value);
 void write_sql_head(SqlConnection& writer, std::span<const HeadRow> rows);
 

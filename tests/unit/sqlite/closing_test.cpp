@@ -128,6 +128,10 @@ TEST_F(SqliteClosing, AWriteOfAnotherProgramMeanwhileIsDamage) {
 }
 
 TEST_F(SqliteClosing, AnOlderCommitIsDamageEvenIfTheFileSeemsUnchanged) {
+  SqliteDriver without_checksums = opened_sqlite({});
+  without_checksums.write("key", "first");
+  own_.load(without_checksums.pieces());
+  without_checksums.close();
   crowd_out();
   const std::string older = content_of(own_.path());
   own_.write("key", "second", {DatabaseDriver::head(1, "later")});
@@ -136,6 +140,28 @@ TEST_F(SqliteClosing, AnOlderCommitIsDamageEvenIfTheFileSeemsUnchanged) {
   std::ofstream(own_.path(), std::ios::binary) << older;
   std::filesystem::last_write_time(own_.path(), written_at);
   expect_damage_that_a_stream_mends("has another commit");
+}
+
+TEST_F(SqliteClosing, APassOfTheScrubGoesOnWhereItWas) {
+  crowd_out();
+  const std::uint64_t size = std::filesystem::file_size(own_.path());
+  const std::uint64_t first = DatabaseDriver::value_of(own_->scrub(1));
+  crowd_out();
+  ASSERT_FALSE(is_open());
+  EXPECT_EQ(DatabaseDriver::value_of(own_->scrub(size)), size - first);
+}
+
+TEST_F(SqliteClosing, AnOlderPageMeanwhileIsDamage) {
+  crowd_out();
+  const std::string older = content_of(own_.path());
+  own_.write("key", "second");
+  crowd_out();
+  const auto written_at = std::filesystem::last_write_time(own_.path());
+  const std::size_t at = older.find("first") / 4096 * 4096;
+  std::fstream(own_.path()).seekp(std::streamoff(at)) << older.substr(at, 4096);
+  std::filesystem::last_write_time(own_.path(), written_at);
+  EXPECT_THROW(std::ignore = own_.committed("key"), SqlError);
+  EXPECT_THAT(own_->known_damage().ToString(), ::testing::HasSubstr("lost a write"));
 }
 
 TEST_F(SqliteClosing, ItWaitsWhileAnotherNodeHasItsFile) {

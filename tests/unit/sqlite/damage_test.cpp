@@ -6,13 +6,11 @@
 
 #include <absl/strings/str_cat.h>
 
+#include "unit/sqlite/damage_probes.hpp"
 #include "unit/sqlite/entry_driver.hpp"
 
 namespace synod::testing {
 namespace {
-
-constexpr std::size_t kPage = 4096;
-constexpr std::size_t kFrame = 24 + kPage;
 
 // Between transactions, with a value of three pages under the key "key".
 EntryDriver checked_sqlite(SqliteOptions options = {}) {
@@ -34,20 +32,6 @@ void spoil(const std::string& path, std::size_t offset) {
   std::filesystem::last_write_time(path, time);
 }
 
-absl::Status scrub_all(const DatabaseDriver& own) {
-  for (;;) {
-    const absl::StatusOr<std::uint64_t> bytes = own->scrub(2 * kPage);
-    if (bytes.value_or(0) == 0) return bytes.status();
-  }
-}
-
-absl::Status all_pieces(const DatabaseDriver& own) {
-  const auto view = own->view();
-  absl::StatusOr<bool> has_more = view.ok() ? absl::StatusOr<bool>(true) : view.status();
-  for (Bytes piece; has_more.value_or(false);) has_more = (*view)->next_piece(piece);
-  return has_more.status();
-}
-
 // It has no rows, stays as it is, and takes a snapshot.
 void expect_lost_at_open(SqliteDriver& own, const std::string& cause) {
   const std::string before = content_of(own.path());
@@ -63,7 +47,7 @@ void expect_lost_at_open(SqliteDriver& own, const std::string& cause) {
 
 TEST(SqliteChecksums, OnlyANewFileOfFormat9HasThem) {
   EXPECT_THAT(checked_sqlite()->status_word(), ::testing::EndsWith("+checksums"));
-  const std::string plain = std::string("sqlite-") + sqlite3_libversion();
+  const std::string plain = std::string("sqlite-") + sqlite3_libversion() + "+unchecked";
   EXPECT_EQ(checked_sqlite({.page_checksums = false})->status_word(), plain);
   SqliteDriver early = opened_sqlite({});
   early->set_format(8);
@@ -74,6 +58,21 @@ TEST(SqliteChecksums, OnlyANewFileOfFormat9HasThem) {
   early.reopen();
   EXPECT_EQ(early->status_word(), plain);
   EXPECT_EQ(content_of(early.path()).at(20), 0);
+}
+
+TEST(SqliteChecksums, AFileWithoutThemSaysSoWhenItOpensAndWhenItArrives) {
+  SqliteDriver early = opened_sqlite({});
+  EXPECT_EQ(early->status_word(), std::string("sqlite-") + sqlite3_libversion());
+  early.write("key", "value");
+  early.reopen();
+  EXPECT_THAT(early->take_warning(), ::testing::HasSubstr("has no checksums"));
+  EntryDriver own = checked_sqlite();
+  own.reopen();
+  EXPECT_EQ(own->take_warning(), "");
+  own->set_format(9);
+  own.load(early.pieces());
+  EXPECT_THAT(own->take_warning(), ::testing::HasSubstr("has no checksums"));
+  EXPECT_THAT(own->status_word(), ::testing::EndsWith("+unchecked"));
 }
 
 TEST(SqliteChecksums, AnotherProgramRecoversAndCheckpointsTheLog) {
@@ -242,26 +241,6 @@ TEST(SqliteDamage, ALogThatEndsBeforeWhatItsCheckpointCopiedIsLost) {
   SqliteDriver headless = kill_and_flip(17);
   expect_lost_at_open(headless, "has a damaged header");
 }
-
-// While it lives, one of SQLite's system calls is another function.
-class ReplacedSystemCall {
- public:
-  template <class Function>
-  ReplacedSystemCall(const char* name, Function* function) : name_(name) {
-    set(reinterpret_cast<sqlite3_syscall_ptr>(function));
-  }
-  ReplacedSystemCall(const ReplacedSystemCall&) = delete;
-  ReplacedSystemCall& operator=(const ReplacedSystemCall&) = delete;
-  ~ReplacedSystemCall() { set(nullptr); }
-
- private:
-  void set(sqlite3_syscall_ptr call) const {
-    sqlite3_vfs* const system = sqlite3_vfs_find(nullptr);
-    system->xSetSystemCall(system, name_, call);
-  }
-
-  const char* name_;
-};
 
 template <off_t kSector>
 ssize_t read_around(int descriptor, void* bytes, std::size_t size, off_t offset) {

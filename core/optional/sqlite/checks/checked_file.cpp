@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cstring>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -10,6 +11,8 @@
 
 namespace synod::detail {
 namespace {
+
+constexpr std::int64_t kSecondSaltOffset = 20;  // In the header of a log.
 
 std::atomic<std::uint64_t> full_writes;
 
@@ -24,20 +27,46 @@ int refuse_page(const CheckedFile& file, const std::string& cause) {
   return SQLITE_IOERR_DATA;
 }
 
+std::uint32_t frame_at(std::int64_t offset, std::int64_t page_bytes) {
+  return std::uint32_t((offset - kLogHeaderBytes) / (page_bytes + kFrameHeaderBytes) + 1);
+}
+
+int check_page_of_log(CheckedFile& file, std::span<const std::byte> page, std::uint32_t frame) {
+  if (!is_intact(page)) {
+    return refuse_page(file, std::string(file.name) + ": a page does not match its checksum");
+  }
+  const PageVersions* const versions = file.database->versions.get();
+  if (versions == nullptr) return SQLITE_OK;
+  if (const std::optional<PageVersion> written = versions->version_in_frame(frame)) {
+    if (written == version_of(page)) return SQLITE_OK;
+  } else {
+    // Another process has written the frame. Its birth still shows if it is left from another log.
+    std::array<std::byte, 4> salt = {};
+    if (const int code = read_plain(file, salt, kSecondSaltOffset); code != SQLITE_OK) return code;
+    if (birth_of(page) == PageBirth{big_endian(salt), frame}) return SQLITE_OK;
+  }
+  return refuse_page(file, outdated_frame(file.name, frame));
+}
+
+int check_page_of_database(CheckedFile& file, std::span<const std::byte> page,
+                           std::uint32_t number) {
+  if (number > file.committed_pages) {
+    file.has_read_unwritten = true;
+    return SQLITE_OK;
+  }
+  if (number_of_intact(page) != number) return refuse_page(file, damaged_page(file.name, number));
+  if (file.versions == nullptr || file.versions->is_current(page)) return SQLITE_OK;
+  return refuse_page(file, outdated_page(file.name, number));
+}
+
 int read_page(CheckedFile& file, std::span<std::byte> page, std::int64_t offset) {
   const int code = read_plain(file, page, offset);
   if (code != SQLITE_OK && code != SQLITE_IOERR_SHORT_READ) return code;
-  if (file.is_log()) {
-    if (is_intact(page)) return code;
-    return refuse_page(file, std::string(file.name) + ": a page does not match its checksum");
-  }
-  const auto number = std::uint32_t(offset / std::ssize(page) + 1);
-  if (number > file.committed_pages) {
-    file.has_read_unwritten = true;
-  } else if (number_of_intact(page) != number) {
-    return refuse_page(file, damaged_page(file.name, number));
-  }
-  return code;
+  const std::int64_t size = std::ssize(page);
+  const int verdict = file.is_log()
+                          ? check_page_of_log(file, page, frame_at(offset, size))
+                          : check_page_of_database(file, page, std::uint32_t(offset / size + 1));
+  return verdict == SQLITE_OK ? code : verdict;
 }
 
 bool is_page_of_frame(const CheckedFile& file, std::int64_t size, std::int64_t offset) {
@@ -58,9 +87,21 @@ int write_page(CheckedFile& file, std::span<const std::byte> page, std::int64_t 
   return write_plain(file, *file.buffer, offset);
 }
 
+// SQLite writes the header only when the database's file has all commits.
+int start_log(CheckedFile& file, std::span<const std::byte> header, PageVersions& versions) {
+  versions.end_log();
+  int code = write_plain(file, header, 0);
+  if (code == SQLITE_OK) code = flush_log(file);
+  if (code == SQLITE_OK) code = file.real()->pMethods->xSync(file.real(), SQLITE_SYNC_NORMAL);
+  if (code == SQLITE_OK) versions.begin_log(salts_in_log_header(header));
+  return code;
+}
+
 // The log has the pages as the database will, so any program's checkpoint leaves them intact.
 int write_to_log(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset) {
   const std::int64_t size = std::ssize(bytes);
+  PageVersions* const versions = file.database->versions.get();
+  if (offset == 0 && versions != nullptr) return start_log(file, bytes, *versions);
   if (size == kFrameHeaderBytes) {
     file.frame_offset = offset;
     std::ranges::copy(bytes, file.frame.begin());
@@ -72,11 +113,15 @@ int write_to_log(CheckedFile& file, std::span<const std::byte> bytes, std::int64
   int code =
       std::exchange(file.frame_offset, -1) == at ? SQLITE_OK : read_plain(file, file.frame, at);
   const std::span salt = std::span(file.frame).subspan(12, 4);
-  if (code == SQLITE_OK && big_endian(salt) == 0) code = read_plain(file, salt, 20);
+  if (code == SQLITE_OK && big_endian(salt) == 0) code = read_plain(file, salt, kSecondSaltOffset);
   if (code != SQLITE_OK) return code;
-  const auto frame = std::uint32_t(at / (size + kFrameHeaderBytes) + 1);
-  return write_page(file, bytes, offset, big_endian(std::span(file.frame).first(4)),
+  const std::uint32_t frame = frame_at(offset, size);
+  code = write_page(file, bytes, offset, big_endian(std::span(file.frame).first(4)),
                     {big_endian(salt), frame});
+  if (code != SQLITE_OK || versions == nullptr) return code;
+  const bool ends_commit = big_endian(std::span(file.frame).subspan(4, 4)) != 0;
+  versions->on_frame(frame, version_of(*file.buffer), ends_commit);
+  return SQLITE_OK;
 }
 
 }  // namespace
@@ -124,7 +169,18 @@ int write_checked(CheckedFile& file, std::span<const std::byte> bytes, std::int6
   if (page_bytes == 0) return write_plain(file, bytes, offset);
   if (file.is_log()) return write_to_log(file, bytes, offset);
   if (std::ssize(bytes) != page_bytes || offset % page_bytes != 0) return SQLITE_IOERR_WRITE;
-  return write_page(file, bytes, offset, std::uint32_t(offset / page_bytes + 1), birth_of(bytes));
+  const auto number = std::uint32_t(offset / page_bytes + 1);
+  const int code = write_page(file, bytes, offset, number, birth_of(bytes));
+  if (code == SQLITE_OK && file.versions != nullptr) file.versions->on_copy(*file.buffer);
+  return code;
+}
+
+int code_of_failure(const CheckedFile& file, const database::Failure& failure) {
+  if (absl::IsResourceExhausted(failure.status())) return count_if_full(SQLITE_FULL);
+  if (!absl::IsDataLoss(failure.status())) return SQLITE_IOERR_WRITE;
+  database::Damage* const damage = file.database->damage;
+  if (damage != nullptr) damage->note(failure.what(), database::Damage::Kind::kMayPass);
+  return SQLITE_IOERR_DATA;
 }
 
 std::uint64_t writes_without_space() { return full_writes; }

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <span>
 
 #include <synod/bytes.hpp>
@@ -12,6 +13,7 @@
 #include "database/damage.hpp"
 #include "sqlite/checks/gathered_frames.hpp"
 #include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/checks/page_versions.hpp"
 
 namespace synod::detail {
 
@@ -26,6 +28,7 @@ struct CheckedFile {
   std::size_t page_bytes = 0;  // Zero: no trailers.
   bool is_new = false;         // It is empty, so the first page that is written decides.
   database::Damage* damage = nullptr;
+  std::shared_ptr<PageVersions> versions = nullptr;  // Null if lost writes are not looked for.
   std::uint32_t committed_pages = UINT32_MAX;
   bool has_read_unwritten = false;
   CheckedFile* log = nullptr;  // While it is open.
@@ -42,10 +45,12 @@ struct CheckedFile {
   }
 };
 
-// These return SQLite's codes, and can throw std::bad_alloc.
+// These return SQLite's codes, and can throw std::bad_alloc and database::Failure.
 int read_plain(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset);
 int read_checked(CheckedFile& file, std::span<std::byte> bytes, std::int64_t offset);
 int write_checked(CheckedFile& file, std::span<const std::byte> bytes, std::int64_t offset);
+// The code for such a failure, which is one of the file of versions.
+int code_of_failure(const CheckedFile& file, const database::Failure& failure);
 // Does nothing unless it is a log.
 int flush_log(CheckedFile& file);
 

@@ -1,7 +1,6 @@
 #include "sqlite/checks/file_watch.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/checks/vfs.hpp"
@@ -13,6 +12,7 @@ SqliteFileWatch::SqliteFileWatch(SqlConnection& connection)
       damage_(connection.damage()),
       file_(unchecked_file(connection.handle())),
       checked_bytes_(checked_page_bytes(connection.handle())),
+      versions_(connection.versions()),
       log_(path_ + "-wal", O_RDONLY),
       identity_(path_),
       log_identity_(path_ + "-wal"),
@@ -48,42 +48,65 @@ void SqliteFileWatch::check_files() {
   if (const std::unique_lock lock(mutex_, std::try_to_lock); lock) check_change_time();
 }
 
-std::uint64_t SqliteFileWatch::scrub(std::uint64_t bytes) {
+std::uint64_t SqliteFileWatch::scrub(std::uint64_t bytes, SqliteScrubPlace& place) {
   constexpr std::size_t kPlainReadBytes = 64 << 10;
   check_files();
   Bytes page(checked_bytes_ != 0 ? checked_bytes_ : kPlainReadBytes);
   std::uint64_t done = 0;
   for (; done < bytes && damage_.status().ok(); done += page.size()) {
-    const std::lock_guard lock(mutex_);
-    sqlite3_int64 size = 0;
-    if (file_->pMethods->xFileSize(file_, &size) != SQLITE_OK || scrubbed_to_ >= size) {
-      if (done == 0) scrubbed_to_ = 0;
-      break;
+    try {
+      if (!scrub_next(page, place)) break;
+    } catch (const database::Failure& failure) {
+      // After another error, such as a full disk, the next pass records the page's version.
+      if (!absl::IsDataLoss(failure.status())) continue;
+      damage_.note(failure.what(), database::Damage::Kind::kMayPass);
     }
-    const int code = file_->pMethods->xRead(file_, page.data(), int(page.size()), scrubbed_to_);
-    note_unreadable(code, path_, &damage_);
-    scrubbed_to_ += std::ssize(page);
-    const auto number = std::uint32_t(scrubbed_to_ / std::ssize(page));
-    if (checked_bytes_ == 0 || number_of_intact(page) == number) continue;
-    if (is_lock_page(number, page.size()) || is_in_log(number)) continue;
-    damage_.note(damaged_page(path_, number), database::Damage::Kind::kLasts);
   }
+  if (done == 0) place = {};
   return done;
 }
 
-// A checkpoint that was cut short leaves such pages unwritten or torn. The log starts again only
-// when the file has all its pages.
-bool SqliteFileWatch::is_in_log(std::uint32_t number) const {
-  std::array<std::byte, kLogHeaderBytes> header = {};
-  std::array<std::byte, kFrameHeaderBytes> frame = {};
-  if (log_.read(0, header) < header.size()) return false;
-  const auto salt = std::span(header).subspan(16, 8);
-  for (std::uint64_t at = header.size(); log_.read(at, frame) == frame.size();
-       at += frame.size() + checked_bytes_) {
-    if (!std::ranges::equal(std::span(frame).subspan(8, 8), salt)) return false;
-    if (big_endian(std::span(frame).first(4)) == number) return true;
-  }
-  return false;
+bool SqliteFileWatch::scrub_next(std::span<std::byte> page, SqliteScrubPlace& place) {
+  if (!place.frames_left.has_value() && scrub_page(page, ++place.pages)) return true;
+  const std::uint32_t frames = versions_ == nullptr ? 0 : versions_->committed_frames();
+  const std::uint32_t frame = std::min(place.frames_left.value_or(frames), frames);
+  place.frames_left = frame == 0 ? 0 : frame - 1;
+  if (frame != 0) scrub_frame(page, frame);
+  return frame != 0;
+}
+
+bool SqliteFileWatch::scrub_page(std::span<std::byte> page, std::uint32_t number) {
+  const std::lock_guard lock(mutex_);
+  const sqlite3_int64 offset = (number - 1) * std::ssize(page);
+  sqlite3_int64 size = 0;
+  if (file_->pMethods->xFileSize(file_, &size) != SQLITE_OK || offset >= size) return false;
+  const int code = file_->pMethods->xRead(file_, page.data(), int(page.size()), offset);
+  note_unreadable(code, path_, &damage_);
+  if (versions_ != nullptr && !is_lock_page(number, page.size())) check_page(page, number);
+  return true;
+}
+
+void SqliteFileWatch::check_page(std::span<const std::byte> page, std::uint32_t number) {
+  const bool is_sound = number_of_intact(page) == number;
+  if (is_sound && versions_->is_current(page)) return versions_->learn(version_of(page));
+  // A checkpoint that was cut short leaves such pages old, unwritten or torn.
+  if (versions_->awaits_copy(number)) return;
+  // Another program's checkpoint may have come between, and that is no lasting damage.
+  check_change_time();
+  damage_.note(is_sound ? outdated_page(path_, number) : damaged_page(path_, number),
+               database::Damage::Kind::kLasts);
+}
+
+void SqliteFileWatch::scrub_frame(std::span<std::byte> page, std::uint32_t frame) {
+  const std::optional<PageVersion> written = versions_->version_in_frame(frame);
+  if (!written.has_value() || frame > versions_->committed_frames()) return;
+  if (log_.read(end_of_frame(frame, page.size()) - page.size(), page) < page.size()) return;
+  if (is_intact(page) && version_of(page) == written) return;
+  // The log may have started again during the read.
+  if (versions_->version_in_frame(frame) != written) return;
+  damage_.note(is_intact(page) ? outdated_frame(path_ + "-wal", frame)
+                               : path_ + "-wal: a page does not match its checksum",
+               database::Damage::Kind::kLasts);
 }
 
 }  // namespace synod::detail

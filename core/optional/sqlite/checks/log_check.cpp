@@ -1,6 +1,7 @@
 #include "sqlite/checks/log_check.hpp"
 
 #include <array>
+#include <optional>
 
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/checks/vfs.hpp"
@@ -8,16 +9,19 @@
 namespace synod::detail {
 namespace {
 
-// From the header of the log's index (sqlite.org/walformat.html).
-PageBirth last_recovered_frame(SqlConnection& writer) {
+// From the header of the log's index (sqlite.org/walformat.html). Nothing if the index is not that
+// of the log with these salts.
+std::optional<std::uint32_t> frames_in_index(sqlite3* handle, std::uint64_t salts) {
   constexpr int kRegionBytes = 32 << 10;
-  sqlite3_file* const file = unchecked_file(writer.handle());
+  sqlite3_file* const file = unchecked_file(handle);
   void volatile* index = nullptr;
-  writer.check(file->pMethods->xShmMap(file, 0, kRegionBytes, /*bExtend=*/0, &index));
-  if (index == nullptr) return {};
+  const int code = file->pMethods->xShmMap(file, 0, kRegionBytes, /*bExtend=*/0, &index);
+  if (code != SQLITE_OK || index == nullptr) return std::nullopt;
   const auto* const words = static_cast<const volatile std::uint32_t*>(index);
+  const std::uint32_t frames = words[4];
   const std::uint32_t salt = words[9];
-  return {big_endian(std::as_bytes(std::span(&salt, 1))), words[4]};
+  if (big_endian(std::as_bytes(std::span(&salt, 1))) != std::uint32_t(salts)) return std::nullopt;
+  return frames;
 }
 
 bool is_sound_log_header(std::span<const std::byte> header) {
@@ -27,6 +31,16 @@ bool is_sound_log_header(std::span<const std::byte> header) {
 }
 
 }  // namespace
+
+LogState read_log_state(sqlite3* handle, const std::string& path) {
+  if (!database::exists(path + "-wal")) return {0, 0};
+  std::array<std::byte, kLogHeaderBytes + 1> start = {};
+  const std::size_t size = database::File(path + "-wal", O_RDONLY).read(0, start);
+  const std::uint64_t salts = salts_in_log_header(start);
+  // SQLite does not look at a log that has only a header.
+  if (size < start.size()) return {salts, 0};
+  return {salts, frames_in_index(handle, salts)};
+}
 
 void check_recovered_log(SqlConnection& writer) {
   const std::string path = writer.path() + "-wal";
@@ -41,7 +55,10 @@ void check_recovered_log(SqlConnection& writer) {
   if (log.read(0, header) < header.size() || !is_sound_log_header(header)) {
     return writer.damage().note(path + " has a damaged header", database::Damage::Kind::kLasts);
   }
-  const auto [salt, recovered] = last_recovered_frame(writer);
+  const LogState state = read_log_state(writer.handle(), writer.path());
+  if (!state.frames.has_value()) return;
+  const auto salt = std::uint32_t(state.salts);
+  const std::uint32_t recovered = *state.frames;
   sqlite3_file* const file = unchecked_file(writer.handle());
   for (std::uint64_t frame = recovered + 1;
        log.read(header.size() + frame * frame_bytes - trailer.size(), trailer) == trailer.size();

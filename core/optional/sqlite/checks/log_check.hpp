@@ -3,9 +3,15 @@
 // Finds damage in the write-ahead log that SQLite's recovery takes for the end of the log.
 #pragma once
 
+#include <string>
+
+#include "sqlite/checks/page_versions.hpp"
 #include "sqlite/connection.hpp"
 
 namespace synod::detail {
+
+// Requires: the connection has read from the database at `path`.
+[[nodiscard]] LogState read_log_state(sqlite3* handle, const std::string& path);
 
 // A checkpoint may have copied later frames already. The database is then a mixture of two commits,
 // although each of its pages is intact. Notes that as the connection's damage. Call it when the

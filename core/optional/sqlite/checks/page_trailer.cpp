@@ -65,6 +65,14 @@ bool reserves_trailers(std::span<const std::byte> header) {
   return header[20] == std::byte{kPageTrailerBytes};
 }
 
+bool has_room_for_trailers(std::span<const std::byte> header) {
+  return header[20] >= std::byte{kPageTrailerBytes};
+}
+
+std::uint64_t end_of_frame(std::uint64_t frame, std::size_t page_bytes) {
+  return kLogHeaderBytes + frame * (kFrameHeaderBytes + page_bytes);
+}
+
 bool is_lock_page(std::uint32_t number, std::size_t page_bytes) {
   return number == kLockOffset / page_bytes + 1;
 }
@@ -76,6 +84,10 @@ LogSum log_sum_of(std::span<const std::byte> bytes) {
     sum[1] += words.u32() + sum[0];
   }
   return sum;
+}
+
+std::uint64_t salts_in_log_header(std::span<const std::byte> header) {
+  return std::uint64_t(big_endian(header.subspan(16, 4))) << 32 | big_endian(header.subspan(20, 4));
 }
 
 // SQLite has summed the page before it writes it. The sum is linear, so the last two words can
@@ -98,6 +110,10 @@ std::uint32_t number_named_by(std::span<const std::byte> page) {
   return trailer_of(page).masked_number ^ kPageNumberMask;
 }
 
+PageVersion version_of(std::span<const std::byte> page) {
+  return {number_named_by(page), trailer_of(page).checksum};
+}
+
 bool is_intact(std::span<const std::byte> page) {
   return trailer_of(page).checksum == checksum_of_page(page);
 }
@@ -110,10 +126,11 @@ std::size_t checked_page_bytes(ReadBytes read) {
   std::array<std::byte, kSqliteHeaderBytes> header = {};
   read(0, header);
   if (const std::size_t size = page_bytes_in(header); size != 0) {
-    // Either sign is enough, so that one flipped bit cannot turn the checks off.
+    // Any sign is enough, so that one flipped bit cannot turn the checks off.
     const PageTrailer first = read_trailer(read, 1, size);
-    return names_page(first, 1) || (reserves_trailers(header) && first.masked_number != 0) ? size
-                                                                                           : 0;
+    if (names_page(first, 1)) return size;
+    if (first.masked_number == 0 || !has_room_for_trailers(header)) return 0;
+    return reserves_trailers(header) || names_page(read_trailer(read, 2, size), 2) ? size : 0;
   }
   for (std::size_t size = kPageBytesMin; size <= kSqlitePageBytesMax; size *= 2) {
     for (const std::uint32_t number : {1, 2}) {

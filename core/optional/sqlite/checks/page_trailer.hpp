@@ -21,7 +21,9 @@ inline constexpr std::int64_t kFrameHeaderBytes = 24;
 [[nodiscard]] std::uint32_t big_endian(std::span<const std::byte> bytes);
 // Zero if `header` is not that of a database.
 [[nodiscard]] std::size_t page_bytes_in(std::span<const std::byte> header);
+// Exactly a trailer's bytes, or at least as many.
 [[nodiscard]] bool reserves_trailers(std::span<const std::byte> header);
+[[nodiscard]] bool has_room_for_trailers(std::span<const std::byte> header);
 // SQLite never writes the page on which it takes its locks.
 [[nodiscard]] bool is_lock_page(std::uint32_t number, std::size_t page_bytes);
 
@@ -29,17 +31,32 @@ inline constexpr std::int64_t kFrameHeaderBytes = 24;
 using LogSum = std::array<std::uint32_t, 2>;
 [[nodiscard]] LogSum log_sum_of(std::span<const std::byte> bytes);
 
+// The first salt is in the upper half.
+[[nodiscard]] std::uint64_t salts_in_log_header(std::span<const std::byte> header);
+
 // The frame of a write-ahead log in which a page was written; zeros if there was none.
 struct PageBirth {
   std::uint32_t salt = 0;   // The second one of the log.
   std::uint32_t frame = 0;  // Counted from 1.
+  bool operator==(const PageBirth&) const = default;
+};
+
+// The offset in the log at which a frame ends, and so its page.
+[[nodiscard]] std::uint64_t end_of_frame(std::uint64_t frame, std::size_t page_bytes);
+
+// Tells the writes of a page apart, because the checksum also covers the birth.
+struct PageVersion {
+  std::uint32_t number = 0;
+  std::uint32_t checksum = 0;
+  bool operator==(const PageVersion&) const = default;
 };
 
 // Pages count from 1. The checksum that the write-ahead log has for the page stays the same.
 void write_trailer(std::span<std::byte> page, std::uint32_t number, PageBirth birth);
-// These two need only the end of a page, and check nothing.
+// These three need only the end of a page, and check nothing.
 [[nodiscard]] PageBirth birth_of(std::span<const std::byte> page);
 [[nodiscard]] std::uint32_t number_named_by(std::span<const std::byte> page);
+[[nodiscard]] PageVersion version_of(std::span<const std::byte> page);
 // Requires: the page has a trailer. This one does not check that it is in its place.
 [[nodiscard]] bool is_intact(std::span<const std::byte> page);
 // Zero unless the page is intact.

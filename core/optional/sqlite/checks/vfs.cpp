@@ -46,9 +46,11 @@ OpenDatabases& open_databases() {
 // --- The methods of a file.
 
 template <class Work>
-int without_bad_alloc(Work work) {
+int without_exceptions(const CheckedFile& file, Work work) {
   try {
     return work();
+  } catch (const database::Failure& failure) {
+    return code_of_failure(file, failure);
   } catch (const std::bad_alloc&) {
     return SQLITE_IOERR_NOMEM;
   }
@@ -88,6 +90,7 @@ int close_checked(sqlite3_file* base) {
   const int code = methods == nullptr ? SQLITE_OK : methods->xClose(file.real());
   delete file.buffer;
   delete file.gathered;
+  file.versions.reset();
   return code;
 }
 
@@ -98,11 +101,13 @@ sqlite3_io_methods checking_methods() {
   methods.xClose = close_checked;
   methods.xRead = [](sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
     const std::span span(static_cast<std::byte*>(bytes), std::size_t(size));
-    return without_bad_alloc([&] { return read_checked(checked(file), span, offset); });
+    return without_exceptions(checked(file),
+                              [&] { return read_checked(checked(file), span, offset); });
   };
   methods.xWrite = [](sqlite3_file* file, const void* bytes, int size, sqlite3_int64 offset) {
     const std::span span(static_cast<const std::byte*>(bytes), std::size_t(size));
-    return without_bad_alloc([&] { return write_checked(checked(file), span, offset); });
+    return without_exceptions(checked(file),
+                              [&] { return write_checked(checked(file), span, offset); });
   };
   methods.xTruncate = flush_and_pass<&Methods::xTruncate, sqlite3_int64>;
   methods.xSync = flush_and_pass<&Methods::xSync, int>;
@@ -196,7 +201,7 @@ int open_in_vfs(sqlite3_vfs* /*system*/, const char* name, sqlite3_file* memory,
   static const sqlite3_io_methods kMethods = checking_methods();
   CheckedFile& file = *new (memory) CheckedFile{.name = name};
   file.real()->pMethods = nullptr;
-  const int code = without_bad_alloc([&] { return open_checked(file, flags, granted); });
+  const int code = without_exceptions(file, [&] { return open_checked(file, flags, granted); });
   const int error = errno;
   if (code == SQLITE_OK) {
     file.base.pMethods = &kMethods;
@@ -239,6 +244,10 @@ const char* checking_vfs() {
 
 void report_damage_to(sqlite3* handle, database::Damage* damage) {
   main_file_of(handle).damage = damage;
+}
+
+void check_versions_with(sqlite3* handle, std::shared_ptr<PageVersions> versions) {
+  main_file_of(handle).versions = std::move(versions);
 }
 
 std::size_t checked_page_bytes(sqlite3* handle) { return main_file_of(handle).page_bytes; }

@@ -8,9 +8,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 
 #include "database/damage.hpp"
+#include "sqlite/checks/page_versions.hpp"
 
 namespace synod::detail {
 
@@ -20,6 +22,8 @@ namespace synod::detail {
 // These require a connection that was opened with it.
 // From now on, reads note there what they find. `damage` must outlive the connection's reads.
 void report_damage_to(sqlite3* handle, database::Damage* damage);
+// From now on, reads compare pages with `versions`, and writes update it.
+void check_versions_with(sqlite3* handle, std::shared_ptr<PageVersions> versions);
 // Zero if the file's pages have no trailers.
 [[nodiscard]] std::size_t checked_page_bytes(sqlite3* handle);
 // When SQLite moves a page that its transaction has added, it reads the old place, which nothing

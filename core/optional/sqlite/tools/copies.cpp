@@ -8,6 +8,7 @@
 
 #include <synod/bytes.hpp>
 
+#include "sqlite/checks/log_check.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/checks/vfs.hpp"
 
@@ -15,6 +16,9 @@ namespace synod::sqlite_tool {
 
 PlainConnection::PlainConnection(std::string path, Use use) : path_(std::move(path)) {
   if (!database::exists(path_)) database::refuse_call(path_ + " does not exist");
+  // This comes first, because a running node may replace both files meanwhile.
+  std::unique_ptr<detail::VersionFile> versions =
+      use == Use::kReadChecked ? detail::VersionFile::find(database::resolved(path_)) : nullptr;
   sqlite3* opened = nullptr;
   // An absolute path, because SQLite gives other names a meaning.
   const int code =
@@ -25,6 +29,23 @@ PlainConnection::PlainConnection(std::string path, Use use) : path_(std::move(pa
   check(code);
   if (use == Use::kReadChecked) detail::report_damage_to(opened, &damage_);
   sqlite3_busy_timeout(opened, 5000);
+  if (versions != nullptr && detail::checked_page_bytes(opened) != 0)
+    compare_with(std::move(versions));
+}
+
+void PlainConnection::compare_with(std::unique_ptr<detail::VersionFile> found) {
+  const std::string path = database::resolved(path_);
+  const auto last_commit = [&] {
+    const bool has_head = !first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head'").empty();
+    const std::string row = has_head ? first("SELECT value FROM synod_head WHERE key = 0") : "";
+    return detail::OpenedCommit{detail::read_log_state(handle_.get(), path),
+                                detail::round_in_head_row(std::as_bytes(std::span(row)))};
+  };
+  const auto versions = std::make_shared<detail::PageVersions>();
+  versions->adopt(std::move(found), path, last_commit, damage_);
+  detail::check_versions_with(handle_.get(), versions);
+  // The pages that SQLite has read so far were not compared with their versions.
+  check(sqlite3_db_release_memory(handle_.get()));
 }
 
 void PlainConnection::check(int code) const {
@@ -106,10 +127,11 @@ void PlainConnection::copy_pages_to(const std::string& target) {
   database::refuse_call("cannot copy " + path_ + " to " + target + ": " + sqlite3_errstr(code));
 }
 
-void write_trailers(const std::string& path, bool has_checksums) {
+bool write_trailers(const std::string& path, bool has_checksums) {
   const database::File file(path, O_RDWR);
   std::array<std::byte, detail::kSqliteHeaderBytes> header = {};
-  const bool has_room = file.read(0, header) == header.size() && detail::reserves_trailers(header);
+  const bool has_room =
+      file.read(0, header) == header.size() && detail::has_room_for_trailers(header);
   const std::size_t page_bytes = has_room ? detail::page_bytes_in(header) : 0;
   Bytes part(page_bytes == 0 ? 0 : 1 << 20);
   std::uint32_t number = 0;
@@ -122,6 +144,7 @@ void write_trailers(const std::string& path, bool has_checksums) {
     file.write(at, std::span(part).first(size));
   }
   file.sync();
+  return page_bytes != 0;
 }
 
 ScratchFile::ScratchFile(std::string path) : path_(std::move(path)) {

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "database/damage.hpp"
+#include "sqlite/checks/version_file.hpp"
 
 namespace synod::sqlite_tool {
 
@@ -30,6 +31,8 @@ class PlainConnection {
 
  private:
   void check(int code) const;
+  // Makes reads find the lost writes that a node would find.
+  void compare_with(std::unique_ptr<detail::VersionFile> found);
   void copy_pages_to(const std::string& target);
 
   std::string path_;
@@ -38,8 +41,8 @@ class PlainConnection {
 };
 
 // If the file has room for trailers, this computes them, or else fills them with zeros, which says
-// that there are none. Then it syncs the file.
-void write_trailers(const std::string& path, bool has_checksums);
+// that there are none. Then it syncs the file. Returns whether it has room.
+bool write_trailers(const std::string& path, bool has_checksums);
 
 // Removes a file when it ends. That file must not exist before.
 class ScratchFile {

@@ -80,16 +80,8 @@ void save_snapshot(const std::string& path, SnapshotStream stream) {
 }
 
 // Returns warnings.
-std::vector<std::string> copy_for_nodes(const std::string& file, const std::string& target,
-                                        const std::string& extension) {
+std::vector<std::string> prepare_copy(const std::string& file, const std::string& target) {
   std::vector<std::string> warnings;
-  PlainConnection source(file, PlainConnection::Use::kRead);
-  source.load(extension);
-  if (!source.copy_to(target, /*is_for_node=*/true)) {
-    warnings.push_back(file +
-                       " uses a collation or a function of its program, so its pages get no "
-                       "checksums. To get them, found the cluster again with --extension");
-  }
   PlainConnection copy(target, PlainConnection::Use::kWrite);
   if (!copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head' COLLATE NOCASE").empty()) {
     database::refuse_call(file + " has a table synod_head. If it is a node's, export it first");
@@ -104,6 +96,22 @@ std::vector<std::string> copy_for_nodes(const std::string& file, const std::stri
         "offset such as '+2 hours' in: " +
         zoned);
   }
+  return warnings;
+}
+
+// Returns warnings.
+std::vector<std::string> copy_for_nodes(const std::string& file, const std::string& target,
+                                        const std::string& extension) {
+  PlainConnection source(file, PlainConnection::Use::kRead);
+  source.load(extension);
+  const bool is_laid_out_anew = source.copy_to(target, /*is_for_node=*/true);
+  std::vector<std::string> warnings = prepare_copy(file, target);
+  if (write_trailers(target, /*has_checksums=*/true)) return warnings;
+  warnings.push_back(file +
+                     (is_laid_out_anew
+                          ? " gets no checksums, because SQLite left no room in its pages"
+                          : " uses a collation or a function of its program, so its pages get no "
+                            "checksums. To get them, found the cluster again with --extension"));
   return warnings;
 }
 
@@ -160,7 +168,6 @@ Founded found(const std::string& file, const std::string& directory, const Found
   database::make_directories(directory);
   const ScratchFile copy(scratch);
   std::vector<std::string> warnings = copy_for_nodes(file, copy.path(), extension);
-  write_trailers(copy.path(), /*has_checksums=*/true);
   absl::Cleanup on_error = [&] { empty_again(directory); };
   write_founding_journal(disk, name, genesis, copy.path());
   std::move(on_error).Cancel();

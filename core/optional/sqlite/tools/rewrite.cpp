@@ -38,7 +38,9 @@ void make_ready(const std::string& path, bool trusts, const std::string& extensi
     database::refuse_call(
         path + " uses a collation or a function of its program: give it with --extension");
   }
-  write_trailers(copy.path(), /*has_checksums=*/true);
+  if (!write_trailers(copy.path(), /*has_checksums=*/true)) {
+    database::refuse_call(path + " gets no checksums, because SQLite left no room in its pages");
+  }
   database::rename_file(copy.path(), path + "-ready");
 }
 
