@@ -59,12 +59,6 @@ constexpr StateVersion version_in(std::uint64_t number) {
 constexpr std::uint64_t count_in(std::uint64_t number) {
   return version_in(number) > 0 ? static_cast<std::uint32_t>(number) : number;
 }
-// Orders the numbers of requests as they were made.
-struct ByCount {
-  constexpr bool operator()(std::uint64_t one, std::uint64_t other) const {
-    return count_in(one) != count_in(other) ? count_in(one) < count_in(other) : one < other;
-  }
-};
 
 struct Request {
   std::uint64_t number = 0;            // The answer repeats it.

@@ -49,8 +49,9 @@ Duration doubled(Duration duration, std::size_t times) {
   return std::min(duration, kWaitMax) * (1 << std::min(times, kDoublingsMax));
 }
 
-ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce)
-    : options_(options), cluster_(options.cluster_id), nonce_(nonce) {
+ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce,
+                               std::uint64_t last_count)
+    : options_(options), last_count_(last_count), cluster_(options.cluster_id), nonce_(nonce) {
   if (!options.nodes.empty()) trouble_ = options.nodes.front() + ": no answer yet";
 }
 
@@ -71,14 +72,14 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
   Operation& operation =
       begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
-  if (options_.ordered) unsent_.insert(operation.request.number);
+  if (options_.ordered) unsent_.insert(operation.number);
   if (session_is_fresh(now)) {
     make_ready(operation);
   } else {
     operation.stage = Stage::kNeedsSession;
     open_session(now);
   }
-  return operation.request.number;
+  return operation.number;
 }
 
 // For the next request. The later appends end first, so that the order knows their fates.
@@ -93,8 +94,8 @@ ClientRequests::Done ClientRequests::in_order(Done done) {
 // The last one goes first, or each would give up all later ones again.
 void ClientRequests::give_up_appends(std::uint64_t after_count, AppendErrorKind kind) {
   std::vector<std::uint64_t> later;
-  for (auto each = operations_.rbegin();
-       each != operations_.rend() && count_in(each->first) > after_count; ++each) {
+  for (auto each = operations_.rbegin(); each != operations_.rend() && each->first > after_count;
+       ++each) {
     if (std::holds_alternative<AppendMessage>(each->second.request.what))
       later.push_back(each->first);
   }
@@ -142,7 +143,7 @@ std::uint64_t ClientRequests::begin_reading(Timestamp now, decltype(Request::wha
   }
   Operation& operation = begin(now, std::move(what), options, std::move(done), needs);
   make_ready(operation);
-  return operation.request.number;
+  return operation.number;
 }
 
 void ClientRequests::cancel(std::uint64_t number, const Cancellation& cancellation) {
@@ -173,9 +174,10 @@ ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request
                                                  StateVersion needs) {
   const Duration timeout = options.timeout > Duration::zero() ? options.timeout : options_.timeout;
   if (idle()) denial_.clear();  // That node may have a new list by now.
-  const std::uint64_t number = request_number(++last_count_, needs);
+  const std::uint64_t number = ++last_count_;
   Operation operation;
-  operation.request.number = number;
+  operation.number = number;
+  operation.request.number = request_number(number, needs);
   operation.request.what = std::move(what);
   operation.began = now;
   operation.deadline = now.after(timeout);
@@ -230,9 +232,9 @@ void ClientRequests::end_session(const absl::Status& last) {
 void ClientRequests::make_ready(Operation& operation) {
   operation.stage = Stage::kReady;
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-  if (append != nullptr && options_.ordered) return (void)unsent_.insert(operation.request.number);
+  if (append != nullptr && options_.ordered) return (void)unsent_.insert(operation.number);
   const bool is_unnamed = append != nullptr && append->entry.session.is_nil();
-  (is_unnamed ? unnamed_ : ready_).push_back(operation.request.number);
+  (is_unnamed ? unnamed_ : ready_).push_back(operation.number);
 }
 
 // The cluster keeps a limited amount of outcomes, starting at the client's oldest pending entry.
@@ -296,9 +298,9 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
 void ClientRequests::on(Timestamp now, Answer answer) {
   if (answer.number == kDenialNumber && answer.error.has_value()) return denied(*answer.error);
   denial_.clear();
-  const auto found = operations_.find(answer.number);
-  if (found == operations_.end()) return;  // The client gave it up.
-  Operation& operation = found->second;
+  Operation* const found = find_sent(answer.number);
+  if (found == nullptr) return;  // The client gave it up.
+  Operation& operation = *found;
   const bool is_of_the_log = !answer.error || answer.error->kind == AppendErrorKind::kRangeFull;
   if (cluster_ == ClusterId() && is_of_the_log) cluster_ = answer.cluster;
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
@@ -310,16 +312,16 @@ void ClientRequests::on(Timestamp now, Answer answer) {
     latest_bytes_ = std::max({latest_bytes_, answer.value.size(), std::size_t{1}});
     outcome_bytes_ = std::max(outcome_bytes_, latest_bytes_);
   }
-  end(answer.number, std::move(answer.value));
+  end(operation.number, std::move(answer.value));
   // Once all outcomes are released, lower the estimate: one large outcome must not slow the rest.
   if (origin_.unreleased() > 0) return;
   outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
 }
 
-void ClientRequests::turned_away(std::uint64_t number) {
-  const auto found = operations_.find(number);
-  if (found == operations_.end() || found->second.stage != Stage::kSent) return;
-  Operation& operation = found->second;
+void ClientRequests::turned_away(std::uint64_t sent_number) {
+  Operation* const found = find_sent(sent_number);
+  if (found == nullptr || found->stage != Stage::kSent) return;
+  Operation& operation = *found;
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
   if (append != nullptr && append->entry.is_first) operation.may_have_happened = false;
   --operation.attempts;
@@ -341,7 +343,7 @@ bool ClientRequests::blocks_its_retry(const Operation& operation, AppendErrorKin
     return each.stage == Stage::kSent && std::holds_alternative<AppendMessage>(each.request.what);
   };
   return options_.ordered && kind == AppendErrorKind::kOverloaded && is_sent_append(operation) &&
-         std::any_of(operations_.upper_bound(operation.request.number), operations_.end(),
+         std::any_of(operations_.upper_bound(operation.number), operations_.end(),
                      [&](const auto& later) { return is_sent_append(later.second); });
 }
 
@@ -388,13 +390,13 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
   if (blocks_its_retry(operation, error.kind)) complaint_ = text_of(error);
   const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
   if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
-    return end(operation.request.number, to_status(error));
+    return end(operation.number, to_status(error));
   }
   // If no retry helps, the client can still learn the entry's fate from the log.
   if (!may_help) operation.deadline = std::min(operation.deadline, now);
   if (operation.stage == Stage::kSent) --sent_;
   operation.stage = Stage::kPausing;
-  if (append != nullptr && options_.ordered) unsent_.insert(operation.request.number);
+  if (append != nullptr && options_.ordered) unsent_.insert(operation.number);
   operation.again_at = now.after(std::min(doubled(kPauseMin, operation.attempts), kPauseMax));
   operation.last_reason = text_of(error);
 }
@@ -508,7 +510,7 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
   const auto* const follow = std::get_if<FollowRequest>(&operation.request.what);
   if (follow != nullptr && kind == AppendErrorKind::kRangeFull)
     error.id.origin.round = follow->after;
-  end(operation.request.number, to_status(error));
+  end(operation.number, to_status(error));
 }
 
 void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {

@@ -30,11 +30,12 @@ class ClientRequests {
   using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
   using Closed = absl::AnyInvocable<void(absl::Status)>;
 
-  // `nonce` identifies the client's session: each client draws a new one.
-  ClientRequests(const ClientOptions& options, std::uint64_t nonce);
+  // `nonce` identifies the client's session: each client draws a new one. The client counts its
+  // requests on from `last_count`.
+  ClientRequests(const ClientOptions& options, std::uint64_t nonce, std::uint64_t last_count = 0);
 
   // `needs` is the version of the state that the entry or the query needs. All return the number
-  // of the request, or 0 if it has ended already.
+  // that cancel() takes, or 0 if the request has ended already.
   std::uint64_t append(Timestamp now, Payload entry, const ClientRequestOptions& options, Done done,
                        StateVersion needs = 0);
   std::uint64_t ask(Timestamp now, Payload query, const ClientRequestOptions& options, Done done,
@@ -67,7 +68,7 @@ class ClientRequests {
   // `ends_name` is false if the node's name has another IP address to try.
   void left_node(const std::string& why, bool ends_name = true);
   // Instead of on(): the node has not taken the request, which is to be sent again at once.
-  void turned_away(std::uint64_t number);
+  void turned_away(std::uint64_t sent_number);
   // How many nodes the owner asks in turn. At first, those of the options.
   void set_node_count(std::size_t count) { node_count_ = count; }
   // The requests that the current node has yet to answer.
@@ -87,6 +88,9 @@ class ClientRequests {
   };
   // One request, across all its attempts.
   struct Operation {
+    // The request's place among all of this client. Request::number may hold only 32 bits of it,
+    // so that number cannot order the requests of a client that has run for long.
+    std::uint64_t number = 0;
     Request request;
     Timestamp began;
     Timestamp deadline;
@@ -113,6 +117,14 @@ class ClientRequests {
                    Done done, StateVersion needs = 0);
   std::uint64_t begin_reading(Timestamp now, decltype(Request::what) what, std::size_t bytes,
                               const ClientRequestOptions& options, Done done, StateVersion needs);
+  // The operation whose Request::number this is; null if it has ended. Only the latest request
+  // whose count ends with the same 32 bits comes into question.
+  [[nodiscard]] Operation* find_sent(std::uint64_t sent_number) {
+    const auto age = static_cast<std::uint32_t>(last_count_ - sent_number);
+    const auto found = operations_.find(last_count_ - age);
+    const bool is_there = found != operations_.end() && found->second.request.number == sent_number;
+    return is_there ? &found->second : nullptr;
+  }
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
   Operation* take_next();
@@ -144,10 +156,10 @@ class ClientRequests {
 
   const ClientOptions options_;
   std::size_t node_count_ = options_.nodes.size();
-  std::map<std::uint64_t, Operation, ByCount> operations_;  // By the number of the request.
-  std::deque<std::uint64_t> ready_;                         // Those to be sent, in order.
-  std::deque<std::uint64_t> unnamed_;                       // Appends that were never sent.
-  std::set<std::uint64_t, ByCount> unsent_;  // Instead, if ordered: the appends not in flight.
+  std::map<std::uint64_t, Operation> operations_;  // By Operation::number.
+  std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
+  std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
+  std::set<std::uint64_t> unsent_;  // Instead, if ordered: the appends not in flight.
   CallOrder<Payload> order_;
   std::size_t sent_ = 0;  // Requests in flight.
   Timestamp heard_at_;

@@ -12,7 +12,10 @@ using ::testing::ElementsAre;
 class ClientOrderTest : public ::testing::Test {
  protected:
   // Three appends are in flight. The outcome of an earlier one has shown that outcomes are small.
-  ClientOrderTest() {
+  explicit ClientOrderTest(std::uint64_t earlier_requests = 0, StateVersion odd_ones_need = 0)
+      : requests_({.nodes = {"a:1"}, .timeout = std::chrono::hours(1), .ordered = true}, 7,
+                  earlier_requests),
+        odd_ones_need_(odd_ones_need) {
     append();
     open_session(RoundNum(12));
     for (int i = 0; i < 3; ++i) append();
@@ -22,10 +25,14 @@ class ClientOrderTest : public ::testing::Test {
     fates_.clear();
   }
 
+  // The entries are "1", "2", and so on.
   void append() {
-    requests_.append(now_, Payload(), {}, [this](const absl::StatusOr<Payload>& result) {
+    const auto note = [this](const absl::StatusOr<Payload>& result) {
       fates_.push_back(fate_in(result.status()));
-    });
+    };
+    ++appends_;
+    requests_.append(now_, Payload::copy_of(std::to_string(appends_)), {}, note,
+                     appends_ % 2 == 1 ? odd_ones_need_ : StateVersion(0));
   }
   std::vector<Request> send() {
     std::vector<Request> all;
@@ -44,8 +51,9 @@ class ClientOrderTest : public ::testing::Test {
     requests_.on(now_, {request.number, ClusterId(5), AppendError{.kind = kind, .fate = fate}, {}});
   }
 
-  ClientRequests requests_{{.nodes = {"a:1"}, .timeout = std::chrono::hours(1), .ordered = true},
-                           7};
+  ClientRequests requests_;
+  StateVersion odd_ones_need_;
+  int appends_ = 0;
   Timestamp now_{1'000'000};
   std::vector<Request> in_flight_;
   std::vector<Fate> fates_;
@@ -97,6 +105,32 @@ TEST_F(ClientOrderTest, AnAppendThatWasRefusedAtOnceEndsTheOrderToo) {
   requests_.note_refused_append();
   append();
   EXPECT_THAT(fates_, ElementsAre(Fate::kDidNotHappen));
+  EXPECT_TRUE(send().empty());
+}
+
+// The number of a request that needs a version holds only 32 bits of the count, and these overflow
+// at the third append. Each second append needs no version.
+class OldClientOrderTest : public ClientOrderTest {
+ protected:
+  OldClientOrderTest() : ClientOrderTest((std::uint64_t{1} << 32) - 4, 1) {}
+};
+
+TEST_F(OldClientOrderTest, AppendsLeaveInTheOrderOfTheirCalls) {
+  for (int i = 0; i < 3; ++i) append();
+  requests_.left_node("it is gone");
+  std::string order;
+  for (const Request& request : send())
+    order += std::get<AppendMessage>(request.what).payload.text();
+  EXPECT_EQ(order, "234567");
+}
+
+TEST_F(OldClientOrderTest, AFailureEndsTheLaterAppends) {
+  append();
+  answer(in_flight_[0]);
+  answer(in_flight_[1]);
+  refuse(in_flight_[2], AppendErrorKind::kUnacceptable, Fate::kDidNotHappen);
+  EXPECT_THAT(fates_, ElementsAre(Fate::kHappened, Fate::kHappened, Fate::kDidNotHappen,
+                                  Fate::kDidNotHappen));
   EXPECT_TRUE(send().empty());
 }
 
