@@ -3,7 +3,27 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/add_once.hpp"
+
 namespace synod {
+namespace {
+
+// A communicator keeps calling each node in the book, which takes a socket and a name lookup. A
+// node that has dropped out of the book still gets answers if it calls.
+constexpr std::size_t kFormerMembersMax = 128;
+
+// `absent` has the nodes in the order in which they left. Those in `listed` stay.
+void forget_earliest_leavers(std::vector<Member>& absent, const std::vector<Member>& listed) {
+  std::vector<NodeId> leavers;
+  for (const Member& member : absent) {
+    if (std::ranges::count(listed, member.id, &Member::id) == 0) add_once(leavers, member.id);
+  }
+  leavers.resize(leavers.size() - std::min(leavers.size(), kFormerMembersMax));
+  std::erase_if(absent,
+                [&](const Member& member) { return std::ranges::count(leavers, member.id) > 0; });
+}
+
+}  // namespace
 
 AddressBook::AddressBook(std::vector<Member> founders, const std::vector<Member>& peers)
     : listed_(std::move(founders)) {
@@ -22,6 +42,7 @@ bool AddressBook::follow(const std::shared_ptr<const Cluster>& cluster, const Cl
   for (const Member& member : reached) {
     std::erase_if(members_, [&](const Member& known) { return known.id == member.id; });
   }
+  forget_earliest_leavers(members_, listed_);
   for (const Member& member : reached) {
     add(member);
     for (const Member& listed : listed_) {

@@ -11,7 +11,7 @@ namespace synod {
 
 // A member is at the address that the state gives, or at the one in this node's own list. The
 // state's comes first: otherwise an old machine that returns would be taken for the one that
-// replaced it. Nodes that have left stay in the book, because they may still ask.
+// replaced it. The last 128 nodes that have left stay in the book, because they may still ask.
 class AddressBook {
  public:
   // `founders` and `peers` are from the node's options.

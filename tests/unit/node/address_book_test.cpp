@@ -29,5 +29,16 @@ TEST(AddressBook, HasTheStatesAddressBeforeTheListedOneAndKeepsThoseThatLeft) {
   EXPECT_EQ(entries_of(book), "1a 3c 4d 2moved 2b ");
 }
 
+TEST(AddressBook, KeepsTheListedNodesAndTheLast128ThatLeft) {
+  AddressBook book({member_at(1, "a")}, {member_at(2, "b")});
+  for (std::uint64_t id = 3; id <= 1000; ++id) {
+    const auto cluster = std::make_shared<const Cluster>(Cluster{{member_at(id, "x")}, {}});
+    ASSERT_TRUE(book.follow(cluster, nullptr));
+  }
+  std::string expected = "1a 2b ";
+  for (int id = 1000 - 128; id <= 1000; ++id) expected += std::to_string(id) + "x ";
+  EXPECT_EQ(entries_of(book), expected);
+}
+
 }  // namespace
 }  // namespace synod
