@@ -79,12 +79,14 @@ class PacketCommunicator : public Communicator {
     };
   }
   // Hands a packet to the node, from any thread. It drops bytes that are no sound packet, and
-  // packets beyond four times Limits::frame_bytes_max that wait for the node.
+  // packets beyond four times Limits::frame_bytes_max that wait for the node. It also drops a
+  // packet whose frame is longer than that limit, and warns of the first one.
   void deliver(std::span<const std::byte> packet) {
     ByteReader in(packet);
     std::string address(in.text(kAddressBytesMax));
-    auto frame = decode_frame(nullptr, in.raw(in.left()), limits_);
-    if (!frame.ok()) return;
+    const std::span<const std::byte> bytes = in.raw(in.left());
+    auto frame = decode_frame(nullptr, bytes, limits_);
+    if (!frame.ok()) return warn_if_too_long(bytes);
     auto& [sender, message] = *frame;
     const std::lock_guard lock(mutex_);
     if (inbox_.bytes > std::uint64_t{4} * limits_.frame_bytes_max) {
@@ -164,6 +166,19 @@ class PacketCommunicator : public Communicator {
               quote_text(address) + ", but this node lists it at " + quote_text(listed->address) +
               ". It does not count for a founding until both are spelled alike");
   }
+  // Any thread may call it.
+  void warn_if_too_long(std::span<const std::byte> frame) {
+    std::size_t size = 0;
+    if (peek_frame(frame, limits_, size) != FrameStatus::kTooLong) return;
+    const std::lock_guard lock(mutex_);
+    if (std::exchange(has_met_long_frame_, true)) return;
+    asio::post(strand_, while_alive([this] {
+                 warn_once("a message was longer than Limits::frame_bytes_max, " +
+                           std::to_string(limits_.frame_bytes_max) +
+                           " bytes: raise that limit at all nodes, and pass the node's limits to "
+                           "its PacketCommunicator");
+               }));
+  }
   // Later, because send() must not call the receiver.
   void warn_once(std::string text) {
     if (warnings_.size() >= kWarningsMax || !warnings_.insert(text).second) return;
@@ -188,6 +203,7 @@ class PacketCommunicator : public Communicator {
   mutable std::mutex mutex_;  // For the rest.
   Inbox inbox_;
   std::uint64_t inbox_dropped_ = 0;
+  bool has_met_long_frame_ = false;
 };
 
 }  // namespace synod

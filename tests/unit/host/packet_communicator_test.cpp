@@ -155,6 +155,16 @@ TEST_F(Packets, OtherBytesAreDropped) {
   EXPECT_THAT(one.batches, IsEmpty());
 }
 
+TEST_F(Packets, AFrameBeyondTheLimitIsDroppedWithOneWarning) {
+  Resident one = resident(1, {listed(2)});
+  Resident two = resident(2, {listed(1)});
+  const protocol::Note note{"large", Payload::of(Bytes(Limits().frame_bytes_max))};
+  one.communicator->send(std::vector(2, Outgoing{{NodeId(2)}, note}));
+  world.run();
+  EXPECT_THAT(two.batches, IsEmpty());
+  EXPECT_THAT(two.warnings, ElementsAre(HasSubstr("Limits::frame_bytes_max, 8388608 bytes")));
+}
+
 TEST_F(Packets, OnlySoManyWaitForTheNode) {
   Limits limits;
   limits.frame_bytes_max = 100;

@@ -13,6 +13,7 @@
 #include "host/multicast/multicast_parts.hpp"
 #include "host/multicast/multicast_seniority.hpp"
 #include "host/multicast/multicast_socket.hpp"
+#include "host/shared/long_message.hpp"
 #include "host/shared/system_seed.hpp"
 
 namespace synod {
@@ -81,6 +82,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
       encode_frame(envelope_, outgoing.message, frame);
       if (frame.size() > options_.limits.frame_bytes_max) {
         ++stats_.frames_refused;
+        warn(too_long_to_send(outgoing.message, options_.limits));
         continue;
       }
       for (Part& part : splitter_->split(Payload::of(std::move(frame)), now)) {

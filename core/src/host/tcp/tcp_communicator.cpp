@@ -5,6 +5,7 @@
 #include <synod/wire.hpp>
 
 #include "host/shared/crowded_host.hpp"
+#include "host/shared/long_message.hpp"
 #include "host/shared/system_seed.hpp"
 #include "host/shared/warning_filter.hpp"
 #include "host/tcp/certificate_watch.hpp"
@@ -320,6 +321,7 @@ Frame TcpCommunicator::Implementation::encode(const Message& message, bool has_c
   frames_.drop_if_large(bytes);
   if (bytes->size() <= shared_.options.limits.frame_bytes_max) return bytes;
   ++shared_.stats.frames_refused;
+  warn_later(too_long_to_send(message, shared_.options.limits));
   return nullptr;
 }
 

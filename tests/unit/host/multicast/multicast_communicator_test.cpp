@@ -127,6 +127,14 @@ TEST_F(Multicast, another_cluster_with_the_same_name_is_named) {
   EXPECT_THAT(one.warnings[0], ::testing::HasSubstr("cluster 00000000000000bb has the same name"));
 }
 
+TEST_F(Multicast, a_message_beyond_the_limit_of_the_sender_is_refused_with_a_warning) {
+  GroupMember one(io_, 1), two(io_, 2, "test", {.limits = {.frame_bytes_max = 100'000}});
+  two.send({NodeId(1)}, protocol::Note{"large", Payload::copy_of(std::string(200'000, 'x'))});
+  ASSERT_TRUE(comes_true([&] { return !two.warnings.empty(); }));
+  EXPECT_THAT(two.warnings[0], ::testing::HasSubstr("cannot send a message of the kind large"));
+  EXPECT_TRUE(one.got.empty());
+}
+
 TEST_F(Multicast, a_message_beyond_the_limit_of_the_receiver_is_refused_with_a_warning) {
   GroupMember one(io_, 1), two(io_, 2, "test", {.limits = {.frame_bytes_max = 100'000}});
   one.send({NodeId(2)}, protocol::Note{"large", Payload::copy_of(std::string(200'000, 'x'))});

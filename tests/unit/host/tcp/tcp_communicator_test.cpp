@@ -198,6 +198,8 @@ TEST_F(TcpCommunicatorTest, a_frame_over_the_limit_is_not_sent) {
   ASSERT_TRUE(run_until(io_, [&] { return two.received().size() == 1; }));
   EXPECT_EQ(two.received()[0].message, Message(protocol::ReadQuery{1}));
   EXPECT_EQ(one.stats().frames_refused, 1u);
+  ASSERT_EQ(one.warnings().size(), 1u);
+  EXPECT_NE(one.warnings()[0].find("Limits::frame_bytes_max, 1000 bytes"), std::string::npos);
 }
 
 TEST_F(TcpCommunicatorTest, forms_again_whichever_side_restarts) {
