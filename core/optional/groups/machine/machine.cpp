@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "groups/catalog/soundness.hpp"
+#include "groups/machine/change_batch.hpp"
 
 namespace synod::groups {
 namespace {
@@ -111,7 +112,7 @@ void Machine::balance(const Catalog& catalog) {
     return;
   }
   is_balancing_ = true;
-  shared_.append(changes, [this](const absl::Status& status) {
+  shared_.append(first_batch_of(changes, options.limits), [this](const absl::Status& status) {
     is_balancing_ = false;
     if (status.ok()) look_soon();
   });

@@ -5,6 +5,8 @@
 
 #include <synod/fields.hpp>
 
+#include "groups/machine/change_batch.hpp"
+
 namespace synod::groups {
 
 absl::Status host_is_shut_down() { return absl::UnavailableError("the host is shut down"); }
@@ -82,8 +84,9 @@ void MachineShared::append_told() {
   constexpr std::size_t kToldMax = 1024;
   is_telling_ = !told_.empty() && !is_closed();
   if (!is_telling_) return;
-  const auto count = static_cast<std::ptrdiff_t>(std::min(told_.size(), kToldMax));
-  const CatalogChanges changes(told_.begin(), told_.begin() + count);
+  const CatalogChanges changes =
+      first_batch_of(std::span(told_).first(std::min(told_.size(), kToldMax)), options.limits);
+  const std::ptrdiff_t count = std::ssize(changes);
   append(changes, [this, count](const absl::Status& status) {
     if (!status.ok()) return after(options.tuning.retransmit_after, [this] { append_told(); });
     told_.erase(told_.begin(), told_.begin() + count);

@@ -17,6 +17,21 @@ TEST_F(FleetTest, a_restart_of_all_machines_on_narrow_links_ends_in_rest) {
   EXPECT_TRUE(becomes([this] { return is_calm(); }, seconds(120)));
 }
 
+// The reports of 20 foundings do not fit into one entry, nor do the new leaders of 30 groups.
+TEST_F(FleetTest, changes_to_the_catalog_are_spread_over_entries_that_fit) {
+  constexpr std::uint64_t kLongId = std::uint64_t{1} << 60;
+  site.limits.entry_bytes_max = 256;
+  found(3);
+  for (std::uint64_t first = kLongId; first < kLongId + 100; first += 20) {
+    ASSERT_EQ(create(first, first + 19, on({1, 2, 3})), ok());
+  }
+  const auto is_founded = [](const auto& each) { return each.second.identity != ClusterId(); };
+  ASSERT_TRUE(becomes([&] { return std::ranges::all_of(catalog().groups(), is_founded); }));
+  ASSERT_GE(catalog().loads().at(NodeId(3)).leads, 30);
+  ASSERT_TRUE(drain(3, seconds(1)).ok());
+  EXPECT_TRUE(becomes([this] { return catalog().loads().at(NodeId(3)).leads == 0; }));
+}
+
 TEST_F(FleetTest, a_new_group_needs_no_transfer_to_its_intended_leader) {
   site.placement.spreads_leaders = false;
   found(3);
