@@ -38,6 +38,14 @@ std::string prospect_of(NodeId machine, const GroupRecord& record, const Machine
              : "";
 }
 
+// Empty unless the machine's bulletin does not say which of its copies work.
+std::string caveat_about(NodeId machine, const Machines& machines) {
+  const auto found = machines.bulletins.find(machine);
+  if (found == machines.bulletins.end() || !found->second.is_starting) return {};
+  return ", as far as is known: no copy counts while its machine starts, or has more than " +
+         std::to_string(Bulletin::kListMax) + " copies that do not vote";
+}
+
 // Empty if the group has all its copies, and each works.
 std::string what_group_lacks(GroupId group, const GroupRecord& record, const Machines& machines) {
   if (record.annex.is_deferred) return "waits for `synod groups restore deferred BACKUP`";
@@ -58,7 +66,7 @@ std::string what_group_lacks(GroupId group, const GroupRecord& record, const Mac
     if (machines.has_failed_copy(member.id, group)) return "has failed on " + name;
     const bool is_member = machines.members.contains(member.id);
     if (is_member && machines.heard.contains(member.id))
-      return "has a copy on " + name + " that does not vote";
+      return "has a copy on " + name + " that does not vote" + caveat_about(member.id, machines);
     return "has a copy on " + (is_member ? name + ", which is unheard" : "the removed " + name) +
            prospect_of(member.id, record, machines);
   }

@@ -69,6 +69,19 @@ TEST_F(TroubleTest, a_suspended_group_runs_nowhere_until_it_is_resumed) {
   EXPECT_THAT(suspend(9), is_error(StatusCode::kNotFound, "never created"));
 }
 
+TEST_F(TroubleTest, the_status_says_when_a_machine_has_too_many_idle_copies_to_list_them) {
+  found(1);
+  ASSERT_EQ(create(1, 1026, on({1})), ok());
+  ASSERT_TRUE(calms_down());
+  for (std::uint64_t group = 2; group <= 1025; ++group) {
+    at(1).machine().suspend(GroupId(group), true, [](const absl::Status& /*status*/) {});
+  }
+  run(seconds(2));
+  EXPECT_EQ(lack(), "group 2 is suspended");
+  ASSERT_EQ(suspend(1026), ok());
+  EXPECT_THAT(lack(), HasSubstr("or has more than 1024 copies that do not vote"));
+}
+
 TEST_F(TroubleTest, a_resumed_group_starts_even_after_a_failure_that_does_not_pass) {
   found(3);
   troubles[1] = absl::InvalidArgumentError("wrong options");
