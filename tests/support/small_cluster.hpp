@@ -25,6 +25,7 @@ namespace synod::testing {
 class SmallCluster {
  public:
   static constexpr std::uint64_t kNodes = 3;
+  static constexpr const char* kPoison = "poison";  // No state can apply this entry.
   using Decorations = std::vector<std::unique_ptr<Decoration>>;
 
   class State final : public StateMachine {
@@ -33,6 +34,7 @@ class SmallCluster {
     ApplyResult apply(RoundNum round, const Entry& entry) override {
       if (entry.kind != EntryKind::kState) return {};
       const std::string text(entry.payload.text());
+      if (text == kPoison) return {.ejected = true, .reason = text, .is_undone = true};
       EXPECT_EQ(cluster_.effects.emplace(round, text).first->second, text);
       return {};
     }
@@ -148,6 +150,7 @@ class SmallCluster {
   RunnerOptions options;
   VersionRange versions;
   std::function<Decorations(std::uint64_t id, Journal&)> decorate;
+  std::function<void(Message&)> on_the_way;  // If set, it sees each message that is not lost.
   std::uint64_t loss_percent = 0;
   NodeId isolated;
   // What any state has seen.
@@ -164,6 +167,7 @@ class SmallCluster {
   // Messages keep their order, unless they are lost.
   void carry(NodeId to, Received message) {
     if (to == isolated || message.from == isolated || prng.below(100) < loss_percent) return;
+    if (on_the_way) on_the_way(message.message);
     world.at(world.now().after(std::chrono::microseconds(200)),
              [this, id = to.value(), message = std::move(message)]() mutable {
                Receiver* const receiver = is_up(id) ? node(id).link.receiver : nullptr;

@@ -41,3 +41,7 @@ if(TARGET synod::delegation)
     SOURCES padding_test.cpp small_world.cpp streams_test.cpp
     DEPENDS synod::delegation synod::journal synod::requests synod::simulated_disk)
 endif()
+
+synod_add_test(old_cluster_test LABEL unit
+  SOURCES old_cluster_test.cpp small_world.cpp
+  DEPENDS synod::journal synod::node synod::simulated_disk synod::wire)

@@ -304,9 +304,9 @@ RoundNum Electorates::last_change() const {
   return last;
 }
 
+// A restart asks this for each round of a window, and each former member has left changes behind.
 bool Electorates::changes_at(RoundNum round) const {
-  return std::any_of(changes_.begin(), changes_.end(),
-                     [&](const IncarnationChange& change) { return change.from == round; });
+  return std::ranges::binary_search(changes_, round, {}, &IncarnationChange::from);
 }
 
 bool Electorates::readmit(const Readmit& readmit, RoundNum chosen_in) {

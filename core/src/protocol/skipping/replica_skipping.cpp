@@ -7,6 +7,7 @@
 #include <variant>
 
 #include <synod/detail/check.hpp>
+#include <synod/fields.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"
 
@@ -24,6 +25,22 @@ std::string shortened(const std::string& cause) {
   std::size_t end = kCauseBytesMax;
   while (end > 0 && (static_cast<unsigned char>(cause[end]) & 0xc0) == 0x80) --end;
   return cause.substr(0, end) + "...";
+}
+
+// One VoidNote lists all void rounds, and a node heeds nobody whose note does not reach it. So the
+// list may be as long as an entry, which every communicator carries, or else half a UDP datagram.
+// Returns why `round` does not fit into the list; empty if it does.
+std::string refusal_of_further_void(const std::vector<RoundNum>& voids, RoundNum round,
+                                    const Limits& limits) {
+  constexpr std::size_t kAlwaysCarriedBytes = 32U << 10;
+  Measure list;
+  for (const RoundNum each : voids) list.varint(each.value());
+  list.varint(round.value());
+  if (list.size() <= std::max<std::size_t>(limits.entry_bytes_max, kAlwaysCarriedBytes)) return {};
+  return "the cluster has skipped " + std::to_string(voids.size()) +
+         " entries, and a longer list of their rounds would not fit into a message: start a "
+         "corrected program, or raise Limits::entry_bytes_max at all nodes to more than " +
+         std::to_string(list.size()) + " bytes";
 }
 
 }  // namespace
@@ -112,7 +129,8 @@ std::string Replica::Implementation::refusal_of(const Skip& skip) const {
     return "this node has not failed at that round: ask one that has";
   if (!may_be_void(run->at(next)))
     return "its entry is one of Synod's own: start a corrected program";
-  if (learner_.version().format >= kSkipFormat) return {};
+  if (learner_.version().format >= kSkipFormat)
+    return refusal_of_further_void(shared_.skips.voids, next, shared_.options.limits);
   return "skipping needs format " + std::to_string(kSkipFormat) + ", but the cluster has version " +
          to_string(learner_.version()) + ": start a corrected program";
 }
