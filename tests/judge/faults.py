@@ -1,6 +1,7 @@
 """Faults of processes, programs and the network. disk_faults.py has the others."""
 import upkeep
 from network import CLIENTS, Impairment, between
+from poison import Poisoner
 from scene import Fault
 from setups import Setup
 from table import Harm
@@ -97,7 +98,7 @@ class FailingEntry(Fault):
     """An entry throws at every node, so the operator must skip it."""
 
     def begin(self) -> None:
-        self._poisoner = upkeep.Poisoner(self.cluster, self.scene.log, self.victim)
+        self._poisoner = Poisoner(self.cluster, self.scene.log, self.victim)
 
     def strike(self) -> None:
         self._poisoner.send(1)

@@ -13,6 +13,7 @@ import traceback
 from collections.abc import Callable
 
 import lost_quorum
+import poison
 import recovery
 import upkeep
 from cluster import Cluster
@@ -45,7 +46,7 @@ class Trial:
         chance.shuffle(stages)
         for stage in stages:
             stage(chance)
-        upkeep.skip_many(self._cluster, chance.choice(self._cluster.logs), self._skips)
+        poison.skip_many(self._cluster, chance.choice(self._cluster.logs), self._skips)
 
     def _step(self, chance: random.Random) -> None:
         steps: dict[Callable[[random.Random], None], int] = {
@@ -70,7 +71,7 @@ class Trial:
         upkeep.upgrade(self._cluster)
 
     def _skip(self, chance: random.Random) -> None:
-        upkeep.skip_many(self._cluster, chance.choice(self._cluster.logs), chance.randint(1, 30))
+        poison.skip_many(self._cluster, chance.choice(self._cluster.logs), chance.randint(1, 30))
 
     def _restart(self, _: random.Random) -> None:
         upkeep.restart_one_by_one(self._cluster)

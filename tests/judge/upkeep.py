@@ -1,15 +1,13 @@
 """The operator's daily work, as the manual describes it."""
 import collections
-import contextlib
 import pathlib
 import random
 import re
 import time
+from collections.abc import Callable
 
-from client import Failed
 from cluster import IDS, Cluster
-from machine import PATIENCE, PEER_PORT, Machine
-from workload import connect, name_of
+from machine import PEER_PORT, Machine
 
 CALM_SECONDS = 10  # docs/how-to/members.md asks for them between two lost disks.
 
@@ -21,26 +19,36 @@ def found(cluster: Cluster) -> None:
     if cluster.setup.is_production:
         cluster.until(lambda: all(each.status() for each in cluster.members), "all founders run")
         cluster.insist(first, "found")
-    wait_until_healthy(cluster)
+    for machine in cluster.members:
+        cluster.insist(machine, "wait")
     if cluster.setup.is_production:
         cluster.id = first.status()["cluster_id"]
     if cluster.setup.has_groups:
         cluster.insist(first, "groups", "create", f"1..{cluster.logs[-1]}", "lists", "copies", cluster.copies)
-        wait_until_healthy(cluster)
+    wait_until_healthy(cluster)
     for machine in cluster.members:
         machine.take_image("the founding")
 
 
 def is_healthy(cluster: Cluster) -> bool:
-    """Meanwhile the operator skips what fails at all nodes."""
-    for log in cluster.logs:
-        while skip_failed_entry(cluster, log):
-            cluster.check()
-    return all(each.synod("wait", patience=2) for each in cluster.members)
+    """The judge's bookkeeping also needs each group to stay where it is."""
+    return (all(each.synod("wait", patience=2) for each in cluster.members)
+            and all(each.status().get("moves_open", "0") == "0" for each in cluster.members)
+            and all(len(cluster.replicas_of(log)) == cluster.copies for log in cluster.logs if log))
+
+
+def attend_until(cluster: Cluster, condition: Callable[[], object], what: str) -> None:
+    """Meanwhile the operator skips the entries that fail at all nodes, because they hold everything else up."""
+    def holds() -> object:
+        for log in cluster.logs:
+            while skip_failed_entry(cluster, log):
+                cluster.check()
+        return condition()
+    cluster.until(holds, what)
 
 
 def wait_until_healthy(cluster: Cluster) -> None:
-    cluster.until(lambda: is_healthy(cluster), "`synod wait` succeeds at every node")
+    attend_until(cluster, lambda: is_healthy(cluster), "`synod wait` succeeds at every node, and no group moves")
 
 
 def wait_until_calm(cluster: Cluster) -> None:
@@ -68,7 +76,7 @@ def wait_for_scrub(cluster: Cluster, machine: Machine) -> None:
     def passes() -> float:
         return machine.metric("synod_scrub_passes_total") or 0
     before = passes()
-    cluster.until(lambda: passes() >= before + 2, f"the scrub of {machine} ends a pass")
+    attend_until(cluster, lambda: passes() >= before + 2, f"the scrub of {machine} ends a pass")
 
 
 def skip_failed_entry(cluster: Cluster, log: int) -> bool:
@@ -91,47 +99,6 @@ def _skip(cluster: Cluster, machine: Machine, log: int, round: str) -> bool:
         cluster.story.tell(f"the operator follows this advice: {answer}")
         answer = machine.ask(advice[0], log)
     return answer.startswith("ok")
-
-
-class Poisoner:
-    """A client whose entries throw at every node."""
-
-    def __init__(self, cluster: Cluster, log: int, machine: Machine) -> None:
-        self._cluster, self._log, self._connection = cluster, log, connect(machine, patience=30)
-        self._session = cluster.until(self._open, f"{machine} opens a session")
-
-    def send(self, count: int) -> None:
-        """Call it only once."""
-        for number in range(1, count + 1):
-            self._connection.begin_append(name_of(self._log), self._session, number, b"poison")
-
-    def finish(self) -> None:
-        """Ends its session, so that none of its entries can arrive later. All members must run."""
-        self._connection.close()
-        self._cluster.until(lambda: is_healthy(self._cluster) and self._end(), "a session ends")
-
-    def _open(self) -> bytes | None:
-        with contextlib.suppress(Failed):
-            return self._connection.open_session(name_of(self._log))
-        return None
-
-    def _end(self) -> bool:
-        for machine in self._cluster.replicas_of(self._log):
-            with contextlib.suppress(Failed), contextlib.closing(connect(machine)) as connection:
-                connection.end_session(name_of(self._log), self._session)
-                return True
-        return False
-
-
-def skip_many(cluster: Cluster, log: int, count: int) -> None:
-    cluster.story.tell(f"{count} entries fail at all nodes of {name_of(log)}, and are skipped")
-    goal, end = cluster.story.counts["skips"] + count, time.monotonic() + PATIENCE
-    while (missing := goal - cluster.story.counts["skips"]) > 0 and time.monotonic() < end:
-        poisoner = Poisoner(cluster, log, cluster.replicas_of(log)[0])
-        poisoner.send(min(missing, 100))
-        while cluster.story.counts["skips"] < goal and cluster.within(2, lambda: skip_failed_entry(cluster, log)):
-            pass
-        poisoner.finish()
 
 
 def restart_one_by_one(cluster: Cluster) -> None:
@@ -173,7 +140,7 @@ def words_to_add(newcomer: Machine) -> list[str]:
 
 def admit_and_retire(cluster: Cluster, newcomer: Machine, chance: random.Random) -> None:
     """Adds the newcomer, and then removes another member. With groups, that is one of the same rack."""
-    cluster.insist(cluster.members[0], *words_to_add(newcomer))
+    attend_until(cluster, lambda: cluster.members[0].synod(*words_to_add(newcomer), patience=5), f"{newcomer} is added")
     wait_until_healthy(cluster)
     newcomer.take_image("its joining")
     others = [each for each in cluster.members if each is not newcomer]

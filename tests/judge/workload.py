@@ -117,10 +117,12 @@ class Client:
 @contextlib.contextmanager
 def _trusting(machine: Machine) -> Iterator[None]:
     """Fails a request unless the machine must answer correctly both before and after it."""
-    if not machine.may_answer_wrongly:
-        yield
-    if machine.may_answer_wrongly:
-        raise Failed(f"{machine} may answer wrongly")
+    def check() -> None:
+        if machine.may_answer_wrongly:
+            raise Failed(f"{machine} may answer wrongly")
+    check()
+    yield
+    check()
 
 
 class Workload:
