@@ -4,11 +4,15 @@ Entries that only the lost disks held would be lost. So the judge makes sure tha
 every entry from the recovery.
 """
 import random
+import time
 
 import recovery
 import upkeep
 from cluster import Cluster
+from network import Impairment, between
 from workload import Workload, name_of
+
+DELAY = 0.05
 
 
 def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
@@ -30,13 +34,17 @@ def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
     cut = cluster.cut_off(absent)
     for each_log in sorted(cluster.logs, key=lambda each: each == log):
         workload.acknowledge(each_log, [each for each in replicas[each_log] if each is not absent], 3)
+    # Over slow links, the news that the last entry is committed is still under way when the disks are lost.
+    links = between([each.host for each in doomed], [each.host for each in others])
+    impairments = [cut, cluster.network.impair(Impairment(links, delay=DELAY))]
     workload.acknowledge(log, doomed[1:])
-    for machine in doomed:
-        machine.freeze()
+    impairments.append(cluster.network.impair(Impairment(links, loss=1)))
     for machine in doomed:
         machine.kill()
         machine.volume.erase()
-    cluster.network.lift(cut)
+    time.sleep(DELAY)
+    for impairment in impairments:
+        cluster.network.lift(impairment)
     cluster.story.tell("the disks are lost")
 
     if cluster.setup.has_groups:

@@ -87,25 +87,23 @@ class Network:
 
     def _carry(self) -> None:
         sender_at = {device: host for host, device in self._devices.items()}
-        under_way: list[tuple[float, int, bytes]] = []  # A heap of arrival, receiver and packet.
+        under_way: list[tuple[float, Link, bytes]] = []  # A heap of the packets, by their times of arrival.
         while True:
             pause = max(0.0, under_way[0][0] - time.monotonic()) if under_way else None
             for device in select.select(list(sender_at), [], [], pause)[0]:
                 packet = os.read(device, 65536)
-                is_ipv4, receiver = packet[0] >> 4 == 4, packet[19]
-                delay = self._delay_on((sender_at[device], receiver))
-                if is_ipv4 and receiver in self._devices and delay is not None:
-                    heapq.heappush(under_way, (time.monotonic() + delay, receiver, packet))
+                is_ipv4, link = packet[0] >> 4 == 4, (sender_at[device], packet[19])
+                if is_ipv4 and link[1] in self._devices:
+                    delay = sum(each.delay + each.jitter * self._chance.random() for each in self._impairments_of(link))
+                    heapq.heappush(under_way, (time.monotonic() + delay, link, packet))
             while under_way and under_way[0][0] <= time.monotonic():
-                _, receiver, packet = heapq.heappop(under_way)
-                os.write(self._devices[receiver], packet)
+                _, link, packet = heapq.heappop(under_way)
+                # Loss is decided at the arrival, so that a cut also takes the packets that are under way.
+                if not any(self._chance.random() < each.loss for each in self._impairments_of(link)):
+                    os.write(self._devices[link[1]], packet)
 
-    def _delay_on(self, link: Link) -> float | None:
-        """For one packet; None if it vanishes."""
-        impairments = [each for each in self._impairments if link in each.links]
-        if any(self._chance.random() < each.loss for each in impairments):
-            return None
-        return sum(each.delay + self._chance.uniform(0, each.jitter) for each in impairments)
+    def _impairments_of(self, link: Link) -> list[Impairment]:
+        return [each for each in self._impairments if link in each.links]
 
 
 def _check(result: int) -> None:
