@@ -18,6 +18,15 @@ std::string dead_link_in(const GroupRecord& record, const Machines& machines) {
   return {};
 }
 
+// An unheard machine may only be cut off, and serve on with others. A removed one cannot return.
+std::string advice_without_quorum(const GroupRecord& record, const Machines& machines) {
+  std::vector<NodeId> left = ids_of(record.members);
+  std::erase_if(left, [&machines](NodeId id) { return !machines.members.contains(id); });
+  return record.present().has_quorums(left)
+             ? ". No quorum of it is heard here: start its machines, or check the network"
+             : ". Too many of its machines are removed for a quorum: recover or restore it";
+}
+
 // What becomes of the copy on a machine that is unheard or removed.
 std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
   if (machines.absent.contains(machine) && machines.hearers_of(machine) > 0)
@@ -25,8 +34,7 @@ std::string prospect_of(NodeId machine, const GroupRecord& record, const Machine
   if (const std::string link = dead_link_in(record, machines); !link.empty()) return ". It " + link;
   std::vector<NodeId> heard = ids_of(record.members);
   std::erase_if(heard, [&machines](NodeId id) { return !machines.heard.contains(id); });
-  if (!record.present().has_quorums(heard))
-    return ". It has no quorum: start its machines, or else recover or restore it";
+  if (!record.present().has_quorums(heard)) return advice_without_quorum(record, machines);
   if (!record.can_move) return {};
   if (record.move.has_value()) return ". It is moving";
   if (!machines.members.contains(machine) ||

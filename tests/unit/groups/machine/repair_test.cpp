@@ -162,7 +162,18 @@ TEST_F(RepairTest, the_status_promises_no_move_to_a_group_without_a_quorum) {
   populate(1, 1, on({3}));
   at(3).crash();
   run(seconds(30));
-  EXPECT_THAT(lack(), ::testing::EndsWith("or else recover or restore it"));
+  EXPECT_THAT(lack(), ::testing::EndsWith("start its machines, or check the network"));
+}
+
+TEST_F(RepairTest, the_status_advises_a_recovery_only_once_the_machines_are_removed) {
+  found(5);
+  populate(1, 1, on({1, 4, 5}));
+  cut_off(4);
+  cut_off(5);
+  run(seconds(30));
+  EXPECT_THAT(lack(), ::testing::EndsWith("start its machines, or check the network"));
+  EXPECT_EQ(change_machines(MemberChange().remove(NodeId(4)).remove(NodeId(5))), ok());
+  EXPECT_THAT(lack(), ::testing::EndsWith("removed for a quorum: recover or restore it"));
 }
 
 TEST_F(RepairTest, drains_moves_and_new_machines_keep_the_racks_apart) {
