@@ -15,9 +15,10 @@ add_test(NAME models.rest COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE
 add_test(NAME models.placement COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/placement.py)
 add_test(NAME models.refounding COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/refounding.py)
 add_test(NAME models.recovery COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery.py)
+add_test(NAME models.recovery_reading COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery_reading.py)
 add_test(NAME models.skip COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/skip.py)
 add_test(NAME models.growth COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/growth.py)
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
-                     models.placement models.refounding models.recovery models.skip models.growth
+                     models.placement models.refounding models.recovery models.recovery_reading models.skip models.growth
                      models.page_versions PROPERTIES LABELS models TIMEOUT 600)

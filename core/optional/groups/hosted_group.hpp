@@ -36,6 +36,9 @@ class HostedGroup final : public GroupNode {
       reply(core->status_without_digest());
     });
   }
+  void copy_snapshot(Reply<absl::StatusOr<SnapshotPtr>> reply) override {
+    node_.core->post(&NodeCore::copy_snapshot, std::move(reply));
+  }
   void run(Task task) override { node_.core->run(std::move(task)); }
   [[nodiscard]] std::string stall() const override {
     const std::optional<Stall> present = node_.core->stall();

@@ -98,6 +98,7 @@ MachineHost::MachineHost(const asio::any_io_executor& executor, HostOptions opti
   const NodeOptions& own = workshop_.inherited();
   machine_ = std::make_unique<Machine>(machine_options_of(own, options), *runtime_, *this);
   node_.decorate(machine_->make_herald());
+  node_.decorate(machine_->make_courier());
   node_.decorate(std::make_unique<CatalogFinder>(state_));
   // The node applies entries only while a start or a shutdown keeps this object, or its Host does.
   node_.local().on_change = std::bind_front(&Machine::follow, machine_.get());

@@ -101,12 +101,13 @@ const std::vector<Section> kSections = {
       {"groups copies ID[..ID] N [force]", "Change the number of copies; 1 needs force."},
       {"groups suspend ID", "Stop a group, and keep its data."},
       {"groups resume ID", "Let a suspended group run again."},
-      {"groups recover ID [BACKUP...]", "Make a group go on from this machine's copy.",
+      {"groups recover ID [BACKUP...]", "Make a group go on from the copies that run.",
        "This is the last resort after a lost quorum. The other groups keep serving. Without "
        "`force` at the end, it only says what would be lost. A group that has its quorum needs "
-       "`force despite-quorum`. After --timeout the work goes on."},
+       "`force despite-quorum`. It merges the copies of all machines that run, or with "
+       "`own-copy-only` takes just this machine's. After --timeout the work goes on."},
       {"groups restore ID BACKUP...", "Take a group back to a backup.",
-       "It works as `groups recover`, but ignores this machine's copy. A backup from before a "
+       "It works as `groups recover`, but ignores all copies. A backup from before a "
        "recovery or a restore also needs `other-history`. With `deferred` for the id, it restores "
        "the groups that `synod restore --defer` has left out."},
       {"groups upgrade", "Upgrade all groups of this machine.",

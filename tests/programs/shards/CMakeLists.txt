@@ -18,7 +18,7 @@ if(TARGET forgetful_disk)
     CASES ${cases} HEAVY LongStrikes
     ENVIRONMENT ${programs} SYNOD_FORGETFUL_DISK=$<TARGET_FILE:forgetful_disk>)
   synod_add_integration_tests(shards_repair_test
-    CASES LongRecovery LongLostCopies LongOtherHistory LongRestore LongRacks
-    SLOW LongRecovery LongLostCopies LongOtherHistory LongRestore LongRacks
+    CASES LongRecovery LongTwoCopies LongLostCopies LongOtherHistory LongRestore LongRacks
+    SLOW LongRecovery LongTwoCopies LongLostCopies LongOtherHistory LongRestore LongRacks
     ENVIRONMENT ${programs} SYNOD_FORGETFUL_DISK=$<TARGET_FILE:forgetful_disk>)
 endif()

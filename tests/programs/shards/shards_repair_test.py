@@ -102,6 +102,39 @@ class LongRecovery(Operated):
         self.assertEqual(cluster.run("add", everything), (0, "2\n" * len(groups)))
 
 
+class LongTwoCopies(Operated):
+    def test_a_recovery_keeps_the_entries_that_only_another_running_copy_has_accepted(self):
+        cluster = Cluster(self, 5, HASTY)
+        cluster.start()
+        behind, further, _, *lost = cluster.machines
+        groups = range(1, 7)
+        behind.insist("groups create 1..6 counter on 1,2,4,5")
+        self.assertEqual(cluster.run("add", "1-6"), (0, "1\n" * 6))
+        self.succeed("wait", at=behind)
+        behind.process.close()
+        # Each of the other three copies must accept these increments. The client dies without a last entry, so no disk
+        # says that its last increments are committed.
+        worker = self.spawn(*cluster.client("work", "1-6"), log=self.folder / "worker")
+        wait_until(lambda: "\n" in worker.output(), "the client has added to each counter")
+        worker.close()
+        status, committed = cluster.run("get", "1-6")
+        self.assertEqual(status, 0, committed)
+        for machine in further, *lost:
+            machine.process.kill()
+        for machine in further, *lost:
+            machine.process.close()
+        for machine in behind, further:
+            machine.start()
+        wait_until(lambda: len(behind.groups("no-quorum")) == len(groups), "all groups have lost their quorums")
+        wait_until(lambda: len(further.groups("no-quorum")) == len(groups), "the other copies run")
+        reports = [self.succeed("groups", "recover", group, "force", at=behind) for group in groups]
+        status, recovered = cluster.run("get", "1-6")
+        self.assertEqual(status, 0, recovered)
+        for before, after in zip(committed.split(), recovered.split(), strict=True):
+            self.assertGreaterEqual(int(after), int(before))
+        self.assertEqual({(each["used"], each["unreached"]) for each in reports}, {("1,2", "4,5")})
+
+
 class LongLostCopies(Operated):
     def test_the_last_copy_shows_no_quorum_and_advises_to_recover_only_its_group(self):
         cluster = Cluster(self, 3, HASTY)
@@ -150,6 +183,8 @@ class LongOtherHistory(Operated):
         stale.process.close()
         volume = {file: file.read_bytes() for file in stale.directory.rglob("*") if file.is_file()}
         stale.start()
+        for machine in stale, first:
+            self.succeed("wait", at=machine)
         self.succeed("groups", "recover", 1, "force", "despite-quorum", at=first)
         self.succeed("wait", at=first)
         self.assertEqual(cluster.run("add", 1), (0, "2\n"))

@@ -171,12 +171,23 @@ void take_consent(Arguments& words, RecoveryWish& wish) {
     words = words.first(words.size() - (is_last ? 1 : 0));
     return is_last;
   };
-  wish.takes_other_history = takes("other-history");
-  const bool ignores_quorum = takes("despite-quorum");
-  wish.takes_other_history = takes("other-history") || wish.takes_other_history;
+  bool ignores_quorum = false;
+  for (std::size_t before = 0; before != words.size();) {
+    before = words.size();
+    wish.takes_other_history = takes("other-history") || wish.takes_other_history;
+    wish.ignores_other_copies = takes("own-copy-only") || wish.ignores_other_copies;
+    ignores_quorum = takes("despite-quorum") || ignores_quorum;
+  }
   if (!takes("force")) return;
   wish.consent =
       ignores_quorum ? RecoveryWish::Consent::kDespiteQuorum : RecoveryWish::Consent::kLoss;
+}
+
+// " key=3,4", or nothing without machines.
+std::string pair_of_machines(const std::string& key, const std::vector<NodeId>& machines) {
+  std::string text;
+  for (const NodeId id : machines) text += (text.empty() ? " " + key + "=" : ",") + to_string(id);
+  return text;
 }
 
 std::string pairs_of(const RecoveryReport& report, bool is_of_one) {
@@ -184,6 +195,7 @@ std::string pairs_of(const RecoveryReport& report, bool is_of_one) {
   if (!is_of_one) return pairs;
   return pairs + " cluster_id=" + to_string(report.identity) +
          " last_round=" + to_string(report.last) + " next_round=" + to_string(report.next) +
+         pair_of_machines("used", report.used) + pair_of_machines("unreached", report.unreached) +
          " loss=" + quote_text(report.loss);
 }
 
@@ -329,7 +341,8 @@ constexpr GroupsCommand kGroupsCommands[] = {
     {"remove", "groups remove ID force", remove_group},
     {"suspend", "groups suspend ID", suspend_group<true>},
     {"resume", "groups resume ID", suspend_group<false>},
-    {"recover", "groups recover ID [BACKUP...] [force [despite-quorum]]", recover_group<true>},
+    {"recover", "groups recover ID [BACKUP...] [force [despite-quorum] [own-copy-only]]",
+     recover_group<true>},
     {"restore", "groups restore ID|deferred BACKUP... [force [despite-quorum] [other-history]]",
      recover_group<false>},
     {"copies", "groups copies ID[..ID] N [force]", set_copies_of_groups},

@@ -1,39 +1,46 @@
-// The recoveries of single groups that this machine carries out (ADR 71).
+// Runs this machine's Recoveries with the host's threads, storages and folder of imports.
 #pragma once
 
-#include <cstdint>
-#include <map>
+#include <list>
 #include <memory>
+#include <optional>
+#include <string>
 #include <utility>
 
-#include "groups/backup/recovery_command.hpp"
+#include "groups/backup/host_parts.hpp"
+#include "groups/backup/recoveries.hpp"
+#include "groups/backup/side_work.hpp"
 
 namespace synod::groups {
 
-// They run side by side, so that one that waits holds up no other. The destructor drops the
-// completions.
-class HostRecoveries {
+// The destructor drops the completions.
+class HostRecoveries final : private RecoveryEnvironment {
  public:
   // `storages` have started, and outlive this object.
   HostRecoveries(HostParts host, GroupStorages& storages)
       : host_(std::move(host)), storages_(storages) {}
 
-  // Goes on with the files that an earlier process has left.
+  // These are those of Recoveries.
   void start();
   void recover(RecoveryWish wish, RecoveryCommand::Done done);
-  // Answers the calls. None may follow.
   void stop();
 
  private:
-  struct Work {
-    std::shared_ptr<void> doer;  // A command, or a run that has none.
-    RecoveryCommand::Done done = nullptr;
-  };
+  [[nodiscard]] std::uint64_t random() override;
+  [[nodiscard]] RoundNum round_for_restore() const override;
+  void log(GroupId group, LogLevel level, std::string text) override;
+  void run_aside(Job job, Reply<absl::Status> reply) override;
+  [[nodiscard]] std::optional<StoredRecords> records_of(GroupId group) const override;
+  [[nodiscard]] bool has_violation(GroupId group) const override;
+  void erase_storage(GroupId group, Reply<absl::Status> reply) override;
+  [[nodiscard]] absl::StatusOr<std::unique_ptr<Storage>> make_storage(GroupId group) override;
 
   HostParts host_;
   GroupStorages& storages_;
-  std::map<std::uint64_t, Work> works_;
-  std::uint64_t last_work_ = 0;
+  AsioRuntime storage_runtime_{host_.strand};
+  std::optional<Recoveries> recoveries_;  // Empty without a shared journal.
+  // One for each job that runs. The completions of the jobs hold the list weakly.
+  std::shared_ptr<std::list<SideWork>> sides_ = std::make_shared<std::list<SideWork>>();
 };
 
 }  // namespace synod::groups

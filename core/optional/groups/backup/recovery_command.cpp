@@ -1,9 +1,10 @@
 #include "groups/backup/recovery_command.hpp"
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 
-#include "groups/machine/machine.hpp"
+#include "groups/backup/host_parts.hpp"
 
 namespace synod::groups {
 namespace {
@@ -33,47 +34,62 @@ absl::Status catalog_is_lost() {
   return absl::UnavailableError("this machine has lost its copy of the catalog: try again");
 }
 
+absl::Status changed_meanwhile(GroupId group, const std::string& how) {
+  return absl::AbortedError(describe(group) + " has changed while its copies were read (" + how +
+                            "). Nothing was lost: repeat the command");
+}
+
+absl::Status unread_copy(GroupId group, const std::string& why) {
+  return absl::UnavailableError("Nothing was lost, but a copy of " + describe(group) +
+                                " cannot be read: " + why + ". " + kToUseOwnCopyOnly);
+}
+
 }  // namespace
 
-RecoveryCommand::RecoveryCommand(HostParts host, GroupStorages& storages, RecoveryWish wish,
+RecoveryCommand::RecoveryCommand(RecoveryParts parts, CopyBorrower& borrower, RecoveryWish wish,
                                  Done done)
-    : host_(std::move(host)),
-      storages_(storages),
+    : parts_(std::move(parts)),
+      borrower_(borrower),
       wish_(std::move(wish)),
       done_(std::move(done)),
-      runtime_(host_.strand) {}
+      stage_(wish_.uses_own_copy ? Stage::kPreview : Stage::kRestore) {}
 
 template <class Given>
 Reply<std::decay_t<Given>> RecoveryCommand::then(void (RecoveryCommand::*method)(Given)) {
-  return back_at_host<std::decay_t<Given>>(host_, weak_from_this(), std::bind_front(method, this));
+  return parts_.back<std::decay_t<Given>>(weak_from_this(), std::bind_front(method, this));
 }
+
+// --- Choosing the groups -------------------------------------------------------------------------
 
 // The backups come first, so that what the command knows of the machines is new.
 void RecoveryCommand::start() {
-  runtime_.on_wake([this] { survey(); });
-  side_.run(
-      [paths = wish_.backups, hosts = host_.workshop.inherited().cluster] {
-        return BackupShelf::read(paths, hosts);
-      },
-      then(&RecoveryCommand::on_shelf));
+  auto job = [shelf = shelf_, paths = wish_.backups, hosts = parts_.shared().options.cluster] {
+    absl::StatusOr<BackupShelf> read = BackupShelf::read(paths, hosts);
+    if (!read.ok()) return read.status();
+    *shelf = *std::move(read);
+    return absl::OkStatus();
+  };
+  parts_.process.run_aside(std::move(job), then(&RecoveryCommand::survey_if_ok));
 }
 
-void RecoveryCommand::on_shelf(absl::StatusOr<BackupShelf> shelf) {
-  if (!shelf.ok()) return fail(shelf.status());
-  shelf_ = std::make_shared<const BackupShelf>(*std::move(shelf));
-  survey();
+void RecoveryCommand::survey_if_ok(const absl::Status& status) {
+  status.ok() ? survey() : fail(status);
 }
 
 // Without a machine to remove, that check only reads the catalog and awaits new bulletins.
 void RecoveryCommand::survey() {
-  host_.machine.check_removal({}, then(&RecoveryCommand::on_surveyed));
+  parts_.machine.check_removal({}, then(&RecoveryCommand::on_surveyed));
 }
 
 void RecoveryCommand::on_surveyed(const absl::Status& status) {
-  const MachineShared& shared = host_.machine.shared();
-  if (!status.ok()) return fail(blaming_group_0(status, "recover all groups"));
+  const MachineShared& shared = parts_.shared();
+  if (!status.ok()) {
+    return fail(blaming_group_0(
+        status, "check the network. Only if their disks are lost for good, recover all groups"));
+  }
   if (!shared.knows_who_runs() || is_silence_disputed(shared.machines())) {
-    return runtime_.wake_at(runtime_.now().after(shared.options.tuning.retransmit_after));
+    return parts_.after(shared.options.tuning.retransmit_after, weak_from_this(),
+                        [this] { survey(); });
   }
   if (!shared.machines().is_upgraded) {
     return fail(absl::FailedPreconditionError(
@@ -89,7 +105,7 @@ absl::Status RecoveryCommand::choose_groups(const Catalog& catalog) {
     left_ = {wish_.group};
     return absl::OkStatus();
   }
-  const NodeOptions& own = host_.workshop.inherited();
+  const MachineOptions& own = parts_.shared().options;
   for (const auto& [group, record] : catalog.groups()) {
     const bool fits = record.annex.is_deferred && (record.can_move || record.has_member(own.id));
     if (fits && shelf_->holds(group, ClusterId::of(record.name(group, own.cluster)))) {
@@ -105,7 +121,7 @@ absl::Status RecoveryCommand::choose_groups(const Catalog& catalog) {
 }
 
 absl::Status RecoveryCommand::check_group(const Catalog& catalog, GroupId group) const {
-  const MachineOptions& options = host_.machine.shared().options;
+  const MachineOptions& options = parts_.shared().options;
   const GroupRecord* const record = catalog.find(group);
   if (record == nullptr) return catalog.absence_of(group);
   const auto refuse = [group](const std::string& why) {
@@ -115,11 +131,11 @@ absl::Status RecoveryCommand::check_group(const Catalog& catalog, GroupId group)
   if (!record->can_move && !record->has_member(options.id)) {
     return refuse("cannot move, so run the command on " + machine_names(ids_of(record->members)));
   }
-  if (wish_.uses_own_copy && record->annex.is_suspended) return refuse("is suspended: resume it");
   if (wish_.uses_own_copy && record->awaits_recovery()) {
     return refuse("has no copy, and waits for a recovery that has begun, or for `groups restore`");
   }
-  if (const absl::Status known = host_.environment.check_kind(record->plan.kind); !known.ok()) {
+  if (const absl::Status known = parts_.shared().environment.check_kind(record->plan.kind);
+      !known.ok()) {
     return refuse("cannot run here: " + std::string(known.message()));
   }
   if (record->has_copy_on(options.id)) return absl::OkStatus();
@@ -127,7 +143,7 @@ absl::Status RecoveryCommand::check_group(const Catalog& catalog, GroupId group)
 }
 
 void RecoveryCommand::begin_group() {
-  const MachineShared& shared = host_.machine.shared();
+  const MachineShared& shared = parts_.shared();
   const Catalog* const catalog = shared.catalog();
   if (catalog == nullptr) return fail(catalog_is_lost());
   // Another machine may have restored it meanwhile.
@@ -142,68 +158,135 @@ void RecoveryCommand::begin_group() {
   if (const absl::Status wrong = check_group(*catalog, group); !wrong.ok()) return fail(wrong);
   const GroupRecord& record = *catalog->find(group);
   case_ = RecoveryCase{group, record, shared.options.id, shared.machines()};
-  // What an uncleared machine has is of an earlier history.
-  if (!record.has_copy_on(shared.options.id) || record.import_attempt != 0 ||
-      record.is_uncleared(shared.options.id)) {
-    return plan();
-  }
-  host_.core.inspect(group, then(&RecoveryCommand::on_node));
+  if (wish_.uses_own_copy && record.annex.is_suspended) return take_over_suspension();
+  if (std::ranges::count(case_.holders(), case_.self) == 0) return plan(case_);
+  parts_.machine.inspect(group, then(&RecoveryCommand::on_node));
 }
 
-// The records come first: a later snapshot covers all that they need.
-void RecoveryCommand::on_node(absl::StatusOr<NodeCorePtr> node) {
-  if (wish_.uses_own_copy && storages_.has_violation(case_->group)) {
-    return fail(absl::DataLossError("this machine's copy of " + describe(case_->group) +
-                                    " has had a violation: recover it at another machine, or "
-                                    "restore a backup"));
+// An interrupted recovery may have left it. The preview needs nodes that run.
+void RecoveryCommand::take_over_suspension() {
+  if (refusal_of_wish(case_, wish_.consent).empty()) {
+    return resume_group(then(&RecoveryCommand::survey_if_ok));
   }
-  if (wish_.uses_own_copy) case_->records = records_in(storages_, case_->group);
-  if (!node.ok() || (*node)->stall().has_value()) return plan();
-  node_ = *std::move(node);
-  node_->run([core = node_.get(), reply = then(&RecoveryCommand::on_own_copy)]() mutable {
-    const ReplicaView view = core->view();
-    reply({view.applied, view.cluster, view.participation == Participation::kPassive});
+  fail(absl::FailedPreconditionError(
+      describe(case_.group) +
+      " is suspended, by an operator or by a recovery: resume it, unless that is still under way"));
+}
+
+// --- Reading the copies --------------------------------------------------------------------------
+
+void RecoveryCommand::on_node(const absl::StatusOr<GroupNodePtr>& node) {
+  if (!node.ok() || !(*node)->stall().empty()) return find_sources();
+  (*node)->status(then(&RecoveryCommand::on_own_status));
+}
+
+void RecoveryCommand::on_own_status(const NodeStatus& status) {
+  case_.own = {status.applied, status.cluster, status.participation == Participation::kPassive};
+  find_sources();
+}
+
+// These machines run and have a copy, so the recovery must read it.
+std::vector<NodeId> RecoveryCommand::lenders_of(const RecoveryCase& given) const {
+  std::vector<NodeId> ids = given.holders();
+  std::erase_if(ids, [&](NodeId machine) {
+    const bool runs = given.machines.heard.contains(machine) || given.runs_unheard(machine);
+    return !runs || (wish_.ignores_other_copies && machine != given.self);
   });
+  return ids;
 }
 
-void RecoveryCommand::on_own_copy(OwnCopy own) {
-  case_->own = std::move(own);
-  if (!wish_.uses_own_copy) return plan();
-  node_->post(&NodeCore::copy_snapshot, then(&RecoveryCommand::on_snapshot));
+void RecoveryCommand::find_sources() {
+  if (stage_ == Stage::kRestore) return plan(case_);
+  std::vector<NodeId> cut_off = lenders_of(case_);
+  std::erase_if(cut_off, [this](NodeId machine) { return !case_.runs_unheard(machine); });
+  if (cut_off.empty()) return gather(CopyPortion::kRecords);
+  fail(unread_copy(case_.group, "only other machines hear " + machine_names(cut_off) +
+                                    ", so check the network"));
 }
 
-// Without one, the records may still reach back to the founding, or to a backup.
-void RecoveryCommand::on_snapshot(absl::StatusOr<SnapshotPtr> snapshot) {
-  case_->snapshot = std::move(snapshot).value_or(nullptr);
-  plan();
+void RecoveryCommand::gather(CopyPortion portion) {
+  gathering_ = std::make_shared<CopyGathering>(parts_, borrower_, case_,
+                                               then(&RecoveryCommand::on_gathered));
+  gathering_->start(lenders_of(case_), portion);
 }
 
-void RecoveryCommand::plan() {
-  node_ = nullptr;
-  std::string of_wish = refusal_of_wish(*case_, wish_.consent);
-  auto job = [given = *std::exchange(case_, std::nullopt), wish = wish_, shelf = shelf_,
-              folder = storages_.imports_folder(),
-              of_wish = std::move(of_wish)]() mutable -> absl::StatusOr<RecoveryPlan> {
+void RecoveryCommand::on_gathered(absl::StatusOr<RecoveryCase> gathered) {
+  gathering_.reset();
+  if (!gathered.ok()) {
+    return fail(unread_copy(case_.group, std::string(gathered.status().message())));
+  }
+  const std::vector<NodeId> previewed = std::exchange(used_, gathered->used());
+  if (!std::ranges::includes(used_, previewed)) {
+    return fail(changed_meanwhile(case_.group, "a copy has become unusable"));
+  }
+  case_.snapshot = gathered->snapshot;
+  plan(*std::move(gathered));
+}
+
+// --- Planning ------------------------------------------------------------------------------------
+
+// The preview has shown that the copies make a log. So a later failure means that one of them has
+// gone on meanwhile, and has replaced records that the snapshot does not cover.
+void RecoveryCommand::plan(RecoveryCase given) {
+  given.incarnation = Incarnation(parts_.process.random() | 1);
+  given.round_for_restore = parts_.process.round_for_restore();
+  auto job = [given = std::move(given), wish = wish_, shelf = shelf_, result = plan_,
+              files = parts_.files, stage = stage_]() mutable -> absl::Status {
+    const GroupId group = given.group;
+    const std::string of_wish = refusal_of_wish(given, wish.consent);
     absl::StatusOr<RecoveryPlan> made = plan_recovery(std::move(given), wish, *shelf);
-    if (!made.ok()) return made;
+    if (!made.ok() && stage == Stage::kSuspended)
+      return changed_meanwhile(group, "it has gone on, so stop its clients");
+    if (!made.ok()) return made.status();
     if (const std::string refusal = refusal_of_plan(*made, wish, of_wish); !refusal.empty())
       return absl::FailedPreconditionError(made->report.loss + " " + refusal);
-    const absl::Status status =
-        write_import(folder, recovery_name(*made->file.recovery), made->file);
-    if (!status.ok()) return status;
-    return made;
+    if (stage == Stage::kPreview) return absl::OkStatus();
+    *result = *std::move(made);
+    return files->write(result->file);
   };
-  side_.run(std::move(job), then(&RecoveryCommand::on_planned));
+  parts_.process.run_aside(std::move(job), then(&RecoveryCommand::on_planned));
 }
 
-void RecoveryCommand::on_planned(absl::StatusOr<RecoveryPlan> plan) {
-  if (!plan.ok()) return fail(plan.status());
-  host_.workshop.log(plan->file.recovery->restoration.group, LogLevel::kWarning,
-                     "an operator recovers it: " + plan->report.loss);
-  plan->report.groups = report_.groups;
-  report_ = std::move(plan->report);
-  run_ = std::make_shared<RecoveryRun>(host_, storages_, then(&RecoveryCommand::on_run_ended));
-  run_->begin(std::move(plan->file));
+void RecoveryCommand::on_planned(const absl::Status& status) {
+  if (!status.ok()) return fail(status);
+  if (stage_ == Stage::kPreview) {
+    stage_ = Stage::kSuspended;
+    return parts_.shared().append({Suspension{case_.group, true}},
+                                  then(&RecoveryCommand::on_suspended));
+  }
+  const std::string change = stage_ == Stage::kSuspended ? what_has_changed() : "";
+  if (change.empty()) return run_plan();
+  parts_.remove_file(recovery_name(*plan_->file.recovery), weak_from_this(),
+                     [this, change] { fail(changed_meanwhile(case_.group, change)); });
+}
+
+void RecoveryCommand::on_suspended(const absl::Status& status) {
+  status.ok() ? gather(CopyPortion::kLastRecords) : fail(status);
+}
+
+std::string RecoveryCommand::what_has_changed() const {
+  MachineShared& shared = parts_.shared();
+  shared.look_at_machines();
+  const Catalog* const catalog = shared.catalog();
+  const GroupRecord* const record = catalog != nullptr ? catalog->find(case_.group) : nullptr;
+  if (record == nullptr) return "this machine's catalog no longer has it";
+  if (!record->annex.is_suspended) return "it was resumed";
+  const RecoveryCase present{case_.group, *record, case_.self, shared.machines()};
+  if (present.holders() != case_.holders()) return "it has moved";
+  const bool are_all_read = std::ranges::includes(lenders_of(case_), lenders_of(present));
+  return are_all_read ? "" : "a machine with a copy has returned";
+}
+
+// --- Ending --------------------------------------------------------------------------------------
+
+void RecoveryCommand::run_plan() {
+  case_.snapshot = nullptr;
+  parts_.process.log(case_.group, LogLevel::kWarning,
+                     "an operator recovers it: " + plan_->report.loss);
+  plan_->report.groups = report_.groups;
+  report_ = std::move(plan_->report);
+  run_ = std::make_shared<RecoveryRun>(parts_, then(&RecoveryCommand::on_run_ended));
+  run_->begin(std::move(plan_->file));
 }
 
 // Two machines may race for a deferred group, and the other one then restores it.
@@ -214,7 +297,30 @@ void RecoveryCommand::on_run_ended(const absl::Status& status) {
   begin_group();
 }
 
+// Another machine's recovery may rely on the same suspension. So the entry also uses up the number
+// of the next recovery, which then cannot begin (catalog_recoveries.cpp).
+void RecoveryCommand::resume_group(Reply<absl::Status> reply) {
+  const Catalog* const catalog = parts_.shared().catalog();
+  const GroupRecord* const present = catalog != nullptr ? catalog->find(case_.group) : nullptr;
+  const GroupRecord& record = present != nullptr ? *present : case_.record;
+  const Recovery withdrawal{{case_.group, case_.self, ClusterId()},
+                            record.annex.recoveries + 1,
+                            {},
+                            RecoveryStep::kResume,
+                            parts_.process.random() | 1};
+  parts_.shared().append({withdrawal, Suspension{case_.group, false}}, std::move(reply));
+}
+
 void RecoveryCommand::fail(const absl::Status& why) {
+  if (stage_ == Stage::kSuspended) {
+    const auto report = [this, why](const absl::Status& resumed) {
+      if (resumed.ok()) return done_(why);
+      done_(absl::Status(why.code(), std::string(why.message()) +
+                                         ". The group may stay suspended until you repeat the "
+                                         "command, or resume it"));
+    };
+    return resume_group(parts_.back<absl::Status>(weak_from_this(), report));
+  }
   if (report_.groups == 0) return done_(why);
   done_(absl::Status(why.code(), "it has restored " + std::to_string(report_.groups) +
                                      " groups, and then: " + std::string(why.message())));

@@ -1,58 +1,81 @@
 // One call of `synod groups recover` or `synod groups restore`.
 #pragma once
 
+#include <cstdint>
 #include <memory>
-#include <optional>
 #include <string>
 #include <type_traits>
 #include <vector>
 
+#include "groups/backup/copy_gathering.hpp"
 #include "groups/backup/recovery_plan.hpp"
 #include "groups/backup/recovery_run.hpp"
 
 namespace synod::groups {
 
 // For one group after the other, it checks the wish, gathers the sources, writes the file, and
-// hands that to a RecoveryRun. Until then it changes nothing, and the group's node runs on.
+// hands that to a RecoveryRun. Until then it loses nothing.
+//
+// A recovery reads the copies twice. The *preview* changes nothing, and gets a snapshot from a node
+// that runs. If the operator has agreed to its plan, the command suspends the group, and reads the
+// last records of the stopped copies. So none of these casts a vote that the file lacks
+// (ADR 80).
 class RecoveryCommand final : public std::enable_shared_from_this<RecoveryCommand> {
  public:
   using Done = Reply<absl::StatusOr<RecoveryReport>>;
 
-  // `storages` have started, and outlive this object. `done` may release it.
-  RecoveryCommand(HostParts host, GroupStorages& storages, RecoveryWish wish, Done done);
+  // `borrower` outlives this object. `done` may release it.
+  RecoveryCommand(RecoveryParts parts, CopyBorrower& borrower, RecoveryWish wish, Done done);
 
   void start();
 
  private:
+  enum class Stage : std::uint8_t {
+    kPreview,
+    kSuspended,  // The command may have suspended the group, and must resume it if it fails.
+    kRestore,    // It reads no copy, so it has one plan and no suspension.
+  };
+
   template <class Given>
   [[nodiscard]] Reply<std::decay_t<Given>> then(void (RecoveryCommand::*method)(Given));
+  void survey_if_ok(const absl::Status& status);
   void survey();
   void on_surveyed(const absl::Status& status);
-  void on_shelf(absl::StatusOr<BackupShelf> shelf);
   [[nodiscard]] absl::Status choose_groups(const Catalog& catalog);
   void begin_group();
   [[nodiscard]] absl::Status check_group(const Catalog& catalog, GroupId group) const;
-  void on_node(absl::StatusOr<NodeCorePtr> node);
-  void on_own_copy(OwnCopy own);
-  void on_snapshot(absl::StatusOr<SnapshotPtr> snapshot);
-  void plan();
-  void on_planned(absl::StatusOr<RecoveryPlan> plan);
+  void take_over_suspension();
+  void on_node(const absl::StatusOr<GroupNodePtr>& node);
+  void on_own_status(const NodeStatus& status);
+  [[nodiscard]] std::vector<NodeId> lenders_of(const RecoveryCase& given) const;
+  void find_sources();
+  void gather(CopyPortion portion);
+  void on_gathered(absl::StatusOr<RecoveryCase> gathered);
+  void plan(RecoveryCase given);
+  void on_planned(const absl::Status& status);
+  void on_suspended(const absl::Status& status);
+  // Empty if the catalog and the machines still are as the plan assumes.
+  [[nodiscard]] std::string what_has_changed() const;
+  void run_plan();
   void on_run_ended(const absl::Status& status);
+  void resume_group(Reply<absl::Status> reply);
   void fail(const absl::Status& why);
 
-  HostParts host_;
-  GroupStorages& storages_;
+  RecoveryParts parts_;
+  CopyBorrower& borrower_;
   RecoveryWish wish_;
   Done done_;
-  AsioRuntime runtime_;
-  std::shared_ptr<const BackupShelf> shelf_;
+  Stage stage_;
+  // Jobs on other threads fill these two.
+  std::shared_ptr<BackupShelf> shelf_ = std::make_shared<BackupShelf>();
+  std::shared_ptr<RecoveryPlan> plan_ = std::make_shared<RecoveryPlan>();
   std::vector<GroupId> left_;  // The last one is next.
   RecoveryReport report_;
   // Of the present group.
-  std::optional<RecoveryCase> case_;
-  NodeCorePtr node_;
+  RecoveryCase case_;         // As at its beginning, and with the preview's snapshot.
+  std::vector<NodeId> used_;  // By the preview.
+  std::shared_ptr<CopyGathering> gathering_;
   std::shared_ptr<RecoveryRun> run_;
-  SideWork side_;
 };
 
 }  // namespace synod::groups

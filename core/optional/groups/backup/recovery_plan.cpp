@@ -1,11 +1,10 @@
 #include "groups/backup/recovery_plan.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "groups/backup/first_memory.hpp"
-#include "host/shared/clock_round.hpp"
-#include "host/shared/system_seed.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
 namespace synod::groups {
@@ -13,16 +12,23 @@ namespace {
 
 using protocol::Salvage;
 
-bool runs_unheard(NodeId machine, const Machines& machines) {
-  return !machines.heard.contains(machine) && machines.hearers_of(machine) > 0;
+// What a plan says of a copy after it has taken its records.
+struct CopySummary {
+  CopyUse use = CopyUse::kEmpty;
+  RoundNum last;
+};
+using CopySummaries = std::map<NodeId, CopySummary>;
+
+CopySummaries summaries_of(const RecoveryCase& given) {
+  CopySummaries summaries;
+  for (const FetchedCopy& copy : given.copies) {
+    const RoundNum last = Salvage(given.name()).add({copy.records, nullptr}).last;
+    summaries[copy.machine] = {given.use_of(copy), std::max(last, copy.head.snapshot)};
+  }
+  return summaries;
 }
 
-bool may_vote(NodeId machine, const RecoveryCase& given) {
-  if (runs_unheard(machine, given.machines)) return true;
-  return given.record.annex.is_suspended
-             ? given.machines.heard.contains(machine)
-             : given.machines.may_have_working_copy(machine, given.group);
-}
+// --- The report ----------------------------------------------------------------------------------
 
 // " Rounds 4 to 9 `what`.", with the number of further ranges.
 std::string sentence_on(const std::vector<RoundRange>& ranges, const char* what) {
@@ -33,7 +39,25 @@ std::string sentence_on(const std::vector<RoundRange>& ranges, const char* what)
          more + what + ".";
 }
 
-std::string sentences_on_other_copies(const RecoveryCase& given, bool uses_own_copy) {
+std::string sentence_on_copy(NodeId machine, const CopySummary& copy) {
+  const std::string start = " The copy on " + machine_name(machine);
+  const std::string reach = " reaches round " + to_string(copy.last);
+  switch (copy.use) {
+    case CopyUse::kUsed:
+      return start + reach + ".";
+    case CopyUse::kEmpty:
+      return start + " is empty.";
+    case CopyUse::kViolated:
+      return start + " is left out, because it has had a violation.";
+    case CopyUse::kOtherHistory:
+      return start + " is left out, because a recovery has ended its history.";
+    case CopyUse::kSuspect:
+      return start + reach + ", and is left out, because it may have the other history.";
+  }
+  return {};
+}
+
+std::string sentences_on_erasures(const RecoveryCase& given, const RecoveryWish& wish) {
   if (given.record.annex.is_deferred) return {};
   std::vector<NodeId> heard;
   std::vector<NodeId> unheard;
@@ -42,19 +66,21 @@ std::string sentences_on_other_copies(const RecoveryCase& given, bool uses_own_c
     (given.machines.heard.contains(member.id) ? heard : unheard).push_back(member.id);
   }
   std::string text;
+  if (wish.uses_own_copy && !given.unreached().empty()) {
+    text += " It has NOT read the copy on " + machine_names(given.unreached()) + ".";
+  }
   if (!heard.empty()) text += " The copy on " + machine_names(heard) + " is erased.";
-  if (!heard.empty() && uses_own_copy) text += " If that is further, name a `stale` backup of it.";
   if (unheard.empty()) return text;
   return text + " The copy on " + machine_names(unheard) +
          " is erased at its return. Make sure that it is down: copies that are only cut off can "
          "serve the old history until then.";
 }
 
-std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
-                    const std::string& backup, bool uses_own_copy) {
+std::string sentences_on_log(const RecoveryCase& given, const Salvage::Result& log,
+                             const std::vector<NodeId>& used, const std::string& backup) {
   std::string text = describe(given.group) + " keeps its log up to round " + to_string(log.last) +
-                     ", from " + (uses_own_copy ? "this machine's copy" : "") +
-                     (uses_own_copy && !backup.empty() ? " and " : "") + backup +
+                     ", from " + (used.empty() ? "" : machine_names(used)) +
+                     (used.empty() || backup.empty() ? "" : " and ") + backup +
                      ". Later entries are lost, even acknowledged ones.";
   if (log.old_cluster != given.record.identity) {
     text +=
@@ -64,7 +90,7 @@ std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
   } else if (given.own.applied > log.last) {
     text += " This machine has applied round " + to_string(given.own.applied) + ".";
   }
-  if (uses_own_copy && given.own.is_passive) {
+  if (used == std::vector{given.self} && given.own.is_passive) {
     text += " This machine's copy does not vote, so it may be far behind.";
   }
   const std::vector<NodeId> named = ids_of(given.record.plan.members);
@@ -74,99 +100,128 @@ std::string loss_of(const RecoveryCase& given, const Salvage::Result& log,
             ", and this machine takes the place of one of them.";
   }
   return text + sentence_on(log.unconfirmed, "are not known to be committed") +
-         sentence_on(log.without_effect, "have no effect") + sentence_on(log.holes, "are missing") +
-         sentences_on_other_copies(given, uses_own_copy);
+         sentence_on(log.without_effect, "have no effect") + sentence_on(log.holes, "are missing");
 }
 
-absl::StatusOr<Salvage::Result> salvage_case(RecoveryCase& given, ClusterId name, bool leaps) {
-  StoredRecords stored = std::move(given.records).value_or(StoredRecords());
-  if (RoundNum marked; stored.has_holes) protocol::drop_commit_marks(stored.records, marked);
-  Salvage salvage(name);
-  const Salvage::Memory memory{std::move(stored.records), std::move(given.snapshot)};
+// --- The log -------------------------------------------------------------------------------------
+
+absl::Status check_own_copy(const RecoveryCase& given) {
+  const std::string own = "this machine's copy of " + describe(given.group);
+  const FetchedCopy* const copy = given.copy_on(given.self);
+  if (copy == nullptr) {
+    return absl::FailedPreconditionError("this machine has no usable copy of " +
+                                         describe(given.group) + ", which is on " +
+                                         machine_names(ids_of(given.record.members)) +
+                                         ": run the command there, or use `groups restore`");
+  }
+  if (given.use_of(*copy) == CopyUse::kViolated) {
+    return absl::DataLossError(
+        own + " has had a violation: recover it at another machine, or restore a backup");
+  }
+  if (given.use_of(*copy) != CopyUse::kOtherHistory) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      own + " has a history that a recovery has ended: run the command at another machine");
+}
+
+// Returns the path of the backup that holds the group.
+absl::StatusOr<std::string> add_backup(RecoveryCase& given, const RecoveryWish& wish,
+                                       const BackupShelf& shelf) {
+  if (wish.backups.empty()) return std::string();
+  // Only an operator who names the group is told that a backup has another history.
+  const bool takes_any = !wish.uses_own_copy && wish.group == given.group;
+  auto found =
+      shelf.newest(given.group, given.name(), takes_any ? ClusterId() : given.record.identity);
+  if (!found.ok()) return found.status();
+  if (!found->kind.empty() && found->kind != given.record.plan.kind) {
+    return absl::FailedPreconditionError(found->path + " is of another cluster, where " +
+                                         describe(given.group) + " has another kind");
+  }
+  if (given.snapshot == nullptr || given.snapshot->round < found->snapshot->round) {
+    given.snapshot = std::move(found->snapshot);
+  }
+  return found->path;
+}
+
+// It takes the records of the used copies.
+absl::Status add_copies(RecoveryCase& given, const CopySummaries& summaries, Salvage& salvage) {
+  for (FetchedCopy& copy : given.copies) {
+    if (summaries.at(copy.machine).use != CopyUse::kUsed) continue;
+    if (RoundNum marked; copy.head.has_holes) protocol::drop_commit_marks(copy.records, marked);
+    const Salvage::Memory memory{std::move(copy.records), given.snapshot};
+    const std::string refusal = salvage.add(memory, copy.head.snapshot).refusal;
+    if (refusal.empty()) continue;
+    return absl::DataLossError("the copy of " + describe(given.group) + " on " +
+                               machine_name(copy.machine) + " does not fit the others" +
+                               protocol::in_brackets(refusal) + ". " + kToUseOwnCopyOnly);
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Salvage::Result> salvage_case(RecoveryCase& given, const CopySummaries& summaries,
+                                             bool leaps) {
+  const std::vector<NodeId> used = given.used();
+  Salvage salvage(given.name());
+  if (absl::Status added = add_copies(given, summaries, salvage); !added.ok()) return added;
   Salvage::Result log;
-  log.refusal = salvage.add(memory, stored.snapshot).refusal;
+  log.refusal = salvage.add(Salvage::Memory{{}, given.snapshot}).refusal;
   if (log.refusal.empty()) {
-    log = salvage.finish(given.self, Incarnation(system_seed() | 1),
-                         leaps ? std::optional(round_by_clock()) : std::nullopt);
+    log = salvage.finish(given.self, given.incarnation,
+                         leaps ? std::optional(given.round_for_restore) : std::nullopt);
   }
   const bool has_fetched_nothing = !leaps && log.last == RoundNum(0) && given.own.is_passive;
   if (log.refusal.empty() && !has_fetched_nothing) return log;
+  if (used.size() > 1 && !log.refusal.empty()) {
+    return absl::DataLossError("the copies of " + describe(given.group) + " on " +
+                               machine_names(used) + " make no whole log" +
+                               protocol::in_brackets(log.refusal) + ". Name a newer backup. " +
+                               kToUseOwnCopyOnly);
+  }
   return absl::DataLossError("this machine has no usable copy of " + describe(given.group) +
                              ": run the command at a machine that has one, or name a backup" +
-                             protocol::in_brackets(memory.records.empty() ? "" : log.refusal));
+                             protocol::in_brackets(used.empty() ? "" : log.refusal));
+}
+
+// A suspect copy may as well have this machine's history, with more acknowledged entries.
+absl::Status check_suspects(GroupId group, const CopySummaries& summaries, RoundNum last) {
+  for (const auto& [machine, copy] : summaries) {
+    if (copy.use != CopyUse::kSuspect || copy.last <= last) continue;
+    return absl::FailedPreconditionError(
+        describe(group) + " has had a violation, so its copies are not merged. The copy on " +
+        machine_name(machine) + " reaches round " + to_string(copy.last) +
+        ", and this machine's only round " + to_string(last) +
+        ". To keep that copy, run the command there. " + kToUseOwnCopyOnly);
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace
 
-bool is_silence_disputed(const Machines& machines) {
-  return std::ranges::any_of(machines.members, [&machines](NodeId machine) {
-    return runs_unheard(machine, machines) && !machines.absent.contains(machine);
-  });
-}
-
-std::string sign_of_life(const RecoveryCase& given) {
-  const GroupRecord& record = given.record;
-  if (record.awaits_recovery()) {
-    const NodeId survivor = record.annex.survivor;
-    if (!given.machines.heard.contains(survivor) && !runs_unheard(survivor, given.machines))
-      return {};
-    return "is being recovered on " + machine_name(survivor) + ", whose log says what it waits for";
-  }
-  // A recovered group that cannot move has fewer members than the catalog says.
-  std::vector<Cluster> clusters = {record.present()};
-  if (record.move.has_value()) clusters.push_back(record.after(*record.move));
-  if (given.own.cluster != nullptr) clusters.push_back(*given.own.cluster);
-  for (const Cluster& cluster : clusters) {
-    std::vector<NodeId> voting = ids_of(cluster.members);
-    std::erase_if(voting, [&given](NodeId machine) { return !may_vote(machine, given); });
-    if (!cluster.has_quorums(voting)) continue;
-    const auto is_cut_off = [&given](NodeId id) { return runs_unheard(id, given.machines); };
-    return "still has a quorum, on " + machine_names(voting) +
-           (std::ranges::any_of(voting, is_cut_off) ? ", as other machines hear: check the network"
-                                                    : "");
-  }
-  return {};
-}
-
 absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWish& wish,
                                            const BackupShelf& shelf) {
-  const GroupRecord& record = given.record;
-  const ClusterId name = ClusterId::of(record.name(given.group, given.machines.cluster));
-  if (wish.uses_own_copy && !given.records.has_value() && given.snapshot == nullptr) {
-    return absl::FailedPreconditionError(
-        "this machine has no usable copy of " + describe(given.group) + ", which is on " +
-        machine_names(ids_of(record.members)) + ": run the command there, or use `groups restore`");
+  if (wish.uses_own_copy) {
+    if (absl::Status own = check_own_copy(given); !own.ok()) return own;
   }
-  std::string backup;
-  if (!wish.backups.empty()) {
-    // Only an operator who names the group is told that a backup has another history.
-    const bool takes_any = !wish.uses_own_copy && wish.group == given.group;
-    auto found = shelf.newest(given.group, name, takes_any ? ClusterId() : record.identity);
-    if (!found.ok()) return found.status();
-    backup = found->path;
-    if (!found->kind.empty() && found->kind != record.plan.kind) {
-      return absl::FailedPreconditionError(backup + " is of another cluster, where " +
-                                           describe(given.group) + " has another kind");
-    }
-    if (given.snapshot == nullptr || given.snapshot->round < found->snapshot->round) {
-      given.snapshot = std::move(found->snapshot);
-    }
-  }
-  absl::StatusOr<Salvage::Result> log = salvage_case(given, name, !wish.uses_own_copy);
+  const absl::StatusOr<std::string> backup = add_backup(given, wish, shelf);
+  if (!backup.ok()) return backup.status();
+  const CopySummaries summaries = summaries_of(given);
+  const std::vector<NodeId> used = given.used();
+  absl::StatusOr<Salvage::Result> log = salvage_case(given, summaries, !wish.uses_own_copy);
   if (!log.ok()) return log.status();
-  if (log->old_cluster != record.identity && wish.uses_own_copy) {
-    return absl::FailedPreconditionError(
-        "this machine's copy of " + describe(given.group) +
-        " has a history that a recovery has ended: run the command at another machine");
-  }
+  if (absl::Status all = check_suspects(given.group, summaries, log->last); !all.ok()) return all;
+
+  const GroupRecord& record = given.record;
   Restoration restoration{given.group, given.self, log->new_cluster};
   if (!record.can_move) {
-    restoration.identity = identity_of(name, replace_founders(log->memory, record.present()));
+    restoration.identity =
+        identity_of(given.name(), replace_founders(log->memory, record.present()));
     restoration.members = record.members;
   }
+  std::string loss = sentences_on_log(given, *log, used, *backup);
+  for (const auto& [machine, copy] : summaries) loss += sentence_on_copy(machine, copy);
+  loss += sentences_on_erasures(given, wish) + shelf.warnings();
   RecoveryPlan plan;
-  plan.report = {1, restoration.identity, log->last, log->next,
-                 loss_of(given, *log, backup, wish.uses_own_copy) + shelf.warnings()};
+  plan.report = {1, restoration.identity, log->last, log->next, std::move(loss), used};
+  if (wish.uses_own_copy) plan.report.unreached = given.unreached();
   plan.has_other_history = log->old_cluster != record.identity;
   plan.file.memory = std::move(log->memory);
   plan.file.recovery = Recovery{std::move(restoration),

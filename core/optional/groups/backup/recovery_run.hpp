@@ -4,10 +4,10 @@
 #include <memory>
 #include <string>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
-#include "groups/backup/import_file.hpp"
-#include "groups/backup/side_work.hpp"
+#include "groups/backup/recovery_parts.hpp"
 #include "groups/backup/storage_filler.hpp"
 #include "groups/catalog/group_record.hpp"
 
@@ -17,8 +17,9 @@ namespace synod::groups {
 // the recovery does not count. It has then removed the file.
 class RecoveryRun final : public std::enable_shared_from_this<RecoveryRun> {
  public:
-  // `storages` have started, and outlive this object. `done` may release it.
-  RecoveryRun(HostParts host, GroupStorages& storages, Reply<absl::Status> done);
+  // `done` may release it.
+  RecoveryRun(RecoveryParts parts, Reply<absl::Status> done)
+      : parts_(std::move(parts)), done_(std::move(done)) {}
 
   // Call one of these, once. Requires: `file` is durable, and the operator still wants it.
   void begin(ImportFile file);
@@ -29,7 +30,7 @@ class RecoveryRun final : public std::enable_shared_from_this<RecoveryRun> {
   template <class Given>
   [[nodiscard]] Reply<std::decay_t<Given>> then(void (RecoveryRun::*method)(Given));
   [[nodiscard]] GroupId group() const { return recovery_.restoration.group; }
-  void on_read(absl::StatusOr<ImportFile> file);
+  void on_read(const absl::Status& status, ImportFile file);
   void take(ImportFile file);
   void record(RecoveryStep step);
   void on_recorded(const absl::Status& status);
@@ -41,21 +42,15 @@ class RecoveryRun final : public std::enable_shared_from_this<RecoveryRun> {
   void on_filled(const absl::Status& status);
   void retry(const absl::Status& why);
   void warn(const std::string& why);
-  void after(Duration delay, Task task);
   void end(const absl::Status& outcome);
 
-  HostParts host_;
-  GroupStorages& storages_;
+  RecoveryParts parts_;
   Reply<absl::Status> done_;
-  AsioRuntime runtime_;
-  AsioRuntime storage_runtime_{host_.strand};
-  Task on_wake_;
-  std::string path_;
+  std::string name_;  // Of the file.
   Recovery recovery_;
   std::shared_ptr<StorageFiller> filler_;
   Timestamp recorded_at_;
   std::string warning_;  // The last one.
-  SideWork side_;
 };
 
 }  // namespace synod::groups

@@ -16,6 +16,7 @@
 #include <synod/groups/group_id.hpp>
 #include <synod/groups/storage_hooks.hpp>
 #include <synod/node_status.hpp>
+#include <synod/snapshot.hpp>
 
 namespace synod::groups {
 
@@ -47,6 +48,7 @@ class GroupNode {
   virtual void shut_down(Reply<absl::Status> reply) = 0;
   // It needs no digest, network or disk.
   virtual void status(Reply<NodeStatus> reply) = 0;
+  virtual void copy_snapshot(Reply<absl::StatusOr<SnapshotPtr>> reply) = 0;
   // A turn follows, if the node runs.
   virtual void run(Task task) = 0;
   // It answers at once: what keeps the node's thread for too long, for a person. Empty: nothing.

@@ -42,6 +42,8 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   [[nodiscard]] GroupPhase phase() const { return phase_; }
   // The founding of a new group includes its first election.
   [[nodiscard]] bool is_starting() const;
+  // Its node has loaded its storage, and runs.
+  [[nodiscard]] bool has_started() const { return runs() && life_.has_started; }
   // Its node has stopped with an error, or its state has failed or hangs.
   [[nodiscard]] bool has_failed() const { return phase_ == GroupPhase::kFailed || is_ailing(); }
   // Its node votes, and has not failed.

@@ -158,6 +158,12 @@ void Machine::inspect(GroupId group, Reply<absl::StatusOr<GroupNodePtr>> reply) 
   });
 }
 
+const LocalGroup* Machine::hurry(GroupId group) {
+  const LocalGroup* const local = groups_.find(group);
+  if (local != nullptr) groups_.hurry(group);
+  return local;
+}
+
 void Machine::note_stall(GroupId group) {
   if (LocalGroup* const local = groups_.find(group)) local->look_at_stall();
 }

@@ -8,6 +8,7 @@
 
 #include <synod/groups/host_status.hpp>
 
+#include "groups/machine/courier.hpp"
 #include "groups/machine/local_groups.hpp"
 #include "groups/machine/machine_shared.hpp"
 
@@ -22,8 +23,11 @@ class Machine {
   Machine(MachineOptions options, Runtime& runtime, Environment& environment)
       : shared_(std::move(options), runtime, environment) {}
 
-  // The node of group 0 needs this decoration.
+  // The node of group 0 needs these decorations.
   [[nodiscard]] std::unique_ptr<Decoration> make_herald() const { return shared_.make_herald(); }
+  [[nodiscard]] std::unique_ptr<Decoration> make_courier() const {
+    return std::make_unique<Courier>(mailbox_);
+  }
   // As Catalog::Local::on_change. It acts only later.
   void follow(const Catalog& catalog, std::optional<GroupId> changed);
   // Call it once, when the node of group 0 has started. `stored` have a storage here.
@@ -56,6 +60,10 @@ class Machine {
   }
   // For a recovery.
   [[nodiscard]] const MachineShared& shared() const { return shared_; }
+  [[nodiscard]] MachineShared& shared() { return shared_; }
+  [[nodiscard]] Mailbox& mailbox() { return *mailbox_; }
+  // The group starts before the others, if it waits. Null if this machine has no copy of it.
+  [[nodiscard]] const LocalGroup* hurry(GroupId group);
   [[nodiscard]] bool is_leaving(GroupId group) const { return groups_.is_leaving(group); }
 
  private:
@@ -90,6 +98,7 @@ class Machine {
 
   MachineShared shared_;
   LocalGroups groups_{shared_};
+  std::shared_ptr<Mailbox> mailbox_ = std::make_shared<Mailbox>();
   bool has_begun_ = false;
   bool is_look_due_ = false;
   bool is_balancing_ = false;

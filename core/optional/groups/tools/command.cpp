@@ -231,7 +231,8 @@ Answer upgrade_groups(const Call& call) {
 Answer ask_to_recover(Call call) {
   for (std::size_t place = 3; place < call.words.size() && call.connect.empty(); ++place) {
     std::string& word = call.words[place];
-    const bool is_consent = word == "force" || word == "despite-quorum" || word == "other-history";
+    const bool is_consent = word == "force" || word == "despite-quorum" ||
+                            word == "other-history" || word == "own-copy-only";
     if (std::error_code ignored; !word.empty() && !is_consent) {
       word = std::filesystem::absolute(word, ignored);
     }

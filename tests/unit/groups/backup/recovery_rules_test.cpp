@@ -1,6 +1,8 @@
 // What the catalog and the plan decide about the recovery of one group.
 #include <gmock/gmock.h>
 
+#include <synod/hash.hpp>
+
 #include "groups/backup/recovery_plan.hpp"
 
 namespace synod::groups {
@@ -101,34 +103,106 @@ TEST_F(RecoveryRules, ACopyCountsIfAnyMachineHearsIt) {
             "still has a quorum, on machines 1, 2, as other machines hear: check the network");
 }
 
-TEST_F(RecoveryRules, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
-  RecoveryCase given = case_with({NodeId(1)});
-  GenesisMap genesis;
-  for (const Member& member : record().members) genesis.members.push_back({member, Incarnation(5)});
-  given.records = StoredRecords{{GenesisRecord{genesis}}};
-  const RecoveryWish wish{kSeven, true};
-  EXPECT_THAT(plan_recovery(given, wish, {}).status().ToString(), HasSubstr("no usable copy"));
-
-  given.own.is_passive = false;
-  for (const std::uint64_t round : {1u, 2u}) {
-    given.records->records.emplace_back(AcceptedRecord{PlacedEntry{RoundNum(round), {}, {}}});
+// Machine 1 recovers the group. It has read the copies that a test adds.
+class RecoveryPlans : public RecoveryRules {
+ protected:
+  RecoveryPlans() {
+    for (const Member& member : record().members) {
+      genesis_.members.push_back({member, Incarnation(5)});
+    }
+    given_.record.identity = identity_of(ClusterId::of("hosts/7"), genesis_);
+    given_.own.is_passive = false;
   }
-  given.records->records.emplace_back(CommitMarkRecord{RoundNum(1)});
-  EXPECT_THAT(plan_recovery(given, wish, {}).status().ToString(),
-              HasSubstr("a recovery has ended"));
-  given.record.identity = identity_of(ClusterId::of("hosts/7"), genesis);
-  const RecoveryReport report = plan_recovery(given, wish, {}).value().report;
-  EXPECT_EQ(report.next, RoundNum(3));
-  EXPECT_THAT(report.loss, HasSubstr("Rounds 2 to 2 are not known to be committed."));
-  EXPECT_THAT(report.loss, HasSubstr("The copy on machines 2, 3 is erased at its return."));
-  EXPECT_THAT(report.loss, ::testing::Not(HasSubstr("takes the place")));
-  RecoveryCase elsewhere = given;
-  elsewhere.self = NodeId(4);
-  EXPECT_THAT(plan_recovery(elsewhere, wish, {}).value().report.loss,
+
+  static PlacedEntry entry(std::uint64_t round, std::uint64_t coord, const std::string& text) {
+    Entry made;
+    made.id.number = fingerprint(std::as_bytes(std::span(text)));
+    made.kind = EntryKind::kState;
+    made.payload = Payload::copy_of(text);
+    return {RoundNum(round), CoordNum{coord, NodeId(1), Incarnation(5)}, made};
+  }
+  FetchedCopy& add_copy(std::uint64_t machine, const std::vector<PlacedEntry>& accepted,
+                        std::uint64_t committed = 0) {
+    FetchedCopy copy{NodeId(machine), {CopyState::kStored}, {GenesisRecord{genesis_}}};
+    for (const PlacedEntry& placed : accepted) copy.records.emplace_back(AcceptedRecord{placed});
+    copy.records.emplace_back(CommitMarkRecord{RoundNum(committed)});
+    return given_.copies.emplace_back(std::move(copy));
+  }
+  absl::StatusOr<RecoveryPlan> plan() { return plan_recovery(given_, {kSeven, true}, {}); }
+  std::string loss() { return plan().value().report.loss; }
+  std::string refusal() { return plan().status().ToString(); }
+  std::string new_log() {
+    const RecoveryPlan made = plan().value();
+    std::string texts;
+    for (const Record& each : made.file.memory.records) {
+      const auto* const committed = std::get_if<CommittedRecord>(&each);
+      if (committed != nullptr) texts += committed->placed.entry.payload.text();
+    }
+    return texts;
+  }
+
+  GenesisMap genesis_;
+  RecoveryCase given_ = case_with({NodeId(1)});
+};
+
+TEST_F(RecoveryPlans, TheOwnCopyMustHoldSomethingOfThePresentHistory) {
+  EXPECT_THAT(refusal(), HasSubstr("no usable copy of group 7, which is on machines 1, 2, 3"));
+  add_copy(1, {});
+  given_.own.is_passive = true;
+  EXPECT_THAT(refusal(), HasSubstr("no usable copy"));
+  given_.record.identity = ClusterId(1);
+  EXPECT_THAT(refusal(), HasSubstr("a recovery has ended"));
+}
+
+TEST_F(RecoveryPlans, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
+  FetchedCopy& own = add_copy(1, {entry(1, 1, "a"), entry(2, 1, "b")}, 1);
+  EXPECT_EQ(plan().value().report.next, RoundNum(3));
+  EXPECT_THAT(loss(), HasSubstr("Rounds 2 to 2 are not known to be committed."));
+  EXPECT_THAT(loss(), HasSubstr("The copy on machines 2, 3 is erased at its return."));
+  EXPECT_THAT(loss(), ::testing::Not(HasSubstr("takes the place")));
+  own.head.has_holes = true;
+  EXPECT_THAT(loss(), HasSubstr("Rounds 1 to 2 are not"));
+  own.machine = given_.self = NodeId(4);
+  EXPECT_THAT(loss(),
               HasSubstr("created on machines 1, 2, 3, and this machine takes the place of one"));
-  given.records->has_holes = true;
-  EXPECT_THAT(plan_recovery(given, wish, {}).value().report.loss,
-              HasSubstr("Rounds 1 to 2 are not"));
+}
+
+TEST_F(RecoveryPlans, ACommittedEntryOfAnyCopyWinsAndOtherwiseTheHighestVote) {
+  add_copy(1, {entry(1, 3, "x"), entry(2, 1, "y"), entry(3, 3, "c")});
+  add_copy(2, {entry(1, 2, "a"), entry(2, 2, "b"), entry(3, 2, "z"), entry(4, 2, "d")}, 1);
+  EXPECT_EQ(new_log(), "abcd");
+  const RecoveryReport report = plan().value().report;
+  EXPECT_EQ(report.used, (std::vector{NodeId(1), NodeId(2)}));
+  EXPECT_EQ(report.unreached, std::vector{NodeId(3)});
+  EXPECT_THAT(report.loss, HasSubstr("The copy on machine 2 reaches round 4. It has NOT read the "
+                                     "copy on machine 3."));
+}
+
+TEST_F(RecoveryPlans, ACopyFromBeforeARecoveryIsLeftOut) {
+  add_copy(1, {entry(1, 1, "a")});
+  genesis_.members.front().incarnation = Incarnation(6);
+  add_copy(2, {entry(1, 2, "x"), entry(2, 2, "y")}, 2);
+  EXPECT_EQ(new_log(), "a");
+  EXPECT_THAT(loss(), HasSubstr("machine 2 is left out, because a recovery has ended its history"));
+}
+
+TEST_F(RecoveryPlans, AfterAViolationNoOtherCopyIsMergedAndAFurtherOneIsNotDropped) {
+  add_copy(1, {entry(1, 1, "a")});
+  given_.copies.push_back({NodeId(2), {CopyState::kViolated}});
+  FetchedCopy& other = add_copy(3, {entry(1, 2, "x")});
+  EXPECT_EQ(new_log(), "a");
+  EXPECT_THAT(loss(), HasSubstr("machine 3 reaches round 1, and is left out"));
+  other.records.emplace_back(AcceptedRecord{entry(2, 2, "y")});
+  EXPECT_THAT(refusal(), HasSubstr("The copy on machine 3 reaches round 2"));
+}
+
+TEST_F(RecoveryPlans, CopiesThatMakeNoOneLogAreRefusedWithTheWayOut) {
+  add_copy(1, {entry(1, 1, "a")}, 1);
+  FetchedCopy& other = add_copy(2, {entry(1, 2, "x")}, 1);
+  EXPECT_THAT(refusal(), HasSubstr("on machine 2 does not fit the others"));
+  other.head.snapshot = RoundNum(5);
+  EXPECT_THAT(refusal(), HasSubstr("the snapshot of round 5 is missing"));
+  EXPECT_THAT(refusal(), HasSubstr("add `own-copy-only`"));
 }
 
 }  // namespace

@@ -120,6 +120,42 @@ TEST_F(LongGroupRecovery, AGroupGoesOnFromItsLastCopyAndAQuorumOfOldCopiesStaysO
   EXPECT_EQ(add<StoredText>(5, 1, "!"), 5u);
 }
 
+// Machine 1 cannot catch up by itself, because its database does not open.
+TEST_F(LongGroupRecovery, ACopyThatIsFurtherByItsDatabaseGivesItsSnapshotInPieces) {
+  machines_ = synod::test::members_on_free_ports(5);
+  adjust_ = [before = adjust_](NodeOptions& options) {
+    before(options);
+    options.limits.snapshot_chunk_bytes = 1024;
+  };
+  start_all();
+  create(1, "stored", {1, 2, 4, 5});
+  add<StoredText>(1, 1, "one");
+  await_lack(1, "");
+  stop(1);
+  add<StoredText>(2, 1, std::string(20'000, 'x'));
+  ASSERT_TRUE(node<StoredText>(2, 1)->async_take_snapshot(asio::use_future).get().ok());
+  stop(4);
+  stop(5);
+  std::ofstream(data(1) + "-databases/1") << std::string(4096, '?');
+  start(1);
+  await_unheard(1, 4);
+  EXPECT_THAT(ask(1, "recover 1 force"),
+              AllOf(StartsWith("ok "), HasSubstr(" used=1,2 unreached=4,5 ")));
+  EXPECT_EQ(add<StoredText>(1, 1, "!"), 20'004u);
+}
+
+TEST_F(LongGroupRecovery, ARepeatedCommandEndsTheSuspensionThatAnInterruptedOneHasLeft) {
+  start_all();
+  create(1, "fixed", {1, 3});
+  add(1, 1, "one");
+  stop(3);
+  await_unheard(1, 3);
+  ASSERT_THAT(ask(1, "suspend 1"), StartsWith("ok "));
+  EXPECT_THAT(ask(1, "recover 1"), is_refused("is suspended"));
+  EXPECT_THAT(ask(1, "recover 1 force"), StartsWith("ok "));
+  EXPECT_EQ(add(1, 1, "!"), 4u);
+}
+
 TEST_F(LongGroupRecovery, ARestoreGoesOnAboveAllEarlierRoundsAlsoWithAnOlderHistory) {
   start_all();
   create(1, "fixed", {1, 2, 3});

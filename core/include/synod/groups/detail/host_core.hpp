@@ -44,7 +44,8 @@ struct RecoveryWish {
   bool uses_own_copy = false;
   std::vector<std::string> backups = {};
   Consent consent = Consent::kNone;
-  bool takes_other_history = false;  // A backup from before a recovery, or of another cluster.
+  bool takes_other_history = false;   // A backup from before a recovery, or of another cluster.
+  bool ignores_other_copies = false;  // With `uses_own_copy`: it reads no other machine's copy.
 };
 struct RecoveryReport {
   std::uint64_t groups = 0;
@@ -52,7 +53,9 @@ struct RecoveryReport {
   ClusterId identity = {};
   RoundNum last = {};  // Of the old history, it has the rounds up to this one.
   RoundNum next = {};
-  std::string loss = {};  // For a person.
+  std::string loss = {};               // For a person.
+  std::vector<NodeId> used = {};       // The machines whose copies it has merged.
+  std::vector<NodeId> unreached = {};  // Those whose copies it has not read.
 };
 
 // All calls may come from any thread. Host describes them. Each `done` is called once, on the

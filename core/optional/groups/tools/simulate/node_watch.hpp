@@ -35,6 +35,10 @@ class NodeWatch final : private simulation::WatchedStorage::Listener {
   // These make the request's answer pass the checker.
   void watch(AppendRequest& request);
   void watch(ReadRequest& request, const Runner& runner);
+  // A caller wants a snapshot with the whole state.
+  void on_backup() {
+    if (store_ != nullptr) store_->on_backup();
+  }
   // Requires: the node has a database, and its runner has shut down.
   void close(Task done) { store_->close(std::move(done)); }
 

@@ -103,6 +103,14 @@ void RunnerNode::status(Reply<NodeStatus> reply) {
   run([this, reply = std::move(reply)]() mutable { reply(present_status()); });
 }
 
+void RunnerNode::copy_snapshot(Reply<absl::StatusOr<SnapshotPtr>> reply) {
+  run([this, reply = std::move(reply)]() mutable {
+    if (has_stopped()) return reply(host_is_shut_down());
+    if (watch_ != nullptr) watch_->on_backup();
+    runner_->copy_snapshot(std::move(reply));
+  });
+}
+
 void RunnerNode::run(Task task) {
   runtime_.post([this, task = std::move(task)]() mutable {
     task();

@@ -40,6 +40,7 @@ class RunnerNode final : public GroupNode {
   void wait_stopped(Reply<absl::Status> reply) override;
   void shut_down(Reply<absl::Status> reply) override;
   void status(Reply<NodeStatus> reply) override;
+  void copy_snapshot(Reply<absl::StatusOr<SnapshotPtr>> reply) override;
   void run(Task task) override;
   [[nodiscard]] std::string stall() const override { return stall_; }
   void set_stall(std::string text) { stall_ = std::move(text); }
