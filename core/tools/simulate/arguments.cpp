@@ -35,6 +35,7 @@ const char* const kUsage =
     "  --on-disk           keep the state in a simulated database\n"
     "  --rest              idle nodes rest, and must do so once the faults have ended\n"
     "  --groups N          machines with N groups at first, shared disks and links (--entries 60)\n"
+    "  --recover           with --groups: an operator recovers groups while faults strike\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
@@ -173,6 +174,7 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
   flags.insert(
       flags.end(),
       {switch_flag("--exactly", arguments.options.exactly),
+       switch_flag("--recover", arguments.options.recovers),
        switch_flag("--roles", arguments.options.replica.found_by_quorum),
        switch_flag("--rest", arguments.options.replica.rests),
        switch_flag("--on-disk", arguments.options.on_disk), switch_flag("--no-buggify", no_buggify),
@@ -211,6 +213,8 @@ std::optional<std::string> contradiction(const Arguments& arguments) {
   }
   if (arguments.minimize && arguments.trace) return "--minimize plays many runs: leave --trace out";
   if (arguments.from != Timestamp() && arguments.html.empty()) return "--from is for --html";
+  if (arguments.options.recovers && arguments.options.groups == 0)
+    return "--recover is for --groups";
   return arguments.options.groups > 0 ? refusal_of_groups(arguments) : std::nullopt;
 }
 

@@ -11,7 +11,7 @@ bool plays_groups() { return true; }
 
 Report play(const RunOptions& options) {
   if (options.groups == 0) return simulate(options);
-  Report report = groups::simulated::simulate_groups(options, options.groups);
+  Report report = groups::simulated::simulate_groups(options, options.groups, options.recovers);
   report.replay = command_of(options);
   return report;
 }
@@ -23,7 +23,9 @@ Report play(const RunOptions& options) { return simulate(options); }
 
 std::string command_of(const RunOptions& options) {
   const std::string line = replay_line(options);
-  return options.groups == 0 ? line : line + " --groups " + std::to_string(options.groups);
+  if (options.groups == 0) return line;
+  return line + " --groups " + std::to_string(options.groups) +
+         (options.recovers ? " --recover" : "");
 }
 
 }  // namespace synod::simulation::tool

@@ -10,6 +10,7 @@ namespace synod::simulation::tool {
 
 struct RunOptions : SimulationOptions {
   std::uint64_t groups = 0;  // At first; 0: one cluster, without a host.
+  bool recovers = false;     // An operator recovers some of the groups.
 };
 
 // Whether this build has synod::groups.

@@ -57,6 +57,20 @@ TEST(SiteRun, databases_follow_their_groups_through_rollbacks) {
   }
 }
 
+TEST(SiteRun, recoveries_keep_the_acknowledged_entries_of_the_copies_that_they_reach) {
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    simulation::SimulationOptions options;
+    options.seed = seed;
+    options.nodes = 4;
+    options.entries = 60;
+    options.on_disk = seed % 2 == 0;
+    options.exactly = true;
+    EXPECT_TRUE(options.faults.parse("loss,duplication,torn,unsynced"));
+    const simulation::Report report = simulated::simulate_groups(options, 2, /*recovers=*/true);
+    EXPECT_TRUE(report.ok()) << report.text();
+  }
+}
+
 TEST(SiteRun, one_seed_is_one_history) {
   const std::uint64_t hash = play_site(3).trace_hash;
   EXPECT_NE(play_site(4).trace_hash, hash);

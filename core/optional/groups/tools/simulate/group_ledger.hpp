@@ -13,6 +13,7 @@
 #include <synod/simulation/list_state.hpp>
 
 #include "groups/catalog/group_record.hpp"
+#include "protocol/members/salvage.hpp"
 #include "simulation/database/reference_copy.hpp"
 
 namespace synod::groups::simulated {
@@ -21,6 +22,17 @@ namespace synod::groups::simulated {
 inline std::string label_of(GroupId group) { return describe(group) + ":"; }
 
 struct GroupLedger {
+  struct AppliedEntry {
+    Entry entry;
+    std::optional<SkipReason> skipped;
+  };
+  // What one machine's disk holds of the log.
+  struct Holding {
+    RoundNum snapshot;
+    std::map<RoundNum, CoordNum> accepted;
+    std::set<RoundNum> committed;
+  };
+
   GroupLedger(GroupId id, Cluster founders) : group(id), checker(std::move(founders)) {}
 
   [[nodiscard]] bool is_removed() const { return removed_at.has_value(); }
@@ -28,7 +40,12 @@ struct GroupLedger {
   void on_applied(NodeId machine, RoundNum round, const Entry& entry,
                   std::optional<SkipReason> skipped, std::uint64_t concurrency);
   // The group begins with this log, which only the survivor of `genesis` has.
-  void inherit(const GenesisMap& genesis, const std::vector<PlacedEntry>& log);
+  void inherit(const GenesisMap& genesis, const std::vector<PlacedEntry>& old_log);
+  // The same after a recovery, whose snapshot stands for a part of the log of `old`.
+  void inherit(const GroupLedger& old, const protocol::Salvage::Memory& recovered);
+  void on_durable(NodeId machine, const Record& stored);
+  // Whether the machine holds the entry of that round in a form that no other vote can beat.
+  [[nodiscard]] bool is_held_by(NodeId machine, RoundNum round) const;
 
   GroupId group;
   simulation::Checker checker;
@@ -46,6 +63,18 @@ struct GroupLedger {
   RoundNum applied;                                             // By any node.
   std::vector<simulation::ListState::Item> items;               // Up to that round.
   std::set<std::string> texts;                                  // Of these.
+  std::vector<AppliedEntry> log;                                // From round 1 up to `applied`.
+
+  // These are for the audit of a recovery.
+  std::set<EntryId> acknowledged;
+  std::map<RoundNum, CoordNum> chosen_at;
+  std::map<NodeId, Holding> holdings;  // It leaves out what a fault may have damaged.
+  RoundNum inherited_to;
+
+ private:
+  // To the checker, the survivor of `genesis` is the whole cluster.
+  void begin_alone(const GenesisMap& genesis);
+  void choose_alone(const PlacedEntry& placed);
 };
 
 }  // namespace synod::groups::simulated

@@ -68,13 +68,12 @@ void NodeWatch::violation(const std::string& invariant, const std::string& text)
 
 void NodeWatch::on_record(const Record& record, bool is_new) {
   if (store_ != nullptr) store_->on_record(record, is_new);
-  if (const auto* const identity = std::get_if<IdentityRecord>(&record)) {
-    ledger_.memories[machine_] = identity->incarnation;
-  }
+  ledger_.on_durable(machine_, record);
 }
 
 void NodeWatch::on_snapshot(RoundNum round) {
   if (store_ != nullptr) store_->on_snapshot(round);
+  ledger_.holdings[machine_].snapshot = round;
 }
 
 void NodeWatch::on_loss() {
@@ -150,9 +149,10 @@ void NodeWatch::on_event(const Event& event, const Runner& runner) {
 
 void NodeWatch::watch(AppendRequest& request) {
   if (request.entry.kind != EntryKind::kState) return;  // The checker counts no other as an effect.
-  request.done = [&checker = checker_, done = std::move(request.done)](
+  request.done = [&checker = checker_, &ledger = ledger_, done = std::move(request.done)](
                      const absl::StatusOr<AppendReceipt>& result) mutable {
     if (result.ok()) checker.on_acknowledged(result->id, result->round);
+    if (result.ok()) ledger.acknowledged.insert(result->id);
     const std::optional<AppendError> error = append_error(result.status());
     if (error.has_value() && error->fate == Fate::kDidNotHappen && !error->id.is_nil()) {
       checker.on_failed(error->id, simulation::ClientView::kDidNotHappen);

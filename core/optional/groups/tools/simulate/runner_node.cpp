@@ -11,7 +11,8 @@ void RunnerNode::build(RunnerOptions options, GroupId group, RunnerParts parts, 
   parts_ = std::move(parts);
   state_ = parts_.state.get();
   if (audit != nullptr) {
-    watch_ = audit->watch(options.replica.id, group, options.replica.cluster, parts_);
+    watch_ = audit->watch(options.replica.id, group, options.replica.cluster,
+                          options.replica.cluster_id, parts_);
   }
   runner_ =
       std::make_unique<Runner>(std::move(options), runtime_, *parts_.storage, *parts_.communicator,

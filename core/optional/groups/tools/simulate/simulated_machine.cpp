@@ -77,6 +77,7 @@ void SimulatedMachine::make_zero() {
     if (auto* const found = dynamic_cast<MemberControl*>(each.get())) life_->member_control = found;
   }
   parts.decorations.push_back(life_->machine->make_herald());
+  if (has_courier_) parts.decorations.push_back(life_->machine->make_courier());
   life_->zero->build(std::move(options), GroupId(0), std::move(parts), site_.audit);
 }
 
@@ -110,6 +111,8 @@ void SimulatedMachine::start_groups(const std::vector<GroupId>& stored,
   life_->machine->start(stored);
   life_->imports = std::make_unique<SimulatedImports>(
       site_, lane_, static_cast<Environment&>(*this), *life_->station, imports_, life_->stored);
+  life_->recoveries = std::make_unique<SimulatedRecoveries>(
+      site_, lane_, *life_->machine, *life_->station, recovery_files_, life_->stored);
   life_->zero->wait_stopped(std::move(on_stopped));
 }
 
@@ -122,6 +125,8 @@ void SimulatedMachine::stop() {
 void SimulatedMachine::stop_groups(Task done) {
   site_.tell(id_, GroupId(0), "the host shuts down");
   life_->imports.reset();
+  if (life_->recoveries != nullptr) life_->recoveries->stop();
+  life_->recoveries.reset();
   life_->machine->close(std::move(done));
 }
 

@@ -19,6 +19,7 @@
 #include "groups/tools/simulate/machine_databases.hpp"
 #include "groups/tools/simulate/runner_node.hpp"
 #include "groups/tools/simulate/simulated_imports.hpp"
+#include "groups/tools/simulate/simulated_recoveries.hpp"
 #include "groups/tools/simulate/site_audit.hpp"
 
 namespace synod::groups::simulated {
@@ -91,6 +92,13 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   [[nodiscard]] MachineDatabases& databases() { return databases_; }
   // The next start finds them.
   [[nodiscard]] ImportFiles& imports() { return imports_; }
+  // As HostCore::recover(). Requires: is_ready().
+  void recover(RecoveryWish wish, RecoveryCommand::Done done) {
+    life_->recoveries->recover(std::move(wish), std::move(done));
+  }
+  [[nodiscard]] bool has_recovery_file() const { return !recovery_files_->find().empty(); }
+  // From its next start on, it ignores the notes of recoveries, as release 0.3 does.
+  void lack_courier() { has_courier_ = false; }
   // Meanwhile its linearizable reads of the catalog fail, and all else works.
   void refuse_reads(bool refuses) { refuses_reads_ = refuses; }
   // Runs a node of the group outside the catalog, as an import leaves it. Requires: is_ready().
@@ -114,6 +122,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
     std::unique_ptr<MachineLife> course;
     std::set<GroupId> stored;
     std::unique_ptr<SimulatedImports> imports;
+    std::unique_ptr<SimulatedRecoveries> recoveries;
     bool has_failed_group = false;
   };
 
@@ -160,6 +169,8 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   SimulatedDisk groups_disk_;
   MachineDatabases databases_{site_};
   ImportFiles imports_;
+  std::shared_ptr<RecoveryFiles> recovery_files_ = std::make_shared<SimulatedRecoveryFiles>(site_);
+  bool has_courier_ = true;
   bool doubts_ = false;
   bool refuses_reads_ = false;
   std::uint64_t errors_at_start_ = 0;

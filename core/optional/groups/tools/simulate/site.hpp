@@ -17,6 +17,10 @@
 #include "groups/machine/environment.hpp"
 #include "simulation/world.hpp"
 
+namespace synod::groups {
+struct ImportFile;
+}  // namespace synod::groups
+
 namespace synod::groups::simulated {
 
 class SiteAudit;
@@ -59,6 +63,8 @@ struct Site : simulation::Surroundings {
   std::function<std::unique_ptr<simulation::StateOnDisk>()> state_on_disk;
   // For all nodes, also those of group 0.
   std::function<std::vector<std::unique_ptr<Decoration>>()> decorations;
+  // A machine has written the file of a recovery. It may be null.
+  std::function<void(const ImportFile&)> on_recovery_file;
   bool has_had_full_disk = false;
   SiteAudit* audit = nullptr;  // Null: nothing is checked.
   std::function<void(std::string_view)> trace;

@@ -26,7 +26,10 @@ SiteAudit::SiteAudit(Site& site) : site_(site) { add(GroupId(0), Cluster{site.fo
 
 GroupLedger& SiteAudit::add(GroupId group, const Cluster& founders) {
   GroupLedger& made = ledgers_.try_emplace(group, group, founders).first->second;
-  made.checker.listen({.chosen = nullptr, .violation = [this, group](const std::string& text) {
+  const auto on_chosen = [&made](const PlacedEntry& placed, const std::vector<NodeId>& /*by*/) {
+    made.chosen_at.emplace(placed.round, placed.coord);
+  };
+  made.checker.listen({.chosen = on_chosen, .violation = [this, group](const std::string& text) {
                          violations_.push_back(text + " (" + describe(group) + ")");
                          site_.tell(NodeId(), group, "VIOLATION " + text);
                        }});
@@ -69,6 +72,7 @@ void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> change
   if (!changed.has_value() || catalog.changed_in() < newest_change_) return;
   newest_change_ = catalog.changed_in();
   const GroupRecord* const record = catalog.find(*changed);
+  if (record != nullptr && recovered_.contains(record->identity)) end_history(*changed, *record);
   if (record != nullptr && record->annex.attempt > 0) give_up_attempt(*changed, *record);
   GroupLedger& known = ledgers_.contains(*changed) ? ledger(*changed) : add(*changed, *record);
   if (record == nullptr) {
@@ -81,6 +85,17 @@ void SiteAudit::on_catalog(const Catalog& catalog, std::optional<GroupId> change
   }
   if (known.record.move.has_value() && !record->move.has_value()) ++moves_;
   known.record = *record;
+}
+
+// The new history is a cluster of its own, and so gets its own checker.
+void SiteAudit::end_history(GroupId group, const GroupRecord& next) {
+  const ClusterId identity = ledger(group).record.identity;
+  EndedHistory& ended = ended_[identity] = {ledgers_.extract(group)};
+  imports_.erase(group);
+  GroupLedger& made = add(group, next);
+  made.record = next;
+  made.inherit(ended.ledger.mapped(), recovered_.extract(next.identity).mapped());
+  ended.successor = &made;
 }
 
 // Each attempt is a cluster of its own, and so gets its own checker.
@@ -116,13 +131,17 @@ void SiteAudit::on_listed(NodeId machine, const std::set<GroupId>& stored) {
 }
 
 std::unique_ptr<NodeWatch> SiteAudit::watch(NodeId machine, GroupId group, ClusterId name,
-                                            RunnerParts& parts) {
+                                            ClusterId identity, RunnerParts& parts) {
   GroupLedger& known = ledger(group);
   if (known.is_removed() && *known.removed_at < started_at_.at(machine)) {
     violation(group, "I27", machine_name(machine) + " runs it, and has started since its removal");
   }
   known.erased.erase(machine);
   const bool is_rotten = group != GroupId(0) && rotten_.contains(machine);
+  if (ended_.contains(identity)) {
+    return std::make_unique<NodeWatch>(site_, ended_.at(identity).ledger.mapped(), machine,
+                                       is_rotten, parts);
+  }
   GroupLedger& own = given_up_.contains(name) ? given_up_.at(name).mapped() : known;
   return std::make_unique<NodeWatch>(site_, own, machine, is_rotten, parts);
 }
@@ -130,6 +149,7 @@ std::unique_ptr<NodeWatch> SiteAudit::watch(NodeId machine, GroupId group, Clust
 // The checker knows what each memory holds, but not that a new one stands in for a lost one.
 void SiteAudit::on_erase(NodeId machine, GroupId group) {
   GroupLedger& known = ledger(group);
+  known.holdings.erase(machine);
   const bool had_memory = known.memories.erase(machine) > 0;
   if (known.is_removed() || !had_memory) return;
   if (known.checker.newest_cluster().find(machine) != nullptr) {
@@ -176,6 +196,7 @@ bool SiteAudit::may_lose(NodeId machine, JournalOf journal) const {
 void SiteAudit::on_wiped(NodeId machine, JournalOf journal) {
   for (auto& [group, each] : ledgers_) {
     if (!lies_in(group, journal)) continue;
+    each.holdings.erase(machine);
     const bool had_memory = each.memories.erase(machine) > 0;
     each.was_struck = each.was_struck || had_memory || each.record.has_copy_on(machine);
   }
@@ -184,6 +205,7 @@ void SiteAudit::on_wiped(NodeId machine, JournalOf journal) {
 void SiteAudit::on_rot(NodeId machine, JournalOf journal) {
   if (journal == JournalOf::kGroups) {
     rotten_.insert(machine);
+    for (auto& [group, each] : ledgers_) each.holdings.erase(machine);
     return;
   }
   ledger(GroupId(0)).endangered.insert(machine);

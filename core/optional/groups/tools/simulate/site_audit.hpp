@@ -19,6 +19,12 @@ enum class JournalOf : std::uint8_t { kMachines, kGroups };
 
 class SiteAudit {
  public:
+  // A history that a recovery has ended. Its nodes may still run.
+  struct EndedHistory {
+    std::map<GroupId, GroupLedger>::node_type ledger;
+    const GroupLedger* successor = nullptr;
+  };
+
   // Requires: the site has its founders.
   explicit SiteAudit(Site& site);
 
@@ -27,12 +33,18 @@ class SiteAudit {
   // A machine has got the file. Another group may take the id first.
   void on_import(GroupId group, const OldCluster& old) { imports_.emplace(group, old); }
   void on_import_refused(GroupId group);
+  // The recovery may never begin.
+  void on_recovery_file(const ImportFile& file) {
+    recovered_.emplace(file.recovery->restoration.identity, file.memory);
+  }
+  // A recovery gives the machine a new storage.
+  void on_filled(NodeId machine, GroupId group) { ledger(group).erased.erase(machine); }
   void on_catalog(const Catalog& catalog, std::optional<GroupId> changed);
   // The shared journal has loaded.
   void on_listed(NodeId machine, const std::set<GroupId>& stored);
-  // The machine makes a node, whose cluster has this name.
+  // The machine makes a node, whose cluster has this name, and this identity unless that is 0.
   [[nodiscard]] std::unique_ptr<NodeWatch> watch(NodeId machine, GroupId group, ClusterId name,
-                                                 RunnerParts& parts);
+                                                 ClusterId identity, RunnerParts& parts);
   void on_erase(NodeId machine, GroupId group);
   void on_erased(NodeId machine, GroupId group) { ledger(group).erased.insert(machine); }
   // A node or the shared journal stops. `has_cause`: a disk has reported an error, or is damaged.
@@ -51,6 +63,8 @@ class SiteAudit {
 
   [[nodiscard]] GroupLedger& ledger(GroupId group) { return ledgers_.at(group); }
   [[nodiscard]] std::map<GroupId, GroupLedger>& ledgers() { return ledgers_; }
+  // By their identities.
+  [[nodiscard]] const std::map<ClusterId, EndedHistory>& ended_histories() const { return ended_; }
   // Without group 0 and the removed ones.
   [[nodiscard]] std::vector<GroupId> live_groups() const;
   void violation(GroupId group, const std::string& invariant, const std::string& text) {
@@ -63,6 +77,7 @@ class SiteAudit {
  private:
   GroupLedger& add(GroupId group, const Cluster& founders);
   GroupLedger& add(GroupId group, const GroupRecord& record);
+  void end_history(GroupId group, const GroupRecord& next);
   void give_up_attempt(GroupId group, const GroupRecord& next);
   [[nodiscard]] bool can_spare(const GroupLedger& each, NodeId machine) const;
 
@@ -71,6 +86,9 @@ class SiteAudit {
   // The attempts at a founding that were given up, by their names. Their nodes may still run.
   std::map<ClusterId, std::map<GroupId, GroupLedger>::node_type> given_up_;
   std::map<GroupId, OldCluster> imports_;
+  std::map<ClusterId, protocol::Salvage::Memory>
+      recovered_;  // By the identity that each would get.
+  std::map<ClusterId, EndedHistory> ended_;
   RoundNum newest_change_;
   std::map<NodeId, Timestamp> started_at_;
   std::set<NodeId> rotten_;  // Their shared journals have damage that no start has looked at.

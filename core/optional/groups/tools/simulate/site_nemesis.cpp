@@ -97,6 +97,11 @@ void SiteNemesis::strike() {
   }
 }
 
+void SiteNemesis::keep_down(SimulatedMachine& machine, Duration time) {
+  machine.crash();
+  held_until_[machine.id()] = site_.scheduler.now().after(time);
+}
+
 void SiteNemesis::heal() {
   is_active_ = false;
   site_.tell(NodeId(), GroupId(0), "the faults end");

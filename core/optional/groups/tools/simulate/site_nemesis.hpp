@@ -29,7 +29,9 @@ class SiteNemesis {
   void begin();
   // One more strike, while some work is under way. Without effect after heal().
   void strike_soon();
-  // Ends all faults for good.
+  // The machine loses its power, and stays down for so long.
+  void keep_down(SimulatedMachine& machine, Duration time);
+  // Ends all faults, until the next begin().
   void heal();
   // Starts and resumes the machines whose time has come. Call it outside the scheduler's work.
   void look_after_machines();

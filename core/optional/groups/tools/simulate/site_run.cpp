@@ -10,6 +10,7 @@
 #include <synod/hash.hpp>
 
 #include "groups/tools/simulate/calm.hpp"
+#include "groups/tools/simulate/recovery_audit.hpp"
 #include "groups/tools/simulate/site_workload.hpp"
 #include "simulation/database/list_on_disk.hpp"
 
@@ -25,6 +26,7 @@ constexpr Duration kSiteStep = milliseconds(20);
 constexpr Duration kCalmWithin = seconds(300);
 constexpr Duration kServesWithin = seconds(30);
 constexpr Duration kTimePerAppend = milliseconds(50);
+constexpr int kRecoveriesUnderFaults = 3;
 
 simulation::ListState::MakeComponents components_of(const std::string& kind) {
   return [can_move = kind != kFixedKind] {
@@ -36,9 +38,10 @@ simulation::ListState::MakeComponents components_of(const std::string& kind) {
 
 class SiteRun {
  public:
-  SiteRun(const simulation::SimulationOptions& options, std::uint64_t groups)
+  SiteRun(const simulation::SimulationOptions& options, std::uint64_t groups, bool recovers)
       : options_(options),
         groups_(groups),
+        recovers_(recovers),
         prng_(mix(options.seed + 1)),
         probes_(prng_.next(), options.buggify),
         plan_(draw_site_plan(prng_, options)),
@@ -61,11 +64,13 @@ class SiteRun {
 
   simulation::Report run() {
     const ProbeScope scope(probes_);
-    for (const auto phase : {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down,
-                             &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states,
-                             &SiteRun::restart, &SiteRun::calm_down, &SiteRun::compare_states}) {
+    for (const auto phase :
+         {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down, &SiteRun::recover_groups,
+          &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states, &SiteRun::restart,
+          &SiteRun::calm_down, &SiteRun::compare_states}) {
       if (goes_on()) (this->*phase)();
     }
+    if (goes_on()) recovery_audit_.check();
     for (auto& [group, ledger] : audit_->ledgers()) ledger.checker.finish();
     return report();
   }
@@ -73,7 +78,7 @@ class SiteRun {
  private:
   // What is missing; empty once the goal is reached.
   using Goal = std::function<std::string()>;
-  using MemberCall = void (SiteWorkload::*)(SimulatedMachine&, GroupId, const SiteWorkload::Done&);
+  using MemberCall = std::function<void(SimulatedMachine&, GroupId, const SiteWorkload::Done&)>;
 
   [[nodiscard]] bool loses_memories() const {
     return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot) ||
@@ -114,7 +119,9 @@ class SiteRun {
     site_.network.on_delivery([this](NodeId from, NodeId to, const Received& /*received*/,
                                      std::span<const std::byte> frame) {
       site_.stamp(frame.size() + (to.value() << 40) + (from.value() << 50));
+      if (recovers_) recovery_audit_.on_delivery(from, to);
     });
+    site_.on_recovery_file = std::bind_front(&RecoveryAudit::on_file, &recovery_audit_);
   }
 
   void define_databases() {
@@ -173,12 +180,12 @@ class SiteRun {
     });
   }
   // Each attempt draws a member anew. A group that is removed meanwhile owes no answer.
-  void demand_of_member(GroupId group, const char* complaint, MemberCall call) {
+  void demand_of_member(GroupId group, const char* complaint, const MemberCall& call) {
     demand_success(describe(group) + complaint, [&](const SiteWorkload::Done& done) {
       SimulatedMachine& machine = draw_member(group);
       if (audit_->ledger(group).is_removed()) return done(true);
       if (!machine.is_ready()) return done(false);
-      (workload_.*call)(machine, group, done);
+      call(machine, group, done);
     });
   }
   [[nodiscard]] SimulatedMachine& draw_member(GroupId group) {
@@ -238,10 +245,58 @@ class SiteRun {
     });
   }
 
+  // Faults may defeat each attempt, so one more recovery must succeed once they have ended.
+  void recover_groups() {
+    if (!recovers_ || audit_->live_groups().empty()) return;
+    const std::vector<GroupId> live = audit_->live_groups();
+    const auto any_group = [&] { return live[prng_.below(live.size())]; };
+    site_.format = kNewestFormat;
+    nemesis_.begin();
+    for (int count = 0; count < kRecoveriesUnderFaults; ++count) recover_under_faults(any_group());
+    nemesis_.heal();
+    // Whoever resumes a group during its recovery may lose entries, and calm_down() would.
+    demand(kCalmWithin, [this] {
+      const bool has_file = std::ranges::any_of(machines_, &SimulatedMachine::has_recovery_file);
+      return has_file ? "a recovery does not end" : workload_.open_call();
+    });
+    calm_down();
+    demand_of_member(any_group(), " cannot be recovered", std::bind_front(&SiteRun::recover, this));
+    calm_down();
+  }
+
+  // The survivor misses some entries, and then some of the machines that have them fail. Clients
+  // may go on, and a second operator may run the command elsewhere.
+  void recover_under_faults(GroupId group) {
+    SimulatedMachine& survivor = draw_member(group);
+    const Duration absence = prng_.between(milliseconds(200), seconds(2));
+    nemesis_.keep_down(survivor, absence);
+    workload_.keep_busy(group, absence, options_.entries / 4);
+    pass(absence);
+    for (std::uint64_t losses = prng_.below(machines_.size() / 2 + 1); losses > 0; --losses) {
+      SimulatedMachine& lost = draw_member(group);
+      if (&lost != &survivor) nemesis_.keep_down(lost, prng_.between(seconds(1), seconds(12)));
+    }
+    pass(prng_.between(milliseconds(200), seconds(3)));
+    if (prng_.chance(0.5)) workload_.keep_busy(group, seconds(2), options_.entries);
+    const ClusterId old = audit_->ledger(group).record.identity;
+    for (int tries = 0; tries < 3 && audit_->ledger(group).record.identity == old; ++tries) {
+      if (survivor.is_ready()) recover(survivor, group, nullptr);
+      SimulatedMachine& rival = draw_member(group);
+      if (prng_.chance(0.1) && rival.is_ready()) recover(rival, group, nullptr);
+      pass(prng_.between(seconds(1), seconds(4)));
+    }
+  }
+
+  void recover(SimulatedMachine& machine, GroupId group, const SiteWorkload::Done& done) {
+    workload_.recover(machine, group, std::bind_front(&RecoveryAudit::on_report, &recovery_audit_),
+                      done);
+  }
+
   void serve() {
     for (const GroupId group : audit_->live_groups()) {
-      demand_of_member(group, " takes no append", &SiteWorkload::append);
-      demand_of_member(group, " answers no read", &SiteWorkload::read);
+      demand_of_member(group, " takes no append",
+                       std::bind_front(&SiteWorkload::append, &workload_));
+      demand_of_member(group, " answers no read", std::bind_front(&SiteWorkload::read, &workload_));
     }
   }
 
@@ -288,7 +343,8 @@ class SiteRun {
     }
     workload_.count_into(report);
     nemesis_.count_into(report);
-    report.checked = {audit_->ledgers().size(), report.acknowledged + report.reads};
+    report.checked = {audit_->ledgers().size() + audit_->ended_histories().size(),
+                      report.acknowledged + report.reads};
     report.struck.at(static_cast<std::size_t>(Fault::kSwap)) = audit_->moves();
     report.acknowledged_under_faults = under_faults_.acknowledged;
     report.probes = probes_.counts();
@@ -299,12 +355,14 @@ class SiteRun {
 
   const simulation::SimulationOptions& options_;
   std::uint64_t groups_;
+  bool recovers_;
   Prng prng_;
   Probes probes_;
   simulation::FaultPlan plan_;
   Site site_;
   std::unique_ptr<SiteAudit> audit_;
   SimulatedMachines machines_;
+  RecoveryAudit recovery_audit_{site_, machines_};
   SiteNemesis nemesis_;
   SiteWorkload workload_;
   simulation::Report under_faults_;
@@ -314,8 +372,11 @@ class SiteRun {
 }  // namespace
 
 simulation::Report simulate_groups(const simulation::SimulationOptions& options,
-                                   std::uint64_t groups) {
-  return SiteRun(options, groups).run();
+                                   std::uint64_t groups, bool recovers) {
+  simulation::SimulationOptions allowed = options;
+  // A copy from before a recovery stops, and waits for an operator.
+  if (recovers) allowed.faults.set(Fault::kVolumeRollback, false);
+  return SiteRun(allowed, groups, recovers).run();
 }
 
 }  // namespace synod::groups::simulated

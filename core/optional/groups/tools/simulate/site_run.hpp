@@ -4,6 +4,8 @@
 // removes, moves, resizes and suspends groups, drains a machine and adds one. The machines must
 // become calm after the faults, again after an append and a read in each group, and once more after
 // all have shut down or lost their power.
+//
+// With `recovers`, the faults return after the first calm, and the operator recovers some groups.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +15,9 @@
 namespace synod::groups::simulated {
 
 // Of the options it uses `seed`, `nodes`, `entries`, `concurrency`, `faults`, `exactly`, `buggify`,
-// `strikes` and `trace`. The report has no `replay`, and its `checked.histories` counts the groups.
+// `strikes` and `trace`. The report has no `replay`, and its `checked.histories` counts the groups
+// and their recoveries.
 [[nodiscard]] simulation::Report simulate_groups(const simulation::SimulationOptions& options,
-                                                 std::uint64_t groups);
+                                                 std::uint64_t groups, bool recovers = false);
 
 }  // namespace synod::groups::simulated

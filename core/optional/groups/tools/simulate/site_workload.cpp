@@ -38,6 +38,17 @@ void SiteWorkload::begin(Duration span, std::uint64_t appends, std::uint64_t com
   watch_outages(site_.scheduler.now().after(span));
 }
 
+void SiteWorkload::keep_busy(GroupId group, Duration span, std::uint64_t appends) {
+  for (; appends > 0; --appends) {
+    site_.after(prng_.between(Duration(1), span), lane_, [this, group] {
+      SimulatedMachine& writer = *machines_[any_member(group).value() - 1];
+      if (!writer.is_ready()) return;
+      prng_.chance(sessions_share_) ? append_in_session(writer, group)
+                                    : append(writer, group, nullptr);
+    });
+  }
+}
+
 // --- Calls ---------------------------------------------------------------------------------------
 
 SiteWorkload::Answer SiteWorkload::call(const SimulatedMachine& machine, GroupId group,
@@ -84,8 +95,9 @@ void SiteWorkload::with_node(SimulatedMachine& machine, GroupId group, const Ans
     if (!opened.ok()) return answer(opened.status());
     auto& node = static_cast<RunnerNode&>(**opened);
     const ClusterId recorded = site_.audit->ledger(group).record.identity;
-    const bool is_recorded =
-        recorded != ClusterId() && node.present_status().cluster_id == recorded;
+    const ClusterId identity = node.present_status().cluster_id;
+    const bool is_recorded = (recorded != ClusterId() && identity == recorded) ||
+                             site_.audit->ended_histories().contains(identity);
     if (!is_recorded && !node.has_stopped()) {
       site_.audit->violation(group, "I13", "a caller gets a node whose founding is not recorded");
     }
@@ -218,6 +230,16 @@ void SiteWorkload::resume(GroupId group) {
   const Answer answer = call(machine, group, "resume");
   resumption_ = last_call_;
   machine.machine().suspend(group, false, answer);
+}
+
+void SiteWorkload::recover(SimulatedMachine& machine, GroupId group,
+                           std::function<void(const RecoveryReport&)> on_report, const Done& done) {
+  machine.recover({group, true, {}, RecoveryWish::Consent::kDespiteQuorum},
+                  [answer = call(machine, group, "recover", done),
+                   on_report = std::move(on_report)](const absl::StatusOr<RecoveryReport>& report) {
+                    if (report.ok()) on_report(*report);
+                    answer(report.status());
+                  });
 }
 
 bool SiteWorkload::still_waits(std::uint64_t number) const {

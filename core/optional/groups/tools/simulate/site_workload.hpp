@@ -30,12 +30,17 @@ class SiteWorkload {
   // Spreads so many appends, some reads and so many commands over `span`. Most appends go to one
   // group.
   void begin(Duration span, std::uint64_t appends, std::uint64_t commands);
+  // Spreads so many appends to one group over `span`.
+  void keep_busy(GroupId group, Duration span, std::uint64_t appends);
   void end() { site_.scheduler.end_life(lane_); }
 
   // These call `done` unless the machine's process ends first.
   void create(SimulatedMachine& machine, const Done& done);
   void append(SimulatedMachine& machine, GroupId group, const Done& done);
   void read(SimulatedMachine& machine, GroupId group, const Done& done);
+  // As `synod groups recover GROUP force despite-quorum`. `on_report` follows only a success.
+  void recover(SimulatedMachine& machine, GroupId group,
+               std::function<void(const RecoveryReport&)> on_report, const Done& done);
   // Makes the last machine a member of group 0, unless an earlier call still waits.
   void admit_last_machine();
   // Resumes the group, with the same exception.
