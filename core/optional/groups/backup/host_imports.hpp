@@ -7,8 +7,8 @@
 #include <string>
 
 #include "groups/backup/host_parts.hpp"
-#include "groups/backup/host_recoveries.hpp"
 #include "groups/backup/import_run.hpp"
+#include "groups/recovery/host_recoveries.hpp"
 #include "host/posix/side_thread.hpp"
 
 namespace synod::groups {

@@ -3,7 +3,7 @@
 
 #include <synod/hash.hpp>
 
-#include "groups/backup/recovery_plan.hpp"
+#include "groups/recovery/recovery_plan.hpp"
 
 namespace synod::groups {
 namespace {

@@ -9,8 +9,8 @@
 #include <synod/record.hpp>
 #include <synod/snapshot.hpp>
 
-#include "groups/backup/copy_notes.hpp"
 #include "groups/catalog/machines.hpp"
+#include "groups/recovery/copy_notes.hpp"
 
 namespace synod::groups {
 

@@ -1,4 +1,4 @@
-#include "groups/backup/recovery_run.hpp"
+#include "groups/recovery/recovery_run.hpp"
 
 #include <chrono>
 #include <functional>

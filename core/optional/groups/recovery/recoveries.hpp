@@ -5,8 +5,8 @@
 #include <map>
 #include <memory>
 
-#include "groups/backup/copy_lender.hpp"
-#include "groups/backup/recovery_command.hpp"
+#include "groups/recovery/copy_lender.hpp"
+#include "groups/recovery/recovery_command.hpp"
 
 namespace synod::groups {
 

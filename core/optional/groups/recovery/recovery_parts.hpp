@@ -12,10 +12,10 @@
 #include <synod/log.hpp>
 #include <synod/storage.hpp>
 
-#include "groups/backup/copy_notes.hpp"
 #include "groups/backup/import_file.hpp"
 #include "groups/journal/stored_records.hpp"
 #include "groups/machine/machine.hpp"
+#include "groups/recovery/copy_notes.hpp"
 
 namespace synod::groups {
 

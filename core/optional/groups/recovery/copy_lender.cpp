@@ -1,4 +1,4 @@
-#include "groups/backup/copy_lender.hpp"
+#include "groups/recovery/copy_lender.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "groups/backup/recovery_parts.hpp"
 #include "groups/backup/storage_filler.hpp"
 #include "groups/catalog/group_record.hpp"
+#include "groups/recovery/recovery_parts.hpp"
 
 namespace synod::groups {
 

@@ -1,4 +1,4 @@
-#include "groups/backup/recovery_plan.hpp"
+#include "groups/recovery/recovery_plan.hpp"
 
 #include <algorithm>
 #include <map>

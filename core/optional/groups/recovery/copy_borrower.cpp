@@ -1,4 +1,4 @@
-#include "groups/backup/copy_borrower.hpp"
+#include "groups/recovery/copy_borrower.hpp"
 
 #include <string>
 

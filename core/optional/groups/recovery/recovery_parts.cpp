@@ -1,4 +1,4 @@
-#include "groups/backup/recovery_parts.hpp"
+#include "groups/recovery/recovery_parts.hpp"
 
 #include <span>
 

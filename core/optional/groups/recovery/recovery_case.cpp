@@ -1,4 +1,4 @@
-#include "groups/backup/recovery_case.hpp"
+#include "groups/recovery/recovery_case.hpp"
 
 #include <algorithm>
 #include <variant>

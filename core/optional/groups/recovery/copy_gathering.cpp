@@ -1,4 +1,4 @@
-#include "groups/backup/copy_gathering.hpp"
+#include "groups/recovery/copy_gathering.hpp"
 
 #include <algorithm>
 #include <optional>

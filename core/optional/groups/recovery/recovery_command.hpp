@@ -7,9 +7,9 @@
 #include <type_traits>
 #include <vector>
 
-#include "groups/backup/copy_gathering.hpp"
-#include "groups/backup/recovery_plan.hpp"
-#include "groups/backup/recovery_run.hpp"
+#include "groups/recovery/copy_gathering.hpp"
+#include "groups/recovery/recovery_plan.hpp"
+#include "groups/recovery/recovery_run.hpp"
 
 namespace synod::groups {
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "groups/backup/host_parts.hpp"
-#include "groups/backup/recoveries.hpp"
 #include "groups/backup/side_work.hpp"
+#include "groups/recovery/recoveries.hpp"
 
 namespace synod::groups {
 

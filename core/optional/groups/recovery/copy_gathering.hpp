@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "groups/backup/copy_borrower.hpp"
-#include "groups/backup/recovery_case.hpp"
+#include "groups/recovery/copy_borrower.hpp"
+#include "groups/recovery/recovery_case.hpp"
 
 namespace synod::groups {
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "groups/backup/recovery_parts.hpp"
+#include "groups/recovery/recovery_parts.hpp"
 
 namespace synod::groups {
 

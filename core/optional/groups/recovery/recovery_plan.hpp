@@ -5,7 +5,7 @@
 
 #include "groups/backup/backup_shelf.hpp"
 #include "groups/backup/import_file.hpp"
-#include "groups/backup/recovery_case.hpp"
+#include "groups/recovery/recovery_case.hpp"
 
 namespace synod::groups {
 

@@ -1,4 +1,4 @@
-#include "groups/backup/recovery_command.hpp"
+#include "groups/recovery/recovery_command.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,4 +1,4 @@
-#include "groups/backup/host_recoveries.hpp"
+#include "groups/recovery/host_recoveries.hpp"
 
 #include <filesystem>
 #include <system_error>

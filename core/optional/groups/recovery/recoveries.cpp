@@ -1,4 +1,4 @@
-#include "groups/backup/recoveries.hpp"
+#include "groups/recovery/recoveries.hpp"
 
 #include <functional>
 #include <string>
