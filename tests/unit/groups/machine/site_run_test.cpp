@@ -61,7 +61,7 @@ TEST(SiteRun, recoveries_keep_the_acknowledged_entries_of_the_copies_that_they_r
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     simulation::SimulationOptions options;
     options.seed = seed;
-    options.nodes = 4;
+    options.nodes = 5;
     options.entries = 60;
     options.on_disk = seed % 2 == 0;
     options.exactly = true;

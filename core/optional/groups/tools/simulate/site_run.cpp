@@ -26,7 +26,7 @@ constexpr Duration kSiteStep = milliseconds(20);
 constexpr Duration kCalmWithin = seconds(300);
 constexpr Duration kServesWithin = seconds(30);
 constexpr Duration kTimePerAppend = milliseconds(50);
-constexpr int kRecoveriesUnderFaults = 3;
+constexpr std::size_t kRecoveriesUnderFaults = 3;
 
 simulation::ListState::MakeComponents components_of(const std::string& kind) {
   return [can_move = kind != kFixedKind] {
@@ -251,8 +251,18 @@ class SiteRun {
     const std::vector<GroupId> live = audit_->live_groups();
     const auto any_group = [&] { return live[prng_.below(live.size())]; };
     site_.format = kNewestFormat;
+    std::vector<GroupId> victims(kRecoveriesUnderFaults);
+    std::ranges::generate(victims, any_group);
+    pass(site_.tuning.idle_interval);  // The machines notice the format.
+    // Only from four copies on can two of them run without being a quorum.
+    const auto copies = static_cast<std::uint32_t>(std::min<std::size_t>(4, site_.founders.size()));
+    for (const GroupId group : victims) {
+      SimulatedMachine& machine = draw_member(group);
+      if (machine.is_ready() && prng_.chance(0.7)) workload_.set_copies(machine, group, copies);
+    }
+    calm_down();
     nemesis_.begin();
-    for (int count = 0; count < kRecoveriesUnderFaults; ++count) recover_under_faults(any_group());
+    for (const GroupId group : victims) recover_under_faults(group);
     nemesis_.heal();
     // Whoever resumes a group during its recovery may lose entries, and calm_down() would.
     demand(kCalmWithin, [this] {
@@ -264,17 +274,22 @@ class SiteRun {
     calm_down();
   }
 
-  // The survivor misses some entries, and then some of the machines that have them fail. Clients
-  // may go on, and a second operator may run the command elsewhere.
+  // The survivor misses some entries. Then the machines that have them lose their power, and forget
+  // that the last one is committed. Only some return soon. Clients may go on, and a second operator
+  // may run the command elsewhere.
   void recover_under_faults(GroupId group) {
     SimulatedMachine& survivor = draw_member(group);
     const Duration absence = prng_.between(milliseconds(200), seconds(2));
     nemesis_.keep_down(survivor, absence);
     workload_.keep_busy(group, absence, options_.entries / 4);
     pass(absence);
-    for (std::uint64_t losses = prng_.below(machines_.size() / 2 + 1); losses > 0; --losses) {
-      SimulatedMachine& lost = draw_member(group);
-      if (&lost != &survivor) nemesis_.keep_down(lost, prng_.between(seconds(1), seconds(12)));
+    // Group 0 keeps its quorum, unless other faults take it.
+    std::uint64_t losses = prng_.chance(0.7) ? (site_.founders.size() - 1) / 2 : 0;
+    for (const NodeId id : ids_of(audit_->ledger(group).record.members)) {
+      if (id == survivor.id() || prng_.chance(0.1)) continue;
+      const Duration time = losses > 0 ? prng_.between(seconds(4), seconds(12)) : kSiteStep;
+      losses -= losses > 0 ? 1 : 0;
+      nemesis_.keep_down(*machines_[id.value() - 1], time);
     }
     pass(prng_.between(milliseconds(200), seconds(3)));
     if (prng_.chance(0.5)) workload_.keep_busy(group, seconds(2), options_.entries);

@@ -212,9 +212,13 @@ void SiteWorkload::move(SimulatedMachine& machine, GroupId group) {
                          call(machine, group, "move " + to_string(from) + " to " + to_string(to)));
 }
 
-void SiteWorkload::set_copies(SimulatedMachine& machine, GroupId group) {
+void SiteWorkload::resize(SimulatedMachine& machine, GroupId group) {
   const auto copies =
       std::max(copies_min_, static_cast<std::uint32_t>(1 + prng_.below(site_.founders.size())));
+  set_copies(machine, group, copies);
+}
+
+void SiteWorkload::set_copies(SimulatedMachine& machine, GroupId group, std::uint32_t copies) {
   machine.machine().set_copies({group}, copies,
                                call(machine, group, "set copies " + std::to_string(copies)));
 }
@@ -294,7 +298,7 @@ void SiteWorkload::command() {
   if (kind == 9) return create_again(machine);
   if (kind == 10) return ask_for_status(machine);
   if (kind == 11) return suspend(machine, group);
-  if (kind < 14) return set_copies(machine, group);
+  if (kind < 14) return resize(machine, group);
   if (drained_ != NodeId()) {
     const NodeId drained = std::exchange(drained_, NodeId());
     return machine.machine().undrain(drained, call(machine, GroupId(0), "undrain"));

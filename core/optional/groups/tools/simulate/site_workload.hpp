@@ -45,6 +45,7 @@ class SiteWorkload {
   void admit_last_machine();
   // Resumes the group, with the same exception.
   void resume(GroupId group);
+  void set_copies(SimulatedMachine& machine, GroupId group, std::uint32_t copies);
 
   // A call that a running process has not answered; empty if there is none.
   [[nodiscard]] std::string open_call() const;
@@ -73,7 +74,7 @@ class SiteWorkload {
   void ask_for_status(SimulatedMachine& machine);
   void command();
   void move(SimulatedMachine& machine, GroupId group);
-  void set_copies(SimulatedMachine& machine, GroupId group);
+  void resize(SimulatedMachine& machine, GroupId group);
   void suspend(SimulatedMachine& machine, GroupId group);
   [[nodiscard]] bool still_waits(std::uint64_t number) const;
   void import_cluster(SimulatedMachine& machine);
