@@ -1,12 +1,10 @@
 #include "tools/journal/survivors.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "host/shared/system_seed.hpp"
 #include "journal/migration_advice.hpp"
-#include "protocol/snapshots/snapshot_codec.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
 
@@ -15,48 +13,16 @@ namespace {
 
 using namespace journal_format;
 
-// Accepts any incarnation, which damaged segments may not show. Salvage checks the cluster.
-SnapshotPtr newest_snapshot(const Image& image, const Image::Places& places, Output& output) {
-  for (auto place = places.rbegin(); place != places.rend(); ++place) {
-    const std::optional<RoundNum> round = snapshot_round(place->first);
-    if (!round.has_value()) continue;
-    const Bytes& content = image.content.at(place->second);
-    SnapshotHeader header;
-    (void)get(content, header);
-    const auto snapshot = read_snapshot(image.owner(), header.memory, *round, content);
-    if (snapshot.ok() && !protocol::is_stub(**snapshot)) return *snapshot;
-    if (snapshot.ok()) {
-      output.print_line(
-          "  its state is in a database, so add a backup: start the node, which needs no quorum, "
-          "run `synod backup DIR stale`, and stop it");
-      continue;
-    }
-    output.print_line("  skipped " + std::string(snapshot.status().message()));
+void print_unused(const std::vector<absl::Status>& snapshots, Output& output) {
+  for (const absl::Status& flaw : snapshots) {
+    output.print_line(flaw.ok()
+                          ? "  its state is in a database, so add a backup: start the node, which "
+                            "needs no quorum, run `synod backup DIR stale`, and stop it"
+                          : "  skipped " + std::string(flaw.message()));
   }
-  return nullptr;
-}
-
-// If the chain is gone, the names tell: a journal removes the entries up to its oldest snapshot.
-RoundNum needed_snapshot(const Scan& scan, const Image::Places& places) {
-  if (!scan.empty()) return scan.checkpoint_round();
-  for (const auto& [name, stored] : places) {
-    if (const std::optional<RoundNum> round = snapshot_round(name)) return *round;
-  }
-  return {};
 }
 
 }  // namespace
-
-std::vector<Record> sound_records(const Image& image, const Image::Places& places) {
-  std::vector<Record> records;
-  std::uint16_t sector_bytes = 0;
-  for (const auto& [name, stored] : places) {
-    const std::optional<std::uint64_t> sequence = segment_sequence(name);
-    if (sequence.has_value())
-      read_sound_batches(*sequence, image.content.at(stored), sector_bytes, records);
-  }
-  return records;
-}
 
 absl::Status about(const std::string& directory, const absl::Status& status) {
   return {status.code(), directory + ": " + std::string(status.message())};
@@ -146,23 +112,14 @@ absl::Status Survivors::add(const Image& image, const Image::Places& places, Sca
                             const std::string& label) {
   if (places.empty()) return absl::OkStatus();
   if (!scan.status().ok()) return scan.status();
-  const bool is_damaged = scan.damaged() || !scan.problems().empty();
-  const protocol::Salvage::Memory memory{std::move(scan.records()),
-                                         newest_snapshot(image, places, output_)};
-  const RoundNum needed = needed_snapshot(scan, places);
-  protocol::Salvage::Holding holding = salvage_->add(memory, needed);
-  if (is_damaged && holding.refusal.empty()) {
-    std::vector<Record> strays = sound_records(image, places);
-    protocol::drop_commit_marks(strays, marked_);
-    const protocol::Salvage::Holding rest = salvage_->add({std::move(strays), memory.snapshot});
-    holding.refusal = rest.refusal;
-    holding.last = std::max(holding.last, rest.last);
-  }
+  const auto [holding, is_damaged, needed, snapshot, unused_snapshots] =
+      salvage_journal(image, places, std::move(scan), *salvage_, marked_);
+  print_unused(unused_snapshots, output_);
   if (!holding.refusal.empty()) return absl::DataLossError(label + ": " + holding.refusal);
   std::string line =
       "  " + label + (is_damaged ? " (damaged or torn; bad batches skipped): " : ": ");
   if (holding.snapshot < needed) line += "lacks its snapshot, ";
-  if (memory.snapshot != nullptr)
+  if (snapshot.has_value())
     line += "snapshot of round " + std::to_string(holding.snapshot.value()) + ", ";
   output_.print_line(line + "committed up to round " + std::to_string(holding.committed.value()) +
                      ", entries up to round " + std::to_string(holding.last.value()));

@@ -8,6 +8,7 @@
 #include <absl/status/statusor.h>
 
 #include "journal/image.hpp"
+#include "journal/reading/salvaging.hpp"
 #include "protocol/members/salvage.hpp"
 #include "tools/journal/roll_call.hpp"
 #include "tools/shared/output.hpp"
@@ -18,9 +19,7 @@ namespace synod::tools {
 [[nodiscard]] absl::Status about(const std::string& directory, const absl::Status& status);
 // FailedPrecondition if a process uses the directory.
 [[nodiscard]] absl::StatusOr<journal_format::Image> read_stopped(const std::string& directory);
-// Those of all batches with a valid checksum. Any between them may be missing.
-[[nodiscard]] std::vector<Record> sound_records(const journal_format::Image& image,
-                                                const journal_format::Image::Places& places);
+using journal_format::sound_records;
 
 // Reads the journals and backups one at a time, and says what each holds.
 class Survivors {
