@@ -30,6 +30,10 @@ synod_add_test(simulation_test LABEL simulation
     upgrade_test.cpp
   DEPENDS synod::simulation)
 
+synod_add_test(lost_entries_test LABEL simulation
+  SOURCES crossings_test.cpp disk_audit_test.cpp read_back_test.cpp
+  DEPENDS synod::simulation)
+
 synod_add_test(on_disk_test LABEL simulation
   SOURCES on_disk_test.cpp
   DEPENDS synod::simulation)

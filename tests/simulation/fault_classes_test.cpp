@@ -60,7 +60,9 @@ std::string name_of(const testing::TestParamInfo<std::size_t>& info) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Each, FaultClassTest, testing::Range<std::size_t>(0, kFaultCount),
+// The later classes are in crossings_test.cpp.
+INSTANTIATE_TEST_SUITE_P(Each, FaultClassTest,
+                         testing::Range<std::size_t>(0, static_cast<std::size_t>(Fault::kOldAge)),
                          name_of);
 
 TEST(FaultsTest, EveryNameIsReadBack) {

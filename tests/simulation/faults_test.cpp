@@ -109,12 +109,17 @@ TEST(RotTest, ANodeNoticesThatItsJournalLostItsEndAfterACrash) {
   cluster.run(std::chrono::seconds(5));
   cluster.node(2).crash();
   SimulatedDisk::Image image = cluster.node(2).disk().image();
-  const DiskVerdict before = audit(image, NodeId(2));
+  const DiskVerdict before = audit(cluster.node(2).ledger(), image);
   ASSERT_TRUE(before.sound);
   const std::string name = journal_format::segment_name(before.segment);
   Bytes& segment = image.at(name);
   segment.resize(used_bytes(name, segment) - 1);
-  EXPECT_FALSE(audit(image, NodeId(2)).sound);
+  EXPECT_FALSE(audit(cluster.node(2).ledger(), image).sound);
+  cluster.node(2).expect_memory_loss();
+  cluster.node(2).disk().put(name, segment);
+  cluster.node(2).start();
+  EXPECT_TRUE(cluster.run_until(std::chrono::seconds(5),
+                                [&] { return cluster.node(2).has_files_aside(); }));
 }
 
 // A readmitted node may lose its memory again, and all nodes vote in the end.

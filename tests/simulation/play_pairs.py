@@ -28,12 +28,14 @@ APART: dict[Pair, str] = {
     ("clock-rates", "leases"): "master leases are safe only while the clocks keep their bound",
     ("leases", "suspend"): "the same",
 }
+# Each of these sets up a crossing of its own, and play_seeds.py plays them.
+AIMED = {"old-age", "rot-beside-bad-tail", "rollback-to-alone"}
 
 
 def all_classes(simulate: str) -> list[str]:
     done = subprocess.run([simulate, "--faults", "none", "--entries", "0", "--quiet", "--totals"],
                           stdout=subprocess.PIPE, text=True, check=True)
-    return sorted(re.findall(r"^  ([a-z-]+) +\d+$", done.stdout, re.M))
+    return sorted(set(re.findall(r"^  ([a-z-]+) +\d+$", done.stdout, re.M)) - AIMED)
 
 
 def pairs_of(classes: list[str]) -> set[Pair]:

@@ -50,6 +50,13 @@ FIXED = (
     # A hole at one node while another has forgotten votes.
     (150, ["--nodes", "3", "--entries", "200", "--exactly", "--faults",
            "loss,crash,slow-disk,rot,volume-rollback,bad-tail,doubt"]),
+    # The classes that are aimed at a crossing, which "all" leaves out.
+    (45, ["--nodes", "3", "--entries", "300", "--exactly", "--faults", "old-age,rot,crash,loss"]),
+    (3, ["--nodes", "3", "--entries", "200", "--exactly", "--faults", "old-age,rot-beside-bad-tail"]),
+    (24, ["--nodes", "3", "--entries", "200", "--exactly", "--faults", "rot-beside-bad-tail"]),
+    (42, ["--nodes", "5", "--entries", "200", "--exactly", "--faults", "rot-beside-bad-tail,loss"]),
+    (75, ["--nodes", "1", "--entries", "300", "--exactly", "--faults", "rollback-to-alone,grow"]),
+    (15, ["--nodes", "3", "--entries", "300", "--exactly", "--faults", "rollback-to-alone,shrink,grow"]),
     # An entry that no node can apply.
     (90, ["--nodes", "3", "--entries", "30", "--exactly", "--faults", "poison,loss,partition,crash,unsynced"]),
     # Consumers of the feed, beside damage, snapshots from elsewhere and void rounds.
@@ -139,6 +146,8 @@ FOUND = (
     (714000099, ["--entries", "10", "--rest", "--decorations", "--exactly", "--faults",
                  "one-way,one-way-pair,reservations"]),
     (713020271, ["--entries", "20", "--rest", "--decorations", "--faults", "all"]),  # Silence passed for load.
+    (51000699, ["--entries", "100", "--exactly", "--faults",  # A round waits although it has two sound copies.
+                "rot,crash,loss,bad-tail,torn,slow-disk"]),
 )
 
 

@@ -1,7 +1,6 @@
 // Damage at rest disappears from the disks of running nodes.
 #include <gtest/gtest.h>
 
-#include "simulation/faults/disk_audit.hpp"
 #include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation {
@@ -41,7 +40,7 @@ class DamageAtRest : public testing::Test {
       return all([&](SimulatedNode& node) { return node.scrub().damage_repaired == times; });
     });
   }
-  static bool is_whole(SimulatedNode& node) { return audit(node.disk().image(), node.id()).whole; }
+  static bool is_whole(SimulatedNode& node) { return node.audit().whole; }
   // The checker objects if a node gives up its memory.
   void expect_a_power_failure_to_lose_nothing() {
     const RoundNum applied = cluster_->node(1).applied();

@@ -37,7 +37,13 @@ class Poison {
   // Null unless the round's entry is poisonous.
   [[nodiscard]] Case* find(RoundNum round);
   [[nodiscard]] bool was_corrected(RoundNum round) const;
-  [[nodiscard]] std::uint64_t count() const { return cases_.size(); }
+  // The entries so far are a part of the cluster's past, which count() leaves out.
+  void end_the_past() {
+    arm(0);
+    past_ = cases_.size();
+  }
+  [[nodiscard]] bool has_a_past() const { return past_ > 0; }
+  [[nodiscard]] std::uint64_t count() const { return cases_.size() - past_; }
 
   // A party to an attempt may have come back as another incarnation, which cannot end that attempt.
   bool may_have_lost_a_party = false;
@@ -48,6 +54,7 @@ class Poison {
   Checker& checker_;
   std::uint64_t armed_ = 0;
   std::uint64_t sound_ = 0;
+  std::uint64_t past_ = 0;
   RoundNum offered_to_;  // No state has got a later round.
   std::map<RoundNum, Case> cases_;
 };

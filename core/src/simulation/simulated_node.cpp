@@ -108,9 +108,7 @@ void SimulatedNode::start() {
   world_.network.add(site_.place, lane_);  // Reclaim the place from any guest.
   life_ = std::make_unique<Life>();
   life_->runtime = std::make_unique<SimulatedRuntime>(world_.scheduler, lane_, drift_);
-  life_->files = disk_.make_file_system([this](Duration delay, Work work) {
-    world_.scheduler.at(world_.scheduler.now().after(delay), lane_, std::move(work));
-  });
+  open_files();
   life_->journal =
       std::make_unique<Journal>(*life_->files, JournalOptions{world_.name, id_, kSegmentBytes});
   life_->space.emplace(disk_, kSegmentBytes);
@@ -119,6 +117,7 @@ void SimulatedNode::start() {
   life_->storage = std::make_unique<WatchedStorage>(
       *life_->journal, world_.checker, *life_->space, id_, process(), std::move(tell),
       std::bind_front(&SimulatedNode::on_memory, this));
+  life_->storage->on_write(std::bind_front(&WatchedFiles::expect, life_->files.get()));
   life_->state = std::make_unique<WatchedState>(
       make_state(), world_.checker, process(), world_.has_fixed_members,
       [this](RoundNum round, const Entry& entry, std::optional<SkipReason> skipped) {
@@ -298,6 +297,7 @@ void SimulatedNode::replace_disk(const SimulatedDisk::Image& image, NodeId owner
   disk_owner_ = owner;
   if (image.empty()) memory_ = Incarnation(0);
   disk_.become(image);
+  ledger_ = {};
   replace_journal_of_database(image.empty() && owner == id_);
 }
 
@@ -307,6 +307,7 @@ void SimulatedNode::roll_back(const OwnVolume& volume) {
   loss_expected_ = loss_expected_ || volume.may_be_damaged;
   has_late_feed_ = has_late_feed_ || volume.has_late_feed;
   disk_.roll_back(volume.files);
+  ledger_ = volume.ledger;
   replace_journal_of_database(false);
 }
 
@@ -324,6 +325,11 @@ void SimulatedNode::on_memory(MemoryKind kind, bool has_loss) {
   if (kind != MemoryKind::kIntact && has_memory_ && !loss_expected_) {
     world_.checker.violation("I9", "node " + to_string(id_) + " gave its memory up without need");
   }
+  if (kind != MemoryKind::kIntact && life_->must_keep_its_memory) {
+    world_.checker.violation(
+        "I9", "node " + to_string(id_) + " gave its memory up for damage that it must repair");
+  }
+  if (damaged && world_.poison.has_a_past()) ++world_.damaged_starts_in_old_age;
   if (has_loss && !loss_expected_) {
     world_.checker.violation("I9", "node " + to_string(id_) + " lost entries without damage");
   }
@@ -465,6 +471,7 @@ void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
                                std::optional<SkipReason> skipped) {
   world_.surroundings.stamp(fingerprint(entry) ^ mix(round.value()) ^ site_.place.value());
   world_.checker.on_applied(process(), round, entry, skipped, life_->state->concurrency_before());
+  world_.log.try_emplace(round, AppliedEntry{entry, !skipped.has_value()});
   if (world_.reference != nullptr) world_.reference->follow(round, entry, skipped);
   if (world_.feeds != nullptr) {
     world_.feeds->on_applied(process(), round, entry, skipped.has_value());

@@ -16,6 +16,8 @@
 #include "simulation/checkers/watched_state.hpp"
 #include "simulation/checkers/watched_storage.hpp"
 #include "simulation/database/simulated_database.hpp"
+#include "simulation/faults/disk_audit.hpp"
+#include "simulation/ledger/watched_files.hpp"
 #include "simulation/moody_voter.hpp"
 #include "simulation/world.hpp"
 
@@ -61,9 +63,10 @@ class SimulatedNode {
     SimulatedDisk::Volume files;
     bool may_be_damaged = false;
     bool has_late_feed = false;
+    WriteLedger ledger;
   };
   [[nodiscard]] OwnVolume volume() const {
-    return {disk_.volume(), loss_expected_, has_late_feed_};
+    return {disk_.volume(), loss_expected_, has_late_feed_, ledger_};
   }
   // Restores one of the node's own volumes. The files keep their identities.
   void roll_back(const OwnVolume& volume);
@@ -109,6 +112,8 @@ class SimulatedNode {
   [[nodiscard]] bool has_shown_defect() const { return up() && life_->state->has_shown_defect(); }
   // Tells the node to join `cluster`, from its next start on.
   void join(ClusterId cluster) { told_ = cluster; }
+  // From its next start on, the node's list names the present members.
+  void list_members();
   [[nodiscard]] bool lists(NodeId peer) const;
 
   [[nodiscard]] NodeId id() const { return id_; }
@@ -148,6 +153,11 @@ class SimulatedNode {
   [[nodiscard]] SimulatedDisk& disk() { return disk_; }
   [[nodiscard]] const SimulatedDisk& disk() const { return disk_; }
   [[nodiscard]] DiskFaults& disk_faults() { return disk_.faults(); }
+  [[nodiscard]] WriteLedger& ledger() { return ledger_; }
+  // What the durable content of the disk means.
+  [[nodiscard]] DiskVerdict audit() const;
+  [[nodiscard]] DiskVerdict audit_as_a_start_reads() const;
+  [[nodiscard]] bool has_files_aside() const;
   // The number of syncs, over all lives.
   [[nodiscard]] std::uint64_t syncs() const { return disk_.syncs(); }
 
@@ -200,6 +210,7 @@ class SimulatedNode {
     life_->runner->install_snapshot(std::move(snapshot));
   }
   [[nodiscard]] ReplicaView view() const { return life_->runner->view(); }
+  [[nodiscard]] const StateMachine& state() const { return life_->state->watched(); }
   [[nodiscard]] ScrubStatus scrub() const { return life_->runner->disk().scrub; }
   [[nodiscard]] Sessions& sessions() { return *life_->sessions; }
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
@@ -214,7 +225,7 @@ class SimulatedNode {
   // Declared in dependency order.
   struct Life {
     std::unique_ptr<SimulatedRuntime> runtime;
-    std::unique_ptr<FileSystem> files;
+    std::unique_ptr<WatchedFiles> files;
     std::unique_ptr<Journal> journal;
     std::optional<SpaceWatch> space;
     std::unique_ptr<WatchedStorage> storage;
@@ -228,7 +239,8 @@ class SimulatedNode {
     bool ready = false;
     bool shuts_down = false;
     bool has_found_rollback = false;
-    bool snapshot_failed = false;  // The last one; the node waits before the next.
+    bool must_keep_its_memory = false;  // The manual says so of the damage that it has.
+    bool snapshot_failed = false;       // The last one; the node waits before the next.
   };
 
   // simulated_node_database.cpp
@@ -236,9 +248,11 @@ class SimulatedNode {
   [[nodiscard]] std::unique_ptr<StateMachine> make_state();
   void replace_journal_of_database(bool is_wiped);
 
+  // simulated_node_disk.cpp
+  void open_files();
+
   void make_runner();
   void add_feed(std::vector<std::unique_ptr<Decoration>>& decorations);
-  void list_members();
   void check_doubt();
   void tell(Moment moment) const;
   void on_memory(MemoryKind kind, bool has_loss);
@@ -266,6 +280,7 @@ class SimulatedNode {
   Defect defect_;
   RoundNum held_;
   SimulatedDisk disk_;
+  WriteLedger ledger_;
   std::unique_ptr<SimulatedDatabase> database_;  // Null without SimulationOptions::on_disk.
   bool keeps_state_in_memory_ = false;
   std::unique_ptr<Life> life_;

@@ -245,8 +245,10 @@ Report Simulation::run() {
 
 void Simulation::play() {
   warm_up();
+  if (world_.checker.ok() && plan_.faults.has(Fault::kOldAge)) grow_old();
   if (world_.checker.ok()) suffer();
   if (world_.checker.ok()) recover();
+  if (world_.checker.ok()) read_back();
   if (world_.checker.ok() && (unrecoverable_.empty() || stands_still_)) end_all();
   if (world_.checker.ok()) world_.checker.finish();
   if (world_.checker.ok()) world_.observer->finish();
@@ -365,10 +367,12 @@ Report Simulation::report() {
   report.struck = nemesis_->counts();
   report.struck[static_cast<std::size_t>(Fault::kLoss)] -= lost_at_rest_;
   report.struck[static_cast<std::size_t>(Fault::kFeed)] = consumers_->pages();
+  report.struck[static_cast<std::size_t>(Fault::kOldAge)] = world_.damaged_starts_in_old_age;
   report.strikes = nemesis_->strikes();
   report.damage = world_.damage;
   report.probes = probes_.counts();
   report.unrecoverable = unrecoverable_;
+  report.read_back = read_back_;
   report.core = first_core_;
   report.simulated = world_.scheduler.now().since(Timestamp());
   return report;
@@ -403,6 +407,10 @@ std::string Report::text() const {
     text += ", " + std::string(to_string(static_cast<Fault>(i))) + " " + std::to_string(struck[i]);
   }
   if (!unrecoverable.empty()) text += ", " + unrecoverable;
+  if (read_back.recovered + read_back.destroyed > 0) {
+    text += ", a recovery finds " + std::to_string(read_back.recovered) + " of " +
+            std::to_string(read_back.recovered + read_back.destroyed) + " entries";
+  }
   text += hash_text(trace_hash);
   for (const std::string& violation : violations) text += "\n  " + violation;
   if (!ok()) text += "\n  replay: " + replay;

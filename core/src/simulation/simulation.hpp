@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include <synod/simulation/cluster.hpp>
 
@@ -60,6 +61,14 @@ class Simulation {
   [[nodiscard]] std::string standings() const;
   [[nodiscard]] Report report();
 
+  // old_age.cpp: the past of an old cluster.
+  void grow_old();
+
+  // last_check.cpp: where the acknowledged entries are in the end.
+  void read_back();
+  // What `synod backup DIR stale` gives at the nodes that answer.
+  [[nodiscard]] std::vector<SnapshotPtr> take_stale_backups();
+
   // siege.cpp: what must work while faults strike.
   void watch_progress();
   void besiege(Prng prng);
@@ -104,6 +113,14 @@ class Simulation {
   // Why the cluster rightly waits for good in that case; empty if the floor can be repaired.
   [[nodiscard]] std::string lost_entry() const;
   [[nodiscard]] std::string blocked_skip() const;
+  // The nodes that have set their files aside and do not vote yet, if an unsure node needs their
+  // votes. Only a person ends that wait.
+  [[nodiscard]] std::vector<SimulatedNode*> awaited_with_files_aside() const;
+  // Why that wait needs a recovery: a node has really forgotten votes. Otherwise it is empty.
+  [[nodiscard]] std::string entry_aside() const;
+  // Ends the wait with empty directories. Returns false if there is no such wait. Requires:
+  // entry_aside() is empty.
+  [[nodiscard]] bool give_up_files_aside();
   // Adds the nodes that the core turns out to need. Returns false if it needs none, or none help.
   [[nodiscard]] bool grow_core(Awaits awaits = Awaits::kNothing);
   // Whether the `intact` memories of `nodes` can carry on.
@@ -155,6 +172,7 @@ class Simulation {
   bool late_client_waits_ = false;     // Its append has not succeeded yet.
   std::uint64_t late_client_ = 0;      // Numbers the late clients.
   std::uint64_t refusals_in_core_ = 0;
+  ReadBackCounts read_back_;
   std::uint64_t chunks_ = 0;        // Snapshot chunks delivered.
   std::uint64_t lost_at_rest_ = 0;  // Messages lost by leave_behind(), not by faults.
 };

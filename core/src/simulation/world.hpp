@@ -41,6 +41,12 @@ struct Surroundings {
   std::uint64_t hash = 0;
 };
 
+// What the first node to reach a round has applied there.
+struct AppliedEntry {
+  Entry entry;
+  bool has_effect = false;
+};
+
 // What all nodes of one cluster share. Agreement is among them alone, so that each cluster has a
 // checker of its own.
 struct World {
@@ -100,6 +106,8 @@ struct World {
   Timestamp election_until;
   bool broken_node_appends = false;  // It may do so for itself, when no request waits any more.
   DamageCounts damage;
+  std::uint64_t damaged_starts_in_old_age = 0;
+  std::map<RoundNum, AppliedEntry> log;
   NodeId last_leader;
   // Sees every event, inside the node's turn; may be null.
   std::function<void(NodeId, const Event&)> watcher;

@@ -29,6 +29,7 @@ const char* const kUsage =
     "  --entries N         number of appends before the cluster is healed (500)\n"
     "  --concurrency N     rounds in progress at once (8)\n"
     "  --faults LIST       fault classes that may strike: a,b,c, all,no-a or none (all)\n"
+    "                      all leaves out old-age, rot-beside-bad-tail and rollback-to-alone\n"
     "  --exactly           turn on all of these classes; otherwise each seed draws some\n"
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
     "  --decorations       give every node all decorations that are built\n"
@@ -58,6 +59,13 @@ const char* const kUsage =
 namespace {
 
 constexpr std::uint64_t kEntriesOfGroups = 60;
+
+// Also of the classes that "all" leaves out.
+std::string names_of_all_faults() {
+  Faults faults;
+  for (std::size_t i = 0; i < kFaultCount; ++i) faults.set(static_cast<Fault>(i));
+  return faults.text();
+}
 
 bool parse_number(std::string_view text, std::uint64_t& number) {
   const char* const end = text.data() + text.size();
@@ -138,8 +146,8 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
       {"--cluster", "1 to 60 nodes, and quorums that meet: 5 or 5:4/2", cluster},
       {"--nodes", "a number from 1 to 60", nodes},
       {"--faults",
-       "fault classes separated by commas, all or none (the classes: " +
-           Faults::everything().text() + ")",
+       "fault classes separated by commas, all or none (the classes: " + names_of_all_faults() +
+           ")",
        [&](std::string_view text) {
          return options.faults.parse(absl::StrJoin(split_list(text), ","));
        }},

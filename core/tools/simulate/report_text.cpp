@@ -29,6 +29,9 @@ void visit(Archive&& each, SomeReport& report) {
   each(report.core);
   each(report.unrecoverable);
   each(report.acknowledged_under_faults);
+  each(report.read_back.at_nodes);
+  each(report.read_back.recovered);
+  each(report.read_back.destroyed);
   for (auto& count : report.struck) each(count);
   for (auto& count : report.probes.marks) each(count);
   for (auto& count : report.probes.fired) each(count);

@@ -111,14 +111,14 @@ TEST(Printing, Messages) {
 }
 
 TEST(Printing, ValuesOfTheSimulator) {
-  expect_printable<simulation::StateCounts, simulation::CheckResult, simulation::ClientView,
-                   simulation::Strike, simulation::DamageCounts, simulation::Report,
-                   simulation::Fault, simulation::Faults, simulation::Operation<int, int>,
-                   simulation::LinearizabilityResult, simulation::Verdict, simulation::Minimized,
-                   simulation::ClientCall, simulation::HistoryCounts,
-                   simulation::RegisterModel::Input, simulation::RegisterModel::Input::Kind,
-                   DiskCounts, TrapMoment, simulation::NetworkStats, simulation::ClockDrift,
-                   simulation::Moment, simulation::Happening>();
+  expect_printable<
+      simulation::StateCounts, simulation::CheckResult, simulation::ClientView, simulation::Strike,
+      simulation::DamageCounts, simulation::ReadBackCounts, simulation::Report, simulation::Fault,
+      simulation::Faults, simulation::Operation<int, int>, simulation::LinearizabilityResult,
+      simulation::Verdict, simulation::Minimized, simulation::ClientCall, simulation::HistoryCounts,
+      simulation::RegisterModel::Input, simulation::RegisterModel::Input::Kind, DiskCounts,
+      TrapMoment, simulation::NetworkStats, simulation::ClockDrift, simulation::Moment,
+      simulation::Happening>();
 }
 
 TEST(Printing, ValuesWithoutADefault) {

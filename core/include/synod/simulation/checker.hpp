@@ -130,7 +130,7 @@ class Checker {
   // Records a violation that a node (Violation) or another check found.
   void violation(const std::string& invariant, const std::string& text);
 
-  // The final check: acknowledged entries took effect, and entries reported as not applied did not.
+  // The final check: no entry that was reported as not applied has taken effect.
   void finish();
 
   [[nodiscard]] bool ok() const { return violations_.empty(); }
@@ -176,7 +176,6 @@ class Checker {
     }
   };
   struct Client {
-    RoundNum acknowledged;
     bool did_not_happen = false;
     bool appended_again = false;
     bool never_happens = false;

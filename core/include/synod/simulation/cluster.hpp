@@ -93,6 +93,14 @@ struct DamageCounts {
   SYNOD_PRINTED(bytes, detected, repaired);
 };
 
+// Where the last check has found the entries that took effect.
+struct ReadBackCounts {
+  std::uint64_t at_nodes = 0;   // In the state of a running node.
+  std::uint64_t recovered = 0;  // In the result of a recovery, if the run has needed one.
+  std::uint64_t destroyed = 0;  // Not in that result, because the faults have left too little.
+  SYNOD_PRINTED(at_nodes, recovered, destroyed);
+};
+
 struct Report {
   std::vector<std::string> violations;  // Empty: all is well.
   std::uint64_t seed = 0;
@@ -121,6 +129,7 @@ struct Report {
   std::string unrecoverable;
   // Appends that were acknowledged before the faults ended, the simulator's own among them.
   std::uint64_t acknowledged_under_faults = 0;
+  ReadBackCounts read_back = {};
 
   [[nodiscard]] bool ok() const { return violations.empty(); }
   // One line for a person, and one for each violation.

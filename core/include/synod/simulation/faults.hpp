@@ -4,9 +4,9 @@
 // ("swarm"): a run in which everything fails at once finds less than many that differ.
 //
 // With a state of your own, the classes that change the members are off, and so are kTwin,
-// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState, kPoison, kFeed and
-// kRuns. kUpgrade needs the built-in state, or a typed state under check<State>(). No class makes
-// the wall clock jump, because Synod reads it only for timestamps.
+// kFlexibleQuorums, kLearner, kAcceptancesToLearners, kEject, kFailingState, kPoison and all
+// later ones. kUpgrade needs the built-in state, or a typed state under check<State>(). No class
+// makes the wall clock jump, because Synod reads it only for timestamps.
 #pragma once
 
 #include <array>
@@ -149,8 +149,14 @@ enum class Fault : std::uint8_t {
   kPoison,  // apply() fails for an entry, until an operator skips it or corrects the program.
   kFeed,    // Consumers follow the log, at any node and from any round.
   kRuns,    // A client appends many entries in one turn, and cancels or repeats some of them.
+
+  // Aimed at crossings that random strikes hardly ever meet. They are slow, or end a run early, so
+  // "all" does not include them. Each counts as a strike only if its crossing has happened.
+  kOldAge,            // The cluster skips 200 entries first. It counts each start after damage.
+  kRotBesideBadTail,  // One node forgets an acknowledged entry, and one sets its files aside.
+  kRollbackToAlone,   // A volume is rolled back to when its node was a quorum alone; needs kGrow.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kRuns) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kRollbackToAlone) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.
@@ -175,6 +181,7 @@ class Faults {
   // Any of the classes from `first` to `last`, in the order of Fault.
   [[nodiscard]] bool has_any(Fault first, Fault last) const;
   void set(Fault fault, bool on = true) { on_[static_cast<std::size_t>(fault)] = on; }
+  // All classes but the aimed ones, from kOldAge on.
   [[nodiscard]] static Faults everything();
   [[nodiscard]] static Faults none() { return {}; }
   // The names, with commas; "none" for none of them.

@@ -87,7 +87,6 @@ void Checker::on_append(const EntryId& id) {
 
 void Checker::on_acknowledged(const EntryId& id, RoundNum round) {
   const RoundNum effect = effect_of(id);
-  clients_[id].acknowledged = effect;
   acknowledged_to_ = std::max(acknowledged_to_, effect);
   // The receipt for a repeat names no round.
   if (effect == RoundNum() || (round != RoundNum() && effect != round)) {
@@ -120,10 +119,6 @@ void Checker::on_read(NodeId node, RoundNum bound, RoundNum applied) {
 void Checker::finish() {
   for (const auto& [id, client] : clients_) {
     const RoundNum effect = effect_of(id);
-    if (client.acknowledged != RoundNum() && effect != client.acknowledged) {
-      violation("I9", "append " + to_string(id) + ", acknowledged in " +
-                          text::round(client.acknowledged) + ", is not in the log");
-    }
     const bool is_final = client.never_happens || (client.did_not_happen && !client.appended_again);
     if (is_final && effect != RoundNum()) {
       violation("I15", "append " + to_string(id) + " was said not to happen and took effect in " +

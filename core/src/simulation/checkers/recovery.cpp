@@ -135,8 +135,10 @@ bool Simulation::demand(Duration limit, const std::string& what, Predicate reach
     if (!time.is_missed(rounds_behind(core_, world_, nodes_), world_.checker.last_change()))
       continue;
     if (!world_.checker.ok()) break;
+    unrecoverable_ = entry_aside();
+    if (!unrecoverable_.empty()) break;
     // Entries that were under way when the core was chosen may have changed which nodes are needed.
-    if (grow_core(awaits)) {
+    if (give_up_files_aside() || grow_core(awaits)) {
       time = TimeLimit(limit, world_.checker.last_change());
       continue;
     }

@@ -1,6 +1,7 @@
 // Judges a cluster in which too many journals have lost entries for the others to form a quorum.
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "simulation/checkers/health.hpp"
 #include "simulation/simulation.hpp"
@@ -12,6 +13,39 @@ namespace {
 constexpr std::int64_t kRepairTimeouts = 200;
 
 bool runs(const SimulatedNode& node) { return node.in_service() && node.ready(); }
+
+// The votes and committed entries for `round` that are sound on the node's disk.
+std::vector<PlacedEntry> sound_copies_at(SimulatedNode& node, RoundNum round) {
+  std::vector<PlacedEntry> copies = compare(node.ledger(), node.disk().image()).sound_copies();
+  std::erase_if(copies, [round](const PlacedEntry& copy) { return copy.round != round; });
+  return copies;
+}
+
+// Whether a peer without a floor still has a vote that `repairing` may accept as its own. It does
+// not matter what else that peer has forgotten.
+bool is_offered_a_vote(const SimulatedNode& repairing, const Workload::Nodes& nodes,
+                       const Checker& checker) {
+  const ReplicaView view = repairing.view();
+  const auto is_high_enough = [&](const PlacedEntry& copy) { return copy.coord >= view.promised; };
+  return std::ranges::any_of(nodes, [&](const auto& peer) {
+    if (!runs(*peer) || peer->view().floor != RoundNum(0)) return false;
+    return checker.can_copy_vote(repairing.id(), repairing.memory(), view.floor, view.promised,
+                                 {{peer->id(), peer->memory()}}) &&
+           (!peer->needs_doubt() ||
+            std::ranges::any_of(sound_copies_at(*peer, view.floor), is_high_enough));
+  });
+}
+
+std::string explain_uncertain_round(const SimulatedNode& repairing, const Workload::Nodes& nodes) {
+  const RoundNum round = repairing.view().floor;
+  const std::string lost = "node " + to_string(repairing.id()) + " has lost ";
+  if (!repairing.has_state()) return lost + "a snapshot that is further than all other nodes";
+  const auto copies = std::ranges::count_if(nodes, [&](const auto& node) {
+    return node.get() != &repairing && !sound_copies_at(*node, round).empty();
+  });
+  return lost + "round " + to_string(round) + "; other nodes have " + std::to_string(copies) +
+         " sound copies, and none that is certain to be the last proposal";
+}
 
 }  // namespace
 
@@ -51,25 +85,55 @@ std::string Simulation::blocked_skip() const {
 
 std::string Simulation::lost_entry() const {
   if (!waits_for_a_floor()) return {};
-  Checker::Memories unharmed;
   RoundNum furthest;
   for (const auto& node : nodes_) {
-    if (!runs(*node)) continue;
-    if (node->has_state()) furthest = std::max(furthest, node->applied());
-    if (node->view().floor == RoundNum(0) && !node->needs_doubt())
-      unharmed[node->id()] = node->memory();
+    if (runs(*node) && node->has_state()) furthest = std::max(furthest, node->applied());
   }
   for (const auto& node : nodes_) {
     if (!runs(*node) || node->view().floor <= furthest) continue;
-    const ReplicaView view = node->view();
     // No proposal makes up for a lost snapshot.
-    if (node->has_state() && world_.checker.can_copy_vote(node->id(), node->memory(), view.floor,
-                                                          view.promised, unharmed)) {
-      continue;
-    }
-    return "the entry of round " + to_string(view.floor) + " may have lost all its copies";
+    if (node->has_state() && is_offered_a_vote(*node, nodes_, world_.checker)) continue;
+    return explain_uncertain_round(*node, nodes_);
   }
   return {};
+}
+
+std::vector<SimulatedNode*> Simulation::awaited_with_files_aside() const {
+  std::vector<SimulatedNode*> awaited;
+  Checker::Memories voters;
+  std::vector<NodeId> unsure;
+  for (const auto& node : nodes_) {
+    if (!node->in_service()) continue;
+    if (!in_core(*node) || !node->ready()) return {};
+    const ReplicaView view = node->view();
+    if (view.participation != Participation::kActive) {
+      if (node->has_files_aside() && view.floor == RoundNum(0)) awaited.push_back(node.get());
+      continue;
+    }
+    voters[node->id()] = node->memory();
+    if (view.is_unsure && (world_.is_patient || node->needs_doubt())) unsure.push_back(node->id());
+  }
+  const auto is_no_spare = [&](NodeId id) {
+    Checker::Memories others = voters;
+    others.erase(id);
+    return !world_.checker.can_carry_on(others);
+  };
+  if (std::ranges::none_of(unsure, is_no_spare)) awaited.clear();
+  return awaited;
+}
+
+bool Simulation::give_up_files_aside() {
+  const std::vector<SimulatedNode*> awaited = awaited_with_files_aside();
+  for (SimulatedNode* const node : awaited) nemesis_->replace_disk(*node);
+  return !awaited.empty();
+}
+
+std::string Simulation::entry_aside() const {
+  const std::vector<SimulatedNode*> awaited = awaited_with_files_aside();
+  const auto forgetful = std::ranges::find_if(nodes_, &SimulatedNode::needs_doubt);
+  if (awaited.empty() || forgetful == nodes_.end()) return {};
+  return "node " + to_string((*forgetful)->id()) + " has forgotten votes, and node " +
+         to_string(awaited.front()->id()) + " has set its files aside";
 }
 
 std::string Simulation::await_repairs() {

@@ -101,6 +101,7 @@ class WatchedState final : public StateMachine {
   void set_poison(Poison& poison) { poison_ = &poison; }
   // For a state on disk: replaces the first entry that must fail by one at which its writer does.
   void poison(std::vector<StoreStep>& steps);
+  [[nodiscard]] const StateMachine& watched() const { return *state_; }
   [[nodiscard]] bool has_shown_defect() const { return has_shown_defect_; }
   // The last round that the state includes, from an apply or a snapshot.
   [[nodiscard]] RoundNum applied() const { return applied_; }

@@ -84,6 +84,7 @@ void WatchedStorage::end(const absl::Status& status, std::string_view what) cons
 
 WriteStart WatchedStorage::write(const WriteBatch& batch, WriteDone done) {
   if (tell_) begin(batch);
+  if (on_write_) on_write_(batch.records);
   const WriteStart start =
       storage_.write(batch, [this, &batch, done = std::move(done)](absl::Status status) mutable {
         if (tell_) end(status, "a write");

@@ -45,6 +45,10 @@ class WatchedStorage final : public Storage {
   void listen(Listener& listener) { listener_ = &listener; }
   // `work` runs once the next write is durable.
   void on_first_durable(std::function<void()> work) { on_first_durable_ = std::move(work); }
+  // `hear` gets the records of each batch before the storage does.
+  void on_write(std::function<void(const std::vector<Record>&)> hear) {
+    on_write_ = std::move(hear);
+  }
 
   void load(LoadDone done) override { storage_.load(watched(std::move(done))); }
   void load_in_parts(LoadDone done) override { storage_.load_in_parts(watched(std::move(done))); }
@@ -97,6 +101,7 @@ class WatchedStorage final : public Storage {
   OnMemory on_memory_;
   Listener* listener_ = nullptr;
   std::function<void()> on_first_durable_;
+  std::function<void(const std::vector<Record>&)> on_write_;
   absl::Status failure_;  // The first permanent failure.
 };
 

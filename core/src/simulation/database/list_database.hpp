@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/hash.hpp>
 #include <synod/simulation/detail/state_on_disk.hpp>
 
 namespace synod::simulation {
@@ -20,6 +21,9 @@ class StoredList {
     std::uint64_t digest = 0;  // Of the list up to here.
   };
 
+  [[nodiscard]] static std::uint64_t stamp_of(RoundNum round, const EntryId& id) {
+    return hash_of(id) + round.value();
+  }
   void add(std::uint64_t stamp, std::string text);
   [[nodiscard]] std::span<const Item> items() const { return {items_->data(), size_}; }
   [[nodiscard]] std::uint64_t digest() const { return size_ == 0 ? 0 : items().back().digest; }

@@ -71,7 +71,7 @@ class DiskList final : public StateMachine {
  private:
   void add_to_database(std::vector<ListState::Item> items) {
     for (ListState::Item& item : items) {
-      database_->list().add(hash_of(item.id) + item.round.value(), std::move(item.text));
+      database_->list().add(StoredList::stamp_of(item.round, item.id), std::move(item.text));
     }
   }
 

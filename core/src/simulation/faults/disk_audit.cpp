@@ -6,42 +6,61 @@
 #include <functional>
 #include <iterator>
 #include <numeric>
-#include <optional>
+#include <span>
+#include <variant>
 #include <vector>
 
 #include "journal/format.hpp"
 #include "journal/reading/careful_reader.hpp"
 #include "journal/reuse/sectors.hpp"
-#include "journal/scan.hpp"
 
 namespace synod::simulation {
 namespace {
 
-using journal_format::Owner;
-
-// The one that a start would load.
-std::optional<RoundNum> usable_snapshot(const SimulatedDisk::Image& image, const Owner& owner,
-                                        const journal_format::Scan& scan) {
-  for (auto file = image.rbegin(); file != image.rend(); ++file) {
-    const auto round = journal_format::snapshot_round(file->first);
-    if (round.has_value() && *round >= scan.checkpoint_round() &&
-        journal_format::read_snapshot(owner, scan.incarnation(), *round, file->second).ok()) {
-      return round;
-    }
+// A checkpoint that was written before its snapshot replaces the earlier batches only once that is
+// saved, or if they cannot be used anyway.
+std::span<const FoundBatch> from_the_beginning(const JournalFindings& findings) {
+  std::span<const FoundBatch> chain;
+  std::uint64_t next = 0;  // The batch that follows the chain without a gap.
+  bool is_broken = false;
+  for (std::span rest(findings.batches); !rest.empty(); rest = rest.subspan(1)) {
+    if (!rest.front().is_sound) continue;
+    const WrittenBatch& batch = *rest.front().written;
+    const bool follows = !chain.empty() && !is_broken && batch.number == next;
+    const bool is_ahead = batch.kind == WrittenBatch::Kind::kCheckpointBeforeItsSnapshot;
+    const bool begins = batch.number == 1 || batch.kind == WrittenBatch::Kind::kCheckpoint ||
+                        (is_ahead && (!follows || findings.sound_snapshot >= batch.snapshot));
+    if (begins) chain = rest;
+    is_broken = !begins && !follows && (is_broken || batch.number - 1 > findings.summarised);
+    next = batch.number + 1;
   }
-  return std::nullopt;
+  return chain;
 }
 
-// The next checkpoint depends on the newest snapshot, even if no start reads it.
-bool newest_snapshot_is_sound(const SimulatedDisk::Image& image, const Owner& owner,
-                              Incarnation memory) {
-  for (auto file = image.rbegin(); file != image.rend(); ++file) {
-    const auto round = journal_format::snapshot_round(file->first);
-    if (round.has_value()) {
-      return journal_format::read_snapshot(owner, memory, *round, file->second).ok();
+// The mark holds only the highest void rounds, so a sound batch must have the others.
+bool keeps_its_void_rounds(std::span<const FoundBatch> chain) {
+  constexpr std::size_t kVoidsInTheMark = 16;
+  std::size_t written = 0;
+  std::size_t left = 0;
+  for (const FoundBatch& batch : chain) {
+    for (const Record& record : *batch.written->records) {
+      const auto* const skips = std::get_if<SkipRecord>(&record);
+      if (skips == nullptr) continue;
+      written = skips->voids.size();
+      if (batch.is_sound) left = written;
     }
   }
-  return true;
+  return left + kVoidsInTheMark >= written;
+}
+
+// The newest segment in use, where the next batches go.
+std::uint64_t newest_segment(const SimulatedDisk::Image& image) {
+  std::uint64_t newest = 0;
+  for (const auto& [name, content] : image) {
+    const auto sequence = journal_format::segment_sequence(name);
+    if (sequence.has_value() && used_bytes(name, content) > 0) newest = *sequence;
+  }
+  return newest;
 }
 
 // The files that a start reads.
@@ -99,40 +118,41 @@ std::uint64_t used_bytes(const std::string& name, const Bytes& content) {
   return used;
 }
 
-DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node) {
-  const Owner owner{ClusterId::of("simulated"), node};
-  journal_format::Scan scan(owner, {.keeps_records = false, .allows_holes = true});
-  const auto mark = image.find(std::string(journal_format::kMarkName));
-  if (mark != image.end()) scan.add_mark(mark->second);
-  std::uint64_t newest = 0;  // The newest segment in use, where the next batches go.
-  for (const auto& [name, content] : image) {
-    const auto sequence = journal_format::segment_sequence(name);
-    if (!sequence.has_value()) continue;
-    scan.add_segment(*sequence, content);
-    if (used_bytes(name, content) > 0) newest = std::max(newest, *sequence);
+// These are the rules of docs/formats/journal.md, "How a start checks the journal".
+DiskVerdict audit(const WriteLedger& ledger, const SimulatedDisk::Image& image) {
+  const JournalFindings findings = compare(ledger, image);
+  const std::span<const FoundBatch> chain = from_the_beginning(findings);
+  if (chain.empty() || findings.has_strays) return {};
+  const WrittenBatch& first = *chain.front().written;
+  DiskVerdict verdict{.last = first.number - 1, .incarnation = first.incarnation};
+  std::uint64_t holes_to = 0;  // The last batch of the last hole.
+  for (const FoundBatch& batch : chain) {
+    if (!batch.is_sound) continue;
+    if (batch.written->number > verdict.last + 1) holes_to = batch.written->number - 1;
+    verdict.last = batch.written->number;
+    verdict.segment = batch.segment;
   }
-  scan.finish();
-  DiskVerdict verdict;
-  verdict.last = scan.last();
-  if (!scan.status().ok() || scan.empty() || scan.damaged()) return verdict;
-  const std::optional<RoundNum> snapshot = usable_snapshot(image, owner, scan);
-  if (snapshot.has_value()) scan.begin_after(*snapshot);
-  verdict.sound = scan.chain().holes().empty() &&
-                  (snapshot.has_value() || scan.checkpoint_round() == RoundNum(0));
-  verdict.repairs = !verdict.sound && scan.knows_its_loss();
-  verdict.whole = verdict.sound && newest_snapshot_is_sound(image, owner, scan.incarnation()) &&
-                  scan.last_batch().header.segment == newest;
-  if (verdict.is_kept()) {
-    verdict.incarnation = scan.incarnation();
-    verdict.segment = scan.last_batch().header.segment;
+  if (findings.is_closed && verdict.last < findings.summarised) {
+    holes_to = verdict.last = findings.summarised;
+    verdict.segment = chain.back().segment;
   }
-  return verdict;
+  if (verdict.last < findings.proven || holes_to > findings.summarised) return {};
+  const bool has_snapshot =
+      first.snapshot == RoundNum(0) || findings.sound_snapshot >= first.snapshot;
+  verdict.sound = holes_to == 0 && has_snapshot;
+  verdict.repairs = !verdict.sound && std::ranges::any_of(chain, &FoundBatch::has_genesis) &&
+                    keeps_its_void_rounds(chain);
+  // The next checkpoint depends on the newest snapshot, even if no start reads it.
+  verdict.whole = verdict.sound && findings.sound_snapshot == findings.newest_snapshot &&
+                  verdict.segment == newest_segment(image);
+  return verdict.is_kept() ? verdict : DiskVerdict{};
 }
 
-DiskVerdict audit_damaged(const DiskVerdict& before, const SimulatedDisk::Image& image,
-                          NodeId node) {
-  const DiskVerdict found = audit(image, node);
-  return before.is_kept() && found.incarnation != before.incarnation ? DiskVerdict{} : found;
+std::vector<FoundBatch> batches_in_use(const WriteLedger& ledger,
+                                       const SimulatedDisk::Image& image) {
+  const JournalFindings findings = compare(ledger, image);
+  const std::span<const FoundBatch> chain = from_the_beginning(findings);
+  return {chain.begin(), chain.end()};
 }
 
 bool is_noticed(const DiskVerdict& before, const DiskVerdict& after) {

@@ -1,13 +1,16 @@
-// Predicts what a starting journal would find on a disk. This is the oracle for faults that damage
-// durable data.
+// Says what a damage means according to the manual, from the simulator's own ledger of the writes.
+// This is the oracle for faults that damage durable data, so it never asks the journal's readers.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include <synod/prng.hpp>
 #include <synod/simulation/simulated_disk.hpp>
 #include <synod/types.hpp>
+
+#include "simulation/ledger/journal_findings.hpp"
 
 namespace synod::simulation {
 
@@ -22,11 +25,12 @@ struct DiskVerdict {
   friend bool operator==(const DiskVerdict&, const DiskVerdict&) = default;
 };
 
-[[nodiscard]] DiskVerdict audit(const SimulatedDisk::Image& image, NodeId node);
-// Audits a damaged image. A stray write may bring back an earlier, intact memory. The journal
-// treats that as a copy, because it was written to other files.
-[[nodiscard]] DiskVerdict audit_damaged(const DiskVerdict& before,
-                                        const SimulatedDisk::Image& image, NodeId node);
+// A journal that is not kept counts as lost in the table of faults (docs/guarantees.md). A disk
+// whose last batch is lower than before has forgotten. Other damage must be repaired.
+[[nodiscard]] DiskVerdict audit(const WriteLedger& ledger, const SimulatedDisk::Image& image);
+// The batches that a start needs: the last usable checkpoint, or batch 1, and all later ones.
+[[nodiscard]] std::vector<FoundBatch> batches_in_use(const WriteLedger& ledger,
+                                                     const SimulatedDisk::Image& image);
 
 // Whether a journal either notices the change from `before` to `after` or loses nothing by it.
 // It may miss rot in last batches that no mark names yet, or a second change that hides the first.
@@ -38,6 +42,7 @@ struct Damage {
   std::uint64_t offset = 0;
   Bytes bytes;                 // The new content.
   bool is_unreadable = false;  // The content only stands for what a start puts in its place.
+  bool is_foreign = false;     // The content comes from an earlier journal of the node.
 };
 [[nodiscard]] Damage draw_rot(Prng& prng, const SimulatedDisk::Image& image,
                               std::uint64_t bytes_max);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "journal/set_aside.hpp"
 #include "simulation/faults/disk_audit.hpp"
 #include "simulation/faults/fault_family.hpp"
 
@@ -219,7 +220,7 @@ class DiskFaultFamily final : public FaultFamily {
     stage_.settle_disk(node);
     // Copy the disk only once: copying is most of the cost of a strike.
     const SimulatedDisk::Image image = node.disk().image();
-    const DiskVerdict was = audit(image, node.id());
+    const DiskVerdict was = audit(node.ledger(), image);
     for (int draw = 0; draw < kDrawsMax; ++draw) {
       std::vector<Damage> damages;
       if (rots) {
@@ -257,7 +258,8 @@ class DiskFaultFamily final : public FaultFamily {
     for (const Damage& each : damages) apply(each, after);
     const std::uint64_t changed = changed_bytes(before, after);
     if (changed == 0) return false;
-    const DiskVerdict found = audit_damaged(was, after, node.id());
+    const bool is_foreign = std::ranges::any_of(damages, &Damage::is_foreign);
+    const DiskVerdict found = is_foreign ? DiskVerdict{} : audit(node.ledger(), after);
     if (!is_noticed(was, found)) {
       // A running node's next mark would reveal the damage.
       if (node.up() || !was.sound || !stage_.atlas.may_forget(node)) return false;
@@ -270,7 +272,10 @@ class DiskFaultFamily final : public FaultFamily {
       if (!stage_.atlas.is_at_risk(node) && !stage_.atlas.may_lose(node)) return false;
       stage_.atlas.lose(node);
     }
-    for (const Damage& each : damages) apply(each, node.disk());
+    for (const Damage& each : damages) {
+      apply(each, node.disk());
+      if (each.is_foreign) node.ledger().note_stray(each.name, {each.offset, each.bytes});
+    }
     node.note_damage(changed);
     return true;
   }
@@ -300,6 +305,9 @@ class DiskFaultFamily final : public FaultFamily {
     const auto from = image.at(name).begin() + static_cast<std::ptrdiff_t>(lost.offset);
     const std::uint64_t room = std::min<std::uint64_t>(lost.before.size(), size - stray.offset);
     stray.bytes.assign(from, from + static_cast<std::ptrdiff_t>(room));
+    // The sound headers of an earlier journal contradict this one, even in an unused place.
+    stray.is_foreign = !journal_format::is_of_a_journal(name) &&
+                       journal_format::is_of_a_journal(stray.name) && used_bytes(stray.bytes) > 0;
     damages.push_back(std::move(stray));
     return damages;
   }
@@ -334,8 +342,8 @@ class DiskFaultFamily final : public FaultFamily {
       if (rot.name.empty()) return;
       SimulatedDisk::Image after = before;
       apply(rot, after);
-      if (audit(after, node.id()).sound) continue;
-      if (!is_noticed(audit(before, node.id()), audit(after, node.id()))) continue;
+      const DiskVerdict found = audit(node.ledger(), after);
+      if (found.sound || !is_noticed(audit(node.ledger(), before), found)) continue;
       apply(rot, node.disk());
       node.note_damage(changed_bytes(before, after));
       stage_.atlas.lose(node);
@@ -348,13 +356,13 @@ class DiskFaultFamily final : public FaultFamily {
     if (node.up()) stage_.crash(node);
     stage_.settle_disk(node);
     const SimulatedDisk::Image image = node.disk().image();
-    const DiskVerdict was = audit(image, node.id());
+    const DiskVerdict was = audit(node.ledger(), image);
     for (int draw = 0; draw < kDrawsMax; ++draw) {
       const Damage other = draw_misread(stage_.prng, image);
       if (other.name.empty()) break;
       SimulatedDisk::Image seen = image;
       apply(other, seen);
-      const DiskVerdict found = audit_damaged(was, seen, node.id());
+      const DiskVerdict found = audit(node.ledger(), seen);
       if (seen == image || !is_noticed(was, found)) continue;
       if (was.sound && !found.sound) {
         if (!stage_.atlas.may_lose(node)) continue;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "simulation/faults/disk_audit.hpp"
-
 namespace synod::simulation {
 
 void FaultAtlas::lose(SimulatedNode& node) {
@@ -49,7 +47,7 @@ void FaultAtlas::look_again() {
     if (node->is_on_disk() && node->database().damage() != SimulatedDatabase::Damage::kNone)
       continue;
     const bool is_another = view.incarnation != lost->second;
-    if (!is_another && !audit(node->disk().image(), node->id()).whole) continue;
+    if (!is_another && !node->audit().whole) continue;
     at_risk_.erase(lost);
     needs_state_.erase(node->id());
     node->need_doubt(std::nullopt);
@@ -104,7 +102,7 @@ std::vector<SimulatedNode*> FaultAtlas::too_many(Prng& prng) {
 
 Incarnation FaultAtlas::memory_of(const SimulatedNode& node) const {
   if (node.ready() && node.stopped().ok()) return node.view().incarnation;
-  return audit(node.disk().image(), node.id()).incarnation;
+  return node.audit_as_a_start_reads().incarnation;
 }
 
 std::string FaultAtlas::unrecoverable() const {

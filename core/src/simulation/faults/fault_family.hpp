@@ -100,6 +100,16 @@ class FaultStage {
     workload.node_died(node.id());
     start_later(node);
   }
+  // A lost vote matters most if the other voters fail too, and come back later than this one.
+  void cut_power(SimulatedNode& victim) {
+    const bool everywhere = prng.chance(0.5);
+    for (const auto& node : nodes) {
+      if (node.get() != &victim && !(everywhere && node->up())) continue;
+      if (has(spared, node->id())) continue;
+      node->up() ? crash(*node) : node->lose_power();
+      start_later(*node);
+    }
+  }
   // Kills the process; its writes survive. Requires: the node is up.
   void kill(SimulatedNode& node) {
     node.kill();
@@ -187,6 +197,8 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_network_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_node_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_poison_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_rollback_to_alone(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_rot_beside_bad_tail(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_snapshot_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_state_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_strange_frames(FaultStage& stage);

@@ -41,7 +41,9 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     "swapped-database", "foreign-database", "wrong-database", "busy-database", "broken-database",
     "stalled-database",
     // Clients and their entries.
-    "ordered-streams", "poison", "feed", "runs"};
+    "ordered-streams", "poison", "feed", "runs",
+    // Aimed at crossings.
+    "old-age", "rot-beside-bad-tail", "rollback-to-alone"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {
@@ -93,6 +95,8 @@ bool strikes_at_moments(Fault fault) {
     case Fault::kOrderedStreams:
     case Fault::kFeed:
     case Fault::kRuns:
+    case Fault::kOldAge:
+    case Fault::kRollbackToAlone:
       return false;
     default:
       return true;
@@ -121,6 +125,8 @@ bool may_cost_a_memory(Fault fault) {
     case Fault::kSwappedDatabase:
     case Fault::kForeignDatabase:
     case Fault::kWrongDatabase:
+    case Fault::kRotBesideBadTail:
+    case Fault::kRollbackToAlone:
       return true;
     default:
       return false;
@@ -137,7 +143,7 @@ bool Faults::has_any(Fault first, Fault last) const {
 
 Faults Faults::everything() {
   Faults faults;
-  faults.on_.fill(true);
+  std::fill_n(faults.on_.begin(), static_cast<std::size_t>(Fault::kOldAge), true);
   return faults;
 }
 

@@ -32,7 +32,7 @@ class ForgettingFaults final : public FaultFamily {
       return;
     }
     if (!stage_.atlas.may_forget(node)) return;
-    cut_power(node);
+    stage_.cut_power(node);
     stage_.atlas.forget(node, Doubt::kEveryStart);
     stage_.count(Fault::kVolumeRollback);
     node.roll_back(volume->second);
@@ -45,9 +45,9 @@ class ForgettingFaults final : public FaultFamily {
     if (!node.has_its_own_disk() || has(stage_.spared, node.id())) return;
     if (node.disk().will_misread()) return;
     if (!stage_.atlas.may_forget(node)) return;
-    cut_power(node);
+    stage_.cut_power(node);
     SimulatedDisk::Image image = node.disk().image();
-    const DiskVerdict was = audit(image, node.id());
+    const DiskVerdict was = audit(node.ledger(), image);
     if (!was.whole) return;
     Damage damage{journal_format::segment_name(was.segment), 0, {}};
     const Bytes& content = image.at(damage.name);
@@ -57,7 +57,7 @@ class ForgettingFaults final : public FaultFamily {
     damage.bytes =
         flips ? Bytes{content[damage.offset] ^ std::byte{1}} : Bytes(used - damage.offset);
     simulation::apply(damage, image);
-    if (is_noticed(was, audit_damaged(was, image, node.id()))) return;
+    if (is_noticed(was, audit(node.ledger(), image))) return;
     stage_.atlas.forget(node, flips ? Doubt::kBadTail : Doubt::kAnyCrash);
     stage_.count(Fault::kBadTail);
     stage_.world.tell(Happening::kDiskFault, node.id(), "loses the end of " + damage.name);
@@ -75,7 +75,7 @@ class ForgettingFaults final : public FaultFamily {
     if (node.disk().will_misread()) return;
     node.lose_power();
     const SimulatedDisk::Image before = node.disk().image();
-    const DiskVerdict was = audit(before, node.id());
+    const DiskVerdict was = audit(node.ledger(), before);
     if (!was.whole) return;
     const std::string name = journal_format::segment_name(was.segment);
     const std::uint64_t used = used_bytes(name, before.at(name));
@@ -84,24 +84,13 @@ class ForgettingFaults final : public FaultFamily {
       const Damage damage{name, offset, {before.at(name)[offset] ^ std::byte{1}}};
       SimulatedDisk::Image after = before;
       simulation::apply(damage, after);
-      const DiskVerdict found = audit_damaged(was, after, node.id());
+      const DiskVerdict found = audit(node.ledger(), after);
       if (!found.repairs || found.last != was.last) continue;
       stage_.atlas.lose(node);
       stage_.count(Fault::kRot);
       stage_.world.tell(Happening::kDiskFault, node.id(), "gets a hole in " + name);
       node.disk().overwrite(name, offset, damage.bytes);
       return node.note_damage(1);
-    }
-  }
-
-  // A lost vote matters most if the other voters fail too, and come back later than this one.
-  void cut_power(SimulatedNode& victim) {
-    const bool everywhere = stage_.prng.chance(0.5);
-    for (const auto& node : stage_.nodes) {
-      if (node.get() != &victim && !(everywhere && node->up())) continue;
-      if (has(stage_.spared, node->id())) continue;
-      node->up() ? stage_.crash(*node) : node->lose_power();
-      stage_.start_later(*node);
     }
   }
 

@@ -30,6 +30,8 @@ Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const
   families_.push_back(make_forgetting_faults(stage_));
   families_.push_back(make_database_faults(stage_));
   families_.push_back(make_poison_faults(stage_));
+  families_.push_back(make_rot_beside_bad_tail(stage_));
+  families_.push_back(make_rollback_to_alone(stage_));
   // Last, because it starts the nodes that the other families have healed.
   families_.push_back(make_node_faults(stage_));
   for (std::size_t i = 0; i < kFaultCount; ++i) {

@@ -186,7 +186,7 @@ class NodeFaults final : public FaultFamily {
     SimulatedNode& other = stage_.any_node();
     if (&other == &node || !node.has_its_own_disk()) return;
     const SimulatedDisk::Image foreign = other.disk().image();
-    if (!audit(foreign, other.id()).sound) return;
+    if (!audit(other.ledger(), foreign).sound) return;
     if (node.up()) stage_.crash(node);
     stage_.count(Fault::kForeignDirectory);
     put_aside_[node.id()] = node.volume();
