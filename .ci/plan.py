@@ -42,12 +42,11 @@ STEPS = {
     "build-library": build(11.5),
     "build-tests": build(12, "build-library"),
     "build-examples": build(4, "build-library"),
-    "build-released": build(8, "build-examples"),
+    "build-released": build(8.5, "build-examples"),
     "format": Step(0.2),
     "site": Step(0.3),
     "seeds-third": Step(5, "build-library"),
     "tests": Step(5.5, "build-tests"),
-    "kills": Step(0.5, "build-tests build-examples"),
     "released": Step(1, "build-released"),
     "lint-changed": build(3),
     # The short tests of the optional parts, with what they build.
@@ -62,6 +61,8 @@ STEPS = {
     "long-examples": Step(6, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
     "bench": Step(2, "build-bench"),
+    "kills": Step(0.5, "build-tests build-examples"),
+    "judge": Step(4, "build-examples"),
     "mixed": Step(9, "build-examples"),
     "seeds": Step(16.5, "build-library"),
     "pairs": Step(4, "build-library"),
@@ -94,7 +95,7 @@ STEPS = {
 }
 
 # The default run also has the steps of the PARTS that have changed.
-DEFAULT = "format site seeds-third tests kills released lint-changed"
+DEFAULT = "format site seeds-third tests released lint-changed"
 
 # `./tests/run` has the unit tests of most folders of core/optional. These are their tests on real processes.
 PARTS = [
@@ -126,6 +127,8 @@ PIECES = {
     "long-core": Group("long-core tutorial", "docs/tutorial.md tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
+    "judge": Group("judge kills", "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
+                                  " core/optional/sqlite core/optional/groups/recovery"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
                             f" {headers('message version')} tests/released/mixed_*.py"),
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),

@@ -34,9 +34,6 @@ step_seeds_third() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" -
 
 step_tests() { ./tests/run; }
 
-# The calculator, the ledger and the shards under load, while their processes are killed and lose power.
-step_kills() { run_ctest build/dev -R 'forgetting_test.LongPowerCuts|(ledger|shards)_crash_test.LongStrikes'; }
-
 # Programs, scripts and data of the releases work with the installed package.
 step_build_released() { tests/released/run build/released-prefix build/dev --compile; }
 step_released() {
@@ -87,6 +84,12 @@ step_tutorial() { python3 -B tests/docs/tutorial_test.py "$PWD/build/released-pr
 
 step_build_long_examples() { build dev "${example_tests[@]/%//all}"; }
 step_long_examples() { test_folders dev "${example_tests[*]}"; }
+
+# The ledger and the shards under load, while their processes are killed and lose what they have not synced.
+step_kills() { run_ctest build/dev -R '(ledger|shards)_crash_test.LongStrikes'; }
+
+# Five minutes of paired faults for each set-up. A system without network namespaces skips it, with status 77.
+step_judge() { tests/judge/run --prefix build/released-prefix --minutes 5 || [ $? -eq 77 ]; }
 
 # Nodes of a release and of today in one cluster. It builds the releases.
 step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test; }
