@@ -11,7 +11,10 @@ bool lies_in(GroupId group, JournalOf journal) {
 
 // The first round since which the machine is no member; 0 if it is one, or never was.
 RoundNum departure_of(NodeId machine, const GroupLedger& ledger) {
-  bool was_member = ledger.checker.genesis()->cluster().find(machine) != nullptr;
+  const GenesisMap& genesis = *ledger.checker.genesis();
+  // A recovered or imported group begins with its survivor alone, whoever its founders were.
+  bool was_member = genesis.survivor.has_value() ? genesis.survivor->member.id == machine
+                                                 : genesis.cluster().find(machine) != nullptr;
   RoundNum since;
   for (const auto& [from, cluster] : ledger.clusters) {
     const bool is_member = cluster->find(machine) != nullptr;
