@@ -78,6 +78,9 @@ FIXED = (
     (250, ["--groups", "4"]),
     (150, ["--groups", "4", "--on-disk"]),
     (20, ["--groups", "20", "--nodes", "5", "--entries", "200"]),
+    # Groups are recovered while the others serve.
+    (60, ["--groups", "3", "--nodes", "5", "--recover"]),
+    (39, ["--groups", "3", "--nodes", "5", "--recover", "--on-disk"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
     (60, ["--nodes", "3", "--entries", "100", "--faults", "loss,crash,rot-everywhere", "--exactly", "--on-disk"]),
@@ -142,6 +145,7 @@ FOUND = (
           "swapped-database"]),
     (661004797, ["--groups", "3", "--entries", "40", "--on-disk"]),  # So did the move of a group.
     (662002331, ["--groups", "3", "--entries", "40", "--on-disk"]),  # A group was removed during its import.
+    (120, ["--groups", "3", "--nodes", "5", "--recover", "--on-disk"]),  # A move to an old founder was abandoned.
     (713014550, ["--entries", "40", "--rest", "--decorations", "--faults", "all"]),  # A follower took no detour.
     (714000099, ["--entries", "10", "--rest", "--decorations", "--exactly", "--faults",
                  "one-way,one-way-pair,reservations"]),
