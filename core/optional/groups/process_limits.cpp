@@ -10,7 +10,7 @@ namespace synod::groups {
 namespace {
 
 // Of one state in SQLite with the default number of readers.
-constexpr std::uint64_t kDescriptorsOfDatabase = 7;
+constexpr std::uint64_t kDescriptorsOfDatabase = 8;
 constexpr std::uint64_t kThreadsOfDatabase = 5;
 
 std::uint64_t databases_within(std::uint64_t limit, std::uint64_t each) {

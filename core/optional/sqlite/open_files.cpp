@@ -13,7 +13,7 @@ namespace synod::detail {
 namespace {
 
 std::size_t open_databases_max() {
-  constexpr std::uint64_t kDescriptorsEach = 12;  // With two readers.
+  constexpr std::uint64_t kDescriptorsEach = 13;  // With two readers.
   const std::uint64_t all = database::descriptors_max();
   const std::uint64_t for_others = std::min(all, std::max<std::uint64_t>(64, all / 16));
   return std::max<std::uint64_t>((all - for_others) / kDescriptorsEach, SqliteOpenFiles::kKept);

@@ -66,7 +66,7 @@ class GroupsOnDiskTest : public ThreeHosts {
 };
 
 TEST_F(GroupsOnDiskTest, only_databases_count_against_the_limits_of_the_process) {
-  EXPECT_EQ(disk_groups_within({.descriptors = 1024}), 137u);
+  EXPECT_EQ(disk_groups_within({.descriptors = 1024}), 120u);
   EXPECT_EQ(disk_groups_within({.descriptors = 1024, .threads = 114}), 10u);
   EXPECT_EQ(disk_groups_within({.descriptors = 10}), 0u);
   adjust_ = [](HostOptions& options) { options.disk_groups_max = 1; };
@@ -108,7 +108,7 @@ TEST_F(GroupsOnDiskTest, LongIdleDatabasesKeepNoThreadsAndFewFiles) {
   }
   const std::string folder = std::filesystem::canonical(folder_of(1));
   await(1, [&](const HostStatus& /*now*/) {
-    return count_in("/proc/self/fd", folder) <= 16 * 7 &&
+    return count_in("/proc/self/fd", folder) <= 16 * 8 &&
            count_in("/proc/self/task") < threads + 30;
   });
   for (std::uint64_t group = 1; group <= kGroups; ++group) EXPECT_EQ(add_to(group), 2);
