@@ -15,6 +15,7 @@ class Poisoner:
     def __init__(self, cluster: Cluster, log: int, machine: Machine) -> None:
         self._cluster, self._log, self._connection = cluster, log, connect(machine, patience=30)
         self._session = cluster.until(self._open, "a session opens")
+        self._opened_in = cluster.id
 
     def send(self, count: int) -> None:
         """Call it only once."""
@@ -33,6 +34,8 @@ class Poisoner:
         return None
 
     def _end(self) -> bool:
+        if self._cluster.id != self._opened_in:
+            return True  # A recovery has ended all sessions, and the new cluster does not know this one.
         for machine in self._cluster.replicas_of(self._log):
             with contextlib.suppress(Failed), contextlib.closing(connect(machine)) as connection:
                 connection.end_session(name_of(self._log), self._session)
