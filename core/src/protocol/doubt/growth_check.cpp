@@ -203,6 +203,11 @@ void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
   ask(from);
 }
 
+bool GrowthCheck::has_open_claim(NodeId caller) const {
+  const auto claim = claims_.find(caller);
+  return claim != claims_.end() && claim->second.heard_at >= shared_.lately();
+}
+
 // The claimant has applied the entry that made it a member. If this node has applied as much, their
 // logs differ. Otherwise the claimant may know of a round that could not be chosen without a vote
 // that this node lacks. A node that still asks then catches up, but one that votes may have used

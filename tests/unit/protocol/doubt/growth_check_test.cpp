@@ -168,6 +168,15 @@ TEST_F(GrowthCheckTest, AnUnlistedCallerMustAnswerBeforeItStopsTheNode) {
   EXPECT_THAT(violations_.first(), HasSubstr("node 9 is a member of this cluster"));
 }
 
+TEST_F(GrowthCheckTest, AClaimThatIsNeitherRepeatedNorProvenEnds) {
+  found();
+  claim(9, 9, true);
+  parts_.pass(4 * options_.idle_interval);
+  EXPECT_TRUE(check_.has_open_claim(n(9)));
+  parts_.pass(Duration(1));
+  EXPECT_FALSE(check_.has_open_claim(n(9))) << "a later member of that id could never fetch";
+}
+
 TEST_F(GrowthCheckTest, NoEntriesAreFetchedOnTopOfAnotherHistory) {
   options_.peers = {n(2)};
   found();
