@@ -202,6 +202,12 @@ class Sums:
               f"not: {' '.join(sorted(self.never_reached)) or 'none'}")
 
 
+def fixed_plays(first, times=1, is_third=False):
+    """The first seed, the number of seeds and the flags of each set."""
+    plays = [(first, seeds * times // (3 if is_third else 1), options) for seeds, options in FIXED]
+    return plays + [(seed, 1, ["--faults", "all,no-feed,no-runs", *options]) for seed, options in FOUND]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("build")
@@ -218,8 +224,7 @@ def main():
     if arguments.fresh:
         plays = [(first, max(1, seeds // 10), options) for seeds, options in FIXED]
     else:
-        plays = [(first, seeds * arguments.times // (3 if arguments.third else 1), options) for seeds, options in FIXED]
-        plays += [(seed, 1, ["--faults", "all,no-feed,no-runs", *options]) for seed, options in FOUND]
+        plays = fixed_plays(first, arguments.times, arguments.third)
     for start, seeds, options in plays:
         command = [simulate, "--seed", str(start), "--seeds", str(seeds), "--processes",
                    str(arguments.jobs), "--limit", "60", "--quiet", "--probes", "--totals", *options]

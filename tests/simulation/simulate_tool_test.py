@@ -92,6 +92,22 @@ class OneSeed(unittest.TestCase):
         self.assertRegex(out, rf"\] {follower} < propose .* from {leader}")
         self.assertRegex(out, r"r1 is chosen at c")
 
+    def test_a_digest_depends_on_the_outputs_and_leaves_the_history_alone(self):
+        for flags in (["--entries", 30], ["--groups", 2, "--entries", 10]):
+            status, out, _ = run(SIMULATE, *flags, "--digest")
+            if status == 2 and "--groups" in flags:
+                continue  # This build has no groups.
+            report, digest = out.splitlines()
+            self.assertEqual(report, run(SIMULATE, *flags)[1].strip())
+            self.assertRegex(digest, r"^seed 1 has the digest [0-9a-f]{16}$")
+            self.assertIn(digest, run(SIMULATE, *flags, "--digest", "--seeds", 2)[1])
+            self.assertNotIn(digest[-16:], run(SIMULATE, *flags, "--digest", "--seed", 2)[1])
+
+    def test_outputs_show_what_the_digest_covers(self):
+        _, out, _ = run(SIMULATE, *QUICK, "--outputs")
+        self.assertRegex(out, r"node \d at \d+: deadline \d+; .*writes .*; then sends to \d: promise .*; digest \d+")
+        self.assertEqual(out.splitlines()[-1], run(SIMULATE, *QUICK, "--digest")[1].splitlines()[-1])
+
 
 class ManySeeds(unittest.TestCase):
     def test_they_are_those_that_run_alone(self):

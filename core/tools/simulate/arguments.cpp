@@ -42,6 +42,8 @@ const char* const kUsage =
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
     "What to print\n"
     "  --trace             every event, one a line\n"
+    "  --digest            a digest of all messages, records, events and deadlines of each seed\n"
+    "  --outputs           the same, and all that it covers, one output of a replica a line\n"
     "  --html FILE         draw the run as a space-time diagram, for a browser\n"
     "  --from TIME         begin the diagram at this time\n"
     "  --events N          draw at most the last N events (200000)\n"
@@ -187,10 +189,11 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
        switch_flag("--rest", arguments.options.replica.rests),
        switch_flag("--on-disk", arguments.options.on_disk), switch_flag("--no-buggify", no_buggify),
        switch_flag("--decorations", is_decorated), switch_flag("--trace", arguments.trace),
-       switch_flag("--quiet", arguments.quiet), switch_flag("--stop", arguments.stop),
-       switch_flag("--probes", arguments.probes), switch_flag("--totals", arguments.totals),
-       switch_flag("--mutants", arguments.mutants), switch_flag("--minimize", arguments.minimize),
-       switch_flag("--help", arguments.help)});
+       switch_flag("--digest", arguments.options.takes_digest),
+       switch_flag("--outputs", arguments.outputs), switch_flag("--quiet", arguments.quiet),
+       switch_flag("--stop", arguments.stop), switch_flag("--probes", arguments.probes),
+       switch_flag("--totals", arguments.totals), switch_flag("--mutants", arguments.mutants),
+       switch_flag("--minimize", arguments.minimize), switch_flag("--help", arguments.help)});
   return flags;
 }
 
@@ -216,6 +219,7 @@ std::optional<std::string> contradiction(const Arguments& arguments) {
     const char* const alone = arguments.minimize        ? "--minimize"
                               : !arguments.html.empty() ? "--html"
                               : arguments.trace         ? "--trace"
+                              : arguments.outputs       ? "--outputs"
                                                         : nullptr;
     if (alone != nullptr) return std::string(alone) + " is for one seed: leave --seeds out";
   }
@@ -235,6 +239,7 @@ std::optional<std::string> parse(const tools::Words& words, Arguments& arguments
       tools::parse_flags(words, {.flags = flags_of(arguments, no_buggify, is_decorated)});
   if (!line.mistake.empty()) return line.mistake;
   if (!line.operands.empty()) return "unknown flag " + line.operands.front();
+  if (arguments.outputs) arguments.options.takes_digest = true;
   if (no_buggify) arguments.options.buggify = false;
   if (arguments.options.groups > 0 && !arguments.has_entries) {
     arguments.options.entries = kEntriesOfGroups;

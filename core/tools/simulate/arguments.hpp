@@ -17,6 +17,7 @@ struct Arguments {
   std::uint64_t limit = 0;      // Seconds that one run may take; 0: any.
   bool has_entries = false;
   bool trace = false;
+  bool outputs = false;
   bool quiet = false;
   bool stop = false;
   bool probes = false;

@@ -39,8 +39,8 @@ void write_all(int descriptor, std::string_view text) {
   }
 }
 
-Report report_of(const RunOptions& options, const std::string& violation) {
-  Report report;
+RunReport report_of(const RunOptions& options, const std::string& violation) {
+  RunReport report;
   report.seed = options.seed;
   report.faults = options.faults.text();
   report.replay = command_of(options);
@@ -49,7 +49,7 @@ Report report_of(const RunOptions& options, const std::string& violation) {
 }
 
 // A report, prefixed with its length.
-std::string framed(const Report& report) {
+std::string framed(const RunReport& report) {
   const std::string text = encode(report);
   const std::uint64_t size = text.size();
   std::string frame(sizeof(size), '\0');
@@ -123,8 +123,8 @@ Child::~Child() {
   ::close(descriptor_);
 }
 
-std::vector<Report> Child::take() {
-  std::vector<Report> reports;
+std::vector<RunReport> Child::take() {
+  std::vector<RunReport> reports;
   char buffer[4096];
   while (!ended()) {
     const ssize_t count = ::read(descriptor_, buffer, sizeof(buffer));
@@ -144,26 +144,26 @@ std::vector<Report> Child::take() {
   return reports;
 }
 
-void Child::take_whole(std::vector<Report>& reports) {
+void Child::take_whole(std::vector<RunReport>& reports) {
   std::uint64_t size = 0;
   while (text_.size() >= sizeof(size)) {
     std::memcpy(&size, text_.data(), sizeof(size));
     if (text_.size() - sizeof(size) < size) return;
-    std::optional<Report> report = decode(std::string_view(text_).substr(sizeof(size), size));
+    std::optional<RunReport> report = decode(std::string_view(text_).substr(sizeof(size), size));
     SYNOD_CHECK(report.has_value(), "A child reports what its parent can read.");
     text_.erase(0, sizeof(size) + size);
     count(reports, *std::move(report));
   }
 }
 
-void Child::count(std::vector<Report>& reports, Report report) {
+void Child::count(std::vector<RunReport>& reports, RunReport report) {
   reports.push_back(std::move(report));
   ++next_.seed;
   --left_;
   end_ = end_of(limit_);
 }
 
-void Child::finish(std::vector<Report>& reports) {
+void Child::finish(std::vector<RunReport>& reports) {
   int status = 0;
   waitpid(std::exchange(process_, -1), &status, 0);
   if (WIFSIGNALED(status) && !timed_out_) {
@@ -177,13 +177,13 @@ void Child::finish(std::vector<Report>& reports) {
   }
 }
 
-std::optional<Report> play_in_child(const RunOptions& options, std::uint64_t limit,
-                                    tools::Output& output) {
+std::optional<RunReport> play_in_child(const RunOptions& options, std::uint64_t limit,
+                                       tools::Output& output) {
   Child child(options, 1, limit, output);
   while (true) {
     pollfd waiting{child.descriptor(), POLLIN, 0};
     poll(&waiting, 1, 200);
-    const std::vector<Report> reports = child.take();
+    const std::vector<RunReport> reports = child.take();
     if (child.timed_out()) return std::nullopt;
     if (!reports.empty()) return reports.front();
   }

@@ -30,7 +30,7 @@ class Child {
   [[nodiscard]] int descriptor() const { return descriptor_; }
   // Returns the reports of the runs that ended since the last call. A failed check, a signal or the
   // time limit counts as the run's violation, and ends the child.
-  [[nodiscard]] std::vector<Report> take();
+  [[nodiscard]] std::vector<RunReport> take();
   // Whether the process has ended.
   [[nodiscard]] bool ended() const { return process_ < 0; }
   // If the child ended early: the first seed that it did not play, and how many remain.
@@ -40,9 +40,9 @@ class Child {
   [[nodiscard]] bool timed_out() const { return timed_out_; }
 
  private:
-  void take_whole(std::vector<Report>& reports);
-  void count(std::vector<Report>& reports, Report report);
-  void finish(std::vector<Report>& reports);
+  void take_whole(std::vector<RunReport>& reports);
+  void count(std::vector<RunReport>& reports, RunReport report);
+  void finish(std::vector<RunReport>& reports);
 
   tools::Output& output_;
   RunOptions next_;
@@ -56,8 +56,8 @@ class Child {
 };
 
 // Plays one seed in a child and waits for it. Returns nullopt after a time-out.
-[[nodiscard]] std::optional<Report> play_in_child(const RunOptions& options, std::uint64_t limit,
-                                                  tools::Output& output);
+[[nodiscard]] std::optional<RunReport> play_in_child(const RunOptions& options, std::uint64_t limit,
+                                                     tools::Output& output);
 
 // While it exists, a check that fails in this process calls `before_the_end`, and its report gets
 // the replay command. One at a time.

@@ -47,7 +47,7 @@ class Fleet {
       while (next_ != end_ && children_.size() < arguments_.processes) start();
       wait();
       for (auto child = children_.begin(); child != children_.end();) {
-        for (const Report& report : (*child)->take()) tell(report);
+        for (const RunReport& report : (*child)->take()) tell(report);
         child = (*child)->ended() ? replace(child) : std::next(child);
       }
       tell_progress();
@@ -87,7 +87,7 @@ class Fleet {
     poll(waiting.data(), waiting.size(), 200);
   }
 
-  void tell(const Report& report) {
+  void tell(const RunReport& report) {
     // A child that died of the same interrupt has not failed.
     if (g_interrupted != 0 || has_enough()) return;
     sum_.add(report);
@@ -134,7 +134,7 @@ class Fleet {
         "%s%" PRIu64 " seeds %s; reached %s; %.1f s, %s, %" PRIu64 " messages; %zu failed\n",
         g_interrupted != 0 ? "interrupted: " : "", sum_.seeds, failures_.empty() ? "ok" : "FAILED",
         sum_.reached.text().c_str(), seconds(), rate().c_str(), sum_.messages, failures_.size());
-    for (const Report& each : failures_) {
+    for (const RunReport& each : failures_) {
       output_.print("  %s: %s\n", each.violations.front().c_str(), each.replay.c_str());
     }
     print_sums(arguments_, sum_, output_);
@@ -147,7 +147,7 @@ class Fleet {
   std::uint64_t end_;
   Children children_;
   Totals sum_;
-  std::vector<Report> failures_;
+  std::vector<RunReport> failures_;
   Clock::time_point begun_;
   Clock::time_point told_;
   bool terminal_;
@@ -155,8 +155,10 @@ class Fleet {
 
 }  // namespace
 
-void print_run(const Report& report, tools::Output& output) {
+void print_run(const RunReport& report, tools::Output& output) {
   output.print_line(report.text());
+  if (report.digest != 0)
+    output.print("seed %" PRIu64 " has the digest %016" PRIx64 "\n", report.seed, report.digest);
   char hash[17];
   std::snprintf(hash, sizeof(hash), "%016" PRIx64, report.trace_hash);
   const char* const verdict = !report.ok()                   ? "FAILED"

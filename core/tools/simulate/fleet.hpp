@@ -7,7 +7,7 @@
 namespace synod::simulation::tool {
 
 // Prints one run, and adds it to the list "runs".
-void print_run(const Report& report, tools::Output& output);
+void print_run(const RunReport& report, tools::Output& output);
 
 // Prints the totals that --totals or --probes ask for.
 void print_sums(const Arguments& arguments, const Totals& totals, tools::Output& output);

@@ -1,5 +1,7 @@
 #include "tools/simulate/play.hpp"
 
+#include "protocol/recording/output_watch.hpp"
+
 #ifdef SYNOD_HAS_GROUPS
 #include "groups/tools/simulate/site_run.hpp"
 #endif
@@ -9,7 +11,7 @@ namespace synod::simulation::tool {
 #ifdef SYNOD_HAS_GROUPS
 bool plays_groups() { return true; }
 
-Report play(const RunOptions& options) {
+static Report play_world(const RunOptions& options) {
   if (options.groups == 0) return simulate(options);
   Report report = groups::simulated::simulate_groups(options, options.groups, options.recovers);
   report.replay = command_of(options);
@@ -18,8 +20,16 @@ Report play(const RunOptions& options) {
 #else
 bool plays_groups() { return false; }
 
-Report play(const RunOptions& options) { return simulate(options); }
+static Report play_world(const RunOptions& options) { return simulate(options); }
 #endif
+
+RunReport play(const RunOptions& options) {
+  if (!options.takes_digest) return {play_world(options)};
+  protocol::OutputWatch watch(options.print_output);
+  RunReport report{play_world(options)};
+  report.digest = watch.digest();
+  return report;
+}
 
 std::string command_of(const RunOptions& options) {
   const std::string line = replay_line(options);

@@ -13,6 +13,7 @@ void visit(Archive&& each, SomeReport& report) {
   each(report.replay);
   each(report.faults);
   each(report.trace_hash);
+  each(report.digest);
   each(report.messages);
   each(report.rounds);
   each(report.chosen);
@@ -39,7 +40,7 @@ void visit(Archive&& each, SomeReport& report) {
 
 }  // namespace
 
-std::string encode(const Report& report) {
+std::string encode(const RunReport& report) {
   Bytes bytes;
   ByteWriter out(bytes);
   visit([&](const auto& field) { FieldWriter(out).put(field); }, report);
@@ -52,10 +53,10 @@ std::string encode(const Report& report) {
   return std::string(Payload::copy_of(bytes).text());
 }
 
-std::optional<Report> decode(std::string_view text) {
+std::optional<RunReport> decode(std::string_view text) {
   ByteReader in(std::as_bytes(std::span(text)));
   FieldReader reader(in, PayloadSource::of_copies(), {.text_bytes = text.size()});
-  Report report;
+  RunReport report;
   visit([&](auto& field) { reader.get(field); }, report);
   report.strikes.resize(in.count(in.left(), 1));
   for (Strike& strike : report.strikes) {

@@ -5,12 +5,12 @@
 #include <string>
 #include <string_view>
 
-#include <synod/simulation/cluster.hpp>
+#include "tools/simulate/play.hpp"
 
 namespace synod::simulation::tool {
 
-[[nodiscard]] std::string encode(const Report& report);
+[[nodiscard]] std::string encode(const RunReport& report);
 // Returns nullopt if the text is incomplete or malformed.
-[[nodiscard]] std::optional<Report> decode(std::string_view text);
+[[nodiscard]] std::optional<RunReport> decode(std::string_view text);
 
 }  // namespace synod::simulation::tool

@@ -44,13 +44,15 @@ int play_one(Arguments arguments, tools::Output& output) {
   }
   if (arguments.trace)
     arguments.options.trace = [&](std::string_view line) { output.print_line(line); };
+  if (arguments.outputs)
+    arguments.options.print_output = [&](std::string_view line) { output.print_line(line); };
   const CheckFailureReporter reporter(arguments.options, [&](std::string_view failure) {
     if (!draws) return;
     diagram.add(
         {.happening = Happening::kViolation, .text = "CHECK: " + std::string(failure), .at = now});
     (void)save(diagram, arguments.html, output);
   });
-  const Report report = play(arguments.options);
+  const RunReport report = play(arguments.options);
   if (!report.ok() || !arguments.quiet) print_run(report, output);
   Totals totals;
   totals.add(report);
@@ -77,7 +79,7 @@ int play_minimized(Arguments arguments, tools::Output& output) {
                  static_cast<unsigned long long>(arguments.options.seed));
     return 0;
   }
-  print_run(minimized->after, output);
+  print_run({minimized->after}, output);
   output.print_line(minimized->text());
   if (arguments.html.empty()) return 1;
   output.flush();

@@ -8,6 +8,7 @@
 #include <synod/probe.hpp>
 
 #include "base/earliest.hpp"
+#include "protocol/recording/output_watch.hpp"
 #include "protocol/recording/recorder.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
@@ -29,8 +30,7 @@ void Output::clear() {
 
 Replica::Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter,
                  Recovered recovered, Timestamp now)
-    : recorder_(options.recording_bytes > 0 ? Recorder::make(state, voter, options.recording_bytes)
-                                            : nullptr),
+    : recorder_(OutputWatch::recorder_for(options, state, voter)),
       implementation_(std::make_unique<Implementation>(
           options, recorder_ ? recorder_->state() : state, recorder_ ? recorder_->voter() : voter,
           std::move(recovered), now)) {}
@@ -221,23 +221,7 @@ void Replica::Implementation::settle() {
   propose();
   settle_requests_.ask(leader());
   if (!calm_.has_value() && !shared_.is_shut_down) snapshots_.settle();
-  if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
-  // Entries are of no use before the genesis map is known, and would be fetched over and over.
-  if (may_fetch() && !rest_.is_resting()) {
-    // A node that founded the cluster alone may know no other node, and still need a snapshot.
-    const std::vector<NodeId>& known = sources_.all();
-    if (growth_.is_asking()) {
-      fetcher_.settle(learner_.settled_to(), growth_.with_further(known));
-    } else {
-      known.empty() ? fetcher_.settle(learner_.settled_to(), strangers_.with_trusted({}))
-                    : fetcher_.settle(learner_.settled_to(), known);
-    }
-  }
-  if (lacks_state()) {
-    const std::vector<NodeId>& right = fetcher_.right_sources();
-    fetcher_.fetch_state(failure_ != nullptr ? failure_->round : learner_.applied(),
-                         strangers_.with_trusted(right.empty() ? sources_.all() : right));
-  }
+  fetch_what_is_missing();
   learner_.emit_mark(shared_.options.rests ? electorates_.last_change().previous() : RoundNum(0));
   learner_.refresh_gaps();
   proposer_.tell_origins();

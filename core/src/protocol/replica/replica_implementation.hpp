@@ -220,6 +220,7 @@ class Replica::Implementation {
   void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
+  void fetch_what_is_missing();
   void apply_ready();
   void apply_up_to(RoundNum last);
   [[nodiscard]] bool extend_window(std::uint64_t rounds);

@@ -143,6 +143,26 @@ void Replica::Implementation::stop_serving() {
 
 // --- Fetching.
 
+void Replica::Implementation::fetch_what_is_missing() {
+  if (learner_.has_pending()) fetcher_.gap_below(learner_.end().previous());
+  // Entries are of no use before the genesis map is known, and would be fetched over and over.
+  if (may_fetch() && !rest_.is_resting()) {
+    const std::vector<NodeId>& known = sources_.all();
+    if (!growth_.is_asking() && !known.empty()) {
+      fetcher_.settle(learner_.settled_to(), known);
+    } else {
+      // A node that is a quorum alone may know no other node, or not those that are further.
+      fetcher_.settle(learner_.settled_to(), growth_.is_asking() ? growth_.with_further(known)
+                                                                 : strangers_.with_trusted({}));
+    }
+  }
+  if (lacks_state()) {
+    const std::vector<NodeId>& right = fetcher_.right_sources();
+    fetcher_.fetch_state(failure_ != nullptr ? failure_->round : learner_.applied(),
+                         strangers_.with_trusted(right.empty() ? sources_.all() : right));
+  }
+}
+
 void Replica::Implementation::on(From from, const Fetch& fetch) {
   if (growth_.has_open_claim(from.first)) return;
   // The files may hold later rounds than the answer would name (H32).
