@@ -231,6 +231,7 @@ constexpr Mutant kMutantList[] = {
     {"void-before-all-pledge", "H31 I30", "a party takes its own pledge for the decision"},
     {"pledge-with-any-ticket", "H31 I30", "a party pledges although it has restarted or refused"},
     {"pledge-forgotten", "H31 I30", "a restart releases a party from its pledge"},
+    {"repeated-query-is-a-restart", "H31 I16", "nobody is admitted after a skip"},
     {"void-forgotten", "H31 I30", "a restart forgets which rounds are void"},
     // --- Runs.
     {"run-passes-its-last-round", "I9", "a run gets rounds beyond those that it named", kRuns},

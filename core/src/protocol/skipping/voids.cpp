@@ -8,15 +8,17 @@ namespace synod::protocol {
 
 bool Voids::admits(NodeId from, Incarnation incarnation, const Message& message) {
   if (std::holds_alternative<VoidNote>(message)) return true;
-  const auto informed = informed_.find(from);
-  const bool is_informed = informed != informed_.end() && informed->second == incarnation;
+  const auto peer = peers_.find(from);
+  const bool is_informed = peer != peers_.end() && peer->second.informed == incarnation;
   if (!shared_.skips.voids.empty() && !is_informed) {
     tell({from}, true);
     return false;
   }
-  // The sender has restarted, perhaps from an older copy of its journal.
-  if (is_informed && std::holds_alternative<VoteQuery>(message)) {
-    informed_.erase(informed);
+  // A new start shows that the sender has restarted, perhaps from an older copy of its journal. A
+  // repeat does not: a node that is no member yet gets no answer, and repeats its query for good.
+  const auto* const query = std::get_if<VoteQuery>(&message);
+  if (is_informed && query != nullptr && query->start != peer->second.start) {
+    peer->second = {.informed = std::nullopt, .start = query->start};
     tell({from}, true);
   }
   if (shared_.skips.pledges.empty()) return true;
@@ -33,8 +35,8 @@ void Voids::on(NodeId from, Incarnation incarnation, const VoidNote& note, bool 
   if (is_trusted) add(note.rounds);
   if (shared_.skips.voids.empty()) return;
   if (std::ranges::includes(note.rounds, shared_.skips.voids)) {
-    if (informed_.size() >= 4 * std::size_t{shared_.options.limits.members_max}) informed_.clear();
-    informed_[from] = incarnation;
+    if (peers_.size() >= 4 * std::size_t{shared_.options.limits.members_max}) peers_.clear();
+    peers_[from].informed = incarnation;
   }
   if (note.answer_wanted) tell({from}, false);
 }
@@ -54,7 +56,7 @@ void Voids::add(const std::vector<RoundNum>& rounds) {
   std::erase_if(shared_.skips.pledges,
                 [this](const SkipAttempt& pledge) { return shared_.is_void(pledge.round); });
   if (voids.size() == before || learner_.is_replaying()) return;
-  informed_.clear();
+  peers_.clear();
   write();
   std::vector<NodeId> members = electorates_.members_left();
   std::erase(members, shared_.options.id);

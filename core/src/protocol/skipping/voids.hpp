@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "protocol/log/learner.hpp"
@@ -45,15 +46,20 @@ class Voids {
   void write_anew();
 
  private:
+  struct Peer {
+    std::optional<Incarnation> informed;  // This incarnation knows all void rounds.
+    std::uint64_t start = 0;              // Of the last VoteQuery that has called that into doubt.
+  };
+
   void write();
 
   Shared& shared_;
   const Electorates& electorates_;
   const Learner& learner_;
-  std::map<NodeId, Incarnation> informed_;  // These know all void rounds.
-  std::uint64_t sequence_ = 0;              // Of the last record, until it is durable.
+  std::map<NodeId, Peer> peers_;
+  std::uint64_t sequence_ = 0;  // Of the last record, until it is durable.
 
-  SYNOD_RECORDED(informed_, sequence_);
+  SYNOD_RECORDED(peers_, sequence_);
 };
 
 }  // namespace synod::protocol
