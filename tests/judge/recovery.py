@@ -81,7 +81,7 @@ def _start_new_cluster(cluster: Cluster, workload: Workload, first: Machine, clu
     for machine in cluster.members:
         machine.may_answer_wrongly = False
     cluster.start(first)
-    cluster.until(lambda: first.status().get("status") == "leading", f"{first} serves alone")
+    upkeep.wait_until_it_serves_alone(cluster, first)
     workload.read_all([first])
     first.take_image("the start of a new cluster")
     cluster.start(*cluster.members)

@@ -47,6 +47,16 @@ def attend_until(cluster: Cluster, condition: Callable[[], object], what: str) -
     cluster.until(holds, what)
 
 
+def wait_until_it_serves_alone(cluster: Cluster, first: Machine) -> None:
+    """A recovered log may end with entries that no node has applied, and that the first node cannot apply either."""
+    def serves() -> bool:
+        failed = {log: round for log in cluster.logs if (round := first.status(log).get("failed_round"))}
+        for log, round in failed.items():
+            cluster.story.counts["skips"] += _skip(cluster, first, log, round)
+        return not failed and first.status().get("status") == "leading"
+    cluster.until(serves, f"{first} serves alone")
+
+
 def wait_until_healthy(cluster: Cluster) -> None:
     attend_until(cluster, lambda: is_healthy(cluster), "`synod wait` succeeds at every node, and no group moves")
 
