@@ -5,6 +5,7 @@ add_library(synod_simulate_tool STATIC
   child.cpp
   decorate.cpp
   fleet.cpp
+  output_watch.cpp
   play.cpp
   report_text.cpp
   tool.cpp
@@ -14,6 +15,8 @@ synod_link_decorations(synod_simulate_tool)
 synod_compile_options(synod_simulate_tool)
 # Only these sources differ between subsets of the decorations.
 set_source_files_properties(decorate.cpp play.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# It sees the inside of a replica, so each change of the protocol compiles it again.
+set_source_files_properties(output_watch.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(TARGET synod::groups)
   set_source_files_properties(play.cpp PROPERTIES COMPILE_DEFINITIONS SYNOD_HAS_GROUPS)
 endif()

@@ -1,6 +1,6 @@
 #include "tools/simulate/play.hpp"
 
-#include "protocol/recording/output_watch.hpp"
+#include "tools/simulate/output_watch.hpp"
 
 #ifdef SYNOD_HAS_GROUPS
 #include "groups/tools/simulate/site_run.hpp"

@@ -8,8 +8,7 @@
 #include <synod/probe.hpp>
 
 #include "base/earliest.hpp"
-#include "protocol/recording/output_watch.hpp"
-#include "protocol/recording/recorder.hpp"
+#include "protocol/recording/recorder_wrapper.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -28,9 +27,19 @@ void Output::clear() {
   events.clear();
 }
 
+constinit thread_local RecorderWrapper* RecorderWrapper::current = nullptr;
+
+static std::unique_ptr<Recorder> recorder_for(const ReplicaOptions& options, StateMachine& state,
+                                              Voter& voter) {
+  std::unique_ptr<Recorder> recorder =
+      options.recording_bytes > 0 ? Recorder::make(state, voter, options.recording_bytes) : nullptr;
+  if (RecorderWrapper::current == nullptr) return recorder;
+  return RecorderWrapper::current->wrap(std::move(recorder), options.id, state, voter);
+}
+
 Replica::Replica(const ReplicaOptions& options, StateMachine& state, Voter& voter,
                  Recovered recovered, Timestamp now)
-    : recorder_(OutputWatch::recorder_for(options, state, voter)),
+    : recorder_(recorder_for(options, state, voter)),
       implementation_(std::make_unique<Implementation>(
           options, recorder_ ? recorder_->state() : state, recorder_ ? recorder_->voter() : voter,
           std::move(recovered), now)) {}

@@ -1,4 +1,4 @@
-#include "protocol/recording/output_watch.hpp"
+#include "tools/simulate/output_watch.hpp"
 
 #include <string>
 #include <type_traits>
@@ -7,14 +7,11 @@
 
 #include <synod/hash.hpp>
 
-#include "protocol/recording/recorder.hpp"
 #include "protocol/recording/tape.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
 namespace {
-
-constinit thread_local OutputWatch* current_watch = nullptr;
 
 // A tape takes only the first bytes of a text, so the texts for people are added whole.
 void pass_event(Tape& tape, Event& event) {
@@ -93,18 +90,15 @@ class WatchedRecorder final : public Recorder {
 
 }  // namespace
 
-OutputWatch::OutputWatch(Print print)
-    : print_(std::move(print)), outer_(std::exchange(current_watch, this)) {}
+OutputWatch::OutputWatch(Print print) : print_(std::move(print)), outer_(current) {
+  current = this;
+}
 
-OutputWatch::~OutputWatch() { current_watch = outer_; }
+OutputWatch::~OutputWatch() { current = outer_; }
 
-std::unique_ptr<Recorder> OutputWatch::recorder_for(const ReplicaOptions& options,
-                                                    StateMachine& state, Voter& voter) {
-  std::unique_ptr<Recorder> recorder =
-      options.recording_bytes > 0 ? Recorder::make(state, voter, options.recording_bytes) : nullptr;
-  if (current_watch == nullptr) return recorder;
-  return std::make_unique<WatchedRecorder>(*current_watch, options.id, std::move(recorder), state,
-                                           voter);
+std::unique_ptr<Recorder> OutputWatch::wrap(std::unique_ptr<Recorder> inner, NodeId node,
+                                            StateMachine& state, Voter& voter) {
+  return std::make_unique<WatchedRecorder>(*this, node, std::move(inner), state, voter);
 }
 
 void OutputWatch::add(NodeId node, Timestamp now, Timestamp deadline, Output& output,

@@ -10,14 +10,14 @@
 
 #include <synod/replica.hpp>
 
-namespace synod::protocol {
+#include "protocol/recording/recorder_wrapper.hpp"
 
-class Recorder;
+namespace synod::protocol {
 
 // Watches every replica that this thread constructs while the watch exists, and must outlive them.
 // The digest covers their messages, records, events, applied rounds and deadlines, in their order.
 // Of a payload, it covers the length and the first bytes.
-class OutputWatch {
+class OutputWatch final : private RecorderWrapper {
  public:
   using Print = std::function<void(std::string_view line)>;
 
@@ -29,18 +29,16 @@ class OutputWatch {
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
 
-  // The recorder through which a new replica must work, or null. It keeps a recording if the
-  // options ask for one, and shows each output to this thread's watch if there is one.
-  [[nodiscard]] static std::unique_ptr<Recorder> recorder_for(const ReplicaOptions& options,
-                                                              StateMachine& state, Voter& voter);
-
   // Adds the output that `node` has given at `now`, after which it wants a turn at `deadline`.
   void add(NodeId node, Timestamp now, Timestamp deadline, Output& output,
            std::vector<AppliedRun>& applied);
 
  private:
+  [[nodiscard]] std::unique_ptr<Recorder> wrap(std::unique_ptr<Recorder> inner, NodeId node,
+                                               StateMachine& state, Voter& voter) override;
+
   Print print_;
-  OutputWatch* outer_;
+  RecorderWrapper* outer_;
   std::uint64_t digest_ = 0;
 };
 
