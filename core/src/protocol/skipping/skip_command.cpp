@@ -85,7 +85,7 @@ void SkipCommand::watch() {
   }
   if (shared_.now < give_up_at_) return;
   std::string nodes;
-  for (const NodeId node : pledges_.awaited(attempt_)) nodes += " " + to_string(node);
+  for (const NodeId node : pledges_.awaited(attempt_)) nodes.append(" ").append(to_string(node));
   end((nodes.empty() ? "this node's disk does not answer"
                      : "these nodes no longer answer:" + nodes) +
           ". The attempt goes on. If a node is gone for good, repeat the command",
@@ -142,7 +142,7 @@ bool SkipCommand::has_quorums() const {
 
 std::string SkipCommand::words(const std::vector<NodeId>& vouched) const {
   std::string text = shared_.options.command + " skip " + to_string(attempt_.round) + " without";
-  for (const NodeId node : vouched) text += " " + to_string(node);
+  for (const NodeId node : vouched) text.append(" ").append(to_string(node));
   return text;
 }
 
