@@ -8,15 +8,20 @@
 
 namespace synod::groups {
 
-HostScrubber::HostScrubber(HostParts host, ScrubPace pace)
-    : host_(std::move(host)), pace_(pace), runtime_(host_.strand) {
+HostScrubber::HostScrubber(HostParts host, const Tuning& tuning)
+    : host_(std::move(host)), loop_(tuning), runtime_(host_.strand) {
   runtime_.on_wake([this] { step(); });
-  step_after(pace_.pause());
+  pause();
+}
+
+void HostScrubber::pause() {
+  loop_.pause_from(runtime_.now());
+  runtime_.wake_at(loop_.step_at());
 }
 
 void HostScrubber::step() {
   if (std::exchange(step_, nullptr) != nullptr) done_to_ = current_;
-  step_after(pace_.pause());
+  pause();
   GroupNodePtr node;
   std::tie(current_, node) = host_.machine.next_on_disk(done_to_);
   if (node == nullptr) {
@@ -24,7 +29,7 @@ void HostScrubber::step() {
     return;
   }
   step_ = std::make_shared<bool>();
-  node_in(node).core->post(&NodeCore::scrub_database, pace_.step_bytes(),
+  node_in(node).core->post(&NodeCore::scrub_database, loop_.step_bytes(),
                            back_at_host<std::uint64_t>(
                                host_, step_, [this](std::uint64_t bytes) { on_step_done(bytes); }));
 }
@@ -33,7 +38,8 @@ void HostScrubber::step() {
 void HostScrubber::on_step_done(std::uint64_t bytes) {
   step_ = nullptr;
   if (bytes == 0) done_to_ = current_;
-  step_after(pace_.wait_after(bytes == 0 ? pace_.step_bytes() : bytes));
+  loop_.end_step(runtime_.now(), bytes == 0 ? loop_.step_bytes() : bytes);
+  runtime_.wake_at(loop_.step_at());
 }
 
 }  // namespace synod::groups

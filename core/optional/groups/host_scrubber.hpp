@@ -7,7 +7,7 @@
 #include <synod/asio_runtime.hpp>
 
 #include "groups/backup/host_parts.hpp"
-#include "node/storage/scrub_pace.hpp"
+#include "node/storage/scrub_loop.hpp"
 
 namespace synod::groups {
 
@@ -15,16 +15,16 @@ namespace synod::groups {
 // acts on what a step finds. A node that does not answer within a pause loses its turn.
 class HostScrubber {
  public:
-  // Requires: pace.is_on().
-  HostScrubber(HostParts host, ScrubPace pace);
+  // Requires: the scrub is on, and `tuning` outlives the scrubber.
+  HostScrubber(HostParts host, const Tuning& tuning);
 
  private:
   void step();
   void on_step_done(std::uint64_t bytes);
-  void step_after(Duration wait) { runtime_.wake_at(runtime_.now().after(wait)); }
+  void pause();
 
   HostParts host_;
-  const ScrubPace pace_;
+  ScrubLoop loop_;
   AsioRuntime runtime_;
   GroupId done_to_;             // The last group that this pass has left behind.
   GroupId current_;             // Of the last step.

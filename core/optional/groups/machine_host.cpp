@@ -180,8 +180,9 @@ void MachineHost::start_groups(const std::vector<GroupId>& stored, MachineLife::
   backups_ = std::make_unique<HostBackups>(parts, regular_backups_);
   imports_ = std::make_unique<HostImports>(parts, *storages_);
   imports_->start();
-  const ScrubPace pace(workshop_.inherited().tuning);
-  if (storages_->scrubs() && pace.is_on() && !disk_kinds_.empty()) scrubber_.emplace(parts, pace);
+  const Tuning& tuning = workshop_.inherited().tuning;
+  if (storages_->scrubs() && tuning.scrub_bytes_per_second > 0 && !disk_kinds_.empty())
+    scrubber_.emplace(parts, tuning);
   machines()->post(&NodeCore::wait_stopped, std::move(on_stopped));
 }
 

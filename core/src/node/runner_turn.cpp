@@ -289,7 +289,7 @@ void Runner::take_output() {
   if (replica_->incarnation() != options_.replica.incarnation) {
     options_.replica.incarnation = replica_->incarnation();
     communicator_.become(options_.replica.incarnation);
-    storage_work_.note_damage();
+    storage_work_.note_lost_votes();
   }
   if (const std::string& violation = replica_->violation(); !violation.empty()) {
     // A newer program may continue where one that is too old has stopped.

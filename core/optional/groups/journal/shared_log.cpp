@@ -238,7 +238,7 @@ void SharedLog::seal() {
                 }));
 }
 
-void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
+void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done, std::function<bool()> may_compact) {
   if (inventory_->is_scrubbing()) {
     return inventory_->scrub(bytes_max,
                              guarded([this, done = std::move(done)](Scrubbed result) mutable {
@@ -248,9 +248,11 @@ void SharedLog::scrub(std::uint64_t bytes_max, ScrubDone done) {
   }
   // The journal reports damage until a compaction has replaced it, so a report during one is old,
   // or comes again.
-  auto scrubbed = [this, done = std::move(done)](Scrubbed result) mutable {
+  auto scrubbed = [this, done = std::move(done),
+                   may_compact = std::move(may_compact)](Scrubbed result) mutable {
     if (!result.damage.empty()) {
-      wants_compaction_ = wants_compaction_ || !is_compacting();
+      if (!wants_compaction_ && !is_compacting())
+        wants_compaction_ = may_compact == nullptr || may_compact();
       is_stalled_ = false;
       schedule();
     }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -67,7 +68,8 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   void mark_durable();
   // Does nothing if an earlier call covers this batch, which counts as status().batches does.
   void mark_durable(std::uint64_t batch);
-  void scrub(std::uint64_t bytes_max, ScrubDone done);
+  // Damage in the journal starts a compaction, if `may_compact` is null or agrees.
+  void scrub(std::uint64_t bytes_max, ScrubDone done, std::function<bool()> may_compact = nullptr);
   void keep_free(StoredGroup& group, std::uint64_t bytes);
   void fail(const absl::Status& status);
 

@@ -2,28 +2,30 @@
 
 #include <algorithm>
 #include <limits>
-#include <utility>
-
-#include "node/storage/scrub_pace.hpp"
 
 namespace synod::groups::shared_format {
 namespace {
 
-std::string snapshot_of(std::uint64_t group) {
-  return "the snapshot of " + describe(GroupId(group));
+std::string name_of_part(ScrubLoop::Part part) {
+  return part.has_value() ? std::string("the snapshot of ").append(describe(GroupId(*part)))
+                          : "the shared journal";
 }
 
 }  // namespace
 
 void SharedScrubber::start() {
-  if (const ScrubPace rule(hooks_.tuning); rule.is_on()) driver_.scrub_after(rule.pause());
+  loop_.start(runtime_.now());
+  if (loop_.is_on()) driver_.arm();
 }
 
 void SharedScrubber::step() {
+  loop_.set_step_at(Timestamp::max());
   if (!log_.failure().ok()) return;
-  const std::uint64_t bytes_max = ScrubPace(hooks_.tuning).step_bytes();
+  const std::uint64_t bytes_max = loop_.step_bytes();
   if (!next_group_.has_value()) {
-    return log_.scrub(bytes_max, [this](const Scrubbed& scrubbed) { on_log_checked(scrubbed); });
+    return log_.scrub(
+        bytes_max, [this](const Scrubbed& scrubbed) { on_log_checked(scrubbed); },
+        [this] { return loop_.begins_repair(ScrubLoop::kJournal, runtime_.now()); });
   }
   const auto& groups = log_.table().groups();
   const auto next =
@@ -38,58 +40,46 @@ void SharedScrubber::step() {
 }
 
 void SharedScrubber::on_log_checked(const Scrubbed& scrubbed) {
-  const bool was_damaged = std::exchange(is_log_damaged_, !scrubbed.damage.empty());
-  if (is_log_damaged_) {
-    if (!was_damaged) {
-      note_damage("the shared journal is damaged (" + scrubbed.damage + ")",
-                  "it is written anew from memory");
-    }
-    return driver_.scrub_after(hooks_.tuning.storage_retry);
+  loop_.end_step(runtime_.now(), scrubbed.bytes);
+  if (scrubbed.damage.empty()) {
+    if (loop_.note_repair(ScrubLoop::kJournal)) report_repair(ScrubLoop::kJournal);
+    if (scrubbed.is_last) next_group_ = 0;
+  } else {
+    note_damage(ScrubLoop::kJournal, scrubbed.damage);
+    loop_.retry(runtime_.now());
   }
-  if (was_damaged) note_repair("the shared journal");
-  if (scrubbed.is_last) next_group_ = 0;
-  pace(scrubbed.bytes);
+  driver_.arm();
 }
 
 void SharedScrubber::on_file_checked(std::uint64_t group, const Scrubbed& scrubbed) {
+  loop_.end_step(runtime_.now(), scrubbed.bytes);
   if (!scrubbed.damage.empty()) {
-    if (!damaged_before_.contains(group)) {
-      note_damage(snapshot_of(group) + " is damaged (" + scrubbed.damage + ")",
-                  "the group takes a new one");
-    }
-    damaged_.insert(group);
-    if (hooks_.take_snapshot != nullptr) hooks_.take_snapshot(GroupId(group));
+    note_damage(group, scrubbed.damage);
+    if (hooks_.take_snapshot != nullptr && loop_.begins_repair(group, runtime_.now()))
+      hooks_.take_snapshot(GroupId(group));
   }
   if (scrubbed.is_last && group == std::numeric_limits<std::uint64_t>::max()) return end_pass();
   if (scrubbed.is_last) next_group_ = group + 1;
-  pace(scrubbed.bytes);
+  driver_.arm();
 }
 
 void SharedScrubber::end_pass() {
-  for (const std::uint64_t group : damaged_before_) {
-    if (!damaged_.contains(group)) note_repair(snapshot_of(group));
-  }
-  if (damaged_.empty()) ++status_.passes;
-  damaged_before_ = std::exchange(damaged_, {});
+  for (const ScrubLoop::Part part : loop_.end_pass()) report_repair(part);
   next_group_.reset();
   start();
 }
 
-void SharedScrubber::note_damage(const std::string& what, const std::string& cure) {
-  ++status_.damage_found;
-  driver_.log(LogLevel::kWarning,
-              what + ", so " + cure +
-                  ". Do not restart this machine before it reports the repair, and check the disk");
+void SharedScrubber::note_damage(ScrubLoop::Part part, const std::string& damage) {
+  if (!loop_.note_damage(part)) return;
+  driver_.log(
+      LogLevel::kWarning,
+      name_of_part(part) + " is damaged (" + damage + "), so " +
+          (part.has_value() ? "the group takes a new one" : "it is written anew from memory") +
+          ". Do not restart this machine before it reports the repair, and check the disk");
 }
 
-void SharedScrubber::note_repair(const std::string& what) {
-  ++status_.damage_repaired;
-  driver_.log(LogLevel::kInfo, what + " is repaired");
-}
-
-void SharedScrubber::pace(std::uint64_t bytes) {
-  status_.bytes += bytes;
-  driver_.scrub_after(ScrubPace(hooks_.tuning).wait_after(bytes));
+void SharedScrubber::report_repair(ScrubLoop::Part part) {
+  driver_.log(LogLevel::kInfo, name_of_part(part) + " is repaired");
 }
 
 }  // namespace synod::groups::shared_format

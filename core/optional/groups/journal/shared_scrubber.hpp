@@ -3,24 +3,25 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 
 #include <synod/groups/storage_hooks.hpp>
 #include <synod/log.hpp>
+#include <synod/runtime.hpp>
 
 #include "groups/journal/shared_log.hpp"
+#include "node/storage/scrub_loop.hpp"
 
 namespace synod::groups::shared_format {
 
 // A pass reads the log, and then the groups' files. The log repairs itself. For a damaged file,
-// each pass asks its group for a snapshot. No other group notices anything.
+// the scrubber asks its group for a snapshot. No other group notices anything.
 class SharedScrubber {
  public:
   class Driver {
    public:
-    // Call step() after this time, once.
-    virtual void scrub_after(Duration wait) = 0;
+    // The scrubber's deadline has changed.
+    virtual void arm() = 0;
     virtual void log(LogLevel level, std::string text) = 0;
 
    protected:
@@ -28,31 +29,27 @@ class SharedScrubber {
   };
 
   // The arguments outlive the scrubber, and the log completes nothing after that.
-  SharedScrubber(SharedLog& log, const StorageHooks& hooks, Driver& driver)
-      : log_(log), hooks_(hooks), driver_(driver) {}
+  SharedScrubber(SharedLog& log, const StorageHooks& hooks, Runtime& runtime, Driver& driver)
+      : log_(log), hooks_(hooks), runtime_(runtime), driver_(driver) {}
 
-  // The first pass follows after a pause, because a start has just read everything.
   void start();
+  [[nodiscard]] Timestamp deadline() const { return loop_.step_at(); }
   void step();
-  [[nodiscard]] const ScrubStatus& status() const { return status_; }
+  [[nodiscard]] const ScrubStatus& status() const { return loop_.status(); }
 
  private:
   void on_log_checked(const Scrubbed& scrubbed);
   void on_file_checked(std::uint64_t group, const Scrubbed& scrubbed);
   void end_pass();
-  void note_damage(const std::string& what, const std::string& cure);
-  void note_repair(const std::string& what);
-  void pace(std::uint64_t bytes);
+  void note_damage(ScrubLoop::Part part, const std::string& damage);
+  void report_repair(ScrubLoop::Part part);
 
   SharedLog& log_;
   const StorageHooks& hooks_;
+  Runtime& runtime_;
   Driver& driver_;
-  ScrubStatus status_;
+  ScrubLoop loop_{hooks_.tuning};            // A group's file has the number of the group.
   std::optional<std::uint64_t> next_group_;  // Empty while the pass reads the log.
-  bool is_log_damaged_ = false;
-  // The groups with a damaged file, in the last pass and in this one.
-  std::set<std::uint64_t> damaged_before_;
-  std::set<std::uint64_t> damaged_;
 };
 
 }  // namespace synod::groups::shared_format

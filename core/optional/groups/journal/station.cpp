@@ -207,11 +207,6 @@ void JournalStation::set_hang(bool hangs) {
   if (hooks_.on_hang != nullptr) hooks_.on_hang(hangs);
 }
 
-void JournalStation::scrub_after(Duration wait) {
-  scrub_at_ = runtime_->now().after(wait);
-  arm();
-}
-
 void JournalStation::on_wake() {
   const Timestamp now = runtime_->now();
   if (hangs_at() <= now) set_hang(true);
@@ -219,14 +214,13 @@ void JournalStation::on_wake() {
     mark_at_ = Timestamp::max();
     journal_.mark_durable();
   }
-  if (scrub_at_ <= now) {
-    scrub_at_ = Timestamp::max();
-    scrubber_.step();
-  }
+  if (scrubber_.deadline() <= now) scrubber_.step();
   arm();
 }
 
-void JournalStation::arm() { runtime_->wake_at(std::min({hangs_at(), mark_at_, scrub_at_})); }
+void JournalStation::arm() {
+  runtime_->wake_at(std::min({hangs_at(), mark_at_, scrubber_.deadline()}));
+}
 
 void JournalStation::log(LogLevel level, std::string text) {
   LogRecord record{.level = level, .source = name_, .text = std::move(text)};

@@ -62,7 +62,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   void on_batch_begun() override;
   void on_batch_ended() override;
   void on_failure(const absl::Status& failure) override;
-  void scrub_after(Duration wait) override;
+  void arm() override;
   void log(LogLevel level, std::string text) override;
 
   // Runs `work` when the group has no creation or removal under way.
@@ -73,7 +73,6 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   void set_hang(bool hangs);
   [[nodiscard]] Timestamp hangs_at() const;
   void on_wake();
-  void arm();
 
   std::unique_ptr<Runtime> runtime_;
   std::unique_ptr<FileSystem> files_;
@@ -82,14 +81,13 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   StorageHooks hooks_;
   SharedJournal journal_;
   shared_format::SharedLog& log_;
-  shared_format::SharedScrubber scrubber_{log_, hooks_, *this};
+  shared_format::SharedScrubber scrubber_{log_, hooks_, *runtime_, *this};
   bool is_loaded_ = false;
   std::map<GroupId, std::vector<absl::AnyInvocable<void()>>>
       changing_;  // With the work that waits.
 
   Timestamp began_at_ = Timestamp::max();  // Of the batch that is under way.
   Timestamp mark_at_ = Timestamp::max();
-  Timestamp scrub_at_ = Timestamp::max();
   Timestamp measure_at_;
   bool hangs_ = false;
   DiskStatus disk_;

@@ -5,36 +5,48 @@
 
 #include <synod/probe.hpp>
 
-#include "node/storage/scrub_pace.hpp"
-
 namespace synod {
-namespace {
-
-constexpr int kRepairDoublingsMax = 8;
-
-}  // namespace
-
-Duration Scrubber::pause() const { return ScrubPace(shared_.options.replica).pause(); }
-
-void Scrubber::start() {
-  if (ScrubPace(shared_.options.replica).is_on()) check_at_ = shared_.now.after(pause());
-}
 
 void Scrubber::note_damage() {
-  if (status_.has_damage()) return;
-  ++status_.damage_found;
-  if (shared_.options.replica.scrub_bytes_per_second == 0) ++status_.damage_repaired;
+  loop_.note_damage(ScrubLoop::kJournal);
+  awaits_checkpoint_ = true;
+  checkpoint_.reset();
+  look_for_cure();
+}
+
+void Scrubber::note_lost_votes() {
+  loop_.note_damage(ScrubLoop::kJournal);
+  awaits_admission_ = true;
+}
+
+void Scrubber::await_cure() {
+  if (!shared_.active()) return;
+  const ReplicaView view = shared_.replica->view();
+  // A checkpoint replaces the older files only once its snapshot is durable too.
+  if (checkpoint_.has_value() && *checkpoint_ <= schedule_.saved_round())
+    awaits_checkpoint_ = false;
+  if (!view.is_unsure) awaits_admission_ = false;
+  if (awaits_checkpoint_) {
+    // A node that has fetched its lost entries takes a snapshot by itself, within this pause.
+    if (view.floor == RoundNum(0) && deadline() == Timestamp::max()) loop_.pause_from(shared_.now);
+    return;
+  }
+  loop_.set_step_at(Timestamp::max());
+  if (awaits_admission_) return;
+  loop_.note_repair(ScrubLoop::kJournal);
+  loop_.end_pass();
 }
 
 void Scrubber::run_timers() {
-  if (shared_.now < check_at_) return;
+  if (shared_.now < deadline()) return;
   // The start has reported this damage, and no checkpoint can replace it yet.
   if (shared_.replica->view().floor != RoundNum(0)) return start();
-  check_at_ = Timestamp::max();
+  if (!loop_.is_on()) return ask_for_repair();
+  loop_.set_step_at(Timestamp::max());
   const auto done = [this, alive = std::weak_ptr<bool>(alive_)](const Scrubbed& scrubbed) {
     if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on(scrubbed); });
   };
-  const std::uint64_t bytes_max = ScrubPace(shared_.options.replica).step_bytes();
+  const std::uint64_t bytes_max = loop_.step_bytes();
   if (!storage_.scrub(bytes_max, done)) check_snapshot(bytes_max, done);
 }
 
@@ -55,38 +67,30 @@ void Scrubber::check_snapshot(std::uint64_t bytes_max, ScrubDone done) {
 }
 
 void Scrubber::on(const Scrubbed& scrubbed) {
-  status_.bytes += scrubbed.bytes;
-  if (!scrubbed.damage.empty()) return on_damage(scrubbed.damage);
-  if (status_.has_damage()) {
+  loop_.end_step(shared_.now, scrubbed.bytes);
+  if (!scrubbed.damage.empty()) {
+    if (loop_.note_damage(ScrubLoop::kJournal)) {
+      SYNOD_MARK("scrubber.finds-damage");
+      driver_.show(Warning{"this node's storage is damaged (" + scrubbed.damage +
+                           "), so the node writes it anew from memory. Do not restart the node "
+                           "before it reports the repair, and check the disk"});
+    }
+    return ask_for_repair();
+  }
+  if (loop_.note_repair(ScrubLoop::kJournal)) {
     SYNOD_MARK("scrubber.sees-the-repair");
-    ++status_.damage_repaired;
     driver_.show(Warning{"this node has repaired its storage"});
   }
-  Duration wait = ScrubPace(shared_.options.replica).wait_after(scrubbed.bytes);
-  if (scrubbed.is_last) {
-    ++status_.passes;
-    repairs_ = 0;
-    may_repair_at_ = shared_.now;
-    if (!SYNOD_BUGGIFY("scrubber.hardly-pauses")) wait += pause();
-  }
-  check_at_ = shared_.now.after(wait);
+  if (!scrubbed.is_last) return;
+  loop_.end_pass();
+  if (!SYNOD_BUGGIFY("scrubber.hardly-pauses")) loop_.pause_from(loop_.step_at());
 }
 
-void Scrubber::on_damage(const std::string& damage) {
-  check_at_ = shared_.now.after(shared_.options.replica.storage_retry);
-  if (!status_.has_damage()) {
-    SYNOD_MARK("scrubber.finds-damage");
-    ++status_.damage_found;
-    driver_.show(Warning{"this node's storage is damaged (" + damage +
-                         "), so the node writes it anew from memory. Do not restart the node "
-                         "before it reports the repair, and check the disk"});
-  }
+void Scrubber::ask_for_repair() {
+  loop_.retry(shared_.now);
   const bool is_saving = shared_.replica->view().snapshots.work != SnapshotWork::kNone;
-  if (shared_.now < may_repair_at_ || is_saving || schedule_.is_about_to_free()) return;
-  // A disk that damages every new file must not keep the node busy with snapshots.
-  may_repair_at_ = shared_.now.after(pause() * (1 << repairs_));
-  repairs_ = std::min(repairs_ + 1, kRepairDoublingsMax);
-  shared_.step(protocol::TakeSnapshot{});
+  if (is_saving || schedule_.is_about_to_free()) return;
+  if (loop_.begins_repair(ScrubLoop::kJournal, shared_.now)) shared_.step(protocol::TakeSnapshot{});
 }
 
 }  // namespace synod

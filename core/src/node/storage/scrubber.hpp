@@ -2,20 +2,23 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include <synod/node_status.hpp>
 #include <synod/storage.hpp>
 
 #include "node/shared/runner_shared.hpp"
+#include "node/storage/scrub_loop.hpp"
 #include "node/storage/snapshot_schedule.hpp"
 #include "node/storage/storage_driver.hpp"
 
 namespace synod {
 
-// Has at most one check under way, and paces them by Tuning::scrub_bytes_per_second. While the
-// storage reports damage, it asks the replica for snapshots: each comes with a checkpoint, and the
-// two replace all that the storage held. It warns once of the damage, and once of the repair.
+// While the storage is damaged, it asks the replica for snapshots: each comes with a checkpoint,
+// and the two replace all that the storage held. A check that finds damage warns once, and so does
+// the first sound check after it. With the scrub off there are no checks, so damage counts as
+// repaired only when the node has seen its cure.
 class Scrubber {
  public:
   Scrubber(const RunnerShared& shared, StorageDriver& driver, Storage& storage,
@@ -24,30 +27,37 @@ class Scrubber {
   Scrubber(const Scrubber&) = delete;
   Scrubber& operator=(const Scrubber&) = delete;
 
-  // The first pass follows after a pause, because a start has just read everything.
-  void start();
-  // Counts damage that the start or a peer has found. The next sound check counts its repair.
+  void start() { loop_.start(shared_.now); }
+  // The start or a read for a peer has met a damaged file. A snapshot with its checkpoint cures it.
   void note_damage();
-  [[nodiscard]] Timestamp deadline() const { return check_at_; }
+  // The disk has forgotten votes. The node's admission with a new incarnation cures that.
+  void note_lost_votes();
+  void note_checkpoint(RoundNum round) { checkpoint_ = round; }
+  // Call it after each write and each saved snapshot.
+  void look_for_cure() {
+    if (status().has_damage() && !loop_.is_on()) await_cure();
+  }
+  [[nodiscard]] Timestamp deadline() const { return loop_.step_at(); }
   void run_timers();
-  [[nodiscard]] const ScrubStatus& status() const { return status_; }
+  [[nodiscard]] const ScrubStatus& status() const { return loop_.status(); }
 
  private:
   void check_snapshot(std::uint64_t bytes_max, ScrubDone done);
   void on(const Scrubbed& scrubbed);
-  void on_damage(const std::string& damage);
-  [[nodiscard]] Duration pause() const;
+  void ask_for_repair();
+  void await_cure();
 
   const RunnerShared& shared_;
   StorageDriver& driver_;
   Storage& storage_;
   const SnapshotSchedule& schedule_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
-  ScrubStatus status_;
-  Timestamp check_at_ = Timestamp::max();  // max() while a check is under way.
-  Timestamp may_repair_at_;
-  int repairs_ = 0;                    // Attempts since the last pass without damage.
+  ScrubLoop loop_{shared_.options.replica};
   std::uint64_t snapshot_offset_ = 0;  // For a storage without a check of its own.
+  // These three matter only with the scrub off.
+  bool awaits_checkpoint_ = false;
+  bool awaits_admission_ = false;
+  std::optional<RoundNum> checkpoint_;  // The last one that was written since the damage.
 };
 
 }  // namespace synod

@@ -141,6 +141,8 @@ void StorageWork::on_write_done(const absl::Status& status) {
   const std::uint64_t bytes = batch.entry_bytes > 0 ? sectors * sector : 0;
   batch.batch.checkpoint ? schedule_.checkpoint_written(batch.batch.checkpoint_round)
                          : schedule_.entries_written(bytes);
+  if (batch.batch.checkpoint) scrubber_.note_checkpoint(batch.batch.checkpoint_round);
+  scrubber_.look_for_cure();
   const std::uint64_t sequence = batch.sequence;
   writes_.written(leaving_);
   shared_.memory.unwritten_bytes = writes_.bytes();
@@ -241,6 +243,7 @@ void StorageWork::on_part_saved(const absl::Status& status) {
   schedule_.part_saved(part.size_min);
   if (part.is_last) schedule_.saved({part.round, part.size_min});
   if (part.is_last) holds_.saved({part.round, part.size_min});
+  if (part.is_last) scrubber_.look_for_cure();
   shared_.step(protocol::PartSaved{});
 }
 

@@ -76,6 +76,7 @@ class StorageWork {
   void expect_stubs() { schedule_.expect_stubs(); }
   void start_scrubbing() { scrubber_.start(); }
   void note_damage() { scrubber_.note_damage(); }
+  void note_lost_votes() { scrubber_.note_lost_votes(); }
 
   [[nodiscard]] std::uint64_t snapshot_bytes() const { return schedule_.last_size(); }
   [[nodiscard]] DiskStatus status(Timestamp now) const;

@@ -7,6 +7,7 @@
 #include <synod/detail/state_store.hpp>
 
 #include "node/shared/runner_shared.hpp"
+#include "node/storage/scrub_loop.hpp"
 #include "node/storage/storage_driver.hpp"
 
 namespace synod {
@@ -16,25 +17,25 @@ namespace synod {
 class StoreScrubber {
  public:
   StoreScrubber(const RunnerShared& shared, StorageDriver& driver)
-      : shared_(shared), driver_(driver) {}
+      : shared_(shared), driver_(driver) {
+    loop_.set_step_at(Timestamp());
+  }
   StoreScrubber(const StoreScrubber&) = delete;
   StoreScrubber& operator=(const StoreScrubber&) = delete;
 
   [[nodiscard]] Timestamp deadline() const {
-    return phase_ == Phase::kBetweenSteps ? step_at_ : Timestamp::max();
+    return is_in_pass_ ? loop_.step_at() : Timestamp::max();
   }
   void run_timers(StoreLife& store);
 
  private:
-  enum class Phase { kPausing, kStepping, kBetweenSteps };
-
   void on_step_done(std::uint64_t bytes);
 
   const RunnerShared& shared_;
   StorageDriver& driver_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
-  Phase phase_ = Phase::kPausing;
-  Timestamp step_at_;
+  ScrubLoop loop_{shared_.options.replica};
+  bool is_in_pass_ = false;
 };
 
 }  // namespace synod

@@ -42,6 +42,7 @@ class Site {
     budget = std::make_shared<groups::MemoryBudget>(budget_bytes);
     groups::StorageHooks hooks = hooks_of(budget);
     hooks.tuning = tuning;
+    if (take_snapshot != nullptr) hooks.take_snapshot = take_snapshot;
     hooks.on_hang = [this](bool now) { hangs.push_back(now); };
     hooks.on_failure = [this](const absl::Status& why) { failures.push_back(why); };
     hooks.log = [this](const LogRecord& record) { log += record.text + "\n"; };
@@ -67,6 +68,7 @@ class Site {
 
   std::uint64_t budget_bytes = 1u << 20;
   Tuning tuning = {.scrub_bytes_per_second = 0};
+  std::function<void(GroupId)> take_snapshot;  // If set, it gets the requests, not the groups.
   SimulatedDisk disk;
   std::shared_ptr<groups::MemoryBudget> budget;
   std::shared_ptr<JournalStation> station;

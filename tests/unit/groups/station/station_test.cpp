@@ -120,6 +120,39 @@ TEST_F(Station, AScrubHasTheLogAndALargeSnapshotRepairedAtItsRate) {
   expect_all_after_a_restart(3);
 }
 
+TEST_F(Station, AScrubAsksForASnapshotLessAndLessOften) {
+  int requests = 0;
+  adjust_ = [&](Site& each) {
+    each.tuning.scrub_bytes_per_second = 1u << 20;
+    each.take_snapshot = [&](GroupId /*group*/) { ++requests; };
+  };
+  state_bytes_ = 30'000;
+  start(1, 1);
+  append_in_step(1, 1, 2, 100);
+  node(1, 1).runner.take_snapshot([](const auto& /*saved*/) {});
+  world_.run_for(std::chrono::seconds(1));
+  ASSERT_TRUE(site().disk.rot(file_named("group-"), 20'000));
+  ASSERT_TRUE(wait([&] { return requests == 1; }));
+  // The waits are 5, 10, 20, 40 and 80 seconds, and a pass comes every 5 seconds.
+  world_.run_for(std::chrono::seconds(150));
+  EXPECT_EQ(requests, 5);
+  EXPECT_EQ(site().station->status().disk.scrub.damage_found, 1u);
+}
+
+TEST_F(Station, AScrubRewritesALogThatIsDamagedAgainAtOnceLessAndLessOften) {
+  adjust_ = [](Site& each) { each.tuning.scrub_bytes_per_second = 1u << 20; };
+  start(1, 1);
+  append_in_step(1, 1, 2, 100);
+  const auto damage_until_repair = [this](std::uint64_t times) {
+    ASSERT_TRUE(site().disk.rot(file_named("segment-"), 20));
+    ASSERT_TRUE(wait([&] { return site().station->status().disk.scrub.damage_repaired == times; }));
+  };
+  damage_until_repair(1);
+  const Timestamp first = world_.now();
+  for (std::uint64_t times = 2; times <= 4; ++times) damage_until_repair(times);
+  EXPECT_GE(world_.now().since(first), std::chrono::seconds(5 + 10 + 20));
+}
+
 // The capacity decides which write is the first that finds no space.
 class SmallDisk : public Station, public ::testing::WithParamInterface<std::uint64_t> {};
 INSTANTIATE_TEST_SUITE_P(Station, SmallDisk,

@@ -71,6 +71,48 @@ TEST_F(ScrubberTest, WarnsOnceAndAsksForSnapshotsLessAndLessOften) {
   EXPECT_EQ(scrubber.status().damage_repaired, 1u);
 }
 
+TEST_F(ScrubberTest, WhenOffAsksForSnapshotsUntilOneHasReplacedTheDamage) {
+  options.replica.scrub_bytes_per_second = 0;
+  scrubber.note_checkpoint(RoundNum(5));
+  scrubber.note_damage();
+  run_for(5 + 5 + 10 + 20 + 39);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 4u);
+  EXPECT_TRUE(scrubber.status().has_damage());
+
+  scrubber.note_checkpoint(RoundNum(9));
+  scrubber.look_for_cure();
+  EXPECT_TRUE(scrubber.status().has_damage());
+  schedule.saved({RoundNum(9), kSize});
+  scrubber.look_for_cure();
+  EXPECT_EQ(scrubber.status().damage_repaired, 1u);
+  EXPECT_EQ(scrubber.status().bytes + scrubber.status().passes, 0u);
+  EXPECT_EQ(scrubber.deadline(), Timestamp::max());
+}
+
+TEST_F(ScrubberTest, WhenOffAsksForNoSnapshotWhileEntriesAreMissing) {
+  options.replica.scrub_bytes_per_second = 0;
+  script().view.floor = RoundNum(7);
+  scrubber.note_damage();
+  EXPECT_EQ(scrubber.deadline(), Timestamp::max());
+  script().view.floor = RoundNum(0);
+  scrubber.look_for_cure();
+  run_for(5);
+  EXPECT_EQ(script().count<protocol::TakeSnapshot>(), 1u);
+}
+
+TEST_F(ScrubberTest, WhenOffCountsLostVotesAsRepairedAtTheAdmission) {
+  options.replica.scrub_bytes_per_second = 0;
+  script().view.is_unsure = true;
+  scrubber.note_lost_votes();
+  scrubber.note_checkpoint(RoundNum(5));
+  scrubber.look_for_cure();
+  EXPECT_TRUE(scrubber.status().has_damage());
+  EXPECT_EQ(scrubber.deadline(), Timestamp::max());
+  script().view.is_unsure = false;
+  scrubber.look_for_cure();
+  EXPECT_EQ(scrubber.status().damage_repaired, 1u);
+}
+
 TEST_F(ScrubberTest, TakesALackOfDescriptorsForNoDamage) {
   storage.read_status = absl::ResourceExhaustedError("no file descriptor");
   scrubber.start();

@@ -105,6 +105,24 @@ TEST_F(StorageWorkTest, DoesNotBlameSpaceForALackOfDescriptors) {
                                      "on open files (ulimit -n)"});
 }
 
+TEST_F(StorageWorkTest, WithoutAScrubOnlyACheckpointRepairsDamage) {
+  options.replica.scrub_bytes_per_second = 0;
+  work->note_damage();
+  write_vote();
+  ASSERT_TRUE(storage.complete());
+  EXPECT_TRUE(work->status(now).scrub.has_damage());
+
+  protocol::Output output;
+  output.records.emplace_back(IdentityRecord{Incarnation(1)});
+  output.sequence = 2;
+  output.checkpoint = true;
+  work->gather(output);
+  work->want_all();
+  work->start_write();
+  ASSERT_TRUE(storage.complete());
+  EXPECT_EQ(work->status(now).scrub.damage_repaired, 1u);
+}
+
 TEST_F(StorageWorkTest, IgnoresAWriteThatEndsAfterIt) {
   write_vote();
   work.reset();
