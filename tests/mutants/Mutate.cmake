@@ -15,7 +15,7 @@ function(synod_write_mutated_copies)
   string(REPLACE "\n" ";" files "${files}")
   file(GLOB tables CONFIGURE_DEPENDS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/substitutions/*.toml)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
-               ${script} ${tables} ${files} core/src/base/mutants.cpp)
+               ${script} ${tables} ${files} tests/mutants/mutants.cpp)
   set(SYNOD_MUTATED_FILES ${files} PARENT_SCOPE)
 endfunction()
 

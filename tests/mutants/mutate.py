@@ -14,7 +14,7 @@ import typing
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SUBSTITUTIONS = "tests/mutants/substitutions"
-NAMES = "core/src/base/mutants.cpp"
+NAMES = "tests/mutants/mutants.cpp"
 PREAMBLE = '#include "base/mutants.hpp"\n#line 1\n'
 
 
