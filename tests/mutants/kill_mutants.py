@@ -75,7 +75,8 @@ class Build:
         return Run(done.returncode, done.stdout)
 
     def mutants(self):
-        return [Mutant(*line.split("\t")) for line in self.run(self.simulate, "--mutants").text.splitlines()]
+        lines = self.run(self.simulate, "--mutants").text.splitlines()
+        return [Mutant(*line.split("\t")) for line in lines if "\t" in line]
 
     def has_mutant(self, name):
         return self.run(self.simulate, "--mutant", name, "--mutants").status == 0

@@ -419,8 +419,6 @@ constexpr Mutant kMutantList[] = {
 
 constinit const std::span<const Mutant> kMutants = kMutantList;
 
-#ifdef SYNOD_MUTANTS
-
 constinit std::uint64_t mutants_internal::chosen = 0;
 
 bool choose_mutant(std::string_view name) {
@@ -433,13 +431,5 @@ bool choose_mutant(std::string_view name) {
 }
 
 bool has_mutants() { return true; }
-
-#else
-
-bool choose_mutant(std::string_view /*name*/) { return false; }
-
-bool has_mutants() { return false; }
-
-#endif
 
 }  // namespace synod

@@ -10,4 +10,4 @@ synod_add_test(trace_test LABEL traces
     harness/scripted_state.cpp
     harness/stage.cpp
     harness/story.cpp
-  DEPENDS synod::protocol synod::simulation)
+  DEPENDS synod::protocol synod::simulation synod_mutants)

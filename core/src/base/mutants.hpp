@@ -1,8 +1,8 @@
 // Seeded bugs: each removes one guard, to show that the tests notice.
 //
-// The library has only their names. The bugs are substitutions in tests/mutants, which a build with
-// the CMake option SYNOD_MUTANTS applies to a copy of the sources. Releases and installation refuse
-// that option. docs/testing/mutants.md explains how to run them.
+// Their list and their substitutions are in tests/mutants, which only a build with the CMake option
+// SYNOD_MUTANTS compiles. Releases and installation refuse that option, so no installed library
+// defines what this header declares. docs/testing/mutants.md explains how to run them.
 #pragma once
 
 #include <cstdint>

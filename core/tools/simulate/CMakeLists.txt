@@ -1,3 +1,12 @@
+# For the programs that can choose a mutant. It is not installed.
+if(SYNOD_MUTANTS)
+  add_library(synod_mutants ALIAS synod_base)
+else()
+  add_library(synod_mutants STATIC no_mutants.cpp)
+  target_include_directories(synod_mutants PRIVATE ${PROJECT_SOURCE_DIR}/core/src)
+  synod_compile_options(synod_mutants)
+endif()
+
 # With the decorations that are built: they are no part of the core, and this program is none either.
 # A library besides, not installed: tests run the same tool over a state machine that is broken.
 add_library(synod_simulate_tool STATIC
@@ -10,7 +19,7 @@ add_library(synod_simulate_tool STATIC
   report_text.cpp
   tool.cpp
   totals.cpp)
-target_link_libraries(synod_simulate_tool PUBLIC synod::simulation synod_tools_shared PRIVATE absl::strings)
+target_link_libraries(synod_simulate_tool PUBLIC synod::simulation synod_tools_shared PRIVATE synod_mutants absl::strings)
 synod_link_decorations(synod_simulate_tool)
 synod_compile_options(synod_simulate_tool)
 # Only these sources differ between subsets of the decorations.

@@ -89,6 +89,7 @@ int play_minimized(Arguments arguments, tools::Output& output) {
 
 // Prints one mutant per line: name, hazard, effect and flags, separated by tabs.
 int list_mutants(tools::Output& output) {
+  if (!has_mutants()) output.remark("this build has no mutants: they need SYNOD_MUTANTS\n");
   for (const Mutant& mutant : kMutants) {
     std::string line;
     for (const std::string_view part :

@@ -107,6 +107,7 @@ TEST(ProbeTest, NamesAreSortedAndDifferent) {
 TEST(MutantsTest, OnlyABuildThatHasThemHasThem) {
   EXPECT_FALSE(choose_mutant("no such mutant"));
   EXPECT_EQ(choose_mutant("quorum-minus-one"), has_mutants());
+  EXPECT_EQ(kMutants.empty(), !has_mutants());
 }
 
 }  // namespace
