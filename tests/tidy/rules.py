@@ -41,7 +41,7 @@ BELOW = {
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
-    "protocol": ["values", "shared", "log", "leader", "reads", "paxos", "snapshots", "members", "doubt",
+    "protocol": ["values", "shared", "log", "leader", "reads", "paxos acceptor proposer", "snapshots", "members", "doubt",
                  "learning", "rest", "replica recording skipping"],
     "node": ["shared", "appends", "storage", ""],
     "host": ["posix", "log", "shared", "tcp", "multicast", "watch", ""],

@@ -1,7 +1,8 @@
 add_subdirectory(values)
 
-file(GLOB parts CONFIGURE_DEPENDS shared/*.cpp log/*.cpp leader/*.cpp reads/*.cpp paxos/*.cpp snapshots/*.cpp
-                                  members/*.cpp doubt/*.cpp learning/*.cpp rest/*.cpp skipping/*.cpp replica/*.cpp)
+file(GLOB parts CONFIGURE_DEPENDS shared/*.cpp log/*.cpp leader/*.cpp reads/*.cpp paxos/*.cpp acceptor/*.cpp
+                                  snapshots/*.cpp members/*.cpp doubt/*.cpp learning/*.cpp proposer/*.cpp rest/*.cpp
+                                  skipping/*.cpp replica/*.cpp)
 file(GLOB recording CONFIGURE_DEPENDS recording/*.cpp)
 synod_add_library(protocol
   SOURCES ${parts} ${recording}

@@ -11,9 +11,9 @@
 #include <synod/replica.hpp>
 
 #include "protocol/log/learner.hpp"
-#include "protocol/paxos/append_queue.hpp"
 #include "protocol/paxos/flights.hpp"
 #include "protocol/paxos/mandate.hpp"
+#include "protocol/proposer/append_queue.hpp"
 #include "protocol/shared/allowance.hpp"
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/electorates.hpp"

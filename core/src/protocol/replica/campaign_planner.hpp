@@ -3,6 +3,7 @@
 
 #include <synod/message.hpp>
 
+#include "protocol/acceptor/promise_sender.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/succession.hpp"
@@ -11,7 +12,6 @@
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/paxos/backlog.hpp"
 #include "protocol/paxos/election.hpp"
-#include "protocol/paxos/promise_sender.hpp"
 #include "protocol/paxos/proposer.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"

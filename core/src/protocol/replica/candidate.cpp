@@ -6,7 +6,7 @@
 
 #include <synod/probe.hpp>
 
-#include "protocol/paxos/promise_sender.hpp"
+#include "protocol/acceptor/promise_sender.hpp"
 
 namespace synod::protocol {
 

@@ -5,11 +5,11 @@
 
 #include <synod/message.hpp>
 
+#include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/participant.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/paxos/proposer.hpp"
-#include "protocol/paxos/settle_requests.hpp"
 #include "protocol/reads/lease.hpp"
 #include "protocol/reads/reads.hpp"
 #include "protocol/shared/electorates.hpp"

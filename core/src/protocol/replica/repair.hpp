@@ -1,10 +1,10 @@
 // Gets back the entries that a damaged journal has lost (ADR 49).
 #pragma once
 
+#include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/settle_requests.hpp"
 #include "protocol/replica/journal_content.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"

@@ -12,6 +12,8 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/acceptor/promise_sender.hpp"
+#include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/doubt/doubts.hpp"
 #include "protocol/doubt/growth_check.hpp"
 #include "protocol/doubt/rollback_alarm.hpp"
@@ -20,7 +22,6 @@
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/recency.hpp"
 #include "protocol/leader/succession.hpp"
-#include "protocol/learning/commits.hpp"
 #include "protocol/learning/fetch_server.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/learning/witness.hpp"
@@ -39,14 +40,13 @@
 #include "protocol/paxos/backlog.hpp"
 #include "protocol/paxos/election.hpp"
 #include "protocol/paxos/own_votes.hpp"
-#include "protocol/paxos/promise_sender.hpp"
-#include "protocol/paxos/proposal_window.hpp"
 #include "protocol/paxos/proposer.hpp"
-#include "protocol/paxos/settle_requests.hpp"
+#include "protocol/proposer/proposal_window.hpp"
 #include "protocol/reads/lease.hpp"
 #include "protocol/reads/reads.hpp"
 #include "protocol/replica/campaign_planner.hpp"
 #include "protocol/replica/candidate.hpp"
+#include "protocol/replica/commits.hpp"
 #include "protocol/replica/doorkeeper.hpp"
 #include "protocol/replica/intake.hpp"
 #include "protocol/replica/journal_content.hpp"

@@ -3,6 +3,7 @@
 
 #include <synod/message.hpp>
 
+#include "protocol/acceptor/promise_sender.hpp"
 #include "protocol/leader/beats.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/learning/fetcher.hpp"
@@ -10,7 +11,6 @@
 #include "protocol/members/participant.hpp"
 #include "protocol/paxos/acceptor.hpp"
 #include "protocol/paxos/own_votes.hpp"
-#include "protocol/paxos/promise_sender.hpp"
 #include "protocol/paxos/proposer.hpp"
 #include "protocol/replica/candidate.hpp"
 #include "protocol/shared/electorates.hpp"

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "protocol/learning/commits.hpp"
+#include "protocol/replica/commits.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::protocol::testing {

@@ -1,9 +1,9 @@
 // The parts that the tests of campaigns and of votes share.
 #pragma once
 
+#include "protocol/acceptor/promise_sender.hpp"
 #include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
-#include "protocol/paxos/promise_sender.hpp"
 #include "protocol/replica/candidate.hpp"
 #include "unit/protocol/support.hpp"
 

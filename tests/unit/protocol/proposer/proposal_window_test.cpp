@@ -1,4 +1,4 @@
-#include "protocol/paxos/proposal_window.hpp"
+#include "protocol/proposer/proposal_window.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "protocol/paxos/settle_requests.hpp"
+#include "protocol/acceptor/settle_requests.hpp"
 
 #include <algorithm>
 

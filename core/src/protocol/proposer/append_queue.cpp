@@ -1,4 +1,4 @@
-#include "protocol/paxos/append_queue.hpp"
+#include "protocol/proposer/append_queue.hpp"
 
 #include <synod/probe.hpp>
 

@@ -1,4 +1,4 @@
-#include "protocol/learning/commits.hpp"
+#include "protocol/replica/commits.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "protocol/paxos/promise_sender.hpp"
+#include "protocol/acceptor/promise_sender.hpp"
 
 #include <gtest/gtest.h>
 

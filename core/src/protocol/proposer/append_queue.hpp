@@ -12,7 +12,7 @@
 #include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
 
-#include "protocol/paxos/gathered_entries.hpp"
+#include "protocol/proposer/gathered_entries.hpp"
 #include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
