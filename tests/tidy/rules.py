@@ -41,8 +41,8 @@ BELOW = {
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
-    "protocol": ["values", "shared", "log", "leader", "reads", "paxos acceptor proposer", "snapshots", "members", "doubt",
-                 "learning", "rest", "replica recording skipping"],
+    "protocol": ["values", "shared", "paxos", "log", "leader", "reads", "acceptor", "snapshots", "members", "doubt",
+                 "learning", "proposer", "rest", "replica recording skipping"],
     "node": ["shared", "appends", "storage", ""],
     "host": ["posix", "log", "shared", "tcp", "multicast", "watch", ""],
 }

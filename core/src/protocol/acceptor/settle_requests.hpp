@@ -3,8 +3,8 @@
 
 #include <synod/leader.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/log/learner.hpp"
-#include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
@@ -13,7 +13,7 @@ namespace synod::protocol {
 // any other node passes the request on towards the leader.
 class SettleRequests {
  public:
-  SettleRequests(Shared& shared, const Acceptor& acceptor, const Learner& learner)
+  SettleRequests(Shared& shared, const AcceptorRole& acceptor, const Learner& learner)
       : shared_(shared), acceptor_(acceptor), learner_(learner) {}
 
   // For every round up to `round`. The request lapses unless it is repeated.
@@ -30,7 +30,7 @@ class SettleRequests {
 
  private:
   Shared& shared_;
-  const Acceptor& acceptor_;
+  const AcceptorRole& acceptor_;
   const Learner& learner_;
   RoundNum round_;
   Timestamp wanted_until_;

@@ -10,9 +10,9 @@
 #include <synod/message.hpp>
 #include <synod/state_machine.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/sources.hpp"
-#include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"
@@ -27,7 +27,7 @@ namespace synod::protocol {
 class GrowthCheck {
  public:
   GrowthCheck(Shared& shared, const StateMachine& state, const Electorates& electorates,
-              const Learner& learner, const Acceptor& acceptor, Sources& sources,
+              const Learner& learner, const AcceptorRole& acceptor, Sources& sources,
               Violations& violations)
       : shared_(shared),
         state_(state),
@@ -91,7 +91,7 @@ class GrowthCheck {
   const StateMachine& state_;
   const Electorates& electorates_;
   const Learner& learner_;
-  const Acceptor& acceptor_;
+  const AcceptorRole& acceptor_;
   Sources& sources_;
   Violations& violations_;
 

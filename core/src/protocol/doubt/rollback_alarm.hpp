@@ -10,8 +10,8 @@
 #include <synod/message.hpp>
 #include <synod/record.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/log/learner.hpp"
-#include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
 
@@ -23,7 +23,7 @@ namespace synod::protocol {
 class RollbackAlarm {
  public:
   RollbackAlarm(Shared& shared, const Electorates& electorates, const Learner& learner,
-                const Acceptor& acceptor)
+                const AcceptorRole& acceptor)
       : shared_(shared), electorates_(electorates), learner_(learner), acceptor_(acceptor) {}
 
   // --- This node's votes.
@@ -74,7 +74,7 @@ class RollbackAlarm {
   Shared& shared_;
   const Electorates& electorates_;
   const Learner& learner_;
-  const Acceptor& acceptor_;
+  const AcceptorRole& acceptor_;
 
   std::optional<VoteMark> at_start_;  // Empty before the start, and after an alarm.
   std::set<NodeId> answered_;

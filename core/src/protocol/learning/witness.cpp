@@ -2,22 +2,7 @@
 
 #include <algorithm>
 
-#include "base/add_once.hpp"
-
 namespace synod::protocol {
-
-std::vector<NodeId> recipients_of(const Propose& propose, const ReplicaOptions& options,
-                                  std::vector<NodeId> buffer) {
-  std::vector<NodeId> recipients = std::move(buffer);
-  // Only a hostile list is longer than the cluster can be.
-  if (propose.listeners.size() <= options.limits.members_max) {
-    for (const NodeId listener : propose.listeners) {
-      if (listener != options.id) add_once(recipients, listener);
-    }
-  }
-  add_once(recipients, propose.coord.proposer);
-  return recipients;
-}
 
 void Witness::on(const Propose& propose, std::vector<PlacedEntry>& chosen) {
   const RoundNum stop = std::min(propose.first.plus(propose.entries.size()), end());

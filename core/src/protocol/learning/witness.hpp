@@ -14,11 +14,6 @@
 
 namespace synod::protocol {
 
-// The nodes that get this node's acceptance of `propose`. Requires: `buffer` is empty.
-[[nodiscard]] std::vector<NodeId> recipients_of(const Propose& propose,
-                                                const ReplicaOptions& options,
-                                                std::vector<NodeId> buffer = {});
-
 // Counts, for each round, the acceptances at the highest number. They come from other nodes than
 // the proposal does, so they can arrive before it. An entry is chosen when the witness has both the
 // proposal and a quorum. The witness ignores what exceeds the limits; the node learns those entries

@@ -6,13 +6,12 @@ namespace synod::protocol {
 
 std::uint64_t Replica::Implementation::digest_of_roles() {
   Tape tape;
-  tape(shared_.prng, shared_.assurances, shared_.options.incarnation, leadership_, canvass_,
-       succession_, lease_, readmission_, reconfiguration_, participant_, doubts_, removal_,
-       greeter_, beats_);
+  tape(shared_.prng, shared_.assurances, shared_.options.incarnation, leadership_,
+       proposer_.canvass(), proposer_.succession(), lease_, readmission_, reconfiguration_,
+       participant_, doubts_, removal_, greeter_, beats_);
   tape.number(shared_.outbox.count());
-  tape.number(proposer_.queued());
-  tape.flag(proposer_.leads());
-  tape.flag(election_.is_running());
+  tape.number(proposer_.waiting().appends().size());
+  tape.number(static_cast<std::uint64_t>(proposer_.state()));
   return tape.digest();
 }
 

@@ -4,11 +4,11 @@
 #include <synod/message.hpp>
 #include <synod/voter.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/strangers.hpp"
-#include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/proposer.hpp"
+#include "protocol/proposer/proposer_role.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"
 
@@ -17,8 +17,8 @@ namespace synod::protocol {
 // The only way by which a running node learns an entry. `told_by` is the node that said so.
 class Commits {
  public:
-  Commits(Shared& shared, Voter& voter, const Acceptor& acceptor, Learner& learner,
-          Proposer& proposer, Fetcher& fetcher, Strangers& strangers, Violations& violations)
+  Commits(Shared& shared, Voter& voter, const AcceptorRole& acceptor, Learner& learner,
+          ProposerRole& proposer, Fetcher& fetcher, Strangers& strangers, Violations& violations)
       : shared_(shared),
         voter_(voter),
         acceptor_(acceptor),
@@ -46,9 +46,9 @@ class Commits {
 
   Shared& shared_;
   Voter& voter_;
-  const Acceptor& acceptor_;
+  const AcceptorRole& acceptor_;
   Learner& learner_;
-  Proposer& proposer_;
+  ProposerRole& proposer_;
   Fetcher& fetcher_;
   Strangers& strangers_;
   Violations& violations_;

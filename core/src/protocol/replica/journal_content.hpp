@@ -6,12 +6,12 @@
 
 #include <synod/record.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/doubt/doubts.hpp"
 #include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/founding.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/paxos/acceptor.hpp"
 #include "protocol/shared/shared.hpp"
 #include "protocol/shared/violations.hpp"
 #include "protocol/skipping/voids.hpp"
@@ -23,7 +23,7 @@ namespace synod::protocol {
 class JournalContent {
  public:
   JournalContent(Shared& shared, Founding& founding, Doubts& doubts, RollbackAlarm& alarm,
-                 Participant& participant, Acceptor& acceptor, Learner& learner, Voids& voids,
+                 Participant& participant, AcceptorRole& acceptor, Learner& learner, Voids& voids,
                  Violations& violations)
       : shared_(shared),
         founding_(founding),
@@ -81,7 +81,7 @@ class JournalContent {
   Doubts& doubts_;
   RollbackAlarm& alarm_;
   Participant& participant_;
-  Acceptor& acceptor_;
+  AcceptorRole& acceptor_;
   Learner& learner_;
   Voids& voids_;
   Violations& violations_;

@@ -28,7 +28,7 @@ void ReadServer::begin(const Read& read, bool is_loading, const std::string& eje
     error.detail = ejected;
   } else if (read.only_by_lease && read.lease <= Duration::zero()) {
     error = has_no_leases();
-  } else if (reads_.begin(read, proposer_.listened_end())) {
+  } else if (reads_.begin(read, listened_end())) {
     return lease_.want(read.lease);
   } else {
     error.kind = AppendErrorKind::kOverloaded;
@@ -37,6 +37,10 @@ void ReadServer::begin(const Read& read, bool is_loading, const std::string& eje
 }
 
 // Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
+RoundNum ReadServer::listened_end() const {
+  return proposer_.leads() ? proposer_.leading()->listened_end() : RoundNum(0);
+}
+
 RoundNum ReadServer::untouched_from() const { return acceptor_.votes_end(); }
 
 void ReadServer::serve(NodeId from, const ReadQuery& query) {
@@ -46,22 +50,22 @@ void ReadServer::serve(NodeId from, const ReadQuery& query) {
 
 // Any write that this node has missed implies that the next round is chosen. The promises rule that
 // out at a lower number, and the grants at a higher one. At its own number the leader learns of the
-// choice first, except for listeners (see Proposer::listened_end()).
+// choice first, except for listeners (see Leading::listened_end()).
 bool ReadServer::may_read_alone(Timestamp now) const {
   const RoundNum next = learner_.settled_to().next();
   const ElectoratePtr& electorate = electorates_.at(next);
   if (!lease_.is_wanted() || !proposer_.leads()) return false;
   if (electorate == nullptr || learner_.settled(next) != nullptr) return false;
-  return acceptor_.promised() == proposer_.coord() &&
-         lease_.excludes_rivals(proposer_.coord(), *electorate, now) &&
-         proposer_.mandate().finds_free(*electorate, next, shared_.assurances);
+  return acceptor_.promised() == proposer_.ballot() &&
+         lease_.excludes_rivals(proposer_.ballot(), *electorate, now) &&
+         proposer_.leading()->phase1().finds_free(*electorate, next, shared_.assurances);
 }
 
 // Only a stepped Read renews the lease, or waits for rounds that listeners may have applied.
 bool ReadServer::may_read_at_once(Timestamp now, Duration lease) const {
   return lease_.needs_no_request(lease, now) && learner_.has_state() &&
          learner_.applied() == learner_.settled_to() &&
-         learner_.applied().next() >= proposer_.listened_end() && may_read_alone(now);
+         learner_.applied().next() >= listened_end() && may_read_alone(now);
 }
 
 void ReadServer::settle(const Leader& leader) {

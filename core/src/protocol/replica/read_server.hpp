@@ -5,11 +5,11 @@
 
 #include <synod/message.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/proposer.hpp"
+#include "protocol/proposer/proposer_role.hpp"
 #include "protocol/reads/lease.hpp"
 #include "protocol/reads/reads.hpp"
 #include "protocol/shared/electorates.hpp"
@@ -23,8 +23,9 @@ namespace synod::protocol {
 class ReadServer {
  public:
   ReadServer(Shared& shared, const Electorates& electorates, const Learner& learner,
-             const Acceptor& acceptor, const Proposer& proposer, const Participant& participant,
-             Reads& reads, MasterLease& lease, SettleRequests& settle_requests)
+             const AcceptorRole& acceptor, const ProposerRole& proposer,
+             const Participant& participant, Reads& reads, MasterLease& lease,
+             SettleRequests& settle_requests)
       : shared_(shared),
         electorates_(electorates),
         learner_(learner),
@@ -51,11 +52,12 @@ class ReadServer {
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
 
  private:
+  [[nodiscard]] RoundNum listened_end() const;
   Shared& shared_;
   const Electorates& electorates_;
   const Learner& learner_;
-  const Acceptor& acceptor_;
-  const Proposer& proposer_;
+  const AcceptorRole& acceptor_;
+  const ProposerRole& proposer_;
   const Participant& participant_;
   Reads& reads_;
   MasterLease& lease_;

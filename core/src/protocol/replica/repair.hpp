@@ -1,10 +1,10 @@
 // Gets back the entries that a damaged journal has lost (ADR 49).
 #pragma once
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/log/learner.hpp"
-#include "protocol/paxos/acceptor.hpp"
 #include "protocol/replica/journal_content.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
@@ -23,9 +23,9 @@ namespace synod::protocol {
 // the cluster waits for an operator.
 class Repair {
  public:
-  Repair(Shared& shared, const Electorates& electorates, const Learner& learner, Acceptor& acceptor,
-         const JournalContent& journal, Fetcher& fetcher, SettleRequests& settle_requests,
-         SnapshotKeeper& snapshots)
+  Repair(Shared& shared, const Electorates& electorates, const Learner& learner,
+         AcceptorRole& acceptor, const JournalContent& journal, Fetcher& fetcher,
+         SettleRequests& settle_requests, SnapshotKeeper& snapshots)
       : shared_(shared),
         electorates_(electorates),
         learner_(learner),
@@ -62,7 +62,7 @@ class Repair {
   Shared& shared_;
   const Electorates& electorates_;
   const Learner& learner_;
-  Acceptor& acceptor_;
+  AcceptorRole& acceptor_;
   const JournalContent& journal_;
   Fetcher& fetcher_;
   SettleRequests& settle_requests_;

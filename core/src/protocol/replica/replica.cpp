@@ -110,12 +110,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       learner_(shared_, state),
       peers_(shared_, electorates_),
       leadership_(shared_, peers_),
-      canvass_(shared_, peers_, leadership_),
-      succession_(shared_, electorates_, peers_),
-      acceptor_(shared_, learner_, voter),
-      promises_(shared_, peers_),
-      election_(shared_),
-      proposer_(shared_, electorates_, learner_, peers_),
+      acceptor_(shared_, learner_, peers_, voter),
       reads_(shared_, electorates_),
       lease_(shared_, electorates_),
       timekeeper_(shared_),
@@ -128,6 +123,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       removal_(shared_, electorates_, learner_),
       strangers_(shared_, electorates_, learner_),
       violations_(shared_),
+      proposer_(shared_, electorates_, learner_, peers_, leadership_, acceptor_, participant_,
+                fetcher_, violations_),
       journal_(shared_, founding_, doubts_, alarm_, participant_, acceptor_, learner_, voids_,
                violations_),
       sources_(shared_, state, electorates_),
@@ -135,20 +132,11 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       greeter_(shared_, electorates_, peers_, participant_),
       beats_(shared_, electorates_, peers_),
       settle_requests_(shared_, acceptor_, learner_),
-      backlog_(shared_, learner_, proposer_),
+
       losses_(shared_, electorates_, learner_, peers_, participant_, fetcher_),
       window_(shared_, state, electorates_, learner_),
       commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),
-      own_votes_(shared_, acceptor_, proposer_, violations_),
-      intake_(shared_, electorates_, learner_, participant_, sources_, proposer_),
       fetch_server_(shared_, learner_),
-      candidate_(shared_, electorates_, learner_, acceptor_, election_, proposer_, own_votes_,
-                 fetcher_, violations_),
-      campaign_planner_(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
-                        succession_, acceptor_, promises_, election_, proposer_, participant_,
-                        backlog_, snapshots_.receiver()),
-      vote_server_(shared_, electorates_, learner_, peers_, canvass_, beats_, acceptor_, promises_,
-                   proposer_, own_votes_, participant_, fetcher_, candidate_, violations_),
       read_server_(shared_, electorates_, learner_, acceptor_, proposer_, participant_, reads_,
                    lease_, settle_requests_) {
   shared_.versions = state.versions();
@@ -324,9 +312,7 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
   participant_.set_storage_trouble(trouble.trouble ? std::optional(trouble.why) : std::nullopt);
   shared_.pace.forget_writes();
   if (trouble.trouble) {
-    election_.stop();
-    candidate_.resign({}, AppendErrorKind::kStorage);
-    proposer_.fail_queue({.kind = AppendErrorKind::kStorage, .fate = Fate::kDidNotHappen});
+    proposer_.step_down(StepDownReason::kStorage);
     shared_.outbox.event(
         Warning{"this node does not vote until its storage takes records again: " + trouble.why});
   } else {
@@ -350,17 +336,12 @@ void Replica::Implementation::on(const ShutDown& /*shut_down*/) {
   if (shared_.is_shut_down) return;
   shared_.is_shut_down = true;
   snapshots_.receiver().end();
-  election_.stop();
-  hand_over(succession_.best_successor(), AppendErrorKind::kShutDown);
-  const AppendError error{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen};
-  proposer_.fail_queue(error);
-  reads_.fail_all(error);
+  hand_over(proposer_.succession().best_successor(), StepDownReason::kShutdown);
+  reads_.fail_all({.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen});
 }
 
 void Replica::Implementation::on(const StepDown& /*step_down*/) {
-  election_.stop();
-  candidate_.resign({}, AppendErrorKind::kLost);
-  proposer_.fail_queue({.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen});
+  proposer_.step_down(StepDownReason::kAskedTo);
 }
 
 void Replica::Implementation::on(const Tick& /*tick*/) {}
@@ -368,17 +349,11 @@ void Replica::Implementation::on(const Tick& /*tick*/) {}
 // Each part checks its own deadlines, so any turn serves them. An append may set one of the
 // proposer's that is due at once.
 void Replica::Implementation::tick() {
-  if (may_be_due()) {
-    founding_.tick();
-    candidate_.conclude(election_.tick());
-  }
-  if (proposer_.queued() > 0) proposer_.expire_queue();
-  if (!proposer_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
-  if (proposer_.take_wish_for_echoes()) beats_.send_soon();
+  if (may_be_due()) founding_.tick();
+  if (proposer_.tick(may_be_due())) beats_.send_soon();
   if (!may_be_due()) return;
   // The other nodes may be waiting for this one to elect a leader.
   if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
-  if (!backlog_.tick()) candidate_.resign({}, AppendErrorKind::kNoQuorum);
   if (!reads_.empty()) reads_.tick(learner_.applied());
 }
 
@@ -399,22 +374,19 @@ Timestamp Replica::Implementation::task_deadline() const {
 }
 
 [[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::chore_deadline() const {
-  return earliest_of(founding_.deadline(), election_.deadline(), readmission_.deadline(),
-                     snapshots_.deadline(), promises_.deadline(), backlog_.deadline(),
+  return earliest_of(founding_.deadline(), proposer_.chore_deadline(), readmission_.deadline(),
+                     snapshots_.deadline(), acceptor_.promise_sender().deadline(),
                      survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
-                     succession_.deadline(), pledges_.deadline(), skip_command_.deadline(),
-                     growth_.deadline());
+                     pledges_.deadline(), skip_command_.deadline(), growth_.deadline());
 }
 
 [[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::deadline_awake() const {
-  Timestamp deadline = earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(),
-                                   canvass_.deadline(), next_beat(), acceptor_.lessor().deadline(),
-                                   greeter_.deadline(), rest_.last_summary_at());
+  Timestamp deadline =
+      earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(), next_beat(),
+                  acceptor_.lessor().deadline(), greeter_.deadline(), rest_.last_summary_at());
   if (may_fetch()) deadline = earliest_of(deadline, fetcher_.deadline(learner_.settled_to()));
   if (lacks_state()) deadline = earliest_of(deadline, fetcher_.state_deadline());
   if (reads_.waits_for_lease()) deadline = earliest_of(deadline, lease_.deadline());
-  if (election_.may_start_at() > shared_.now)
-    deadline = earliest_of(deadline, election_.may_start_at());
   if (proposer_.leads()) {
     deadline = earliest_of(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }

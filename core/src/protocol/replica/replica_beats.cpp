@@ -9,7 +9,6 @@
 namespace synod::protocol {
 
 PeerReport Replica::Implementation::report() const {
-  const CoordNum campaign = election_.is_running() ? election_.coord() : CoordNum();
   const Leader& leader = leadership_.view();
   const bool could_win = participant_.may_campaign() &&
                          peers_.reaches_quorums(*electorates_.newest()) &&
@@ -22,7 +21,7 @@ PeerReport Replica::Implementation::report() const {
                      : std::max(learner_.settled_to(), participant_.held_before_the_damage()),
       .promised = acceptor_.promised(),
       .leader = leader.coord,
-      .trust = proposer_.leads() ? proposer_.trust()
+      .trust = proposer_.leads() ? proposer_.leading()->trust()
                                  : std::max(leadership_.trust(), acceptor_.lessor().time_left()),
       .via = leader.via,
       .hops = leader.hops,
@@ -31,7 +30,8 @@ PeerReport Replica::Implementation::report() const {
       .rate_max = snapshots_.sender().rate_max(),
       .could_win = may_vote() ? could_win : participant_.has_files_aside(),
       .write_time = shared_.pace.write_time(shared_.now),
-      .released = lease_.released(proposer_.leads() ? proposer_.coord() : campaign)};
+      .released =
+          lease_.released(proposer_.leads() ? proposer_.ballot() : proposer_.campaign_ballot())};
 }
 
 // The leader appends no faster than every sender of a snapshot allows (ADR 33).
@@ -41,17 +41,17 @@ void Replica::Implementation::limit_rate() {
     const bool is_fresh = row.reached_at >= shared_.lately();
     if (is_fresh && row.report.has_value()) rate = lower_rate(rate, row.report->rate_max);
   }
-  proposer_.set_rate_max(rate);
+  proposer_.waiting().set_rate_max(rate);
 }
 
 void Replica::Implementation::follow_leader() {
-  lease_.follow(proposer_.coord());
+  lease_.follow(proposer_.ballot());
   // A node keeps its leader while it rests, so that it can forward an append at once.
   if (rest_.is_resting() && leader().is_another() && leadership_.trust() == Duration::zero())
     return;
   const Leader before = leadership_.view();
-  if (!leadership_.update(proposer_.coord())) return;
-  if (before.is_self() && !proposer_.leads()) canvass_.stand_back();
+  if (!leadership_.update(proposer_.ballot())) return;
+  if (before.is_self() && !proposer_.leads()) proposer_.canvass().stand_back();
   if (rest_.must_announce(before)) beats_.send_soon();
 }
 
@@ -139,9 +139,10 @@ void Replica::Implementation::on(From from, const Echo& echo) {
 void Replica::Implementation::on(const PeerGone& gone) {
   peers_.gone(gone.node);
   leadership_.gone(gone.node);
-  canvass_.gone(gone.node);
+  proposer_.canvass().gone(gone.node);
   rest_.gone(gone.node);
-  if (gone.node == acceptor_.promised().proposer) promises_.end_pause_by(shared_.now);
+  if (gone.node == acceptor_.promised().proposer)
+    acceptor_.promise_sender().end_pause_by(shared_.now);
 }
 
 // Large messages that are on their way (ADR 50). Reports only postpone repeats and time-outs.
@@ -150,11 +151,11 @@ void Replica::Implementation::on(const Transit& transit) {
   proposer_.on(transit);
   if (transit.cargo == Cargo::kProposal || transit.cargo == Cargo::kNote) fetcher_.link_is_busy();
   if (!transit.is_incoming) {
-    if (transit.cargo == Cargo::kPromise) promises_.is_leaving();
+    if (transit.cargo == Cargo::kPromise) acceptor_.promise_sender().is_leaving();
     return;
   }
-  if (transit.cargo == Cargo::kPromise) election_.promise_arrives(transit.node);
-  if (transit.cargo == Cargo::kFetched && fetcher_.answer_arrives(transit.node)) backlog_.shrinks();
+  if (transit.cargo == Cargo::kFetched && fetcher_.answer_arrives(transit.node))
+    proposer_.entries_arrive();
   // If later rounds are settled here, the missing ones are not among those that arrive.
   const bool is_kept =
       transit.cargo == Cargo::kCommit || (transit.cargo == Cargo::kProposal && may_vote());
@@ -164,49 +165,48 @@ void Replica::Implementation::on(const Transit& transit) {
 void Replica::Implementation::take(From from, const PeerReport& report) {
   acceptor_.note_counter(report.promised);
   acceptor_.lessor().release({report.released, from.first, from.second});
-  if (report.leader.proposer == from.first && report.leader > proposer_.coord()) {
-    candidate_.resign(report.leader, AppendErrorKind::kLost);
+  if (report.leader.proposer == from.first && report.leader > proposer_.ballot()) {
+    proposer_.step_down(StepDownReason::kOutranked, report.leader);
   }
   const CoordNum& promised = acceptor_.promised();
   const bool has_resigned = from.first == promised.proposer && leadership_.latest() == promised &&
                             report.promised >= promised && report.leader.proposer != from.first;
-  if (has_resigned) promises_.end_pause_by(shared_.now);
-  canvass_.on(from.first, report, promised);
+  if (has_resigned) acceptor_.promise_sender().end_pause_by(shared_.now);
+  proposer_.canvass().on(from.first, report, promised);
   if (report.applied > learner_.applied()) fetcher_.gap_below(report.applied, from.first);
 }
 
 void Replica::Implementation::on(From from, const TransferRequest& request) {
   const bool is_own = from.first == shared_.options.id;
-  if (!is_own && succession_.is_late(request)) {
+  if (!is_own && proposer_.succession().is_late(request)) {
     // A leader that often rests may send no beats, and only a beat can date the repeat.
     if (shared_.options.rests && proposer_.leads()) beats_.send_soon();
     return;
   }
-  if (request.coord == proposer_.coord()) {
-    succession_.on(request);
+  if (request.coord == proposer_.ballot()) {
+    proposer_.succession().on(request);
     return beats_.send_soon();
   }
   if (request.coord == leader().coord && (is_own || leader().hops == 1)) {
-    shared_.outbox.send(leader().via, succession_.dated_for(leader().via, request));
+    shared_.outbox.send(leader().via, proposer_.succession().dated_for(leader().via, request));
   }
 }
 
 void Replica::Implementation::pass_on_the_lead() {
-  if (shared_.is_shut_down) return succession_.end("this node is shutting down");
-  if (const auto request = succession_.pursue(leader())) {
+  if (shared_.is_shut_down) return proposer_.succession().end("this node is shutting down");
+  if (const auto request = proposer_.succession().pursue(leader())) {
     on({shared_.options.id, shared_.options.incarnation}, *request);
   }
-  const NodeId successor = succession_.due_successor(proposer_.coord());
-  if (successor != NodeId()) hand_over(successor, AppendErrorKind::kLost);
+  const NodeId successor = proposer_.succession().due_successor(proposer_.ballot());
+  if (proposer_.leads() && successor != NodeId()) hand_over(successor, StepDownReason::kHandsOver);
 }
 
 // The successor's phase 1 finds the rounds that are still open.
-void Replica::Implementation::hand_over(NodeId successor, AppendErrorKind kind) {
-  const CoordNum coord = proposer_.coord();
-  candidate_.resign({}, kind);
+void Replica::Implementation::hand_over(NodeId successor, StepDownReason reason) {
+  const CoordNum coord = proposer_.ballot();
+  proposer_.step_down(reason);
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
-  election_.stop();
   std::vector<NodeId> members = electorates_.members_left();
   std::erase(members, shared_.options.id);
   shared_.outbox.send(std::move(members), HandOver{coord, successor});
@@ -218,15 +218,16 @@ void Replica::Implementation::on(From from, const HandOver& message) {
   if (!is_own_number(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
   acceptor_.lessor().release(message.coord);
-  promises_.end_pause_by(shared_.now);  // The campaign that needed the promise is over.
-  if (message.successor == shared_.options.id) return succession_.designate();
-  canvass_.stand_back(message.successor);
+  acceptor_.promise_sender().end_pause_by(
+      shared_.now);  // The campaign that needed the promise is over.
+  if (message.successor == shared_.options.id) return proposer_.succession().designate();
+  proposer_.canvass().stand_back(message.successor);
 }
 
 std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {
   std::vector<PeerStatus> peers = peers_.status(now);
   for (PeerStatus& peer : peers) {
-    peer.could_lead = succession_.could_lead(peer.id);
+    peer.could_lead = proposer_.succession().could_lead(peer.id);
     rest_.amend(peer);
   }
   return peers;

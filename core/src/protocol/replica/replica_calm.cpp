@@ -26,12 +26,12 @@ void Replica::Implementation::review_roles() {
 }
 
 void Replica::Implementation::campaign_if_due() {
-  if (!rest_.is_resting() && campaign_planner_.decide(leader())) candidate_.campaign();
+  if (!rest_.is_resting()) proposer_.review_campaign(leader(), snapshots_.receiver().is_fetching());
 }
 
 void Replica::Implementation::resign_if_unfit() {
   if (proposer_.leads() && !participant_.may_campaign())
-    candidate_.resign({}, AppendErrorKind::kWrongNode);
+    proposer_.step_down(StepDownReason::kMayNotPropose);
 }
 
 void Replica::Implementation::report_roles() {
@@ -58,9 +58,9 @@ bool Replica::Implementation::is_steady(const Input& input) const {
 
 // Time and steady inputs can change this, so every turn asks.
 bool Replica::Implementation::has_stable_leader() const {
-  const bool would_campaign =
-      proposer_.leads() ? proposer_.wants_renewal() : proposer_.wants_mandate();
-  return !would_campaign && leadership_.stays_in_touch(proposer_.coord());
+  const bool would_campaign = proposer_.leads() ? proposer_.leading()->wants_renewal()
+                                                : !proposer_.waiting().appends().empty();
+  return !would_campaign && leadership_.stays_in_touch(proposer_.ballot());
 }
 
 bool Replica::Implementation::has_chores() const {
@@ -69,7 +69,8 @@ bool Replica::Implementation::has_chores() const {
 
 // Requires: this turn has done the work on roles.
 void Replica::Implementation::calm_down() {
-  if (!has_stable_leader() || election_.is_running() || !succession_.is_idle()) return;
+  const bool campaigns = proposer_.campaign_ballot() != Ballot();
+  if (!has_stable_leader() || campaigns || !proposer_.succession().is_idle()) return;
   const bool votes = may_vote() && !participant_.is_behind_its_admission() &&
                      learner_.has_state() && !shared_.is_shut_down;
   if (!votes || !electorates_.has_member(shared_.options.id)) return;
@@ -135,7 +136,8 @@ bool Replica::Implementation::is_vote(const Input& input) {
 void Replica::Implementation::check_stillness() {
   if (!SYNOD_BUGGIFY("replica.settles-although-still")) return;
   const auto progress = [this] {
-    return std::tuple(learner_.applied(), learner_.marked(), proposer_.in_flight());
+    return std::tuple(learner_.applied(), learner_.marked(),
+                      proposer_.leads() ? proposer_.leading()->proposals().rounds() : 0);
   };
   const auto before = progress();
   settle();

@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <type_traits>
 #include <variant>
@@ -12,16 +13,14 @@
 
 #include <synod/replica.hpp>
 
-#include "protocol/acceptor/promise_sender.hpp"
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/acceptor/settle_requests.hpp"
 #include "protocol/doubt/doubts.hpp"
 #include "protocol/doubt/growth_check.hpp"
 #include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/leader/beats.hpp"
-#include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/recency.hpp"
-#include "protocol/leader/succession.hpp"
 #include "protocol/learning/fetch_server.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/learning/witness.hpp"
@@ -36,25 +35,17 @@
 #include "protocol/members/sources.hpp"
 #include "protocol/members/strangers.hpp"
 #include "protocol/members/version_survey.hpp"
-#include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/backlog.hpp"
-#include "protocol/paxos/election.hpp"
-#include "protocol/paxos/own_votes.hpp"
-#include "protocol/paxos/proposer.hpp"
 #include "protocol/proposer/proposal_window.hpp"
+#include "protocol/proposer/proposer_role.hpp"
 #include "protocol/reads/lease.hpp"
 #include "protocol/reads/reads.hpp"
-#include "protocol/replica/campaign_planner.hpp"
-#include "protocol/replica/candidate.hpp"
 #include "protocol/replica/commits.hpp"
 #include "protocol/replica/doorkeeper.hpp"
-#include "protocol/replica/intake.hpp"
 #include "protocol/replica/journal_content.hpp"
 #include "protocol/replica/log_below_store.hpp"
 #include "protocol/replica/loss_watch.hpp"
 #include "protocol/replica/read_server.hpp"
 #include "protocol/replica/repair.hpp"
-#include "protocol/replica/vote_server.hpp"
 #include "protocol/rest/rest.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
@@ -108,7 +99,9 @@ class Replica::Implementation {
   [[nodiscard]] std::vector<PeerStatus> peers(Timestamp now) const;
   [[nodiscard]] Leader leader() const;
   [[nodiscard]] std::uint64_t held_bytes() const {
-    return learner_.retained_bytes() + learner_.unapplied_bytes() + proposer_.held_bytes();
+    const std::uint64_t open = proposer_.leads() ? proposer_.leading()->open_bytes() : 0;
+    return learner_.retained_bytes() + learner_.unapplied_bytes() +
+           proposer_.waiting().appends().bytes() + open;
   }
   [[nodiscard]] AppendError why_no_leader() const;
   [[nodiscard]] std::string why_stuck() const;
@@ -120,7 +113,6 @@ class Replica::Implementation {
   // replica.cpp: inputs.
   void start();
   void on(const Deliver& deliver);
-  void on(Append&& append) { intake_.take(std::move(append), standing_, ejected_); }
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);
@@ -175,6 +167,12 @@ class Replica::Implementation {
   // In recording/roles_digest.cpp: of all that the work on roles can change.
   [[nodiscard]] std::uint64_t digest_of_roles();
 
+  // replica_appending.cpp: the way of an append into the proposer's queue.
+  void on(Append&& append);
+  void append_each(QueuedRun& run);
+  [[nodiscard]] std::optional<AppendErrorKind> refusal_of(const Append& append) const;
+  void refuse(const Append& append, std::optional<AppendErrorKind> refusal);
+
   // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
   void on(From from, const Promise& promise);
@@ -186,7 +184,7 @@ class Replica::Implementation {
   void on(From from, const SettleRequest& request);
   void propose();
   // This node has counted a quorum for each of them.
-  void commit_chosen(const std::vector<PlacedRun>& chosen);
+  void commit_chosen(std::span<const PlacedRun> chosen);
   void count_own_votes(std::uint64_t sequence);
 
   // replica_beats.cpp: beats and echoes, and who leads.
@@ -196,11 +194,11 @@ class Replica::Implementation {
   void on(const PeerGone& gone);
   void on(const Transit& transit);
   void on(const StepDown& step_down);
-  void on(const Transfer& transfer) { succession_.begin(transfer.successor); }
+  void on(const Transfer& transfer) { proposer_.succession().begin(transfer.successor); }
   void on(From from, const TransferRequest& request);
   void on(From from, const HandOver& message);
   void pass_on_the_lead();
-  void hand_over(NodeId successor, AppendErrorKind kind);
+  void hand_over(NodeId successor, StepDownReason reason);
   void take(From from, const PeerReport& report);
   [[nodiscard]] PeerReport report() const;
   void follow_leader();
@@ -338,12 +336,7 @@ class Replica::Implementation {
   Peers peers_;
   Leadership leadership_;
   Recency recency_{shared_, leadership_};
-  Canvass canvass_;
-  Succession succession_;
-  Acceptor acceptor_;
-  PromiseSender promises_;
-  Election election_;
-  Proposer proposer_;
+  AcceptorRole acceptor_;
   Reads reads_;
   MasterLease lease_;
   Timekeeper timekeeper_;
@@ -359,6 +352,7 @@ class Replica::Implementation {
   Removal removal_;
   Strangers strangers_;
   Violations violations_;
+  ProposerRole proposer_;
   Voids voids_{shared_, electorates_, learner_};
   Pledges pledges_{shared_, voids_};
   SkipCommand skip_command_{shared_, electorates_, voids_, pledges_};
@@ -369,16 +363,10 @@ class Replica::Implementation {
   Greeter greeter_;
   Beats beats_;
   SettleRequests settle_requests_;
-  Backlog backlog_;
   LossWatch losses_;
   ProposalWindow window_;
   Commits commits_;
-  OwnVotes own_votes_;
-  Intake intake_;
   FetchServer fetch_server_;
-  Candidate candidate_;
-  CampaignPlanner campaign_planner_;
-  VoteServer vote_server_;
   ReadServer read_server_;
   Repair repair_{shared_,  electorates_, learner_,         acceptor_,
                  journal_, fetcher_,     settle_requests_, snapshots_};
@@ -391,9 +379,8 @@ class Replica::Implementation {
 
   std::optional<Calm> calm_;
 
-  Rest rest_{shared_,     electorates_, learner_, participant_, acceptor_,
-             reads_,      timekeeper_,  peers_,   leadership_,  canvass_,
-             succession_, proposer_,    fetcher_, beats_,       alarm_};
+  Rest rest_{shared_, electorates_, learner_,  participant_, acceptor_, reads_, timekeeper_,
+             peers_,  leadership_,  proposer_, fetcher_,     beats_,    alarm_};
 
   // Standing.
   Standing standing_ = Standing::kNoState;
@@ -404,16 +391,14 @@ class Replica::Implementation {
   mutable CoordNum checked_promise_;
   mutable RoundNum checked_applied_;
 
-  SYNOD_RECORDED(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, canvass_,
-                 succession_, acceptor_, promises_, election_, proposer_, reads_, lease_,
-                 timekeeper_, snapshots_, fetcher_, founding_, readmission_, reconfiguration_,
-                 participant_, doubts_, alarm_, removal_, strangers_, violations_, journal_,
-                 sources_, doorkeeper_, greeter_, beats_, settle_requests_, backlog_, losses_,
-                 window_, commits_, own_votes_, intake_, fetch_server_, candidate_,
-                 campaign_planner_, vote_server_, read_server_, witness_, survey_, standing_,
-                 ejected_, checked_promise_, checked_applied_, repair_, recency_, feeder_,
-                 below_store_, journal_snapshot_, calm_, rest_, voids_, pledges_, skip_command_,
-                 failure_, growth_);
+  SYNOD_RECORDED(shared_, cluster_id_, electorates_, learner_, peers_, leadership_, acceptor_,
+                 proposer_, reads_, lease_, timekeeper_, snapshots_, fetcher_, founding_,
+                 readmission_, reconfiguration_, participant_, doubts_, alarm_, removal_,
+                 strangers_, violations_, journal_, sources_, doorkeeper_, greeter_, beats_,
+                 settle_requests_, losses_, window_, commits_, fetch_server_, read_server_,
+                 witness_, survey_, standing_, ejected_, checked_promise_, checked_applied_,
+                 repair_, recency_, feeder_, below_store_, journal_snapshot_, calm_, rest_, voids_,
+                 pledges_, skip_command_, failure_, growth_);
 };
 
 }  // namespace synod::protocol

@@ -131,12 +131,9 @@ void Replica::Implementation::leave_old_version() {
 
 void Replica::Implementation::stop_serving() {
   calm_.reset();
-  candidate_.resign({}, AppendErrorKind::kNoState);
-  const AppendError error{
-      .kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen, .detail = ejected_};
-  proposer_.fail_queue(error);
-  reads_.fail_all(error);
-  election_.stop();
+  proposer_.step_down(StepDownReason::kStateDropped, {}, ejected_);
+  reads_.fail_all(
+      {.kind = AppendErrorKind::kNoState, .fate = Fate::kDidNotHappen, .detail = ejected_});
   snapshots_.saver().abandon();
   fetcher_.lost_state();
 }
@@ -206,7 +203,7 @@ void Replica::Implementation::pass_time() {
   const auto step = timekeeper_.due(*electorate, shortest);
   // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.
   if (!step.has_value() || proposer_.is_under_way(EntryKind::kTime)) return;
-  proposer_.enqueue_built_in(EntryKind::kTime, encode(*step));
+  proposer_.waiting().enqueue_built_in(EntryKind::kTime, encode(*step));
 }
 
 // --- Reading a journal back.

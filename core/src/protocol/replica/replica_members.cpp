@@ -79,14 +79,15 @@ void Replica::Implementation::found() {
   if (!map->version.includes(shared_.versions.oldest)) return leave_old_version();
   (void)extend_window(window_.concurrency());
   // A host has the member that should lead found the group. A canvass would prefer the lowest id.
-  if (shared_.options.rests && founding_.has_won()) succession_.designate();
+  if (shared_.options.rests && founding_.has_won()) proposer_.succession().designate();
 }
 
 void Replica::Implementation::update_participation() {
   found();
   participant_.set_objection(growth_.review());
   if (!participant_.update()) return;
-  if (participant_.participation() == Participation::kPassive) election_.stop();
+  if (participant_.participation() == Participation::kPassive)
+    proposer_.step_down(StepDownReason::kPassive);
   // The others learn this node's incarnation at once, and their answers show what it missed.
   if (may_vote() && !rest_.starts_at_rest()) greeter_.ask_for_signs_of_life();
 }
@@ -107,20 +108,20 @@ void Replica::Implementation::admit_others() {
       break;
     }
     readmission_.proposed(due->memory);
-    proposer_.enqueue_built_in(EntryKind::kReadmit, encode(due->memory));
+    proposer_.waiting().enqueue_built_in(EntryKind::kReadmit, encode(due->memory));
   }
   if (proposer_.leads() && participant_.seeks_admission() &&
       !proposer_.is_under_way(EntryKind::kReadmit)) {
     SYNOD_MARK("replica.admits-itself");
     const NodeId self = shared_.options.id;
     const Readmit own{self, electorates_.last_chosen(self), shared_.options.incarnation};
-    proposer_.enqueue_built_in(EntryKind::kReadmit, encode(own));
+    proposer_.waiting().enqueue_built_in(EntryKind::kReadmit, encode(own));
   }
 }
 
 void Replica::Implementation::change_members() {
   if (const auto change = reconfiguration_.due(proposer_.leads())) {
-    proposer_.enqueue_built_in(EntryKind::kMembers, encode(*change));
+    proposer_.waiting().enqueue_built_in(EntryKind::kMembers, encode(*change));
   }
 }
 
@@ -158,14 +159,13 @@ void Replica::Implementation::look_for_a_forgotten_start() {
 
 void Replica::Implementation::take_proof_of_rollback(const std::string& proof) {
   if (!doubts_.take_proof(proof)) return;
-  election_.stop();
-  candidate_.resign({}, AppendErrorKind::kLost);
+  proposer_.step_down(StepDownReason::kRollback);
   update_participation();
   beats_.send_soon();
 }
 
 AppendError Replica::Implementation::why_no_leader() const {
-  AppendError error = campaign_planner_.why_no_leader();
+  AppendError error = proposer_.why_no_leader();
   if (!doubts_.detail().empty()) error.detail = doubts_.detail();
   if (std::string why = why_stuck(); !why.empty()) error.detail = std::move(why);
   return error;

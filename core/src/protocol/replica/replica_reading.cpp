@@ -15,7 +15,8 @@ void Replica::Implementation::on(From from, const ReadAnswer& answer) {
 
 void Replica::Implementation::on(From from, const LeaseRequest& request) {
   if (!may_vote() || !is_own_number(from, request.coord)) return;
-  if (request.coord > proposer_.coord()) candidate_.resign(request.coord, AppendErrorKind::kLost);
+  if (request.coord > proposer_.ballot())
+    proposer_.step_down(StepDownReason::kOutranked, request.coord);
   acceptor_.grant(request);
 }
 

@@ -15,11 +15,12 @@ void Replica::Implementation::on(const PeerSeen& seen) {
 // node from campaigning for longer than the longest that could begin now.
 void Replica::Implementation::begin_step_of_rest() {
   if (!rest_.begin_step()) return;
-  const Timestamp latest = shared_.now.after(promises_.pause_for(PromiseSender::kPagesAtOnce));
+  const Timestamp latest =
+      shared_.now.after(acceptor_.promise_sender().pause_for(PromiseSender::kPagesAtOnce));
   calm_.reset();
-  promises_.end_pause_by(latest);
-  election_.end_pause_by(latest);
-  canvass_.end_pause_by(latest);
+  acceptor_.promise_sender().end_pause_by(latest);
+  proposer_.history().end_pause_by(latest);
+  proposer_.canvass().end_pause_by(latest);
 }
 
 bool Replica::Implementation::has_work() const {

@@ -34,8 +34,7 @@ void Replica::Implementation::load(const SnapshotRead& read) {
 
 void Replica::Implementation::leave_state_for(RoundNum snapshot) {
   calm_.reset();
-  candidate_.resign({}, AppendErrorKind::kLost);
-  election_.stop();
+  proposer_.step_down(StepDownReason::kLoadsSnapshot);
   learner_.drop_state();
   clear_failure();
   ejected_ = "the node is loading the snapshot of round " + to_string(snapshot);

@@ -11,7 +11,7 @@ namespace synod::protocol {
 Standing Replica::Implementation::standing() const {
   if (!learner_.has_state()) return Standing::kNoState;
   // A leader that renews its mandate has promised the new number to itself.
-  const CoordNum own = election_.is_running() ? election_.coord() : proposer_.coord();
+  const CoordNum own = std::max(proposer_.campaign_ballot(), proposer_.ballot());
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;
   return lags() ? Standing::kLagging : Standing::kFollowing;
 }
@@ -66,12 +66,14 @@ ReplicaView Replica::Implementation::view() const {
   view.highest_seen = std::max(learner_.highest_seen(), fetcher_.known_settled());
   view.leader = leader();
   view.promised = acceptor_.promised();
-  view.mandate = proposer_.coord();
+  view.mandate = proposer_.ballot();
   view.has_lease = read_server_.may_read_alone(shared_.now);
-  view.mandate_from = proposer_.leads_from();
+  if (const Leading* const leading = proposer_.leading()) {
+    view.mandate_from = leading->phase1().first();
+    view.rounds_in_flight = leading->proposals().rounds();
+  }
   view.concurrency = learner_.has_state() ? window_.concurrency() : 1;
-  view.queued_appends = proposer_.queued();
-  view.rounds_in_flight = proposer_.in_flight();
+  view.queued_appends = proposer_.waiting().appends().size();
   view.write_time = shared_.pace.write_time(shared_.now);
   view.genesis = electorates_.genesis().has_value() ? &*electorates_.genesis() : nullptr;
   view.cluster_id = cluster_id_;
@@ -88,7 +90,7 @@ ReplicaView Replica::Implementation::view() const {
   view.log_digest = learner_.digest();
   if (learner_.is_below_floor()) view.floor = shared_.floor;
   view.snapshots = snapshots_.status();
-  view.snapshots.rate_max = proposer_.rate_max();
+  view.snapshots.rate_max = proposer_.waiting().rate_max();
   view.failure = failure_;
   view.void_rounds = shared_.skips.voids;
   if (!shared_.skips.pledges.empty()) view.pledged = shared_.first_pledged();

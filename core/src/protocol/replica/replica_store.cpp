@@ -73,10 +73,10 @@ void Replica::Implementation::apply_prepared() {
 
 // If no node is further, the entries are slow everywhere, and another leader would be no better.
 void Replica::Implementation::leave_lead_to_a_quicker_state() {
-  const NodeId successor = proposer_.leads() ? succession_.best_successor() : NodeId();
+  const NodeId successor = proposer_.leads() ? proposer_.succession().best_successor() : NodeId();
   if (successor == NodeId() || peers_.rows().at(successor).applied <= learner_.applied()) return;
   SYNOD_MARK("replica.leader-with-a-hung-state-hands-over");
-  hand_over(successor, AppendErrorKind::kLost);
+  hand_over(successor, StepDownReason::kHandsOver);
 }
 
 }  // namespace synod::protocol

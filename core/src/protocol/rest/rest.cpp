@@ -144,7 +144,7 @@ void Rest::begin_rest() {
   if (is_starting()) end_start();
   state_ = State::kResting;
   slowdown_.note_rest();
-  canvass_.begin_rest();
+  proposer_.canvass().begin_rest();
   peers_.begin_rest(beats_.last());
   alarm_.begin_rest(proposer_.leads(), awaited_sequence_ == 0 && !shared_.outbox.has_records());
   if (proposer_.leads()) call_the_roll();
@@ -155,11 +155,11 @@ void Rest::begin_rest() {
 void Rest::call_the_roll() {
   const RoundNum applied = learner_.applied();
   std::vector<NodeId> level = roll_call_.take_roll(electorates_.newest()->members(), applied);
-  Propose roll{.coord = proposer_.coord(),
+  Propose roll{.coord = proposer_.ballot(),
                .first = applied.next(),
                .entries = {},
                .commits = {},
-               .trust = proposer_.trust(),
+               .trust = proposer_.leading()->trust(),
                .listeners = level};
   shared_.outbox.send(std::move(level), std::move(roll));
 }
@@ -168,7 +168,7 @@ void Rest::call_the_roll() {
 bool Rest::has_work() const {
   if (has_callers() || !reads_.empty() || has_open_rounds()) return true;
   if (!proposer_.leads() && !follows_directly()) return true;
-  if (beats_.has_news() || !is_settled_member() || !succession_.is_idle()) return true;
+  if (beats_.has_news() || !is_settled_member() || !proposer_.succession().is_idle()) return true;
   return !roll_call_.is_complete(electorates_.newest()->members(), learner_.applied()) ||
          next_step_of_time() <= shared_.now;
 }

@@ -7,18 +7,16 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/doubt/rollback_alarm.hpp"
 #include "protocol/leader/beats.hpp"
-#include "protocol/leader/canvass.hpp"
 #include "protocol/leader/leadership.hpp"
 #include "protocol/leader/roll_call.hpp"
-#include "protocol/leader/succession.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/log/log_time.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/proposer.hpp"
+#include "protocol/proposer/proposer_role.hpp"
 #include "protocol/reads/reads.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/peers.hpp"
@@ -46,10 +44,9 @@ class Rest {
   };
 
   Rest(Shared& shared, const Electorates& electorates, const Learner& learner,
-       const Participant& participant, const Acceptor& acceptor, const Reads& reads,
-       const Timekeeper& timekeeper, Peers& peers, Leadership& leadership, Canvass& canvass,
-       Succession& succession, Proposer& proposer, Fetcher& fetcher, Beats& beats,
-       RollbackAlarm& alarm)
+       const Participant& participant, const AcceptorRole& acceptor, const Reads& reads,
+       const Timekeeper& timekeeper, Peers& peers, Leadership& leadership, ProposerRole& proposer,
+       Fetcher& fetcher, Beats& beats, RollbackAlarm& alarm)
       : shared_(shared),
         electorates_(electorates),
         learner_(learner),
@@ -59,8 +56,7 @@ class Rest {
         timekeeper_(timekeeper),
         peers_(peers),
         leadership_(leadership),
-        canvass_(canvass),
-        succession_(succession),
+
         proposer_(proposer),
         fetcher_(fetcher),
         beats_(beats),
@@ -135,7 +131,10 @@ class Rest {
   void wake();
   void call_the_roll();
   [[nodiscard]] bool seems_to_lead(const Leader& leader) const;
-  [[nodiscard]] bool has_callers() const { return has_demand_ || !proposer_.has_finished(); }
+  [[nodiscard]] bool has_callers() const {
+    return has_demand_ || !proposer_.waiting().appends().empty() ||
+           (proposer_.leads() && !proposer_.leading()->has_finished());
+  }
   [[nodiscard]] bool has_open_rounds() const;
   [[nodiscard]] bool is_settled_member() const;
   [[nodiscard]] bool follows_directly() const;
@@ -152,14 +151,12 @@ class Rest {
   const Electorates& electorates_;
   const Learner& learner_;
   const Participant& participant_;
-  const Acceptor& acceptor_;
+  const AcceptorRole& acceptor_;
   const Reads& reads_;
   const Timekeeper& timekeeper_;
   Peers& peers_;
   Leadership& leadership_;
-  Canvass& canvass_;
-  Succession& succession_;
-  Proposer& proposer_;
+  ProposerRole& proposer_;
   Fetcher& fetcher_;
   Beats& beats_;
   RollbackAlarm& alarm_;

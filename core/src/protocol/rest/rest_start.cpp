@@ -32,7 +32,7 @@ void Rest::go_on_starting(const PeerReport& report) {
     if (shared_.now < due && !has_callers() && reads_.empty()) return beats_.plan(due);
     start_ = Start{shared_.now, applied};
     // The trust of a resting follower has run out, and only an ordinary beat makes it presume.
-    canvass_.count_echoes_from(Timestamp::max());
+    proposer_.canvass().count_echoes_from(Timestamp::max());
     alarm_.rely_on_summaries();
     beats_.send_summary(report);
   } else if (shared_.now >= end_of_start()) {
@@ -77,7 +77,7 @@ Timestamp Rest::end_of_start() const {
 void Rest::end_start() {
   state_ = State::kAwake;
   if (!std::exchange(start_, std::nullopt).has_value()) return;
-  canvass_.count_echoes_from(shared_.now);
+  proposer_.canvass().count_echoes_from(shared_.now);
   beats_.plan(shared_.now);
 }
 
@@ -112,7 +112,7 @@ void Rest::reclaim_lead() {
     }
   }
   if (electorate.is_phase1_quorum(unmoved) && electorate.is_phase2_quorum(unmoved)) {
-    succession_.designate();
+    proposer_.succession().designate();
   }
 }
 

@@ -1,0 +1,97 @@
+// Phase 1 at the proposer: who has promised its ballot, and which entries it must propose again.
+// ballot.hpp has the terms.
+#pragma once
+
+#include <vector>
+
+#include <synod/detail/recorded.hpp>
+#include <synod/message.hpp>
+
+#include "protocol/paxos/ballot.hpp"
+#include "protocol/shared/electorate.hpp"
+#include "protocol/shared/round_ring.hpp"
+
+namespace synod::protocol::paxos {
+
+// What a proposer has heard from one acceptor. A long promise comes in several pages.
+struct Promiser {
+  NodeId id;
+  Incarnation incarnation;
+  // The promise reports from this round on. The lower rounds are settled at the acceptor.
+  RoundNum speaks_from;
+  // A Prepare names the first round that it asks about. This is the highest that was answered.
+  RoundNum asked_for;
+  bool is_whole = false;  // All pages of one answer have come.
+};
+
+// One phase 1 serves all rounds from first() on (section 3), so a leader needs only phase 2 for
+// each new entry. The proposer wins with the promises of a quorum of the first round's electorate.
+// It keeps this object while it leads, because a later round may have another electorate, whose
+// promises it must then collect too.
+class Phase1 {
+ public:
+  Phase1() = default;
+  Phase1(const Ballot& ballot, RoundNum first) : ballot_(ballot), first_(first), reports_(first) {}
+
+  [[nodiscard]] const Ballot& ballot() const { return ballot_; }
+  // The lowest round that may be proposed. All lower ones are settled at some node.
+  [[nodiscard]] RoundNum first() const { return first_; }
+  [[nodiscard]] bool is_won() const { return is_won_; }
+
+  // --- Collecting promises, before and after the win.
+
+  // Takes the reports in one page of a promise. `from` describes the acceptor's answer, with this
+  // page included. Returns false if two reports have different entries for one round and ballot,
+  // which proves that some node has broken the rules.
+  [[nodiscard]] bool take(const Promiser& from, const Promise& page);
+  [[nodiscard]] bool has_promise_of(NodeId id) const;
+  // The acceptors of `electorate` whose promises count for `round`.
+  [[nodiscard]] Votes promises(const Electorate& electorate, RoundNum round) const;
+  // Whether a quorum has promised for `round`, whose electorate this is. Only then may the round be
+  // proposed. `assurances` say which unsure votes need no vote to spare.
+  [[nodiscard]] bool covers(const Electorate& electorate, RoundNum round,
+                            const Assurances& assurances) const;
+  // The first round for which all whole promises speak.
+  [[nodiscard]] RoundNum spoken_for_from() const;
+  // An acceptor that has settled all rounds below spoken_for_from(), or 0 if none has said so.
+  [[nodiscard]] NodeId furthest() const;
+  // Begins the lead, and raises first() above the rounds that some acceptor has called settled.
+  // Requires: covers(electorate, spoken_for_from(), assurances).
+  void win(const Electorate& electorate, const Assurances& assurances);
+
+  // --- What the promises demand of phase 2.
+
+  // The entry that must be proposed in `round`, because it may be chosen already. Null if no
+  // promise has reported one: nothing is then chosen there at a lower ballot, and any entry will
+  // do.
+  [[nodiscard]] const Entry* bound_entry(RoundNum round) const;
+  // No round from this one on has a bound entry.
+  [[nodiscard]] RoundNum bound_end() const { return reports_.end(); }
+  // The leader will propose nothing more below `round`, so the reports for those rounds can go.
+  void forget_below(RoundNum round);
+  // The lowest round whose reports are not forgotten.
+  [[nodiscard]] RoundNum reports_from() const { return reports_.first(); }
+  // Whether the promises prove that no lower ballot has chosen, or will choose, an entry in
+  // `round`. Reads by a lease rely on this.
+  [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round,
+                                const Assurances& assurances) const;
+
+ private:
+  struct Report {
+    Ballot ballot;
+    Entry entry;
+  };
+
+  [[nodiscard]] bool merge(const PlacedEntry& report);
+
+  Ballot ballot_;
+  RoundNum first_;
+  bool is_won_ = false;
+  std::vector<Promiser> promisers_;  // The latest answer of each acceptor.
+  RoundRing<Report> reports_;        // For each round, the report with the highest ballot.
+  RoundNum last_reported_;           // The highest round with a report, forgotten or not.
+
+  SYNOD_RECORDED(ballot_, first_, is_won_, promisers_, reports_, last_reported_);
+};
+
+}  // namespace synod::protocol::paxos

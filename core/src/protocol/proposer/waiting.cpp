@@ -1,0 +1,51 @@
+#include "protocol/proposer/waiting.hpp"
+
+#include <utility>
+
+#include <synod/probe.hpp>
+
+namespace synod::protocol {
+
+bool Waiting::try_to_enqueue(QueuedRun& run) {
+  const Limits& limits = shared_.options.limits;
+  const std::uint64_t bytes = run.room();
+  if (appends_.size() + run.size() > limits.queue_entries_max ||
+      appends_.bytes() + bytes > limits.queue_bytes_max) {
+    SYNOD_MARK("proposer.queue-full");
+    return false;
+  }
+  // Steps of time go first, so a lease would expire while its extension waits behind the clients.
+  const bool is_early = run[0].kind == EntryKind::kComponent;
+  is_early ? appends_.push_early(std::move(run)) : appends_.push_back(std::move(run), bytes);
+  return true;
+}
+
+void Waiting::enqueue_built_in(EntryKind kind, Payload payload) {
+  Append append;
+  append.entry.id = shared_.prng.entry_id();
+  append.entry.kind = kind;
+  append.entry.payload = std::move(payload);
+  append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
+  appends_.push_front({std::move(append)});
+}
+
+[[gnu::noinline]] void Waiting::fail(AppendQueue::Iterator run, const AppendError& error) {
+  while (run->size() > 0) shared_.outbox.event(AppendFailed{appends_.take(run).id, error});
+}
+
+void Waiting::fail_all(const AppendError& error) {
+  for (auto run = appends_.begin(); run != appends_.end(); ++run) fail(run, error);
+  appends_.sweep();
+}
+
+void Waiting::expire() {
+  const std::size_t before = appends_.size();
+  for (auto run = appends_.begin(); run != appends_.end(); ++run) {
+    if (run->append.deadline > shared_.now) continue;
+    SYNOD_MARK("proposer.deadline-in-the-queue");
+    fail(run, {.kind = AppendErrorKind::kDeadline, .fate = Fate::kDidNotHappen});
+  }
+  if (appends_.size() < before) appends_.sweep();
+}
+
+}  // namespace synod::protocol
