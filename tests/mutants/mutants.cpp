@@ -147,6 +147,7 @@ constexpr Mutant kMutantList[] = {
     {"silence-from-before-the-use", "H27", "a session ends up to one step before its time-out"},
     // --- The acceptor.
     {"accept-without-promise-check", "I5", "an acceptor accepts below its promise"},
+    {"accept-does-not-promise", "I5", "an acceptor that missed the Prepare keeps its old promise"},
     {"prepare-without-promise-check", "I5", "an acceptor promises below its promise"},
     {"number-without-proposer", "H3 RT-14",
      "two proposers' numbers with one counter rank as equal"},
