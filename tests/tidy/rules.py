@@ -93,6 +93,8 @@ NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
              r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot")
 WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
+# The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
+NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}
 SEEDED = "follow base protocol node wire requests journal state disk simulation decorations"
 QUIET = "follow base protocol node wire requests journal decorations"
 BANNED = [  # pattern, floors that may not hold it, what is wrong

@@ -9,8 +9,11 @@ import pathlib
 import re
 import sys
 
-from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, SEE_EACH_ENTRY,
-                   SEEDED, SHIPPED, SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY, WITHOUT_VALUES)
+from cpp_text import classes_in, without_text
+from protocol_shape import check_protocol_shape
+from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, NOT_RECORDED,
+                   SEE_EACH_ENTRY, SEEDED, SHIPPED, SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY,
+                   WITHOUT_VALUES)
 
 
 def is_shipped(path):
@@ -80,14 +83,6 @@ def wrong_include(path, floor, quote, target):
     return None if found in allowed else f"floor {floor} may not include {target} of floor {found}"
 
 
-def without_text(source):
-    """The source with comments and the insides of strings blanked, line by line as before."""
-    parts = (r'#include "[^"\n]*"|//[^\n]*|/\*.*?\*/|R"\(.*?\)"|"(?:\\.|[^"\\\n])*"'
-             r"|(?<!\d)'(?:\\.|[^'\\\n])'")
-    return re.sub(parts, lambda m: m.group() if m.group()[0] == "#" else re.sub(r"[^\n]", " ", m.group()),
-                  source, flags=re.S)
-
-
 def long_functions(code, longest=70):
     """(line, length) of each function body of more than `longest` lines."""
     stack, start = [], 0
@@ -107,12 +102,12 @@ def long_functions(code, longest=70):
 
 
 def unrecorded_members(code):
-    """(line, name) of each member that the SYNOD_RECORDED of its class omits."""
-    for found in re.finditer(r"(?ms)^(?:class|struct) [^;{]*\{$(.*?)^\};", code):
-        listed = re.search(r"SYNOD_RECORDED\(([^)]*)\)", found.group(1))
-        for name in re.findall(r"(?m)^  (?!using|static|enum|struct|class)\w[^&(=\n]* (\w+)(?: =|;|\{|\[)", found.group(1)):
-            if listed and name not in re.findall(r"\w+", listed.group(1)):
-                yield code.count("\n", 0, found.end()), name
+    """(line, name) of each member that the SYNOD_RECORDED or the record_on() of its class omits."""
+    for each in classes_in(code) if re.search("SYNOD_RECORDED|record_on", code) else []:
+        for field in each.fields if each.recorded else []:
+            named = [*re.findall(r"\w+", each.recorded), *NOT_RECORDED.get(each.name, ())]
+            if not field.is_reference and field.name not in named:
+                yield each.line, field.name
 
 
 def unprinted_fields(code):
@@ -143,7 +138,7 @@ def check_code(path, source, hashed):
     if is_decoration and not re.search("wants_each_entry|ignores_entries", code) and not path.endswith(SEE_EACH_ENTRY):
         yield 1, "a decoration that makes its node handle each entry of a run: see Decoration::wants_each_entry"
     for line, name in unrecorded_members(code):
-        yield line, f"SYNOD_RECORDED omits {name}"
+        yield line, f"SYNOD_RECORDED or record_on() omits {name}"
     for line, name in unprinted_fields(code):
         yield line, f"SYNOD_PRINTED omits {name}"
     for line, length in long_functions(code):
@@ -260,7 +255,7 @@ def check(root):
 
 if __name__ == "__main__":
     top = sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "..", "..")
-    complaints = [line for each in (check, check_sites, check_good_news, check_values)
+    complaints = [line for each in (check, check_sites, check_good_news, check_values, check_protocol_shape)
                   for line in each(os.path.realpath(top))]
     print("\n".join(complaints + [f"{len(complaints)} complaints"]))
     sys.exit(bool(complaints))
