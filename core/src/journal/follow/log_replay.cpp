@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "protocol/log/commit_mark.hpp"
 #include "protocol/log/learner.hpp"
 
 namespace synod::follow {
@@ -32,9 +33,7 @@ void LogReplay::add(const Record& record) {
   } else if (const auto* const genesis = std::get_if<GenesisRecord>(&record)) {
     if (!std::exchange(is_founded_, true)) origins_ = protocol::Origins(genesis->map.origins_max);
   }
-  while (window_.through() < applied_.last && next() != nullptr && next()->is_committed) {
-    apply_next();
-  }
+  while (window_.through() < applied_.last && knows_next(RoundNum(0))) apply_next();
 }
 
 // The snapshot may hold rounds of another node's state. Its digest covers only the ids, and two
@@ -73,13 +72,15 @@ bool LogReplay::leads_to(RoundNum round, std::uint64_t digest) const {
 }
 
 void LogReplay::apply_through(RoundNum round) {
-  while (window_.through() < round && next() != nullptr) apply_next();
+  while (window_.through() < round && knows_next(round)) apply_next();
   has_gap_ = has_gap_ || window_.through() < round;
 }
 
-const LogReplay::Held* LogReplay::next() const {
-  if (has_gap_ || !is_founded_ || held_.empty()) return nullptr;
-  return held_.begin()->first == window_.through().next() ? &held_.begin()->second : nullptr;
+bool LogReplay::knows_next(RoundNum mark) const {
+  if (has_gap_ || !is_founded_ || held_.empty()) return false;
+  const auto& [round, held] = *held_.begin();
+  if (round != window_.through().next()) return false;
+  return protocol::chosen_entry(round, mark, held.is_committed ? &held : nullptr, &held) != nullptr;
 }
 
 void LogReplay::apply_next() {

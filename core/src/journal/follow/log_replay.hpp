@@ -53,7 +53,8 @@ class LogReplay {
   [[nodiscard]] bool leads_to(RoundNum round, std::uint64_t digest) const;
   void apply_through(RoundNum round);
   void apply_next();
-  [[nodiscard]] const Held* next() const;
+  // Whether it holds the chosen entry of the round after the window. `mark` is 0 without a mark.
+  [[nodiscard]] bool knows_next(RoundNum mark) const;
 
   const Digests& digests_;
   const AppliedLog& applied_;

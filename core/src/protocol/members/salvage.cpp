@@ -6,6 +6,7 @@
 
 #include <synod/prng.hpp>
 
+#include "protocol/log/commit_mark.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
@@ -110,7 +111,8 @@ Salvage::Holding Salvage::add(const Salvage::Memory& memory, RoundNum needed) {
   for (auto& [round, found] : own) {
     // A snapshot of another node may have passed over an acceptance that was never chosen.
     if (round <= std::max(holding.snapshot, needed)) continue;
-    found.is_committed = found.is_committed || round <= holding.committed;
+    const auto* const committed = found.is_committed ? &found : nullptr;
+    found.is_committed = chosen_entry(round, holding.committed, committed, &found) != nullptr;
     holding.last = std::max(holding.last, round);
     check(add(found));
   }

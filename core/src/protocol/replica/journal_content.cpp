@@ -6,6 +6,8 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/log/commit_mark.hpp"
+
 namespace synod::protocol {
 
 void JournalContent::replay_genesis(const std::vector<Record>& records) {
@@ -64,13 +66,15 @@ void JournalContent::restore(const CommittedRecord& committed) {
 void JournalContent::restore(const CommitMarkRecord& mark) {
   RoundNum round = std::max(learner_.applied(), replayed_mark_).next();
   for (; round <= mark.round; round = round.next()) {
-    if (learner_.settled(round) != nullptr) continue;
-    const HeldRun* held = acceptor_.accepted(round);
+    const PlacedRun* const settled = learner_.settled(round);
+    const auto* held =
+        chosen_entry<PlacedRun>(round, mark.round, settled, acceptor_.accepted(round));
     if (held == nullptr && loss_.has_value()) continue;
     if (held == nullptr) {
       return violations_.report_contradiction("this node's journal lacks the entry of round " +
                                               to_string(round) + ", which it says was committed");
     }
+    if (held == settled) continue;
     SYNOD_MARK("replica.replay-commits-what-was-accepted");
     (void)learner_.learn(held->part(round, round.next()), 0);
   }

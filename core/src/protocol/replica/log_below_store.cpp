@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "protocol/log/attempt_sum.hpp"
+#include "protocol/log/commit_mark.hpp"
 #include "protocol/log/learner.hpp"
 
 namespace synod::protocol {
@@ -38,12 +39,11 @@ void LogBelowStore::add(const Record& record) {
 void LogBelowStore::walk_to(RoundNum round) {
   while (reached_.round < round && !has_gap_) {
     const RoundNum next = reached_.round.next();
-    if (committed_.find(next) == nullptr) {
-      const HeldRun* const held = accepted_.find(next);
-      has_gap_ = held == nullptr;
-      if (has_gap_) return;
-      committed_.put(held->part(next, next.next()), 0);
-    }
+    const HeldRun* const committed = committed_.find(next);
+    const HeldRun* const held = chosen_entry(next, round, committed, accepted_.find(next));
+    has_gap_ = held == nullptr;
+    if (has_gap_) return;
+    if (held != committed) committed_.put(held->part(next, next.next()), 0);
     const Entry& entry = committed_.find(next)->at(next);
     reached_.round = next;
     reached_.digest = Learner::digest_after(reached_.digest, next, entry);
