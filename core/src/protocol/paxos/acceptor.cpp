@@ -45,6 +45,8 @@ void Acceptor::restore(const AcceptedRecord& record) {
   const PlacedRun& run = record.run;
   // Accepting has raised the promise without a record of its own.
   restore(PromiseRecord{run.coord});
+
+  // The acceptance with the highest ballot stays. Its record is durable, so it needs no sequence.
   for (RoundNum at = std::max(run.first, accepted_.first()); at < run.end(); at = at.next()) {
     const HeldRun* const before = accepted_.find(at);
     if (before == nullptr || before->coord <= run.coord) accepted_.put(run.part(at, at.next()), 0);

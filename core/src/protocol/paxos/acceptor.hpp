@@ -36,8 +36,8 @@ class Acceptor {
   // one.
   [[nodiscard]] std::optional<PlacedEntry> report(RoundNum round) const;
 
-  // Phase 2b: accepts all entries of `run` at its ballot. Requires: !refuses(run.coord). The table
-  // keeps `sequence`, the caller's number for the record, and the acceptor never reads it.
+  // Phase 2b: accepts all entries of `run` at its ballot. Requires: !refuses(run.coord). `sequence`
+  // is the caller's number for the record, which accepted() shows beside the entries.
   [[nodiscard]] AcceptedRecord accept(PlacedRun run, std::uint64_t sequence);
 
   // Forgets the acceptances below `round`. Requires: those rounds are settled at this node. Later
@@ -48,8 +48,10 @@ class Acceptor {
   // After a restart, the acceptor gets its records back in the order in which it returned them.
   void restore(const PromiseRecord& record);
   void restore(const AcceptedRecord& record);
-  // A gap follows the records so far, and the lost ones may have replaced these acceptances. The
-  // node must not vote until it has settled every round that the gap may concern.
+  // Call it where the replay finds that records are missing from the journal, because those may
+  // have replaced the acceptances so far. The journal notes its promise and its highest round in a
+  // second place, so the node still knows both. It must not vote until it has each round up to that
+  // one again.
   void forget_acceptances() { accepted_.drop_from(accepted_.first()); }
   // Returns new records for all acceptances, which take the new `sequence`. Together with a record
   // of the promise, they replace all earlier records.

@@ -1,40 +1,68 @@
 // The rules of Multi-Paxos. Read this file first, and then acceptor, phase1 and phase2. The rules
 // are those of Lamport, "Paxos Made Simple", which the comments cite by its sections.
 //
-// The nodes agree on a log. A *round* is one position in that log, and gets one *entry*. Entries
-// are compared by their ids, which are unique. A *run* is a list of entries for consecutive rounds.
+// THE TERMS. The nodes agree on a log. A *round* is one position in that log, like an index in
+// Raft, and gets one *entry*. Entries are compared by their ids, which are unique. A *run* is a
+// list of entries for consecutive rounds. A *vote* is a promise or an acceptance.
+//
 // The *electorate* of a round is the set of acceptors that vote on it, with the sizes of its two
-// kinds of quorum. Every quorum of phase 1 shares an acceptor with every quorum of phase 2. Rounds
-// may have different electorates, but all nodes agree on the electorate of each round.
+// kinds of quorum. Every quorum of phase 1 shares an acceptor with every quorum of phase 2. The
+// electorate of a round follows from the entries that were chosen some rounds earlier (section 3).
+// So rounds may have different electorates, but no two nodes differ about the one of a round.
 //
-// A proposer picks a *ballot* that has never been used, and works in two phases:
+// THE ALGORITHM. A proposer picks a *ballot* that has never been used, and works in two phases:
 //
-//   1. It sends a Prepare. An acceptor *promises* to refuse all lower ballots, and reports the
-//      entries that it has accepted. The proposer waits for the promises of a quorum.
-//   2. It sends a Propose for each round. If any promise has reported an entry for the round, it
-//      proposes the one with the highest ballot, and otherwise any entry. An acceptor *accepts* it
-//      unless it has promised a higher ballot. The entry is *chosen* once a quorum has accepted it.
+//   1. It sends a Prepare (1a). An acceptor *promises* to refuse all lower ballots, and reports the
+//      entries that it has accepted (1b). The proposer waits for the promises of a quorum.
+//   2. It sends at most one entry for each round, in a Propose (2a). If any promise has reported an
+//      entry for the round, it is the one with the highest ballot, and otherwise any entry. An
+//      acceptor *accepts* it unless it has promised a higher ballot (2b).
 //
-// Why a chosen entry stays chosen: let a quorum accept entry E for some round at ballot B, and take
-// the lowest ballot above B at which another entry is proposed for that round. Its proposer has the
-// promises of a quorum, so one of them is from an acceptor that accepts E at B. That acceptor has
-// accepted first, because it would have refused B after its promise. So it has reported an entry at
-// B or higher. All proposals from B up to this ballot have E, so the highest report has E, and the
-// proposer proposes E after all. Hence every proposal above B has E, and nothing else can be
-// chosen.
+// An entry is *chosen* once a quorum has accepted it at one ballot. A round is *settled* at a node
+// that knows its chosen entry. That node may forget its votes for the round, and other nodes fetch
+// the entry from it. Its later promises say so, and do not count for that round.
 //
-// A round is *settled* at a node that knows its chosen entry. That node needs the round's votes no
-// longer, and other nodes fetch the entry from it.
+// WHY A CHOSEN ENTRY STAYS CHOSEN. Let B be the lowest ballot at which an entry is chosen in some
+// round, and E that entry. Suppose that C is the lowest ballot above B that proposes another entry
+// there. C's proposer has promises for that round from a quorum, so one of them is from an acceptor
+// that accepts E at B. That acceptor has accepted first, because it would have refused B after its
+// promise. So it has reported an entry at B or higher. Every proposal from B up to but excluding C
+// has E, so the highest report has E, and C proposes E after all. Hence there is no such C: every
+// proposal above B has E, and nothing else can be chosen.
 //
-// These classes only decide. They send nothing, write nothing and know no time. The folders
-// acceptor/ and proposer/ do that, and the argument above needs three things from them:
+// WHAT THE CALLERS MUST DO. These classes only decide: they send nothing, write nothing and know no
+// time. The folders acceptor/ and proposer/ do that, and the argument relies on them for this:
 //
 //   - No vote leaves a node, or counts at that node, before its record is durable.
 //   - No ballot is used twice, even across a crash. For that, a proposer promises its own ballot,
 //     makes that promise durable before its Prepare leaves, and picks the next ballot above it.
+//   - A promise has the report for every round from the first one for which it claims to speak.
 //   - A round is proposed only if Phase1::covers() holds for it.
 //
-// tests/paxos searches every order of messages and crashes over these very classes.
+// JOURNALS THAT FORGET. The argument assumes that an acceptor keeps its votes, which are in its
+// *journal*. Real disks fail, so each vote also names the journal's *incarnation*, and an
+// electorate names the one incarnation of each acceptor that counts in full. Its votes are *sure*.
+//
+// A node that starts with an empty journal draws an unrelated incarnation, whose votes do not count
+// at all. A node whose journal may have lost its last votes keeps that journal, and draws a related
+// incarnation, whose votes are *unsure*. Either lasts until an entry of the log has given the later
+// rounds an electorate with the new incarnation.
+//
+// Electorate takes votes for a quorum only if they would remain one without an unsure vote,
+// whichever that is. Now let one acceptor really forget, and strike its votes from a quorum of each
+// phase. Both are still quorums, so they share an acceptor that has forgotten nothing, and the
+// argument holds. It also holds if every acceptor has voted, which Electorate therefore accepts
+// too. If two acceptors of a round really forget or lose their journals, a chosen entry can be
+// lost.
+//
+// *Assurances* name two more cases in which no vote need be spared. If all acceptors that have not
+// voted have lost their journals, one of them is the one that has forgotten. And an operator can
+// configure an unsure node to declare that it has forgotten nothing, at the operator's risk.
+//
+// HOW THIS IS CHECKED. SYNOD_CHECK stops the process in every build. tests/paxos runs these very
+// classes through every order of messages and crashes, for a few acceptors, ballots and rounds.
+// SYNOD_RECORDED lists a class's members for a debugging tool, and SYNOD_MARK lets the simulator
+// count how often it gets to a line. Neither changes what the code does.
 #pragma once
 
 #include <synod/types.hpp>
@@ -42,13 +70,8 @@
 namespace synod::protocol::paxos {
 
 // Ballots are ordered by a counter, and then by the proposer and its incarnation, so two proposers
-// never have the same one. Messages and the API call a ballot a coordination number, or `coord`.
-//
-// An *incarnation* names a node's journal, the file that holds its votes. A node gets a new one
-// whenever that journal is new, or may have lost votes. An electorate names one incarnation of each
-// acceptor. The vote of an unrelated journal does not count at all. The vote of another incarnation
-// of the same journal is *unsure*: Electorate counts it only if the quorum could do without any one
-// unsure vote, or if all acceptors have voted. So a cluster survives one journal that forgets.
+// never have the same one. Messages and the API call a ballot a coordination number, or `coord`,
+// and they call the lead that a ballot gives a mandate.
 using Ballot = CoordNum;
 
 }  // namespace synod::protocol::paxos

@@ -17,9 +17,14 @@ bool Phase1::take(const Promiser& from, const Promise& page) {
 
   auto known = std::ranges::find(promisers_, from.id, &Promiser::id);
   if (known == promisers_.end()) known = promisers_.insert(known, Promiser());
+  // The acceptor's first whole promise stands. A repeat may speak for other rounds, but adds
+  // nothing that matters: the acceptor has accepted nothing at a lower ballot since.
   const bool is_repeat = known->is_whole && known->incarnation == from.incarnation;
+  if (is_repeat) {
+    known->asked_for = std::max(known->asked_for, from.asked_for);
+    return true;
+  }
   *known = from;
-  if (is_repeat) return true;
   return std::ranges::all_of(page.accepted, [this](const PlacedEntry& report) {
     return report.round < reports_.first() || merge(report);
   });
@@ -54,13 +59,18 @@ Votes Phase1::promises(const Electorate& electorate, RoundNum round) const {
     // forgotten what it accepted there.
     if (round < promiser.speaks_from) continue;
     const Votes vote = electorate.vote_of(promiser.id, promiser.incarnation);
-    // An unsure promise must not be older than the incarnation that the electorate names. That
-    // incarnation may have forgotten it, and could then accept a lower ballot with a sure vote. The
-    // promise is not older if the proposer knew this electorate when it asked, or is its own.
+    // An unsure promise may be from a later incarnation than the one that the electorate names, or
+    // from an earlier one. An earlier one must not count: the named incarnation may have forgotten
+    // that promise, and could then accept a lower ballot with a sure vote.
+    //
+    // The incarnation is a later one if it has answered a Prepare for a round of this electorate,
+    // which begins at from(). A proposer asks about a round only when it knows its electorate, so
+    // the named incarnation existed by then. The proposer's own incarnation is a later one too,
+    // because it is running now.
     const bool is_own =
         promiser.id == ballot_.proposer && promiser.incarnation == ballot_.incarnation;
-    const bool is_recent = is_own || promiser.asked_for >= electorate.from();
-    if (vote.sure != 0 || is_recent) votes |= vote;
+    const bool is_later = is_own || promiser.asked_for >= electorate.from();
+    if (vote.sure != 0 || is_later) votes |= vote;
   }
   return votes;
 }

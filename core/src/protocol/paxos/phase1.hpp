@@ -19,39 +19,42 @@ struct Promiser {
   Incarnation incarnation;
   // The promise reports from this round on. The lower rounds are settled at the acceptor.
   RoundNum speaks_from;
-  // A Prepare names the first round that it asks about. This is the highest that was answered.
+  // Each Prepare names a first round. This is the highest one among those that it has answered.
   RoundNum asked_for;
   bool is_whole = false;  // All pages of one answer have come.
 };
 
 // One phase 1 serves all rounds from first() on (section 3), so a leader needs only phase 2 for
-// each new entry. The proposer wins with the promises of a quorum of the first round's electorate.
-// It keeps this object while it leads, because a later round may have another electorate, whose
-// promises it must then collect too.
+// each new entry. The proposer begins with the lowest round that is not settled at its node, and
+// wins with the promises of a quorum of that round's electorate. It keeps this object while it
+// leads, because a later round may have another electorate, whose promises it then needs too.
 class Phase1 {
  public:
   Phase1() = default;
   Phase1(const Ballot& ballot, RoundNum first) : ballot_(ballot), first_(first), reports_(first) {}
 
   [[nodiscard]] const Ballot& ballot() const { return ballot_; }
-  // The lowest round that may be proposed. All lower ones are settled at some node.
+  // The lowest round that may be proposed, because all lower ones are settled at some node. It
+  // rises once, with the win, if acceptors have settled more rounds than the proposer's node.
   [[nodiscard]] RoundNum first() const { return first_; }
   [[nodiscard]] bool is_won() const { return is_won_; }
 
   // --- Collecting promises, before and after the win.
 
+  // Phase 1a: the request for promises from `round` on. It may be sent to anyone, at any time.
+  [[nodiscard]] Prepare prepare(RoundNum round) const { return {round, ballot_}; }
   // Takes the reports in one page of a promise. `from` describes the acceptor's answer, with this
-  // page included. Returns false if two reports have different entries for one round and ballot,
-  // which proves that some node has broken the rules.
+  // page included. Returns false if two reports have different entries for one round and ballot.
+  // Some node has then broken the rules, and this one must stop.
   [[nodiscard]] bool take(const Promiser& from, const Promise& page);
   [[nodiscard]] bool has_promise_of(NodeId id) const;
   // The acceptors of `electorate` whose promises count for `round`.
   [[nodiscard]] Votes promises(const Electorate& electorate, RoundNum round) const;
   // Whether a quorum has promised for `round`, whose electorate this is. Only then may the round be
-  // proposed. `assurances` say which unsure votes need no vote to spare.
+  // proposed.
   [[nodiscard]] bool covers(const Electorate& electorate, RoundNum round,
                             const Assurances& assurances) const;
-  // The first round for which all whole promises speak.
+  // The first round for which all whole promises speak, which is where they can all be counted.
   [[nodiscard]] RoundNum spoken_for_from() const;
   // An acceptor that has settled all rounds below spoken_for_from(), or 0 if none has said so.
   [[nodiscard]] NodeId furthest() const;
@@ -67,12 +70,14 @@ class Phase1 {
   [[nodiscard]] const Entry* bound_entry(RoundNum round) const;
   // No round from this one on has a bound entry.
   [[nodiscard]] RoundNum bound_end() const { return reports_.end(); }
-  // The leader will propose nothing more below `round`, so the reports for those rounds can go.
+  // Drops the reports below `round`, and ignores later ones for those rounds. Requires: each of
+  // those rounds is settled, or has been proposed at this ballot, so a quorum has reported on it.
   void forget_below(RoundNum round);
   // The lowest round whose reports are not forgotten.
   [[nodiscard]] RoundNum reports_from() const { return reports_.first(); }
   // Whether the promises prove that no lower ballot has chosen, or will choose, an entry in
-  // `round`. Reads by a lease rely on this.
+  // `round`. A leader that also knows that no higher ballot can win may then answer a read by
+  // itself.
   [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round,
                                 const Assurances& assurances) const;
 

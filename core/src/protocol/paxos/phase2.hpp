@@ -53,6 +53,8 @@ class Phase2 {
 
   // Phase 2a: notes `run` as proposed, which the caller may then send to the acceptors as often as
   // it likes. Requires: phase1.covers() holds for its rounds, and they all have this electorate.
+  // That is not checked here: it goes through all promises, so the caller asks it once for each
+  // electorate.
   void propose(const Phase1& phase1, PlacedRun run, ElectoratePtr electorate, Notes notes) {
     SYNOD_CHECK(phase1.is_won() && phase1.ballot() == ballot_, "phase 1 comes first");
     SYNOD_CHECK(run.coord == ballot_ && !run.entries.empty(), "a proposal has this ballot");
@@ -61,7 +63,7 @@ class Phase2 {
     for (RoundNum at = run.first; at < std::min(run.end(), phase1.bound_end()); at = at.next()) {
       const Entry* const bound = phase1.bound_entry(at);
       SYNOD_CHECK(bound == nullptr || bound->id == run.at(at).id,
-                  "an entry that may be chosen already is proposed again");
+                  "an entry that may be chosen already must be proposed again");
     }
     end_ = run.end();
     rounds_ += run.entries.size();
@@ -103,7 +105,7 @@ class Phase2 {
     }
   }
 
-  // Forgets the proposals below `round`. Requires: those rounds are settled at this node.
+  // Forgets the proposals below `round`. Requires: none of them is open.
   void forget_below(RoundNum round) {
     for (std::size_t left = split_at(round); left > 0; --left) {
       rounds_ -= proposals_.front().run_.entries.size();

@@ -21,15 +21,14 @@ void Campaigning::release() {
   SYNOD_CHECK(stage_ == Stage::kAwaitsRelease, "a Prepare leaves after the own promise is durable");
   stage_ = Stage::kAsking;
   shared_.outbox.send(without_self(electorate_->acceptors(), shared_.options),
-                      Prepare{phase1_.first(), ballot()});
+                      phase1_.prepare(phase1_.first()));
   plan_repeat();
 }
 
-// Phase 1a.
 void Campaigning::ask() {
   std::vector<NodeId> to = without_self(electorate_->acceptors(), shared_.options);
   std::erase_if(to, [this](NodeId id) { return phase1_.has_promise_of(id); });
-  joiner_.ask(std::move(to), {phase1_.first(), ballot()}, shared_.outbox);
+  joiner_.ask(std::move(to), phase1_.prepare(phase1_.first()), shared_.outbox);
   plan_repeat();
 }
 
