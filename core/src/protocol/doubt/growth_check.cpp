@@ -187,6 +187,9 @@ void GrowthCheck::on(NodeId from, const Entries& entries, bool votes) {
 // One frame from any address must not stop the node, so a caller outside the list has to answer a
 // question first (H29).
 void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
+  // A claimant that has dropped its state since may no longer campaign, but its claim stands.
+  if (const auto claim = claims_.find(from); claim != claims_.end() && has_open_claim(from))
+    claim->second.heard_at = shared_.now;
   if (!report.may_campaign || lone_electorate() == nullptr) return;
   // A node that has only missed its removal has not applied that far.
   if (!electorates_.is_outside_from(from, report.applied.next())) return;

@@ -50,7 +50,7 @@ class GrowthCheck {
   // Call it for each beat of a node that is no member. `votes` says whether this node does.
   void on(NodeId from, const PeerReport& report, bool votes);
   // This node's entries may be of another history than the caller's, so it must not offer them.
-  // A claim ends when its node has answered, or has not repeated it for a few seconds.
+  // That ends when the caller has answered, or has sent no beat for a few seconds.
   [[nodiscard]] bool has_open_claim(NodeId caller) const;
   // Whether on() needs the answers to fetches, also those of nodes that this one does not know.
   [[nodiscard]] bool awaits_answers() const { return is_asking() || !claims_.empty(); }

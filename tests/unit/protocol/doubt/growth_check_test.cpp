@@ -177,6 +177,17 @@ TEST_F(GrowthCheckTest, AClaimThatIsNeitherRepeatedNorProvenEnds) {
   EXPECT_FALSE(check_.has_open_claim(n(9))) << "a later member of that id could never fetch";
 }
 
+TEST_F(GrowthCheckTest, AClaimLastsWhileItsNodeBeatsEvenWithoutAState) {
+  found();
+  claim(9, 9, true);
+  parts_.pass(3 * options_.idle_interval);
+  PeerReport report;
+  report.may_campaign = false;
+  check_.on(n(9), report, true);
+  parts_.pass(3 * options_.idle_interval);
+  EXPECT_TRUE(check_.has_open_claim(n(9)));
+}
+
 TEST_F(GrowthCheckTest, NoEntriesAreFetchedOnTopOfAnotherHistory) {
   options_.peers = {n(2)};
   found();
