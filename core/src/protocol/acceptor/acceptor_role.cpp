@@ -2,13 +2,16 @@
 #include "protocol/acceptor/acceptor_role.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include <synod/detail/check.hpp>
 
 namespace synod::protocol {
 
-// The promise never falls, so one huge counter could use up the ballots of all later campaigns.
+// The promise never falls, so one huge counter could use up the ballots of all later campaigns. The
+// highest counter is never reasonable, because next_ballot() would wrap around after it.
 bool AcceptorRole::is_reasonable(const Ballot& ballot) const {
+  if (ballot.counter == std::numeric_limits<std::uint64_t>::max()) return false;
   const std::uint64_t base = std::max(counter_seen_, rules_.promised().counter);
   return ballot.counter <= base || ballot.counter - base <= shared_.options.limits.counter_jump_max;
 }

@@ -37,7 +37,7 @@
 //   - No ballot is used twice, even across a crash. For that, a proposer promises its own ballot,
 //     makes that promise durable before its Prepare leaves, and picks the next ballot above it.
 //   - A promise has the report for every round from the first one for which it claims to speak.
-//   - A round is proposed only if Phase1::covers() holds for it.
+//   - A round is proposed only after Phase1::covers() has held for it.
 //
 // JOURNALS THAT FORGET. The argument assumes that an acceptor keeps its votes, which are in its
 // *journal*. Real disks fail, so each vote also names the journal's *incarnation*, and an

@@ -52,7 +52,7 @@ class Phase2 {
   explicit Phase2(const Phase1& phase1) : ballot_(phase1.ballot()), end_(phase1.first()) {}
 
   // Phase 2a: notes `run` as proposed, which the caller may then send to the acceptors as often as
-  // it likes. Requires: phase1.covers() holds for its rounds, and they all have this electorate.
+  // it likes. Requires: phase1.covers() has held for its rounds, and they all have this electorate.
   // That is not checked here: it goes through all promises, so the caller asks it once for each
   // electorate.
   void propose(const Phase1& phase1, PlacedRun run, ElectoratePtr electorate, Notes notes) {

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
 #include <utility>
 
 #include <synod/message.hpp>
@@ -19,8 +18,8 @@ namespace synod::protocol {
 // Asks for promises until a quorum has given them, none can any more, or the time is over. One
 // refusal is no veto.
 //
-// With five or more nodes on slow links, a node that has sent its promise can disturb a campaign
-// that still waits for other promises.
+// An acceptor holds its own campaigns back only for a while after its promise. So with five or more
+// nodes on slow links, it can outbid a campaign that still waits for the other promises.
 class Campaigning {
  public:
   // The campaign is for `round`, whose electorate this is, and all later rounds. It sends nothing
@@ -57,7 +56,7 @@ class Campaigning {
   [[nodiscard]] Verdict tick();
   [[nodiscard]] Timestamp deadline() const { return std::min(ask_again_at_, give_up_at_); }
 
-  // After the verdict kWon, this gives up the promises to the leader.
+  // After the verdict kWon, this hands the promises over to the leader.
   [[nodiscard]] std::pair<paxos::Phase1, PromiseJoiner> win() &&;
 
  private:

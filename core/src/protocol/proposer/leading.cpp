@@ -111,7 +111,6 @@ bool Leading::has_promises_for(const ElectoratePtr& electorate, RoundNum round) 
 }
 
 bool Leading::take(NodeId from, Incarnation incarnation, const Promise& page) {
-  if (page.coord != ballot()) return true;
   SYNOD_MARK("proposer.late-promise");
   const PromiseJoiner::Added added = joiner_.add(phase1_, from, incarnation, page);
   if (added == PromiseJoiner::Added::kPart && lacks_promises()) {
@@ -193,7 +192,7 @@ bool Leading::survives(NodeId from, Incarnation incarnation, const Rejection& re
 
 // An acceptor that has promised a higher ballot refuses every open round. One such node is no veto.
 bool Leading::survives(NodeId from, Incarnation incarnation, const Conflict& conflict) {
-  if (conflict.coord != ballot() || conflict.promised <= conflict.coord) return true;
+  if (conflict.coord != ballot()) return true;
   SYNOD_MARK("proposer.outranked");
   note_stray(from, incarnation);
   bool has_hope = true;

@@ -27,7 +27,8 @@ namespace synod::protocol {
 
 // Runs phase 2: it takes batches from the Batcher, proposes them, counts the acceptances, and has
 // the commits sent. It proposes a round only if a quorum of that round's own electorate has
-// promised (H2), and asks for the promises that a new electorate lacks.
+// promised (H2), and asks for the promises that a new electorate lacks. It also says when its
+// ballot needs a renewal.
 class Leading {
  public:
   // Requires: `phase1` is won. `renewals` counts the ballots that this leader has given up in a row
@@ -66,6 +67,7 @@ class Leading {
   [[nodiscard]] bool survives(NodeId from, Incarnation incarnation, const Rejection& rejection);
   [[nodiscard]] bool survives(NodeId from, Incarnation incarnation, const Conflict& conflict);
   // A late promise, or one that a new electorate needs. Returns false for a contradiction.
+  // Requires: the page has this ballot.
   [[nodiscard]] bool take(NodeId from, Incarnation incarnation, const Promise& page);
   // The first missing page of that acceptor's promise, if the leader waits for promises.
   [[nodiscard]] std::optional<std::uint32_t> missing_page_of(NodeId id) const {

@@ -64,11 +64,12 @@ class ProposerRole {
   // For a person: why this node knows no leader, and what to do.
   [[nodiscard]] AppendError why_no_leader() const;
 
-  // --- Phase 2. Only a leader does anything here.
-  // Proposes all that it can up to the round `window_end`. With `has_listeners`, a node that has
-  // delegated an append may count the acceptances itself.
+  // --- Phase 2. A node that does not lead ignores its messages.
+  // Requires: leads(). Proposes all that it can up to the round `window_end`. With `has_listeners`,
+  // a node that has delegated an append may count the acceptances itself.
   void propose(RoundNum window_end, bool has_listeners);
-  // Returns the runs that this acceptance makes chosen. They are valid until the next call.
+  // Returns the runs that this acceptance makes chosen. They are valid until the next call, or
+  // until the node steps down.
   [[nodiscard]] std::span<const PlacedRun> on(NodeId from, Incarnation incarnation,
                                               const Acceptance& acceptance) {
     if (!leads()) return {};

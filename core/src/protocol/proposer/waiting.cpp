@@ -14,7 +14,8 @@ bool Waiting::try_to_enqueue(QueuedRun& run) {
     SYNOD_MARK("proposer.queue-full");
     return false;
   }
-  // Steps of time go first, so a lease would expire while its extension waits behind the clients.
+  // A decoration's entry overtakes those of the clients. Otherwise a lease could expire while its
+  // extension waits, because the entries that advance the time go to the front of the queue.
   const bool is_early = run[0].kind == EntryKind::kComponent;
   is_early ? appends_.push_early(std::move(run)) : appends_.push_back(std::move(run), bytes);
   return true;

@@ -37,11 +37,11 @@ void ReadServer::begin(const Read& read, bool is_loading, const std::string& eje
 }
 
 // Acceptances count too: an entry may be chosen and acknowledged before this node hears of that.
+RoundNum ReadServer::untouched_from() const { return acceptor_.votes_end(); }
+
 RoundNum ReadServer::listened_end() const {
   return proposer_.leads() ? proposer_.leading()->listened_end() : RoundNum(0);
 }
-
-RoundNum ReadServer::untouched_from() const { return acceptor_.votes_end(); }
 
 void ReadServer::serve(NodeId from, const ReadQuery& query) {
   if (!participant_.may_vote()) return;

@@ -132,7 +132,6 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       greeter_(shared_, electorates_, peers_, participant_),
       beats_(shared_, electorates_, peers_),
       settle_requests_(shared_, acceptor_, learner_),
-
       losses_(shared_, electorates_, learner_, peers_, participant_, fetcher_),
       window_(shared_, state, electorates_, learner_),
       commits_(shared_, voter, acceptor_, learner_, proposer_, fetcher_, strangers_, violations_),

@@ -56,7 +56,6 @@ class Rest {
         timekeeper_(timekeeper),
         peers_(peers),
         leadership_(leadership),
-
         proposer_(proposer),
         fetcher_(fetcher),
         beats_(beats),
