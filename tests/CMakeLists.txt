@@ -25,7 +25,7 @@ add_custom_target(tests_quick DEPENDS $<TARGET_NAME_IF_EXISTS:checked_example_te
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
                unit/disk unit/groups unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger unit/printing
                unit/tls unit/migrate unit/tools unit/calculator unit/common unit/console unit/chat unit/broadcast
-               traces models simulation decorations mutants integration programs docs packaging ci tidy judge)
+               traces paxos models simulation decorations mutants integration programs docs packaging ci tidy judge)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
     string(REPLACE "/" "_" name tests_${folder})
