@@ -56,6 +56,8 @@ STEPS = {
     # The long tests.
     "build-long": build(4, "build-tests build-examples"),
     "long-core": Step(8, "build-long"),
+    "build-paxos": build(0.5, "build-library"),
+    "paxos": Step(1.5, "build-paxos"),
     "tutorial": Step(0.8, "build-examples"),
     "build-long-examples": build(1.5, "build-examples"),
     "long-examples": Step(6, "build-long-examples"),
@@ -73,7 +75,8 @@ STEPS = {
     "asan-unit": Step(8, "build-asan-unit"),
     "build-asan-simulation": build(5, "build-asan-library"),
     "asan-simulation": Step(28, "build-asan-simulation"),
-    "mutants": Step(3.5, "build-asan-simulation"),
+    "build-asan-paxos": build(1, "build-asan-library"),
+    "mutants": Step(4, "build-asan-simulation build-asan-paxos"),
     "histories": Step(0.5, "build-library build-asan-library"),
     "build-asan-programs": build(8, "build-asan-library"),
     "asan-programs": Step(10, "build-asan-programs"),
@@ -131,12 +134,14 @@ PIECES = {
                                   " core/optional/sqlite core/optional/groups/recovery"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
                             f" {headers('message version')} tests/released/mixed_*.py"),
+    "paxos": Group("paxos", "core/src/protocol/paxos core/src/protocol/proposer/promise_joiner.?pp tests/paxos"
+                            " core/src/protocol/shared/electorate.?pp core/src/protocol/shared/turnout.hpp"),
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
     "pairs": Group("pairs", "tests/simulation/play_pairs.py core/src/simulation/faults"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
     "asan-simulation": Group("asan-simulation", "CMakePresets.json"),
-    "mutants": Group("mutants", "tests/mutants"),
+    "mutants": Group("mutants", "tests/mutants tests/paxos core/src/protocol/paxos"),
     "asan-programs": Group("asan-programs", "core/src/host core/src/client CMakePresets.json"),
     "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"

@@ -72,13 +72,17 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 
 # --- The long tests --------------------------------------------------------------------------------
 
-# All that `./tests/run --slow` runs, but for the examples. The code in the documents compiles.
+# All that `./tests/run --slow` runs, but for the examples and the step paxos. The code in the documents compiles.
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|console|chat|broadcast|kit_test|checker_test)'
   examples+='|(power|mistakes|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
-  run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples"
+  run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
+
+# Every order of messages and crashes over the rules of Paxos, in the larger clusters.
+step_build_paxos() { build dev paxos_search; }
+step_paxos() { build/dev/tests/paxos/paxos_search large; }
 
 step_tutorial() { python3 -B tests/docs/tutorial_test.py "$PWD/build/released-prefix"; }
 
@@ -168,7 +172,8 @@ simulations=(tests/{traces,decorations,simulation} examples/checked)
 step_build_asan_simulation() { build asan "${simulations[@]/%//all}"; }
 step_asan_simulation() { asan_tests "${simulations[*]}"; }
 
-# The traces and the simulator find every seeded bug.
+# The traces and the simulator find every seeded bug, and the exhaustive search finds those in the rules of Paxos.
+step_build_asan_paxos() { build asan paxos_search; }
 step_mutants() { ./tests/mutants/kill_mutants.py build/asan --jobs "$jobs" --seconds 150; }
 
 programs=(tests/{integration,programs,store,docs})

@@ -5,6 +5,8 @@ Tries the killer that killers.toml records. Only if that misses, it searches the
 of a decoration. A killer fails with the mutant, and passes without it. A trace fails by an invariant or by one of
 its expectations, never by lines that merely differ. A crash or a sanitizer's report counts; a run that does not
 end does not. Fails if a mutant survives. No search tries the tests in tests/simulation: record one by hand.
+
+A mutant that changes the rules of Paxos must also give a counter-example in the small searches of tests/paxos.
 """
 import argparse
 import concurrent.futures
@@ -19,6 +21,8 @@ import time
 import tomllib
 import typing
 
+import mutate
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 KILLERS = ROOT / "tests/mutants/killers.toml"
 HEADING = "# The trace, seed or test that kills each mutant. `kill_mutants.py BUILD --record` writes this file.\n"
@@ -26,6 +30,8 @@ HEADING = "# The trace, seed or test that kills each mutant. `kill_mutants.py BU
 SWARMS = ("--nodes 3 --entries 300", "--nodes 5 --entries 300")
 SHORT_SEEDS = 20  # The first seeds are also tried with few entries, because such a killer is cheap.
 SHORT_ENTRIES = "--entries 50"
+RULES = "core/src/protocol/paxos/"
+COUNTER_EXAMPLE = 1  # The exit status of paxos_search.
 
 
 class Mutant(typing.NamedTuple):
@@ -62,6 +68,7 @@ class Build:
         self.traces = folder / "tests/traces/trace_test"
         self.decorations = folder / "tests/decorations"
         self.scenarios = folder / "tests/simulation"
+        self.paxos_search = folder / "tests/paxos/paxos_search"
         self.seconds = seconds
 
     def run(self, *command, mutant=None):
@@ -109,6 +116,10 @@ class Build:
     def passes(self, killer):
         return self.play(killer).status == 0
 
+    @functools.cache
+    def search_paxos(self, mutant: str | None = None) -> Run:
+        return self.run(self.paxos_search, "small", mutant=mutant)
+
 
 def trace_candidates(build, mutant):
     """One run of all traces says whether any of them fails, and which one unless it crashes."""
@@ -150,6 +161,24 @@ def kill(build, mutant, recorded):
     return Fate(None, "nothing that was tried fails")
 
 
+def mutants_of_rules() -> set[str]:
+    tables = (ROOT / mutate.SUBSTITUTIONS).glob("*.toml")
+    return {each.mutant for table in tables for each in mutate.read_table(ROOT, table) if each.file.startswith(RULES)}
+
+
+def kill_by_paxos_search(build: Build, mutant: Mutant, fate: Fate) -> Fate:
+    """Adds the counter-example to the `fate` that the other tests gave the mutant, or else lets it survive."""
+    if fate.killer is None:
+        return fate
+    if build.search_paxos().status != 0:
+        return Fate(None, "paxos_search fails without the mutant too")
+    run = build.search_paxos(mutant.name)
+    fault = re.search(r"FAULT: (.*)", run.text)
+    if run.status != COUNTER_EXAMPLE or fault is None:
+        return Fate(None, "paxos_search finds no counter-example")
+    return Fate(fate.killer, f"{fate.reason}\n           and by paxos_search: {fault[1][:200]}")
+
+
 def read_killers():
     return tomllib.loads(KILLERS.read_text(encoding="utf-8"))
 
@@ -177,6 +206,8 @@ def parse_arguments():
     for name in arguments.names:
         if name not in mutants:
             parser.error(f"there is no mutant {name}")
+    if mutants_of_rules().intersection(arguments.names or mutants) and not build.paxos_search.exists():
+        parser.error("build paxos_search first")
     return arguments, build, mutants
 
 
@@ -185,9 +216,14 @@ def main():
     names = arguments.names or list(mutants)
     killers = {name: killer for name, killer in read_killers().items() if name in mutants}
     survivors, searched = [], []
+    of_rules = mutants_of_rules()
+
+    def fate_of(name: str) -> Fate:
+        fate = kill(build, mutants[name], killers.get(name))
+        return kill_by_paxos_search(build, mutants[name], fate) if name in of_rules else fate
+
     with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        fates = pool.map(lambda name: kill(build, mutants[name], killers.get(name)), names)
-        for name, fate in zip(names, fates):
+        for name, fate in zip(names, pool.map(fate_of, names)):
             if fate.killer is None:
                 survivors.append(name)
                 print(f"SURVIVES {name} ({mutants[name].guards}: {mutants[name].breaks}): {fate.reason}", flush=True)

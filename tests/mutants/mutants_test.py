@@ -104,7 +104,36 @@ class KillTest(unittest.TestCase):
         self.assertIn("fails without the mutant too", fate.reason)
 
 
+class PaxosSearchTest(unittest.TestCase):
+    FOUND = Run(1, "three-ballots: 9 states\n  FAULT: Two entries are chosen.\n")
+
+    def fate(self, with_mutant, without=Run(0, ""), killer="trace t"):
+        build = kill_mutants.Build(pathlib.Path(), 1)
+        build.run = lambda *command, mutant=None: with_mutant if mutant == "m" else without
+        return kill_mutants.kill_by_paxos_search(build, Mutant("m", "H1", "", ""), kill_mutants.Fate(killer))
+
+    def test_a_counter_example_confirms_the_killer(self):
+        fate = self.fate(self.FOUND)
+        self.assertEqual(fate.killer, "trace t")
+        self.assertIn("Two entries are chosen.", fate.reason)
+
+    def test_nothing_else_does(self):
+        for run in (Run(0, ""), Run(3, "setups.cpp expects 9 states."), Run(1, "Sanitizer"), Run(None, "")):
+            self.assertIsNone(self.fate(run).killer, run)
+
+    def test_the_search_must_pass_without_the_mutant(self):
+        self.assertIsNone(self.fate(self.FOUND, without=self.FOUND).killer)
+
+    def test_it_does_not_replace_the_killer(self):
+        self.assertIsNone(self.fate(self.FOUND, killer=None).killer)
+
+
 class TreeTest(unittest.TestCase):
+    def test_knows_the_mutants_of_the_rules(self):
+        names = kill_mutants.mutants_of_rules()
+        self.assertLessEqual({"accept-does-not-promise", "phase1-ignores-highest", "count-replies"}, names)
+        self.assertNotIn("skip-sync-accept", names)
+
     def test_each_mutant_has_a_recorded_killer(self):
         self.assertEqual(set(kill_mutants.read_killers()), mutate.listed_names(mutate.ROOT),
                          "run kill_mutants.py BUILD --record")
