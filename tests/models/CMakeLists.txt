@@ -1,7 +1,7 @@
 # Spin's models of the protocol, and their variants that must fail (docs/models.md).
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-set(models paxos mandate passivity doubt remember founding strangers once order time aside)
+set(models passivity doubt remember founding strangers once order time aside)
 foreach(model IN LISTS models)
   add_test(NAME models.${model}
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/run ${model})

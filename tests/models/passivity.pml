@@ -2,8 +2,8 @@
  *
  * Five nodes B, S, Z, T, P; two campaigns, of B at the lower number and of Z at the higher one; two
  * rounds, one open at a time (concurrency 1). P may lose its memory once, at any moment; then it
- * has a new incarnation, P2. All others remember. Messages are sets that only grow, as in
- * paxos.pml, so what the old P said may still arrive at any time.
+ * has a new incarnation, P2. All others remember. Messages are sets that only grow,
+ * so what the old P said may still arrive at any time.
  *
  * The rule: Readmit(P, P1, P2), chosen in round 1, binds from round 2 on. P2 votes only from the
  * round that its readmission binds in, and only once it applied everything before. A promise or an

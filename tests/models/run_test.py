@@ -105,26 +105,26 @@ class RunTest(unittest.TestCase):
         return next(run for run in RUNS if run.variant == variant)
 
     def test_a_broken_variant_that_is_called_safe_fails_and_shows_how(self):
-        run = self.real("highest ignored")._replace(expected=SAFE)
+        run = self.real("callers vote")._replace(expected=SAFE)
         failed, said = self.check(run)
         self.assertEqual(failed, 1)
         self.assertIn("FAILED: expected safe, found broken", said)
-        self.assertIn("is chosen in round 1 as well", said)
+        self.assertIn("started with list", said)
         self.assertTrue(said.endswith("0 passed, 1 failed\n"), said)
 
     def test_a_safe_model_that_is_called_broken_fails(self):
-        run = self.real("Lamport's, 2 numbers")._replace(expected=BROKEN, states=None)
+        run = self.real("one place in common")._replace(expected=BROKEN, states=None)
         failed, said = self.check(run)
         self.assertEqual(failed, 1)
         self.assertIn("FAILED: expected broken, found", said)
 
     def test_a_safe_model_of_another_size_fails(self):
-        failed, said = self.check(self.real("Lamport's, 2 numbers")._replace(states=3920))
+        failed, said = self.check(self.real("one place in common")._replace(states=3957))
         self.assertEqual(failed, 1)
-        self.assertIn("FAILED: expected 3920 states, found 3921", said)
+        self.assertIn("FAILED: expected 3957 states, found 3958", said)
 
     def test_one_as_expected_passes(self):
-        self.assertEqual(self.check(self.real("highest ignored"))[0], 0)
+        self.assertEqual(self.check(self.real("callers vote"))[0], 0)
 
     def test_every_model_has_a_safe_run_a_broken_one_and_one_that_reaches(self):
         for name in (entry[:-4] for entry in os.listdir(HERE) if entry.endswith(".pml")):
