@@ -66,6 +66,10 @@ if(TARGET synod::delegation AND TARGET synod::leases AND TARGET synod::membershi
     DEPENDS synod::simulation synod::state synod::recommended synod::leases synod::membership)
 endif()
 
+synod_add_test(output_watch_test LABEL simulation
+  SOURCES output_watch_test.cpp
+  DEPENDS synod_simulate_tool)
+
 # The tool over state machines that are wrong: nothing fails in a healthy build.
 add_executable(broken-simulate broken_simulate.cpp)
 target_include_directories(broken-simulate PRIVATE ${PROJECT_SOURCE_DIR}/tests)

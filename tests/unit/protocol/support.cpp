@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <synod/detail/check.hpp>
+
 namespace synod::protocol::testing {
 
 ApplyResult LogState::apply(RoundNum round, const Entry& entry) {
@@ -96,6 +98,36 @@ void Parts::apply_to(std::uint64_t round) {
     (void)learner.learn(placed(next, c(1), entry(1'000'000 + next)), 0);
     (void)apply_next_round(learner);
   }
+}
+
+void FounderParts::campaign() {
+  proposer.succession().designate();
+  proposer.review_campaign({}, false);
+}
+
+void FounderParts::promise(std::uint64_t from, std::uint64_t first) {
+  const Promise whole{proposer.campaign_ballot(), learner.applied().next(), r(first), 0, 1, {}, {}};
+  proposer.on(n(from), memory_of(from), whole);
+}
+
+void FounderParts::lead(std::uint64_t first) {
+  acceptor.note_counter(c(8));
+  campaign();
+  const std::uint64_t durable = take().sequence;
+  while (const auto own = acceptor.take_durable(durable)) {
+    if (const auto* const page = std::get_if<Promise>(&*own))
+      proposer.on(n(1), memory_of(1), *page);
+  }
+  promise(2, first);
+  SYNOD_CHECK(proposer.leads(), "two promises of three win a campaign");
+  take();
+}
+
+void FounderParts::append(std::uint64_t id) {
+  Append append;
+  append.entry = entry(id);
+  const bool is_queued = enqueue(proposer.waiting(), std::move(append));
+  SYNOD_CHECK(is_queued, "the queue has room");
 }
 
 // --- Nodes ---------------------------------------------------------------------------------------

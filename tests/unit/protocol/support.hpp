@@ -14,11 +14,11 @@
 
 #include <synod/replica.hpp>
 
+#include "protocol/acceptor/acceptor_role.hpp"
 #include "protocol/learning/fetcher.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/members/participant.hpp"
-#include "protocol/paxos/acceptor.hpp"
-#include "protocol/paxos/proposer.hpp"
+#include "protocol/proposer/proposer_role.hpp"
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/shared.hpp"
 #include "support/bare_node.hpp"
@@ -103,9 +103,9 @@ inline ApplyResult apply_next_round(Learner& learner) {
   Learner::Step step;
   return apply_next_round(learner, step);
 }
-[[nodiscard]] inline bool enqueue(Proposer& proposer, Append append) {
+[[nodiscard]] inline bool enqueue(Waiting& waiting, Append append) {
   QueuedRun run{std::move(append)};
-  return proposer.try_to_enqueue(run);
+  return waiting.try_to_enqueue(run);
 }
 
 // What every part needs, for node 1 of {1, 2, 3}.
@@ -137,13 +137,15 @@ struct FounderParts : Parts {
     pass(std::chrono::seconds(100));
     take();
   }
-  // Leads at c(9), with promises that speak from round `first` on.
-  void lead(std::uint64_t first = 1) {
-    Mandate mandate(c(9), r(first));
-    const Promise promise{c(9), r(first), r(first), 0, 1, {}, {}};
-    for (const std::uint64_t id : {1, 2}) (void)mandate.add(n(id), memory_of(id), promise);
-    proposer.assume(std::move(mandate));
-  }
+  // Campaigns as a successor does, without a pre-vote, unless something forbids that.
+  void campaign();
+  // Node `from` promises the ballot of the campaign, and speaks from round `first` on.
+  void promise(std::uint64_t from, std::uint64_t first = 1);
+  // Wins a campaign, the first time at c(9), with the promises of nodes 1 and 2. That of node 2
+  // speaks from round `first` on. Discards the output so far.
+  void lead(std::uint64_t first = 1);
+  // Queues entry(id).
+  void append(std::uint64_t id);
 
   IndiscriminateVoter voter;
   ClusterId cluster_id;
@@ -151,11 +153,14 @@ struct FounderParts : Parts {
   Peers peers{shared, electorates};
   Founding founding{shared};
   Participant participant{shared, electorates, learner, founding};
-  Acceptor acceptor{shared, learner, voter};
-  Proposer proposer{shared, electorates, learner, peers};
+  AcceptorRole acceptor{shared, learner, peers, voter};
   SnapshotSaver saver{shared, cluster_id};
   SnapshotReceiver receiver{shared, saver};
   Fetcher fetcher{shared, peers, receiver};
+  Violations violations{shared};
+  Leadership leadership{shared, peers};
+  ProposerRole proposer{shared,   electorates, learner, peers,     leadership,
+                        acceptor, participant, fetcher, violations};
 };
 
 // --- Whole replicas.

@@ -1,4 +1,4 @@
-#include "protocol/paxos/acceptor.hpp"
+#include "protocol/acceptor/acceptor_role.hpp"
 
 #include <stdexcept>
 
@@ -27,13 +27,15 @@ class ScriptedVoter final : public Voter {
 class AcceptorTest : public ::testing::Test {
  protected:
   [[nodiscard]] bool promises(std::uint64_t round, CoordNum coord) {
-    return std::holds_alternative<Acceptor::Promising>(acceptor_.prepare({r(round), coord}));
+    return std::holds_alternative<AcceptorRole::Promising>(acceptor_.prepare({r(round), coord}));
   }
   std::vector<Record> records() { return parts_.take().records; }
 
   Parts parts_;
   ScriptedVoter voter_;
-  Acceptor acceptor_{parts_.shared, parts_.learner, voter_};
+  Electorates electorates_;
+  Peers peers_{parts_.shared, electorates_};
+  AcceptorRole acceptor_{parts_.shared, parts_.learner, peers_, voter_};
 };
 
 TEST_F(AcceptorTest, ARestartDoesNotRenewTheBudgetForEntriesThatCannotBeApplied) {
@@ -49,7 +51,9 @@ TEST_F(AcceptorTest, ARunUsesTheBudgetAsItsEntriesWould) {
   const auto count_accepted = [](std::size_t run_size) {
     Parts parts;
     ScriptedVoter voter;
-    Acceptor acceptor(parts.shared, parts.learner, voter);
+    const Electorates electorates;
+    Peers peers(parts.shared, electorates);
+    AcceptorRole acceptor(parts.shared, parts.learner, peers, voter);
     parts.shared.options.limits.ahead_bytes_max = 64 * 1000;
     const std::vector run(run_size, entry(1, "x"));
     for (std::uint64_t round = 2; round < 1000; round += run_size) {
@@ -152,6 +156,7 @@ TEST_F(AcceptorTest, WithoutAStateAPromiseBeginsAboveTheCommittedRounds) {
   for (const std::uint64_t round : {1u, 2u}) {
     (void)parts_.learner.learn(placed(round, c(5), entry(round)), std::nullopt);
   }
+  ASSERT_TRUE(promises(1, c(6)));
   const std::vector<Promise> pages = acceptor_.pages({r(1), c(6)}, {});
   ASSERT_EQ(pages.size(), 1u);
   EXPECT_EQ(pages[0].speaks_from, r(3));
@@ -167,6 +172,7 @@ TEST_F(AcceptorTest, ACommittedRoundAboveAGapOutranksEveryAcceptance) {
   for (const std::uint64_t round : {2u, 3u}) {
     (void)parts_.learner.learn(placed(round, c(2), entry(round)), std::nullopt);
   }
+  ASSERT_TRUE(promises(1, c(6)));
   const std::vector<Promise> pages = acceptor_.pages({r(1), c(6)}, {});
   ASSERT_EQ(pages.size(), 1u);
   EXPECT_EQ(pages[0].speaks_from, r(1));
@@ -194,6 +200,7 @@ TEST_F(AcceptorTest, PagesHoldEverythingInOrder) {
   std::vector<Entry> entries;
   for (std::uint64_t id = 1; id <= 10; ++id) entries.push_back(entry(id));
   (void)acceptor_.accept(c(5), r(1), entries);
+  ASSERT_TRUE(promises(3, c(6)));
   const std::vector<Promise> pages = acceptor_.pages({r(3), c(6)}, {});
   ASSERT_EQ(pages.size(), 2u);
   std::uint64_t round = 3;
@@ -224,7 +231,7 @@ TEST_F(AcceptorTest, NumbersOutOfAllReasonAreIgnored) {
   EXPECT_TRUE(std::holds_alternative<std::monostate>(acceptor_.prepare({r(1), bogus})));
   EXPECT_TRUE(acceptor_.accept(bogus, r(1), {entry(1)}).accepted.empty());
   acceptor_.note_counter(bogus);
-  EXPECT_EQ(acceptor_.counter_seen(), 0u);
+  EXPECT_EQ(acceptor_.next_ballot(), c(1));
   EXPECT_TRUE(promises(1, c(5)));
 }
 
@@ -242,13 +249,13 @@ TEST_F(AcceptorTest, RemembersWhatItsRecordsSay) {
   ASSERT_TRUE(promises(1, c(3)));
   (void)acceptor_.accept(c(5), r(1), {entry(1), entry(2)});
   (void)acceptor_.accept(c(6), r(2), {entry(3)});
-  Acceptor again(parts_.shared, parts_.learner, voter_);
+  AcceptorRole again(parts_.shared, parts_.learner, peers_, voter_);
   for (const Record& record : records()) {
     if (const auto* promise = std::get_if<PromiseRecord>(&record)) again.restore(*promise);
     if (const auto* accepted = std::get_if<AcceptedRecord>(&record)) again.restore(*accepted);
   }
   EXPECT_EQ(again.promised(), c(6));
-  EXPECT_EQ(again.counter_seen(), 6u);
+  EXPECT_EQ(again.next_ballot(), c(7));
   EXPECT_EQ(again.accepted(r(1))->at(r(1)), entry(1));
   EXPECT_EQ(again.accepted(r(2))->at(r(2)), entry(3));
   EXPECT_EQ(again.accepted(r(2))->coord, c(6));

@@ -56,7 +56,8 @@ class GrowthCheckTest : public ::testing::Test {
   ReplicaOptions& options_ = parts_.shared.options;
   IndiscriminateVoter voter_;
   Electorates electorates_;
-  Acceptor acceptor_{parts_.shared, parts_.learner, voter_};
+  Peers peers_{parts_.shared, electorates_};
+  AcceptorRole acceptor_{parts_.shared, parts_.learner, peers_, voter_};
   Sources sources_{parts_.shared, parts_.state, electorates_};
   Violations violations_{parts_.shared};
   GrowthCheck check_{parts_.shared, parts_.state, electorates_, parts_.learner,

@@ -24,7 +24,7 @@ class RunsNode {
 
   // Returns false if the acceptor ignores later rounds.
   bool accept(const PlacedRun& run) {
-    const Acceptor::Accepting answer = node_.acceptor.accept(run.coord, run.first, run.entries);
+    const AcceptorRole::Accepting answer = node_.acceptor.accept(run.coord, run.first, run.entries);
     for (const Acceptance& each : answer.accepted) {
       for (std::uint32_t place = 0; place < each.count; ++place) {
         votes_.emplace(each.first.plus(place), each.coord);
@@ -55,15 +55,14 @@ class RunsNode {
       if (const auto* run = node_.learner.settled(round)) learned.push_back(run->placed(round));
     }
     const auto recorded = all_of<CommittedRecord>(node_.take().lazy_records);
-    return std::tuple(votes_, accepted, learned, recorded, violations_.any());
+    return std::tuple(votes_, accepted, learned, recorded, node_.violations.any());
   }
 
  private:
   FounderParts node_;
   Strangers strangers_{node_.shared, node_.electorates, node_.learner};
-  Violations violations_{node_.shared};
   Commits commits_{node_.shared,   node_.voter,   node_.acceptor, node_.learner,
-                   node_.proposer, node_.fetcher, strangers_,     violations_};
+                   node_.proposer, node_.fetcher, strangers_,     node_.violations};
   std::set<std::pair<RoundNum, CoordNum>> votes_;
 };
 

@@ -1,4 +1,4 @@
-#include "protocol/paxos/election.hpp"
+#include "protocol/proposer/campaigning.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,12 +7,18 @@
 namespace synod::protocol::testing {
 namespace {
 
-using Verdict = Election::Verdict;
+using Verdict = Campaigning::Verdict;
 
-class ElectionTest : public ::testing::Test {
+class CampaigningTest : public ::testing::Test {
  protected:
-  ElectionTest() { election_.start(coord_, r(1), electorate_of({1, 2, 3, 4, 5})); }
+  CampaigningTest() { start(coord_); }
 
+  void start(const Ballot& ballot, Campaigning::Stage stage = Campaigning::Stage::kAsking) {
+    campaign_.emplace(parts_.shared, history_, ballot, r(1), electorate_of({1, 2, 3, 4, 5}));
+    campaign_->begin(stage);
+  }
+  paxos::Phase1 win() { return std::move(*campaign_).win().first; }
+  [[nodiscard]] bool pauses() const { return history_.pauses_until() > parts_.shared.now; }
   Verdict promise(std::uint64_t from, std::uint64_t speaks_from = 1) {
     return promise(from, memory_of(from), speaks_from);
   }
@@ -21,23 +27,24 @@ class ElectionTest : public ::testing::Test {
     promise.coord = coord_;
     promise.round = r(1);
     promise.speaks_from = r(speaks_from);
-    return election_.on(n(from), incarnation, promise);
+    return campaign_->on(n(from), incarnation, promise);
   }
   Verdict conflict(std::uint64_t from) {
-    return election_.on(n(from), memory_of(from), Conflict{coord_, r(1), c(20, 5), r(0), {}});
+    return campaign_->on(n(from), memory_of(from), Conflict{coord_, r(1), c(20, 5), r(0), {}});
   }
   Verdict abstain(std::uint64_t from) {
-    return election_.on(n(from), memory_of(from), Abstention{coord_, r(1), {}});
+    return campaign_->on(n(from), memory_of(from), Abstention{coord_, r(1), {}});
   }
   std::vector<Outgoing> asked() { return parts_.take().after_records; }
 
   const CoordNum coord_ = c(9);
   Parts parts_;
-  Election election_{parts_.shared};
+  CampaignHistory history_{parts_.shared};
+  std::optional<Campaigning> campaign_;
 };
 
 // The one rule: the campaign's own promise is durable before its Prepare leaves.
-TEST_F(ElectionTest, ThePrepareLeavesAfterTheRecords) {
+TEST_F(CampaigningTest, ThePrepareLeavesAfterTheRecords) {
   const Output& output = parts_.take();
   EXPECT_TRUE(output.messages.empty());
   ASSERT_EQ(output.after_records.size(), 1u);
@@ -45,16 +52,15 @@ TEST_F(ElectionTest, ThePrepareLeavesAfterTheRecords) {
   EXPECT_EQ(std::get<Prepare>(output.after_records[0].message), (Prepare{r(1), coord_}));
 }
 
-TEST_F(ElectionTest, AQuorumOfPromisesWins) {
+TEST_F(CampaigningTest, AQuorumOfPromisesWins) {
   EXPECT_EQ(promise(1), Verdict::kOpen);
   EXPECT_EQ(promise(2), Verdict::kOpen);
   EXPECT_EQ(promise(3), Verdict::kWon);
-  EXPECT_EQ(election_.take_mandate().coord(), coord_);
-  EXPECT_FALSE(election_.is_running());
+  EXPECT_EQ(win().ballot(), coord_);
 }
 
 // RT-31: tallies are sets of nodes, never counts of replies.
-TEST_F(ElectionTest, ARepeatedPromiseCountsOnce) {
+TEST_F(CampaigningTest, ARepeatedPromiseCountsOnce) {
   for (int i = 0; i < 5; ++i) EXPECT_EQ(promise(2), Verdict::kOpen);
   EXPECT_EQ(promise(6), Verdict::kOpen) << "no member";
   EXPECT_EQ(promise(3, Incarnation(1), 1), Verdict::kOpen) << "another memory";
@@ -62,15 +68,15 @@ TEST_F(ElectionTest, ARepeatedPromiseCountsOnce) {
   EXPECT_EQ(promise(5), Verdict::kWon);
 }
 
-TEST_F(ElectionTest, AnOldPromiseNeverCountsForANewCampaign) {
+TEST_F(CampaigningTest, AnOldPromiseNeverCountsForANewCampaign) {
   (void)promise(1);
   (void)promise(2);
   Promise old;
   old.coord = c(8);
-  EXPECT_EQ(election_.on(n(3), memory_of(3), old), Verdict::kOpen);
+  EXPECT_EQ(campaign_->on(n(3), memory_of(3), old), Verdict::kOpen);
 }
 
-TEST_F(ElectionTest, OneConflictIsNoVeto) {
+TEST_F(CampaigningTest, OneConflictIsNoVeto) {
   EXPECT_EQ(conflict(2), Verdict::kOpen);
   EXPECT_EQ(abstain(3), Verdict::kOpen);
   EXPECT_EQ(promise(1), Verdict::kOpen);
@@ -79,24 +85,24 @@ TEST_F(ElectionTest, OneConflictIsNoVeto) {
 }
 
 // D-10: however the last answers look, the bid ends, and says why.
-TEST_F(ElectionTest, IsLostWhenNoQuorumCanComeTogether) {
+TEST_F(CampaigningTest, IsLostWhenNoQuorumCanComeTogether) {
   EXPECT_EQ(abstain(2), Verdict::kOpen);
   EXPECT_EQ(abstain(2), Verdict::kOpen);
   EXPECT_EQ(abstain(3), Verdict::kOpen);
   EXPECT_EQ(abstain(4), Verdict::kLost);
-  EXPECT_EQ(election_.error().kind, AppendErrorKind::kNoQuorum);
-  EXPECT_EQ(election_.error().abstentions.size(), 3u);
-  EXPECT_EQ(election_.error().fate, Fate::kDidNotHappen);
+  EXPECT_EQ(history_.error().kind, AppendErrorKind::kNoQuorum);
+  EXPECT_EQ(history_.error().abstentions.size(), 3u);
+  EXPECT_EQ(history_.error().fate, Fate::kDidNotHappen);
 }
 
-TEST_F(ElectionTest, AConflictSaysThatAnotherNodeLeads) {
+TEST_F(CampaigningTest, AConflictSaysThatAnotherNodeLeads) {
   (void)conflict(2);
   (void)conflict(3);
   EXPECT_EQ(conflict(4), Verdict::kLost);
-  EXPECT_EQ(election_.error().kind, AppendErrorKind::kLost);
+  EXPECT_EQ(history_.error().kind, AppendErrorKind::kLost);
 }
 
-TEST_F(ElectionTest, ARefusalMayBeTakenBack) {
+TEST_F(CampaigningTest, ARefusalMayBeTakenBack) {
   (void)abstain(2);
   (void)abstain(3);
   EXPECT_EQ(promise(3), Verdict::kOpen);
@@ -107,106 +113,111 @@ TEST_F(ElectionTest, ARefusalMayBeTakenBack) {
 }
 
 // A small page arrives at once and says nothing about the time that the next one needs.
-TEST_F(ElectionTest, WaitsAsLongForAPageAsALeaderForABatch) {
+TEST_F(CampaigningTest, WaitsAsLongForAPageAsALeaderForABatch) {
   Promise page;
   page.coord = coord_;
   page.round = page.speaks_from = r(1);
   page.pages = 2;
-  ASSERT_EQ(election_.on(n(2), memory_of(2), page), Verdict::kOpen);
+  ASSERT_EQ(campaign_->on(n(2), memory_of(2), page), Verdict::kOpen);
   const Timestamp end = parts_.shared.now.after(parts_.shared.options.quorum_timeout);
   parts_.shared.now = end.after(Duration(-1));
-  EXPECT_EQ(election_.tick(), Verdict::kOpen);
+  EXPECT_EQ(campaign_->tick(), Verdict::kOpen);
   parts_.shared.now = end;
-  EXPECT_EQ(election_.tick(), Verdict::kLost);
+  EXPECT_EQ(campaign_->tick(), Verdict::kLost);
 }
 
-TEST_F(ElectionTest, WaitsTwiceAsLongForAPageAfterALostCampaign) {
-  election_.lose();
-  election_.start(c(10), r(1), electorate_of({1, 2, 3, 4, 5}));
+TEST_F(CampaigningTest, WaitsTwiceAsLongForAPageAfterALostCampaign) {
+  history_.lose();
+  start(c(10));
   Promise page;
   page.coord = c(10);
   page.round = page.speaks_from = r(1);
   page.pages = 2;
-  ASSERT_EQ(election_.on(n(2), memory_of(2), page), Verdict::kOpen);
+  ASSERT_EQ(campaign_->on(n(2), memory_of(2), page), Verdict::kOpen);
   const Timestamp end = parts_.shared.now.after(2 * parts_.shared.options.quorum_timeout);
   parts_.shared.now = end.after(Duration(-1));
-  EXPECT_EQ(election_.tick(), Verdict::kOpen);
+  EXPECT_EQ(campaign_->tick(), Verdict::kOpen);
   parts_.shared.now = end;
-  EXPECT_EQ(election_.tick(), Verdict::kLost);
+  EXPECT_EQ(campaign_->tick(), Verdict::kLost);
 }
 
-TEST_F(ElectionTest, AsksAgainOnlyThoseWhoWereSilent) {
+TEST_F(CampaigningTest, AsksAgainOnlyThoseWhoWereSilent) {
   (void)asked();
   (void)promise(2);
-  ASSERT_LE(election_.deadline(), parts_.shared.now.after(std::chrono::milliseconds(200)));
-  parts_.shared.now = election_.deadline();
-  EXPECT_EQ(election_.tick(), Verdict::kOpen);
+  ASSERT_LE(campaign_->deadline(), parts_.shared.now.after(std::chrono::milliseconds(200)));
+  parts_.shared.now = campaign_->deadline();
+  EXPECT_EQ(campaign_->tick(), Verdict::kOpen);
   const auto again = asked();
   ASSERT_EQ(again.size(), 1u);
   EXPECT_EQ(again[0].to, (std::vector{n(3), n(4), n(5)}));
 }
 
-TEST_F(ElectionTest, GivesUpInTimeAndPausesBeforeTheNextBid) {
-  for (int i = 0; i < 20 && election_.tick() == Verdict::kOpen; ++i) {
-    ASSERT_GT(election_.deadline(), parts_.shared.now);
-    parts_.shared.now = election_.deadline();
+TEST_F(CampaigningTest, GivesUpInTimeAndPausesBeforeTheNextBid) {
+  for (int i = 0; i < 20 && campaign_->tick() == Verdict::kOpen; ++i) {
+    ASSERT_GT(campaign_->deadline(), parts_.shared.now);
+    parts_.shared.now = campaign_->deadline();
   }
-  EXPECT_EQ(election_.tick(), Verdict::kLost);
+  EXPECT_EQ(campaign_->tick(), Verdict::kLost);
   EXPECT_EQ(parts_.shared.now, Timestamp().after(parts_.shared.options.campaign_timeout));
-  election_.lose();
-  EXPECT_FALSE(election_.may_start());
-  EXPECT_LE(election_.may_start_at(), parts_.shared.now.after(parts_.shared.options.back_off));
-  parts_.shared.now = election_.may_start_at();
-  EXPECT_TRUE(election_.may_start());
+  history_.lose();
+  EXPECT_TRUE(pauses());
+  EXPECT_LE(history_.pauses_until(), parts_.shared.now.after(parts_.shared.options.back_off));
+  parts_.shared.now = history_.pauses_until();
+  EXPECT_FALSE(pauses());
 }
 
-TEST_F(ElectionTest, TheMandateBeginsWhereAllPromisesSpeak) {
+TEST_F(CampaigningTest, TheMandateBeginsWhereAllPromisesSpeak) {
   (void)promise(1);
   (void)promise(2, 6);
   EXPECT_EQ(promise(3), Verdict::kWon);
-  EXPECT_EQ(election_.take_mandate().first(), r(6));
+  EXPECT_EQ(win().first(), r(6));
 }
 
 // A node that is far behind hears of rounds that it has no room for: they are settled, to be
 // fetched.
-TEST_F(ElectionTest, APromiseFromFarAheadCostsNoMemory) {
+TEST_F(CampaigningTest, APromiseFromFarAheadCostsNoMemory) {
   Promise far;
   far.coord = coord_;
   far.round = r(1);
   for (const std::uint64_t round : {1ull << 40, ~0ull - 1}) {
     far.speaks_from = r(round);
     far.accepted = {placed(round, c(3), entry(1))};
-    EXPECT_EQ(election_.on(n(2), memory_of(2), far), Verdict::kOpen);
+    EXPECT_EQ(campaign_->on(n(2), memory_of(2), far), Verdict::kOpen);
   }
 }
 
-TEST_F(ElectionTest, AForgedRoundCostsNoMemory) {
+TEST_F(CampaigningTest, AForgedRoundCostsNoMemory) {
   Promise forged;
   forged.coord = coord_;
   forged.round = r(1);
   forged.speaks_from = r(1);
   forged.accepted = {placed(~0ull - 1, c(3), entry(1))};
-  EXPECT_EQ(election_.on(n(2), memory_of(2), forged), Verdict::kOpen);
+  EXPECT_EQ(campaign_->on(n(2), memory_of(2), forged), Verdict::kOpen);
 }
 
 // Otherwise two nodes that win at once and settle slowly take the lead from each other for ever.
-TEST_F(ElectionTest, AMandateThatSettledNothingCountsAsALostBid) {
+TEST_F(CampaigningTest, AMandateThatSettledNothingCountsAsALostBid) {
   for (const bool works : {false, true}) {
     for (std::uint64_t id = 1; id <= 3; ++id) (void)promise(id);
-    (void)election_.take_mandate();
-    if (works) election_.forgive();
-    election_.overtaken();
-    EXPECT_EQ(election_.may_start(), works);
-    parts_.shared.now = election_.may_start_at();
-    election_.start(coord_, r(1), electorate_of({1, 2, 3, 4, 5}));
+    (void)win();
+    if (works) history_.forgive();
+    history_.lose_lead();
+    EXPECT_EQ(pauses(), !works);
+    parts_.shared.now = history_.pauses_until();
+    start(coord_);
   }
 }
 
-TEST(ElectionDeath, TwoCampaignsAtATimeAreABrokenInvariant) {
-  Parts parts;
-  Election election(parts.shared);
-  election.start(c(9), r(1), electorate_of({1, 2, 3}));
-  EXPECT_DEATH(election.start(c(10), r(1), electorate_of({1, 2, 3})), "two campaigns");
+using CampaigningDeathTest = CampaigningTest;
+
+TEST_F(CampaigningDeathTest, AHeldPrepareLeavesOnlyAfterTheOwnPromise) {
+  (void)asked();
+  start(coord_, Campaigning::Stage::kAwaitsOwnPromise);
+  EXPECT_TRUE(asked().empty());
+  EXPECT_DEATH(campaign_->release(), "after the own promise is durable");
+  (void)promise(1);
+  campaign_->release();
+  EXPECT_EQ(all_of<Prepare>(parts_.take().messages), (std::vector{Prepare{r(1), coord_}}));
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "protocol/paxos/proposer.hpp"
+#include "protocol/proposer/leading.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,9 +7,9 @@
 namespace synod::protocol::testing {
 namespace {
 
-class ProposerTest : public ::testing::Test {
+class LeadingTest : public ::testing::Test {
  protected:
-  explicit ProposerTest(const GenesisMap& genesis = genesis_of({1, 2, 3})) {
+  explicit LeadingTest(const GenesisMap& genesis = genesis_of({1, 2, 3})) {
     parts_.state.window = 8;
     electorates_.found(genesis);
     extend();
@@ -20,29 +20,33 @@ class ProposerTest : public ::testing::Test {
   }
   // Leads from `first` on, with the promises of nodes 1 and 2, which reported `accepted`.
   void lead(std::uint64_t first, std::vector<PlacedEntry> accepted = {}) {
-    Mandate mandate(c(9), r(first));
-    Promise promise{c(9), r(first), r(first), 0, 1, std::move(accepted), {}};
-    (void)mandate.add(n(1), memory_of(1), promise);
-    (void)mandate.add(n(2), memory_of(2), promise);
-    proposer_.assume(std::move(mandate));
+    paxos::Phase1 phase1(c(9), r(first));
+    PromiseJoiner joiner;
+    const Promise promise{c(9), r(first), r(first), 0, 1, std::move(accepted), {}};
+    for (const std::uint64_t id : {1, 2}) joiner.add(phase1, n(id), memory_of(id), promise);
+    phase1.win(*electorates_.at(r(first)), {});
+    leading_.emplace(parts_.shared, electorates_, parts_.learner, peers_, waiting_,
+                     std::move(phase1), std::move(joiner), 0);
+    leading_->begin();
   }
   void append(std::uint64_t id, RoundRange rounds = {}) {
     Append append;
     append.entry = entry(id);
     append.rounds = rounds;
     append.deadline = parts_.shared.now.after(std::chrono::seconds(10));
-    ASSERT_TRUE(enqueue(proposer_, std::move(append)));
+    ASSERT_TRUE(enqueue(waiting_, std::move(append)));
   }
   // Proposes everything that it can; the ids of the entries by round.
   std::map<RoundNum, EntryId> propose() {
     std::map<RoundNum, EntryId> ids;
-    while (auto batch = proposer_.next_batch(electorates_.known_to())) {
+    while (auto batch = leading_->next_batch(electorates_.known_to())) {
       RoundNum round = batch->first;
       for (const Entry& each : batch->entries) {
         ids[round] = each.id;
         round = round.next();
       }
-      proposer_.send(std::move(*batch));
+      leading_->propose(*batch);
+      leading_->send(std::move(*batch));
     }
     return ids;
   }
@@ -54,7 +58,7 @@ class ProposerTest : public ::testing::Test {
                                   std::uint32_t count) {
     std::vector<PlacedEntry> chosen;
     for (const auto& run :
-         proposer_.on(n(from), incarnation, Acceptance{c(9), r(first), count, {}})) {
+         leading_->on(n(from), incarnation, Acceptance{c(9), r(first), count, {}})) {
       std::ranges::move(entries_of(run), std::back_inserter(chosen));
     }
     return chosen;
@@ -64,10 +68,11 @@ class ProposerTest : public ::testing::Test {
   Parts parts_;
   Electorates electorates_;
   Peers peers_{parts_.shared, electorates_};
-  Proposer proposer_{parts_.shared, electorates_, parts_.learner, peers_};
+  Waiting waiting_{parts_.shared};
+  std::optional<Leading> leading_;
 };
 
-TEST_F(ProposerTest, ProposesARunWithinTheWindow) {
+TEST_F(LeadingTest, ProposesARunWithinTheWindow) {
   lead(1);
   for (std::uint64_t id = 1; id <= 20; ++id) append(id);
   const auto ids = propose();
@@ -76,11 +81,11 @@ TEST_F(ProposerTest, ProposesARunWithinTheWindow) {
   const auto proposals = all_of<Propose>(parts_.take().messages);
   ASSERT_EQ(proposals.size(), 1u);
   EXPECT_EQ(proposals[0].entries.size(), 8u);
-  EXPECT_EQ(proposer_.queued(), 12u);
+  EXPECT_EQ(waiting_.appends().size(), 12u);
 }
 
 // An entry that phase 1 forces is never replaced, and H14: holes are closed at once, with no-ops.
-TEST_F(ProposerTest, ANewLeaderSettlesWhatWasReportedAndTheHolesBelow) {
+TEST_F(LeadingTest, ANewLeaderSettlesWhatWasReportedAndTheHolesBelow) {
   lead(1, {placed(2, c(3), entry(50)), placed(5, c(4), entry(60))});
   append(1);
   const auto ids = propose();
@@ -97,30 +102,30 @@ TEST_F(ProposerTest, ANewLeaderSettlesWhatWasReportedAndTheHolesBelow) {
 }
 
 // H28: an earlier leader may hold an entry there that no other node knows.
-TEST_F(ProposerTest, ANewLeaderSettlesOneRoundAndThenWaits) {
+TEST_F(LeadingTest, ANewLeaderSettlesOneRoundAndThenWaits) {
   lead(1);
   EXPECT_EQ(propose().size(), 1u);
   EXPECT_TRUE(propose().empty());
-  proposer_.settle_up_to(r(3));
+  waiting_.settle_up_to(r(3));
   EXPECT_EQ(propose().size(), 2u);
 }
 
 // Where clients fill the queue, a member was never readmitted: its entry waited behind them until
 // it was too late.
-TEST_F(ProposerTest, AnEntryOfTheProtocolGoesFirst) {
+TEST_F(LeadingTest, AnEntryOfTheProtocolGoesFirst) {
   lead(1);
   parts_.shared.options.limits.queue_entries_max = 2;
   for (std::uint64_t id = 1; id <= 2; ++id) append(id);
-  Append readmission;
-  readmission.entry = entry(9);
-  readmission.deadline = Timestamp::max();
-  proposer_.enqueue_first(std::move(readmission));
-  EXPECT_EQ(proposer_.queued(), 3u);
-  EXPECT_EQ(propose().at(r(1)), entry(9).id);
+  waiting_.enqueue_built_in(EntryKind::kReadmit, {});
+  EXPECT_EQ(waiting_.appends().size(), 3u);
+  (void)propose();
+  const Propose first = all_of<Propose>(parts_.take().messages).at(0);
+  EXPECT_EQ(first.first, r(1));
+  EXPECT_EQ(first.entries[0].kind, EntryKind::kReadmit);
 }
 
 // H2: the promises of {1, 2} are no quorum of {3, 4, 5}: those are asked first, at the same number.
-TEST_F(ProposerTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
+TEST_F(LeadingTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
   electorates_ = Electorates();
   electorates_.found(genesis_of({1, 2, 3}));
   parts_.state.wanted = std::make_shared<const Cluster>(cluster_of({3, 4, 5}));
@@ -134,13 +139,13 @@ TEST_F(ProposerTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
   ASSERT_EQ(asked.size(), 1u);
   EXPECT_EQ(asked[0].to, (std::vector{n(3), n(4), n(5)}));
   EXPECT_EQ(std::get<Prepare>(asked[0].message), (Prepare{r(3), c(9)}));
-  EXPECT_LE(proposer_.deadline(), parts_.shared.now.after(std::chrono::milliseconds(200)));
+  EXPECT_LE(leading_->deadline(), parts_.shared.now.after(std::chrono::milliseconds(200)));
 
   Promise late{c(9), r(3), r(3), 0, 1, {placed(3, c(5, 4), entry(70))}, {}};
-  EXPECT_TRUE(proposer_.on(n(4), memory_of(4), late));
+  EXPECT_TRUE(leading_->take(n(4), memory_of(4), late));
   EXPECT_TRUE(propose().empty()) << "one of three is no quorum";
   late.accepted.clear();
-  EXPECT_TRUE(proposer_.on(n(5), memory_of(5), late));
+  EXPECT_TRUE(leading_->take(n(5), memory_of(5), late));
   const auto ids = propose();
   ASSERT_EQ(ids.size(), 3u);
   EXPECT_EQ(ids.at(r(3)), entry(70).id) << "what they report is honoured";
@@ -148,7 +153,7 @@ TEST_F(ProposerTest, ARoundOfAnotherElectorateNeedsItsOwnPromises) {
 }
 
 // H1, RT-31: a set of ids, each with the memory that is in force.
-TEST_F(ProposerTest, ChoosesOnceAQuorumOfNodesAccepted) {
+TEST_F(LeadingTest, ChoosesOnceAQuorumOfNodesAccepted) {
   lead(1);
   append(1);
   (void)propose();
@@ -163,16 +168,16 @@ TEST_F(ProposerTest, ChoosesOnceAQuorumOfNodesAccepted) {
 }
 
 // RT-11: acceptances at another number never add up with these.
-TEST_F(ProposerTest, AcceptancesAtAnotherNumberDoNotCount) {
+TEST_F(LeadingTest, AcceptancesAtAnotherNumberDoNotCount) {
   lead(1);
   append(1);
   (void)propose();
   for (std::uint64_t id = 1; id <= 3; ++id) {
-    EXPECT_TRUE(proposer_.on(n(id), memory_of(id), Acceptance{c(8), r(1), 1, {}}).empty());
+    EXPECT_TRUE(leading_->on(n(id), memory_of(id), Acceptance{c(8), r(1), 1, {}}).empty());
   }
 }
 
-TEST_F(ProposerTest, AnAcceptanceOfAnyLengthCostsOnlyWhatIsInFlight) {
+TEST_F(LeadingTest, AnAcceptanceOfAnyLengthCostsOnlyWhatIsInFlight) {
   lead(1);
   append(1);
   (void)propose();
@@ -181,7 +186,7 @@ TEST_F(ProposerTest, AnAcceptanceOfAnyLengthCostsOnlyWhatIsInFlight) {
   EXPECT_EQ(accept(3, 1, ~0u).size(), 1u);
 }
 
-TEST_F(ProposerTest, CommitsRideOnTheNextProposeOrLeaveByThemselves) {
+TEST_F(LeadingTest, CommitsRideOnTheNextProposeOrLeaveByThemselves) {
   lead(1);
   append(1);
   (void)propose();
@@ -196,48 +201,49 @@ TEST_F(ProposerTest, CommitsRideOnTheNextProposeOrLeaveByThemselves) {
   (void)accept(2, 2);
   (void)accept(3, 2);
   parts_.pass(parts_.shared.options.commit_delay);
-  EXPECT_LE(proposer_.deadline(), parts_.shared.now);
-  EXPECT_TRUE(proposer_.tick());
+  EXPECT_LE(leading_->deadline(), parts_.shared.now);
+  EXPECT_TRUE(leading_->tick().has_quorum);
   const auto commits = all_of<Commit>(parts_.take().messages);
   ASSERT_EQ(commits.size(), 1u);
   EXPECT_EQ(commits[0].by_id, (std::vector<CommitRun>{{r(2), c(9), {entry(2).id}}}));
 }
 
-TEST_F(ProposerTest, SendsAgainToThoseWhoDidNotAnswer) {
+TEST_F(LeadingTest, SendsAgainToThoseWhoDidNotAnswer) {
   lead(1);
   append(1);
   (void)propose();
   (void)accept(2, 1);
   (void)parts_.take();
-  parts_.shared.now = proposer_.deadline();
+  parts_.shared.now = leading_->deadline();
   parts_.pass(std::chrono::milliseconds(100));
-  EXPECT_TRUE(proposer_.tick());
+  EXPECT_TRUE(leading_->tick().has_quorum);
   const Output& output = parts_.take();
   ASSERT_EQ(output.messages.size(), 1u);
   EXPECT_EQ(output.messages[0].to, (std::vector{n(3)}));
   EXPECT_EQ(std::get<Propose>(output.messages[0].message).entries[0], entry(1));
 }
 
-TEST_F(ProposerTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
+TEST_F(LeadingTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
   lead(1);
   ASSERT_TRUE(
-      enqueue(proposer_, {entry(1, std::string(100'000, 'x')), {}, {}, Timestamp::max(), {}}));
+      enqueue(waiting_, {entry(1, std::string(100'000, 'x')), {}, {}, Timestamp::max(), {}}));
   parts_.pass(kMoment);
   (void)propose();
   (void)parts_.take();
-  const auto resent_within = [this](int moments) {
+  bool wants_echoes = false;
+  const auto resent_within = [&](int moments) {
     for (int i = 0; i < moments; ++i) {
       parts_.pass(kMoment);
-      (void)proposer_.tick();
+      wants_echoes = leading_->tick().wants_echoes || wants_echoes;
     }
     return parts_.take().messages;
   };
   for (const std::uint64_t id : {2, 3}) peers_.hear(n(id), memory_of(id), ReadQuery{});
   EXPECT_TRUE(resent_within(8).empty());
-  EXPECT_TRUE(proposer_.take_wish_for_echoes());
+  EXPECT_TRUE(wants_echoes);
   const auto now = static_cast<std::uint64_t>(parts_.shared.now.microseconds());
   ASSERT_TRUE(peers_.on(n(3), Echo{now, {}}));
-  proposer_.on(n(3), memory_of(3), Echo{now, {}});
+  leading_->on(n(3), memory_of(3), Echo{now, {}});
   const std::vector<Outgoing> resent = resent_within(1);
   EXPECT_TRUE(resent_within(20).empty());
   ASSERT_EQ(resent.size(), 1u);
@@ -245,7 +251,7 @@ TEST_F(ProposerTest, SendsALargeProposalAgainOnlyAfterALaterBeatWasEchoed) {
 }
 
 // A round whose Propose was lost must not starve while later ones are chosen.
-TEST_F(ProposerTest, ALostProposeIsSentAgainAlsoWhileOthersAreChosen) {
+TEST_F(LeadingTest, ALostProposeIsSentAgainAlsoWhileOthersAreChosen) {
   lead(1);
   append(1);
   (void)propose();
@@ -257,7 +263,7 @@ TEST_F(ProposerTest, ALostProposeIsSentAgainAlsoWhileOthersAreChosen) {
     (void)propose();
     (void)accept(2, round);
     (void)accept(3, round);
-    EXPECT_TRUE(proposer_.tick());
+    EXPECT_TRUE(leading_->tick().has_quorum);
     for (const Propose& propose : all_of<Propose>(parts_.take().messages)) {
       sent_again |= propose.first == r(1);
     }
@@ -266,19 +272,19 @@ TEST_F(ProposerTest, ALostProposeIsSentAgainAlsoWhileOthersAreChosen) {
 }
 
 // H15: a leader that no quorum answers is none.
-TEST_F(ProposerTest, GivesUpWhereNoQuorumAnswers) {
+TEST_F(LeadingTest, GivesUpWhereNoQuorumAnswers) {
   lead(1);
   append(1);
   (void)propose();
   parts_.pass(parts_.shared.options.quorum_timeout - Duration(1));
-  EXPECT_TRUE(proposer_.tick());
+  EXPECT_TRUE(leading_->tick().has_quorum);
   parts_.pass(Duration(1));
-  EXPECT_LE(proposer_.deadline(), parts_.shared.now);
-  EXPECT_FALSE(proposer_.tick());
+  EXPECT_LE(leading_->deadline(), parts_.shared.now);
+  EXPECT_FALSE(leading_->tick().has_quorum);
 }
 
 // Syncs of two seconds: the answers of a quorum cannot come in one.
-TEST_F(ProposerTest, IsPatientWhereSyncsAreSlow) {
+TEST_F(LeadingTest, IsPatientWhereSyncsAreSlow) {
   for (std::uint64_t i = 1; i < 20; ++i) {
     parts_.shared.pace.handed_over(i, parts_.shared.now);
     parts_.pass(std::chrono::seconds(2));
@@ -288,84 +294,47 @@ TEST_F(ProposerTest, IsPatientWhereSyncsAreSlow) {
   append(1);
   (void)propose();
   parts_.pass(5 * parts_.shared.options.quorum_timeout);
-  EXPECT_TRUE(proposer_.tick());
+  EXPECT_TRUE(leading_->tick().has_quorum);
   parts_.pass(5 * parts_.shared.options.quorum_timeout);
-  EXPECT_FALSE(proposer_.tick()) << "not for ever";
+  EXPECT_FALSE(leading_->tick().has_quorum) << "not for ever";
 }
 
-TEST_F(ProposerTest, ResigningSaysWhatIsKnownOfEachAppend) {
-  lead(1);
-  append(1);
-  (void)propose();
-  append(2);
-  proposer_.resign(c(10, 2), {.kind = AppendErrorKind::kLost, .fate = Fate::kDidNotHappen});
-  const auto failed = failures();
-  ASSERT_EQ(failed.size(), 2u);
-  EXPECT_EQ(failed[0].id, entry(1).id);
-  EXPECT_EQ(failed[0].error.fate, Fate::kUnknown) << "it was handed out";
-  EXPECT_EQ(failed[1].id, entry(2).id);
-  EXPECT_EQ(failed[1].error.fate, Fate::kDidNotHappen);
-  EXPECT_FALSE(proposer_.leads());
-}
-
-TEST_F(ProposerTest, ARoundThatSettledOtherwiseFailsItsAppend) {
+TEST_F(LeadingTest, ARoundThatSettledOtherwiseFailsItsAppend) {
   lead(1);
   append(1);
   append(2);
   (void)propose();
   (void)parts_.take();
-  proposer_.settled(placed(1, c(12, 3), entry(99)));
-  proposer_.settled(placed(2, c(12, 3), entry(2)));
+  leading_->settled(placed(1, c(12, 3), entry(99)));
+  leading_->settled(placed(2, c(12, 3), entry(2)));
   const auto failed = failures();
   ASSERT_EQ(failed.size(), 1u);
   EXPECT_EQ(failed[0].id, entry(1).id);
   EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRoundTaken);
 }
 
-TEST_F(ProposerTest, RefusalsEndARoundOnlyWhenItCannotBeWon) {
+TEST_F(LeadingTest, RefusalsEndARoundOnlyWhenItCannotBeWon) {
   lead(1);
   append(1);
   (void)propose();
   const Rejection rejection{c(9), r(1), {}};
-  EXPECT_FALSE(proposer_.on(n(2), memory_of(2), rejection));
-  EXPECT_FALSE(proposer_.on(n(2), memory_of(2), rejection)) << "once per node";
-  EXPECT_TRUE(proposer_.on(n(3), memory_of(3), rejection));
-  append(2);
-  proposer_.resign({}, {.kind = AppendErrorKind::kNoQuorum, .fate = Fate::kDidNotHappen});
-  const auto failed = all_of<AppendFailed>(parts_.take().events);
-  ASSERT_EQ(failed.size(), 2u);
-  EXPECT_EQ(failed[0].error.rejections.size(), 2u);
-  EXPECT_TRUE(failed[1].error.rejections.empty()) << "no voter has seen the entry that waited";
+  EXPECT_TRUE(leading_->survives(n(2), memory_of(2), rejection));
+  EXPECT_TRUE(leading_->survives(n(2), memory_of(2), rejection)) << "once per node";
+  EXPECT_FALSE(leading_->survives(n(3), memory_of(3), rejection));
 }
 
-TEST_F(ProposerTest, AConflictWithAHigherPromiseCountsAgainstEveryOpenRound) {
+TEST_F(LeadingTest, AConflictWithAHigherPromiseCountsAgainstEveryOpenRound) {
   lead(1);
   append(1);
   (void)propose();
   const Conflict settled{c(9), r(1), c(9), r(0), {}};
-  EXPECT_FALSE(proposer_.on(n(2), memory_of(2), settled));
+  EXPECT_TRUE(leading_->survives(n(2), memory_of(2), settled));
   const Conflict outranked{c(9), r(1), c(10, 2), r(0), {}};
-  EXPECT_FALSE(proposer_.on(n(2), memory_of(2), outranked));
-  EXPECT_TRUE(proposer_.on(n(3), memory_of(3), outranked));
+  EXPECT_TRUE(leading_->survives(n(2), memory_of(2), outranked));
+  EXPECT_FALSE(leading_->survives(n(3), memory_of(3), outranked));
 }
 
-TEST_F(ProposerTest, TheQueueIsBoundedAndExpires) {
-  parts_.shared.options.limits.queue_entries_max = 2;
-  append(1);
-  append(2);
-  EXPECT_FALSE(enqueue(proposer_, Append{entry(3), {}, {}, Timestamp::max(), {}}));
-  parts_.pass(std::chrono::seconds(9));
-  proposer_.expire_queue();
-  EXPECT_EQ(proposer_.queued(), 2u);
-  parts_.pass(std::chrono::seconds(1));
-  proposer_.expire_queue();
-  EXPECT_EQ(proposer_.queued(), 0u);
-  const auto failed = failures();
-  ASSERT_EQ(failed.size(), 2u);
-  EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kDeadline);
-}
-
-TEST_F(ProposerTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
+TEST_F(LeadingTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
   lead(1);
   append(1, {r(3), r(3)});
   const auto ids = propose();
@@ -379,19 +348,19 @@ TEST_F(ProposerTest, AReservationFillsTheRoundsBelowAndMissesItsOwnOnlyOnce) {
   EXPECT_EQ(failed[0].error.kind, AppendErrorKind::kRangeFull);
 }
 
-TEST_F(ProposerTest, VotesForPartsOfABatchChooseOnlyWhereTheyOverlap) {
+TEST_F(LeadingTest, VotesForPartsOfABatchChooseOnlyWhereTheyOverlap) {
   lead(1);
   for (std::uint64_t id = 1; id <= 5; ++id) append(id);
   ASSERT_EQ(propose().size(), 5u);
   EXPECT_TRUE(accept(1, 1, 3).empty());
   EXPECT_EQ(accept(2, 3, 3), std::vector{placed(3, c(9), entry(3))});
   EXPECT_EQ(accept(3, 2, 3), (std::vector{placed(2, c(9), entry(2)), placed(4, c(9), entry(4))}));
-  EXPECT_EQ(proposer_.in_flight(), 5u);
+  EXPECT_EQ(leading_->proposals().rounds(), 5u);
 }
 
-class ProposerWithLearnerTest : public ProposerTest {
+class LeadingWithLearnerTest : public LeadingTest {
  protected:
-  ProposerWithLearnerTest() : ProposerTest(genesis()) {}
+  LeadingWithLearnerTest() : LeadingTest(genesis()) {}
   static GenesisMap genesis() {
     GenesisMap map = genesis_of({1, 2, 3});
     map.members.back().member.roles = {.propose = false, .accept = false};
@@ -399,14 +368,14 @@ class ProposerWithLearnerTest : public ProposerTest {
   }
 };
 
-TEST_F(ProposerWithLearnerTest, ACommitCarriesNoMoreEntriesThanAProposal) {
+TEST_F(LeadingWithLearnerTest, ACommitCarriesNoMoreEntriesThanAProposal) {
   parts_.shared.options.limits.batch_bytes_max = static_cast<std::uint32_t>(2 * room_of(entry(1)));
   lead(1);
   for (std::uint64_t id = 1; id <= 6; ++id) append(id);
   ASSERT_EQ(propose().size(), 6u);
   (void)accept(1, 1, 6);
   ASSERT_EQ(accept(2, 1, 6).size(), 6u);
-  proposer_.resign({}, {});
+  leading_->end({});
   std::vector<std::size_t> sizes;
   for (const Outgoing& each : parts_.take().messages) {
     if (each.to == std::vector{n(3)})

@@ -1,5 +1,4 @@
-#include "protocol/paxos/backlog.hpp"
-
+// A leader must fetch the settled rounds below its lead (H17).
 #include <gtest/gtest.h>
 
 #include "unit/protocol/support.hpp"
@@ -7,33 +6,37 @@
 namespace synod::protocol::testing {
 namespace {
 
-class BacklogTest : public ::testing::Test {
+class MissingRoundsTest : public ::testing::Test {
  protected:
-  BacklogTest() {
-    EXPECT_TRUE(backlog_.tick());
+  MissingRoundsTest() {
+    (void)node_.proposer.tick(true);
     node_.lead(4);
+  }
+  // Returns whether the node still leads. A quorum answers it all the time.
+  bool tick() {
+    node_.proposer.presume_quorum();
+    (void)node_.proposer.tick(true);
+    return node_.proposer.leads();
   }
 
   FounderParts node_;
-  Backlog backlog_{node_.shared, node_.learner, node_.proposer};
 };
 
-TEST_F(BacklogTest, ALeaderGivesUpOnlyIfItMakesNoProgress) {
-  node_.shared.now = backlog_.deadline();
+TEST_F(MissingRoundsTest, ALeaderGivesUpOnlyIfItMakesNoProgress) {
+  node_.shared.now = node_.proposer.chore_deadline();
   node_.apply_to(1);
-  EXPECT_TRUE(backlog_.tick());
+  EXPECT_TRUE(tick());
   node_.pass(node_.shared.options.quorum_timeout - Duration(1));
-  EXPECT_TRUE(backlog_.tick());
+  EXPECT_TRUE(tick());
   node_.pass(Duration(1));
-  EXPECT_FALSE(backlog_.tick());
+  EXPECT_FALSE(tick());
 }
 
-TEST_F(BacklogTest, EndsWithTheLastRoundBelowTheMandate) {
+TEST_F(MissingRoundsTest, EndsWithTheLastRoundBelowTheMandate) {
   node_.apply_to(2);
-  EXPECT_TRUE(backlog_.exists());
+  EXPECT_LT(node_.proposer.chore_deadline(), Timestamp::max());
   node_.apply_to(3);
-  EXPECT_FALSE(backlog_.exists());
-  EXPECT_EQ(backlog_.deadline(), Timestamp::max());
+  EXPECT_EQ(node_.proposer.chore_deadline(), Timestamp::max());
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // A run of appends has the effect of its entries, one by one.
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -6,55 +7,101 @@
 
 #include <synod/prng.hpp>
 
-#include "protocol/replica/intake.hpp"
 #include "unit/protocol/support.hpp"
 
 namespace synod::protocol::testing {
 namespace {
+
+void draw_tiny_limits(Prng& prng, Limits& limits) {
+  limits.entry_bytes_max = 40;
+  limits.queue_entries_max = 4 + prng.below(30);
+  limits.queue_bytes_max = 500 + prng.below(3000);
+  limits.batch_entries_max = static_cast<std::uint32_t>(1 + prng.below(12));
+  limits.batch_bytes_max = static_cast<std::uint32_t>(1 + prng.below(900));
+  limits.window_bytes_max = prng.below(2000);
+}
+
+std::string describe_turn(const std::vector<Propose>& proposals, const std::vector<Event>& events) {
+  std::string text;
+  for (const Propose& proposal : proposals) {
+    text += "\nr" + to_string(proposal.first) + ":";
+    for (const Entry& each : proposal.entries) text += " " + to_string(each.id);
+  }
+  for (const AppendFailed& failed : all_of<AppendFailed>(events)) {
+    text += "\n" + to_string(failed.id) + " " + std::string(to_string(failed.error.kind));
+  }
+  return text;
+}
 
 // A leader with tiny limits, which the seed draws. It notes all that it proposes and fails.
 class TightLeader {
  public:
   explicit TightLeader(std::uint64_t seed) {
     Prng prng(seed);
-    Limits& limits = node_.shared.options.limits;
-    limits.entry_bytes_max = 40;
-    limits.queue_entries_max = 4 + prng.below(30);
-    limits.queue_bytes_max = 500 + prng.below(3000);
-    limits.batch_entries_max = static_cast<std::uint32_t>(1 + prng.below(12));
-    limits.batch_bytes_max = static_cast<std::uint32_t>(1 + prng.below(900));
-    limits.window_bytes_max = prng.below(2000);
-    node_.proposer.set_rate_max(prng.chance(0.3) ? 5000 : 0);
+    draw_tiny_limits(prng, node_.shared.options.limits);
+    waiting_.set_rate_max(prng.chance(0.3) ? 5000 : 0);
     node_.electorates.extend(r(1000), nullptr);
-    Mandate mandate(c(9), r(1));
-    const Promise promise{c(9), r(1), r(1), 0, 1, {}, {}};
-    (void)mandate.add(n(1), memory_of(1), promise);
-    (void)mandate.add(n(2), memory_of(2), promise);
-    node_.proposer.assume(std::move(mandate));
+    node_.lead();
   }
 
   [[nodiscard]] Timestamp now() const { return node_.shared.now; }
-  void take(Append append) { intake_.take(std::move(append), Standing::kLeading, ""); }
+  // The queue takes a run only if all its entries are of the state, and have room.
+  void take(Append append) {
+    const auto is_of_state = [](const Entry& each) { return each.kind == EntryKind::kState; };
+    QueuedRun run{std::move(append)};
+    if (std::ranges::all_of(run.append.run, is_of_state) && waiting_.try_to_enqueue(run)) return;
+    while (run.size() > 0) {
+      const EntryId id = run[0].id;
+      if (!enqueue(waiting_, run.take_append())) refused_ += "\nno room for " + to_string(id);
+    }
+  }
   std::string propose(RoundNum window_end) {
     node_.pass(std::chrono::milliseconds(10));
-    node_.proposer.expire_queue();
-    std::string text;
-    while (const auto batch = node_.proposer.next_batch(window_end)) {
-      text += "\nr" + to_string(batch->first) + ":";
-      for (const Entry& each : batch->entries) text += " " + to_string(each.id);
-    }
-    for (const AppendFailed& failed : all_of<AppendFailed>(node_.take().events)) {
-      text += "\n" + to_string(failed.id) + " " + std::string(to_string(failed.error.kind));
-    }
-    return text + "\nheld " + std::to_string(node_.proposer.queued()) + " " +
-           std::to_string(node_.proposer.held_bytes());
+    waiting_.expire();
+    node_.proposer.propose(window_end, false);
+    const Output& output = node_.take();
+    const std::uint64_t held = waiting_.appends().bytes() + node_.proposer.leading()->open_bytes();
+    return describe_turn(all_of<Propose>(output.messages), output.events) +
+           std::exchange(refused_, {}) + "\nheld " + std::to_string(waiting_.appends().size()) +
+           " " + std::to_string(held);
   }
 
  private:
   FounderParts node_;
-  Sources sources_{node_.shared, node_.state, node_.electorates};
-  Intake intake_{node_.shared,      node_.electorates, node_.learner,
-                 node_.participant, sources_,          node_.proposer};
+  Waiting& waiting_ = node_.proposer.waiting();
+  std::string refused_;
+};
+
+// The same for a whole replica, which also decides when to split a run. It gets no answers, and its
+// window stays where it is.
+class TightReplica {
+ public:
+  explicit TightReplica(std::uint64_t seed)
+      : nodes_(3, [seed](ReplicaOptions& options) {
+          Prng prng(seed);
+          draw_tiny_limits(prng, options.limits);
+        }) {
+    nodes_.append(1, 1'000'000, "first");
+    nodes_.run(kMoment);
+    EXPECT_NE(nodes_.view(1).mandate, CoordNum());
+    nodes_.lost = [this](const Envelope& each) {
+      const auto* const proposal = std::get_if<Propose>(&each.message);
+      if (proposal != nullptr && each.to == n(2)) proposals_.push_back(*proposal);
+      return true;
+    };
+  }
+
+  [[nodiscard]] Timestamp now() const { return nodes_.now(); }
+  void take(Append append) { nodes_.step(1, std::move(append)); }
+  std::string propose(RoundNum /*window_end*/) {
+    nodes_.run(std::chrono::milliseconds(10));
+    return describe_turn(std::exchange(proposals_, {}), std::exchange(nodes_.at(1).events, {})) +
+           "\nheld " + std::to_string(nodes_.view(1).queued_appends);
+  }
+
+ private:
+  Nodes nodes_;
+  std::vector<Propose> proposals_;
 };
 
 Append draw_run(Prng& prng, Timestamp now, RoundNum window_end, std::uint64_t& last_id) {
@@ -75,9 +122,10 @@ Append draw_run(Prng& prng, Timestamp now, RoundNum window_end, std::uint64_t& l
   return run;
 }
 
+template <class Node>
 void compare_runs_with_single_appends(std::uint64_t seed) {
-  TightLeader in_runs(seed);
-  TightLeader one_by_one(seed);
+  Node in_runs(seed);
+  Node one_by_one(seed);
   Prng prng(seed);
   RoundNum window_end(1);
   std::uint64_t last_id = 0;
@@ -93,7 +141,13 @@ void compare_runs_with_single_appends(std::uint64_t seed) {
 }
 
 TEST(AppendRuns, FareAsTheirEntriesWouldOneByOne) {
-  for (std::uint64_t seed = 1; seed <= 300; ++seed) compare_runs_with_single_appends(seed);
+  for (std::uint64_t seed = 1; seed <= 300; ++seed)
+    compare_runs_with_single_appends<TightLeader>(seed);
+}
+
+TEST(AppendRuns, FareAtAReplicaAsTheirEntriesWouldOneByOne) {
+  for (std::uint64_t seed = 1; seed <= 300; ++seed)
+    compare_runs_with_single_appends<TightReplica>(seed);
 }
 
 TEST(GatheredEntries, ShareOnlyARunThatIsAllOfTheBatch) {

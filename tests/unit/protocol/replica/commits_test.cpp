@@ -19,33 +19,32 @@ class CommitsTest : public ::testing::Test {
 
   FounderParts node_;
   Strangers strangers_{node_.shared, node_.electorates, node_.learner};
-  Violations violations_{node_.shared};
   Commits commits_{node_.shared,   node_.voter,   node_.acceptor, node_.learner,
-                   node_.proposer, node_.fetcher, strangers_,     violations_};
+                   node_.proposer, node_.fetcher, strangers_,     node_.violations};
 };
 
 TEST_F(CommitsTest, ARepeatedCommitHasNoEffect) {
   EXPECT_TRUE(commit_by_id(c(5, 2), 1));
   EXPECT_EQ(node_.learner.highest_seen(), r(1));
   EXPECT_FALSE(commit_by_id(c(5, 2), 1));
-  EXPECT_FALSE(violations_.any());
+  EXPECT_FALSE(node_.violations.any());
 }
 
 TEST_F(CommitsTest, H6AnIdAtALaterNumberCommitsNothing) {
   EXPECT_FALSE(commit_by_id(c(6, 2), 1));
-  EXPECT_FALSE(violations_.any());
+  EXPECT_FALSE(node_.violations.any());
 }
 
 TEST_F(CommitsTest, AnotherIdAtTheSameNumberIsAViolation) {
   EXPECT_FALSE(commit_by_id(c(5, 2), 2));
-  EXPECT_TRUE(violations_.any());
+  EXPECT_TRUE(node_.violations.any());
 }
 
 TEST_F(CommitsTest, ASecondEntryForASettledRoundIsAViolation) {
   commits_.commit(placed(2, c(5, 2), entry(2)), n(2));
-  EXPECT_FALSE(violations_.any());
+  EXPECT_FALSE(node_.violations.any());
   commits_.commit(placed(2, c(6, 3), entry(3)), n(3));
-  EXPECT_TRUE(violations_.any());
+  EXPECT_TRUE(node_.violations.any());
 }
 
 TEST_F(CommitsTest, H18RecordsExactlyTheEntriesOfARunThatNoAcceptanceHolds) {

@@ -19,9 +19,9 @@ struct StartedParts : Parts {
   Electorates electorates;
   Founding founding{shared};
   Participant participant{shared, electorates, learner, founding};
-  Acceptor acceptor{shared, learner, voter};
-  Violations violations{shared};
   Peers peers{shared, electorates};
+  AcceptorRole acceptor{shared, learner, peers, voter};
+  Violations violations{shared};
   Doubts doubts{shared, electorates, learner, peers, participant};
   RollbackAlarm alarm{shared, electorates, learner, acceptor};
   Voids voids{shared, electorates, learner};

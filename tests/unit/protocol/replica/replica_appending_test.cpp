@@ -1,5 +1,4 @@
-#include "protocol/replica/intake.hpp"
-
+// Which appends a replica queues, and how it refuses the others.
 #include <gtest/gtest.h>
 
 #include "unit/protocol/support.hpp"
@@ -7,42 +6,44 @@
 namespace synod::protocol::testing {
 namespace {
 
-class IntakeTest : public ::testing::Test {
+// Three nodes without a leader, whose entries have at most four bytes.
+class ReplicaAppendingTest : public ::testing::Test {
  protected:
-  std::optional<AppendError> take(Importance importance = Importance::kGainLeadership) {
+  // Returns the error if node 1 refuses the append at once. No message is delivered.
+  std::optional<AppendError> take(std::string_view text,
+                                  Importance importance = Importance::kGainLeadership) {
     Append append;
-    append.entry = entry(1, "four");
+    append.entry = entry(1, text);
     append.importance = importance;
-    intake_.take(std::move(append), Standing::kFollowing, "ejected");
-    const auto failures = all_of<AppendFailed>(node_.take().events);
+    nodes_.step(1, std::move(append));
+    nodes_.at(1).take(output_);
+    const auto failures = all_of<AppendFailed>(output_.events);
     return failures.empty() ? std::nullopt : std::optional(failures[0].error);
   }
 
-  FounderParts node_;
-  Sources sources_{node_.shared, node_.state, node_.electorates};
-  Intake intake_{node_.shared,      node_.electorates, node_.learner,
-                 node_.participant, sources_,          node_.proposer};
+  Nodes nodes_{3, [](ReplicaOptions& options) { options.limits.entry_bytes_max = 4; }};
+  Output output_;
 };
 
-TEST_F(IntakeTest, QueuesAnEntryUpToTheLimit) {
-  node_.shared.options.limits.entry_bytes_max = 4;
-  EXPECT_FALSE(take().has_value());
-  node_.shared.options.limits.entry_bytes_max = 3;
-  EXPECT_EQ(take().value().kind, AppendErrorKind::kTooLarge);
-  EXPECT_EQ(node_.proposer.queued(), 1u);
+TEST_F(ReplicaAppendingTest, QueuesAnEntryUpToTheLimit) {
+  EXPECT_FALSE(take("four").has_value());
+  EXPECT_EQ(take("four+").value().kind, AppendErrorKind::kTooLarge);
+  EXPECT_EQ(nodes_.view(1).queued_appends, 1u);
 }
 
-TEST_F(IntakeTest, ANodeWithoutItsStateSaysWhy) {
-  node_.learner.drop_state();
-  const AppendError error = take().value();
+TEST_F(ReplicaAppendingTest, ANodeWithoutItsStateSaysWhy) {
+  Eject eject;
+  eject.reason = "ejected";
+  nodes_.step(1, eject);
+  const AppendError error = take("four").value();
   EXPECT_EQ(error.kind, AppendErrorKind::kNoState);
   EXPECT_EQ(error.fate, Fate::kDidNotHappen);
-  EXPECT_EQ(error.detail, "ejected");
+  EXPECT_EQ(error.detail, "the node dropped its state: ejected");
 }
 
-TEST_F(IntakeTest, AFollowerAsksAPeerInsteadOfTakingTheLead) {
-  EXPECT_EQ(take(Importance::kMaintainOrFetch).value().kind, AppendErrorKind::kLost);
-  EXPECT_EQ(all_of<Fetch>(node_.output.messages).at(0).first, r(1));
+TEST_F(ReplicaAppendingTest, AFollowerAsksAPeerInsteadOfTakingTheLead) {
+  EXPECT_EQ(take("four", Importance::kMaintainOrFetch).value().kind, AppendErrorKind::kLost);
+  EXPECT_EQ(all_of<Fetch>(output_.messages).at(0).first, r(1));
 }
 
 }  // namespace
