@@ -1,5 +1,5 @@
-add_library(synod_journal_tool STATIC backup_file.cpp new_journal.cpp recover.cpp roll_call.cpp shared_journal.cpp
-                                      survivors.cpp synod_journal.cpp)
+add_library(synod_journal_tool STATIC backup_file.cpp kinship.cpp new_journal.cpp recover.cpp roll_call.cpp
+                                      shared_journal.cpp survivors.cpp synod_journal.cpp)
 target_link_libraries(synod_journal_tool
   PUBLIC synod_tools_shared
   PRIVATE synod_migrate synod::journal synod::posix synod::protocol_values synod::checksum absl::strings)

@@ -31,10 +31,7 @@ void print(const std::vector<RoundRange>& ranges, const char* what, const char* 
 
 void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Output& output) {
   const std::string cluster = to_string(result.old_cluster);
-  output.print("\nTogether they hold the log of cluster %s up to round %" PRIu64
-               ".\n"
-               "- Later entries are gone, even acknowledged ones. So are those that only damaged "
-               "batches had.\n",
+  output.print("\nTogether they hold the log of cluster %s up to round %" PRIu64 ".\n",
                cluster.c_str(), result.last.value());
   output.set({{"old_cluster_id", cluster},
               {"last_round", result.last.value()},
@@ -54,11 +51,33 @@ void print_risks(const protocol::Salvage::Result& result, RoundNum marked, Outpu
     print({{result.last.next(), marked}}, "were committed, and are missing", ".", output);
 }
 
-void print_quorum(const tools::RollCall& roll_call, Output& output) {
-  const bool has_quorum = roll_call.has_quorums(output);
-  if (!has_quorum)
-    output.print_line("- The directories are no quorum. Add those of other members, if any exist.");
-  output.set({{"quorum", has_quorum ? "present" : "missing"}});
+// Says whether acknowledged entries can be missing, and what more the operator can do.
+void print_possible_loss(const tools::RollCall& roll_call, Output& output) {
+  using enum tools::RollCall::Verdict;
+  constexpr const char* kLaterEntriesAreGone =
+      "- Later entries are gone, even acknowledged ones. So are those that only damaged batches "
+      "had.";
+  // A backup alone is meant to take the cluster back.
+  if (!roll_call.has_directories()) return output.print_line(kLaterEntriesAreGone);
+  const tools::RollCall::Verdict verdict = roll_call.verdict(output);
+  output.set({{"quorum", verdict == kQuorum ? "present" : "missing"}});
+  switch (verdict) {
+    case kQuorum:
+      return output.print_line(
+          "- The intact directories are a quorum. So they hold every acknowledged entry, unless "
+          "one "
+          "of them is an old copy, or has lost writes unnoticed.");
+    case kAllInVain:
+      return output.print_line(
+          "- The directories of all members are given, but those that count are no quorum. The "
+          "sound entries of the others are used too. So an acknowledged entry is missing only if "
+          "every node that stored it has lost it: by damage, by a lost write, or with an earlier "
+          "directory. If a member's earlier directory still exists, add it.");
+    case kIncomplete:
+      output.print_line(
+          "- The directories are no quorum. Add those of other members, if any exist.");
+      return output.print_line(kLaterEntriesAreGone);
+  }
 }
 
 absl::Status write_journal(const std::string& directory, const Owner& owner,
@@ -88,8 +107,7 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
   protocol::Salvage::Result result = survivors.finish(survivors.first().node, leap_to);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked(), output);
-  // A backup alone is meant to take the cluster back.
-  if (survivors.roll_call().has_directories()) print_quorum(survivors.roll_call(), output);
+  print_possible_loss(survivors.roll_call(), output);
   output.flush();
   const std::string node = "node " + to_string(survivors.first().node);
   if (!into.has_value()) {

@@ -1,5 +1,6 @@
 #include "tools/journal/roll_call.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <variant>
@@ -32,7 +33,7 @@ void RollCall::note(const Record& record) {
 
 void RollCall::add(const std::string& directory, const journal_format::Image& image,
                    const journal_format::Scan& scan) {
-  has_directories_ = true;
+  given_.insert(image.owner().node);
   if (scan.empty()) return;
   for (const Record& record : scan.records()) note(record);
   for (const auto& [name, stored] : image.in_place) {
@@ -49,7 +50,13 @@ void RollCall::add(const std::string& directory, const journal_format::Image& im
   attendance_.add(image.owner().node, scan.incarnation(), scan.records(), is_doubtful);
 }
 
-bool RollCall::has_quorums(Output& output) const {
+bool RollCall::has_all_acceptors(const Cluster& cluster) const {
+  return std::ranges::all_of(cluster.members, [this](const Member& member) {
+    return !member.roles.accept || given_.contains(member.id);
+  });
+}
+
+RollCall::Verdict RollCall::verdict(Output& output) const {
   GenesisMap genesis = head_.membership.genesis;
   if (genesis.survivor.has_value()) {
     genesis.members = {*genesis.survivor};
@@ -57,7 +64,7 @@ bool RollCall::has_quorums(Output& output) const {
   }
   if (genesis.members.empty()) {
     output.print_line("- No intact journal, snapshot or backup names the members.");
-    return false;
+    return Verdict::kIncomplete;
   }
   std::vector<Cluster> clusters;
   for (const auto& change : head_.membership.clusters) add_once(clusters, change.cluster);
@@ -83,9 +90,10 @@ bool RollCall::has_quorums(Output& output) const {
       output.print_line("- Node " + to_string(node) + " does not count: " + reason + ".");
       output.add("absent", {{"node", node.value()}, {"reason", reason}});
     }
-    return false;
+    const auto is_given = [this](const Cluster& each) { return has_all_acceptors(each); };
+    return std::ranges::all_of(clusters, is_given) ? Verdict::kAllInVain : Verdict::kIncomplete;
   }
-  return true;
+  return Verdict::kQuorum;
 }
 
 }  // namespace synod::tools

@@ -1,7 +1,9 @@
 // Decides whether some directories of a stopped cluster hold all that it has acknowledged.
 #pragma once
 
+#include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,22 +22,27 @@ class RollCall {
   void add(const std::string& directory, const journal_format::Image& image,
            const journal_format::Scan& scan);
 
-  // Whether they are a quorum of every set of members that they know of since the newest snapshot.
-  // If not, it says which nodes do not count.
-  [[nodiscard]] bool has_quorums(Output& output) const;
-  [[nodiscard]] bool has_directories() const { return has_directories_; }
+  enum class Verdict : std::uint8_t {
+    kQuorum,      // Of every set of members that they know of since the newest snapshot.
+    kAllInVain,   // Every acceptor's directory is given, but too few of them count.
+    kIncomplete,  // They are no quorum, and the directory of an acceptor may be missing.
+  };
+  // Without a quorum, it says which nodes do not count.
+  [[nodiscard]] Verdict verdict(Output& output) const;
+  [[nodiscard]] bool has_directories() const { return !given_.empty(); }
   // The directories whose files are not those that their node wrote.
   [[nodiscard]] const std::vector<std::string>& copies() const { return copies_; }
 
  private:
   void note(const PlacedEntry& placed);
   void note(const Record& record);
+  [[nodiscard]] bool has_all_acceptors(const Cluster& cluster) const;
 
   migrate::Attendance attendance_;
   protocol::SnapshotHead head_;  // The newest one.
   std::multimap<RoundNum, Entry> proposals_;
   std::vector<std::string> copies_;
-  bool has_directories_ = false;
+  std::set<NodeId> given_;  // The owners of the directories, in whatever condition.
 };
 
 }  // namespace synod::tools

@@ -50,6 +50,12 @@ absl::Status Survivors::add(const std::string& source) {
 
 protocol::Salvage::Result Survivors::finish(NodeId survivor,
                                             std::optional<RoundNum> leap_to) const {
+  if (!orphans_.empty()) {
+    const Orphan& orphan = orphans_.front();
+    protocol::Salvage::Result refused;
+    refused.refusal = orphan.directory + ": " + orphan.label + ": " + orphan.refusal;
+    return refused;
+  }
   return salvage_->finish(survivor, Incarnation(system_seed() | 1), leap_to);
 }
 
@@ -74,9 +80,12 @@ absl::Status Survivors::add_backup(const std::string& path) {
 
 absl::Status Survivors::add_snapshot(const Owner& owner, const SnapshotPtr& snapshot) {
   if (absl::Status status = add_owner(owner); !status.ok()) return status;
-  if (snapshot != nullptr) roll_call_.add(*snapshot);
+  if (snapshot != nullptr) {
+    roll_call_.add(*snapshot);
+    kinship_.add(*snapshot);
+  }
   const std::string refusal = salvage_->add(protocol::Salvage::Memory{{}, snapshot}).refusal;
-  return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
+  return refusal.empty() ? add_orphans() : absl::DataLossError(refusal);
 }
 
 absl::Status Survivors::add_directory(const std::string& directory) {
@@ -101,17 +110,53 @@ absl::Status Survivors::add_directory(const std::string& directory) {
   for (const Problem& problem : image->unreadable) output_.print_line("  " + describe(problem));
   Scan scan = image->scan(image->in_place);
   if (scan.status().ok()) roll_call_.add(directory, *image, scan);
-  absl::Status status = add(*image, image->in_place, std::move(scan), "journal");
+  absl::Status status = add_journal(directory, *image, image->in_place, std::move(scan), "journal");
   for (const auto& [set, places] : image->copies) {
-    if (status.ok()) status = add(*image, places, image->scan(places), set + "-*");
+    if (status.ok())
+      status = add_journal(directory, *image, places, image->scan(places), set + "-*");
   }
-  return status;
+  return status.ok() ? add_orphans() : status;
 }
 
-absl::Status Survivors::add(const Image& image, const Image::Places& places, Scan scan,
-                            const std::string& label) {
+absl::Status Survivors::add_journal(const std::string& directory, const Image& image,
+                                    const Image::Places& places, Scan scan,
+                                    const std::string& label) {
   if (places.empty()) return absl::OkStatus();
   if (!scan.status().ok()) return scan.status();
+  if (scan.genesis().has_value()) {
+    kinship_.add(scan.records());
+    return merge(image, places, std::move(scan), label);
+  }
+  // A refusal makes a Salvage useless, so another one is asked first.
+  protocol::Salvage alone(first_.cluster);
+  RoundNum marked;
+  std::string refusal = salvage_journal(image, places, scan, alone, marked).holding.refusal;
+  if (refusal.empty()) return merge(image, places, std::move(scan), label);
+  Orphan orphan{directory, label, {}, sound_records(image, places), std::move(refusal)};
+  orphan.image.in_place = places;
+  for (const auto& [name, stored] : places) orphan.image.content[stored] = image.content.at(stored);
+  orphans_.push_back(std::move(orphan));
+  return absl::OkStatus();
+}
+
+absl::Status Survivors::add_orphans() {
+  for (Orphan& orphan : std::exchange(orphans_, {})) {
+    const std::optional<GenesisRecord> genesis = kinship_.genesis_for(orphan.records);
+    if (!genesis.has_value()) {
+      orphans_.push_back(std::move(orphan));
+      continue;
+    }
+    Scan scan = orphan.image.scan(orphan.image.in_place);
+    scan.records().emplace_back(*genesis);
+    absl::Status status = merge(orphan.image, orphan.image.in_place, std::move(scan),
+                                orphan.label + " of " + orphan.directory);
+    if (!status.ok()) return status;
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Survivors::merge(const Image& image, const Image::Places& places, Scan scan,
+                              const std::string& label) {
   const auto [holding, is_damaged, needed, snapshot, unused_snapshots] =
       salvage_journal(image, places, std::move(scan), *salvage_, marked_);
   print_unused(unused_snapshots, output_);

@@ -10,6 +10,7 @@
 #include "journal/image.hpp"
 #include "journal/reading/salvaging.hpp"
 #include "protocol/members/salvage.hpp"
+#include "tools/journal/kinship.hpp"
 #include "tools/journal/roll_call.hpp"
 #include "tools/shared/output.hpp"
 
@@ -39,17 +40,33 @@ class Survivors {
                                                  std::optional<RoundNum> leap_to = {}) const;
 
  private:
+  // A journal that cannot be used by itself. It waits for a source that shows its cluster.
+  struct Orphan {
+    std::string directory;
+    std::string label;
+    journal_format::Image image;  // Its files are in place.
+    std::vector<Record> records;  // The sound ones.
+    std::string refusal;
+  };
+
   absl::Status add_directory(const std::string& directory);
   absl::Status add_backup(const std::string& path);
   absl::Status add_owner(const journal_format::Owner& owner);
-  absl::Status add(const journal_format::Image& image, const journal_format::Image::Places& places,
-                   journal_format::Scan scan, const std::string& label);
+  absl::Status add_journal(const std::string& directory, const journal_format::Image& image,
+                           const journal_format::Image::Places& places, journal_format::Scan scan,
+                           const std::string& label);
+  absl::Status add_orphans();
+  absl::Status merge(const journal_format::Image& image,
+                     const journal_format::Image::Places& places, journal_format::Scan scan,
+                     const std::string& label);
 
   Output& output_;
   journal_format::Owner first_;
-  RoundNum marked_;  // The highest commit mark of a damaged journal.
+  RoundNum marked_;  // The highest commit mark of a damaged journal, or round of a stub.
   std::optional<protocol::Salvage> salvage_;
   RollCall roll_call_;
+  Kinship kinship_;
+  std::vector<Orphan> orphans_;
 };
 
 }  // namespace synod::tools

@@ -2,6 +2,16 @@ synod_add_test(flags_test LABEL unit
   SOURCES flags_test.cpp
   DEPENDS synod_tools_shared)
 
+if(TARGET synod_journal_tool)
+  synod_add_test(recover_test LABEL unit
+    SOURCES recover_test.cpp
+    DEPENDS synod_journal_tool synod::journal synod::posix)
+  if(TARGET synod::groups)
+    target_sources(recover_test PRIVATE group_salvage_test.cpp)
+    target_link_libraries(recover_test PRIVATE synod::groups)
+  endif()
+endif()
+
 if(NOT TARGET synod-command)
   return()
 endif()

@@ -9,6 +9,7 @@
 
 #include "groups/backup/first_memory.hpp"
 #include "host/shared/system_seed.hpp"
+#include "journal/reading/stub_records.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "protocol/values/lineage.hpp"
 
@@ -19,7 +20,7 @@ using protocol::Salvage;
 
 struct BestSnapshot {
   SnapshotPtr snapshot;
-  bool follows_stub = false;
+  SnapshotPtr stub;  // The newest one, unless it is older than `snapshot`.
   std::vector<std::string> skipped;
 };
 
@@ -36,7 +37,7 @@ BestSnapshot best_snapshot(groups::GroupId group,
     if (!loaded.ok()) {
       best.skipped.emplace_back(loaded.status().message());
     } else if (protocol::is_stub(**loaded)) {
-      best.follows_stub = true;
+      if (best.stub == nullptr) best.stub = *loaded;
     } else {
       best.snapshot = *loaded;
     }
@@ -64,8 +65,11 @@ bool is_founder_or_admitted(const GroupRemains::Log& log, NodeId machine) {
 
 // Damage may have taken the genesis record of one log.
 absl::Status add_logs(groups::GroupId group, const std::vector<const MachineSource*>& sources,
-                      const SnapshotPtr& snapshot, Salvage& salvage) {
-  const GenesisRecord* genesis = nullptr;
+                      const BestSnapshot& best, Salvage& salvage) {
+  const SnapshotPtr& snapshot = best.snapshot;
+  GroupRemains::Log of_stub;
+  if (best.stub != nullptr) of_stub.records = journal_format::records_of_stub(*best.stub);
+  const GenesisRecord* genesis = genesis_record_in(of_stub);
   for (const MachineSource* const source : sources) {
     for (const GroupRemains::Log& log : source->groups.at(group).logs) {
       if (genesis == nullptr) genesis = genesis_record_in(log);
@@ -80,8 +84,13 @@ absl::Status add_logs(groups::GroupId group, const std::vector<const MachineSour
       if (!refusal.empty()) return about(source->path, absl::DataLossError(refusal));
     }
   }
-  const std::string refusal = salvage.add(Salvage::Memory{{}, snapshot}).refusal;
+  const std::string refusal = salvage.add(Salvage::Memory{of_stub.records, snapshot}).refusal;
   return refusal.empty() ? absl::OkStatus() : absl::DataLossError(refusal);
+}
+
+// After damage in a checkpoint, only the stub says that the log follows a snapshot.
+bool lacks_rounds_of(const Snapshot& stub, const Salvage::Result& log) {
+  return log.last < stub.round || (!log.holes.empty() && log.holes.front().first <= stub.round);
 }
 
 // The members of a group that cannot move never change, so the survivor must be one of them.
@@ -141,16 +150,15 @@ absl::StatusOr<SalvagedGroup> salvage_group(groups::GroupId group, const groups:
   const ClusterId name = ClusterId::of(record.name(group, cluster));
   BestSnapshot best = best_snapshot(group, sources);
   Salvage salvage(name);
-  if (absl::Status status = add_logs(group, sources, best.snapshot, salvage); !status.ok()) {
-    return status;
-  }
+  if (absl::Status status = add_logs(group, sources, best, salvage); !status.ok()) return status;
   SalvagedGroup result{{group, survivor, {}},
                        salvage.finish(survivor, Incarnation(system_seed() | 1), leap_to),
                        std::move(best.skipped)};
-  if (!result.log.refusal.empty()) {
-    if (best.follows_stub) {
-      return absl::DataLossError("its state is in a database, so add a new backup that has it");
-    }
+  const bool is_refused = !result.log.refusal.empty();
+  if (best.stub != nullptr && (is_refused || lacks_rounds_of(*best.stub, result.log))) {
+    return absl::DataLossError("its state is in a database, so add a new backup that has it");
+  }
+  if (is_refused) {
     return absl::DataLossError(result.skipped.empty() ? result.log.refusal
                                                       : result.skipped.front());
   }

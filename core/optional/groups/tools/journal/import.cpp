@@ -123,7 +123,13 @@ absl::StatusOr<protocol::Salvage::Result> ClusterImport::read_cluster(Output& ou
                       " is a copy. It must be made after the node's stop. Delete its original, "
                       "which could run again.");
   }
-  if (survivors.roll_call().has_quorums(output) || call_.is_forced) return result;
+  const RollCall::Verdict verdict = survivors.roll_call().verdict(output);
+  if (verdict == RollCall::Verdict::kQuorum || call_.is_forced) return result;
+  if (verdict == RollCall::Verdict::kAllInVain) {
+    return absl::DataLossError(
+        "the directories of all members are given, but those that count are no quorum, so "
+        "acknowledged entries may be missing. Accept that risk with --force");
+  }
   return absl::DataLossError(
       "the directories are no quorum, so acknowledged entries may be missing. Add those of other "
       "members. If these nodes were removed, add a new backup. Or accept the loss with --force");
