@@ -46,6 +46,16 @@ void check_opened_file(SqlConnection& writer, PageVersions& versions) {
   writer.run_own("SELECT sum(length(sql)) FROM sqlite_schema");
 }
 
+std::string warning_of_lost_versions(const std::string& path) {
+  return path + kVersionsSuffix +
+         " is missing, damaged, or older than the database, so the node begins it anew, and cannot "
+         "notice a write that the disk has lost before now. That is expected once after release "
+         "0.3 "
+         "or another program has written to the database. To rule out such a loss, make sure that "
+         "another node is healthy, stop this one, and move away all files whose names begin with " +
+         path + ": the node then fetches a database";
+}
+
 }  // namespace
 
 SqliteFiles::SqliteFiles(std::string path, SqliteOptions options)
@@ -83,7 +93,8 @@ std::vector<HeadRow> SqliteFiles::open() {
 }
 
 std::vector<HeadRow> SqliteFiles::open_live_file() {
-  if (database::exists(path_ + "-ready")) finish_promotion();
+  const bool is_replacement = database::exists(path_ + "-ready");
+  if (is_replacement) finish_promotion();
   if (!database::exists(path_)) remove_notes();
   remove_unreadable_index(path_ + "-shm");
   // A killed process may have renamed the file without a sync. A new log must not outlast that.
@@ -92,7 +103,7 @@ std::vector<HeadRow> SqliteFiles::open_live_file() {
   file.damage->read_mark();
   try {
     database::require(file.damage->status());
-    return open_sound_file(file);
+    return open_sound_file(file, is_replacement);
   } catch (const SqlError& error) {
     if (error.code() == SQLITE_NOTADB && has_trailers(path_)) {
       file.damage->note(path_ + " has a damaged header", database::Damage::Kind::kLasts);
@@ -108,7 +119,7 @@ std::vector<HeadRow> SqliteFiles::open_live_file() {
   return {};
 }
 
-std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
+std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file, bool is_replacement) {
   // SQLite takes a file of one byte for an empty database.
   if (database::exists(path_) && std::filesystem::file_size(path_) == 1) {
     throw SqlError(SQLITE_NOTADB, "one byte");
@@ -116,7 +127,8 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   // SQLite would report the error of a second attempt, which is only for reading.
   if (!database::exists(path_)) database::create_file(path_);
   std::unique_ptr<SqlConnection> writer = connect_writer(file);
-  if (PageVersions* const versions = writer->versions()) check_opened_file(*writer, *versions);
+  PageVersions* const versions = writer->versions();
+  if (versions != nullptr) check_opened_file(*writer, *versions);
   std::vector<HeadRow> rows = read_sql_head(*writer);
   database::require(file.damage->status());
   if (rows.empty() && has_sql_data(*writer)) {
@@ -126,6 +138,10 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   }
   remove_with_logs(path_ + "-empty");
   remove_with_logs(path_ + "-incoming");
+  // This comes first, because make_live() begins new versions even if it then fails.
+  if (versions != nullptr && !versions->has_file() && !rows.empty() && !is_replacement) {
+    warn(warning_of_lost_versions(path_));
+  }
   live_ = make_live(std::move(writer));
   is_blank_ = rows.empty();
   if (!is_blank_) warn_if_unchecked();

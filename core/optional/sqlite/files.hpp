@@ -91,7 +91,8 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   [[nodiscard]] absl::Status open_closed_file();
 
   [[nodiscard]] std::vector<HeadRow> open_live_file();
-  [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file);
+  // A file that has just replaced the database is not expected to have versions.
+  [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file, bool is_replacement);
   [[nodiscard]] SqlFile live_file() const;
   [[nodiscard]] SqlFile file_at(std::string path) const;
   // Removes the mark of damage and the versions, which concern a file that is gone.

@@ -241,6 +241,44 @@ TEST(SqliteLostWrite, AnEarlierReleaseMayWriteBetweenTwoRunsAndTheProtectionRetu
   }
 }
 
+TEST(SqliteLostWrite, VersionsThatBeginAnewAreReportedOnce) {
+  for (const std::string_view fate : {"missing", "older", "damaged", "empty"}) {
+    SCOPED_TRACE(fate);
+    Accounts own;
+    const std::string versions = own.path() + "-versions";
+    own.stop_and_start();
+    const std::string older = content_of(versions);
+    own.commit_script("UPDATE accounts SET cents = 7");
+    own.close();
+    if (fate == "missing") std::filesystem::remove(versions);
+    if (fate == "older") overwrite_silently(versions, 0, older);
+    if (fate == "damaged") overwrite_silently(versions, 3, "X");
+    if (fate == "empty") std::filesystem::resize_file(versions, 0);
+    own.open();
+    EXPECT_THAT(own->take_warning(), ::testing::AllOf(::testing::StartsWith(versions + " is"),
+                                                      ::testing::HasSubstr("fetches a database")));
+    EXPECT_EQ(cents_in(own), 7);
+    own.reopen();
+    EXPECT_EQ(own->take_warning(), "");
+  }
+}
+
+TEST(SqliteLostWrite, ANewOrInstalledFileIsNotReportedForLackingVersions) {
+  Accounts source;
+  Accounts own;
+  EXPECT_EQ(own->take_warning(), "");
+  own.load(source.pieces(), Accounts::rows_of(2));
+  EXPECT_EQ(own->take_warning(), "");
+  own.reopen();
+  EXPECT_EQ(own->take_warning(), "");
+  own.close();
+  // A crash has interrupted a replacement.
+  std::filesystem::rename(own.path(), own.path() + "-ready");
+  own.open();
+  EXPECT_EQ(own->take_warning(), "");
+  EXPECT_EQ(cents_in(own), 100);
+}
+
 TEST(SqliteLostWrite, AnotherProgramsCheckpointIsNone) {
   Accounts own;
   own.commit_and_checkpoint("SELECT 1");
@@ -356,6 +394,7 @@ TEST(SqliteLostWrite, NoCrashCausesAnAlarmOrHidesAnOlderPage) {
     if (point % 2 == 1) std::ofstream(crashed.path() + "-versions") << image.synced_versions;
     SqliteDriver damaged({}, crashed.folder().copy());
     crashed.open();
+    EXPECT_EQ(crashed->take_warning(), "");
     expect_sound(crashed);
     crashed.reopen();
     expect_sound(crashed);

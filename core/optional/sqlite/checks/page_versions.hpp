@@ -51,6 +51,8 @@ class PageVersions {
   // Learns the frames of the log that an earlier process has left.
   void load_log(const std::string& path, const LogState& log, std::size_t page_bytes,
                 database::Damage& damage);
+  // Whether there are versions to check the pages against.
+  [[nodiscard]] bool has_file() const { return file_ != nullptr; }
   // Records versions from now on, in a new file unless one was adopted.
   void keep(const std::string& path, const OpenedCommit& commit);
 
