@@ -10,7 +10,18 @@ namespace {
 
 constexpr std::size_t kFailureBytesMax = 800;
 
-GroupCondition condition_of(const GroupStatus& group, NodeId self,
+// The target of a move does not vote until it has caught up, and its source does not once the group
+// has let it go. A source that does not hear its target may instead be waiting for it in vain.
+bool is_excused_by_move(const GroupStatus& group, const HostStatus& host) {
+  if (!group.move.has_value()) return false;
+  const NodeId target = group.move->to;
+  if (target == host.machines.id) return true;
+  if (group.move->from != host.machines.id || group.phase != GroupPhase::kServing) return false;
+  const auto machine = std::ranges::find(host.placement.machines, target, &MachineStatus::id);
+  return target == NodeId() || (machine != host.placement.machines.end() && machine->is_heard);
+}
+
+GroupCondition condition_of(const GroupStatus& group, const HostStatus& host,
                             const std::vector<NodeId>& unheard) {
   using enum GroupCondition;
   if (group.phase == GroupPhase::kFailed) return kFailed;
@@ -18,8 +29,7 @@ GroupCondition condition_of(const GroupStatus& group, NodeId self,
   if (group.phase == GroupPhase::kClosing) return kMoving;
   if (group.node.has_diverged) return kDiverged;
   if (!group.hears_quorums) return kNoQuorum;
-  if (group.move.has_value() && (group.move->to == self || group.move->from == self))
-    return kMoving;
+  if (is_excused_by_move(group, host)) return kMoving;
   if (group.phase != GroupPhase::kServing) return kStarting;
   if (!group.node.votes) return kPassive;
   if (group.node.leader == NodeId()) return kNoLeader;
@@ -46,7 +56,7 @@ Census::Census(HostStatus of_host) : status(std::move(of_host)), here(status.gro
   counts[static_cast<std::size_t>(GroupCondition::kStarting)] = troubled;
   conditions.reserve(status.groups.size());
   for (const GroupStatus& group : status.groups) {
-    conditions.push_back(condition_of(group, status.machines.id, unheard));
+    conditions.push_back(condition_of(group, status, unheard));
     ++counts[static_cast<std::size_t>(conditions.back())];
     if (is_trouble(conditions.back())) ++troubled;
     if (group.node.leads) ++leading;

@@ -47,6 +47,22 @@ TEST(CensusTest, AGroupWithFewerCopiesThanItsPlanIsDegraded) {
               ::testing::ElementsAre(GroupCondition::kResting, GroupCondition::kDegraded));
 }
 
+TEST(CensusTest, ASourceThatWaitsForADeadTargetIsInTrouble) {
+  HostStatus status = imagined_host(1);
+  GroupStatus& group = status.groups[0];
+  group.members = {NodeId(1)};
+  group.move = {group.id, NodeId(1), NodeId(3)};
+  status.placement.machines[2].is_heard = false;
+  EXPECT_EQ(Census(status).conditions[0], GroupCondition::kMoving) << "it still serves";
+  group.node.votes = false;
+  group.node.leader = {};
+  EXPECT_EQ(Census(status).trouble(), "1 of the 1 groups here cannot work: 1 passive");
+  status.placement.machines[2].is_heard = true;
+  EXPECT_EQ(Census(status).conditions[0], GroupCondition::kMoving) << "the target takes over";
+  status.placement.machines.pop_back();
+  EXPECT_EQ(Census(status).conditions[0], GroupCondition::kPassive) << "the target is removed";
+}
+
 TEST(CensusTest, TheTroubleNamesTheCauseOfTheFirstFailure) {
   HostStatus status = imagined_host(3);
   status.groups[0].node.has_diverged = true;
