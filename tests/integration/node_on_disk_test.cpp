@@ -219,6 +219,12 @@ TEST_F(StateOnDisk, KeepsADatabaseWithDamagedRowsUntilAnotherNodeReplacesIt) {
   std::future<void> installed = event<Installed>(2);
   ASSERT_EQ(nodes_[2]->async_start(asio::use_future).get(), absl::OkStatus());
   ASSERT_EQ(nodes_[2]->async_status(asio::use_future).get().standing, Standing::kNoState);
+  EXPECT_THAT(nodes_[2]
+                  ->async_back_up(journal_of(2) + "-backups", asio::use_future)
+                  .get()
+                  .status()
+                  .ToString(),
+              HasSubstr("does not match its checksum"));
   EXPECT_THAT(content_of(2), HasSubstr("CREATE TABLE book"));
   ASSERT_EQ(start(0), absl::OkStatus());
   installed.get();

@@ -3,19 +3,32 @@
 #include <memory>
 
 namespace synod::disk {
+namespace {
+
+std::string text_of_damage(const absl::Status& damage) {
+  return "its database is damaged (" + std::string(damage.message()) +
+         "). It fetches another one from a peer: make sure that one runs, and check the disk";
+}
+
+}  // namespace
 
 bool Health::report(std::uint64_t era, const absl::Status& status) {
   if (!absl::IsDataLoss(status) || era != era_ || !has_commit_) return false;
   if (!fault_.empty()) return true;
   ++counts_.damage_found;
-  fault_ = "its database is damaged (" + std::string(status.message()) +
-           "). It fetches another one from a peer: make sure that one runs, and check the disk";
+  fault_ = damage_ = text_of_damage(status);
   return true;
+}
+
+void Health::found_at_start(const absl::Status& damage) {
+  ++counts_.damage_found;
+  damage_ = text_of_damage(damage);
 }
 
 void Health::on_commit() {
   if (std::exchange(has_commit_, true) || counts_.damage_found == counts_.damage_repaired) return;
   counts_.damage_repaired = counts_.damage_found;
+  damage_.clear();
   warning_ = "this node has replaced its damaged database";
 }
 

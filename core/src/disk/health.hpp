@@ -22,7 +22,7 @@ class Health {
   // Work that began in `era` has ended with `status`. Returns whether that costs the state.
   bool report(std::uint64_t era, const absl::Status& status);
   // The database was damaged when it opened.
-  void found_at_start() { ++counts_.damage_found; }
+  void found_at_start(const absl::Status& damage);
   // The node has given up nothing of what it found in the database at its start.
   [[nodiscard]] bool relies_on_opened_data() const {
     return era_ == 0 && counts_.damage_found == 0;
@@ -34,6 +34,8 @@ class Health {
 
   // Why the state is lost; empty if it is not.
   [[nodiscard]] const std::string& fault() const { return fault_; }
+  // The same, but it lasts after the node has dropped the state, until the damage is repaired.
+  [[nodiscard]] const std::string& damage() const { return damage_; }
   [[nodiscard]] const StoreHealth& counts() const { return counts_; }
   [[nodiscard]] std::string take_warning() { return std::exchange(warning_, {}); }
 
@@ -45,6 +47,7 @@ class Health {
   bool is_scrubbing_ = false;
   StoreHealth counts_;
   std::string fault_;
+  std::string damage_;
   std::string warning_;
 };
 

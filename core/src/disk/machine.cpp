@@ -62,7 +62,7 @@ void Machine::try_to_open(int failures) {
     is_open_ = on_progress_ != nullptr;
     if (!rows_.empty()) format_ = format_in(rows_.front());
     if (has_damaged_rows()) {
-      health_.found_at_start();
+      health_.found_at_start(absl::DataLossError(writer_->damage_at_start()));
       warning_ = writer_->damage_at_start() +
                  ", so the database counts as lost. The node rebuilds it from its journal, or "
                  "fetches it from another node: make sure that one runs, and check the disk";
@@ -349,7 +349,8 @@ bool Machine::load(std::span<const std::byte> bytes) {
 
 std::string_view Machine::snapshot_failure() const {
   if (!fault_.empty()) return fault_;
-  return mirror_.snapshot_failure().empty() ? exports_.last_trouble() : mirror_.snapshot_failure();
+  if (!mirror_.snapshot_failure().empty()) return mirror_.snapshot_failure();
+  return health_.damage().empty() ? exports_.last_trouble() : std::string_view(health_.damage());
 }
 
 }  // namespace synod::disk

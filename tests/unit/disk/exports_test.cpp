@@ -58,7 +58,7 @@ TEST_F(ExportsTest, ADatabaseThatOpenedWellMustSync) {
 }
 
 TEST_F(ExportsTest, OneThatOpenedDamagedNeedNot) {
-  health_.found_at_start();
+  health_.found_at_start(database_.known_damage());
   EXPECT_EQ(sync(), "");
 }
 
@@ -81,6 +81,16 @@ TEST_F(ExportsTest, DamageThatPreventsAViewCostsTheStateAndFailsNoSnapshot) {
   exports_.on({number, nullptr, database_.view().status()});
   EXPECT_NE(health_.fault(), "");
   EXPECT_EQ(exports_.last_trouble(), "");
+}
+
+// The node drops its state before it tells the caller of a backup why that has failed.
+TEST_F(ExportsTest, TheCauseOfDamageIsKnownUntilTheRepair) {
+  health_.on_commit();
+  EXPECT_EQ(sync(), "");
+  health_.on_drop();
+  EXPECT_NE(health_.damage().find("a page is damaged"), std::string::npos);
+  health_.on_commit();
+  EXPECT_EQ(health_.damage(), "");
 }
 
 TEST_F(ExportsTest, DamageAloneDoesNotStopAStart) {
