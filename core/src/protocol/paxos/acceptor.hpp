@@ -50,8 +50,8 @@ class Acceptor {
   void restore(const AcceptedRecord& record);
   // Call it where the replay finds that records are missing from the journal, because those may
   // have replaced the acceptances so far. The journal notes its promise and its highest round in a
-  // second place, so the node still knows both. It must not vote until it has each round up to that
-  // one again.
+  // second place, so the node still knows both. It must not vote until each round up to that one is
+  // settled here, or accepted again.
   void forget_acceptances() { accepted_.drop_from(accepted_.first()); }
   // Returns new records for all acceptances, which take the new `sequence`. Together with a record
   // of the promise, they replace all earlier records.

@@ -36,28 +36,36 @@
 //   - No vote leaves a node, or counts at that node, before its record is durable.
 //   - No ballot is used twice, even across a crash. For that, a proposer promises its own ballot,
 //     makes that promise durable before its Prepare leaves, and picks the next ballot above it.
+//   - A proposer asks for promises, and proposes, only in rounds whose electorate it knows.
 //   - A promise has the report for every round from the first one for which it claims to speak.
 //   - A round is proposed only after Phase1::covers() has held for it.
+//   - An acceptor with a gap in its journal does not vote until it has filled that gap.
 //
 // JOURNALS THAT FORGET. The argument assumes that an acceptor keeps its votes, which are in its
-// *journal*. Real disks fail, so each vote also names the journal's *incarnation*, and an
-// electorate names the one incarnation of each acceptor that counts in full. Its votes are *sure*.
+// *journal*. Real disks fail, so each vote names an *incarnation*: a random number for a period in
+// which the journal has lost nothing. An electorate names one incarnation of each acceptor, whose
+// votes are *sure*. A node gets a new incarnation in two cases:
 //
-// A node that starts with an empty journal draws an unrelated incarnation, whose votes do not count
-// at all. A node whose journal may have lost its last votes keeps that journal, and draws a related
-// incarnation, whose votes are *unsure*. Either lasts until an entry of the log has given the later
-// rounds an electorate with the new incarnation.
+//   - It starts with an empty journal. Its votes then do not count at all.
+//   - Its journal may have lost its last votes, as a damaged end or the operator's options tell it.
+//     The new incarnation is then *related* to the old one, and its votes are *unsure*.
 //
-// Electorate takes votes for a quorum only if they would remain one without an unsure vote,
-// whichever that is. Now let one acceptor really forget, and strike its votes from a quorum of each
-// phase. Both are still quorums, so they share an acceptor that has forgotten nothing, and the
-// argument holds. It also holds if every acceptor has voted, which Electorate therefore accepts
-// too. If two acceptors of a round really forget or lose their journals, a chosen entry can be
-// lost.
+// Either lasts until an entry of the log gives later rounds an electorate with the new incarnation.
+// A ballot contains the incarnation, so a proposer that has forgotten its ballots reuses none.
 //
-// *Assurances* name two more cases in which no vote need be spared. If all acceptors that have not
-// voted have lost their journals, one of them is the one that has forgotten. And an operator can
-// configure an unsure node to declare that it has forgotten nothing, at the operator's risk.
+// Electorate takes votes for a quorum only if they remain one when any single unsure vote is struck
+// out. Now let one acceptor forget its vote in one phase, and then vote in the other. That second
+// vote is unsure, so its quorum stands without it, and shares another acceptor with the quorum of
+// the first vote. That acceptor has forgotten nothing, so the argument holds. Electorate is also
+// content if all acceptors have voted, because all others of the first quorum are then among them.
+//
+// *Assurances* are the caller's knowledge of two more cases in which unsure votes count in full. If
+// all acceptors that have not voted have told it that their journals are empty, then the one
+// failure is among those, and no voter has forgotten. And an operator can configure an unsure node
+// to declare that it has forgotten nothing, at the operator's risk.
+//
+// So a chosen entry can be lost if two acceptors of its round forget or lose their journals, if one
+// does and was a quorum by itself, or if a journal forgets and its node keeps the incarnation.
 //
 // HOW THIS IS CHECKED. SYNOD_CHECK stops the process in every build. tests/paxos runs these very
 // classes through every order of messages and crashes, for a few acceptors, ballots and rounds.

@@ -17,7 +17,8 @@ namespace synod::protocol::paxos {
 struct Promiser {
   NodeId id;
   Incarnation incarnation;
-  // The promise reports from this round on. The lower rounds are settled at the acceptor.
+  // The promise reports from this round on. That is the round of the Prepare, or a later one if the
+  // acceptor has settled the rounds between.
   RoundNum speaks_from;
   // Each Prepare names a first round. This is the highest one among those that it has answered.
   RoundNum asked_for;
@@ -41,7 +42,8 @@ class Phase1 {
 
   // --- Collecting promises, before and after the win.
 
-  // Phase 1a: the request for promises from `round` on. It may be sent to anyone, at any time.
+  // Phase 1a: the request for promises from `round` on. It may be sent to any node, and repeated,
+  // once the proposer's own promise is durable.
   [[nodiscard]] Prepare prepare(RoundNum round) const { return {round, ballot_}; }
   // Takes the reports in one page of a promise. `from` describes the acceptor's answer, with this
   // page included. Returns false if two reports have different entries for one round and ballot.
@@ -77,7 +79,8 @@ class Phase1 {
   [[nodiscard]] RoundNum reports_from() const { return reports_.first(); }
   // Whether the promises prove that no lower ballot has chosen, or will choose, an entry in
   // `round`. A leader that also knows that no higher ballot can win may then answer a read by
-  // itself.
+  // itself. Requires: the round is not settled at this node, because the reports for such a round
+  // may have been ignored.
   [[nodiscard]] bool finds_free(const Electorate& electorate, RoundNum round,
                                 const Assurances& assurances) const;
 
@@ -92,9 +95,11 @@ class Phase1 {
   Ballot ballot_;
   RoundNum first_;
   bool is_won_ = false;
-  std::vector<Promiser> promisers_;  // The latest answer of each acceptor.
-  RoundRing<Report> reports_;        // For each round, the report with the highest ballot.
-  RoundNum last_reported_;           // The highest round with a report, forgotten or not.
+  // For each acceptor, its latest answer, or the first whole one of the incarnation that spoke
+  // last.
+  std::vector<Promiser> promisers_;
+  RoundRing<Report> reports_;  // For each round, the report with the highest ballot.
+  RoundNum last_reported_;     // The highest round with a report, forgotten or not.
 
   SYNOD_RECORDED(ballot_, first_, is_won_, promisers_, reports_, last_reported_);
 };

@@ -85,7 +85,8 @@ class Phase2 {
     const RoundNum end = acceptance.first.plus(acceptance.count);
     if (proposals_.empty() || proposals_.front().run_.first >= end) return;
     for (Proposal& proposal : exactly(acceptance.first, end)) {
-      // The votes are a set of acceptors, because the network can repeat a message.
+      // The votes are a set of acceptors, because the network can repeat a message. A proposal is
+      // made after its electorate is known, so no incarnation before the named one can accept it.
       const Electorate& electorate = *proposal.electorate_;
       proposal.accepted_by_ |= electorate.vote_of(from, incarnation);
       if (!proposal.is_open_ || !electorate.chooses(proposal.accepted_by_, assurances)) continue;
