@@ -121,7 +121,7 @@ void Sqlite::apply_stamp(std::span<const std::byte> stamp) { files_->apply_stamp
 
 std::string Sqlite::status_word() const {
   using enum detail::SqliteFiles::Checksums;
-  const std::string engine = std::string("sqlite-") + sqlite3_libversion();
+  std::string engine = std::string("sqlite-") + sqlite3_libversion();
   const auto checksums = files_->checksums();
   if (checksums == kUnknown) return engine;
   return engine + (checksums == kPresent ? "+checksums" : "+unchecked");

@@ -32,7 +32,7 @@ RunReport play(const RunOptions& options) {
 }
 
 std::string command_of(const RunOptions& options) {
-  const std::string line = replay_line(options);
+  std::string line = replay_line(options);
   if (options.groups == 0) return line;
   return line + " --groups " + std::to_string(options.groups) +
          (options.recovers ? " --recover" : "");

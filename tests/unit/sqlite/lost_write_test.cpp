@@ -160,21 +160,23 @@ TEST(SqliteLostWrite, APageAtTheWrongPlaceIsFoundAtBothPlaces) {
   }
 }
 
+// Leaves the frames of a transaction in the log, although it is not committed.
+void write_and_roll_back(Accounts& own) {
+  own.commit_script("SELECT 1");
+  own.begin();
+  own.sql().execute("UPDATE accounts SET cents = 8");
+  own.sql().execute("INSERT INTO notes VALUES(zeroblob(200000))");
+  ASSERT_EQ(sqlite3_db_cacheflush(own.sql().handle()), SQLITE_OK);
+  own->roll_back();
+}
+
 TEST(SqliteLostWrite, AFrameOfAnEarlierLogOrOfARolledBackTransactionIsNotTakenForTheNewOne) {
   for (const bool was_rolled_back : {false, true}) {
     for (const auto probe : {scrub_all, all_pieces}) {
       Accounts own;
       own.stop_and_start();
-      if (was_rolled_back) {
-        own.commit_script("SELECT 1");
-        own.begin();
-        own.sql().execute("UPDATE accounts SET cents = 8");
-        own.sql().execute("INSERT INTO notes VALUES(zeroblob(200000))");
-        ASSERT_EQ(sqlite3_db_cacheflush(own.sql().handle()), SQLITE_OK);
-        own->roll_back();
-      } else {
-        own.commit_and_checkpoint("UPDATE accounts SET cents = 8");
-      }
+      was_rolled_back ? write_and_roll_back(own)
+                      : own.commit_and_checkpoint("UPDATE accounts SET cents = 8");
       const std::string older = content_of(own.path() + "-wal");
       own.commit_script("UPDATE accounts SET cents = 7");
       const std::size_t last = 32 + (was_rolled_back ? 2 : 1) * kFrame;

@@ -81,7 +81,7 @@ class RecoverTest : public ::testing::Test {
   // The first batch is a checkpoint if there is a snapshot.
   std::string journal(std::uint64_t node, const std::vector<std::vector<Record>>& batches,
                       const SnapshotPtr& snapshot = nullptr) {
-    const std::string directory = folder_.path() + "/" + std::to_string(++directories_);
+    std::string directory = folder_.path() + "/" + std::to_string(++directories_);
     Disk disk(directory);
     Journal written(disk.files(),
                     {.cluster = ClusterId(7), .node = NodeId(node), .segment_bytes = 4096});

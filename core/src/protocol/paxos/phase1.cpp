@@ -114,6 +114,14 @@ const Entry* Phase1::bound_entry(RoundNum round) const {
   return highest != nullptr ? &highest->entry : nullptr;
 }
 
+bool Phase1::allows(const PlacedRun& run) const {
+  for (RoundNum at = run.first; at < std::min(run.end(), bound_end()); at = at.next()) {
+    const Entry* const bound = bound_entry(at);
+    if (bound != nullptr && bound->id != run.at(at).id) return false;
+  }
+  return true;
+}
+
 void Phase1::forget_below(RoundNum round) {
   if (round > reports_.first()) reports_.drop_below(round);
 }

@@ -70,6 +70,8 @@ class Phase1 {
   // promise has reported one: nothing is then chosen there at a lower ballot, and any entry will
   // do.
   [[nodiscard]] const Entry* bound_entry(RoundNum round) const;
+  // Whether `run` has the bound entry in each of its rounds that has one.
+  [[nodiscard]] bool allows(const PlacedRun& run) const;
   // No round from this one on has a bound entry.
   [[nodiscard]] RoundNum bound_end() const { return reports_.end(); }
   // Drops the reports below `round`, and ignores later ones for those rounds. Requires: each of

@@ -55,22 +55,21 @@ class Phase2 {
   // it likes. Requires: phase1.covers() has held for its rounds, and they all have this electorate.
   // That is not checked here: it goes through all promises, so the caller asks it once for each
   // electorate.
-  void propose(const Phase1& phase1, PlacedRun run, ElectoratePtr electorate, Notes notes) {
-    SYNOD_CHECK(phase1.is_won() && phase1.ballot() == ballot_, "phase 1 comes first");
-    SYNOD_CHECK(run.coord == ballot_ && !run.entries.empty(), "a proposal has this ballot");
+  void propose(const Phase1& phase1, const PlacedRun& run, const ElectoratePtr& electorate,
+               Notes notes) {
+    SYNOD_CHECK(phase1.is_won(), "phase 1 comes first");
+    SYNOD_CHECK(phase1.ballot() == ballot_, "both phases have one ballot");
+    SYNOD_CHECK(run.coord == ballot_, "a proposal has the leader's ballot");
+    SYNOD_CHECK(!run.entries.empty(), "a proposal has an entry");
     // With two entries at one ballot, a later proposer could not tell which may be chosen.
     SYNOD_CHECK(run.first >= end_, "a ballot proposes each round at most once");
-    for (RoundNum at = run.first; at < std::min(run.end(), phase1.bound_end()); at = at.next()) {
-      const Entry* const bound = phase1.bound_entry(at);
-      SYNOD_CHECK(bound == nullptr || bound->id == run.at(at).id,
-                  "an entry that may be chosen already must be proposed again");
-    }
+    SYNOD_CHECK(phase1.allows(run), "an entry that may be chosen already must be proposed again");
     end_ = run.end();
     rounds_ += run.entries.size();
     open_rounds_ += run.entries.size();
     Proposal proposal;
-    proposal.run_ = std::move(run);
-    proposal.electorate_ = std::move(electorate);
+    proposal.run_ = run;
+    proposal.electorate_ = electorate;
     proposal.notes_ = std::move(notes);
     proposals_.push_back(std::move(proposal));
   }

@@ -26,7 +26,7 @@ std::optional<RoundNum> Batcher::find_open_rounds(RoundNum window_end) {
 }
 
 void Batcher::fill(Batch& batch, const paxos::Phase1& phase1, const Bounds& bounds) {
-  SYNOD_CHECK(batch.first == next_ && gathered_.size() == 0, "one batch is made at a time");
+  SYNOD_CHECK(batch.first == next_, "a batch begins at the next round");
   stretches_.clear();
   gathered_bytes_ = 0;
   while (has_room(bounds) && !waits_for_open_rounds(phase1, bounds)) {
@@ -154,8 +154,7 @@ void Batcher::replace_refused(Batch& batch, const std::vector<Rejection>& reject
   std::vector<Entry> entries(batch.entries.begin(), batch.entries.end());
   for (const Rejection& rejection : rejections) {
     const std::size_t place = rejection.round.above(batch.first);
-    SYNOD_CHECK(place >= batch.bound && place < entries.size(), "only a new entry is replaced");
-    Entry& entry = entries[place];
+    Entry& entry = entries.at(place);
     shared_.outbox.event(AppendFailed{entry.id,
                                       {.kind = AppendErrorKind::kUnacceptable,
                                        .fate = Fate::kDidNotHappen,
@@ -172,6 +171,8 @@ void Batcher::replace_refused(Batch& batch, const std::vector<Rejection>& reject
 Provenance& Batcher::provenance_of_its_own(std::size_t place) {
   auto stretch = stretches_.begin();
   for (; place >= stretch->rounds; ++stretch) place -= stretch->rounds;
+  SYNOD_CHECK(!stretch->provenance.is_bound,
+              "an entry that may be chosen already is never replaced");
   const Stretch after{stretch->provenance, stretch->rounds - place - 1};
   stretch->rounds = 1;
   if (place > 0) stretch = stretches_.insert(stretch, {after.provenance, place}) + 1;

@@ -167,19 +167,20 @@ void ProposerRole::win() {
     SYNOD_MARK("replica.leads-and-lacks-rounds");
     fetcher_.settled_elsewhere(phase1.furthest(), phase1.first().previous());
   }
-  std::uint32_t renewals = 0;
-  if (leads()) {
-    SYNOD_CHECK(leading_->may_renew(), "a leader renews its ballot only without open proposals");
-    SYNOD_CHECK(phase1.ballot() > ballot(), "a renewal raises the ballot");
-    SYNOD_MARK("proposer.renews-its-mandate");
-    renewals = leading_->renewals() + 1;
-    leading_->end({});
-    shared_.outbox.event(MandateLost{ballot(), phase1.ballot()});
-  }
+  const std::uint32_t renewals = leads() ? leading_->renewals() + 1 : 0;
+  if (leads()) give_up_ballot_for(phase1.ballot());
   shared_.outbox.event(MandateWon{phase1.ballot(), phase1.first()});
   leading_.emplace(shared_, electorates_, learner_, peers_, waiting_, std::move(phase1),
                    std::move(joiner), renewals);
   leading_->begin();
+}
+
+void ProposerRole::give_up_ballot_for(const Ballot& renewed) {
+  SYNOD_CHECK(leading_->may_renew(), "a leader renews its ballot only without open proposals");
+  SYNOD_CHECK(renewed > ballot(), "a renewal raises the ballot");
+  SYNOD_MARK("proposer.renews-its-mandate");
+  leading_->end({});
+  shared_.outbox.event(MandateLost{ballot(), renewed});
 }
 
 AppendError ProposerRole::why_no_leader() const {

@@ -157,6 +157,7 @@ class ProposerRole {
   void campaign(Campaigning::Stage stage);
   void conclude(Campaigning::Verdict verdict);
   void win();
+  void give_up_ballot_for(const Ballot& renewed);
   [[nodiscard]] std::optional<std::uint32_t> missing_page(NodeId from, const Ballot& asked) const;
   [[nodiscard]] std::optional<Ballot> vote_on_own(Batch& batch);
   [[nodiscard]] bool lacks_rounds() const;

@@ -48,6 +48,7 @@ void Retransmitter::resend_within(Duration pause) {
 }
 
 bool Retransmitter::note_transit(const Transit& transit, OwnProposals& proposals) const {
+  const auto is_to_receiver = [&transit](const Move& move) { return move.to == transit.node; };
   std::optional<bool> oldest_is_leaving;
   for (OwnProposal& proposal : proposals.all()) {
     if (!proposal.is_open()) continue;
@@ -55,7 +56,7 @@ bool Retransmitter::note_transit(const Transit& transit, OwnProposals& proposals
     const AcceptorSet receiver = proposal.electorate()->bit_of(transit.node);
     const bool moves = receiver != 0 && proposal.run().end() > transit.round;
     if (moves) {
-      std::erase_if(notes.moves, [&](const Move& each) { return each.to == transit.node; });
+      std::erase_if(notes.moves, is_to_receiver);
       notes.moves.push_back({transit.node, shared_.now});
     }
     if (!oldest_is_leaving.has_value())

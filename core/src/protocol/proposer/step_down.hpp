@@ -48,8 +48,8 @@ struct StepDownEffect {
     case Reason::kRoundRefused:  return {kLead,     Error::kNoQuorum,  true};
     case Reason::kMayNotPropose: return {kLead,     Error::kWrongNode, false};
     case Reason::kCampaignLost:  return {kAll,      Error::kNoQuorum,  false};  // Or as the campaign says.
-    case Reason::kRollback:      return {kBoth,     Error::kLost,      true};
-    case Reason::kLoadsSnapshot: return {kBoth,     Error::kLost,      true};
+    case Reason::kRollback:
+    case Reason::kLoadsSnapshot:
     case Reason::kHandsOver:     return {kBoth,     Error::kLost,      true};
     case Reason::kAskedTo:       return {kAll,      Error::kLost,      true};
     case Reason::kStorage:       return {kAll,      Error::kStorage,   false};

@@ -78,11 +78,10 @@ std::vector<PlacedEntry> JournalFindings::sound_copies() const {
   for (const FoundBatch& batch : batches) {
     if (!batch.is_sound) continue;
     for (const Record& record : *batch.written->records) {
-      if (const auto* const accepted = std::get_if<AcceptedRecord>(&record)) {
-        for (const PlacedEntry& placed : entries_of(accepted->run)) copies.push_back(placed);
-      } else if (const auto* const committed = std::get_if<CommittedRecord>(&record)) {
+      if (const auto* const accepted = std::get_if<AcceptedRecord>(&record))
+        std::ranges::move(entries_of(accepted->run), std::back_inserter(copies));
+      if (const auto* const committed = std::get_if<CommittedRecord>(&record))
         copies.push_back({committed->placed.round, CoordNum(), committed->placed.entry});
-      }
     }
   }
   return copies;

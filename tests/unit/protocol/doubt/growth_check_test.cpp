@@ -15,7 +15,7 @@ class GrowthCheckTest : public ::testing::Test {
  protected:
   static constexpr Incarnation kFirst = Incarnation(std::uint64_t{7} << 32);
 
-  void found(GenesisMap genesis = {.members = {{{.id = n(1)}, kFirst}}, .policy = {}}) {
+  void found(const GenesisMap& genesis = {.members = {{{.id = n(1)}, kFirst}}, .policy = {}}) {
     options_.incarnation = Incarnation(kFirst.value() + 1);
     electorates_.found(genesis);
     electorates_.extend(r(10), parts_.state.wanted);

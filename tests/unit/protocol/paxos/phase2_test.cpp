@@ -88,7 +88,7 @@ TEST_F(Phase2DeathTest, ACallThatBreaksARuleStopsTheProcess) {
   const paxos::Phase1 not_won(c(9), r(1));
   EXPECT_DEATH(phase2_.propose(not_won, placed(1, c(9), entry(1)), three_, 0),
                "phase 1 comes first");
-  EXPECT_DEATH(propose(placed(1, c(8), entry(1))), "has this ballot");
+  EXPECT_DEATH(propose(placed(1, c(8), entry(1))), "has the leader's ballot");
   propose(placed(1, c(9), entry(1)));
   EXPECT_DEATH(propose(placed(1, c(9), entry(2))), "each round at most once");
   EXPECT_DEATH(propose(placed(7, c(9), entry(2))), "may be chosen already");

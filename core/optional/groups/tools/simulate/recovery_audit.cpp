@@ -40,6 +40,11 @@ void RecoveryAudit::on_report(const RecoveryReport& report) {
   reached_.at(report.identity).insert(report.used.begin(), report.used.end());
 }
 
+static std::set<NodeId>::const_iterator first_holder(const GroupLedger& ledger, RoundNum round,
+                                                     const std::set<NodeId>& machines) {
+  return std::ranges::find_if(machines, [&](NodeId id) { return ledger.is_held_by(id, round); });
+}
+
 void RecoveryAudit::check() {
   for (const auto& [identity, ended] : site_.audit->ended_histories()) {
     const GroupLedger& old = ended.ledger.mapped();
@@ -49,8 +54,7 @@ void RecoveryAudit::check() {
     const std::set<NodeId>& reached = reached_.at(next.record.identity);
     for (const simulation::ListState::Item& item : old.items) {
       if (!old.acknowledged.contains(item.id) || next.texts.contains(item.text)) continue;
-      const auto holder =
-          std::ranges::find_if(reached, [&](NodeId id) { return old.is_held_by(id, item.round); });
+      const auto holder = first_holder(old, item.round, reached);
       if (holder == reached.end()) continue;
       site_.audit->violation(old.group, "I9",
                              "its recovery has lost the acknowledged entry of r" +

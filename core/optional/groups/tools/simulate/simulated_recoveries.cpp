@@ -16,6 +16,7 @@ constexpr Duration kJobTakesUpTo = std::chrono::milliseconds(100);
 
 std::vector<std::string> SimulatedRecoveryFiles::find() {
   std::vector<std::string> names;
+  names.reserve(files_.size());
   for (const auto& [name, file] : files_) names.push_back(name);
   return names;
 }
