@@ -38,6 +38,14 @@ class AcceptorTest : public ::testing::Test {
   AcceptorRole acceptor_{parts_.shared, parts_.learner, peers_, voter_};
 };
 
+TEST_F(AcceptorTest, BallotsDoNotWrapAroundEvenIfACounterMayJumpByAnyAmount) {
+  constexpr std::uint64_t kHighest = ~std::uint64_t{0};
+  parts_.shared.options.limits.counter_jump_max = kHighest;
+  acceptor_.note_counter(c(kHighest, 2));
+  EXPECT_FALSE(promises(1, c(kHighest, 2)));
+  EXPECT_EQ(acceptor_.next_ballot().counter, 1u);
+}
+
 TEST_F(AcceptorTest, ARestartDoesNotRenewTheBudgetForEntriesThatCannotBeApplied) {
   parts_.shared.options.limits.ahead_bytes_max = 1000;
   const std::string large(2000, 'x');
