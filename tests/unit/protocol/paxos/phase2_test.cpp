@@ -22,8 +22,8 @@ class Phase2Test : public ::testing::Test {
       EXPECT_TRUE(phase1_.take({n(id), memory_of(id), r(1), r(1), true}, promise));
     phase1_.win(*three_, {});
   }
-  void propose(PlacedRun run, int notes = 0) {
-    phase2_.propose(phase1_, std::move(run), three_, notes);
+  void propose(const PlacedRun& run, int notes = 0) {
+    phase2_.propose(phase1_, run, three_, notes);
   }
   // Returns the rounds that this acceptance makes chosen.
   Rounds accept(std::uint64_t from, std::uint64_t first, std::uint32_t count = 1,
