@@ -256,6 +256,9 @@ with_subsets() {
 # The templates of nodes and clients, optimised as users do.
 step_optimised() { build_release tests_integration && run_ctest build/bench/tests/integration -E '^integration'; }
 
+# The Debian packages as they are published, with link-time optimisation.
+step_packaging_lto() { SYNOD_LTO=ON ./tests/packaging/run; }
+
 # Each decoration alone.
 step_all_subsets() {
   local names
