@@ -20,15 +20,17 @@
 //
 // An entry is *chosen* once a quorum has accepted it at one ballot. A round is *settled* at a node
 // that knows its chosen entry. That node may forget its votes for the round, and other nodes fetch
-// the entry from it. Its later promises say so, and do not count for that round.
+// the entry from it. Its later promises either do not count for that round, or report the chosen
+// entry as if it had a ballot above the proposer's, so that it outranks every other report.
 //
 // WHY A CHOSEN ENTRY STAYS CHOSEN. Let B be the lowest ballot at which an entry is chosen in some
 // round, and E that entry. Suppose that C is the lowest ballot above B that proposes another entry
 // there. C's proposer has promises for that round from a quorum, so one of them is from an acceptor
 // that accepts E at B. That acceptor has accepted first, because it would have refused B after its
-// promise. So it has reported an entry at B or higher. Every proposal from B up to but excluding C
-// has E, so the highest report has E, and C proposes E after all. Hence there is no such C: every
-// proposal above B has E, and nothing else can be chosen.
+// promise. So it has reported an entry at B or higher. All reported acceptances are below C,
+// because their acceptors could still promise C, and C had not yet proposed in that round. Every
+// proposal from B up to but excluding C has E, so the highest report has E, and C proposes E after
+// all. Hence there is no such C: every proposal above B has E, and nothing else can be chosen.
 //
 // WHAT THE CALLERS MUST DO. These classes only decide: they send nothing, write nothing and know no
 // time. The folders acceptor/ and proposer/ do that, and the argument relies on them for this:
@@ -53,11 +55,17 @@
 // Either lasts until an entry of the log gives later rounds an electorate with the new incarnation.
 // A ballot contains the incarnation, so a proposer that has forgotten its ballots reuses none.
 //
-// Electorate takes votes for a quorum only if they remain one when any single unsure vote is struck
-// out. Now let one acceptor forget its vote in one phase, and then vote in the other. That second
-// vote is unsure, so its quorum stands without it, and shares another acceptor with the quorum of
-// the first vote. That acceptor has forgotten nothing, so the argument holds. Electorate is also
-// content if all acceptors have voted, because all others of the first quorum are then among them.
+// The rules allow for one failure in a round: many of its acceptors may be unsure, but at most one
+// has really forgotten votes or lost its journal. Electorate (shared/electorate.hpp) takes votes
+// for a quorum only if they remain one when any single unsure vote is struck out.
+//
+// Now let one acceptor forget a vote that counts in one phase, and then vote in the other. No vote
+// counts if it is from an earlier incarnation than the named one; Phase1::promises() and
+// Phase2::count() say why. So the second vote is from a later incarnation, and is unsure. Its
+// quorum stands without it, and shares another acceptor with the quorum of the first vote. That
+// acceptor has forgotten nothing, so the argument holds. Electorate is also content if all
+// acceptors have voted, because the other acceptors of the first quorum, if it has any, are then
+// among them.
 //
 // *Assurances* are the caller's knowledge of two more cases in which unsure votes count in full. If
 // all acceptors that have not voted have told it that their journals are empty, then the one

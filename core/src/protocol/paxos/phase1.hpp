@@ -21,6 +21,7 @@ struct Promiser {
   // acceptor has settled the rounds between.
   RoundNum speaks_from;
   // Each Prepare names a first round. This is the highest one among those that it has answered.
+  // Phase1::promises() needs it to tell whether an unsure promise counts.
   RoundNum asked_for;
   bool is_whole = false;  // All pages of one answer have come.
 };
@@ -67,8 +68,8 @@ class Phase1 {
   // --- What the promises demand of phase 2.
 
   // The entry that must be proposed in `round`, because it may be chosen already. Null if no
-  // promise has reported one: nothing is then chosen there at a lower ballot, and any entry will
-  // do.
+  // promise has reported one. If covers() holds for the round, no lower ballot can then choose an
+  // entry there, and any entry will do.
   [[nodiscard]] const Entry* bound_entry(RoundNum round) const;
   // Whether `run` has the bound entry in each of its rounds that has one.
   [[nodiscard]] bool allows(const PlacedRun& run) const;
