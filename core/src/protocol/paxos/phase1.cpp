@@ -45,9 +45,14 @@ bool Phase1::merge(const PlacedEntry& report) {
   return true;
 }
 
-bool Phase1::has_promise_of(NodeId id) const {
+const Promiser* Phase1::promiser_of(NodeId id) const {
   const auto promiser = std::ranges::find(promisers_, id, &Promiser::id);
-  return promiser != promisers_.end() && promiser->is_whole;
+  return promiser != promisers_.end() ? &*promiser : nullptr;
+}
+
+bool Phase1::has_promise_of(NodeId id) const {
+  const Promiser* const promiser = promiser_of(id);
+  return promiser != nullptr && promiser->is_whole;
 }
 
 Votes Phase1::promises(const Electorate& electorate, RoundNum round) const {

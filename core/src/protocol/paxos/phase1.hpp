@@ -50,6 +50,8 @@ class Phase1 {
   // page included. Returns false if two reports have different entries for one round and ballot.
   // Some node has then broken the rules, and this one must stop.
   [[nodiscard]] bool take(const Promiser& from, const Promise& page);
+  // What that acceptor has answered so far, or null.
+  [[nodiscard]] const Promiser* promiser_of(NodeId id) const;
   [[nodiscard]] bool has_promise_of(NodeId id) const;
   // The acceptors of `electorate` whose promises count for `round`.
   [[nodiscard]] Votes promises(const Electorate& electorate, RoundNum round) const;

@@ -28,26 +28,24 @@ bool is_possible(const Promise& page, const paxos::Phase1& phase1) {
 PromiseJoiner::Added PromiseJoiner::add(paxos::Phase1& phase1, NodeId from, Incarnation incarnation,
                                         const Promise& page) {
   if (!is_possible(page, phase1)) return Added::kNothing;
-  auto answer =
-      std::ranges::find(answers_, from, [](const Answer& each) { return each.promiser.id; });
+  auto answer = std::ranges::find(answers_, from, &Answer::from);
   if (answer == answers_.end()) answer = answers_.insert(answer, Answer());
-  paxos::Promiser& promiser = answer->promiser;
-  const bool is_same_incarnation = promiser.incarnation == incarnation;
-  if (is_same_incarnation) promiser.asked_for = std::max(promiser.asked_for, page.round);
+  paxos::Promiser promiser{from, incarnation, page.speaks_from, page.round};
+  const paxos::Promiser* const known = phase1.promiser_of(from);
+  const bool is_same_incarnation = known != nullptr && known->incarnation == incarnation;
 
   bool is_new = false;
-  if (!is_same_incarnation || !promiser.is_whole) {
+  if (!is_same_incarnation || !known->is_whole) {
     // Pages of different answers do not form one promise. Between the answers, the acceptor may
     // have applied more rounds, or lost its journal.
-    const bool is_same_answer = is_same_incarnation && promiser.speaks_from == page.speaks_from &&
+    const bool is_same_answer = is_same_incarnation && known->speaks_from == page.speaks_from &&
                                 answer->telling == page.telling &&
                                 answer->pages_seen.size() == page.pages;
-    if (!is_same_answer) {
-      if (!answer->pages_seen.empty()) SYNOD_MARK("mandate.promise-starts-anew");
-      *answer = {{from, incarnation, page.speaks_from, page.round},
-                 page.telling,
-                 std::vector<bool>(page.pages),
-                 page.pages};
+    if (is_same_answer) {
+      promiser.asked_for = std::max(known->asked_for, page.round);
+    } else {
+      if (known != nullptr) SYNOD_MARK("mandate.promise-starts-anew");
+      *answer = {from, page.telling, std::vector<bool>(page.pages), page.pages};
     }
     is_new = !answer->pages_seen[page.page];
     answer->pages_seen[page.page] = true;
@@ -60,11 +58,10 @@ PromiseJoiner::Added PromiseJoiner::add(paxos::Phase1& phase1, NodeId from, Inca
 }
 
 std::optional<std::uint32_t> PromiseJoiner::missing_page_of(NodeId id) const {
-  const auto answer =
-      std::ranges::find(answers_, id, [](const Answer& each) { return each.promiser.id; });
+  const auto answer = std::ranges::find(answers_, id, &Answer::from);
   if (answer == answers_.end()) return 0;
-  if (answer->promiser.is_whole) return std::nullopt;
   const auto missing = std::ranges::find(answer->pages_seen, false);
+  if (missing == answer->pages_seen.end()) return std::nullopt;
   return static_cast<std::uint32_t>(missing - answer->pages_seen.begin());
 }
 

@@ -34,7 +34,7 @@ class PromiseJoiner {
  private:
   // The latest answer of one acceptor.
   struct Answer {
-    paxos::Promiser promiser;
+    NodeId from;
     std::uint32_t telling = 0;  // As Promise::telling.
     std::vector<bool> pages_seen = {};
     std::size_t pages_missing = 1;
