@@ -54,14 +54,14 @@ AcceptorRole::PrepareAnswer AcceptorRole::prepare(const Prepare& prepare) {
   return Promising{std::move(vote.sections)};
 }
 
-bool AcceptorRole::answer(const Prepare& prepare, PrepareAnswer answer, bool is_needed) {
+bool AcceptorRole::answer(const Prepare& prepare, PrepareAnswer answer) {
   const NodeId candidate = prepare.coord.proposer;
   if (auto* const conflict = std::get_if<Conflict>(&answer)) {
     shared_.outbox.send(candidate, std::move(*conflict));
   } else if (auto* const abstention = std::get_if<Abstention>(&answer)) {
     shared_.outbox.send(candidate, std::move(*abstention));
   } else if (auto* const promising = std::get_if<Promising>(&answer)) {
-    return sender_.send({prepare.coord, prepare.page, promising->is_repeated, is_needed},
+    return sender_.send({prepare.coord, prepare.page, promising->is_repeated},
                         pages(prepare, std::move(promising->vote)));
   }
   return true;

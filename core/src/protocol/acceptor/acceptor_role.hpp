@@ -69,9 +69,8 @@ class AcceptorRole {
   // lease bars it. The candidate then asks again.
   using PrepareAnswer = std::variant<Promising, Conflict, Abstention, std::monostate>;
   [[nodiscard]] PrepareAnswer prepare(const Prepare& prepare);
-  // Returns false if the pages of a promise must wait for the candidate's next echo. `is_needed`
-  // says that this node hears no quorum without the candidate.
-  [[nodiscard]] bool answer(const Prepare& prepare, PrepareAnswer answer, bool is_needed);
+  // Returns false if the pages of a promise must wait for the candidate's next echo.
+  [[nodiscard]] bool answer(const Prepare& prepare, PrepareAnswer answer);
   // The whole promise for a Prepare, in pages: all accepted and settled entries that it covers.
   [[nodiscard]] std::vector<Promise> pages(const Prepare& prepare, VoteSections vote) const;
   // Grants a master lease, unless a higher ballot was promised. The grant is also a promise.

@@ -26,7 +26,8 @@ void PromiseSender::stay_busy(const Request& request, Duration pause) {
     pauses_ = shared_.now >= series_until_ || mix(request.coord.counter) % 2 == 0;
   }
   series_until_ = shared_.now.after(20 * shared_.options.quorum_timeout);
-  if (request.is_needed || pauses_) busy_until_ = shared_.now.after(pause);
+  const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, request.coord.proposer);
+  if (is_needed || pauses_) busy_until_ = shared_.now.after(pause);
 }
 
 Duration PromiseSender::pause_for(int crossings) const {

@@ -23,7 +23,6 @@ class PromiseSender {
     CoordNum coord;
     std::uint32_t page = 0;
     bool is_repeated = false;  // The node had promised this number before.
-    bool is_needed = true;     // The node hears no quorum without the candidate.
   };
   // `pages` is the whole promise. Returns false if the pages must wait for the candidate's next
   // echo (Peers::is_drained).

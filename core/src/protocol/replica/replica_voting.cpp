@@ -33,8 +33,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
       proposer_.step_down(StepDownReason::kOutranked, prepare.coord);
     }
   }
-  const bool is_needed = !peers_.heard_quorums(shared_.lately(), false, candidate);
-  if (!acceptor_.answer(prepare, std::move(answer), is_needed)) beats_.send_soon();
+  if (!acceptor_.answer(prepare, std::move(answer))) beats_.send_soon();
 }
 
 void Replica::Implementation::on(From from, const Propose& propose) {

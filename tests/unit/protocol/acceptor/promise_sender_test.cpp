@@ -9,14 +9,23 @@ namespace {
 
 class PromiseSenderTest : public ::testing::Test {
  protected:
+  PromiseSenderTest() {
+    GenesisMap genesis;
+    for (const NodeId id : {NodeId(1), NodeId(2), NodeId(3)})
+      genesis.members.push_back({{.id = id}, parts_.shared.options.incarnation});
+    electorates_.found(genesis);
+    electorates_.extend(r(1), nullptr);
+  }
+
   // Answers a campaign with a promise of two pages, three seconds after the last one.
   bool pauses_for(std::uint64_t counter, bool is_needed) {
     parts_.shared.now = parts_.shared.now.after(std::chrono::seconds(3));
     EXPECT_FALSE(sender_.is_busy());
     std::vector<Promise> pages(2);
     pages[1].page = 1;
-    EXPECT_TRUE(
-        sender_.send({.coord = c(counter, 2 + counter % 2), .is_needed = is_needed}, pages));
+    // This node and node 3 are a quorum without the candidate, node 2.
+    if (!is_needed) peers_.hear(NodeId(3), electorates_.last_chosen(NodeId(3)), ReadQuery{});
+    EXPECT_TRUE(sender_.send({.coord = c(counter, 2)}, pages));
     return sender_.is_busy();
   }
 
