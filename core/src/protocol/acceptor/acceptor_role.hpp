@@ -127,7 +127,6 @@ class AcceptorRole {
   // Beyond the highest round in which this node may ever have accepted an entry. Settled rounds
   // count, because a checkpoint drops their acceptances (H17).
   [[nodiscard]] RoundNum votes_end() const { return std::max(accepted_end(), learner_.end()); }
-  [[nodiscard]] std::size_t accepted_count() const { return rules_.accepted().count(); }
   // Applied rounds are settled, so they need no more votes.
   void drop_applied(RoundNum applied) { rules_.forget_below(applied.next()); }
   void trim_table() { rules_.trim(); }

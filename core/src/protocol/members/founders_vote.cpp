@@ -41,10 +41,8 @@ bool FoundersVote::reasonable(const CoordNum& coord) const {
   return coord.counter <= base || coord.counter - base <= shared_.options.limits.counter_jump_max;
 }
 
-void FoundersVote::record() { shared_.outbox.record(vote_); }
-
 void FoundersVote::write_anew() {
-  if (vote_.promised != CoordNum()) record();
+  if (vote_.promised != CoordNum()) shared_.outbox.record(vote_);
 }
 
 // --- The acceptor's side.
@@ -66,7 +64,7 @@ void FoundersVote::on(NodeId from, const GenesisPrepare& prepare) {
   // The same bid asks again: its answer may have been lost. The promise is already recorded.
   if (prepare.coord != vote_.promised) {
     vote_.promised = prepare.coord;
-    record();
+    shared_.outbox.record(vote_);
   }
   shared_.outbox.send_after_records(
       from, GenesisPromise{prepare.coord, vote_.accepted_at, vote_.accepted});
@@ -85,7 +83,7 @@ std::string FoundersVote::on(NodeId from, const GenesisPropose& propose) {
     }
   } else {
     vote_ = {propose.coord, propose.coord, propose.map};
-    record();
+    shared_.outbox.record(vote_);
   }
   shared_.outbox.send_after_records(from, GenesisAcceptance{propose.coord});
   return {};
@@ -111,7 +109,7 @@ void FoundersVote::campaign(const GenesisMap& terms) {
   campaign_->bound_at = vote_.accepted_at;
   campaign_->map = vote_.accepted;
   vote_.promised = campaign_->coord;
-  record();
+  shared_.outbox.record(vote_);
   campaign_->own_sequence = shared_.outbox.sequence();
   ask();
 }
@@ -182,7 +180,7 @@ std::optional<GenesisMap> FoundersVote::advance(const GenesisMap& own) {
   campaign_->votes.clear();
   campaign_->attempts = 0;
   vote_ = {campaign_->coord, campaign_->coord, campaign_->map};
-  record();
+  shared_.outbox.record(vote_);
   campaign_->own_sequence = shared_.outbox.sequence();
   ask();
   return std::nullopt;

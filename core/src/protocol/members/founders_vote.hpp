@@ -76,7 +76,6 @@ class FoundersVote {
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
   [[nodiscard]] bool has_enough_votes() const;
   [[nodiscard]] Duration turn_of_own() const;
-  void record();
   void obey(const CoordNum& coord);
   void ask();
 

@@ -140,7 +140,7 @@ void Replica::Implementation::on(const PeerGone& gone) {
   peers_.gone(gone.node);
   leadership_.gone(gone.node);
   proposer_.canvass().gone(gone.node);
-  rest_.gone(gone.node);
+  rest_.roll_call().gone(gone.node);
   if (gone.node == acceptor_.promised().proposer)
     acceptor_.promise_sender().end_pause_by(shared_.now);
 }

@@ -102,8 +102,7 @@ void Replica::Implementation::on(From from, const Rejection& rejection) {
   proposer_.on(from.first, from.second, rejection);
 }
 
-void Replica::Implementation::on(From from, const SettleRequest& request) {
-  (void)from;
+void Replica::Implementation::on(From /*from*/, const SettleRequest& request) {
   // Nothing above the window can be open.
   if (learner_.has_state()) settle_requests_.want(std::min(request.round, window_.last()));
 }

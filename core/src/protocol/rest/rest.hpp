@@ -72,7 +72,6 @@ class Rest {
   void written(std::uint64_t sequence) {
     if (sequence >= awaited_sequence_) awaited_sequence_ = 0;
   }
-  void gone(NodeId node) { roll_call_.gone(node); }
   // Call it before each input. Returns whether the time-outs have become shorter.
   [[nodiscard]] bool begin_step();
   void on(const PeerSeen& seen);

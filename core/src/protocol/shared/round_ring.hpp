@@ -23,7 +23,6 @@ class RoundRing {
   [[nodiscard]] RoundNum first() const { return first_; }
   // One past the highest round that the ring has held since it was last empty.
   [[nodiscard]] RoundNum end() const { return end_; }
-  [[nodiscard]] std::size_t count() const { return count_; }
 
   [[nodiscard]] Value* find(RoundNum round) {
     if (round < first_ || round >= end_) return nullptr;
@@ -39,14 +38,12 @@ class RoundRing {
     SYNOD_CHECK(round >= first_, "a round below the ring");
     if (round.above(first_) >= cells_.size()) resize(round.above(first_) + 1);
     if (round >= end_) end_ = round.next();
-    Cell& cell = cells_[index(round)];
-    if (!cell.has_value()) ++count_;
-    return cell.emplace(std::move(value));
+    return cells_[index(round)].emplace(std::move(value));
   }
 
   // Drops everything below `first`, which becomes the lowest round that it may hold.
   void drop_below(RoundNum first) {
-    for (; first_ < first && first_ < end_; first_ = first_.next()) clear(cells_[index(first_)]);
+    for (; first_ < first && first_ < end_; first_ = first_.next()) cells_[index(first_)].reset();
     if (first_ < first) first_ = first;
     if (end_ < first_) end_ = first_;
     // A backlog, or a long journal at a start, must not cost its memory for ever.
@@ -62,7 +59,7 @@ class RoundRing {
   template <class Tape>
   void record_on(Tape& tape) {
     std::size_t capacity = cells_.size();
-    tape(first_, end_, count_, capacity);
+    tape(first_, end_, capacity);
     if (tape.reads()) cells_ = std::vector<Cell>(capacity);
     if (capacity == 0) return;  // A ring that was moved from keeps its bounds.
     for (RoundNum round = first_; round < end_; round = round.next()) tape(cells_[index(round)]);
@@ -74,12 +71,6 @@ class RoundRing {
 
   [[nodiscard]] std::size_t index(RoundNum round) const {
     return static_cast<std::size_t>(round.value()) & (cells_.size() - 1);
-  }
-
-  void clear(Cell& cell) {
-    if (!cell.has_value()) return;
-    cell.reset();
-    --count_;
   }
 
   void resize(std::size_t needed) {
@@ -95,7 +86,6 @@ class RoundRing {
 
   RoundNum first_;
   RoundNum end_;
-  std::size_t count_ = 0;
   std::vector<Cell> cells_;
 };
 

@@ -36,7 +36,6 @@ class SnapshotKeeper {
   [[nodiscard]] SnapshotSender& sender() { return sender_; }
   [[nodiscard]] const SnapshotSender& sender() const { return sender_; }
   [[nodiscard]] SnapshotReceiver& receiver() { return receiver_; }
-  [[nodiscard]] const SnapshotReceiver& receiver() const { return receiver_; }
 
   // Asks for a snapshot of the node's own state. SnapshotTaken follows. Unless it
   // `needs_state`, a state on disk saves a stub.

@@ -74,7 +74,22 @@ std::string time_step(const Entry& entry) {
   return "time(" + round(step.after) + "+" + duration(step.passed) + ")";
 }
 
-std::string content(const Entry& entry) {
+}  // namespace
+
+std::string round(RoundNum round) { return "r" + to_string(round); }
+
+std::string rounds(RoundNum first, RoundNum last) {
+  if (first == last) return round(first);
+  return round(first) + ".." + (last == RoundNum::max() ? "" : to_string(last));
+}
+
+std::string coord(const CoordNum& coord) { return "c" + to_string(coord); }
+
+std::string id(const EntryId& id) {
+  return "#" + (id.origin.is_nil() ? drawn(id.number) : to_string(id));
+}
+
+std::string entry(const Entry& entry) {
   switch (entry.kind) {
     case EntryKind::kNoop:
       return entry.is_marker() ? "marker" : "noop";
@@ -94,23 +109,6 @@ std::string content(const Entry& entry) {
   }
   return "unknown";
 }
-
-}  // namespace
-
-std::string round(RoundNum round) { return "r" + to_string(round); }
-
-std::string rounds(RoundNum first, RoundNum last) {
-  if (first == last) return round(first);
-  return round(first) + ".." + (last == RoundNum::max() ? "" : to_string(last));
-}
-
-std::string coord(const CoordNum& coord) { return "c" + to_string(coord); }
-
-std::string id(const EntryId& id) {
-  return "#" + (id.origin.is_nil() ? drawn(id.number) : to_string(id));
-}
-
-std::string entry(const Entry& entry) { return content(entry); }
 
 std::string placed(const PlacedEntry& placed) {
   return round(placed.round) + " " + coord(placed.coord) + " " + entry(placed.entry);

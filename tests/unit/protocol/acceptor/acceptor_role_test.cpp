@@ -9,6 +9,13 @@
 namespace synod::protocol::testing {
 namespace {
 
+std::size_t count_acceptances(const AcceptorRole& acceptor) {
+  std::size_t count = 0;
+  for (RoundNum round = r(1); round < acceptor.accepted_end(); round = round.next())
+    count += acceptor.accepted(round) != nullptr;
+  return count;
+}
+
 class ScriptedVoter final : public Voter {
  public:
   CandidateVote vote_on_candidate(const Candidacy&) override {
@@ -67,7 +74,7 @@ TEST_F(AcceptorTest, ARunUsesTheBudgetAsItsEntriesWould) {
     for (std::uint64_t round = 2; round < 1000; round += run_size) {
       (void)acceptor.accept(c(5, 2), r(round), run);
     }
-    return acceptor.accepted_count();
+    return count_acceptances(acceptor);
   };
   // A step is full with 8 entries of 129 bytes, and 63 steps exceed the budget.
   for (const std::size_t size : {1, 2, 3, 7, 8, 20})
@@ -78,7 +85,7 @@ TEST_F(AcceptorTest, ANodeThatCannotApplyHoldsBoundedBytes) {
   parts_.shared.options.limits.ahead_bytes_max = 2500;
   const Entry large = entry(1, std::string(1000, 'x'));
   EXPECT_TRUE(acceptor_.accept(c(5, 2), r(2), std::vector(10, large)).too_far);
-  EXPECT_EQ(acceptor_.accepted_count(), 3u);
+  EXPECT_EQ(count_acceptances(acceptor_), 3u);
   EXPECT_FALSE(acceptor_.accept(c(5, 2), r(1), {large}).too_far);
   for (std::uint64_t round = 20; round < 30; ++round) {
     (void)parts_.learner.learn(placed(round, c(5, 2), large), std::nullopt);

@@ -10,6 +10,14 @@
 namespace synod::protocol::testing {
 namespace {
 
+template <class Value>
+std::size_t count_values(const RoundRing<Value>& ring) {
+  std::size_t count = 0;
+  for (RoundNum round = ring.first(); round < ring.end(); round = round.next())
+    count += ring.find(round) != nullptr;
+  return count;
+}
+
 TEST(RoundRing, FindsOnlyWhatItWasGiven) {
   RoundRing<int> ring(r(5));
   EXPECT_EQ(ring.find(r(5)), nullptr);
@@ -19,7 +27,7 @@ TEST(RoundRing, FindsOnlyWhatItWasGiven) {
   for (const std::uint64_t absent : {0, 4, 5, 6, 8, 7 + 16, 1000}) {
     EXPECT_EQ(ring.find(r(absent)), nullptr) << absent;
   }
-  EXPECT_EQ(ring.count(), 1u);
+  EXPECT_EQ(count_values(ring), 1u);
   EXPECT_EQ(ring.end(), r(8));
 }
 
@@ -27,7 +35,7 @@ TEST(RoundRing, KeepsItsValuesWhenItGrows) {
   RoundRing<int> ring(r(13));
   for (std::uint64_t round = 13; round < 213; ++round) ring.put(r(round), static_cast<int>(round));
   for (std::uint64_t round = 13; round < 213; ++round) EXPECT_EQ(*ring.find(r(round)), round);
-  EXPECT_EQ(ring.count(), 200u);
+  EXPECT_EQ(count_values(ring), 200u);
 }
 
 TEST(RoundRing, DropsBelow) {
@@ -36,11 +44,11 @@ TEST(RoundRing, DropsBelow) {
   ring.drop_below(r(4));
   EXPECT_EQ(ring.first(), r(4));
   EXPECT_EQ(ring.end(), r(8));
-  EXPECT_EQ(ring.count(), 4u);
+  EXPECT_EQ(count_values(ring), 4u);
   EXPECT_EQ(ring.find(r(3)), nullptr);
   EXPECT_EQ(ring.find(r(8)), nullptr);
   ring.drop_below(r(100));
-  EXPECT_EQ(ring.count(), 0u);
+  EXPECT_EQ(count_values(ring), 0u);
   EXPECT_EQ(ring.end(), r(100));
 }
 
@@ -75,7 +83,7 @@ TEST(RoundRing, AgreesWithAMap) {
     if (found != nullptr) {
       ASSERT_EQ(*found, known->second);
     }
-    ASSERT_EQ(ring.count(), model.size());
+    ASSERT_EQ(count_values(ring), model.size());
   }
 }
 
