@@ -245,9 +245,7 @@ void Doubts::tell_members() {
   const bool has_news = has_floor || (waives_ && participant_.is_unsure());
   if (!has_news || shared_.now < tell_at_) return;
   tell_at_ = shared_.now.after(shared_.beat());
-  std::vector<NodeId> members = electorates_.members_known();
-  std::erase(members, shared_.options.id);
-  shared_.outbox.send(std::move(members),
+  shared_.outbox.send(shared_.without_self(electorates_.members_known()),
                       has_floor ? Message(FloorReport{shared_.floor}) : Waiver{});
 }
 

@@ -122,8 +122,8 @@ void RollbackAlarm::record_peers() {
 void RollbackAlarm::report(bool are_durable) {
   const VoteMark& last = acceptor_.votes_cast().highest;
   if (std::exchange(reported_, last) == last) return;
-  std::vector<NodeId> others = electorates_.acceptors_from(learner_.applied().next());
-  std::erase(others, shared_.options.id);
+  std::vector<NodeId> others =
+      shared_.without_self(electorates_.acceptors_from(learner_.applied().next()));
   if (are_durable) return shared_.outbox.send(std::move(others), VoteReport{last});
   shared_.outbox.send_after_records(std::move(others), VoteReport{last});
 }

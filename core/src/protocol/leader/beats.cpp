@@ -30,10 +30,9 @@ void Beats::send(const PeerReport& report, bool leads) {
 }
 
 void Beats::summarise(const PeerReport& report, Timestamp at) {
-  std::vector<NodeId> members = electorates_.members_left();
-  std::erase(members, shared_.options.id);
   const auto sent_at = static_cast<std::uint64_t>(at.microseconds());
-  shared_.outbox.send(std::move(members), Beat{sent_at, report, {shared_.options.id}});
+  shared_.outbox.send(shared_.without_self(electorates_.members_left()),
+                      Beat{sent_at, report, {shared_.options.id}});
 }
 
 // At once if this node stops: it gets no further turn.

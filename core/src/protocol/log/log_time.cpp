@@ -60,9 +60,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
   const Duration pause = shared_.options.retransmit_after;
   if (shared_.now >= ask_at_) {
     ask_at_ = shared_.now.after(std::max(step / 4, pause));
-    std::vector<NodeId> others = electorate.acceptors();
-    std::erase(others, shared_.options.id);
-    shared_.outbox.send(std::move(others), TimeQuery{*step_});
+    shared_.outbox.send(shared_.without_self(electorate.acceptors()), TimeQuery{*step_});
   }
   if (reached > Duration::zero()) {
     // Some acceptors applied the last step a little later than this node.

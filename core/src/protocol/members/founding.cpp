@@ -103,8 +103,7 @@ std::vector<NodeId> Founding::others() const {
   for (const Founder& founder : founders_) add_once(others, founder.member.id);
   for (const NodeId peer : shared_.options.peers) add_once(others, peer);
   for (const NodeId caller : callers_) add_once(others, caller);
-  std::erase(others, shared_.options.id);
-  return others;
+  return shared_.without_self(std::move(others));
 }
 
 std::string Founding::contradiction() const {

@@ -35,8 +35,7 @@ void Greeter::ask_for_signs_of_life(NodeId without) {
   const ElectoratePtr& electorate = electorates_.newest();
   if (!participant_.may_vote() || electorate == nullptr || shared_.now < ask_for_life_at_) return;
   ask_for_life_at_ = shared_.now.after(shared_.options.retransmit_after);
-  std::vector<NodeId> others = electorate->acceptors();
-  std::erase(others, shared_.options.id);
+  std::vector<NodeId> others = shared_.without_self(electorate->acceptors());
   std::erase(others, without);
   shared_.outbox.call(std::move(others));
 }

@@ -32,9 +32,8 @@ void Strangers::ask_voters(const Electorate& electorate) {
   doubt_->waited += std::min(waited, patience() * 2 / 5);
   ask_at_ = shared_.now.after(shared_.options.retransmit_after);
   asked_.clear();
-  std::vector<NodeId> voters = electorate.ids(electorate.all() & ~doubt_->untouched);
-  std::erase(voters, shared_.options.id);
-  shared_.outbox.send(std::move(voters), ReadQuery{0});
+  shared_.outbox.send(shared_.without_self(electorate.ids(electorate.all() & ~doubt_->untouched)),
+                      ReadQuery{0});
 }
 
 // A phase-1 quorum shares a voter with every quorum that chose an entry. Unlike a read, this also

@@ -20,13 +20,13 @@ void Campaigning::begin(Stage stage) {
 void Campaigning::release() {
   SYNOD_CHECK(stage_ == Stage::kAwaitsRelease, "a Prepare leaves after the own promise is durable");
   stage_ = Stage::kAsking;
-  shared_.outbox.send(without_self(electorate_->acceptors(), shared_.options),
+  shared_.outbox.send(shared_.without_self(electorate_->acceptors()),
                       phase1_.prepare(phase1_.first()));
   plan_repeat();
 }
 
 void Campaigning::ask() {
-  std::vector<NodeId> to = without_self(electorate_->acceptors(), shared_.options);
+  std::vector<NodeId> to = shared_.without_self(electorate_->acceptors());
   std::erase_if(to, [this](NodeId id) { return phase1_.has_promise_of(id); });
   joiner_.ask(std::move(to), phase1_.prepare(phase1_.first()), shared_.outbox);
   plan_repeat();

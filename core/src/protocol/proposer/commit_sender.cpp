@@ -40,8 +40,7 @@ void CommitSender::add(const OwnProposal& proposal) {
   // Acceptors that have refused the entries get them whole, at once.
   if (const AcceptorSet without = notes.rejected | notes.refused; without != 0) {
     SYNOD_MARK("proposer.tells-who-refused");
-    shared_.outbox.send(without_self(electorate.ids(without), options),
-                        Commit{entries_of(run), {}});
+    shared_.outbox.send(shared_.without_self(electorate.ids(without)), Commit{entries_of(run), {}});
   }
   const NodeId origin = notes.provenance.tell_at_once;
   if (origin != NodeId(0) && origin != options.id) add_once(origins_, origin);
@@ -71,13 +70,13 @@ void CommitSender::send_to_origins() {
   const ReplicaOptions& options = shared_.options;
   const ElectoratePtr electorate = std::exchange(electorate_, nullptr);
   if (!whole_.empty()) {
-    shared_.outbox.send(without_self(electorate->non_acceptors(), options),
+    shared_.outbox.send(shared_.without_self(electorate->non_acceptors()),
                         Commit{std::exchange(whole_, {}), {}});
   }
   if (by_id_.empty()) return;
   const auto& to =
       options.acceptances_to_learners ? electorate->members() : electorate->acceptors();
-  shared_.outbox.send(without_self(to, options), Commit{{}, std::exchange(by_id_, {})});
+  shared_.outbox.send(shared_.without_self(to), Commit{{}, std::exchange(by_id_, {})});
 }
 
 }  // namespace synod::protocol

@@ -87,7 +87,7 @@ bool Leading::is_idle() const {
   if (batch.entries.empty()) return std::nullopt;
   SYNOD_CHECK(electorates_.at(batcher_.next().previous()) == batch.electorate,
               "a batch has one electorate");
-  batch.listeners = listening_learners(*batch.electorate, shared_.options);
+  batch.listeners = listening_learners(*batch.electorate, shared_);
   return batch;
 }
 
@@ -104,7 +104,7 @@ bool Leading::has_promises_for(const ElectoratePtr& electorate, RoundNum round) 
   SYNOD_MARK("proposer.new-electorate-has-not-promised");
   if (!lacks_promises()) timer_.restart_wait();
   const AcceptorSet silent = ~phase1_.promises(*electorate, round).all;
-  joiner_.ask(without_self(electorate->ids(silent), shared_.options), phase1_.prepare(round),
+  joiner_.ask(shared_.without_self(electorate->ids(silent)), phase1_.prepare(round),
               shared_.outbox);
   ask_promises_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after));
   return false;

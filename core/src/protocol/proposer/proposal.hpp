@@ -6,10 +6,10 @@
 
 #include <synod/append.hpp>
 #include <synod/entry.hpp>
-#include <synod/replica.hpp>
 
 #include "protocol/paxos/phase2.hpp"
 #include "protocol/shared/electorate.hpp"
+#include "protocol/shared/shared.hpp"
 
 namespace synod::protocol {
 
@@ -53,17 +53,11 @@ struct Batch {
   std::vector<NodeId> listeners = {};  // As Propose::listeners.
 };
 
-[[nodiscard]] inline std::vector<NodeId> without_self(std::vector<NodeId> nodes,
-                                                      const ReplicaOptions& options) {
-  std::erase(nodes, options.id);
-  return nodes;
-}
-
 // The members that do not accept, if the options let them count the acceptances themselves.
 [[nodiscard]] inline std::vector<NodeId> listening_learners(const Electorate& electorate,
-                                                            const ReplicaOptions& options) {
-  if (!options.acceptances_to_learners) return {};
-  return without_self(electorate.non_acceptors(), options);
+                                                            const Shared& shared) {
+  if (!shared.options.acceptances_to_learners) return {};
+  return shared.without_self(electorate.non_acceptors());
 }
 
 }  // namespace synod::protocol

@@ -137,8 +137,8 @@ void Retransmitter::send_copy(std::span<OwnProposal> joined, Duration trust, boo
     if (!is_large) notes.asked_at = shared_.now;
   }
   propose.entries = std::move(entries);
-  propose.listeners = listening_learners(electorate, shared_.options);
-  std::vector<NodeId> to = without_self(electorate.ids(~have_all), shared_.options);
+  propose.listeners = listening_learners(electorate, shared_);
+  std::vector<NodeId> to = shared_.without_self(electorate.ids(~have_all));
   std::erase_if(to, [&](NodeId acceptor) {
     const std::optional<Timestamp> moved_at = last_move(joined, acceptor);
     const Timestamp left_at = moved_at ? peers_.written_by(acceptor, *moved_at) : sent_at;

@@ -15,10 +15,9 @@ void MasterLease::follow(const CoordNum& mandate) {
 void MasterLease::renew(RoundNum round) {
   if (shared_.now < deadline()) return;
   ask_at_ = shared_.now.after(std::min(duration_ / 4, shared_.beat()));
-  std::vector<NodeId> acceptors = electorates_.acceptors_from(round);
-  std::erase(acceptors, shared_.options.id);
   const auto now = static_cast<std::uint64_t>(shared_.now.microseconds());
-  shared_.outbox.send(std::move(acceptors), LeaseRequest{mandate_, duration_, now});
+  shared_.outbox.send(shared_.without_self(electorates_.acceptors_from(round)),
+                      LeaseRequest{mandate_, duration_, now});
 }
 
 Timestamp MasterLease::deadline() const {

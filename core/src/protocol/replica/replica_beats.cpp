@@ -207,9 +207,8 @@ void Replica::Implementation::hand_over(NodeId successor, StepDownReason reason)
   proposer_.step_down(reason);
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
-  std::vector<NodeId> members = electorates_.members_left();
-  std::erase(members, shared_.options.id);
-  shared_.outbox.send(std::move(members), HandOver{coord, successor});
+  shared_.outbox.send(shared_.without_self(electorates_.members_left()),
+                      HandOver{coord, successor});
 }
 
 // A late copy must not unseat a later leader.

@@ -188,6 +188,11 @@ struct Shared {
   explicit Shared(const ReplicaOptions& given, Timestamp start = Timestamp())
       : options(given), now(start), prng(given.seed) {}
 
+  [[nodiscard]] std::vector<NodeId> without_self(std::vector<NodeId> nodes) const {
+    std::erase(nodes, options.id);
+    return nodes;
+  }
+
   // `wait`, more or less: between three quarters and five quarters of it.
   [[nodiscard]] Duration jittered(Duration wait) {
     return prng.between(wait * 3 / 4, wait * 5 / 4);
