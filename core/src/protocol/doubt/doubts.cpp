@@ -6,7 +6,7 @@
 #include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
-#include "protocol/doubt/list_of_nodes.hpp"
+#include "protocol/shared/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
@@ -160,9 +160,7 @@ std::optional<Votes> Doubts::find_quorum(const Electorate& electorate) const {
   for (const auto& [node, row] : peers_.rows()) {
     if (answers(row) && !row.is_passive()) present |= electorate.vote_of(node, row.memory);
   }
-  const bool is_quorum =
-      electorate.is_phase1_quorum(present.all) && electorate.is_phase2_quorum(present.all);
-  return is_quorum ? std::optional(present) : std::nullopt;
+  return electorate.is_quorum_of_both(present.all) ? std::optional(present) : std::nullopt;
 }
 
 std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,

@@ -5,7 +5,7 @@
 #include <synod/hash.hpp>
 
 #include "base/add_once.hpp"
-#include "protocol/doubt/list_of_nodes.hpp"
+#include "protocol/shared/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
@@ -55,7 +55,7 @@ const Electorate* GrowthCheck::lone_electorate() const {
   const ElectoratePtr& electorate = electorates_.at_or_newest(learner_.applied().next());
   if (electorate == nullptr) return nullptr;
   const AcceptorSet self = electorate->bit_of(shared_.options.id, shared_.options.incarnation);
-  if (!electorate->is_phase1_quorum(self) || !electorate->is_phase2_quorum(self)) return nullptr;
+  if (!electorate->is_quorum_of_both(self)) return nullptr;
   // After a restore or a recovery, even a state with fixed members gets its founders back.
   const bool can_grow = state_.may_change_members() || electorates_.genesis()->survivor.has_value();
   return can_grow ? electorate.get() : nullptr;
@@ -218,7 +218,7 @@ bool GrowthCheck::has_open_claim(NodeId caller) const {
 void GrowthCheck::judge(NodeId claimant, RoundNum applied, bool votes) {
   if (!learner_.has_state() || learner_.is_below_floor()) return;
   if (!electorates_.is_outside_from(claimant, applied.next())) return;
-  const RoundNum untouched = std::max(learner_.end(), acceptor_.accepted_end());
+  const RoundNum untouched = acceptor_.votes_end();
   const ElectoratePtr& electorate = electorates_.at(untouched);
   const bool has_forgotten =
       applied >= untouched && electorate != nullptr &&

@@ -4,6 +4,8 @@
 
 #include <synod/detail/check.hpp>
 
+#include "protocol/shared/list_of_nodes.hpp"
+
 namespace synod::protocol {
 
 namespace {
@@ -188,12 +190,9 @@ std::optional<GenesisMap> FoundersVote::advance(const GenesisMap& own) {
 
 std::string FoundersVote::detail() const {
   if (!campaign_.has_value()) return "another founder bids too: read the status of each founder";
-  std::string nodes;
-  for (const NodeId id : voting_founders(shared_.options)) {
-    if (!campaign_->votes.contains(id))
-      nodes += (nodes.empty() ? "node " : ", node ") + to_string(id);
-  }
-  return "waiting for the vote of " + nodes +
+  std::vector<NodeId> silent = voting_founders(shared_.options);
+  std::erase_if(silent, [this](NodeId id) { return campaign_->votes.contains(id); });
+  return "waiting for the vote of " + list_of_nodes(silent, ", ") +
          ". Check that they run, that their disks work, and that their programs support a common "
          "version";
 }

@@ -5,6 +5,7 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/shared/list_of_nodes.hpp"
 #include "protocol/shared/one_of_many.hpp"
 
 namespace synod::protocol {
@@ -12,25 +13,18 @@ namespace synod::protocol {
 // Why the members that the state wants do not take part yet, for a person.
 std::string Reconfiguration::objection() const {
   if (!electorates_.refusal().empty()) return electorates_.refusal();
-  std::string silent;
-  const auto add = [](std::string& nodes, NodeId node) {
-    nodes += (nodes.empty() ? "node " : ", node ") + to_string(node);
+  const auto silent_among = [this](const std::vector<NodeId>& nodes) {
+    std::vector<NodeId> others = shared_.without_self(nodes);
+    std::erase_if(others, [this](NodeId node) { return peers_.has_heard(node, shared_.lately()); });
+    return list_of_nodes(others, ", ");
   };
-  if (const ElectoratePtr& present = electorates_.newest();
-      !peers_.heard_quorums(shared_.lately(), false)) {
-    for (const NodeId node : present->acceptors()) {
-      if (node != shared_.options.id && !peers_.has_heard(node, shared_.lately()))
-        add(silent, node);
-    }
+  if (!peers_.heard_quorums(shared_.lately(), false)) {
+    const std::string silent = silent_among(electorates_.newest()->acceptors());
     if (!silent.empty()) {
       return "too few of the present members are running, so nothing can change: start " + silent;
     }
   }
-  std::string busy;
-  for (const NodeId node : electorates_.missing()) {
-    if (node != shared_.options.id)
-      add(peers_.has_heard(node, shared_.lately()) ? busy : silent, node);
-  }
+  const std::string silent = silent_among(electorates_.missing());
   if (!silent.empty() && electorates_.genesis()->survivor.has_value() &&
       electorates_.newest()->members().size() == 1) {
     if (is_one_of_many(shared_.options)) {
@@ -47,6 +41,7 @@ std::string Reconfiguration::objection() const {
            ". Every node named here must run, and be able to connect to the members. If an id or "
            "an address is wrong, correct the members";
   }
+  const std::string busy = list_of_nodes(shared_.without_self(electorates_.missing()), ", ");
   if (!busy.empty())
     return "the change waits until these nodes have caught up with the log and reach the leader: " +
            busy;
@@ -127,7 +122,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
     return member.roles.propose &&
            (is_new || can_start_empty || peers_.has_heard(member.id, counts, asked_at_));
   });
-  const bool lives = next.is_phase1_quorum(heard) && next.is_phase2_quorum(heard) && has_proposer;
+  const bool lives = next.is_quorum_of_both(heard) && has_proposer;
   if (!lives) return std::nullopt;
   asked_at_ = Timestamp::max();
   ask_at_ = shared_.now.after(shared_.jittered(shared_.options.campaign_timeout * 4));

@@ -25,8 +25,7 @@ void Removal::settle(bool is_behind) {
   }
   const ElectoratePtr& successors = inquiry_->successors;
   // A node that is behind may not know yet that the state wants it again.
-  if (!is_behind && successors->is_phase1_quorum(inquiry_->durable) &&
-      successors->is_phase2_quorum(inquiry_->durable)) {
+  if (!is_behind && successors->is_quorum_of_both(inquiry_->durable)) {
     SYNOD_MARK("replica.removal-complete");
     shared_.outbox.event(RemovalComplete{inquiry_->boundary});
     inquiry_.reset();

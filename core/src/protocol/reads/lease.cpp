@@ -45,7 +45,7 @@ bool MasterLease::excludes_rivals(const CoordNum& mandate, const Electorate& ele
     if (now < grant.trusted_until) bound |= electorate.vote_of(node, grant.memory).sure;
   }
   const AcceptorSet free = electorate.all() & ~bound;
-  return !electorate.is_phase1_quorum(free) || !electorate.is_phase2_quorum(free);
+  return !electorate.is_quorum_of_both(free);
 }
 
 }  // namespace synod::protocol

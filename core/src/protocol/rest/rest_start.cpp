@@ -111,7 +111,7 @@ void Rest::reclaim_lead() {
       return;
     }
   }
-  if (electorate.is_phase1_quorum(unmoved) && electorate.is_phase2_quorum(unmoved)) {
+  if (electorate.is_quorum_of_both(unmoved)) {
     proposer_.succession().designate();
   }
 }

@@ -75,6 +75,9 @@ class Electorate {
   [[nodiscard]] AcceptorSet bit_of(NodeId id) const { return bit_of(id, incarnation_of(id)); }
   [[nodiscard]] bool is_phase1_quorum(AcceptorSet set) const { return weight(set) >= phase1_; }
   [[nodiscard]] bool is_phase2_quorum(AcceptorSet set) const { return weight(set) >= phase2_; }
+  [[nodiscard]] bool is_quorum_of_both(AcceptorSet set) const {
+    return is_phase1_quorum(set) && is_phase2_quorum(set);
+  }
   // Whether a quorum can still come together without the acceptors in `without`.
   [[nodiscard]] bool can_reach_phase1(AcceptorSet without) const {
     return weight(living_ & ~without) >= phase1_;

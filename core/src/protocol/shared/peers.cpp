@@ -119,7 +119,7 @@ bool Peers::reaches_quorums(const Electorate& electorate) const {
   const AcceptorSet reached = self_and(electorate, [since](const Row& row) {
     return row.has_echoed(since) && row.reached_at >= row.gone_at && !row.is_passive();
   });
-  return electorate.is_phase1_quorum(reached) && electorate.is_phase2_quorum(reached);
+  return electorate.is_quorum_of_both(reached);
 }
 
 bool Peers::heard_all() const {
