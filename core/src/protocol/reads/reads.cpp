@@ -69,14 +69,12 @@ void Reads::settle(RoundNum applied, std::optional<RoundNum> own) {
     bound_.reset();
     attempts_ = 0;
     stuck_at_ = shared_.now.after(shared_.jittered(shared_.options.retransmit_after * 2));
-    ask(applied, false);
+    ask(applied);
   }
   if (asking_.empty()) return;
   // The first answer of this node is the one that counts, as for all others: a leader under load
   // would touch a higher round with every turn.
-  const bool answered = std::any_of(answers_.begin(), answers_.end(), [&](const Answer& answer) {
-    return answer.id == shared_.options.id;
-  });
+  const bool answered = std::ranges::count(answers_, shared_.options.id, &Answer::id) > 0;
   if (own.has_value() && !answered) {
     answers_.push_back({shared_.options.id, shared_.options.incarnation, *own});
   }
@@ -92,18 +90,15 @@ void Reads::settle(RoundNum applied, std::optional<RoundNum> own) {
   settle(applied, own);
 }
 
-void Reads::ask(RoundNum applied, bool again) {
+void Reads::ask(RoundNum applied) {
   const int sooner = SYNOD_BUGGIFY("reads.asks-again-early") ? 20 : 1;
   ask_again_at_ =
       shared_.now.after(shared_.backed_off(shared_.options.retransmit_after / sooner, attempts_));
   ++attempts_;
   std::vector<NodeId> to = electorates_.acceptors_from(applied.next());
   answers_.reserve(to.size());
-  std::erase_if(to, [&](NodeId id) {
-    const bool answered = std::any_of(answers_.begin(), answers_.end(),
-                                      [&](const Answer& answer) { return answer.id == id; });
-    return id == shared_.options.id || (again && answered);
-  });
+  std::erase(to, shared_.options.id);
+  for (const Answer& answer : answers_) std::erase(to, answer.id);
   shared_.outbox.send(std::move(to), ReadQuery{nonce_});
 }
 
@@ -133,7 +128,7 @@ void Reads::tick(RoundNum applied) {
   SYNOD_MARK("reads.asks-again");
   // Cluster and incarnations may have changed: this node asks all acceptors again after a while.
   if (attempts_ % 4 == 0 || SYNOD_BUGGIFY("reads.forgets-answers")) answers_.clear();
-  ask(applied, true);
+  ask(applied);
 }
 
 Timestamp Reads::deadline() const {
@@ -160,21 +155,16 @@ void Reads::serve_by_lease(RoundNum applied, RoundNum chosen_to) {
   }
 }
 
-void Reads::refuse_by_lease(const AppendError& error) {
-  for (const Ticket& ticket : std::exchange(only_by_lease_, {})) {
+void Reads::fail(std::vector<Ticket>& tickets, const AppendError& error) {
+  for (const Ticket& ticket : std::exchange(tickets, {})) {
     shared_.outbox.event(ReadFailed{ticket.number, error});
   }
 }
 
 void Reads::fail_all(const AppendError& error) {
   refuse_by_lease(error);
-  for (const std::vector<Ticket>* tickets : {&waiting_, &asking_}) {
-    for (const Ticket& ticket : *tickets) {
-      shared_.outbox.event(ReadFailed{ticket.number, error});
-    }
-  }
-  waiting_.clear();
-  asking_.clear();
+  fail(waiting_, error);
+  fail(asking_, error);
 }
 
 }  // namespace synod::protocol

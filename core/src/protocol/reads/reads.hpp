@@ -46,7 +46,7 @@ class Reads {
   // read waits until the first such round that it has seen is applied.
   void serve_by_lease(RoundNum applied, RoundNum chosen_to);
   // Fails the reads that only a lease may serve.
-  void refuse_by_lease(const AppendError& error);
+  void refuse_by_lease(const AppendError& error) { fail(only_by_lease_, error); }
 
  private:
   struct Ticket {
@@ -60,9 +60,10 @@ class Reads {
     Incarnation incarnation;
     RoundNum untouched_from;
   };
-  void ask(RoundNum applied, bool again);
+  void ask(RoundNum applied);
   [[nodiscard]] std::optional<RoundNum> bound(RoundNum applied);
   void expire(std::vector<Ticket>& tickets, const char* detail = "");
+  void fail(std::vector<Ticket>& tickets, const AppendError& error);
 
   Shared& shared_;
   const Electorates& electorates_;
