@@ -50,19 +50,21 @@ void FoundersVote::write_anew() {
 // --- The acceptor's side.
 
 // Another founder bids. This node gives up its own bid, and gives the other time to finish.
-void FoundersVote::obey(const CoordNum& coord) {
+bool FoundersVote::obey(NodeId from, const CoordNum& coord) {
+  if (!reasonable(coord)) return false;
+  if (coord < vote_.promised) {
+    shared_.outbox.send(from, GenesisConflict{coord, vote_.promised});
+    return false;
+  }
   counter_seen_ = std::max(counter_seen_, coord.counter);
   campaign_.reset();
   not_before_ =
       shared_.now.after(turn_of_own() + shared_.pace.patience(shared_.options.campaign_timeout));
+  return true;
 }
 
 void FoundersVote::on(NodeId from, const GenesisPrepare& prepare) {
-  if (!reasonable(prepare.coord)) return;
-  if (prepare.coord < vote_.promised) {
-    return shared_.outbox.send(from, GenesisConflict{prepare.coord, vote_.promised});
-  }
-  obey(prepare.coord);
+  if (!obey(from, prepare.coord)) return;
   // The same bid asks again: its answer may have been lost. The promise is already recorded.
   if (prepare.coord != vote_.promised) {
     vote_.promised = prepare.coord;
@@ -73,12 +75,7 @@ void FoundersVote::on(NodeId from, const GenesisPrepare& prepare) {
 }
 
 std::string FoundersVote::on(NodeId from, const GenesisPropose& propose) {
-  if (!reasonable(propose.coord)) return {};
-  if (propose.coord < vote_.promised) {
-    shared_.outbox.send(from, GenesisConflict{propose.coord, vote_.promised});
-    return {};
-  }
-  obey(propose.coord);
+  if (!obey(from, propose.coord)) return {};
   if (vote_.accepted_at == propose.coord) {
     if (*vote_.accepted != propose.map) {
       return "two founding maps were proposed with the number " + to_string(propose.coord);

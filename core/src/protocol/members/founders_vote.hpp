@@ -76,7 +76,8 @@ class FoundersVote {
   [[nodiscard]] bool reasonable(const CoordNum& coord) const;
   [[nodiscard]] bool has_enough_votes() const;
   [[nodiscard]] Duration turn_of_own() const;
-  void obey(const CoordNum& coord);
+  // Gives way to the bid of another founder, or refuses it and returns false.
+  [[nodiscard]] bool obey(NodeId from, const CoordNum& coord);
   void ask();
 
   Shared& shared_;

@@ -363,21 +363,6 @@ void Founding::on(const Speaker& speaker, const GenesisPropose& propose) {
   if (takes_bid(speaker, propose.coord, propose.map)) violation_ = vote_.on(speaker.id, propose);
 }
 
-void Founding::on(const Speaker& speaker, const GenesisPromise& promise) {
-  if (voter(speaker) != nullptr) vote_.on(speaker.id, promise);
-  consider();
-}
-
-void Founding::on(const Speaker& speaker, const GenesisAcceptance& acceptance) {
-  if (voter(speaker) != nullptr) vote_.on(speaker.id, acceptance);
-  consider();
-}
-
-void Founding::on(const Speaker& speaker, const GenesisConflict& conflict) {
-  if (voter(speaker) != nullptr) vote_.on(speaker.id, conflict);
-  consider();
-}
-
 // --- For a person.
 
 std::string Founding::refusal() const {

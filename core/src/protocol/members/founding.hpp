@@ -46,10 +46,13 @@ class Founding {
   // Requires, of all of these: the map is not complete.
   void on(const Speaker& speaker, const GenesisNote& note);
   void on(const Speaker& speaker, const GenesisPrepare& prepare);
-  void on(const Speaker& speaker, const GenesisPromise& promise);
   void on(const Speaker& speaker, const GenesisPropose& propose);
-  void on(const Speaker& speaker, const GenesisAcceptance& acceptance);
-  void on(const Speaker& speaker, const GenesisConflict& conflict);
+  // Takes an answer to this node's bid: a GenesisPromise, GenesisAcceptance or GenesisConflict.
+  template <class Answer>
+  void on(const Speaker& speaker, const Answer& answer) {
+    if (voter(speaker) != nullptr) vote_.on(speaker.id, answer);
+    consider();
+  }
   void written(std::uint64_t sequence);
   void tick();
   [[nodiscard]] Timestamp deadline() const;
