@@ -25,6 +25,11 @@ bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill) {
   return true;
 }
 
+void add_section(Bytes& out, std::span<const std::byte> section) {
+  ByteWriter(out).u64(section.size());
+  ByteWriter(out).raw(section);
+}
+
 Bytes encode_head(const SnapshotHead& head) {
   Bytes section;
   ByteWriter writer(section);
@@ -37,10 +42,7 @@ Bytes encode_head(const SnapshotHead& head) {
 
 Bytes begin_snapshot(const SnapshotHead& head) {
   Bytes bytes = {std::byte{head.version.format}};
-  (void)add_section(bytes, [&head](Bytes& out) {
-    ByteWriter(out).raw(encode_head(head));
-    return true;
-  });
+  add_section(bytes, encode_head(head));
   return bytes;
 }
 

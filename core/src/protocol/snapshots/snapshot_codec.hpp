@@ -54,6 +54,7 @@ struct SnapshotHead {
 // Appends a section with the bytes that `fill` appends. If `fill` returns false, so does this
 // function, and `out` is as it was.
 [[nodiscard]] bool add_section(Bytes& out, const std::function<bool(Bytes&)>& fill);
+void add_section(Bytes& out, std::span<const std::byte> section);
 // The content of the first section.
 [[nodiscard]] Bytes encode_head(const SnapshotHead& head);
 // The first bytes of a snapshot: its version and its first section.

@@ -26,8 +26,7 @@ bool SnapshotSaver::take(const SnapshotHead& head, StateMachine& state) {
 void SnapshotSaver::take_stub(const SnapshotHead& head, StateMachine& state, Duration wait) {
   state_ = &state;
   Bytes rest;
-  ByteWriter(rest).u64(kEndOfStub.size());
-  ByteWriter(rest).raw(kEndOfStub);
+  add_section(rest, kEndOfStub);
   job_ = Job{.round = head.round,
              .pieces = state.state_store()->sync(head.round),
              .rest = Payload::of(std::move(rest)),

@@ -9,9 +9,7 @@ namespace synod::protocol {
 
 bool SnapshotStream::begin(const SnapshotHead& head, StateMachine& state, std::uint64_t name) {
   Bytes bytes;
-  const Bytes section = encode_head(head);
-  ByteWriter(bytes).u64(section.size());
-  ByteWriter(bytes).raw(section);
+  add_section(bytes, encode_head(head));
   if (!add_section(bytes, [&state](Bytes& out) { return state.save(out); })) return false;
   round_ = head.round;
   name_ = name;
