@@ -17,9 +17,7 @@ constexpr std::size_t kRunsOfRowMax = 65'536;
 // Numbers nearly always come in order, so both functions look at the last run first.
 const Origins::Run* Origins::Row::find(std::uint64_t number) const {
   if (runs.empty() || runs.back().last < number) return nullptr;
-  const auto after =
-      std::upper_bound(runs.begin(), runs.end(), number,
-                       [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
+  const auto after = std::ranges::upper_bound(runs, number, {}, &Run::first);
   if (after == runs.begin()) return nullptr;
   const Run& run = *std::prev(after);
   return number <= run.last ? &run : nullptr;
@@ -34,9 +32,7 @@ void Origins::Row::add(std::uint64_t number, bool happened) {
 }
 
 [[gnu::noinline]] void Origins::Row::add_apart(std::uint64_t number, bool happened) {
-  const auto after =
-      std::upper_bound(runs.begin(), runs.end(), number,
-                       [](std::uint64_t wanted, const Run& run) { return wanted < run.first; });
+  const auto after = std::ranges::upper_bound(runs, number, {}, &Run::first);
   const auto before = after == runs.begin() ? runs.end() : std::prev(after);
   const bool grows_before =
       before != runs.end() && before->last + 1 == number && before->happened == happened;

@@ -52,8 +52,7 @@ void Readmission::on(NodeId from, Incarnation incarnation, const Announcement& a
 }
 
 Readmission::Candidate& Readmission::candidate_of(NodeId node) {
-  const auto known = std::find_if(candidates_.begin(), candidates_.end(),
-                                  [&](const Candidate& each) { return each.node == node; });
+  const auto known = std::ranges::find(candidates_, node, &Candidate::node);
   if (known != candidates_.end()) return *known;
   if (candidates_.size() >= shared_.options.limits.members_max) candidates_.clear();
   return candidates_.emplace_back(Candidate{node, {}, {}});

@@ -21,8 +21,7 @@ Electorate::Electorate(std::shared_ptr<const Cluster> cluster, const Incarnation
   std::vector<const Member*> sorted;
   sorted.reserve(count);
   for (const Member& member : cluster_->members) sorted.push_back(&member);
-  std::sort(sorted.begin(), sorted.end(),
-            [](const Member* a, const Member* b) { return a->id < b->id; });
+  std::ranges::sort(sorted, {}, &Member::id);
   std::uint64_t total = 0;
   for (const Member* member : sorted) {
     members_.push_back(member->id);

@@ -199,9 +199,8 @@ bool Electorates::needs_no_memory(const Member& member) const {
 }
 
 bool Electorates::was_dismissed(NodeId node) const {
-  return last_chosen(node) == Incarnation(0) &&
-         std::any_of(changes_.begin(), changes_.end(),
-                     [node](const IncarnationChange& change) { return change.node == node; });
+  const IncarnationChange* const last = change_in_force(node, RoundNum::max());
+  return last != nullptr && last->incarnation == Incarnation(0);
 }
 
 // The last change of a node that is no member is the one by which it left.
@@ -271,9 +270,7 @@ std::vector<RoundNum> Electorates::starts_above(RoundNum round) const {
 }
 
 Incarnation Electorates::last_chosen(NodeId node) const {
-  const IncarnationChange* const last = change_in_force(node, RoundNum::max());
-  if (last != nullptr) return last->incarnation;
-  return genesis_.has_value() ? genesis_->incarnation_of(node) : Incarnation(0);
+  return genesis_.has_value() ? incarnation_at(node, RoundNum::max()) : Incarnation(0);
 }
 
 const IncarnationChange* Electorates::change_in_force(NodeId node, RoundNum round) const {

@@ -44,8 +44,7 @@ std::string refusal(const QuorumPolicy& policy, std::uint64_t weight) {
 }  // namespace
 
 const Member* Cluster::find(NodeId id) const {
-  const auto found = std::find_if(members.begin(), members.end(),
-                                  [id](const Member& member) { return member.id == id; });
+  const auto found = std::ranges::find(members, id, &Member::id);
   return found != members.end() ? &*found : nullptr;
 }
 
