@@ -1,6 +1,5 @@
 #include "protocol/doubt/rollback_alarm.hpp"
 
-#include <algorithm>
 #include <utility>
 #include <variant>
 #include <vector>

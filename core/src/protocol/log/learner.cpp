@@ -4,7 +4,6 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
-#include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
 #include "protocol/log/attempt_sum.hpp"

@@ -2,7 +2,6 @@
 // 32).
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>

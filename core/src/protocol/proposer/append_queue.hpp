@@ -1,10 +1,8 @@
 // Appends that wait for a round, mostly in the order in which they came.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <utility>
 #include <vector>
 

@@ -1,7 +1,6 @@
 #include "protocol/reads/lease.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace synod::protocol {
 

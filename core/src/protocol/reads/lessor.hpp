@@ -1,8 +1,6 @@
 // The acceptor's side of a master lease (ADR 35).
 #pragma once
 
-#include <algorithm>
-
 #include <synod/message.hpp>
 #include <synod/record.hpp>
 

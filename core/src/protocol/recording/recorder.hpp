@@ -1,7 +1,6 @@
 // Records a replica's latest inputs, and plays a recording on a new replica (ADR 46).
 #pragma once
 
-#include <functional>
 #include <memory>
 
 #include <synod/replica.hpp>

@@ -2,7 +2,6 @@
 // type does all three, so they cannot disagree.
 #pragma once
 
-#include <array>
 #include <map>
 #include <memory>
 #include <set>

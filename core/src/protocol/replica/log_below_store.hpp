@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 
 #include <synod/limits.hpp>
 #include <synod/record.hpp>

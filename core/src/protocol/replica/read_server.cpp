@@ -1,6 +1,5 @@
 #include "protocol/replica/read_server.hpp"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 

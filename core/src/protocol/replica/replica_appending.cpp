@@ -2,7 +2,6 @@
 // no effect.
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include <synod/probe.hpp>
 

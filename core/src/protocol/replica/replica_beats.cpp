@@ -1,6 +1,5 @@
 // Beats and their echoes: they tell how far each member is, who leads, and which links work.
 #include <algorithm>
-#include <utility>
 
 #include <synod/probe.hpp>
 

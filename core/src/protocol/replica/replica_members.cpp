@@ -1,5 +1,4 @@
 // Which nodes belong to the cluster: the founding, strangers, readmission and changes of members.
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>

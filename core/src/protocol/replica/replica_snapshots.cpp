@@ -1,8 +1,6 @@
 // What a snapshot means for the other parts: sending, loading and installing one.
-#include <algorithm>
 #include <utility>
 
-#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "protocol/replica/replica_implementation.hpp"

@@ -1,7 +1,6 @@
 #include "protocol/shared/peers.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include <synod/probe.hpp>
 

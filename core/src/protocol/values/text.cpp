@@ -1,7 +1,6 @@
 #include "protocol/values/text.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include <synod/origin.hpp>
 
