@@ -21,9 +21,7 @@ void Canvass::on(NodeId from, const PeerReport& report, const CoordNum& own_prom
       promised > std::max({rival_, own_promise, leadership_.latest(), report.leader});
   if (!is_news || promised.proposer == from || promised.proposer == shared_.options.id) return;
   rival_ = promised;
-  const auto row = peers_.rows().find(promised.proposer);
-  const bool is_gone = row != peers_.rows().end() && row->second.gone_at >= row->second.heard_at;
-  if (!is_gone) stand_back(promised.proposer);
+  if (!peers_.is_gone(promised.proposer)) stand_back(promised.proposer);
 }
 
 void Canvass::gone(NodeId node) {

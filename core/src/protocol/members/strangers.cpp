@@ -32,8 +32,7 @@ void Strangers::ask_voters(const Electorate& electorate) {
   doubt_->waited += std::min(waited, patience() * 2 / 5);
   ask_at_ = shared_.now.after(shared_.options.retransmit_after);
   asked_.clear();
-  shared_.outbox.send(shared_.without_self(electorate.ids(electorate.all() & ~doubt_->untouched)),
-                      ReadQuery{0});
+  shared_.outbox.call(shared_.without_self(electorate.ids(electorate.all() & ~doubt_->untouched)));
 }
 
 // A phase-1 quorum shares a voter with every quorum that chose an entry. Unlike a read, this also

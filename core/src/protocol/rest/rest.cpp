@@ -111,9 +111,7 @@ void Rest::wake() {
 // A mandate ends with its process, and a summary shows a new one.
 bool Rest::seems_to_lead(const Leader& leader) const {
   if (!leader.is_another() || roll_call_.summary_at(leader.id()) > leader.since) return false;
-  const auto row = peers_.rows().find(leader.id());
-  const bool is_gone = row != peers_.rows().end() && row->second.gone_at >= row->second.heard_at;
-  return !is_gone && roll_call_.hears(leader.id());
+  return !peers_.is_gone(leader.id()) && roll_call_.hears(leader.id());
 }
 
 // A leader that has only taken a new number changes no route.

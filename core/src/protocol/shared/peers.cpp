@@ -63,6 +63,11 @@ void Peers::gone(NodeId node) {
   if (const auto row = rows_.find(node); row != rows_.end()) row->second.gone_at = shared_.now;
 }
 
+bool Peers::is_gone(NodeId node) const {
+  const auto row = rows_.find(node);
+  return row != rows_.end() && row->second.gone_at >= row->second.heard_at;
+}
+
 void Peers::admitted(NodeId node) {
   const auto known = rows_.find(node);
   if (known != rows_.end() && known->second.memory != electorates_.last_chosen(node)) {

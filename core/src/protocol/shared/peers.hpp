@@ -57,6 +57,8 @@ class Peers {
   bool on(NodeId node, const Echo& echo, RoundNum applied_here = {});
   // `node` counts as not answering until it echoes a later beat.
   void gone(NodeId node);
+  // Whether the node was reported gone, and has not been heard since.
+  [[nodiscard]] bool is_gone(NodeId node) const;
   // Whether an answering peer's beat says something else about the leader than its last echo.
   [[nodiscard]] bool is_news(NodeId node, const PeerReport& report) const;
   // The log admitted a memory of `node`. Another one that was heard may be older, or newer than the
