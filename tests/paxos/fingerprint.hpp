@@ -44,7 +44,7 @@ class Fingerprint {
     if constexpr (std::is_integral_v<Value>) {
       add_number(static_cast<std::uint64_t>(value));
     } else if constexpr (
-        requires { value[0].asked_for; } || requires { value[0].promiser; }) {
+        requires { value[0].asked_for; } || requires { value[0].pages_seen; }) {
       add_in_any_order(value);
     } else if constexpr (std::ranges::range<Value>) {
       add_number(value.size());
