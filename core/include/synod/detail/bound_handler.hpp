@@ -19,6 +19,7 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 #include <asio/require.hpp>
+#include <asio/use_future.hpp>
 
 namespace synod {
 
@@ -31,6 +32,23 @@ enum class Completion : std::uint8_t {
 [[nodiscard]] asio::any_io_executor executor_of(asio::io_context& context);
 [[nodiscard]] asio::any_io_executor kept_at_work(const asio::any_io_executor& executor);
 void post_to(const asio::any_io_executor& executor, absl::AnyInvocable<void()> work);
+
+namespace bound_handler_detail {
+
+// Posting to the executor of a future would start Asio's global pool of threads. That pool stays
+// until the process ends, and hangs the child of a fork. Dispatching needs no thread.
+template <class Executor>
+inline constexpr bool is_of_future = false;
+template <class... Parameters>
+inline constexpr bool is_of_future<asio::detail::promise_executor<Parameters...>> = true;
+
+// The handler of a bare use_future runs none of the program's code, so it may be called anywhere.
+template <class Handler>
+inline constexpr bool only_sets_future = false;
+template <class... Parameters>
+inline constexpr bool only_sets_future<asio::detail::promise_handler<Parameters...>> = true;
+
+}  // namespace bound_handler_detail
 
 // Posts the call to the handler's associated executor, and counts as work of that executor until
 // then. The type of the executor is kept, because the executor of a future does more than run
@@ -52,6 +70,8 @@ class BoundHandler {
     };
     if constexpr (std::same_as<Executor, asio::any_io_executor>) {
       post_to(executor, std::move(call));
+    } else if constexpr (bound_handler_detail::only_sets_future<Handler>) {
+      asio::dispatch(executor, std::move(call));
     } else {
       asio::post(executor, std::move(call));
     }
@@ -112,7 +132,10 @@ inline constexpr bool has_own_executor =
 // `fallback` serves a handler without an executor of its own.
 template <class Result, class Handler>
 [[nodiscard]] auto bind_handler(Handler handler, const asio::any_io_executor& fallback) {
-  if constexpr (bound_handler_detail::may_only_dispatch<asio::associated_executor_t<Handler>>) {
+  using Executor = asio::associated_executor_t<Handler>;
+  if constexpr (bound_handler_detail::may_only_dispatch<Executor> ||
+                (bound_handler_detail::is_of_future<Executor> &&
+                 !bound_handler_detail::only_sets_future<Handler>)) {
     return bind_handler<Result>(
         bound_handler_detail::dispatching<Result>(std::move(handler), fallback), fallback);
   } else if constexpr (has_own_executor<Handler>) {
