@@ -51,7 +51,7 @@ void LogQueue::hold_thread() {
 
 void LogQueue::release_thread() {
   const Lock lock(mutex_);
-  --holds_;
+  if (holds_ > 0) --holds_;  // The child of a fork may release a hold of its parent.
   wake_.notify_one();
 }
 

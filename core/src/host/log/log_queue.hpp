@@ -20,6 +20,9 @@ class LogQueue : public std::enable_shared_from_this<LogQueue> {
   LogQueue(LogWriter writer, std::size_t bytes_max);
 
   void set_writer(LogWriter writer);
+  // Only the child of a fork calls this, before it uses the queue. It takes no lock, because a
+  // thread that the child lacks may hold that of `parent`.
+  void inherit_writer(const LogQueue& parent) { writer_ = parent.writer_; }
   void put(LogRecord record);
   // Whether the queue became empty within `patience`. If no thread can start, the caller writes.
   [[nodiscard]] bool flush(Duration patience);

@@ -11,6 +11,7 @@
 #include <synod/detail/log_thread.hpp>
 #include <synod/log.hpp>
 
+#include "base/per_process.hpp"
 #include "host/log/log_queue.hpp"
 
 namespace synod {
@@ -29,13 +30,18 @@ bool write_plain_record(const LogRecord& record) {
   return write_to_standard_error(line + "Z " + describe(record) + "\n");
 }
 
-// Never destroyed, because other threads and the destructors of static objects may still log.
+// The child of a fork keeps the writer, and leaves the waiting records to its parent.
+struct ProcessLog {
+  explicit ProcessLog(const ProcessLog* inherited) {
+    if (inherited != nullptr) queue->inherit_writer(*inherited->queue);
+  }
+  std::shared_ptr<LogQueue> queue = std::make_shared<LogQueue>(write_plain_record, 4u << 20);
+};
+
 LogQueue& process_log() {
-  static const auto* const kQueue = [] {
-    std::atexit([] { flush_log(std::chrono::seconds(1)); });
-    return new std::shared_ptr(std::make_shared<LogQueue>(write_plain_record, 4u << 20));
-  }();
-  return **kQueue;
+  static std::atomic_flag flushes_at_exit;
+  if (!flushes_at_exit.test_and_set()) std::atexit([] { flush_log(std::chrono::seconds(1)); });
+  return *per_process<ProcessLog>(::getpid()).queue;
 }
 
 // Removes what it has written from `rest`.

@@ -5,10 +5,11 @@
 
 #include <memory>
 #include <mutex>
-#include <utility>
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>
+
+#include "base/per_process.hpp"
 
 namespace synod {
 
@@ -20,17 +21,12 @@ template <class Kind>
   struct Present {
     std::mutex mutex;
     std::weak_ptr<Kind> object;
-    pid_t process = 0;
   };
-  static auto* const present = new Present();  // A node may start after the static objects' end.
-  const std::lock_guard lock(present->mutex);
-  // The child of a fork does not have its parent's threads.
-  if (const pid_t own = ::getpid(); std::exchange(present->process, own) != own) {
-    present->object.reset();
-  }
-  if (std::shared_ptr<Kind> running = present->object.lock()) return running;
+  auto& present = per_process<Present>(::getpid());
+  const std::lock_guard lock(present.mutex);
+  if (std::shared_ptr<Kind> running = present.object.lock()) return running;
   absl::StatusOr<std::shared_ptr<Kind>> made = make();
-  if (made.ok()) present->object = *made;
+  if (made.ok()) present.object = *made;
   return made;
 }
 
