@@ -80,9 +80,7 @@ std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::s
         return time_of_newest_file(directory, prefix, reader);
       });
   auto result = task.get_future();
-  absl::StatusOr<std::thread> started = posix::start_thread(std::move(task));
-  if (!started.ok()) return {};  // The caller asks again.
-  started->detach();
+  if (!posix::start_errand(std::move(task)).ok()) return {};  // The caller asks again.
   return result;
 }
 

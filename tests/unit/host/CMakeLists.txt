@@ -1,5 +1,5 @@
 synod_add_test(host_test LABEL unit
-  SOURCES asio_runtime_test.cpp communicator_contract_test.cpp event_reporter_test.cpp
+  SOURCES asio_runtime_test.cpp communicator_contract_test.cpp errand_test.cpp event_reporter_test.cpp
           in_process_communicator_test.cpp inbox_test.cpp job_pool_test.cpp backup_schedule_test.cpp log_test.cpp
           multicast/multicast_communicator_test.cpp multicast/multicast_parts_test.cpp wrappers_test.cpp
           tcp/listener_test.cpp tcp/tcp_communicator_test.cpp tcp/tcp_hostile_test.cpp tcp/tcp_parts_test.cpp

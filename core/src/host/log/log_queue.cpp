@@ -39,6 +39,7 @@ void LogQueue::put(LogRecord record) {
     bytes_ += bytes;
     records_.push_back(std::move(record));
   }
+  if (!has_news_) errand_ = posix::begin_errand();
   has_news_ = true;
   has_thread_ ? wake_.notify_one() : start_thread();
 }
@@ -79,6 +80,7 @@ void LogQueue::write_all(Lock& lock) {
     write(record, lock) ? report_drops(lock) : void(++dropped_);
   }
   has_news_ = false;
+  errand_.reset();
   emptied_.notify_all();
 }
 

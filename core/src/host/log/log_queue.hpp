@@ -10,6 +10,8 @@
 
 #include <synod/log.hpp>
 
+#include "host/posix/errand.hpp"
+
 namespace synod {
 
 // Hands records to the writer in order, on a thread that exists only while records wait or
@@ -53,6 +55,7 @@ class LogQueue : public std::enable_shared_from_this<LogQueue> {
   std::size_t holds_ = 0;
   bool has_news_ = false;  // Since the last write_all() ended.
   bool has_thread_ = false;
+  posix::Errand errand_;  // It is set while there is news.
 };
 
 }  // namespace synod

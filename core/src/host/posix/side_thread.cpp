@@ -15,6 +15,7 @@ struct SideThread::Shared {
   std::deque<Job> jobs;
   bool is_busy = false;
   bool is_stopping = false;
+  Errand errand;  // It is set if a job outlives the SideThread.
 };
 
 SideThread::SideThread() : shared_(std::make_shared<Shared>()) {}
@@ -24,6 +25,7 @@ SideThread::~SideThread() {
   std::unique_lock guard(shared_->mutex);
   shared_->is_stopping = true;
   const bool is_busy = shared_->is_busy;
+  if (is_busy) shared_->errand = begin_errand();
   guard.unlock();
   shared_->wake.notify_one();
   is_busy ? thread_.detach() : thread_.join();

@@ -1,10 +1,13 @@
 #include "host/shared/context_member.hpp"
 
+#include <chrono>
 #include <mutex>
 #include <set>
 
 #include <asio/execution/context.hpp>
 #include <asio/execution_context.hpp>
+
+#include "host/posix/errand.hpp"
 
 namespace synod {
 
@@ -13,6 +16,11 @@ class ContextMember::Members final : public asio::execution_context::service {
   static inline asio::execution_context::id id;
 
   explicit Members(asio::execution_context& context) : asio::execution_context::service(context) {}
+  // The end of the context is the first moment at which a wait holds up none of its handlers.
+  ~Members() override { posix::await_errands(kErrandPatience); }
+  Members(const Members&) = delete;
+  Members& operator=(const Members&) = delete;
+
   void add(ContextMember& member) {
     const std::lock_guard lock(mutex_);
     members_.insert(&member);
@@ -23,6 +31,8 @@ class ContextMember::Members final : public asio::execution_context::service {
   }
 
  private:
+  static constexpr std::chrono::milliseconds kErrandPatience{500};
+
   // One member may own others.
   void shutdown() override {
     while (!members_.empty()) {

@@ -7,7 +7,6 @@
 #include <memory>
 #include <string>
 #include <system_error>
-#include <thread>
 
 #include "base/add_once.hpp"
 #include "host/posix/start_thread.hpp"
@@ -56,16 +55,12 @@ absl::Status unanswered_lookup(const HostAndPort& where) {
 NameLookup::NameLookup(const HostAndPort& where) {
   const auto promise = std::make_shared<std::promise<Endpoints>>();
   answer_ = promise->get_future();
-  absl::StatusOr<std::thread> thread = posix::start_thread([promise, where] {
+  const absl::Status started = posix::start_errand([promise, where] {
     asio::error_code error;
     const auto found = look_up(where, error);
     promise->set_value(found.empty() ? Endpoints(failed_lookup(where, error.message())) : found);
   });
-  if (thread.ok()) {
-    thread->detach();
-  } else {
-    promise->set_value(failed_lookup(where, std::string(thread.status().message())));
-  }
+  if (!started.ok()) promise->set_value(failed_lookup(where, std::string(started.message())));
 }
 
 std::optional<Endpoints> NameLookup::take(Duration patience) {
