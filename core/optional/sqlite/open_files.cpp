@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/per_process.hpp"
 #include "database/file.hpp"
 
 namespace synod::detail {
@@ -21,10 +22,7 @@ std::size_t open_databases_max() {
 
 }  // namespace
 
-SqliteOpenFiles& SqliteOpenFiles::of_process() {
-  static auto* const files = new SqliteOpenFiles();  // Its thread may outlive the static objects.
-  return *files;
-}
+SqliteOpenFiles& SqliteOpenFiles::of_process() { return per_process<SqliteOpenFiles>(::getpid()); }
 
 void SqliteOpenFiles::enter(Member& member, const std::string& path) {
   const std::size_t count_max = open_databases_max();
@@ -37,8 +35,9 @@ void SqliteOpenFiles::enter(Member& member, const std::string& path) {
   }
   open_.insert(&member);
   if (open_.size() <= kKept || is_sweeping_) return;
+  if (sweeper_.joinable()) sweeper_.join();
   try {
-    std::thread([this] { sweep(); }).detach();
+    sweeper_ = std::thread([this] { sweep(); });
     is_sweeping_ = true;
   } catch (const std::system_error&) {
     return;  // The next database tries again.
@@ -54,6 +53,12 @@ void SqliteOpenFiles::forget(Member& member) {
   std::unique_lock lock(mutex_);
   open_.erase(&member);
   visit_ended_.wait(lock, [&] { return !visited_.contains(&member); });
+  if (!open_.empty() || !sweeper_.joinable()) return;
+  std::thread dismissed = std::move(sweeper_);
+  is_sweeping_ = false;
+  lock.unlock();
+  sweeper_dismissed_.notify_all();
+  dismissed.join();
 }
 
 void SqliteOpenFiles::close_down_to(std::size_t kept, Clock::time_point used_before,
@@ -77,17 +82,16 @@ void SqliteOpenFiles::close_down_to(std::size_t kept, Clock::time_point used_bef
 
 void SqliteOpenFiles::sweep() {
   std::unique_lock lock(mutex_);
-  while (open_.size() > kKept) {
-    lock.unlock();
-    std::this_thread::sleep_for(std::chrono::milliseconds(kIdleAfter) / 4);
-    lock.lock();
+  const auto is_dismissed = [this] { return sweeper_.get_id() != std::this_thread::get_id(); };
+  constexpr auto kPause = std::chrono::milliseconds(kIdleAfter) / 4;
+  while (open_.size() > kKept && !sweeper_dismissed_.wait_for(lock, kPause, is_dismissed)) {
     try {
       close_down_to(kKept, Clock::now() - kIdleAfter, lock);
     } catch (const std::bad_alloc&) {
       continue;
     }
   }
-  is_sweeping_ = false;
+  if (!is_dismissed()) is_sweeping_ = false;
 }
 
 }  // namespace synod::detail

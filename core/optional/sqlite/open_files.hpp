@@ -9,6 +9,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <thread>
 
 namespace synod::detail {
 
@@ -35,7 +36,7 @@ class SqliteOpenFiles {
   // Before `member` opens its files. Throws Unavailable if they do not fit, and no other closes.
   void enter(Member& member, const std::string& path);
   void leave(Member& member);
-  // The same, and no call of it is under way afterwards.
+  // The same, and no call of it is under way afterwards. The thread ends with the last member.
   void forget(Member& member);
 
  private:
@@ -48,6 +49,8 @@ class SqliteOpenFiles {
   std::condition_variable visit_ended_;
   std::set<Member*> open_;
   std::set<Member*> visited_;  // In try_to_close().
+  std::condition_variable sweeper_dismissed_;
+  std::thread sweeper_;
   bool is_sweeping_ = false;
 };
 
