@@ -14,6 +14,8 @@
 #include <thread>
 #include <vector>
 
+#include <synod/heap.hpp>
+
 #include "cluster/report.hpp"
 #include "cluster/systems.hpp"
 
@@ -296,6 +298,7 @@ int run_stopped_follower(const Options& options) {
 }  // namespace synod::bench
 
 int main(int count, char** words) {
+  synod::keep_heap_warm();
   const auto options = synod::bench::parse({words + 1, words + count});
   if (options.sustained > 0) return synod::bench::run_sustained(options);
   return options.stopped_follower > 0 ? synod::bench::run_stopped_follower(options)

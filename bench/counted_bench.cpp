@@ -21,6 +21,7 @@
 #include <asio/steady_timer.hpp>
 
 #include <synod/decorations/outcome_check.hpp>
+#include <synod/heap.hpp>
 #include <synod/node.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -239,6 +240,7 @@ bool run_cluster(CountPlan plan) {
 }  // namespace synod::bench
 
 int main(int argc, char** argv) {
+  synod::keep_heap_warm();
   std::vector<std::string> words(argv + 1, argv + argc);
   synod::bench::CountPlan plan;
   plan.checks_outcomes = std::erase(words, "--check-outcomes") > 0;

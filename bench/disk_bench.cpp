@@ -4,9 +4,12 @@
 #include <string>
 #include <vector>
 
+#include <synod/heap.hpp>
+
 #include "disk/roles.hpp"
 
 int main(int count, char** words) {
+  synod::keep_heap_warm();
   using namespace synod::bench;
   const std::map<std::string, int (*)(std::vector<std::string>)> roles = {
       {"node", run_bank_node},

@@ -35,6 +35,8 @@
 
 #include <absl/strings/numbers.h>
 
+#include <synod/heap.hpp>
+
 #include "groups/machines.hpp"
 
 namespace synod::bench {
@@ -389,6 +391,7 @@ bool is_part(const std::string& word) { return std::ranges::count(kParts, word) 
 }  // namespace synod::bench
 
 int main(int argc, char** argv) {
+  synod::keep_heap_warm();
   const std::vector<std::string> words(argv + 1, argv + argc);
   std::uint32_t groups = 0;
   double seconds = 1;

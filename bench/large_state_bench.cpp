@@ -14,6 +14,7 @@
 #include <asio/executor_work_guard.hpp>
 #include <asio/io_context.hpp>
 #include <asio/use_future.hpp>
+#include <synod/heap.hpp>
 #include <synod/node.hpp>
 
 #include "large_state/pages.hpp"
@@ -150,6 +151,7 @@ bool run(std::uint64_t megabytes, std::uint64_t seconds, const std::string& dire
 }  // namespace synod::bench
 
 int main(int count, char** words) {
+  synod::keep_heap_warm();
   const int megabytes = count == 4 ? std::atoi(words[1]) : 0;
   const int seconds = count == 4 ? std::atoi(words[2]) : 0;
   if (megabytes <= 0 || seconds < 10 || std::filesystem::exists(words[3])) {

@@ -14,6 +14,7 @@
 #include <asio/use_future.hpp>
 
 #include <synod/decorations/master_leases.hpp>
+#include <synod/heap.hpp>
 #include <synod/node.hpp>
 
 #include "cluster/blob.hpp"
@@ -145,6 +146,7 @@ void compare_appends(ThreeNodes& nodes) {
 }  // namespace synod::bench
 
 int main() {
+  synod::keep_heap_warm();
   using namespace synod;
   using namespace synod::bench;
   ThreeNodes leased(std::chrono::seconds(1));

@@ -19,7 +19,7 @@ HEADERS = {
         "client: client client_options client_port follow: feed node: feed_page host: destinations listener",
     "Watch and control a node":
         "node: node_status network_status base: stall text host: text_file client: status_line admin_port"
-        " monitor: monitor host: log tracer",
+        " monitor: monitor host: log tracer heap",
     "Secure a cluster": "tls: tls users authority tls_session",
     "Add decorations":
         "recommended: decorations/recommended delegation: decorations/delegation ensure_leadership:"

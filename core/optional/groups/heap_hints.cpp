@@ -2,6 +2,8 @@
 
 #include <memory>
 
+#include <synod/heap.hpp>
+
 #include "host/job_pool.hpp"
 #include "host/shared/warm_heap.hpp"
 
@@ -33,6 +35,7 @@ void HeapHints::note_node() {
 }
 
 void HeapHints::hint() {
+  keep_heap_warm();
   const std::span<std::byte> pages = ask_for_huge_pages(kHintBytes);
   if (made_ + kNodesPerHint <= expected_) fetch_(pages);
 }

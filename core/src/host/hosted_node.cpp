@@ -20,7 +20,6 @@
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/reactor.hpp"
-#include "host/shared/warm_heap.hpp"
 
 namespace synod {
 namespace {
@@ -109,7 +108,6 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
     return done(built);
   }
   phase_ = Phase::kRunning;
-  keep_heap_warm();
   // While another thread loads the storage, the context has nothing else to wait for.
   auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {

@@ -2,6 +2,8 @@
 #include <csignal>
 #include <iostream>
 
+#include <synod/heap.hpp>
+
 #include "broadcast/src/program.hpp"
 #include "common/exit_status.hpp"
 #include "common/lack.hpp"
@@ -37,6 +39,7 @@ int run_command(int count, char** words) {
 }  // namespace
 
 int main(int count, char** words) {
+  synod::keep_heap_warm();
   std::signal(SIGPIPE, SIG_IGN);
   return examples::reporting_lack("synod-abcast", [&] { return run_command(count, words); });
 }
