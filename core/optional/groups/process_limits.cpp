@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <locale>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -22,9 +23,10 @@ std::uint64_t databases_within(std::uint64_t limit, std::uint64_t each) {
 std::uint64_t soft_limit_on(std::string_view name) {
   std::ifstream limits("/proc/self/limits");
   for (std::string line; std::getline(limits, line);) {
-    std::uint64_t limit = 0;
-    if (line.starts_with(name) && std::istringstream(line.substr(name.size())) >> limit)
-      return limit;
+    if (!line.starts_with(name)) continue;
+    std::istringstream columns(line.substr(name.size()));
+    columns.imbue(std::locale::classic());  // Some locales take a space for a part of the number.
+    if (std::uint64_t limit = 0; columns >> limit) return limit;
   }
   return UINT64_MAX;
 }

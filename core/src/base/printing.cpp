@@ -1,6 +1,7 @@
 #include <synod/detail/printing.hpp>
 
 #include <algorithm>
+#include <locale>
 #include <ostream>
 #include <sstream>
 
@@ -47,6 +48,7 @@ namespace synod {
 // One insertion, so that the stream's width applies to the whole text, and its base to no number.
 std::ostream& operator<<(printing::AnyStream stream, printing::AnyValue value) {
   std::ostringstream text;
+  text.imbue(std::locale::classic());
   printing::Printer printer(text);
   value.print(printer, value.value);
   return stream.out << text.str();
