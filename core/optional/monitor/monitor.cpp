@@ -10,6 +10,7 @@
 #include <synod/status_line.hpp>
 
 #include "host/shared/reactor.hpp"
+#include "host/tcp/socket_error.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "monitor/http_server.hpp"
 #include "monitor/page.hpp"
@@ -153,7 +154,7 @@ absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string
     return failed(std::string(opened.message()));
   tcp_detail::TcpAcceptor acceptor(Strand(node->executor()));
   if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
-    return failed(tcp_detail::with_advice(error.message()));
+    return failed(tcp_detail::with_advice(tcp_detail::socket_failure(error)));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
   const auto monitor =
       std::make_shared<Monitor>(node, acceptor.release(), std::move(own), std::move(supplement));

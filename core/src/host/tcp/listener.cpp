@@ -15,6 +15,7 @@
 
 #include <synod/destinations.hpp>
 
+#include "host/tcp/socket_error.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
 
@@ -41,7 +42,7 @@ absl::Status take_address(const std::string& address,
   const auto where = tcp_detail::parse_address(without_needless_brackets(address));
   if (!where.has_value()) return absl::InvalidArgumentError("it is not of the form HOST:PORT");
   const asio::error_code error = tcp_detail::listen_at(*where, acceptor);
-  return error ? absl::UnavailableError(error.message()) : absl::OkStatus();
+  return error ? tcp_detail::socket_failure(error) : absl::OkStatus();
 }
 
 // Whether `path` is a socket at which no process listens.

@@ -10,6 +10,7 @@
 
 #include "base/add_once.hpp"
 #include "host/posix/start_thread.hpp"
+#include "host/tcp/socket_error.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -20,8 +21,12 @@ class LookupCategory final : public std::error_category {
   [[nodiscard]] std::string message(int error) const override { return ::gai_strerror(error); }
 };
 
+std::string cannot_look_up(const HostAndPort& where) {
+  return "cannot look up \"" + where.host + "\": ";
+}
+
 absl::Status failed_lookup(const HostAndPort& where, const std::string& why) {
-  return absl::UnavailableError("cannot look up \"" + where.host + "\": " + why);
+  return absl::UnavailableError(cannot_look_up(where) + why);
 }
 
 }  // namespace
@@ -58,7 +63,8 @@ NameLookup::NameLookup(const HostAndPort& where) {
   const absl::Status started = posix::start_errand([promise, where] {
     asio::error_code error;
     const auto found = look_up(where, error);
-    promise->set_value(found.empty() ? Endpoints(failed_lookup(where, error.message())) : found);
+    promise->set_value(found.empty() ? Endpoints(socket_failure(error, cannot_look_up(where)))
+                                     : found);
   });
   if (!started.ok()) promise->set_value(failed_lookup(where, std::string(started.message())));
 }

@@ -47,8 +47,8 @@ std::string leads_to_loopback(const std::string& name, const asio::ip::tcp::endp
 
 absl::Status naming_the_port(const std::string& address, const absl::Status& status) {
   if (status.ok()) return status;
-  std::string why = with_advice(std::string(status.message()));
-  if (is_foreign_address(why)) {
+  std::string why = with_advice(status);
+  if (is_foreign_address(status)) {
     why +=
         ". No interface of this machine has that address. If the others reach the node through NAT "
         "or a published port, set --listen (TcpOptions::listen), for example to 0.0.0.0" +
@@ -98,7 +98,7 @@ absl::Status NodePort::listen_by_name(const HostAndPort& where, Duration patienc
   absl::Status status = listen_at_one_of(*found);
   if (status.ok() && is_local) loopback_name_ = where.host;
   if (status.ok() && !is_local) name_ = where;
-  if (!is_foreign_address(std::string(status.message()))) return status;
+  if (!is_foreign_address(status)) return status;
   return listen_everywhere(where.port, '"' + where.host + "\" leads to " +
                                            found->front().address().to_string() +
                                            ", which no interface of this machine has");
@@ -108,7 +108,7 @@ absl::Status NodePort::listen_at_one_of(const std::vector<asio::ip::tcp::endpoin
   absl::Status status;
   for (const asio::ip::tcp::endpoint& endpoint : endpoints) {
     status = listener_.listen(text_of(endpoint));
-    if (!is_foreign_address(std::string(status.message()))) break;
+    if (!is_foreign_address(status)) break;
   }
   return status;
 }

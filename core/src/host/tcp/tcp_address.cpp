@@ -15,6 +15,7 @@
 #include <synod/text.hpp>
 
 #include "host/tcp/name_lookup.hpp"
+#include "host/tcp/socket_error.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -92,13 +93,17 @@ std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
   return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
 }
 
-bool is_foreign_address(std::string_view reason) {
-  return reason == std::generic_category().message(EADDRNOTAVAIL) ||
-         reason == std::generic_category().message(EAFNOSUPPORT);
+bool is_foreign_address(const absl::Status& failure) {
+  return has_error_number(failure, EADDRNOTAVAIL) || has_error_number(failure, EAFNOSUPPORT);
 }
 
 std::string with_advice(const std::string& reason) {
-  if (reason != asio::error_code(asio::error::address_in_use).message()) return reason;
+  const absl::Status in_use = socket_failure(asio::error::address_in_use);
+  return reason == in_use.message() ? with_advice(in_use) : reason;
+}
+
+std::string with_advice(const absl::Status& failure) {
+  if (!has_error_number(failure, EADDRINUSE)) return std::string(failure.message());
   return "the address is in use: stop the process that uses it. If a node of this process used it, "
          "await async_shut_down() first";
 }
@@ -108,7 +113,7 @@ asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
   asio::error_code error;
   for (const asio::ip::tcp::endpoint& endpoint : places_to_listen(where, error)) {
     error = listen_at_endpoint(endpoint, acceptor);
-    if (!is_foreign_address(error.message())) break;
+    if (!error || !is_foreign_address(socket_failure(error))) break;
   }
   return error;
 }

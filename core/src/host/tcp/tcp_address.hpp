@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include <absl/status/status.h>
 #include <asio/basic_socket_acceptor.hpp>
 #include <asio/ip/tcp.hpp>
 #include <synod/asio_runtime.hpp>
@@ -33,8 +34,9 @@ using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 template <class Acceptor>
 [[nodiscard]] asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor);
 // Whether the system's reason why a port cannot listen is that this machine lacks the address.
-[[nodiscard]] bool is_foreign_address(std::string_view reason);
+[[nodiscard]] bool is_foreign_address(const absl::Status& failure);
 // Adds advice to the system's reason why a port of a node cannot listen.
+[[nodiscard]] std::string with_advice(const absl::Status& failure);
 [[nodiscard]] std::string with_advice(const std::string& reason);
 
 }  // namespace synod::tcp_detail

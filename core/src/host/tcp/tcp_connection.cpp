@@ -12,6 +12,8 @@
 #include <cerrno>
 #include <utility>
 
+#include "host/tcp/socket_error.hpp"
+
 namespace synod::tcp_detail {
 namespace {
 
@@ -51,7 +53,10 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
 void TcpConnection::on_dialled(asio::error_code error) {
   if (owner_ == nullptr) return;
   if (!error) error = prepare_socket();
-  if (error) return end_because(error.message());
+  if (error) {
+    lacked_descriptor_ = has_error_number(socket_failure(error), EMFILE);
+    return end_because(error.message());
+  }
   end_after(options_.handshake_timeout);
   secure();
 }

@@ -81,6 +81,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] bool has_parts() const { return has_parts_; }
   // Why it ended, in the system's words if possible. Empty if a side simply closed it.
   [[nodiscard]] const std::string& failure() const { return failure_; }
+  // Whether the dial failed because the process has too many open files.
+  [[nodiscard]] bool lacked_descriptor() const { return lacked_descriptor_; }
   // The bytes that arrived since the last call.
   [[nodiscard]] std::uint64_t take_bytes_received() { return std::exchange(bytes_received_, 0); }
   // Whether the peer has closed the connection, even if no read has reported that yet.
@@ -123,6 +125,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   NodeId expected_;
   asio::ip::tcp::endpoint endpoint_;
   std::string failure_;
+  bool lacked_descriptor_ = false;
 
   Hello peer_;
   std::array<std::byte, kHelloBytes> hello_ = {};

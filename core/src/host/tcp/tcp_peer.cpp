@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <system_error>
 #include <utility>
 
-#include <absl/strings/match.h>
 #include <absl/strings/str_join.h>
 
+#include "host/tcp/socket_error.hpp"
 #include "node/shared/descriptors.hpp"
 #include "protocol/values/lineage.hpp"
 
@@ -177,7 +176,8 @@ void TcpPeer::lost(TcpConnection& connection) {
   if (dialling_.get() == &connection) {
     dialling_ = nullptr;
     doubted_ = false;
-    count_failure(connection.failure().empty() ? "it closed the connection" : connection.failure());
+    count_failure(connection.failure().empty() ? "it closed the connection" : connection.failure(),
+                  connection.lacked_descriptor());
   } else if (connection_.get() == &connection) {
     connection_ = nullptr;
     may_be_gone_ = true;
@@ -195,9 +195,10 @@ void TcpPeer::lost(TcpConnection& connection) {
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) at_once ? dial() : dial_later();
 }
 
-void TcpPeer::count_failure(const std::string& cause) {
+void TcpPeer::count_failure(const std::string& cause, bool lacked_descriptor) {
   ++failures_;
   if (is_lap_over_) causes_.clear();
+  lacked_descriptor_ = lacked_descriptor || (lacked_descriptor_ && !is_lap_over_);
   const bool is_plain = addresses_.size() == 1 && destinations_.text() == addresses_.front();
   causes_.push_back(is_plain ? cause : destinations_.text() + ": " + cause);
   is_lap_over_ = destinations_.pass();
@@ -222,8 +223,7 @@ void TcpPeer::complain() {
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
   text += ": " + absl::StrJoin(causes_, "; ");
-  if (absl::StrContains(text, std::generic_category().message(EMFILE)))
-    return shared_->warn(std::string(lack_of_descriptors(text).message()));
+  if (lacked_descriptor_) return shared_->warn(std::string(lack_of_descriptors(text).message()));
   shared_->warn(text +
                 ". Start it if it is down. Otherwise check the network, or correct its address in "
                 "the replicated state, or in this node's "
@@ -269,7 +269,7 @@ void TcpPeer::dial() {
   const std::optional<absl::StatusOr<Endpoint>> next = destinations_.current();
   if (!next.has_value()) return dial_after(Destinations::kPause);
   if (!next->ok()) {
-    count_failure(std::string(next->status().message()));
+    count_failure(std::string(next->status().message()), has_error_number(next->status(), EMFILE));
     return dial_later();
   }
   shared_->dials(id_, **next);

@@ -91,7 +91,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   // Warns the operator once if the peer stays unreachable.
   void complain();
   // Reports the peer as gone, once, if its connection had ended and each address has failed since.
-  void count_failure(const std::string& cause);
+  void count_failure(const std::string& cause, bool lacked_descriptor);
   void forget_failures(const std::optional<Endpoint>& worked = std::nullopt);
   void dial_later();
   void dial_after(Duration pause);
@@ -116,6 +116,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   unsigned laps_ = 0;          // In which all addresses failed; since then too.
   bool is_lap_over_ = true;
   std::vector<std::string> causes_;  // Of the failures in the last lap.
+  bool lacked_descriptor_ = false;   // A dial of the last lap found too many open files.
   bool complained_ = false;
   bool may_be_gone_ = false;         // The connection ended, and that is not reported yet.
   bool stranger_ = false;            // The last dial reached the wrong node.
