@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "journal/migration_advice.hpp"
+#include "journal/reading/other_cluster.hpp"
 #include "journal/reuse/sectors.hpp"
 
 namespace synod::journal_format {
@@ -30,7 +31,7 @@ absl::Status check_owner(std::string_view file, std::span<const std::byte> heade
                                          ", but this is " + describe(owner) +
                                          ": start each of them with its own directory");
   }
-  return absl::FailedPreconditionError(
+  return other_cluster_error(
       "the directory belongs to a cluster with another name than this node was started with: "
       "start " +
       describe(owner) + " with the name with which the cluster was founded. Empty the directory " +

@@ -6,7 +6,6 @@
 #include <utility>
 #include <variant>
 
-#include <absl/strings/match.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
@@ -15,6 +14,7 @@
 #include "groups/journal/history.hpp"
 #include "groups/journal/replay.hpp"
 #include "groups/journal/shared_log.hpp"
+#include "journal/reading/other_cluster.hpp"
 #include "journal/set_aside.hpp"
 
 namespace synod::groups::shared_format {
@@ -28,7 +28,7 @@ SharedJournalOptions with_shared_owner(SharedJournalOptions options) {
 }
 
 absl::Status explain_refusal(const absl::Status& status) {
-  if (!absl::StrContains(status.message(), "a cluster with another name")) return status;
+  if (!journal_format::is_other_cluster_error(status)) return status;
   return {status.code(), absl::StrCat(status.message(),
                                       ". Or it is the directory of a node without groups, which a "
                                       "shared journal cannot use")};
