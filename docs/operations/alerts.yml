@@ -17,11 +17,12 @@ groups:
           summary: The node's thread is blocked. Look for a call of the state that does not return.
 
       - alert: SynodProgramHangs
-        expr: synod_stall_timestamp_seconds > 0
+        # The cause can change during one stall, and an alert whose labels change begins anew.
+        expr: max without (cause) (synod_stall_timestamp_seconds) > 0
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: The program's code keeps a thread ({{ $labels.place }} {{ $labels.round }}, {{ $labels.cause }}). `synod status` says what to do.
+          summary: The program's code keeps a thread ({{ $labels.place }} {{ $labels.round }}). `synod status` says why, and what to do.
 
       - alert: SynodEntryFails
         expr: synod_failed_round > 0

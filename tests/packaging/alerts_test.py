@@ -88,6 +88,16 @@ class Alerts(unittest.TestCase):
         promtool("test", {"rule_files": [str(RULES)],
                           "tests": [case_of(alert, fires) for alert in CASES for fires in (False, True)]})
 
+    def test_one_stall_keeps_its_alert_while_its_cause_changes(self):
+        name = 'synod_stall_timestamp_seconds{place="apply",round="7",cause="%s"}'
+        series = [{"series": name % "computes", "values": " ".join(["60 stale"] * 6)},
+                  {"series": name % "sleeps", "values": " ".join(["stale 60"] * 6)}]
+        looks = [{"expr": 'count by (alertname, round) (ALERTS{alertstate="firing"})', "eval_time": f"{seconds}s",
+                  "exp_samples": [{"labels": '{alertname="SynodProgramHangs",round="7"}', "value": 1}]}
+                 for seconds in range(20, 120, 10)]
+        promtool("test", {"rule_files": [str(RULES)], "evaluation_interval": "10s",
+                          "tests": [{"interval": "10s", "input_series": series, "promql_expr_test": looks}]})
+
     def test_the_queries_of_the_dashboard_parse(self):
         rules = [{"record": f"query{i}", "expr": query.replace("$__rate_interval", "1m")} for i, query in enumerate(QUERIES)]
         promtool("check", {"groups": [{"name": "dashboard", "rules": rules}]})
