@@ -1,5 +1,6 @@
 synod_add_test(simulation_test LABEL simulation
   SOURCES
+    check_crash_test.cpp
     check_progress_test.cpp
     check_test.cpp
     check_voter_test.cpp

@@ -4,6 +4,7 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <string>
 #include <utility>
@@ -35,7 +36,7 @@ Transfer any_transfer(Prng& prng) {
   return {static_cast<std::int64_t>(prng.below(3)), static_cast<std::int64_t>(prng.below(3))};
 }
 
-enum class Bug : std::uint8_t { kNone, kWritesOutside, kRandom, kLosesMoney };
+enum class Bug : std::uint8_t { kNone, kWritesOutside, kRandom, kLosesMoney, kAborts };
 
 // Counts in a second file, through a connection of its own.
 std::int64_t next_number_beside(Sqlite& db) {
@@ -64,6 +65,7 @@ struct Bank {
     db.execute("INSERT INTO accounts VALUES (0, 100), (1, 100), (2, 100)");
   }
   Outcome apply(const ApplyContext&, const Transfer& transfer, Sqlite& db) {
+    if (bug == Bug::kAborts && transfer.from == 2 && transfer.to == 1) std::abort();
     const char* const add = "UPDATE accounts SET cents = cents + ? WHERE id = ?";
     db.execute(add, bug == Bug::kLosesMoney && transfers == 9 ? -2 : -1, transfer.from);
     db.execute(add, 1, transfer.to);
@@ -111,6 +113,10 @@ CheckOptions<Bank> bank(Bug bug, bool allow_nondeterminism = false) {
 
 std::string found_by(const CheckResult& result) {
   return result.ok() ? result.text() : result.violations.front();
+}
+
+TEST(CheckOnDiskCrashTest, TheSeedAndTheEntryAreNamed) {
+  EXPECT_DEATH((void)check(bank(Bug::kAborts)), "seed 7 crashed in apply.. of r[0-9]+ .2 pays 1.");
 }
 
 TEST(CheckOnDisk, ARightStatePasses) {

@@ -12,6 +12,7 @@
 #include <synod/simulation/diagram.hpp>
 
 #include "simulation/check/check_progress.hpp"
+#include "simulation/check/crash_report.hpp"
 
 namespace synod::simulation {
 namespace {
@@ -106,6 +107,7 @@ class SeedLoop {
                                     << Prng(options_.seed).below(kSnapshotDoublings + 1);
     options_.observer = &observer;
     g_replay = replay_command(options_.seed, where_);
+    crash_report_.begin_seed(options_.seed, g_replay, observer);
     return simulate(options_);
   }
 
@@ -172,8 +174,9 @@ class SeedLoop {
 
   // A clock that ticks in seconds may stand still for a whole seed. By now it has moved.
   void replay_much_later(std::uint64_t seed, StateObserver* oldest) {
-    const std::optional<std::string> complaint =
-        oldest != nullptr ? oldest->replay_log() : std::nullopt;
+    if (oldest == nullptr) return;
+    crash_report_.begin_seed(seed, replay_command(seed, where_), *oldest);
+    const std::optional<std::string> complaint = oldest->replay_log();
     if (complaint) fail(*complaint + "; this log was replayed after all seeds", seed);
   }
 
@@ -181,6 +184,7 @@ class SeedLoop {
   const MakeStateObserver& make_observer_;
   std::source_location where_;
   CheckResult result_;
+  CrashReport crash_report_;
 };
 
 }  // namespace

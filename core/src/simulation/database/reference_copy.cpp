@@ -4,6 +4,7 @@
 
 #include <synod/detail/state_adapter.hpp>
 #include <synod/hash.hpp>
+#include <synod/simulation/detail/applying.hpp>
 
 #include "disk/tasks.hpp"
 #include "protocol/log/learner.hpp"
@@ -122,6 +123,7 @@ absl::Status ReferenceCopy::change(Copy& copy, RoundNum round, Result& result) {
 std::optional<std::string> ReferenceCopy::attempt(Copy& copy, const StoreStep& step,
                                                   StateVersion first) {
   if (step.round != RoundNum(0)) {
+    const Applying applying(step.round, step.entry);
     const std::optional<ApplyResult> result = disk::take_step(*copy.state, *copy.database, step);
     return result.has_value() ? std::optional(result->reason) : std::nullopt;
   }

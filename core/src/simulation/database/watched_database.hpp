@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 
+#include "simulation/check/crash_report.hpp"
 #include "simulation/database/reference_copy.hpp"
 #include "simulation/database/simulated_database.hpp"
 
@@ -58,8 +59,12 @@ class WatchedDatabase final : public Database {
   void set_format(std::uint8_t format) override { database_->set_format(format); }
   void begin_entry(RoundNum round, bool is_migration) override {
     database_->begin_entry(round, is_migration);
+    CrashReport::enter_apply(round);
   }
-  bool end_entry() override { return database_->end_entry(); }
+  bool end_entry() override {
+    CrashReport::leave_apply();
+    return database_->end_entry();
+  }
 
  private:
   class View;

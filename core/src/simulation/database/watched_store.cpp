@@ -3,6 +3,7 @@
 #include <string>
 #include <variant>
 
+#include "simulation/check/crash_report.hpp"
 #include "simulation/feed/feed_checker.hpp"
 
 namespace synod::simulation {
@@ -113,6 +114,7 @@ void WatchedStore::check_mark(RoundNum mark) {
 
 void WatchedStore::prepare(std::vector<StoreStep> steps) {
   for (const auto& [round, entry, skipped, wants_digest] : steps) {
+    CrashReport::name_entry(round, entry);
     if (!held_.contains({round, fingerprint(entry)})) {
       report("gives its database r" + to_string(round) + " before its journal holds that");
     }

@@ -11,6 +11,7 @@
 
 #include <synod/detail/state_adapter.hpp>
 #include <synod/prng.hpp>
+#include <synod/simulation/detail/applying.hpp>
 #include <synod/simulation/detail/machine_noise.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
@@ -67,7 +68,10 @@ class ProbedState final : public StateMachine {
   ApplyResult apply(RoundNum round, const Entry& entry) override {
     noise_.stir();
     outcome_.reset();
-    ApplyResult result = adapter_.apply(round, entry);
+    ApplyResult result = [&] {
+      const Applying applying(round, entry);
+      return adapter_.apply(round, entry);
+    }();
     if (result.ejected) {
       watcher_.on_ejected(*this, round, entry, result.reason);
     } else {

@@ -19,6 +19,7 @@
 
 #include <synod/hash.hpp>
 #include <synod/simulation/check_options.hpp>
+#include <synod/simulation/detail/applying.hpp>
 #include <synod/simulation/detail/check_seeds.hpp>
 #include <synod/simulation/detail/checked_entries.hpp>
 #include <synod/simulation/detail/client_history.hpp>
@@ -263,6 +264,7 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     } else if (settled.skipped) {
       probe.copy->skip(round, settled.entry, *settled.skipped);
     } else {
+      const Applying applying(round, settled.entry);
       probe.copy->apply(round, settled.entry);
     }
     const std::optional<CopyDifference> found = probe.copy->difference(
@@ -375,6 +377,7 @@ std::optional<std::string> Rehearsal<S>::replay_log() {
     if (settled.skipped) {
       replay.skip(round, settled.entry, *settled.skipped);
     } else {
+      const Applying applying(round, settled.entry);
       (void)replay.apply(round, settled.entry);
     }
     if (replay.state() == nullptr)
