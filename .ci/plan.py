@@ -88,6 +88,7 @@ STEPS = {
     "tsan": Step(5, "build-tsan"),
     # Packages, and other ways to build.
     "packaging": Step(20, "build-library"),
+    "guest": Step(0.7, "build-examples"),
     "headers": build(8),
     "syntax": build(3),
     "subsets": Step(12, "build-library"),
@@ -127,6 +128,7 @@ PIECES = {
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
     "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
                                                 " tests/toolchains"),
+    "guest": Group("guest", f"tests/guest core/src/host core/src/client {headers('detail/bound_handler')}"),
     "long-core": Group("long-core tutorial", "docs/tutorial.md tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),

@@ -225,6 +225,12 @@ step_tsan() { test_folders tsan "tests/unit/host ${threaded_groups[*]} tests/int
 
 step_packaging() { ./tests/packaging/run; }
 
+# Nodes and clients after a fork, in a module of Python, with hidden visibility, and in other locales.
+step_guest() (
+  . core/cmake/install-packages.sh
+  synod_install_packages locales && python3 -B tests/guest/guest_test.py build/released-prefix
+)
+
 # Each public header compiles by itself.
 step_headers() { build_in build/headers dev synod_headers; }
 
