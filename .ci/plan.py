@@ -95,7 +95,7 @@ STEPS = {
     # Before a release.
     **{name: Step(0, "build-library") for name in (
         "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "neighbour", "store-upgrade")},
-    **{name: Step(0) for name in ("long-fuzz", "newest", "sources", "ports", "packaging-lto")},
+    **{name: Step(0) for name in ("long-fuzz", "newest", "libcxx", "sources", "ports", "packaging-lto")},
 }
 
 # The default run also has the steps of the PARTS that have changed.
@@ -153,7 +153,7 @@ PIECES = {
 }
 
 # What `release` runs after the default run and all pieces.
-RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest aarch64 sources ports applications neighbour"
+RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest libcxx aarch64 sources ports applications neighbour"
            " store-upgrade packaging-lto")
 
 

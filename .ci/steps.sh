@@ -287,6 +287,9 @@ step_long_fuzz() {
 # The newest g++ and libraries build it through FetchContent, and the quick tests pass.
 step_newest() { tests/toolchains/run newest; }
 
+# The library and its unit tests with clang and libc++.
+step_libcxx() { tests/toolchains/run libcxx; }
+
 # The unit tests and some seeds on another processor, under qemu-user.
 step_aarch64() { tests/toolchains/run aarch64 build/dev/bin/synod-simulate; }
 
