@@ -76,6 +76,9 @@ struct ReplicaOptions : Tuning {
   std::optional<EntryHold> hold = std::nullopt;  // For an entry that has killed earlier processes.
   bool hashes_outcomes = false;                  // Whether to set Applied::outcome_hash.
   std::string command = "synod";  // In messages, what comes before an admin command's words.
+  // Whether the node is a group's. It then shares its directory and its process with other groups,
+  // which no advice may put at risk, and its list of nodes is from the catalog.
+  bool is_one_of_many = false;
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.

@@ -132,6 +132,7 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.found_by_quorum = options.found_by_quorum;
   replica.founding_delay = options.founding_delay;
   replica.doubt = options.doubt;
+  replica.is_one_of_many = options.watch.group.has_value();
   replica.seed = system_seed();
   replica.limits = options.limits;
   if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;

@@ -7,7 +7,6 @@
 #include <synod/probe.hpp>
 
 #include "protocol/shared/list_of_nodes.hpp"
-#include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
@@ -174,7 +173,7 @@ std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,
 
 std::string Doubts::explain(const Wait& wait) const {
   const std::string unsure = list_of_nodes(wait.unsure, " and ");
-  const bool is_group = is_one_of_many(shared_.options);
+  const bool is_group = shared_.options.is_one_of_many;
   const std::string recover =
       is_group ? "run `synod groups recover` (docs/how-to/groups-backups.md)"
                : "stop all nodes, and run `synod recover` with all their directories "

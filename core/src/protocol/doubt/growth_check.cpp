@@ -6,7 +6,6 @@
 
 #include "base/add_once.hpp"
 #include "protocol/shared/list_of_nodes.hpp"
-#include "protocol/shared/one_of_many.hpp"
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
@@ -78,7 +77,7 @@ std::vector<NodeId> GrowthCheck::listed() {
 // catalog, which is up to date, and names only this machine after a restore.
 bool GrowthCheck::needs_answer_of(NodeId node) const {
   if (electorates_.was_dismissed(node)) return false;
-  if (is_one_of_many(shared_.options) && state_.may_change_members()) return true;
+  if (shared_.options.is_one_of_many && state_.may_change_members()) return true;
   const GenesisMap& genesis = *electorates_.genesis();
   if (!genesis.survivor.has_value()) return true;
   const bool has_ever_voted = acceptor_.promised() != CoordNum();
@@ -134,7 +133,7 @@ std::string GrowthCheck::explain(const std::vector<NodeId>& awaited) const {
       " answered. Start the missing nodes; an empty directory will do for one that has never "
       "joined. A node that has set files aside does not answer, because those may hold later "
       "entries. ";
-  if (is_one_of_many(shared_.options)) {
+  if (shared_.options.is_one_of_many) {
     return wait +
            "If a machine is gone for good, run `synod groups recover` here "
            "(docs/how-to/groups-backups.md)";

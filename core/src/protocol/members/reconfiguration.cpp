@@ -6,7 +6,6 @@
 #include <synod/probe.hpp>
 
 #include "protocol/shared/list_of_nodes.hpp"
-#include "protocol/shared/one_of_many.hpp"
 
 namespace synod::protocol {
 
@@ -27,7 +26,7 @@ std::string Reconfiguration::objection() const {
   const std::string silent = silent_among(electorates_.missing());
   if (!silent.empty() && electorates_.genesis()->survivor.has_value() &&
       electorates_.newest()->members().size() == 1) {
-    if (is_one_of_many(shared_.options)) {
+    if (shared_.options.is_one_of_many) {
       return "this recovered group keeps new entries on one disk only, until all members run. "
              "Start the machine of " +
              silent;

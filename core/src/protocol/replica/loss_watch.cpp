@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "protocol/shared/one_of_many.hpp"
-
 namespace synod::protocol {
 
 namespace {
@@ -20,7 +18,7 @@ constexpr const char* kAdviceForAGroup =
 }  // namespace
 
 std::string LossWatch::advice() const {
-  if (is_one_of_many(shared_.options)) return kAdviceForAGroup;
+  if (shared_.options.is_one_of_many) return kAdviceForAGroup;
   return "the cluster has stopped: so many members have lost their journals that the others cannot "
          "form a quorum. Delete nothing: only the journals may hold the last acknowledged entries. "
          "If a member runs with a wrong, an older or an empty directory, restart it with the "

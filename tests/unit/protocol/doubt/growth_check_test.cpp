@@ -114,7 +114,7 @@ TEST_F(GrowthCheckTest, ALaterStartWaitsForTheNodesThatWereNotGivenUp) {
 }
 
 TEST_F(GrowthCheckTest, AGroupWaitsForTheMachinesOfTheCatalogEvenAtItsFirstStart) {
-  options_.command = "synod --group 7";
+  options_.is_one_of_many = true;
   restore();
   EXPECT_THAT(after_silence(), HasSubstr("until node 2 and node 3 have answered"));
 }

@@ -310,8 +310,8 @@ RunnerOptions SimulatedMachine::options_of(const NodeRecipe& recipe) {
   replica.found = Found::kOnCommand;
   replica.found_alone = recipe.founders.members.size() == 1;
   replica.founding_delay = Duration::zero();
-  // By this a replica knows that its list is from the catalog.
-  if (recipe.group != GroupId(0))
+  replica.is_one_of_many = recipe.group != GroupId(0);
+  if (replica.is_one_of_many)
     replica.command = "synod --group " + std::to_string(recipe.group.value());
   replica.seed = site_.prng.next();
   replica.limits = site_.limits;
