@@ -16,16 +16,6 @@ bool may_pass(const absl::Status& failure) {
          absl::IsUnknown(failure) || absl::IsDeadlineExceeded(failure);
 }
 
-// Founding::contradiction() advises the operator of a single node.
-absl::Status in_words_for_group(const absl::Status& failure) {
-  if (failure.message().find("but the node was started with cluster id") == std::string::npos)
-    return failure;
-  return {failure.code(),
-          "its copy here has another history than the catalog records, probably because the volume "
-          "was rolled back to before a recovery. Use `synod groups move`, or start this machine "
-          "with an empty directory"};
-}
-
 NodeSummary summary_of(const NodeStatus& status, std::uint64_t held_bytes) {
   return {
       .leader = status.leader.id(),
@@ -110,7 +100,7 @@ void LocalGroup::start(const Catalog& catalog, const GroupRecord& record) {
   life_.node->wait_stopped(back_to(&LocalGroup::on_stopped));
 }
 
-void LocalGroup::on_stopped(const absl::Status& reason) { fail(in_words_for_group(reason)); }
+void LocalGroup::on_stopped(const absl::Status& reason) { fail(reason); }
 
 void LocalGroup::on_started(const absl::Status& status) {
   if (!status.ok()) return on_stopped(status);

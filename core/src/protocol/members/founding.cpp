@@ -111,6 +111,11 @@ std::string Founding::contradiction() const {
   if (map_.has_value() && wanted != ClusterId()) {
     const ClusterId found = identity_of(shared_.options.cluster, *map_);
     if (found == wanted) return {};
+    if (shared_.options.is_one_of_many) {
+      return "its copy here has another history than the catalog records, probably because the "
+             "volume was rolled back to before a recovery. Use `synod groups move`, or start this "
+             "machine with an empty directory";
+    }
     return "this node's directory belongs to cluster " + to_string(found) +
            ", but the node was started with cluster id " + to_string(wanted) +
            ": correct the cluster id, or start the node with its directory for cluster " +

@@ -221,6 +221,19 @@ TEST_F(FoundingTest, OptionsMayDifferOnlyWhereNothingWasAccepted) {
   EXPECT_EQ(again.contradiction(), "") << "the cluster is what was founded";
 }
 
+TEST_F(FoundingTest, TheAdviceOnAnotherClusterIdFitsANodeOrAGroup) {
+  for (const bool is_group : {false, true}) {
+    ReplicaOptions options = options_of(1, cluster_of({1, 2, 3}));
+    options.cluster_id = ClusterId(77);
+    options.is_one_of_many = is_group;
+    Shared shared(options);
+    Founding again(shared);
+    again.restore(GenesisRecord{map_});
+    const char* const advice = is_group ? "synod groups move" : "correct the cluster id";
+    EXPECT_NE(again.contradiction().find(advice), std::string::npos);
+  }
+}
+
 TEST(FoundingJoiner, NeverVotesAndFindsTheCluster) {
   Parts parts;
   parts.shared.options.founders = {};
