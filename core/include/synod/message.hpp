@@ -267,6 +267,7 @@ struct PeerReport {
   // Asks the leader to append at most this many bytes a second (ADR 33); 0: no limit.
   std::uint64_t rate_max = 0;
   // The sender may campaign, and quorums of both phases have lately echoed its beats.
+  // A passive sender cannot win, and says here instead whether it has files set aside.
   bool could_win = false;
   Duration write_time = Duration::zero();  // As ReplicaStatus::write_time.
   // The sender will never again read by a lease at this counter or a lower one.
