@@ -37,7 +37,8 @@ std::optional<BackupSchedule::Time> time_of_newest_file(const std::string& direc
     if (is_candidate && is_complete_backup(file->path(), reader)) newest = written;
   }
   if (!newest.has_value()) return std::nullopt;
-  return std::chrono::file_clock::to_sys(*newest);
+  return std::chrono::time_point_cast<BackupSchedule::Time::duration>(
+      std::chrono::file_clock::to_sys(*newest));
 }
 
 }  // namespace
