@@ -65,9 +65,9 @@ class Guest(unittest.TestCase):
         locales = self.enterContext(tempfile.TemporaryDirectory())
         subprocess.run(["localedef", "-i", name, "-f", encoding, f"{locales}/{name}"], check=True)
         output = self.play(PROGRAM, "locale", LOCPATH=locales, LC_ALL=name)
-        self.assertRegex(output, "1234.*5678")
+        self.assertRegex(output, r"\b5678\b")
         metrics = [line for line in output.splitlines() if line.startswith("synod_")]
-        self.assertIn("synod_leader_id 1234", metrics)
+        self.assertRegex(output, r'synod_leader_id\{.*"1234"\} 1234\n')
         for line in metrics:
             self.assertRegex(line, r"^\w+(\{.*\})? -?\d+(\.\d+)?(e[-+]\d+)?$")
             self.assertNotRegex(line, r'le="\d+,')

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <map>
 #include <string>
 #include <utility>
@@ -116,7 +117,15 @@ std::string found_by(const CheckResult& result) {
 }
 
 TEST(CheckOnDiskCrashTest, TheSeedAndTheEntryAreNamed) {
-  EXPECT_DEATH((void)check(bank(Bug::kAborts)), "seed 7 crashed in apply.. of r[0-9]+ .2 pays 1.");
+  // The process that dies cannot remove its databases.
+  std::string folder = std::filesystem::temp_directory_path() / "synod-crash-XXXXXX";
+  ASSERT_NE(::mkdtemp(folder.data()), nullptr);
+  const auto crash = [&folder] {
+    ::setenv("TMPDIR", folder.c_str(), 1);
+    (void)check(bank(Bug::kAborts));
+  };
+  EXPECT_DEATH(crash(), "seed 7 crashed in apply.. of r[0-9]+ .2 pays 1.");
+  std::filesystem::remove_all(folder);
 }
 
 TEST(CheckOnDisk, ARightStatePasses) {
