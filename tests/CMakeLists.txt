@@ -37,6 +37,7 @@ foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/sta
   endif()
 endforeach()
 
+add_subdirectory(guest)
 if(TARGET synod-store)
   add_subdirectory(../examples/store/tests store)
 endif()

@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
-from processes import wait_until
+from processes import wait_until  # noqa: E402
 
 MODULE, SCENARIO, DIRECTORY = sys.argv[1:]
 
