@@ -8,6 +8,7 @@
 #include <synod/checksum.hpp>
 
 #include "client/client_router.hpp"
+#include "client/locked_tls_session.hpp"
 #include "host/shared/crowded_host.hpp"
 
 namespace synod::client_detail {
@@ -75,8 +76,8 @@ void ClientGate::admit(Socket socket, Admitted admitted) {
                      "it did not prove its name within ClientPortOptions::login_timeout"});
     caller->handshake.stream->close();
   });
-  stream->secure(options_.tls->begin(TlsRole::kAcceptsUser), kClientTlsBufferBytes,
-                 [this, caller](const asio::error_code& error) {
+  stream->secure(std::make_unique<LockedTlsSession>(options_.tls->begin(TlsRole::kAcceptsUser)),
+                 kClientTlsBufferBytes, [this, caller](const asio::error_code& error) {
                    proceed(caller, error, &ClientGate::on_secured);
                  });
 }

@@ -6,7 +6,6 @@
 #include <asio/buffer.hpp>
 #include <asio/post.hpp>
 #include <asio/read.hpp>
-#include <asio/write.hpp>
 
 #include <synod/checksum.hpp>
 
@@ -26,7 +25,11 @@ Bytes greeting() {
 }  // namespace
 
 ClientLink::ClientLink(std::shared_ptr<Stream> stream, Owner& owner, std::uint32_t frame_bytes_max)
-    : stream_(std::move(stream)), owner_(&owner), frame_bytes_max_(frame_bytes_max) {
+    : stream_(std::move(stream)),
+      output_(std::make_shared<LinkOutput>(stream_->descriptor(), stream_->session(),
+                                           stream_->take_unsent())),
+      owner_(&owner),
+      frame_bytes_max_(frame_bytes_max) {
   stream_->send_without_delay();
 }
 
@@ -41,6 +44,7 @@ void ClientLink::welcome() {
 }
 
 void ClientLink::greet() {
+  side_ = Side::kClient;
   send(greeting());
   read();
 }
@@ -131,34 +135,38 @@ bool ClientLink::hand_over() {
 void ClientLink::send(Bytes frame) {
   if (owner_ == nullptr) return;
   unsent_ += frame.size();
-  frames_.push_back(std::move(frame));
-  write();
+  output_->add(std::move(frame));
+  if (!writing_) write();
 }
 
+// The frames that come before on_written() leave together.
 void ClientLink::write() {
-  if (writing_ || frames_.empty()) return;
   writing_ = true;
-  constexpr std::size_t kAtOnceMax = 64;
-  std::vector<asio::const_buffer> parts;
-  for (std::size_t i = 0; i < std::min(frames_.size(), kAtOnceMax); ++i) {
-    parts.push_back(asio::buffer(frames_[i]));
+  const LinkOutput::Progress progress = output_->write();
+  auto then = [self = shared_from_this(), progress,
+               bytes = output_->take_written_bytes()](const asio::error_code& = {}) {
+    self->unsent_ -= bytes;
+    self->on_written(progress);
+  };
+  if (progress == LinkOutput::Progress::kNeedsRoom) return stream_->wait_for_room(std::move(then));
+  stream_->strand().post(std::move(then));
+}
+
+void ClientLink::on_written(LinkOutput::Progress progress) {
+  writing_ = false;
+  if (owner_ == nullptr) return;
+  if (progress == LinkOutput::Progress::kBroken) {
+    // A client reads on to the end, because a node's last frame may say which query killed it.
+    if (side_ == Side::kNode) fail({});
+  } else if (progress == LinkOutput::Progress::kNeedsRoom || unsent_ > 0) {
+    write();
+  } else {
+    owner_->on_drained(*this);
   }
-  asio::async_write(*stream_, parts,
-                    [self = shared_from_this(), count = parts.size()](const asio::error_code& error,
-                                                                      std::size_t bytes) {
-                      self->writing_ = false;
-                      if (self->owner_ == nullptr) return;
-                      if (error) return self->fail(error);
-                      self->unsent_ -= bytes;
-                      self->frames_.erase(
-                          self->frames_.begin(),
-                          self->frames_.begin() + static_cast<std::ptrdiff_t>(count));
-                      self->write();
-                      if (self->frames_.empty()) self->owner_->on_drained(*self);
-                    });
 }
 
 void ClientLink::fail(const asio::error_code& error) {
+  stream_->note_error({output_->error(), asio::error::get_system_category()});
   stream_->note_error(error);
   end();
 }
@@ -173,6 +181,7 @@ void ClientLink::end() {
 
 void ClientLink::close() {
   owner_ = nullptr;
+  output_->close();
   stream_->close();
 }
 

@@ -4,13 +4,13 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <span>
 #include <string>
 
 #include <synod/bytes.hpp>
 
+#include "client/link_output.hpp"
 #include "host/tcp/stream.hpp"
 
 namespace synod::client_detail {
@@ -18,8 +18,6 @@ namespace synod::client_detail {
 using tcp_detail::Socket;
 using tcp_detail::Stream;
 using tcp_detail::Timer;
-
-inline constexpr std::size_t kClientTlsBufferBytes = 16u << 10;
 
 // A client's first bytes. No text starts with a zero byte, so one port can serve both this protocol
 // and a text protocol.
@@ -48,6 +46,9 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   };
 
   ClientLink(std::shared_ptr<Stream> stream, Owner& owner, std::uint32_t frame_bytes_max);
+  ~ClientLink() { output_->close(); }
+  ClientLink(const ClientLink&) = delete;
+  ClientLink& operator=(const ClientLink&) = delete;
 
   // The node's side: reads the client's greeting first.
   void welcome();
@@ -62,10 +63,14 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void send(Bytes frame);
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
   [[nodiscard]] const Stream& stream() const { return *stream_; }
+  // Other threads may use the output, even after the link has gone.
+  [[nodiscard]] const std::shared_ptr<LinkOutput>& output() const { return output_; }
   // Closes the socket and forgets the owner.
   void close();
 
  private:
+  enum class Side : std::uint8_t { kNode, kClient };
+
   [[nodiscard]] std::size_t next_buffer_size() const;
   void read();
   void on_read(std::size_t bytes);
@@ -73,10 +78,13 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   // Delivers all complete frames. Returns false if the link must end.
   [[nodiscard]] bool hand_over();
   void write();
+  void on_written(LinkOutput::Progress progress);
   void fail(const asio::error_code& error);
   void end();
 
   std::shared_ptr<Stream> stream_;
+  std::shared_ptr<LinkOutput> output_;
+  Side side_ = Side::kNode;
   Owner* owner_;  // Null once the link has ended.
   std::uint32_t frame_bytes_max_;
   Bytes greeting_;
@@ -84,7 +92,6 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   std::size_t filled_ = 0;       // Of the buffer.
   std::size_t last_filled_ = 0;  // Right after the last read.
   std::size_t skip_ = 0;         // Bytes of an oversized frame still to discard.
-  std::deque<Bytes> frames_;
   std::size_t unsent_ = 0;
   bool writing_ = false;
   bool reading_ = false;

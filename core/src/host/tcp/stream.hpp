@@ -81,6 +81,11 @@ class Stream : public std::enable_shared_from_this<Stream> {
   void note_error(const asio::error_code& error);
   [[nodiscard]] const asio::error_code& error() const { return error_; }
 
+  // These three serve an owner that does all writing itself, once the handshake is over.
+  [[nodiscard]] TlsSession* session() { return session_.get(); }
+  [[nodiscard]] Bytes take_unsent() { return std::exchange(output_, {}); }
+  void wait_for_room(Done done);
+
   [[nodiscard]] const QuickStrand& strand() const { return strand_; }
   [[nodiscard]] int descriptor() { return socket_.native_handle(); }
   void send_without_delay();
@@ -96,7 +101,6 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // A call to a closed port of this machine reaches itself if the system gives it that very port.
   // This frees the port at once, and returns connection_refused.
   [[nodiscard]] asio::error_code refuse_itself();
-  void wait_for_room(Done done);
   void shake_hands(Done done);
   void receive(Done done);
   void read_tls(std::span<std::byte> room, Transferred done);

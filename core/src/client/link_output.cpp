@@ -1,0 +1,140 @@
+#include "client/link_output.hpp"
+
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <utility>
+
+#include <absl/container/inlined_vector.h>
+
+namespace synod::client_detail {
+
+LinkOutput::LinkOutput(int descriptor, TlsSession* session, Bytes encrypted)
+    : descriptor_(descriptor), session_(session), encrypted_(std::move(encrypted)) {}
+
+void LinkOutput::add(Bytes frame) {
+  const std::lock_guard lock(mutex_);
+  const std::size_t bytes = frame.size();
+  frames_.push_back({std::move(frame), bytes});
+}
+
+LinkOutput::Progress LinkOutput::write() {
+  const std::lock_guard lock(mutex_);
+  if (!is_open()) return Progress::kBroken;
+  const Progress progress = session_ != nullptr ? write_encrypted(0) : write_plain(0);
+  // A deposit may have taken the frames along, which must not wait with it.
+  if (is_open() && is_held_back_) push();
+  return progress;
+}
+
+std::size_t LinkOutput::take_written_bytes() {
+  const std::lock_guard lock(mutex_);
+  return std::exchange(written_bytes_, 0);
+}
+
+int LinkOutput::error() const {
+  const std::lock_guard lock(mutex_);
+  return error_;
+}
+
+// With MSG_MORE the frame costs no packet of its own. Linux sends it with the next frame, when a
+// packet arrives, after about 200 ms, or when the process ends. But if the process ends with unread
+// input, Linux resets the connection and discards the frame, so then it must leave at once.
+bool LinkOutput::deposit(Bytes frame) {
+  const std::lock_guard lock(mutex_);
+  if (!is_open()) return false;
+  frames_.push_back({std::move(frame)});
+  const Progress progress = session_ != nullptr ? write_encrypted(MSG_MORE) : write_plain(MSG_MORE);
+  if (progress == Progress::kBroken) return false;
+  pollfd input = {descriptor_, POLLIN | POLLRDHUP, 0};
+  if (::poll(&input, 1, 0) != 0) push();
+  return (input.revents & POLLRDHUP) == 0;
+}
+
+void LinkOutput::close() {
+  const std::lock_guard lock(mutex_);
+  descriptor_ = -1;
+  frames_.clear();
+}
+
+LinkOutput::Progress LinkOutput::write_plain(int flags) {
+  constexpr std::size_t kAtOnceMax = 64;
+  while (!frames_.empty()) {
+    absl::InlinedVector<iovec, kAtOnceMax> parts;
+    for (std::size_t place = 0; place < std::min(frames_.size(), kAtOnceMax); ++place) {
+      const auto rest = std::span(frames_[place].bytes).subspan(place == 0 ? consumed_ : 0);
+      parts.push_back({rest.data(), rest.size()});
+    }
+    const std::size_t sent = send(parts, flags);
+    if (sent == 0) return stalled();
+    consume(sent);
+  }
+  return Progress::kWritten;
+}
+
+LinkOutput::Progress LinkOutput::write_encrypted(int flags) {
+  Bytes record;  // Small frames share one.
+  while (true) {
+    while (!encrypted_.empty()) {
+      iovec all = {encrypted_.data(), encrypted_.size()};
+      const auto sent = static_cast<std::ptrdiff_t>(send({&all, 1}, flags));
+      if (sent == 0) return stalled();
+      encrypted_.erase(encrypted_.begin(), encrypted_.begin() + sent);
+    }
+    if (session_->phase() == TlsSession::Phase::kEnded) {
+      break_off();
+      return Progress::kBroken;
+    }
+    if (frames_.empty()) return Progress::kWritten;
+    record.clear();
+    while (!frames_.empty() && record.size() < kClientTlsBufferBytes) {
+      const auto rest = std::span(frames_.front().bytes).subspan(consumed_);
+      const auto part = rest.first(std::min(rest.size(), kClientTlsBufferBytes - record.size()));
+      record.insert(record.end(), part.begin(), part.end());
+      consume(part.size());
+    }
+    session_->write(record);
+    session_->take_output(encrypted_);
+  }
+}
+
+// Returns 0 if the socket is full or broken.
+std::size_t LinkOutput::send(std::span<iovec> parts, int flags) {
+  msghdr message = {};
+  message.msg_iov = parts.data();
+  message.msg_iovlen = parts.size();
+  const ssize_t sent = ::sendmsg(descriptor_, &message, flags | MSG_NOSIGNAL | MSG_DONTWAIT);
+  if (sent >= 0) {
+    is_held_back_ = (flags & MSG_MORE) != 0;
+    return static_cast<std::size_t>(sent);
+  }
+  if (errno != EAGAIN && errno != EINTR) {
+    error_ = errno;
+    break_off();
+  }
+  return 0;
+}
+
+void LinkOutput::consume(std::size_t bytes) {
+  consumed_ += bytes;
+  while (!frames_.empty() && consumed_ >= frames_.front().bytes.size()) {
+    consumed_ -= frames_.front().bytes.size();
+    written_bytes_ += frames_.front().counted_bytes;
+    frames_.pop_front();
+  }
+}
+
+// Setting TCP_NODELAY sends what the system holds back, even if the option was set before.
+void LinkOutput::push() {
+  constexpr int kOn = 1;
+  (void)::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &kOn, sizeof(kOn));
+  is_held_back_ = false;
+}
+
+void LinkOutput::break_off() { ::shutdown(std::exchange(descriptor_, -1), SHUT_RDWR); }
+
+}  // namespace synod::client_detail
