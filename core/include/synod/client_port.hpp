@@ -21,6 +21,7 @@
 #include <string>
 #include <utility>
 
+#include <absl/cleanup/cleanup.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 #include <asio/ip/tcp.hpp>
@@ -66,7 +67,7 @@ class NodeService final : public ClientService {
               });
   }
   void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
-    ask(bytes, options, true, std::move(done));
+    ask_observed(bytes, options, true, nullptr, std::move(done));
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     DecodedEntryOf<S> entry{};
@@ -91,11 +92,11 @@ class NodeService final : public ClientService {
         });
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
-    ask(bytes, options, false, std::move(done));
+    ask_observed(bytes, options, false, nullptr, std::move(done));
   }
-
- private:
-  void ask(const Payload& bytes, ReadOptions options, bool with_round, Done done) {
+  // As ask() or ask_with_round(). The observer may be null.
+  void ask_observed(const Payload& bytes, ReadOptions options, bool with_round,
+                    const QueryObserverPtr& observer, Done done) override {
     if constexpr (AnswersQueries<S>) {
       typename S::Query query{};
       std::string wrong = read(bytes, options.needs_version, query);
@@ -107,36 +108,49 @@ class NodeService final : public ClientService {
       }
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
       // The port gets each answer at once, so the answers of one turn do not pile up in memory.
-      auto on_ready = [adapter = adapter_, answer = answerer(std::move(query), with_round),
-                       timeout = options.timeout,
-                       done = std::move(done)](absl::Status ready) mutable {
-        auto flatten = [own = std::move(done)](auto result) mutable {
-          own(result.ok() ? *std::move(result) : std::move(result).status());
-        };
-        finish_read(*adapter, std::move(ready), timeout, answer, flatten);
-      };
+      auto on_ready =
+          [adapter = adapter_, answer = answerer(std::move(query), with_round, observer),
+           timeout = options.timeout, done = std::move(done)](absl::Status ready) mutable {
+            auto flatten = [own = std::move(done)](auto result) mutable {
+              own(result.ok() ? *std::move(result) : std::move(result).status());
+            };
+            finish_read(*adapter, std::move(ready), timeout, answer, flatten);
+          };
       core_->post(&NodeCore::read, options, std::move(on_ready));
     } else {
       done(append_request::invalid(
           "this state answers no queries: define Query and answer() in it"));
     }
   }
+
+ private:
+  template <class Answer>
+  static absl::StatusOr<Payload> observed(QueryObserver* observer, const Answer& answer) {
+    if (observer != nullptr && !observer->on_enter())
+      return append_request::invalid("the client has gone");
+    const absl::Cleanup at_return = [observer] {
+      if (observer != nullptr) observer->on_return();
+    };
+    return encoded(call_or_silence(answer));
+  }
   template <class Query>
-  auto answerer(Query query, bool with_round) const {
+  auto answerer(Query query, bool with_round, const QueryObserverPtr& observer) const {
     const auto finish = [with_round](absl::StatusOr<Payload> answer, RoundNum round) {
       if (with_round && answer.ok()) answer = to_payload(WithRound<Payload>{round, *answer});
       return answer;
     };
     if constexpr (AnswersFromDatabase<S>) {
-      return [own = std::move(query), finish](const S& state, typename S::Database::View& view) {
+      return [own = std::move(query), finish, observer](const S& state,
+                                                        typename S::Database::View& view) {
         const auto answer = [&]() -> decltype(auto) { return state.answer(own, view); };
-        return finish(encoded(call_or_silence(answer)), view.round());
+        return finish(observed(observer.get(), answer), view.round());
       };
     } else {
       // The core calls the function, so it lives.
-      return [own = std::move(query), finish, with_round, core = core_.get()](const S& state) {
+      return [own = std::move(query), finish, observer, with_round,
+              core = core_.get()](const S& state) {
         const auto answer = [&]() -> decltype(auto) { return state.answer(own); };
-        return finish(encoded(call_or_silence(answer)),
+        return finish(observed(observer.get(), answer),
                       with_round ? core->view().applied : RoundNum());
       };
     }

@@ -110,6 +110,12 @@ class ClusterClient final : public ClientCore,
     requests_.on(runtime_.now(), std::move(answer));
     act();
   }
+  void on_query(std::uint64_t number, QueryNews news, const std::string& node) override {
+    requests_.on(runtime_.now(), number, news, node);
+  }
+  bool takes_late_answer(std::uint64_t number) override {
+    return requests_.takes_late_answer(number);
+  }
   void on_left(const std::string& trouble, bool ends_name) override {
     requests_.left_node(trouble, ends_name);
   }

@@ -1,8 +1,10 @@
 #include "client/client_dialler.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/asio_runtime.hpp>
+#include <synod/fields.hpp>
 #include <synod/status_line.hpp>
 #include <synod/tls.hpp>
 
@@ -24,11 +26,16 @@ ClientDialler::ClientDialler(const ClientOptions& options, std::vector<std::stri
       owner_(owner) {}
 
 void ClientDialler::look() {
+  close_unneeded();
   if (dialling_ != nullptr && AsioRuntime::boot_time() >= dial_by_) leave("no answer");
 }
 
 void ClientDialler::send(const Request& request, std::string_view remark) {
   if (options_.trace) options_.trace(trace_line(address() + std::string(remark), request));
+  if (request.query() != nullptr && !options_.trust_queries &&
+      !std::exchange(has_asked_for_notices_, true)) {
+    link_->send(frame_of(request_for_notices()));
+  }
   link_->send(frame_of(request));
 }
 
@@ -67,6 +74,13 @@ void ClientDialler::connected(std::uint64_t dial, const asio::error_code& error)
 }
 
 void ClientDialler::hang_up() {
+  close_current();
+  for (const Aside& aside : std::exchange(aside_, {})) aside.link->close();
+}
+
+void ClientDialler::close_current() {
+  has_asked_for_notices_ = false;
+  in_answer_.clear();
   ++dials_;
   if (dialling_ != nullptr) std::exchange(dialling_, nullptr)->close();
   if (link_ != nullptr) std::exchange(link_, nullptr)->close();
@@ -75,7 +89,10 @@ void ClientDialler::hang_up() {
 void ClientDialler::leave(const std::string& why) {
   const std::string trouble = nodes_.text() + ": " + why;
   if (options_.trace) options_.trace("leaving " + one_line(trouble));
-  hang_up();
+  if (link_ != nullptr && is_needed(in_answer_)) {
+    aside_.push_back({std::exchange(link_, nullptr), address(), in_answer_});
+  }
+  close_current();
   const std::size_t name = nodes_.index();
   const bool ends_name = nodes_.pass() || nodes_.index() != name;
   // Once all nodes have failed, the client backs off exponentially.
@@ -84,9 +101,17 @@ void ClientDialler::leave(const std::string& why) {
   owner_.on_left(trouble, ends_name);
 }
 
-bool ClientDialler::on_frame(ClientLink& /*link*/, std::span<const std::byte> body) {
+bool ClientDialler::on_frame(ClientLink& link, std::span<const std::byte> body) {
   Answer answer;
   if (!decode(body, answer)) return false;
+  if (answer.number == kNoticeNumber) return on_notice(link, answer);
+  if (&link != link_.get()) {
+    const Aside& aside = *find_aside(link);
+    if (answer.error.has_value() || !aside.queries.contains(answer.number)) return true;
+    if (options_.trace) options_.trace(trace_line(aside.address, answer));
+    owner_.on_answer(std::move(answer));
+    return true;
+  }
   if (options_.trace) options_.trace(trace_line(address(), answer));
   if (!answer.error.has_value()) nodes_left_ = 0;
   has_answered_[nodes_.index()] = true;
@@ -94,7 +119,28 @@ bool ClientDialler::on_frame(ClientLink& /*link*/, std::span<const std::byte> bo
   return true;
 }
 
+bool ClientDialler::on_notice(const ClientLink& link, const Answer& answer) {
+  if (answer.error.has_value()) return true;  // The node is too old to send notices.
+  QueryNotice notice;
+  if (!from_bytes(answer.value.bytes(), notice)) return false;
+  if (&link != link_.get()) {
+    if (notice.has_returned)
+      owner_.on_query(notice.number, QueryNews::kReturned, find_aside(link)->address);
+  } else if (notice.has_returned) {
+    in_answer_.erase(notice.number);
+    owner_.on_query(notice.number, QueryNews::kReturned, address());
+  } else {
+    has_answered_[nodes_.index()] = true;
+    in_answer_.insert(notice.number);
+    owner_.on_query(notice.number, QueryNews::kEntered, address());
+  }
+  return true;
+}
+
 void ClientDialler::on_ended(ClientLink& link) {
+  if (&link != link_.get()) return (void)close_aside(find_aside(link));
+  for (const std::uint64_t number : in_answer_)
+    owner_.on_query(number, QueryNews::kCutOff, address());
   link_.reset();
   leave(why_closed(link.stream()));
   owner_.on_progress();
@@ -109,6 +155,37 @@ std::string ClientDialler::why_closed(const Stream& stream) const {
   return std::string("it closed the connection: check that this is the address of a client port") +
          (options_.tls != nullptr ? " with TLS, and read the node's log"
                                   : ", and whether it needs TLS");
+}
+
+// --- Connections aside ---------------------------------------------------------------------------
+
+bool ClientDialler::is_needed(const std::set<std::uint64_t>& queries) const {
+  return std::ranges::any_of(
+      queries, [this](std::uint64_t number) { return owner_.takes_late_answer(number); });
+}
+
+bool ClientDialler::waits_aside_for(std::uint64_t number) const {
+  return std::ranges::any_of(
+      aside_, [number](const Aside& aside) { return aside.queries.contains(number); });
+}
+
+void ClientDialler::close_unneeded() {
+  for (auto aside = aside_.begin(); aside != aside_.end();) {
+    aside = is_needed(aside->queries) ? aside + 1 : close_aside(aside);
+  }
+}
+
+auto ClientDialler::find_aside(const ClientLink& link) -> std::vector<Aside>::iterator {
+  return std::ranges::find_if(aside_,
+                              [&link](const Aside& aside) { return aside.link.get() == &link; });
+}
+
+auto ClientDialler::close_aside(std::vector<Aside>::iterator aside)
+    -> std::vector<Aside>::iterator {
+  aside->link->close();
+  for (const std::uint64_t number : aside->queries)
+    owner_.on_query(number, QueryNews::kCutOff, aside->address);
+  return aside_.erase(aside);
 }
 
 }  // namespace synod::client_detail

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,9 @@
 namespace synod::client_detail {
 
 // Everything happens on the strand. It has no timer: the owner calls look() regularly.
+//
+// When it leaves a node that is inside answer(), it keeps that connection *aside*, because no other
+// node gets the query. From there it passes on only what concerns such queries, and no error.
 class ClientDialler final : private ClientLink::Owner {
  public:
   class Owner {
@@ -28,6 +32,10 @@ class ClientDialler final : private ClientLink::Owner {
     // Some bytes came, perhaps a part of an answer.
     virtual void on_heard() = 0;
     virtual void on_answer(Answer answer) = 0;
+    // It may come from inside a call, so it must not call the dialler.
+    virtual void on_query(std::uint64_t number, QueryNews news, const std::string& node) = 0;
+    // Whether the answer to this query is worth keeping a connection aside.
+    [[nodiscard]] virtual bool takes_late_answer(std::uint64_t number) = 0;
     // Also from inside a call. `ends_name` is false if the name has another IP address to try.
     virtual void on_left(const std::string& trouble, bool ends_name) = 0;
   };
@@ -45,7 +53,11 @@ class ClientDialler final : private ClientLink::Owner {
   void look();
   // Hangs up, and goes on to the next address.
   void leave(const std::string& why);
+  // Closes all connections, also those aside.
   void hang_up();
+  // Closes the connections aside for which nobody waits any more. Each look() does this too.
+  void close_unneeded();
+  [[nodiscard]] bool waits_aside_for(std::uint64_t number) const;
   // Requires: link() is not null. In the trace, `remark` follows the address.
   void send(const Request& request, std::string_view remark = {});
 
@@ -56,10 +68,24 @@ class ClientDialler final : private ClientLink::Owner {
   [[nodiscard]] const std::string& address() const { return addresses_[nodes_.index()]; }
 
  private:
+  struct Aside {
+    std::shared_ptr<ClientLink> link;
+    std::string address;
+    std::set<std::uint64_t> queries;
+  };
+
+  void close_current();
+  [[nodiscard]] bool is_needed(const std::set<std::uint64_t>& queries) const;
+  // Requires: the link is aside.
+  [[nodiscard]] std::vector<Aside>::iterator find_aside(const ClientLink& link);
+  std::vector<Aside>::iterator close_aside(std::vector<Aside>::iterator aside);
+  [[nodiscard]] bool on_notice(const ClientLink& link, const Answer& answer);
   void connected(std::uint64_t dial, const asio::error_code& error);
   [[nodiscard]] std::string why_closed(const Stream& stream) const;
   bool on_frame(ClientLink& link, std::span<const std::byte> body) override;
-  void on_heard(ClientLink& /*link*/) override { owner_.on_heard(); }
+  void on_heard(ClientLink& link) override {
+    if (&link == link_.get()) owner_.on_heard();
+  }
   void on_ended(ClientLink& link) override;
 
   const ClientOptions& options_;
@@ -69,6 +95,9 @@ class ClientDialler final : private ClientLink::Owner {
   Destinations nodes_{addresses_};
   std::vector<bool> has_answered_ = std::vector<bool>(addresses_.size());
   std::shared_ptr<ClientLink> link_;
+  bool has_asked_for_notices_ = false;
+  std::set<std::uint64_t> in_answer_;  // The current node runs answer() for these queries.
+  std::vector<Aside> aside_;
   std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
   std::uint64_t dials_ = 0;
   Timestamp dial_by_;

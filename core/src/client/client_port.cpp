@@ -55,6 +55,22 @@ absl::Status refusal_when_busy(const Request& request, const std::string& limit)
 // What a request takes of the port's bytes. A stuck part must not collect small ones without end.
 std::size_t weight_of(std::size_t bytes) { return std::max(bytes, kSmallBytes); }
 
+// Tells a client when answer() runs for its query, so that it knows what stopped this node (ADR
+// 86).
+class QueryAnnouncer final : public QueryObserver {
+ public:
+  QueryAnnouncer(std::shared_ptr<LinkOutput> output, std::uint64_t number)
+      : output_(std::move(output)), number_(number) {}
+
+  // A client that has hung up may have taken the query to another node.
+  bool on_enter() override { return output_->deposit(frame_of(QueryNotice{number_, false})); }
+  void on_return() override { output_->deposit(frame_of(QueryNotice{number_, true})); }
+
+ private:
+  std::shared_ptr<LinkOutput> output_;
+  std::uint64_t number_;
+};
+
 }  // namespace
 
 Fate client_detail::fate_if_refused(const Request& request) {
@@ -100,6 +116,10 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     void answer(std::uint64_t number, absl::StatusOr<Payload> result,
                 const ClientRouter::Postscript* postscript = nullptr);
     void go_on();
+    [[nodiscard]] QueryObserverPtr observer_of(const Request& request) const {
+      if (!wants_notices || request.query() == nullptr) return nullptr;
+      return std::make_shared<QueryAnnouncer>(link->output(), request.number);
+    }
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
              busy_bytes > port->options_.busy_bytes_max / 2 ||
@@ -115,6 +135,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     Shares byte_shares{port->options_.busy_bytes_max / 2};
     std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
     std::list<std::shared_ptr<Connection>>::iterator place;
+    bool wants_notices = false;
     bool sends_large = false;                     // It is in `large_`.
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
@@ -171,6 +192,10 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   if (!decode(body, request)) return false;
   port->connections_.splice(port->connections_.end(), port->connections_, place);
   port->end_large(*this);
+  if (asks_for_notices(request)) {
+    wants_notices = true;
+    return true;
+  }
   request.within = std::min(request.within, kWithinMax);
   ++busy;
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
@@ -180,7 +205,8 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   } else if (port->router_ != nullptr) {
     route(request, body.size());
   } else {
-    client_detail::serve(*port->service_, request, begin(request, body.size()));
+    client_detail::serve(*port->service_, request, begin(request, body.size()),
+                         observer_of(request));
   }
   if (is_full()) from.pause();
   return true;
@@ -210,7 +236,7 @@ void ClientPort::Implementation::Connection::route(const Request& request, std::
     const TlsSession* const tls = link->stream().tls();
     return port->gate_.why_no_administrator(tls != nullptr ? tls->peer().user : "");
   };
-  port->router_->route(request, check, std::move(reply));
+  port->router_->route(request, check, std::move(reply), observer_of(request));
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,

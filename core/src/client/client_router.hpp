@@ -36,8 +36,9 @@ class ClientRouter : public ClientService {
 
   // The node that the request is for. All requests without one have the same part.
   [[nodiscard]] virtual std::uint64_t part_of(const Request& request) const = 0;
-  // Calls `reply` on the port's strand, perhaps at once.
-  virtual void route(const Request& request, AdminCheck check, Reply reply) = 0;
+  // Calls `reply` on the port's strand, perhaps at once. The observer may be null.
+  virtual void route(const Request& request, AdminCheck check, Reply reply,
+                     QueryObserverPtr observer) = 0;
 
  private:
   static void bypassed() { SYNOD_CHECK(false, "A router gets its requests through route()."); }

@@ -8,6 +8,8 @@
 namespace synod::client_detail {
 namespace {
 
+constexpr char kNoticeName[] = "/notices";
+
 // `write` gets a FieldWriter, twice.
 template <class Write>
 Bytes framed(Write write) {
@@ -48,6 +50,18 @@ std::optional<AppendError> misdirected(const Request& request, const std::string
                    "the node's cluster";
   }
   return error;
+}
+
+Request request_for_notices() {
+  return {kNoticeNumber, kNoticeName, ClusterId(), Duration::zero(), AskRequest()};
+}
+
+bool asks_for_notices(const Request& request) {
+  return request.number == kNoticeNumber && request.name == kNoticeName;
+}
+
+Bytes frame_of(const QueryNotice& notice) {
+  return frame_of(Answer{kNoticeNumber, ClusterId(), std::nullopt, to_payload(notice)});
 }
 
 Bytes frame_of(const Login& login) {

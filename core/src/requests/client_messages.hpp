@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <span>
 #include <string>
@@ -75,10 +76,13 @@ struct Request {
     const auto* const ordered = std::get_if<OpenOrderedRequest>(&what);
     return ordered != nullptr ? ordered : std::get_if<OpenRequest>(&what);
   }
+  // Null unless it is a query of either kind.
+  [[nodiscard]] const AskRequest* query() const {
+    const auto* const with_round = std::get_if<AskWithRound>(&what);
+    return with_round != nullptr ? with_round : std::get_if<AskRequest>(&what);
+  }
   [[nodiscard]] bool only_reads() const {
-    return std::holds_alternative<AskRequest>(what) ||
-           std::holds_alternative<FollowRequest>(what) ||
-           std::holds_alternative<AskWithRound>(what);
+    return query() != nullptr || std::holds_alternative<FollowRequest>(what);
   }
 };
 
@@ -92,6 +96,27 @@ struct Answer {
 
 // The number of the answer that refuses a user. The node has read no request of that connection.
 inline constexpr std::uint64_t kDenialNumber = 0;
+
+// Says where the state's answer() is with a query (ADR 86). It is the value of an answer that has
+// kNoticeNumber.
+struct QueryNotice {
+  std::uint64_t number = 0;
+  bool has_returned = false;
+  static auto fields(auto& m) { return std::tie(m.number, m.has_returned); }
+};
+inline constexpr std::uint64_t kNoticeNumber = std::numeric_limits<std::uint64_t>::max();
+// Asks for notices on this connection. A node of Synod 0.3 or older takes it for a query to another
+// cluster, and refuses it. It would close the connection at a new kind of request.
+[[nodiscard]] Request request_for_notices();
+[[nodiscard]] bool asks_for_notices(const Request& request);
+[[nodiscard]] Bytes frame_of(const QueryNotice& notice);
+
+// What a client learns about a query before its answer.
+enum class QueryNews : std::uint8_t {
+  kEntered,   // The node calls answer().
+  kReturned,  // The node has come back from answer().
+  kCutOff,    // The connection that would bring the answer has ended.
+};
 
 // The first frame of a TLS client that has no certificate.
 struct Login {

@@ -105,47 +105,6 @@ void ClientRequests::give_up_appends(std::uint64_t after_count, AppendErrorKind 
   }
 }
 
-std::uint64_t ClientRequests::ask(Timestamp now, Payload query, const ClientRequestOptions& options,
-                                  Done done, StateVersion needs) {
-  const std::size_t bytes = query.size();
-  return begin_reading(now, AskRequest{options.stale, std::move(query)}, bytes, options,
-                       std::move(done), needs);
-}
-
-std::uint64_t ClientRequests::ask_with_round(Timestamp now, Payload query,
-                                             const ClientRequestOptions& options, Done done,
-                                             StateVersion needs) {
-  const std::size_t bytes = query.size();
-  return begin_reading(now, AskWithRound{{options.stale, std::move(query)}}, bytes, options,
-                       std::move(done), needs);
-}
-
-std::uint64_t ClientRequests::follow(Timestamp now, RoundNum after, const FollowOptions& options,
-                                     Done done) {
-  const Duration wait = std::clamp(options.wait, Duration::zero(), kFollowWaitMax);
-  ClientRequestOptions how;
-  how.timeout = options.timeout;
-  const std::uint64_t number =
-      begin_reading(now, FollowRequest{after, wait, options.bytes_max}, 0, how, std::move(done), 0);
-  if (number == 0) return 0;
-  Operation& operation = operations_.at(number);
-  operation.wait_until = now.after(wait);
-  operation.deadline = operation.deadline.after(wait);
-  return number;
-}
-
-std::uint64_t ClientRequests::begin_reading(Timestamp now, decltype(Request::what) what,
-                                            std::size_t bytes, const ClientRequestOptions& options,
-                                            Done done, StateVersion needs) {
-  if (absl::Status refused = refusal(bytes); !refused.ok()) {
-    done(std::move(refused));
-    return 0;
-  }
-  Operation& operation = begin(now, std::move(what), options, std::move(done), needs);
-  make_ready(operation);
-  return operation.number;
-}
-
 void ClientRequests::cancel(std::uint64_t number, const Cancellation& cancellation) {
   const auto found = operations_.find(number);
   if (found == operations_.end()) return;
@@ -303,6 +262,8 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   Operation& operation = *found;
   const bool is_of_the_log = !answer.error || answer.error->kind == AppendErrorKind::kRangeFull;
   if (cluster_ == ClusterId() && is_of_the_log) cluster_ = answer.cluster;
+  if (answer.error.has_value() && operation.is_in_answer())
+    return give_up(operation, AppendErrorKind::kInvalid);
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
   wrong_nodes_ = 0;
   overloaded_since_.reset();
@@ -415,6 +376,7 @@ void ClientRequests::denied(const AppendError& error) {
 void ClientRequests::give_up_as_denied() {
   std::vector<std::uint64_t> hopeless;
   for (auto& [number, operation] : operations_) {
+    if (operation.is_in_answer()) continue;
     operation.last_reason = denial_;
     if (!operation.until_certain || !operation.may_have_happened) hopeless.push_back(number);
   }
@@ -469,6 +431,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   unnamed_.clear();
   sent_ = 0;
   for (auto& [number, operation] : operations_) {
+    if (operation.stage == Stage::kInAnswer) operation.stage = Stage::kInAnswerElsewhere;
     if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
   }
   count_nodes_lacking(ends_name);
@@ -505,6 +468,7 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
   if (operation.stage == Stage::kNeedsSession && !session_trouble_.empty()) {
     why = kNoSession + session_trouble_;
   }
+  if (operation.is_in_answer()) why = why_not_repeated(operation, kind);
   if (kind == AppendErrorKind::kShutDown) why = kClosed;
   AppendError error{.kind = kind, .fate = fate, .detail = std::move(why)};
   const auto* const follow = std::get_if<FollowRequest>(&operation.request.what);

@@ -58,13 +58,20 @@ class ClientRequests {
   // The next request for the current node, or null. Valid until the next call.
   [[nodiscard]] const Request* next_to_send(Timestamp now);
   void on(Timestamp now, Answer answer);
+  // While answer() runs for a query, no other node gets it (ADR 86). `node` is the address that the
+  // news concerns. With kEntered, it must be the current node.
+  void on(Timestamp now, std::uint64_t sent_number, QueryNews news, const std::string& node);
+  // Whether on() may get this request's answer from a node that the client has left. That holds for
+  // a query that a node has begun to answer, but never for an error.
+  [[nodiscard]] bool takes_late_answer(std::uint64_t sent_number);
   // Something came from the node, if only a part of an answer.
   void heard(Timestamp now) { heard_at_ = now; }
   // Ends overdue requests and schedules retries. The owner must call it regularly.
   void tick(Timestamp now);
   // Why the client should switch nodes; empty if the current node works.
   [[nodiscard]] const std::string& complaint() const { return complaint_; }
-  // The client has switched nodes. The new node gets all unanswered requests.
+  // The client has switched nodes. The new node gets all unanswered requests, except for the
+  // queries that are inside answer().
   // `ends_name` is false if the node's name has another IP address to try.
   void left_node(const std::string& why, bool ends_name = true);
   // Instead of on(): the node has not taken the request, which is to be sent again at once.
@@ -82,9 +89,11 @@ class ClientRequests {
  private:
   enum class Stage : std::uint8_t {
     kNeedsSession,
-    kReady,    // To be sent.
-    kSent,     // The current node has it.
-    kPausing,  // An attempt has failed.
+    kReady,              // To be sent.
+    kSent,               // The current node has it.
+    kPausing,            // An attempt has failed.
+    kInAnswer,           // The current node runs answer() for this query.
+    kInAnswerElsewhere,  // A node that the client has left runs answer() for this query.
   };
   // One request, across all its attempts.
   struct Operation {
@@ -105,11 +114,16 @@ class ClientRequests {
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
+    std::string entered_at = {};   // This node was the last to call answer() for the query.
     // For a FollowRequest.
     Timestamp wait_until;
     bool node_lacks_entries = false;  // The current one has said so.
     bool name_lacks_entries = false;  // So have all earlier addresses of its name.
     std::size_t nodes_lacking = 0;    // The names before it, in a row, with all their addresses.
+
+    [[nodiscard]] bool is_in_answer() const {
+      return stage == Stage::kInAnswer || stage == Stage::kInAnswerElsewhere;
+    }
   };
 
   [[nodiscard]] absl::Status refusal(std::size_t bytes) const;
@@ -142,6 +156,7 @@ class ClientRequests {
     return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
                                                                           : Fate::kDidNotHappen;
   }
+  [[nodiscard]] static std::string why_not_repeated(const Operation& query, AppendErrorKind kind);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
 

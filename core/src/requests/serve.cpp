@@ -28,7 +28,8 @@ ReadOptions options_of(const Request& request, const AskRequest& ask) {
 
 }  // namespace
 
-void serve(ClientService& service, const Request& request, ClientService::Done done) {
+void serve(ClientService& service, const Request& request, ClientService::Done done,
+           const QueryObserverPtr& observer) {
   if (const auto refusal = misdirected(request, service.name(), service.cluster())) {
     return done(to_status(*refusal));
   }
@@ -43,10 +44,10 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
         });
   } else if (const auto* const append = std::get_if<AppendMessage>(&request.what)) {
     service.append(append->payload, options_of(request, *append), std::move(done));
-  } else if (const auto* const ask = std::get_if<AskRequest>(&request.what)) {
-    service.ask(ask->query, options_of(request, *ask), std::move(done));
-  } else if (const auto* const with_round = std::get_if<AskWithRound>(&request.what)) {
-    service.ask_with_round(with_round->query, options_of(request, *with_round), std::move(done));
+  } else if (const AskRequest* const ask = request.query()) {
+    service.ask_observed(ask->query, options_of(request, *ask),
+                         std::holds_alternative<AskWithRound>(request.what), observer,
+                         std::move(done));
   } else if (const auto* const follow = std::get_if<FollowRequest>(&request.what)) {
     service.follow(follow->after, {follow->wait, follow->bytes_max, request.within},
                    std::move(done));

@@ -12,7 +12,8 @@
 namespace synod::client_detail {
 
 // Does not use `service` after returning.
-void serve(ClientService& service, const Request& request, ClientService::Done done);
+void serve(ClientService& service, const Request& request, ClientService::Done done,
+           const QueryObserverPtr& observer = nullptr);
 
 // `cluster` is the node's cluster at the time of the answer.
 [[nodiscard]] Answer answer_of(std::uint64_t number, ClusterId cluster,

@@ -4,7 +4,9 @@
 // applications: they use synod/client_port.hpp.
 #pragma once
 
+#include <memory>
 #include <string>
+#include <utility>
 
 #include <absl/functional/any_invocable.h>
 #include <absl/status/status.h>
@@ -17,6 +19,17 @@
 #include <synod/types.hpp>
 
 namespace synod {
+
+// Learns when the state's answer() runs for one query. Both calls come on the thread of answer().
+class QueryObserver {
+ public:
+  virtual ~QueryObserver() = default;
+  // Returns false if nobody waits for the answer. Then neither answer() nor on_return() is called.
+  [[nodiscard]] virtual bool on_enter() = 0;
+  // The answer is serialised, or an exception has ended the attempt.
+  virtual void on_return() = 0;
+};
+using QueryObserverPtr = std::shared_ptr<QueryObserver>;
 
 // Everything is called on the node's strand, and completes there.
 class ClientService {
@@ -48,6 +61,12 @@ class ClientService {
   // As ask(), but `done` gets the bytes of a WithRound<Payload>.
   virtual void ask_with_round(const Payload& /*query*/, ReadOptions /*options*/, Done done) {
     done(absl::UnimplementedError("this port cannot tell the round of an answer"));
+  }
+  // As ask() or ask_with_round(). The observer may be null.
+  virtual void ask_observed(const Payload& query, ReadOptions options, bool with_round,
+                            const QueryObserverPtr& /*observer*/, Done done) {
+    if (with_round) return ask_with_round(query, options, std::move(done));
+    ask(query, options, std::move(done));
   }
 };
 

@@ -46,7 +46,8 @@ void GroupCourier::serve(const AnyNode& node, ClientService& service, GroupRoute
         [self = shared_from_this(), reply = std::move(call.reply), cluster = view.cluster_id,
          only_reads = call.request.only_reads()](absl::StatusOr<Payload> result) mutable {
           self->answer(std::move(reply), cluster, only_reads, std::move(result));
-        });
+        },
+        call.observer);
   }
 }
 

@@ -17,6 +17,7 @@ struct GroupCall {
   client_detail::Request request;
   bool wants_leader = false;
   client_detail::ClientRouter::Reply reply;
+  QueryObserverPtr observer = nullptr;
 
   // On the port's strand. The request has had no effect here.
   void refuse(AppendErrorKind kind, std::string why, Payload hint = {});

@@ -60,9 +60,10 @@ void GroupDispatcher::advertise(std::string address) {
 }
 
 void GroupDispatcher::route(const client_detail::Request& request, ClientRouter::AdminCheck check,
-                            ClientRouter::Reply reply) {
+                            ClientRouter::Reply reply, QueryObserverPtr observer) {
   const std::optional<GroupTarget> target = target_in(request.name, machines()->cluster_name());
-  GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply)};
+  GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply),
+                 std::move(observer)};
   if (!target.has_value()) return refuse_name(call);
   if (target->group == GroupId(0)) return obey(std::move(call), check);
   if (waiting_.size() >= kOpenQuestionsMax && !host_->knows(target->group)) {

@@ -32,7 +32,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   void advertise(std::string address);
 
   void route(const client_detail::Request& request, client_detail::ClientRouter::AdminCheck check,
-             client_detail::ClientRouter::Reply reply);
+             client_detail::ClientRouter::Reply reply, QueryObserverPtr observer = nullptr);
 
  private:
   struct Waiting {

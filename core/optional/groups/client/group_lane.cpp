@@ -73,9 +73,13 @@ void GroupLane::choose() {
 }
 
 void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::Answer answer) {
-  if (ticket.visit != visit_) return;
-  requests_.heard(now);
   answer.number = ticket.number;
+  if (ticket.visit != visit_) {
+    if (!answer.error.has_value() && requests_.takes_late_answer(ticket.number))
+      requests_.on(now, std::move(answer));
+    return;
+  }
+  requests_.heard(now);
   GroupRoute route;
   if (!answer.error.has_value()) {
     turns_ = failures_ = 0;
@@ -86,6 +90,16 @@ void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::Answe
   }
   requests_.on(now, std::move(answer));
   is_absent_ = false;
+}
+
+void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::QueryNews news,
+                   const std::string& node) {
+  if (ticket.visit == visit_) {
+    requests_.heard(now);
+  } else if (news == client_detail::QueryNews::kEntered) {
+    return;
+  }
+  requests_.on(now, ticket.number, news, node);
 }
 
 bool GroupLane::follow(Timestamp now, std::uint64_t number, const GroupRoute& route) {

@@ -17,6 +17,7 @@ namespace synod::groups {
 //
 // Invariant: the requests get no answer from an earlier *visit*, which ends when the lane leaves a
 // machine. A late refusal of the first copy of an entry would hide that a second one is on its way.
+// The one exception is the successful answer to a query that stayed behind inside answer().
 class GroupLane final : public std::enable_shared_from_this<GroupLane> {
  public:
   // `options` name no nodes.
@@ -26,6 +27,8 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   void send(Timestamp now);
   void tick(Timestamp now);
   void on(Timestamp now, const LaneTicket& ticket, client_detail::Answer answer);
+  void on(Timestamp now, const LaneTicket& ticket, client_detail::QueryNews news,
+          const std::string& node);
   void on_denied(Timestamp now, const MachineLink& link, const client_detail::Answer& denial);
 
   [[nodiscard]] GroupId group() const { return group_; }

@@ -29,8 +29,9 @@ class MachinesService final : public client_detail::ClientRouter {
   [[nodiscard]] std::uint64_t part_of(const client_detail::Request& request) const override {
     return target_in(request.name, name()).value_or(GroupTarget()).group.value();
   }
-  void route(const client_detail::Request& request, AdminCheck check, Reply reply) override {
-    dispatcher_->route(request, check, std::move(reply));
+  void route(const client_detail::Request& request, AdminCheck check, Reply reply,
+             QueryObserverPtr observer) override {
+    dispatcher_->route(request, check, std::move(reply), std::move(observer));
   }
 
  private:

@@ -6,6 +6,7 @@
 #include <synod/fields.hpp>
 
 #include "client/shares.hpp"
+#include "groups/client/group_lane.hpp"
 #include "requests/client_requests.hpp"
 
 namespace synod::groups {
@@ -60,13 +61,17 @@ void MachineLink::look() {
 }
 
 void MachineLink::set_resting(bool is_resting) {
+  if (is_resting) dialler_.close_unneeded();
   if (!is_up() || std::exchange(is_resting_, is_resting) == is_resting) return;
   if (is_resting) return dialler_.link()->rest();
   if (greeting_ != 0) greeted_at_ = AsioRuntime::boot_time();  // Its answer may be unread.
   dialler_.link()->resume();
 }
 
+// The machine has not failed, so the queries that it is answering may go elsewhere.
 void MachineLink::retire() {
+  for (const auto& [number, ticket] : tickets_)
+    on_query(number, client_detail::QueryNews::kReturned, address());
   dialler_.hang_up();
   lose(address() + ": the client no longer uses this address");
   is_suspect_ = true;
@@ -75,7 +80,8 @@ void MachineLink::retire() {
 void MachineLink::lose(const std::string& trouble) {
   ++losses_;
   trouble_ = trouble;
-  tickets_.clear();
+  std::erase_if(tickets_,
+                [this](const auto& each) { return !dialler_.waits_aside_for(each.first); });
   greeting_ = 0;
   is_receiving_ = is_resting_ = false;
 }
@@ -107,6 +113,24 @@ void MachineLink::on_answer(client_detail::Answer answer) {
   if (found.empty()) return;
   silences_ = 0;
   client_.on_answer(found.mapped(), std::move(answer));
+}
+
+// The client's next look drives the lane.
+void MachineLink::on_query(std::uint64_t number, client_detail::QueryNews news,
+                           const std::string& node) {
+  is_receiving_ = false;
+  const auto found = tickets_.find(number);
+  if (found == tickets_.end()) return;
+  const LaneTicket ticket = found->second;
+  if (news == client_detail::QueryNews::kCutOff) tickets_.erase(found);
+  if (const GroupLanePtr lane = ticket.lane.lock())
+    lane->on(AsioRuntime::boot_time(), ticket, news, node);
+}
+
+bool MachineLink::takes_late_answer(std::uint64_t number) {
+  const auto found = tickets_.find(number);
+  const GroupLanePtr lane = found != tickets_.end() ? found->second.lane.lock() : nullptr;
+  return lane != nullptr && lane->requests().takes_late_answer(found->second.number);
 }
 
 void MachineLink::on_greeted(const client_detail::Answer& answer) {

@@ -77,6 +77,9 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   void on_progress() override;
   void on_heard() override;
   void on_answer(client_detail::Answer answer) override;
+  void on_query(std::uint64_t number, client_detail::QueryNews news,
+                const std::string& node) override;
+  [[nodiscard]] bool takes_late_answer(std::uint64_t number) override;
   void on_left(const std::string& trouble, bool ends_name) override;
 
   const ClientOptions& options_;

@@ -26,7 +26,8 @@ class ScriptedRouter final : public ClientRouter {
   [[nodiscard]] std::uint64_t part_of(const client_detail::Request& /*request*/) const override {
     return 0;
   }
-  void route(const client_detail::Request& request, AdminCheck /*check*/, Reply reply) override {
+  void route(const client_detail::Request& request, AdminCheck /*check*/, Reply reply,
+             QueryObserverPtr /*observer*/) override {
     if (request.name == "shop/groups") return reply(to_payload(GroupRoute{id_}), nullptr);
     if (request.opening() == nullptr) return held_.push_back({request, std::move(reply)});
     reply(client_detail::encode(SessionId{ClusterId(1), {RoundNum(1), 1}}), nullptr);
