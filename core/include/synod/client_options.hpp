@@ -44,7 +44,7 @@ struct ClientOptions {
   // The client's appends take effect in the order of their calls. Once one has failed, so do all
   // later ones: make a new client. The cluster needs format 8. See docs/how-to/append.md.
   bool ordered = false;
-  // If a node dies or hangs inside answer(), the client sends that query to no other node. Set this
+  // The client keeps a query that hangs or kills its node from reaching all the others. Set this
   // if answer() can do neither: the client then repeats every query, and queries cost less.
   bool trust_queries = false;
 
