@@ -116,6 +116,9 @@ class ClusterClient final : public ClientCore,
   bool takes_late_answer(std::uint64_t number) override {
     return requests_.takes_late_answer(number);
   }
+  std::optional<Request> repeat_of(std::uint64_t number) override {
+    return requests_.repeat_of(number);
+  }
   void on_left(const std::string& trouble, bool ends_name) override {
     requests_.left_node(trouble, ends_name);
   }

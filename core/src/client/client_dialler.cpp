@@ -9,6 +9,7 @@
 #include <synod/tls.hpp>
 
 #include "client/client_trace.hpp"
+#include "client/revisit.hpp"
 #include "requests/client_requests.hpp"
 
 namespace synod::client_detail {
@@ -27,6 +28,7 @@ ClientDialler::ClientDialler(const ClientOptions& options, std::vector<std::stri
 
 void ClientDialler::look() {
   close_unneeded();
+  for (const auto& revisit : revisits_) revisit->look();
   if (dialling_ != nullptr && AsioRuntime::boot_time() >= dial_by_) leave("no answer");
 }
 
@@ -44,6 +46,7 @@ void ClientDialler::connect() {
   const auto next = nodes_.current();
   if (!next.has_value()) return;
   if (!next->ok()) return leave(std::string(next->status().message()));
+  endpoint_ = **next;
   dialling_ = std::make_shared<Stream>(strand_);
   // Give up early, since the next node may answer at once. Each lap allows more time.
   const std::size_t laps = nodes_left_ / nodes_.size();
@@ -76,6 +79,7 @@ void ClientDialler::connected(std::uint64_t dial, const asio::error_code& error)
 void ClientDialler::hang_up() {
   close_current();
   for (const Aside& aside : std::exchange(aside_, {})) aside.link->close();
+  for (const auto& revisit : std::exchange(revisits_, {})) revisit->hang_up();
 }
 
 void ClientDialler::close_current() {
@@ -90,7 +94,7 @@ void ClientDialler::leave(const std::string& why) {
   const std::string trouble = nodes_.text() + ": " + why;
   if (options_.trace) options_.trace("leaving " + one_line(trouble));
   if (link_ != nullptr && is_needed(in_answer_)) {
-    aside_.push_back({std::exchange(link_, nullptr), address(), in_answer_});
+    aside_.push_back({{address(), endpoint_, in_answer_}, std::exchange(link_, nullptr)});
   }
   close_current();
   const std::size_t name = nodes_.index();
@@ -113,7 +117,10 @@ bool ClientDialler::on_frame(ClientLink& link, std::span<const std::byte> body) 
     return true;
   }
   if (options_.trace) options_.trace(trace_line(address(), answer));
-  if (!answer.error.has_value()) nodes_left_ = 0;
+  if (!answer.error.has_value()) {
+    nodes_left_ = 0;
+    in_answer_.erase(answer.number);
+  }
   has_answered_[nodes_.index()] = true;
   owner_.on_answer(std::move(answer));
   return true;
@@ -124,23 +131,35 @@ bool ClientDialler::on_notice(const ClientLink& link, const Answer& answer) {
   QueryNotice notice;
   if (!from_bytes(answer.value.bytes(), notice)) return false;
   if (&link != link_.get()) {
-    if (notice.has_returned)
-      owner_.on_query(notice.number, QueryNews::kReturned, find_aside(link)->address);
-  } else if (notice.has_returned) {
-    in_answer_.erase(notice.number);
-    owner_.on_query(notice.number, QueryNews::kReturned, address());
-  } else {
-    has_answered_[nodes_.index()] = true;
-    in_answer_.insert(notice.number);
-    owner_.on_query(notice.number, QueryNews::kEntered, address());
+    const Aside& aside = *find_aside(link);
+    const QueryNews news =
+        notice.withdraws ? QueryNews::kWithdrawn : QueryNews::kAnnouncedElsewhere;
+    for (const std::uint64_t number : notice.numbers) {
+      if (aside.queries.contains(number)) owner_.on_query(number, news, aside.address);
+    }
+    return true;
+  }
+  has_answered_[nodes_.index()] = true;
+  for (const std::uint64_t number : notice.numbers) {
+    if (notice.withdraws) {
+      in_answer_.erase(number);
+      owner_.on_query(number, QueryNews::kWithdrawn, address());
+    } else {
+      in_answer_.insert(in_answer_.end(), number);
+      owner_.on_query(number, QueryNews::kAnnounced, address());
+    }
   }
   return true;
 }
 
 void ClientDialler::on_ended(ClientLink& link) {
-  if (&link != link_.get()) return (void)close_aside(find_aside(link));
-  for (const std::uint64_t number : in_answer_)
-    owner_.on_query(number, QueryNews::kCutOff, address());
+  if (&link != link_.get()) {
+    const auto aside = find_aside(link);
+    cut_off({aside->address, aside->endpoint, aside->queries});
+    aside_.erase(aside);
+    return;
+  }
+  cut_off({address(), endpoint_, in_answer_});
   link_.reset();
   leave(why_closed(link.stream()));
   owner_.on_progress();
@@ -166,13 +185,22 @@ bool ClientDialler::is_needed(const std::set<std::uint64_t>& queries) const {
 
 bool ClientDialler::waits_aside_for(std::uint64_t number) const {
   return std::ranges::any_of(
-      aside_, [number](const Aside& aside) { return aside.queries.contains(number); });
+             aside_, [number](const Aside& aside) { return aside.queries.contains(number); }) ||
+         std::ranges::any_of(revisits_, [number](const auto& revisit) {
+           return revisit->queries().contains(number);
+         });
 }
 
 void ClientDialler::close_unneeded() {
-  for (auto aside = aside_.begin(); aside != aside_.end();) {
-    aside = is_needed(aside->queries) ? aside + 1 : close_aside(aside);
-  }
+  std::erase_if(aside_, [this](const Aside& aside) {
+    if (is_needed(aside.queries)) return false;
+    aside.link->close();
+    for (const std::uint64_t number : aside.queries)
+      owner_.on_query(number, QueryNews::kAbandoned, aside.address);
+    return true;
+  });
+  for (const auto& revisit : revisits_) revisit->drop_unneeded();
+  std::erase_if(revisits_, [](const auto& revisit) { return revisit->queries().empty(); });
 }
 
 auto ClientDialler::find_aside(const ClientLink& link) -> std::vector<Aside>::iterator {
@@ -180,12 +208,11 @@ auto ClientDialler::find_aside(const ClientLink& link) -> std::vector<Aside>::it
                               [&link](const Aside& aside) { return aside.link.get() == &link; });
 }
 
-auto ClientDialler::close_aside(std::vector<Aside>::iterator aside)
-    -> std::vector<Aside>::iterator {
-  aside->link->close();
-  for (const std::uint64_t number : aside->queries)
-    owner_.on_query(number, QueryNews::kCutOff, aside->address);
-  return aside_.erase(aside);
+void ClientDialler::cut_off(Visit visit) {
+  if (visit.queries.empty()) return;
+  for (const std::uint64_t number : visit.queries)
+    owner_.on_query(number, QueryNews::kCutOff, visit.address);
+  revisits_.push_back(std::make_shared<Revisit>(options_, strand_, owner_, std::move(visit)));
 }
 
 }  // namespace synod::client_detail

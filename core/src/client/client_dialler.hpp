@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -16,10 +17,13 @@
 
 namespace synod::client_detail {
 
+class Revisit;
+
 // Everything happens on the strand. It has no timer: the owner calls look() regularly.
 //
 // When it leaves a node that is inside answer(), it keeps that connection *aside*, because no other
 // node gets the query. From there it passes on only what concerns such queries, and no error.
+// If a connection ends with such queries, a Revisit repeats them at the same node.
 class ClientDialler final : private ClientLink::Owner {
  public:
   class Owner {
@@ -36,8 +40,17 @@ class ClientDialler final : private ClientLink::Owner {
     virtual void on_query(std::uint64_t number, QueryNews news, const std::string& node) = 0;
     // Whether the answer to this query is worth keeping a connection aside.
     [[nodiscard]] virtual bool takes_late_answer(std::uint64_t number) = 0;
+    // Returns the query if it waits for the return of its node, or else nothing.
+    [[nodiscard]] virtual std::optional<Request> repeat_of(std::uint64_t number) = 0;
     // Also from inside a call. `ends_name` is false if the name has another IP address to try.
     virtual void on_left(const std::string& trouble, bool ends_name) = 0;
+  };
+
+  // Names a node, and the queries that it has announced.
+  struct Visit {
+    std::string address;
+    Destinations::Endpoint endpoint;  // The address may be a name for several nodes.
+    std::set<std::uint64_t> queries;
   };
 
   // It uses `options` until hang_up().
@@ -68,17 +81,15 @@ class ClientDialler final : private ClientLink::Owner {
   [[nodiscard]] const std::string& address() const { return addresses_[nodes_.index()]; }
 
  private:
-  struct Aside {
+  struct Aside : Visit {
     std::shared_ptr<ClientLink> link;
-    std::string address;
-    std::set<std::uint64_t> queries;
   };
 
+  void cut_off(Visit visit);
   void close_current();
   [[nodiscard]] bool is_needed(const std::set<std::uint64_t>& queries) const;
   // Requires: the link is aside.
   [[nodiscard]] std::vector<Aside>::iterator find_aside(const ClientLink& link);
-  std::vector<Aside>::iterator close_aside(std::vector<Aside>::iterator aside);
   [[nodiscard]] bool on_notice(const ClientLink& link, const Answer& answer);
   void connected(std::uint64_t dial, const asio::error_code& error);
   [[nodiscard]] std::string why_closed(const Stream& stream) const;
@@ -96,8 +107,10 @@ class ClientDialler final : private ClientLink::Owner {
   std::vector<bool> has_answered_ = std::vector<bool>(addresses_.size());
   std::shared_ptr<ClientLink> link_;
   bool has_asked_for_notices_ = false;
-  std::set<std::uint64_t> in_answer_;  // The current node runs answer() for these queries.
+  std::set<std::uint64_t> in_answer_;  // The current node has announced these queries.
   std::vector<Aside> aside_;
+  std::vector<std::shared_ptr<Revisit>> revisits_;
+  Destinations::Endpoint endpoint_;
   std::shared_ptr<Stream> dialling_;  // Until the end of the TLS handshake.
   std::uint64_t dials_ = 0;
   Timestamp dial_by_;

@@ -139,6 +139,12 @@ void ClientLink::send(Bytes frame) {
   if (!writing_) write();
 }
 
+void ClientLink::gather() {
+  if (std::exchange(writing_, true)) return;
+  stream_->strand().post(
+      [self = shared_from_this()] { self->on_written(LinkOutput::Progress::kWritten); });
+}
+
 // The frames that come before on_written() leave together.
 void ClientLink::write() {
   writing_ = true;

@@ -61,6 +61,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void resume();
   void wake();
   void send(Bytes frame);
+  // Makes the frames of this turn of the strand leave together, after it.
+  void gather();
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
   [[nodiscard]] const Stream& stream() const { return *stream_; }
   // Other threads may use the output, even after the link has gone.

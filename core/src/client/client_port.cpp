@@ -20,6 +20,7 @@
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
+#include "client/query_announcer.hpp"
 #include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
 #include "host/shared/reactor.hpp"
@@ -54,22 +55,6 @@ absl::Status refusal_when_busy(const Request& request, const std::string& limit)
 
 // What a request takes of the port's bytes. A stuck part must not collect small ones without end.
 std::size_t weight_of(std::size_t bytes) { return std::max(bytes, kSmallBytes); }
-
-// Tells a client when answer() runs for its query, so that it knows what stopped this node (ADR
-// 86).
-class QueryAnnouncer final : public QueryObserver {
- public:
-  QueryAnnouncer(std::shared_ptr<LinkOutput> output, std::uint64_t number)
-      : output_(std::move(output)), number_(number) {}
-
-  // A client that has hung up may have taken the query to another node.
-  bool on_enter() override { return output_->deposit(frame_of(QueryNotice{number_, false})); }
-  void on_return() override { output_->deposit(frame_of(QueryNotice{number_, true})); }
-
- private:
-  std::shared_ptr<LinkOutput> output_;
-  std::uint64_t number_;
-};
 
 }  // namespace
 
@@ -116,9 +101,10 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     void answer(std::uint64_t number, absl::StatusOr<Payload> result,
                 const ClientRouter::Postscript* postscript = nullptr);
     void go_on();
-    [[nodiscard]] QueryObserverPtr observer_of(const Request& request) const {
-      if (!wants_notices || request.query() == nullptr) return nullptr;
-      return std::make_shared<QueryAnnouncer>(link->output(), request.number);
+    [[nodiscard]] QueryObserverPtr observer_of(const Request& request,
+                                               std::uint64_t part = 0) const {
+      if (announcer == nullptr || request.query() == nullptr) return nullptr;
+      return announcer->observe(request.number, part);
     }
     [[nodiscard]] bool is_full() const {
       return busy >= port->options_.requests_max ||
@@ -135,7 +121,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     Shares byte_shares{port->options_.busy_bytes_max / 2};
     std::size_t unsent_bytes = 0;  // As last counted in the port's sum.
     std::list<std::shared_ptr<Connection>>::iterator place;
-    bool wants_notices = false;
+    std::shared_ptr<QueryAnnouncer> announcer;    // It is null unless the client wants notices.
     bool sends_large = false;                     // It is in `large_`.
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
@@ -193,7 +179,7 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   port->connections_.splice(port->connections_.end(), port->connections_, place);
   port->end_large(*this);
   if (asks_for_notices(request)) {
-    wants_notices = true;
+    if (announcer == nullptr) announcer = std::make_shared<QueryAnnouncer>(link, port->strand_);
     return true;
   }
   request.within = std::min(request.within, kWithinMax);
@@ -236,7 +222,7 @@ void ClientPort::Implementation::Connection::route(const Request& request, std::
     const TlsSession* const tls = link->stream().tls();
     return port->gate_.why_no_administrator(tls != nullptr ? tls->peer().user : "");
   };
-  port->router_->route(request, check, std::move(reply), observer_of(request));
+  port->router_->route(request, check, std::move(reply), observer_of(request, part));
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,
@@ -254,6 +240,7 @@ void ClientPort::Implementation::Connection::answer(std::uint64_t number,
                                                     absl::StatusOr<Payload> result,
                                                     const ClientRouter::Postscript* postscript) {
   --busy;
+  if (announcer != nullptr) announcer->on_answer(number, result.status());
   const ClusterId cluster = postscript != nullptr ? postscript->cluster : port->service_->cluster();
   Answer whole = answer_of(number, cluster, std::move(result));
   if (postscript != nullptr && whole.error.has_value()) whole.value = postscript->hint;

@@ -9,6 +9,7 @@
 #include <string>
 #include <tuple>
 #include <variant>
+#include <vector>
 
 #include <synod/append.hpp>
 #include <synod/bytes.hpp>
@@ -97,12 +98,12 @@ struct Answer {
 // The number of the answer that refuses a user. The node has read no request of that connection.
 inline constexpr std::uint64_t kDenialNumber = 0;
 
-// Says where the state's answer() is with a query (ADR 86). It is the value of an answer that has
-// kNoticeNumber.
+// Says for which queries the state's answer() may be running (ADR 86). It is the value of an answer
+// that has kNoticeNumber.
 struct QueryNotice {
-  std::uint64_t number = 0;
-  bool has_returned = false;
-  static auto fields(auto& m) { return std::tie(m.number, m.has_returned); }
+  std::vector<std::uint64_t> numbers;
+  bool withdraws = false;
+  static auto fields(auto& m) { return std::tie(m.numbers, m.withdraws); }
 };
 inline constexpr std::uint64_t kNoticeNumber = std::numeric_limits<std::uint64_t>::max();
 // Asks for notices on this connection. A node of Synod 0.3 or older takes it for a query to another
@@ -113,9 +114,11 @@ inline constexpr std::uint64_t kNoticeNumber = std::numeric_limits<std::uint64_t
 
 // What a client learns about a query before its answer.
 enum class QueryNews : std::uint8_t {
-  kEntered,   // The node calls answer().
-  kReturned,  // The node has come back from answer().
-  kCutOff,    // The connection that would bring the answer has ended.
+  kAnnounced,           // The current node may be inside answer() from now on.
+  kAnnouncedElsewhere,  // A node that the client has left may be inside answer() from now on.
+  kWithdrawn,           // The node is not inside answer().
+  kCutOff,              // The connection that would bring the answer has ended.
+  kAbandoned,           // The client no longer listens for that node's answer.
 };
 
 // The first frame of a TLS client that has no certificate.

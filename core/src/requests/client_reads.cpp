@@ -51,24 +51,60 @@ void ClientRequests::on(Timestamp now, std::uint64_t sent_number, QueryNews news
                         const std::string& node) {
   Operation* const query = find_sent(sent_number);
   if (query == nullptr || query->request.query() == nullptr) return;
-  if (news == QueryNews::kEntered) {
+  if (news == QueryNews::kAnnounced) {
     if (query->stage != Stage::kSent) return;
     query->stage = Stage::kInAnswer;
     query->entered_at = node;
     --sent_;
     return;
   }
-  if (!query->is_in_answer() || query->entered_at != node) return;
+  if (query->entered_at != node || news == QueryNews::kAbandoned) return;
+  if (news == QueryNews::kAnnouncedElsewhere) {
+    if (query->stage == Stage::kAwaitsNode || query->stage == Stage::kPausing)
+      query->stage = Stage::kInAnswerElsewhere;
+    return;
+  }
+  if (!query->is_in_answer()) return;
   if (news == QueryNews::kCutOff) {
-    give_up(*query, AppendErrorKind::kInvalid);
+    suspect(now, *query);
   } else if (query->stage == Stage::kInAnswer) {
     query->stage = Stage::kSent;
     ++sent_;
   } else {
-    // The query is harmless. The current node gets it unless the answer follows soon.
+    // The current node gets the query unless the answer follows soon.
     query->stage = Stage::kPausing;
     query->again_at = now.after(options_.patience);
   }
+}
+
+// One loss may be chance. If the query is deadly, it had better end the same node again.
+void ClientRequests::suspect(Timestamp now, Operation& query) {
+  constexpr Duration kRestartWait = std::chrono::seconds(3);
+  if (std::exchange(query.is_suspect, true)) return give_up(query, AppendErrorKind::kInvalid);
+  query.stage = Stage::kAwaitsNode;
+  query.again_at =
+      now.after(std::clamp(query.deadline.since(now) / 2, Duration::zero(), kRestartWait));
+}
+
+// A node gets one suspect at a time, so that its death fails only that one.
+void ClientRequests::admit_suspect() {
+  Operation* next = nullptr;
+  for (auto& [number, query] : operations_) {
+    if (!query.is_suspect || query.stage == Stage::kAwaitsNode ||
+        query.stage == Stage::kInAnswerElsewhere)
+      continue;
+    if (query.stage != Stage::kAwaitsTurn) return;
+    if (next == nullptr) next = &query;
+  }
+  if (next != nullptr) make_ready(*next);
+}
+
+std::optional<Request> ClientRequests::repeat_of(std::uint64_t sent_number) {
+  const Operation* const query = find_sent(sent_number);
+  if (query == nullptr || query->stage != Stage::kAwaitsNode) return std::nullopt;
+  Request repeat = query->request;
+  repeat.cluster = cluster_;
+  return repeat;
 }
 
 bool ClientRequests::takes_late_answer(std::uint64_t sent_number) {
@@ -79,7 +115,8 @@ bool ClientRequests::takes_late_answer(std::uint64_t sent_number) {
 std::string ClientRequests::why_not_repeated(const Operation& query, AppendErrorKind kind) {
   return query.entered_at +
          (kind == AppendErrorKind::kDeadline
-              ? ": the state's answer() has not returned for this query: it hangs, or is slow"
+              ? ": the state's answer() has not returned for this query, or for one sent with it: "
+                "it hangs, or is slow"
               : ": the node was lost while the state's answer() ran for this query") +
          ". The client asks no other node, because the query might stop that one too. Read the "
          "node's log before you repeat it";

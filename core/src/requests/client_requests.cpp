@@ -262,8 +262,10 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   Operation& operation = *found;
   const bool is_of_the_log = !answer.error || answer.error->kind == AppendErrorKind::kRangeFull;
   if (cluster_ == ClusterId() && is_of_the_log) cluster_ = answer.cluster;
-  if (answer.error.has_value() && operation.is_in_answer())
+  if (answer.error.has_value() && operation.is_in_answer()) {
+    if (answer.error->kind == AppendErrorKind::kShutDown) return suspect(now, operation);
     return give_up(operation, AppendErrorKind::kInvalid);
+  }
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
   wrong_nodes_ = 0;
   overloaded_since_.reset();
@@ -442,6 +444,7 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
 void ClientRequests::tick(Timestamp now) {
   std::vector<std::uint64_t> late;
   bool needs_session = false;
+  bool has_suspect = false;
   for (auto& [number, operation] : operations_) {
     const bool goes_on = operation.until_certain && operation.may_have_happened;
     if (now >= operation.deadline && !goes_on) {
@@ -453,12 +456,16 @@ void ClientRequests::tick(Timestamp now) {
       complaint_ = "no answer";
     } else if (operation.stage == Stage::kPausing && now >= operation.again_at) {
       make_ready(operation);
+    } else if (operation.stage == Stage::kAwaitsNode && now >= operation.again_at) {
+      operation.stage = Stage::kAwaitsTurn;
     }
+    has_suspect = has_suspect || operation.is_suspect;
   }
   for (const std::uint64_t number : late) {
     const auto found = operations_.find(number);
     if (found != operations_.end()) give_up(found->second, AppendErrorKind::kDeadline);
   }
+  if (has_suspect) admit_suspect();
   if (needs_session) open_session(now);
 }
 
@@ -487,6 +494,7 @@ void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
   if (const auto* append = std::get_if<AppendMessage>(&operation.request.what)) {
     if (append->entry.session == session_) origin_.release({session_.origin, append->entry.number});
   }
+  if (operation.is_suspect) admit_suspect();
   operation.done(std::move(result));
 }
 

@@ -59,11 +59,13 @@ class ClientRequests {
   [[nodiscard]] const Request* next_to_send(Timestamp now);
   void on(Timestamp now, Answer answer);
   // While answer() runs for a query, no other node gets it (ADR 86). `node` is the address that the
-  // news concerns. With kEntered, it must be the current node.
+  // news concerns. With kAnnounced, it must be the current node.
   void on(Timestamp now, std::uint64_t sent_number, QueryNews news, const std::string& node);
   // Whether on() may get this request's answer from a node that the client has left. That holds for
   // a query that a node has begun to answer, but never for an error.
   [[nodiscard]] bool takes_late_answer(std::uint64_t sent_number);
+  // Returns the query if it waits for the node that was lost while answering it, or else nothing.
+  [[nodiscard]] std::optional<Request> repeat_of(std::uint64_t sent_number);
   // Something came from the node, if only a part of an answer.
   void heard(Timestamp now) { heard_at_ = now; }
   // Ends overdue requests and schedules retries. The owner must call it regularly.
@@ -92,8 +94,10 @@ class ClientRequests {
     kReady,              // To be sent.
     kSent,               // The current node has it.
     kPausing,            // An attempt has failed.
-    kInAnswer,           // The current node runs answer() for this query.
-    kInAnswerElsewhere,  // A node that the client has left runs answer() for this query.
+    kInAnswer,           // The current node has announced this query.
+    kInAnswerElsewhere,  // A node that the client has left has announced this query.
+    kAwaitsNode,         // This suspect waits for the return of the node that was lost.
+    kAwaitsTurn,         // This suspect goes to the current node once no other suspect is there.
   };
   // One request, across all its attempts.
   struct Operation {
@@ -114,7 +118,8 @@ class ClientRequests {
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
-    std::string entered_at = {};   // This node was the last to call answer() for the query.
+    std::string entered_at = {};   // This node was the last to announce the query.
+    bool is_suspect = false;       // A node was lost while it had announced the query.
     // For a FollowRequest.
     Timestamp wait_until;
     bool node_lacks_entries = false;  // The current one has said so.
@@ -156,6 +161,8 @@ class ClientRequests {
     return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
                                                                           : Fate::kDidNotHappen;
   }
+  void suspect(Timestamp now, Operation& query);
+  void admit_suspect();
   [[nodiscard]] static std::string why_not_repeated(const Operation& query, AppendErrorKind kind);
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);

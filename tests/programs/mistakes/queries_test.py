@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A query that hangs or kills its node reaches no second node, and other queries are still answered.
+"""A query that hangs or kills its node does not reach every node, and other queries are still answered.
 
 SYNOD_QUESTIONED names the program of questioned.cpp, and SYNOD_COMMAND the command `synod`.
 """
@@ -26,9 +26,17 @@ class Cluster(ProcessCase):
         if self.uses_tls:
             for words in ("init certs questioned", "node certs 1 2 3", "user certs ann"):
                 subprocess.run([COMMAND, "cert", *words.split()], cwd=self.folder, capture_output=True, check=True)
-        members, self.ports = ([f"127.0.0.1:{port}" for port in free_ports(3)] for _ in range(2))
-        self.nodes = [self.start(f"node-{number}", "serve", self.state, number, port, *members)
-                      for number, port in enumerate(self.ports, 1)]
+        self.members, self.ports = ([f"127.0.0.1:{port}" for port in free_ports(3)] for _ in range(2))
+        self.nodes = [self.start_node(place) for place in range(3)]
+
+    def start_node(self, place):
+        return self.start(f"node-{place + 1}", "serve", self.state, place + 1, self.ports[place], *self.members)
+
+    def restart_after(self, query):
+        node = wait_until(lambda: self.reached_by(query), "a node is inside answer()")[0]
+        node.wait()
+        place = self.nodes.index(node)
+        self.nodes[place] = self.start_node(place)
 
     def start(self, name, *words):
         return self.spawn("prlimit", "--core=0", PROGRAM, *words, log=self.folder / f"{name}.log",
@@ -60,9 +68,10 @@ class Cluster(ProcessCase):
 
 
 class Deaths(Cluster):
-    def test_a_query_kills_one_node(self):
+    def test_a_query_kills_only_one_node_if_that_is_restarted(self):
         self.connect()
         self.send("ask", "abort")
+        self.restart_after("abort")
         self.assertIn(LOST, self.result("abort"))
         self.expect_service("later")
         self.assertEqual(len(self.reached_by("abort")), 1)
@@ -84,6 +93,7 @@ class Blame(Cluster):
         self.connect()
         names = [f"innocent-{place}" for place in range(400)]
         self.send("ask", *names[:100], "abort", *names[100:])
+        self.restart_after("abort")
         self.assertIn(LOST, self.result("abort"))
         self.assertEqual({self.result(name) for name in names}, {"answered"})
         self.assertEqual(len(self.reached_by("abort")), 1)
@@ -116,12 +126,25 @@ class LongMemory(Deaths):
         (self.folder / "released").touch()
         self.assertEqual(self.result("hold"), "answered")
 
-    def test_a_query_stays_behind_when_its_hung_node_is_killed(self):
+    def test_a_query_kills_two_nodes_if_none_is_restarted(self):
+        self.connect()
+        self.send("ask", "abort")
+        self.assertIn(LOST, self.result("abort"))
+        self.assertEqual(len(self.reached_by("abort")), 2)
+
+    def test_a_slow_query_whose_node_is_killed_is_answered_elsewhere(self):
+        self.connect()
+        self.hold().close()
+        (self.folder / "released").touch()
+        self.assertEqual(self.result("hold"), "answered")
+
+    def test_a_query_that_stayed_behind_outlasts_its_node(self):
         self.connect(patience=2)
         node = self.hold()
         self.expect_service("meanwhile")
         node.close()
-        self.assertIn(LOST, self.result("hold"))
+        (self.folder / "released").touch()
+        self.assertEqual(self.result("hold"), "answered")
 
 
 class LongDiskWithTls(LongMemory):

@@ -19,7 +19,7 @@ class ClientQueriesTest : public ::testing::Test {
       });
     }
     EXPECT_EQ(sent(), (Numbers{1, 2}));
-    tell(QueryNews::kEntered);
+    tell(QueryNews::kAnnounced);
   }
 
   Numbers sent() {
@@ -50,14 +50,47 @@ class ClientQueriesTest : public ::testing::Test {
   std::map<int, absl::Status> results_;
 };
 
-TEST_F(ClientQueriesTest, OnlyTheQueryInsideAnswerEndsWithItsNode) {
+TEST_F(ClientQueriesTest, ASuspectWaitsForItsNodeAndEndsWithItsSecondDeath) {
+  tell(QueryNews::kCutOff);
+  EXPECT_EQ(sent_to_next_node(), Numbers{2});
+  wait_seconds(2);
+  EXPECT_TRUE(requests_.repeat_of(1).has_value());
+  tell(QueryNews::kAnnouncedElsewhere);
+  wait_seconds(2);
+  EXPECT_EQ(sent(), Numbers{});
   tell(QueryNews::kCutOff);
   expect_blame(AppendErrorKind::kInvalid);
+}
+
+TEST_F(ClientQueriesTest, SuspectsGoToAnotherNodeOneAtATime) {
+  requests_.on(now_, 2, QueryNews::kAnnounced, "a:1");
+  for (const int number : {1, 2}) requests_.on(now_, number, QueryNews::kCutOff, "a:1");
+  EXPECT_EQ(sent_to_next_node(), Numbers{});
+  wait_seconds(3);
+  EXPECT_FALSE(requests_.repeat_of(1).has_value());
+  EXPECT_EQ(sent(), Numbers{1});
+  answer(1);
+  EXPECT_EQ(sent(), Numbers{2});
+}
+
+TEST_F(ClientQueriesTest, ASuspectKeepsHalfOfItsTimeForAnotherNode) {
+  wait_seconds(8);
+  tell(QueryNews::kCutOff);
   EXPECT_EQ(sent_to_next_node(), Numbers{2});
+  wait_seconds(1);
+  EXPECT_EQ(sent(), Numbers{1});
+}
+
+TEST_F(ClientQueriesTest, AQueryThatIsAnnouncedAgainStaysBehind) {
+  EXPECT_EQ(sent_to_next_node(), Numbers{2});
+  tell(QueryNews::kWithdrawn);
+  tell(QueryNews::kAnnouncedElsewhere);
+  wait_seconds(1);
+  EXPECT_EQ(sent(), Numbers{});
 }
 
 TEST_F(ClientQueriesTest, AQueryThatHasReturnedIsRepeated) {
-  tell(QueryNews::kReturned);
+  tell(QueryNews::kWithdrawn);
   EXPECT_EQ(requests_.in_flight(), 2u);
   tell(QueryNews::kCutOff);
   EXPECT_EQ(sent_to_next_node(), (Numbers{1, 2}));
@@ -75,7 +108,7 @@ TEST_F(ClientQueriesTest, WaitsForASlowQueryUntilItsTimeOut) {
 TEST_F(ClientQueriesTest, TakesTheAnswerOfANodeThatItHasLeft) {
   EXPECT_EQ(sent_to_next_node(), Numbers{2});
   EXPECT_FALSE(requests_.takes_late_answer(2));
-  tell(QueryNews::kReturned);
+  tell(QueryNews::kWithdrawn);
   EXPECT_EQ(sent(), Numbers{});
   EXPECT_TRUE(requests_.takes_late_answer(1));
   answer(1);
@@ -86,19 +119,19 @@ TEST_F(ClientQueriesTest, TakesTheAnswerOfANodeThatItHasLeft) {
 
 TEST_F(ClientQueriesTest, RepeatsAQueryWhoseLateAnswerIsLost) {
   EXPECT_EQ(sent_to_next_node(), Numbers{2});
-  tell(QueryNews::kReturned);
+  tell(QueryNews::kWithdrawn);
   wait_seconds(1);
   EXPECT_EQ(sent(), Numbers{1});
 }
 
 TEST_F(ClientQueriesTest, TheLossOfAnotherNodeBlamesNothing) {
   requests_.on(now_, 1, QueryNews::kCutOff, "b:1");
-  EXPECT_TRUE(results_.empty());
+  EXPECT_FALSE(requests_.repeat_of(1).has_value());
 }
 
-TEST_F(ClientQueriesTest, ANodeThatShutsDownDoesNotPassAHungQueryOn) {
+TEST_F(ClientQueriesTest, AShutdownInsideAnswerCountsAsADeath) {
   answer(1, AppendError{.kind = AppendErrorKind::kShutDown, .fate = Fate::kDidNotHappen});
-  expect_blame(AppendErrorKind::kInvalid);
+  EXPECT_TRUE(requests_.repeat_of(1).has_value());
 }
 
 }  // namespace

@@ -96,8 +96,8 @@ void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::Query
                    const std::string& node) {
   if (ticket.visit == visit_) {
     requests_.heard(now);
-  } else if (news == client_detail::QueryNews::kEntered) {
-    return;
+  } else if (news == client_detail::QueryNews::kAnnounced) {
+    news = client_detail::QueryNews::kAnnouncedElsewhere;
   }
   requests_.on(now, ticket.number, news, node);
 }

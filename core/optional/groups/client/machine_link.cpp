@@ -71,7 +71,7 @@ void MachineLink::set_resting(bool is_resting) {
 // The machine has not failed, so the queries that it is answering may go elsewhere.
 void MachineLink::retire() {
   for (const auto& [number, ticket] : tickets_)
-    on_query(number, client_detail::QueryNews::kReturned, address());
+    on_query(number, client_detail::QueryNews::kWithdrawn, address());
   dialler_.hang_up();
   lose(address() + ": the client no longer uses this address");
   is_suspect_ = true;
@@ -122,7 +122,7 @@ void MachineLink::on_query(std::uint64_t number, client_detail::QueryNews news,
   const auto found = tickets_.find(number);
   if (found == tickets_.end()) return;
   const LaneTicket ticket = found->second;
-  if (news == client_detail::QueryNews::kCutOff) tickets_.erase(found);
+  if (news == client_detail::QueryNews::kAbandoned) tickets_.erase(found);
   if (const GroupLanePtr lane = ticket.lane.lock())
     lane->on(AsioRuntime::boot_time(), ticket, news, node);
 }
@@ -131,6 +131,18 @@ bool MachineLink::takes_late_answer(std::uint64_t number) {
   const auto found = tickets_.find(number);
   const GroupLanePtr lane = found != tickets_.end() ? found->second.lane.lock() : nullptr;
   return lane != nullptr && lane->requests().takes_late_answer(found->second.number);
+}
+
+// The repeat does not ask for the leader, because a restarted machine would turn it away.
+std::optional<client_detail::Request> MachineLink::repeat_of(std::uint64_t number) {
+  const auto found = tickets_.find(number);
+  const GroupLanePtr lane = found != tickets_.end() ? found->second.lane.lock() : nullptr;
+  if (lane == nullptr) return std::nullopt;
+  std::optional<client_detail::Request> repeat = lane->requests().repeat_of(found->second.number);
+  if (!repeat.has_value()) return std::nullopt;
+  repeat->number = number;
+  repeat->name = name_of({lane->group(), false}, options_.cluster);
+  return repeat;
 }
 
 void MachineLink::on_greeted(const client_detail::Answer& answer) {

@@ -80,6 +80,7 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   void on_query(std::uint64_t number, client_detail::QueryNews news,
                 const std::string& node) override;
   [[nodiscard]] bool takes_late_answer(std::uint64_t number) override;
+  [[nodiscard]] std::optional<client_detail::Request> repeat_of(std::uint64_t number) override;
   void on_left(const std::string& trouble, bool ends_name) override;
 
   const ClientOptions& options_;
