@@ -76,7 +76,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|console|chat|broadcast|kit_test|checker_test)'
-  examples+='|(power|mistakes|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
+  examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
 

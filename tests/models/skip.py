@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
 """Checks that an entry is never both void and applied (docs/protocol/skipping.md, H31).
 
-Three members have failed at one entry, and the operator makes one attempt to skip it. Meanwhile nodes
-restart, twice in all, with the faulty program or a corrected one, and one may lose its disk. A restart
-forgets that the node has applied the entry, as if its commit mark had not been written. A message
-that was sent can arrive at any later time, and any number of times.
+The operator makes one attempt to skip an entry at three members. The entry may succeed at any node
+and at any moment, however often it has failed. Meanwhile nodes restart, twice in all, and one may lose
+its disk. No commit mark is ever written, so only a node's mapped notes remember that it has applied the
+entry, and a power cut takes them. A message that was sent can arrive at any later time, and any number
+of times.
 
-The model leaves out vouching, nodes that are no members, and a wiped node with the corrected program.
-No protocol can keep these from applying the entry; the simulator's tests show that they notice it.
-It also leaves out two cases that break the rule: a node that goes back to the faulty program after
-it has applied the entry without a mark, and a disk that is rolled back to before its pledge.
+The model leaves out vouching, nodes that are no members, and a wiped node that applies the entry. No
+protocol can keep these from applying it; the simulator's tests show that they notice it. It also leaves
+out a case that breaks the rule: a disk that is rolled back to before its pledge.
 Each variant lacks one rule, and must break.
 """
 import sys
@@ -20,13 +20,12 @@ from typing import NamedTuple, Optional
 NODES = range(3)
 RESTARTS_MAX = 2
 VARIANTS = ("a quorum decides", "a pledge is not durable", "a pledged node applies", "no tickets",
-            "a node that has not tried is a party", "a wiped node says never", "a pledge times out")
+            "no notes", "a node without proof is a party", "a wiped node says never", "a pledge times out")
 
 
 class Node(NamedTuple):
-    is_corrected: bool = False
-    has_failed: bool = True     # In this process, as is the next.
-    has_applied: bool = False
+    has_applied: bool = False   # As far as its notes say.
+    has_proof: bool = True      # Its notes have missed nothing.
     ticket: int = 0
     is_wiped: bool = False      # It has another incarnation.
     is_pledged: bool = False
@@ -51,30 +50,26 @@ def mishaps(state: State, who: int, variant: str) -> Iterator[tuple[str, State]]
     if state.restarts == RESTARTS_MAX:
         return
     later = state._replace(restarts=state.restarts + 1)
-    fresh = node._replace(has_failed=False, has_applied=False, ticket=node.ticket + (variant != "no tickets"),
+    fresh = node._replace(has_applied=node.has_applied and variant != "no notes",
+                          ticket=node.ticket + (variant != "no tickets"),
                           is_pledged=node.is_pledged and variant != "a pledge is not durable")
-    yield "restarts", changed(later, who, fresh)
-    if not node.is_wiped:
-        yield "restarts with the corrected program", changed(later, who, fresh._replace(is_corrected=True))
+    yield "is killed", changed(later, who, fresh)
+    yield "loses power", changed(later, who, fresh._replace(has_applied=False, has_proof=False))
     if not any(each.is_wiped for each in state.nodes):
-        yield "loses its disk", changed(later, who, Node(has_failed=False, ticket=node.ticket + 1, is_wiped=True))
+        yield "loses its disk", changed(later, who, Node(ticket=node.ticket + 1, is_wiped=True))
 
 
 def tries(state: State, who: int, variant: str) -> Iterator[tuple[str, State]]:
     node = state.nodes[who]
     is_barred = node.knows_void or (node.is_pledged and variant != "a pledged node applies")
-    if is_barred or node.has_failed:
-        return
-    if node.is_corrected:
+    if not is_barred and not node.is_wiped:
         yield "applies the entry", changed(state, who, node._replace(has_applied=True))._replace(was_applied=True)
-    else:
-        yield "fails at the entry", changed(state, who, node._replace(has_failed=True))
 
 
 def answers(state: State, who: int, variant: str) -> Iterator[tuple[str, State]]:
     node = state.nodes[who]
     if None in state.tickets:
-        is_fit = node.has_failed or (variant == "a node that has not tried is a party" and not node.has_applied)
+        is_fit = not node.has_applied and (node.has_proof or variant == "a node without proof is a party")
         if is_fit and not node.is_wiped:
             yield "names its ticket", state._replace(
                 tickets=(*state.tickets[:who], node.ticket, *state.tickets[who + 1:]))
@@ -120,8 +115,8 @@ def search(variant: str) -> tuple[list[str], set[State]]:
 def main() -> int:
     way, states = search("")
     complaints = [f"the protocol breaks: {', '.join(way)}"] if way else []
-    if not any(is_void(state) and any(node.is_corrected for node in state.nodes) for state in states):
-        complaints.append("no entry becomes void beside a corrected program")
+    if not any(is_void(state) and state.restarts == RESTARTS_MAX for state in states):
+        complaints.append("no entry becomes void after restarts")
     if not any(all(state.nodes[who].has_applied for who in state.pledges) and state.pledges for state in states):
         complaints.append("no node applies the entry after a pledge")
     print(f"the protocol: {len(states)} states")

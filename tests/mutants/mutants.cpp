@@ -229,6 +229,8 @@ constexpr Mutant kMutantList[] = {
     {"skip-although-applied", "H31 I30", "a node that has applied the entry does not say so"},
     {"skip-without-the-word", "H31 I30", "nobody has to vouch for an absent node"},
     {"skip-without-quorums", "H31 I30", "a minority voids an entry if the operator vouches"},
+    {"skip-ignores-the-notes", "H31 I30", "only a commit mark shows that an entry was applied"},
+    {"skip-without-proof", "H31 I30", "nobody has to vouch for a node that has lost its notes"},
     {"void-before-all-pledge", "H31 I30", "a party takes its own pledge for the decision"},
     {"pledge-with-any-ticket", "H31 I30", "a party pledges although it has restarted or refused"},
     {"pledge-forgotten", "H31 I30", "a restart releases a party from its pledge"},

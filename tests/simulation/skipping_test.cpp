@@ -24,10 +24,10 @@ struct Till {
   using Entry = std::int64_t;
   using Outcome = std::int64_t;
 
-  explicit Till(bool corrected) : is_corrected(corrected) {}
+  Till(bool corrected, const bool* passed) : is_corrected(corrected), has_passed(passed) {}
   Outcome apply(const ApplyContext& /*context*/, const Entry& amount) {
     sum += amount;
-    if (amount < 0 && !is_corrected) throw std::runtime_error("no such account");
+    if (amount < 0 && !is_corrected && !*has_passed) throw std::runtime_error("no such account");
     return sum;
   }
   [[nodiscard]] std::uint64_t concurrency() const { return 4; }
@@ -37,6 +37,7 @@ struct Till {
   }
 
   bool is_corrected;
+  const bool* has_passed;
   std::int64_t sum = 0;
 };
 
@@ -54,7 +55,8 @@ class Skipping : public ::testing::Test {
   void found(std::uint8_t format = kNewestFormat) {
     options.snapshot_every_bytes = 0;
     options.state = [this] {
-      auto state = std::make_unique<StateAdapter<Till>>(arguments(starts_corrected_).maker<Till>());
+      auto state = std::make_unique<StateAdapter<Till>>(
+          arguments(starts_corrected_, &has_passed).maker<Till>());
       states_[starting_] = state.get();
       state->on_applied(
           [this, id = starting_](const auto& effect) { observed[id].push_back(effect.entry); });
@@ -111,6 +113,7 @@ class Skipping : public ::testing::Test {
   SimulationOptions options;
   std::map<std::uint64_t, std::vector<std::int64_t>> observed;
   std::optional<ScriptedCluster> cluster;
+  bool has_passed = false;  // The cause of the failures is gone, at all nodes.
   bool expects_violations = false;
 
  private:
@@ -312,6 +315,63 @@ TEST_F(Skipping, ItIsRefusedIfAnEarlierProgramAppliedTheEntryEvenAfterABackup) {
   start(1);
   ASSERT_EQ(failed_round(), round);
   EXPECT_THAT(skip(1, round).message(), HasSubstr("has applied it"));
+}
+
+TEST_F(Skipping, AFailureThatPassesNeedsNobodyAndTakesEffectOnce) {
+  found();
+  const auto asked = ask(1, -1);
+  const RoundNum round = failed_round();
+  const Timestamp since = node(1).view().failure->since;
+  EXPECT_EQ(sums(), (Sums{-1, -1, -1}));
+  EXPECT_EQ(node(1).view().failure->since, since) << "Further attempts are the same failure.";
+  has_passed = true;
+  cluster->run(kLong);
+  EXPECT_EQ(sums(), (Sums{99, 99, 99}));
+  EXPECT_EQ(node(1).view().failure, nullptr);
+  EXPECT_TRUE(asked->outcome.value().ok());
+  EXPECT_EQ(observed[1], (Sums{100, -1}));
+  EXPECT_THAT(skip(1, round).message(), HasSubstr("has applied it"));
+}
+
+TEST_F(Skipping, AnEntryThatWasAcknowledgedJustBeforeAKillStays) {
+  options.nodes = 1;
+  found();
+  has_passed = true;
+  ASSERT_TRUE(cluster->settle(*ask(1, -1)));
+  ASSERT_LT(node(1).view().durably_applied, node(1).applied());
+  has_passed = false;
+  start(1);
+  cluster->run(std::chrono::seconds(1));
+  ask(1, 1);
+  EXPECT_THAT(skip(1, failed_round(), {NodeId(1)}).message(), HasSubstr("has applied it"));
+  EXPECT_THAT(node(1).view().participation_detail, ::testing::Not(HasSubstr("skip")));
+}
+
+TEST_F(Skipping, AfterAPowerCutANodeNeedsTheOperatorsWord) {
+  found();
+  ask(1, -1);
+  const RoundNum round = failed_round();
+  node(3).crash();
+  start(3);
+  cluster->run(kLong);
+  EXPECT_THAT(skip(1, round).message(), HasSubstr("node 3 cannot tell what it applied"));
+  EXPECT_EQ(skip(1, round, {NodeId(3)}), absl::OkStatus());
+  EXPECT_EQ(sums(), (Sums{100, 100, 100}));
+}
+
+TEST_F(Skipping, ANodeThatHasNotReachedTheEntryNeedsNoWord) {
+  found();
+  cluster->lose([](NodeId, NodeId to, const Message& message) {
+    return to == NodeId(3) && (std::holds_alternative<protocol::Propose>(message) ||
+                               std::holds_alternative<protocol::Commit>(message) ||
+                               std::holds_alternative<protocol::Entries>(message));
+  });
+  ask(1, -1);
+  const RoundNum round = failed_round();
+  ASSERT_EQ(node(3).view().failure, nullptr);
+  EXPECT_EQ(skip(1, round), absl::OkStatus());
+  cluster->lose(nullptr);
+  EXPECT_EQ(sums(), (Sums{100, 100, 100}));
 }
 
 TEST_F(Skipping, ItNeedsItsFormat) {

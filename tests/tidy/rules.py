@@ -57,7 +57,7 @@ PUBLIC = {
             " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set entry_buffer guarded_archive state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+    "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"

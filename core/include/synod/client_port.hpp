@@ -188,8 +188,9 @@ struct ClientPortOptions {
   // The size of the answers that clients have not read yet. Beyond it, the port replaces answers of
   // more than 256 bytes by the error kOverloaded, and their clients ask again. It also reads no
   // further requests from a client that has unread answers. There are two exceptions. Outcomes of
-  // appends may take eight times as much. And a client with less than a quarter of the limit still
-  // gets answers, until such quarters add up to the limit.
+  // appends may take eight times as much. And so that one slow client does not starve the others, a
+  // client whose own unread answers take less than a quarter of the limit still gets answers. The
+  // answers under this second exception may together take the limit once more.
   std::size_t unsent_bytes_max = 8u << 20;
   // The port reads this many requests of more than 4 KiB at a time; further ones wait. While one
   // waits, the port closes a connection that has not sent its whole request within the time-out.

@@ -49,13 +49,15 @@ enum class PassiveReason : std::uint8_t {
 
 // Why a node does not get past an entry.
 enum class FailureKind : std::uint8_t {
-  kThrew,  // apply() threw or returned Eject, or the entry did not decode.
+  kThrew,  // apply() threw or returned Eject, or the entry did not decode, or found no room.
   kDied,   // An earlier process died in apply(), so this one does not try.
   kHangs,  // An earlier process hung in apply(), so this one does not try.
+  kHeld,   // WatchOptions::hold_before names the round, so the node does not try.
 };
 
 // The node has applied all rounds before `round`, and cannot apply that one. It votes, but has the
-// standing kNoState, until it gets a later state from another node or the round is void.
+// standing kNoState, until it gets a later state from another node, the round is void, or a
+// further attempt succeeds.
 struct StateFailure {
   RoundNum round;
   FailureKind kind = FailureKind::kThrew;
@@ -95,7 +97,7 @@ struct ParticipationChanged {
 // The node has a state again, or another one.
 struct Installed {
   RoundNum round;
-  bool is_resumed = false;  // No snapshot: it is the state from before an entry that is void now.
+  bool is_resumed = false;  // No snapshot: it is the state from before an entry that had failed.
 };
 // From this round on other members, roles, weights or quorums hold.
 struct ClusterChanged {

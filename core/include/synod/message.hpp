@@ -496,8 +496,8 @@ struct SkipQuery {
 };
 // What a node says to a SkipQuery.
 enum class SkipStance : std::uint8_t {
-  kFailed,   // It cannot apply the entry.
-  kBehind,   // It has not tried yet.
+  kFailed,   // It can prove that it has never applied the entry.
+  kBehind,   // It may have applied the entry before a restart.
   kApplied,  // It has applied the entry, or has proof that another node has.
   kPledged,  // It does not apply the entry, unless the attempt fails.
   kNever,    // It will never pledge, so the attempt has failed.

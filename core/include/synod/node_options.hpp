@@ -40,27 +40,36 @@ class Storage;       // synod/storage.hpp
 class Tls;           // synod/tls.hpp
 
 // The watchdog reports code of the program that keeps a thread of the node for too long. All nodes
-// of a process share its one thread. It also notes if the process dies in apply(), by a fatal
-// signal or while it hangs there. After two such deaths at one entry the node starts without
-// applying it, and goes on voting. The next start, or a start of another program file, tries the
-// entry again.
+// of a process share its one thread. A node also notes each call of the program in a mapped file,
+// so its next start knows in which call the process ended. After two such deaths in one entry, in
+// saving the state or in digest(), the node starts without making that call, and goes on voting. A
+// later start, or a start of another program file, tries the call again.
 struct WatchOptions {
-  // How long one apply(), hook or handler may take. Zero: there is no watchdog, and no note.
+  // How long one call of the program may take. Zero: there is no watchdog, and no note.
   Duration stall_after = std::chrono::seconds(5);
-  // Where the node notes its deaths. Empty: in the directory of synod::journal(), and with another
-  // storage nowhere. The file exists only after a death or during a hang.
+  // The directory to which the node's notes belong; no other node or host may use it. Empty: that
+  // of synod::journal(), and with another storage the node keeps no notes.
   std::string notes_directory = {};
-  // False: the node notes no deaths, and so installs no handlers for SIGABRT, SIGSEGV, SIGBUS,
-  // SIGFPE and SIGILL. Those pass each signal on to the handler that was there before.
+  // False: the node keeps no notes. An entry that ends the process then does so at every start, and
+  // after a restart a skip needs the operator's word until the node has caught up.
   bool notes_deaths = true;
   // True: the watchdog posts to the node's strand now and then. So it also finds handlers that the
   // node has not called itself, and an executor that no thread runs.
   bool probes_executor = true;
-  // Set by a host of groups. It names the file of notes, and appears in the messages' commands.
+  // Set by a host of groups. It names the notes, and appears in the messages' commands.
   std::optional<std::uint64_t> group = {};
   // Runs on the watchdog's thread when a stall begins, and with null when it ends. It must be
   // quick, and must neither throw, nor start or destroy a node.
   std::function<void(const Stall*)> on_stall = nullptr;
+  // The node stops before this round without trying its entry, so that an operator can skip it. 0:
+  // before none.
+  std::uint64_t hold_before = 0;
+  // In a host of groups, the group to which `hold_before` applies.
+  std::uint64_t hold_group = 0;
+  // A state in memory loads each snapshot of up to this size into a second object, before the
+  // snapshot may replace the log. Of a larger snapshot it only decodes the pieces, if there are
+  // any. 0: it checks nothing, and makes no second object.
+  std::uint64_t trial_bytes_max = std::uint64_t{16} << 20;
 };
 
 SYNOD_OLD_NAMES_BEGIN

@@ -79,6 +79,12 @@ struct ReplicaOptions : Tuning {
   // Whether the node is a group's. It then shares its directory and its process with other groups,
   // which no advice may put at risk, and its list of nodes is from the catalog.
   bool is_one_of_many = false;
+  // The highest round that an earlier process of this node is known to have applied. The records
+  // may not show it, because commit marks are written late.
+  RoundNum applied_before = {};
+  // Whether no earlier process has applied more than the records and `applied_before` show. If not,
+  // a skip needs the operator's word for this node until the input CaughtUp.
+  bool knows_all_applied = false;
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
@@ -212,12 +218,17 @@ struct Skip {
 };
 // The driver has brought the state machine back to the round before StateFailure::round.
 struct StateRebuilt {};
+// Tries the entry of StateFailure::round once more, if the node keeps the state from before it.
+struct RetryEntry {};
+// A linearizable read has succeeded, so the node has applied all that its earlier processes had.
+struct CaughtUp {};
 
 struct InputKinds {
-  using List = std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble,
-                            TakeSnapshot, InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown,
-                            Tick, PeerGone, Transfer, StepDown, AskVersions, FoundCluster, Transit,
-                            SnapshotLent, PeerSeen, Demand, MemoryLimits, Skip, StateRebuilt>;
+  using List =
+      std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
+                   InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone,
+                   Transfer, StepDown, AskVersions, FoundCluster, Transit, SnapshotLent, PeerSeen,
+                   Demand, MemoryLimits, Skip, StateRebuilt, RetryEntry, CaughtUp>;
 };
 using Input = OneOf<InputKinds>;
 

@@ -124,6 +124,9 @@ class ServerLife {
     std::function<absl::Status(const std::string& path)> open_admin;
     OpenPort open_port;
     std::size_t threads = 1;  // That run the context, with the caller's.
+    // Many groups may need long to stop. Unless one hangs, this replaces
+    // ServeOptions::shutdown_max.
+    std::optional<std::chrono::seconds> shutdown_max_of_groups = std::nullopt;
   };
 
   // Sets the communicator and the storage in `options`, if they are null.

@@ -125,7 +125,7 @@ class StateMachine {
   // that has failed. False if that is impossible: the node then needs a restart after a skip.
   virtual bool reset() { return false; }
 
-  // Not for applications. For the marks of the threads that apply entries; called before the start.
+  // Not for applications. For the marks of the calls of the program; called before the start.
   virtual void set_watched(WatchedNode* /*node*/) {}
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
@@ -134,6 +134,8 @@ class StateMachine {
   [[nodiscard]] virtual bool has_fixed_window() const { return false; }
   // Not for applications. Null unless the state is on disk; the answer never changes.
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
+  // Not for applications. Passes WatchOptions::trial_bytes_max on, before the start.
+  virtual void set_trial_bytes_max(std::uint64_t /*bytes*/) {}
 };
 
 SYNOD_PRINTS_NAMES(SkipReason);

@@ -1,7 +1,6 @@
 #include "groups/node_workshop.hpp"
 
 #include <exception>
-#include <filesystem>
 #include <system_error>
 #include <utility>
 
@@ -9,6 +8,7 @@
 
 #include "groups/memory/budget_share.hpp"
 #include "groups/network/group_communicator.hpp"
+#include "host/watch/death_notes.hpp"
 
 namespace synod::groups {
 namespace {
@@ -74,10 +74,8 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
 }
 
 void NodeWorkshop::erase_notes(GroupId group) const {
-  const std::filesystem::path folder = inherited_.watch.notes_directory;
-  std::error_code ignored;  // A note that stays only makes a later copy hold before its entry once.
-  if (folder.empty()) return;
-  std::filesystem::remove(folder / ("deaths-" + std::to_string(group.value())), ignored);
+  const std::string& folder = inherited_.watch.notes_directory;
+  if (!folder.empty()) watch::DeathNotes::erase(folder, group.value());
 }
 
 void NodeWorkshop::log(GroupId group, LogLevel level, std::string text) const {

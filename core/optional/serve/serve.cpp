@@ -17,6 +17,7 @@
 #include <synod/communicator.hpp>
 #include <synod/detail/lifeline.hpp>
 #include <synod/detail/log_thread.hpp>
+#include <synod/heap.hpp>
 #include <synod/storage.hpp>
 #include <synod/tcp_communicator.hpp>
 
@@ -27,7 +28,6 @@ namespace {
 
 constexpr std::chrono::seconds kQuietWait(2);
 constexpr std::chrono::milliseconds kLastLinesWait(500);
-constexpr std::chrono::years kLongestShutdown(100);  // Longer times would overflow the timer.
 
 // A program that handles SIGHUP itself keeps it, unless it also wants the server to reload.
 bool takes_hangups(const ServeOptions& options) {
@@ -92,7 +92,7 @@ class ServerLife::Implementation {
         reload_(options.reload),
         logs_node_(options.logs_node),
         notifies_(options.notifies_systemd),
-        shutdown_max_(std::min<std::chrono::seconds>(options.shutdown_max, kLongestShutdown)),
+        shutdown_max_(options.shutdown_max),
         founding_at_(std::chrono::steady_clock::now() +
                      std::min<Duration>(options.node.founding_delay, std::chrono::minutes(1))),
         lack_(acquire(takes_hangups(options))) {
@@ -166,11 +166,10 @@ class ServerLife::Implementation {
  private:
   struct Waits {
     explicit Waits(asio::io_context& io)
-        : early_signals(io, SIGINT, SIGTERM), hangups(io), patience(io), quiet(io) {}
+        : early_signals(io, SIGINT, SIGTERM), hangups(io), quiet(io) {}
 
     asio::signal_set early_signals;  // Until the lifeline takes them.
     asio::signal_set hangups;
-    asio::steady_timer patience;
     asio::steady_timer quiet;
   };
 
@@ -202,7 +201,8 @@ class ServerLife::Implementation {
 
   // If the node hangs in its replay, the operator needs the admin port before the start has ended.
   absl::Status begin_lifeline() {
-    const absl::StatusOr<std::shared_ptr<Lifeline>> made = Lifeline::make(shutdown_max_);
+    const absl::StatusOr<std::shared_ptr<Lifeline>> made =
+        Lifeline::make(subject_.shutdown_max_of_groups.value_or(shutdown_max_), shutdown_max_);
     if (made.ok()) lifeline_ = *made;
     wait_for(waits_->early_signals, [this] { stop(); });  // It completes if one has come.
     waits_->early_signals.cancel();
@@ -212,7 +212,7 @@ class ServerLife::Implementation {
     lifeline_->begin(*subject_.node,
                      {.on_signal = stop_later,
                       .on_stalled_start = [this] { (void)open_admin(); },
-                      .on_stalled_shutdown = [this](const Stall& stall) { give_up_stuck(stall); }});
+                      .on_late_shutdown = std::bind_front(&Implementation::give_up, this)});
     return absl::OkStatus();
   }
 
@@ -299,39 +299,42 @@ class ServerLife::Implementation {
     waits_->hangups.cancel();
     waits_->quiet.cancel();
     if (lifeline_ != nullptr) lifeline_->on_stopping();  // The next signal ends the process.
-    at_work_.reset();
-    waits_->patience.expires_after(shutdown_max_);
-    wait_for(waits_->patience, [this] { give_up(); });
     subject_.shut_down([this](const absl::Status&) { finish(); });
   }
 
   void finish() {
-    waits_->patience.cancel();
+    end_lifeline();
+    at_work_.reset();
     if (exit_status_ == kServerStopped) log(LogLevel::kInfo, "stopped", "stopped");
     if (after_stop_) after_stop_();
   }
 
-  // Killing a node is always safe, so the process need not wait for a hung disk.
-  [[noreturn]] void give_up() const {
+  // Killing a node is always safe, so the process need not wait for a hung disk. This runs on the
+  // lifeline's thread. The program's own log needs the node's thread, unless that is stuck.
+  void give_up(std::chrono::seconds limit, bool sees_a_stall) const {
     const std::optional<Stall> stall = subject_.node->stall();
-    log(LogLevel::kError, "failed", why_given_up(stall ? stall->text : "check the disk"));
-    flush_log(kLastLinesWait);
-    std::_Exit(kServerFailed);
+    const char* const other_cause =
+        sees_a_stall ? "the shutdown waits for a group that hangs" : "check the disk";
+    LogRecord record{
+        .level = LogLevel::kError,
+        .source = log_source_,
+        .text = "the shutdown did not finish within " + std::to_string(limit.count()) +
+                " seconds, so the process ends: " + (stall ? stall->text : other_cause),
+        .fields = {{"node", id_.value()}, {"event", "failed"}}};
+    if (stall.has_value() ? stall->stops_node : sees_a_stall) {
+      write_log(std::move(record));
+      end_process();
+    }
+    post_to(subject_.node->executor(), [this, record = std::move(record)] {
+      if (lifeline_ == nullptr) return;  // The shutdown has finished meanwhile.
+      log(record);
+      end_process();
+    });
   }
 
-  // The program's own log needs the node's thread.
-  [[noreturn]] void give_up_stuck(const Stall& stall) const {
-    write_log({.level = LogLevel::kError,
-               .source = log_source_,
-               .text = why_given_up(stall.text),
-               .fields = {{"node", id_.value()}, {"event", "failed"}}});
+  [[noreturn]] static void end_process() {
     flush_log(kLastLinesWait);
     std::_Exit(kServerFailed);
-  }
-
-  [[nodiscard]] std::string why_given_up(const std::string& cause) const {
-    return "the shutdown did not finish within " + std::to_string(shutdown_max_.count()) +
-           " seconds, so the process ends: " + cause;
   }
 
   asio::io_context& io_;
@@ -378,6 +381,7 @@ std::vector<Member> members_at(const std::vector<std::string>& addresses) {
 ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     : implementation_(std::make_unique<Implementation>(io, options)) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
+  keep_heap_warm();
   if (options.communicator == nullptr) {
     options.communicator = default_communicator(options);
   }

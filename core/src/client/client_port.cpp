@@ -303,7 +303,7 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
   if (!address_.empty()) return failed("this port already serves at " + address_);
   auto listener = std::make_unique<BasicListener<Socket>>(strand_);
   if (const absl::Status status = listener->listen(address); !status.ok()) {
-    return failed(tcp_detail::with_advice(std::string(status.message())));
+    return failed(tcp_detail::with_advice(status));
   }
   address_ = address_text(listener->endpoint());
   asio::post(strand_, [self = shared_from_this(), listener = std::move(listener)]() mutable {

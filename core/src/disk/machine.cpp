@@ -39,6 +39,13 @@ Machine::Machine(std::unique_ptr<DiskStateType> type, std::unique_ptr<Database> 
 
 // --- Life.
 
+void Machine::set_watched(WatchedNode* node) {
+  watched_ = node;
+  mirror_.set_watched(node);
+  writer_->set_watched(node);
+  readers_.set_watched(node);
+}
+
 void Machine::open(std::function<void()> on_progress) {
   on_progress_ = std::move(on_progress);
   try_to_open(0);
@@ -151,7 +158,8 @@ StoreProgress Machine::progress() const {
           .has_room = tasks_.empty(),
           .can_stage = is_open_ && database_->can_stage(),
           .staged = staged_,
-          .bytes_kept_for_views = is_open_ ? database_->bytes_kept_for_views() : 0};
+          .bytes_kept_for_views = is_open_ ? database_->bytes_kept_for_views() : 0,
+          .is_damaged = !health_.fault().empty()};
 }
 
 void Machine::flush(Timestamp now) {
@@ -174,20 +182,35 @@ void Machine::start_job() {
       Lane::kWrite, pause_after(failures_), [this, job] { writer_->run(*job); },
       [this, job, drops = drops_] {
         is_writing_ = false;
-        note_trouble(job->trouble);
+        note_trouble(*job);
         if (drops == drops_) take_results(*job);
         if (on_progress_ && fault_.empty() && health_.fault().empty()) start_job();
       });
 }
 
-void Machine::note_trouble(const absl::Status& trouble) {
+void Machine::note_trouble(const Job& job) {
+  const absl::Status& trouble = job.trouble;
+  const bool has_failed = !job.answers.empty() && job.answers.back().result.ejected;
   const int failures = std::exchange(failures_, will_pass(trouble) ? failures_ + 1 : 0);
   if (failures_ == kFailuresWorthAWarning) {
     warning_ = "this node's database takes no commit, so the node tries again until it does: " +
                std::string(trouble.message());
-  } else if (failures >= kFailuresWorthAWarning && trouble.ok()) {
+  } else if (failures >= kFailuresWorthAWarning && trouble.ok() && !has_failed) {
     warning_ = "this node's database takes commits again";
   }
+}
+
+// An entry may need more space or memory than any node has. After a few seconds it therefore fails
+// like one that throws: the node names it and tries it again, and an operator can skip it.
+void Machine::give_up_if_it_never_fits(Job& job) {
+  constexpr std::chrono::seconds kPatience(3);
+  const RoundNum round = absl::IsResourceExhausted(job.trouble) ? job.troubled_round : RoundNum(0);
+  if (std::exchange(cramped_round_, round) != round) cramped_since_ = now_;
+  if (round == RoundNum(0) || now_ < cramped_since_.after(kPatience)) return;
+  auto& apply = std::get<Apply>(job.tasks.front());
+  apply.given_up = round;
+  apply.why_given_up =
+      "the database lacks space or memory for the entry: " + std::string(job.trouble.message());
 }
 
 void Machine::take_results(Job& job) {
@@ -209,6 +232,7 @@ void Machine::take_results(Job& job) {
   for (Reached& reached : job.reached) exports_.on(std::move(reached));
   if (will_pass(job.trouble)) {
     SYNOD_MARK("machine.error-will-pass");
+    give_up_if_it_never_fits(job);
     tasks_.insert(tasks_.begin(), std::move_iterator(job.tasks.begin()),
                   std::move_iterator(job.tasks.end()));
   } else if (!job.trouble.ok() && !health_.report(health_.era(), job.trouble)) {
@@ -250,6 +274,7 @@ ApplyResult Machine::apply(RoundNum round, const Entry& entry) {
   }
   const Answers& answers = take_answers(round);
   if (entry.tag != 0) format_ = std::max(format_, version_of(entry).format);
+  const ThreadMark mark(watched_, StallPlace::kObserver);
   if (answers.outcome.has_value()) type_->echo(round, entry, *answers.outcome);
   return answers.result;
 }

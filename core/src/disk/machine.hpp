@@ -74,7 +74,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void drop() override;
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
   StateStore* state_store() override { return this; }
-  void set_watched(WatchedNode* node) override { writer_->set_watched(node); }
+  void set_watched(WatchedNode* node) override;
 
  private:
   // --- StateStore ---
@@ -115,7 +115,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   void show_fields();
   void start_job();
   void take_results(Job& job);
-  void note_trouble(const absl::Status& trouble);
+  void note_trouble(const Job& job);
+  void give_up_if_it_never_fits(Job& job);
   void after_each_job();
 
   // Declared in dependency order.
@@ -134,6 +135,9 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   int failures_ = 0;         // Of jobs in a row, by errors that will pass.
   std::uint64_t staged_ = 0;
   Timestamp now_;
+  RoundNum cramped_round_;  // The last round whose entry has lacked space or memory.
+  Timestamp cramped_since_;
+  WatchedNode* watched_ = nullptr;
 
   RoundNum applied_;
   RoundNum prepared_to_;

@@ -17,6 +17,17 @@ absl::Status read_error(AppendErrorKind kind, std::string detail) {
   return to_status({.kind = kind, .fate = Fate::kDidNotHappen, .detail = std::move(detail)});
 }
 
+// Takes a free lane, which the mark frees at its end. If all are taken, the read has no mark.
+ThreadMark mark_of_reader(WatchedNode* node) {
+  for (auto lane = Whereabouts::kFirstReader; node != nullptr && lane < Whereabouts::kLanes;
+       ++lane) {
+    std::uint32_t nobody = 0;
+    if (node->threads[lane].compare_exchange_strong(nobody, node->calling_thread()))
+      return {node, StallPlace::kAnswer, 0, lane};
+  }
+  return {nullptr, StallPlace::kAnswer};
+}
+
 }  // namespace
 
 void Readers::add(Read read) {
@@ -92,6 +103,7 @@ Readers::Ending Readers::perform(Read& read) const {
   if (fields->size() == 0 || round < read.round) {
     return {.other = read_error(AppendErrorKind::kNoState, "the node is loading a snapshot")};
   }
+  const ThreadMark mark = mark_of_reader(watched_);
   std::unique_ptr<StateMachine> state;
   std::string failure =
       adapter::caught("the state's constructor", [&] { state = type_.make(nullptr); });

@@ -26,6 +26,7 @@ class Readers {
 
   void set_limits(const DiskReadLimits& limits) { limits_ = limits; }
   [[nodiscard]] const DiskReadLimits& limits() const { return limits_; }
+  void set_watched(WatchedNode* node) { watched_ = node; }
   void add(Read read);
   // Empty: the database has no commit that reads may see.
   void set_committed(std::optional<RoundNum> round);
@@ -51,6 +52,7 @@ class Readers {
   Database& database_;
   Health& health_;
   DiskReadLimits limits_;
+  WatchedNode* watched_ = nullptr;
   std::deque<Read> waiting_;
   std::size_t running_ = 0;
   std::optional<RoundNum> committed_;

@@ -46,6 +46,9 @@ struct Resume {
 struct Apply {
   std::vector<StoreStep> steps;
   std::uint8_t format = 0;  // Before the first step.
+  // The entry of this round counts as failed without another attempt, for this reason.
+  RoundNum given_up = {};
+  std::string why_given_up = {};
 };
 struct Commit {
   RoundNum round;
@@ -110,6 +113,7 @@ struct Job {
   absl::Status staging_trouble;
   // Not OK: if it will pass, the tasks may be tried again. Otherwise the state is lost.
   absl::Status trouble;
+  RoundNum troubled_round;  // The trouble arose inside the entry of this round; 0: elsewhere.
 };
 
 }  // namespace synod::disk

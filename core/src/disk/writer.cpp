@@ -4,7 +4,6 @@
 #include <utility>
 
 #include <synod/detail/state_adapter.hpp>
-#include <synod/detail/whereabouts.hpp>
 #include <synod/probe.hpp>
 
 #include "disk/work.hpp"
@@ -158,10 +157,24 @@ absl::Status Writer::verdict(std::string_view failure) const {
 }
 
 absl::Status Writer::report_fields(Job& job) {
-  job.fields = fields_of(*state_);
-  if (job.fields.size() > 0) return absl::OkStatus();
-  return absl::InternalError("the state cannot be saved: " +
-                             std::string(state_->snapshot_failure()));
+  const ThreadMark mark(watched_, StallPlace::kSave, 0, Whereabouts::kWriter);
+  const absl::StatusOr<Payload> fields = checked_fields();
+  job.fields = fields.value_or(Payload());
+  return fields.status();
+}
+
+// A commit overwrites the only copy of the fields, so the new ones must load.
+absl::StatusOr<Payload> Writer::checked_fields() {
+  const Payload fields = fields_of(*state_);
+  if (fields.size() == 0) {
+    return absl::InternalError("the state cannot be saved: " +
+                               std::string(state_->snapshot_failure()));
+  }
+  if (fields == loadable_fields_) return loadable_fields_;
+  const std::unique_ptr<StateMachine> spare = type_.make(nullptr);
+  if (load_fields(*spare, fields)) return loadable_fields_ = fields;
+  return absl::InternalError("the state cannot read what it has saved: " +
+                             std::string(spare->snapshot_failure()));
 }
 
 // --- Entries.
@@ -201,24 +214,28 @@ absl::Status Writer::on(const Apply& apply, Job& job) {
   for (const StoreStep& step : apply.steps) {
     format = format_at(step, format);
     database_.set_format(format);
-    std::optional<Answers> answered = answer(step);
+    std::optional<Answers> answered =
+        step.round == apply.given_up ? Answers{.result = {true, apply.why_given_up}} : answer(step);
     if (!answered.has_value()) return ask_to_repeat();
     answers.push_back(*std::move(answered));
-    if (absl::Status trouble = database_.trouble(); !trouble.ok()) return trouble;
+    if (absl::Status trouble = database_.trouble(); !trouble.ok()) {
+      if (!step.skipped.has_value()) job.troubled_round = step.round;
+      return trouble;
+    }
     if (answers.back().result.ejected) break;
   }
   job.first = apply.steps.front().round;
   if (answers.back().result.ejected) {
     give_up(absl::AbortedError("ejected"));
   } else if (absl::Status status = report_fields(job); !status.ok()) {
-    return status;
+    return std::exchange(seeks_entry_to_blame_, true) ? status : ask_to_repeat();
   }
   job.answers = std::move(answers);
   return absl::OkStatus();
 }
 
 std::optional<Answers> Writer::answer(const StoreStep& step) {
-  const ThreadMark mark(watched_, StallPlace::kApply, step.round.value());
+  const ThreadMark mark(watched_, StallPlace::kApply, step.round.value(), Whereabouts::kWriter);
   std::optional<ApplyResult> result = take_step(*state_, database_, step);
   if (!result.has_value()) return std::nullopt;
   Answers answers{.result = *std::move(result)};
@@ -226,7 +243,10 @@ std::optional<Answers> Writer::answer(const StoreStep& step) {
   if (!step.skipped.has_value() && !answers.result.ejected && state_->save_outcome(outcome)) {
     answers.outcome = Payload::of(std::move(outcome));
   }
-  if (step.wants_digest) answers.digest = state_->digest();
+  if (step.wants_digest && !avoids(StallPlace::kDigest)) {
+    const ThreadMark inner(watched_, StallPlace::kDigest, 0, Whereabouts::kWriter);
+    answers.digest = state_->digest();
+  }
   answers.concurrency = state_->concurrency();
   // The state may change its cluster in place.
   const std::shared_ptr<const Cluster> wanted = state_->cluster();
@@ -236,6 +256,12 @@ std::optional<Answers> Writer::answer(const StoreStep& step) {
   answers.cluster = cluster_;
   if (!answers.result.ejected && !state_->fault().empty()) {
     answers.result = {true, std::string(state_->fault())};
+  }
+  // A database cannot commit without the fields. So an entry after which they fail, or end the
+  // process, has failed itself, and can be skipped.
+  if (!answers.result.ejected && (seeks_entry_to_blame_ || avoids(StallPlace::kSave))) {
+    const absl::Status status = checked_fields().status();
+    if (!status.ok()) answers.result = {true, std::string(status.message())};
   }
   return answers;
 }
@@ -258,6 +284,7 @@ absl::Status Writer::on(const Commit& commit, Job& job) {
   }
   committed_fields_ = std::move(saved.fields);
   previous_.reset();
+  seeks_entry_to_blame_ = false;
   job.committed = commit.round;
   return absl::OkStatus();
 }

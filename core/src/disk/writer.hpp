@@ -6,6 +6,7 @@
 #include <vector>
 
 #include <synod/detail/disk_machine.hpp>
+#include <synod/detail/whereabouts.hpp>
 
 #include "disk/row_seal.hpp"
 #include "disk/tasks.hpp"
@@ -77,12 +78,21 @@ class Writer {
   // The database's own error comes first: it may be why the state has failed.
   [[nodiscard]] absl::Status verdict(std::string_view failure) const;
   absl::Status report_fields(Job& job);
+  // The fields of the state, if they can be saved and loaded again.
+  [[nodiscard]] absl::StatusOr<Payload> checked_fields();
+  [[nodiscard]] bool avoids(StallPlace kind) const {
+    return watched_ != nullptr && watched_->avoids(kind);
+  }
 
   const DiskStateType& type_;
   Database& database_;
   WatchedNode* watched_ = nullptr;
   std::unique_ptr<StateMachine> state_;  // Null: it is that of the last commit, if there is one.
   Payload committed_fields_;
+  Payload loadable_fields_;  // The last ones that were checked.
+  // The fields have failed after a batch, so until the next commit they are checked after each
+  // entry.
+  bool seeks_entry_to_blame_ = false;
   ClusterId name_;
   RowSeal seal_;
   bool has_damaged_rows_ = false;  // Until the database is emptied.

@@ -70,6 +70,7 @@ absl::Status Writer::on(const Load& load, Job& job) {
     fresh->set_version(version_);
     if (!fresh->save(rest)) return absl::DataLossError(std::string(fresh->snapshot_failure()));
   }
+  const ThreadMark mark(watched_, StallPlace::kLoad, 0, Whereabouts::kWriter);
   state_ = type_.make(&database_);
   state_->drop();
   state_->set_version(version_);

@@ -56,6 +56,7 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
       reporter_(options_.id, std::bind_front(&HostedNode::throw_later, this),
                 [this](LogRecord record) { log_for(options_, std::move(record)); }) {
   state_->set_watched(watch_.marks());
+  state_->set_trial_bytes_max(options_.watch.trial_bytes_max);
   if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
     // A node that rests is one of many.
     const bool shares = options_.tuning.rests && !disk->needs_own_threads();
@@ -111,15 +112,9 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
   // While another thread loads the storage, the context has nothing else to wait for.
   auto work = asio::prefer(strand(), asio::execution::outstanding_work.tracked);
   runner_->start([this, work, done = std::move(done)](absl::Status status) mutable {
-    status.ok() ? on_started() : stopped(status);
+    status.ok() ? watch_.on_started(view().incarnation) : stopped(status);
     done(std::move(status));
   });
-}
-
-void HostedNode::on_started() {
-  watch_.notes().use_up_hold();
-  watch_.notes().forget_up_to(view().applied);
-  (void)watch_.notes().settle();
 }
 
 absl::Status HostedNode::build() {
@@ -241,9 +236,7 @@ void HostedNode::ended() {
   ended_ = true;
   phase_ = Phase::kStopped;
   runtime_.rest();
-  watch_.end();
-  watch_.notes().forget_up_to(view().applied);
-  (void)watch_.notes().settle();  // The process may end next.
+  end_watch();
   // The next node may use the address and the directory as soon as this one says that it has ended.
   communicator_.reset();
   storage_.reset();
@@ -306,7 +299,7 @@ void HostedNode::show(const Event& event) {
   if (const auto* const ended = std::get_if<TransferEnded>(&event)) on(*ended);
   if (const auto* const ended = std::get_if<FoundingEnded>(&event)) on(*ended);
   if (const auto* const skip = std::get_if<SkipEnded>(&event); skip && skip->failure.empty()) {
-    watch_.notes().forget_up_to(skip->round);
+    watch_.notes().acquit(skip->round);
   }
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);

@@ -122,6 +122,8 @@ class HostedNode final : public NodeCore,
   void begin_watch();
   void post_weakly(std::function<void(HostedNode&)> work);
   void answer_probe();
+  void catch_up();
+  void end_watch();
   [[nodiscard]] RunnerOptions watched_runner_options(const Storage& storage);
   void skip_on_strand(RoundNum round, std::vector<NodeId> vouched, Done<absl::Status> done);
 
@@ -132,7 +134,6 @@ class HostedNode final : public NodeCore,
 
   void start_on_strand(Done<absl::Status> done);
   [[nodiscard]] absl::Status build();
-  void on_started();
   void show(const Event& event);
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);

@@ -78,7 +78,18 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
     return;
   }
   if (!loaded->detail.empty() && observer_) observer_(Warning{std::move(loaded->detail)});
+  if (options_.recall) recall_earlier_runs(*loaded);
   store_ != nullptr ? open_store(*std::move(loaded)) : recover(*std::move(loaded), {});
+}
+
+void Runner::recall_earlier_runs(const Loaded& loaded) {
+  const IdentityRecord* const identity =
+      loaded.memory == MemoryKind::kIntact ? identity_of(loaded.records) : nullptr;
+  EarlierRuns earlier = options_.recall(
+      {identity != nullptr ? identity->incarnation : Incarnation(), loaded.was_closed});
+  options_.replica.hold = std::move(earlier.hold);
+  options_.replica.applied_before = earlier.applied_before;
+  options_.replica.knows_all_applied = earlier.knows_all_applied;
 }
 
 // `recovered` has what a state on disk starts from, unless it loads the snapshot.
@@ -206,6 +217,7 @@ void Runner::run() {
   if (!replica_->violation().empty()) {
     return start_failed(absl::FailedPreconditionError(replica_->violation()));
   }
+  if (options_.watched != nullptr) options_.watched->note_applied(replica_->view().applied);
   appends_.start();
   if (store_ != nullptr) storage_work_.expect_stubs();
   storage_work_.start_scrubbing();

@@ -157,6 +157,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] bool writes_take_time() const { return storage_work_.writes_take_time(); }
+  // Waits until the node has applied all that its earlier processes had, and tells the replica so.
+  // Requires: the node runs.
+  void catch_up(absl::AnyInvocable<void(bool has_succeeded)> done);
 
  private:
   using Phase = RunnerPhase;
@@ -175,6 +178,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
 
   // --- Life (runner.cpp) ---
   void loaded(absl::StatusOr<Loaded> loaded);
+  void recall_earlier_runs(const Loaded& loaded);
   void recover(Loaded loaded, protocol::Recovered recovered);
   void remember_identity(protocol::Recovered recovered);
   void load_state(SnapshotLoader loader, protocol::Recovered recovered);

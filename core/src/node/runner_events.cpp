@@ -59,7 +59,7 @@ void Runner::obey(const Event& event) {
     skip_callers_.on(*ended);
     rebuild_.review();
   } else if (std::holds_alternative<Ejected>(event)) {
-    rebuild_.review();
+    rebuild_.on_ejected();
   } else if (std::holds_alternative<ParticipationChanged>(event) ||
              std::holds_alternative<ClusterChanged>(event) ||
              std::holds_alternative<Started>(event)) {

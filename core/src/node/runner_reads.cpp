@@ -20,6 +20,16 @@ void Runner::accept(ReadRequest request) {
   step(protocol::Read{ticket, request.deadline, request.lease, request.only_by_lease});
 }
 
+// No decoration sees this read, because one could let it pass without a quorum.
+void Runner::catch_up(absl::AnyInvocable<void(bool)> done) {
+  const std::uint64_t ticket =
+      read_waiters_.add([this, done = std::move(done)](const absl::Status& read) mutable {
+        if (read.ok()) queue(protocol::CaughtUp{});
+        done(read.ok());
+      });
+  queue(protocol::Read{ticket, runtime_.now().after(options_.replica.append_timeout)});
+}
+
 bool Runner::offer(ReadRequest& request) {
   const ReadVerdict verdict = hooks_.offer(request);
   if (verdict == ReadVerdict::kServeNow) {

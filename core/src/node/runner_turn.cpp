@@ -260,6 +260,7 @@ void Runner::run_timers() {
   }
   appends_.run_timers();
   past_.run_timers();
+  rebuild_.run_timers();
   storage_work_.run_timers();
   if (store_ != nullptr) store_scrubber_.run_timers(*store_->life());
 }
@@ -286,6 +287,8 @@ void Runner::hand_over_requests() {
 void Runner::take_output() {
   stepped_ = false;
   replica_->take_output(output_, applied_);
+  if (!applied_.empty() && options_.watched != nullptr)
+    options_.watched->note_applied(applied_.back().end.previous());
   if (replica_->incarnation() != options_.replica.incarnation) {
     options_.replica.incarnation = replica_->incarnation();
     communicator_.become(options_.replica.incarnation);
@@ -375,7 +378,7 @@ void Runner::reach_members() {
     return Timestamp::max();
   }
   return earliest_of(replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
-                     hooks_.deadline(), store_scrubber_.deadline());
+                     hooks_.deadline(), store_scrubber_.deadline(), rebuild_.deadline());
 }
 
 void Runner::arm() {

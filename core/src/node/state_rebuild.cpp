@@ -64,15 +64,46 @@ bool StateRebuild::defers_snapshot() {
   return true;
 }
 
+void StateRebuild::on_ejected() {
+  is_wanted_ = true;
+  owes_retry_ = false;
+  plan_retry();
+}
+
+// Each pause is as long as the failure is old, so it also outgrows the time that a rebuild takes.
+// An entry that has ended the process is tried again only by a restart.
+void StateRebuild::plan_retry() {
+  constexpr Duration kShortestPause = std::chrono::seconds(3);
+  // A state on disk needs no rebuild, and often only waits for space.
+  const Duration longest_pause = std::chrono::seconds(state_.state_store() != nullptr ? 30 : 600);
+  const std::shared_ptr<const StateFailure> failure = shared_.replica->view().failure;
+  retry_at_ = Timestamp::max();
+  if (failure == nullptr || failure->kind != FailureKind::kThrew) return;
+  const Duration age = shared_.now.since(failure->since);
+  retry_at_ = shared_.now.after(std::clamp(age, kShortestPause, longest_pause));
+}
+
+void StateRebuild::run_timers() {
+  if (shared_.now < retry_at_) return;
+  retry_at_ = Timestamp::max();
+  is_wanted_ = owes_retry_ = true;
+}
+
+void StateRebuild::serve_waiters() {
+  if (std::exchange(owes_snapshot_, false)) shared_.step(protocol::TakeSnapshot{true});
+  if (!std::exchange(owes_retry_, false)) return;
+  plan_retry();
+  if (retry_at_ != Timestamp::max()) shared_.step(protocol::RetryEntry{});
+}
+
 void StateRebuild::begin() {
   const ReplicaView view = shared_.replica->view();
   const bool is_needed =
-      lacks_its_state(view) &&
-      (owes_snapshot_ || std::ranges::binary_search(view.void_rounds, view.failure->round));
+      lacks_its_state(view) && (owes_snapshot_ || owes_retry_ ||
+                                std::ranges::binary_search(view.void_rounds, view.failure->round));
   if (!is_needed) {
     is_wanted_ = false;
-    if (std::exchange(owes_snapshot_, false)) shared_.step(protocol::TakeSnapshot{true});
-    return;
+    return serve_waiters();
   }
   const std::optional<SavedSnapshot>& saved = view.snapshots.saved;
   const RoundNum from = saved.has_value() ? saved->round : RoundNum(0);
@@ -169,17 +200,20 @@ void StateRebuild::end_replay() {
 
 void StateRebuild::end(const std::string& failure) {
   const std::string round = to_string(job_->failed.previous());
+  // If only a further attempt needs the state, the status already advises a restart.
+  const bool is_awaited = owes_snapshot_ || std::ranges::binary_search(
+                                                shared_.replica->view().void_rounds, job_->failed);
   job_.reset();
   if (!failure.empty() && state_.state_store() == nullptr) state_.drop();
   driver_.run_as_turn([&] {
     if (failure.empty()) {
       shared_.step(protocol::StateRebuilt{});
-    } else {
+    } else if (is_awaited) {
       is_wanted_ = false;
       driver_.show(Warning{"this node cannot rebuild its state of round " + round + " (" + failure +
                            "): restart it once the next round is void"});
     }
-    if (std::exchange(owes_snapshot_, false)) shared_.step(protocol::TakeSnapshot{true});
+    serve_waiters();
   });
 }
 

@@ -1,4 +1,5 @@
-// Brings a state in memory back to the round before the entry at which it has failed (ADR 72).
+// Brings a state in memory back to the round before the entry at which it has failed, and has that
+// entry tried again (ADR 72).
 #pragma once
 
 #include <memory>
@@ -27,6 +28,10 @@ class StateRebuild {
 
   // Rebuilds the state if it has failed at a round that is void.
   void review() { is_wanted_ = true; }
+  // The node has given up its state. If an entry has thrown, further attempts follow.
+  void on_ejected();
+  void run_timers();
+  [[nodiscard]] Timestamp deadline() const { return retry_at_; }
   // If the state has failed and is gone, rebuilds it, then takes a snapshot of it, and returns
   // true.
   [[nodiscard]] bool defers_snapshot();
@@ -38,6 +43,8 @@ class StateRebuild {
  private:
   struct Job;
 
+  void plan_retry();
+  void serve_waiters();
   void begin();
   void start_over();
   void load_snapshot();
@@ -57,6 +64,8 @@ class StateRebuild {
   StateMachine& state_;
   bool is_wanted_ = false;
   bool owes_snapshot_ = false;
+  bool owes_retry_ = false;
+  Timestamp retry_at_ = Timestamp::max();
   std::shared_ptr<Job> job_;  // It has one call under way, which holds it weakly.
 };
 

@@ -5,24 +5,27 @@ namespace synod::simulation {
 bool Poison::kills(NodeId node, RoundNum round, const Entry& entry) {
   if (round > offered_to_) {
     offered_to_ = round;
-    if (armed_ > 0 && entry.kind == EntryKind::kState) count_down(round);
+    if (armed_ > 0 && entry.kind == EntryKind::kState) count_down(node, round);
   }
   const Case* const known = find(round);
-  return known != nullptr && !known->is_applied && !known->corrected.contains(node);
+  if (known == nullptr) return false;
+  return known->is_applied ? known->relapses : !known->corrected.contains(node);
 }
 
-void Poison::count_down(RoundNum round) {
+void Poison::count_down(NodeId node, RoundNum round) {
   if (sound_ > 0) {
     --sound_;
     return;
   }
   --armed_;
-  cases_.try_emplace(round);
+  Case& fresh = cases_[round];
+  if (on_new_case) on_new_case(fresh, node);
 }
 
 void Poison::on_applied(NodeId node, RoundNum round) {
   Case* const known = find(round);
   if (known == nullptr) return;
+  if (known->relapses && !known->is_applied) on_relapse(node);
   known->is_applied = true;
   if (!known->is_void) return;
   checker_.violation(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 
@@ -19,6 +20,8 @@ class Poison {
     bool was_vouched = false;    // So no node may get that program any more.
     bool is_applied = false;     // From then on, all nodes that try have that program.
     bool is_void = false;
+    // While this is set, an entry that one node has applied fails at all nodes, including that one.
+    bool relapses = false;
   };
 
   explicit Poison(Checker& checker) : checker_(checker) {}
@@ -45,11 +48,15 @@ class Poison {
   [[nodiscard]] bool has_a_past() const { return past_ > 0; }
   [[nodiscard]] std::uint64_t count() const { return cases_.size() - past_; }
 
+  // These two may be null. The first may change a case before its first node meets the entry.
+  std::function<void(Case&, NodeId)> on_new_case;
+  std::function<void(NodeId)> on_relapse;  // The node has just applied an entry that relapses.
+
   // A party to an attempt may have come back as another incarnation, which cannot end that attempt.
   bool may_have_lost_a_party = false;
 
  private:
-  void count_down(RoundNum round);
+  void count_down(NodeId node, RoundNum round);
 
   Checker& checker_;
   std::uint64_t armed_ = 0;

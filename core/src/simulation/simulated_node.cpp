@@ -78,9 +78,12 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.doubt_patience =
       needs_doubt() || world_.is_patient ? Duration::max() : options.replica.campaign_timeout;
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
-  if (held_ != RoundNum(0)) {
-    options.replica.hold = {std::exchange(held_, {}), FailureKind::kDied, "simulated death"};
-  }
+  options.recall = [this, held = std::exchange(held_, {})](const FoundStorage& found) {
+    if (found.is_new()) notes_ = {.knows_all_applied = true};
+    EarlierRuns earlier = notes_;
+    if (held != RoundNum(0)) earlier.hold = {held, FailureKind::kDied, "simulated death"};
+    return earlier;
+  };
   return options;
 }
 
@@ -204,6 +207,7 @@ void SimulatedNode::destroy_life() {
 void SimulatedNode::crash() {
   world_.tell(Happening::kCrashes, site_.place, "crashes: what was not synced is lost, in part");
   end_life();
+  notes_ = {};
   disk_.crash(prng_);
   destroy_life();
   if (database_ != nullptr) database_->lose_power();
@@ -216,6 +220,7 @@ void SimulatedNode::tell(Moment moment) const {
 
 void SimulatedNode::lose_power() {
   if (up()) return crash();
+  notes_ = {};
   disk_.crash(prng_);
   if (database_ != nullptr) database_->lose_power();
 }
@@ -478,7 +483,9 @@ void SimulatedNode::on_applied(RoundNum round, const Entry& entry,
     // The state may fail in a round that it has reported, and fetch a snapshot of it.
     if (has_late_feed_ || defect_.exists()) world_.feeds->allow_gaps(process(), round);
   }
-  if (!skipped) take_time_to_apply();
+  if (skipped) return;
+  notes_.applied_before = std::max(notes_.applied_before, round);
+  take_time_to_apply();
 }
 
 // A start or an installation reports the last round that the loaded state includes.
@@ -525,7 +532,7 @@ void SimulatedNode::on_event(const Event& event) {
   } else if (const auto* heard = std::get_if<VersionsHeard>(&event)) {
     life_->upgrades->on(*heard);
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
-    on_loaded(installed->round);
+    if (!installed->is_resumed) on_loaded(installed->round);
   } else if (const auto* cluster = std::get_if<ClusterChanged>(&event)) {
     world_.checker.on_cluster(process(), cluster->from, cluster->cluster);
   } else if (const auto* memory = std::get_if<MemoryChanged>(&event)) {

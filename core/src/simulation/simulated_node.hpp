@@ -279,6 +279,7 @@ class SimulatedNode {
   Limits limits_;
   Defect defect_;
   RoundNum held_;
+  EarlierRuns notes_;  // A host's mapped notes outlast its process, but not a power cut.
   SimulatedDisk disk_;
   WriteLedger ledger_;
   std::unique_ptr<SimulatedDatabase> database_;  // Null without SimulationOptions::on_disk.

@@ -9,3 +9,14 @@ set(long LongThrowOnDisk LongFailedAloneOnDisk LongCrashes LongHang LongHangOnDi
 synod_add_integration_tests(mistakes_test
   CASES Throw FailedAlone ${long} SLOW ${long}
   ENVIRONMENT SYNOD_MISTAKEN=$<TARGET_FILE:mistaken> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+set(long LongPassingLack LongPassingLackOnDisk LongProof LongSnapshots LongDatabases)
+synod_add_integration_tests(ways_out_test CASES ${long} SLOW ${long}
+  ENVIRONMENT SYNOD_MISTAKEN=$<TARGET_FILE:mistaken> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+
+if(TARGET synod::groups_serve AND TARGET synod::tls)
+  synod_add_executable(questioned SOURCES questioned.cpp DEPENDS synod::groups_serve synod::sqlite synod::tls)
+  add_dependencies(mistakes_programs questioned)
+  set(long LongMemory LongDiskWithTls LongGroups LongBlameWithTls)
+  synod_add_integration_tests(queries_test CASES Deaths Blame ${long} SLOW ${long}
+    ENVIRONMENT SYNOD_QUESTIONED=$<TARGET_FILE:questioned> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
+endif()

@@ -1,12 +1,14 @@
 // A server with the mistakes that users make, and its client. Some entries make apply() misbehave.
 //
 //   mistaken memory|disk ID DIRECTORY CLIENTS MONITOR MEMBER...
-//   mistaken append|count NODE,... NAME...
+//   mistaken append|append-and-stay|count NODE,... NAME...
 //
 // SIGHUP makes a handler of the server wait for its own node. With CORRECTED in the environment,
-// apply() treats all entries alike.
+// apply() treats all entries alike. HOLD_BEFORE names a round before which the node stops, and with
+// LATE_MARKS it writes no commit mark of its own.
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdlib>
 #include <iostream>
 #include <map>
@@ -39,6 +41,8 @@ std::int64_t misbehave(const std::string& name) {
   if (std::getenv("CORRECTED") != nullptr) return 0;
   if (name == "throw") throw std::runtime_error("no \"such\" <account>\n{a=\\b} \xff");
   if (name == "abort") std::abort();
+  if (name == "killed") (void)std::raise(SIGKILL);  // As the kernel does for lack of memory.
+  if (name == "large" && ::access("short-of-memory", F_OK) == 0) throw std::bad_alloc();
   if (name == "recurse") return recurse(0);
   if (name == "pid") return ::getpid();
   if (name == "pause") {
@@ -49,6 +53,20 @@ std::int64_t misbehave(const std::string& name) {
   return 0;
 }
 
+// After an entry such as "save-abort" or "load-throw", saving or loading the state misbehaves.
+struct Trap {
+  void set_by(const std::string& entry) {
+    if (entry.starts_with("save-") || entry.starts_with("load-")) name = entry;
+  }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(name);
+    if (name.starts_with(Archive::is_loading::value ? "load-" : "save-")) misbehave(name.substr(5));
+  }
+
+  std::string name;
+};
+
 // Both states count how often each name was applied.
 struct InMemory {
   using Entry = std::string;
@@ -57,14 +75,16 @@ struct InMemory {
 
   Outcome apply(const synod::ApplyContext& /*context*/, const std::string& name) {
     const std::int64_t count = ++counts[name];
+    trap.set_by(name);
     return count + misbehave(name);
   }
   [[nodiscard]] std::int64_t answer(const std::string& name) const {
     return counts.contains(name) ? counts.at(name) : 0;
   }
-  void serialize(auto& archive) { archive(counts); }
+  void serialize(auto& archive) { archive(counts, trap); }
 
   std::map<std::string, std::int64_t> counts;
+  Trap trap;
 };
 
 struct OnDisk {
@@ -75,13 +95,18 @@ struct OnDisk {
 
   void create(synod::Sqlite& db) const { db.execute("CREATE TABLE names (name TEXT)"); }
   Outcome apply(const synod::ApplyContext& /*context*/, const std::string& name,
-                synod::Sqlite& db) const {
+                synod::Sqlite& db) {
+    trap.set_by(name);
+    if (name == "huge") (void)db.first<std::int64_t>("SELECT length(hex(zeroblob(450000000)))");
     const std::int64_t rows = db.execute("INSERT INTO names VALUES (?)", name);
     return rows + misbehave(name);
   }
   [[nodiscard]] std::int64_t answer(const std::string& name, synod::Sqlite::View& view) const {
     return view.first<std::int64_t>("SELECT count(*) FROM names WHERE name = ?", name).value_or(0);
   }
+  void serialize(auto& archive) { archive(trap); }
+
+  Trap trap;
 };
 
 template <class State>
@@ -99,6 +124,10 @@ int run_server(const Words& words, ForState... for_state) {
   options.node.cluster = "mistakes";
   options.node.members = synod::members_at({words.begin() + 5, words.end()});
   options.node.founding_delay = {};
+  if (const char* const round = std::getenv("HOLD_BEFORE"))
+    options.node.watch.hold_before = std::stoul(round);
+  if (std::getenv("LATE_MARKS") != nullptr) options.node.tuning.lazy_after = std::chrono::hours(1);
+  options.log_level = synod::LogLevel::kDebug;
   options.directory = words[2];
   options.admin = words[2] + "/admin.sock";
   options.clients = words[3];
@@ -121,12 +150,13 @@ int run_client(const Words& words) {
       thread, {.nodes = synod::split_list(words[1]), .timeout = std::chrono::minutes(2)});
   for (const std::string& name : Words(words.begin() + 2, words.end())) {
     const absl::StatusOr<std::int64_t> number =
-        words[0] == "append" ? client.async_append(name, asio::use_future).get()
-                             : client.async_ask(name, asio::use_future).get();
+        words[0] != "count" ? client.async_append(name, asio::use_future).get()
+                            : client.async_ask(name, asio::use_future).get();
     std::cout << (number.ok() ? std::to_string(*number)
                               : synod::printable_text(std::string(number.status().message())))
               << std::endl;
   }
+  if (words[0] == "append-and-stay") ::pause();  // The end of the session would be a further entry.
   return 0;
 }
 

@@ -109,7 +109,6 @@ class Cluster(ProcessCase):
         self.serve_entries()
         self.expect_count(name, 0)
         for node in self.nodes:
-            wait_until(lambda node=node: not (node.directory / "deaths").exists(), "the note is gone")
             node.restart()
         self.serve_entries()
         self.expect_count(name, 0)
@@ -208,13 +207,18 @@ class LongCrashes(Cluster):
         self.assertEqual(list(deaths.values()), [2, 2, 2])
         for status in statuses:
             self.assertEqual((status["failure"], status["participation"]), ("died", "active"))
-            self.assertIn(fatal.name, status["failure_cause"])
+            self.assertIn("died twice in apply()", status["failure_cause"])
         return caller, statuses[0]
 
     def test_an_abort_is_skipped(self):
         caller, status = self.crash_until_all_hold("abort", signal.SIGABRT)
         self.assertEqual(self.nodes[0].synod("backup", self.folder / "backups", "stale")["result"], "ok")
         self.skip_as_told(status["failure_detail"], "abort", caller)
+
+    def test_an_entry_that_gets_the_process_killed_is_skipped(self):
+        caller, status = self.crash_until_all_hold("killed", signal.SIGKILL)
+        self.nodes[0].process.wait_for(f"was killed, while apply() for the entry of round {status['failed_round']}")
+        self.skip_as_told(status["failure_detail"], "killed", caller)
 
     def test_a_corrected_program_needs_no_command(self):
         caller, status = self.crash_until_all_hold("recurse", signal.SIGSEGV)
@@ -267,19 +271,16 @@ class LongKills(Cluster):
         def kill_if_hung(node, status):
             if "stall" in status:
                 kills[node] += 1
-                note, wanted = node.directory / "deaths", f"{status['stall_round']} {kills[node]} "
-                wait_until(lambda: note.exists() and note.read_text().startswith(wanted), "the hang is noted")
                 node.restart()
         statuses = self.supervise_until_all_hold(kill_if_hung)
         self.assertEqual(list(kills.values()), [2, 2, 2])
         self.assertEqual([status["failure"] for status in statuses], ["hangs"] * 3)
 
-    def test_other_kills_within_an_entry_do_not_count(self):
+    def test_two_kills_within_a_sound_entry_lose_nothing(self):
         caller, node = self.call("append", "pause"), self.nodes[0]
-        for how in (signal.SIGKILL, signal.SIGKILL, signal.SIGABRT, signal.SIGABRT):
+        for how in (signal.SIGKILL, signal.SIGABRT):
             node.process.wait_for("pausing")
             self.assertEqual(node.process.stop(how), -how)
-            self.assertFalse((node.directory / "deaths").exists())
             node.restart()
         self.assertEqual(self.answers(caller), ["1"])
         self.serve_entries()
@@ -307,8 +308,8 @@ class LongOwnFuture(Cluster):
         node.wait_to_be_unhealthy("use_future")
         self.assertIn("use_future", node.synod("members")["text"])
         self.assertEqual(node.process.stop(), 1)
-        self.assertFalse((node.directory / "deaths").exists())
         node.restart()
+        node.process.wait_for("while the handler of an append or a read ran")
         self.serve_entries()
         self.expect_count("outer", 1)
         self.expect_count("inner", 0)

@@ -27,6 +27,7 @@ constexpr std::uint64_t kFormerMembers = 10'000;
 class OldCluster : public ::testing::Test {
  protected:
   OldCluster() {
+    cluster_.options.replica.knows_all_applied = true;  // The notes of a host would say so.
     cluster_.decorate = [](std::uint64_t /*id*/, Journal& /*journal*/) {
       return SmallCluster::Decorations();
     };

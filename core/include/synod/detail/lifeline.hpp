@@ -23,12 +23,14 @@ class Lifeline {
   struct Hooks {
     std::function<void()> on_signal;         // For the first one. The next ends the process.
     std::function<void()> on_stalled_start;  // At most once.
-    std::function<void(const Stall&)> on_stalled_shutdown;  // After `shutdown_max`.
+    // The shutdown has exceeded `limit`. It runs again at each look, until end().
+    std::function<void(std::chrono::seconds limit, bool sees_a_stall)> on_late_shutdown;
   };
 
-  // It catches the signals from now on. Unavailable: a thread or a descriptor is lacking.
+  // It catches the signals from now on. Unavailable: a thread or a descriptor is lacking. A
+  // shutdown may take `limit`, but only `limit_in_stall` while any node of the process hangs.
   [[nodiscard]] static absl::StatusOr<std::shared_ptr<Lifeline>> make(
-      std::chrono::seconds shutdown_max);
+      std::chrono::seconds limit, std::chrono::seconds limit_in_stall);
   virtual ~Lifeline() = default;
 
   // `node` must live until end().

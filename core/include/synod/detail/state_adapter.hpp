@@ -19,6 +19,7 @@
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/own_ids.hpp>
 #include <synod/detail/component_set.hpp>
+#include <synod/detail/snapshot_trial.hpp>
 #include <synod/detail/state_calls.hpp>
 #include <synod/detail/whereabouts.hpp>
 #include <synod/hash.hpp>
@@ -66,7 +67,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
     if (result.ejected) {
       poisoned_ = result.reason;
-      failed_in_ = round;
+      failed_in_ = std::max(failed_in_, round);
     }
     tell_watchers();
     return result;
@@ -89,6 +90,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if constexpr (HasComponents<S>) cluster = components_.cluster();
     if constexpr (HasCluster<S>) {
       if (usable() && cluster == nullptr) {
+        const ThreadMark mark(watched_, StallPlace::kApply, applied_.value());
         poison(adapter::caught("cluster()", [&] { cluster = state_->cluster(); }));
       }
     }
@@ -96,6 +98,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       // The last round whose members the state knows. The node cannot change an earlier one.
       if (usable() && cluster == nullptr && follows_cluster_at()) {
         const RoundNum last = applied_.plus(concurrency());
+        const ThreadMark mark(watched_, StallPlace::kApply, applied_.value());
         poison(adapter::caught("cluster_at()", [&] { cluster = state_->cluster_at(last); }));
       }
     }
@@ -113,6 +116,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
     if constexpr (HasConcurrency<S>) {
       if (usable()) {
+        const ThreadMark mark(watched_, StallPlace::kApply, applied_.value());
         poison(adapter::caught("concurrency()", [&] { concurrency_ = state_->concurrency(); }));
       }
       concurrency_ = std::max<std::uint64_t>(concurrency_, 1);
@@ -128,6 +132,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (!usable()) {
       return false;
     }
+    if (avoids(StallPlace::kSave)) {
+      snapshot_failure_ = "the process has died twice while it saved the state";
+      return false;
+    }
+    const ThreadMark mark(watched_, StallPlace::kSave);
+    const std::size_t before = out.size();
     snapshot_failure_ = adapter::caught("serialising the state", [&] {
       const Bytes components = components_.save();
       ByteWriter writer(out);
@@ -138,17 +148,25 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
       writer.raw(components);
       if constexpr (Serializable<S>) write_value(*state_, out, version_);
+      if constexpr (HasPieces<S>) trial_.keep_rest(std::span(out).subspan(before));
     });
+    if (snapshot_failure_.empty() && !HasPieces<S>)
+      snapshot_failure_ = trial_.try_whole(std::span(out).subspan(before), spare_maker());
     return snapshot_failure_.empty();
   }
   std::unique_ptr<FrozenState> freeze() override {
     if constexpr (HasPieces<S>) {
-      if (usable())
-        return std::make_unique<adapter::FrozenPieces<S>>(*state_, version_, snapshot_failure_);
+      if (!usable()) return nullptr;
+      const ThreadMark mark(watched_, StallPlace::kSave);
+      return trial_.try_pieces(
+          std::make_unique<adapter::FrozenPieces<S>>(*state_, version_, snapshot_failure_),
+          spare_maker(), std::bind_front(adapter::why_piece_does_not_decode<S>, version_), watched_,
+          snapshot_failure_);
     }
     return nullptr;
   }
   bool load_piece([[maybe_unused]] std::span<const std::byte> bytes) override {
+    const ThreadMark mark(watched_, StallPlace::kLoad);
     snapshot_failure_ = "it was saved in pieces, but the state has no restore()";
     if constexpr (HasPieces<S>) {
       std::string undecoded;
@@ -164,6 +182,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return snapshot_failure_.empty();
   }
   bool load(std::span<const std::byte> bytes) override {
+    const ThreadMark mark(watched_, StallPlace::kLoad);
     std::unique_ptr<S> fresh = std::move(loading_);
     drop();
     std::string undecoded;
@@ -171,7 +190,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       if (fresh == nullptr) fresh = make_();
       undecoded = decode_state(bytes, *fresh);
       if constexpr (HasOnLoaded<S>) {
-        if (undecoded.empty()) std::as_const(*fresh).on_loaded(local_);
+        if (undecoded.empty() && local_.has_value()) std::as_const(*fresh).on_loaded(*local_);
       }
     });
     snapshot_failure_ += undecoded;
@@ -194,11 +213,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     version_ = versions_of<S>().oldest.state;
     const auto make = [&] {
       adopt(make_());
-      if constexpr (HasOnLoaded<S>) std::as_const(*state_).on_loaded(local_);
+      if constexpr (HasOnLoaded<S>) std::as_const(*state_).on_loaded(*local_);
     };
     return adapter::caught("the state's constructor", make).empty();
   }
   void set_watched(WatchedNode* node) override { watched_ = node; }
+  void set_trial_bytes_max(std::uint64_t bytes) override { trial_.set_limit(bytes); }
 
   VersionRange versions() const override { return versions_of<S>(); }
   void set_version(StateVersion version) override {
@@ -226,7 +246,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S> || DigestsDatabase<S>) {
       // Do not poison the state: all nodes take a digest in the same round, so all would fail.
-      if (!usable()) return digest;
+      if (!usable() || avoids(StallPlace::kDigest)) return digest;
+      const ThreadMark mark(watched_, StallPlace::kDigest);
       (void)adapter::caught("digest()", [&] {
         const Bytes components = components_.save();
         digest = digest_of_state() ^ (components.empty() ? 0 : fingerprint(components));
@@ -266,7 +287,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     watchers_.push_back(std::move(watcher));
     tell_watchers();
   }
-  [[nodiscard]] typename LocalOf<S>::Type& local() { return local_; }
+  [[nodiscard]] typename LocalOf<S>::Type& local() { return *local_; }
+  // For the marks of reads; may be null.
+  [[nodiscard]] WatchedNode* watched() const { return watched_; }
 
   // --- For a state on disk (synod/detail/disk_state.hpp) ---
   // Null unless this is the mirror.
@@ -290,7 +313,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       const Bytes components = previous.components_.save();
       ByteReader reader(components);
       if (!components.empty()) failure = components_.load(reader);
-      if (failure.empty()) state_->import(*previous.state(), *local_);
+      if (failure.empty()) state_->import(*previous.state(), **local_);
     });
     if (previous.ids_.is_used())
       failure += "the log has entries of release 0.1, with ids of their own";
@@ -344,6 +367,17 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   static constexpr std::uint8_t kFormatWithComponents = 2;
   static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
 
+  // A spare adapter only loads a snapshot on trial. It has no Local, because a node has one.
+  StateAdapter(StateMaker<S> make, StateVersion version)
+      : make_(std::move(make)), local_(std::nullopt), version_(version) {}
+  [[nodiscard]] adapter::SnapshotTrial::MakeSpare spare_maker() const {
+    return [this] { return std::unique_ptr<StateMachine>(new StateAdapter(make_, version_)); };
+  }
+  // The mirror of a state on disk saves only fields that its writer has saved before.
+  [[nodiscard]] bool avoids(StallPlace kind) const {
+    return watched_ != nullptr && disk_ == nullptr && watched_->avoids(kind);
+  }
+
   // The type alone decides, so that all programs with this state want the same members.
   //
   // A state with cluster_at() requests cluster_at(applied + concurrency). These members take over
@@ -372,7 +406,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   [[nodiscard]] std::uint64_t digest_of_state() const {
     if constexpr (DigestsDatabase<S>) {
-      return std::as_const(*state_).digest(*local_);
+      return std::as_const(*state_).digest(**local_);
     } else if constexpr (HasDigest<S>) {
       return state_->digest();
     } else {
@@ -391,9 +425,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
         poison(adapter::caught("upgrade()", [&] { state_->upgrade(version_); }));
       }
       if constexpr (HasVersion<S> && UpgradesDatabase<S>) {
-        if (local_ == nullptr) continue;
+        if (*local_ == nullptr) continue;
         poison(adapter::caught("upgrade()",
-                               [&] { std::as_const(*state_).upgrade(version_, *local_); }));
+                               [&] { std::as_const(*state_).upgrade(version_, **local_); }));
       }
     }
   }
@@ -475,7 +509,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     const bool is_own = owns(context.id.origin);
     if constexpr (HasSoundEntry<S> && AppliesToOutcome<S>) {
       const auto apply = [&]() -> decltype(auto) {
-        return call_apply(*state_, shown, entry, local_);
+        return call_apply(*state_, shown, entry, *local_);
       };
       return settle(shown, is_own, entry, call_or_silence(apply));
     } else {
@@ -518,10 +552,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   StateMaker<S> make_;
   bool was_given_state_ = false;  // The initial one, which make_ cannot make again.
   WatchedNode* watched_ = nullptr;
+  mutable adapter::SnapshotTrial trial_;
   DiskMachine* disk_ = nullptr;
-  typename LocalOf<S>::Type local_{};
-  std::unique_ptr<S> state_;  // Null after an ejection.
-  ComponentSet components_;   // Of state_.
+  std::optional<typename LocalOf<S>::Type> local_{std::in_place};  // Empty in a spare adapter.
+  std::unique_ptr<S> state_;                                       // Null after an ejection.
+  ComponentSet components_;                                        // Of state_.
   StateVersion version_ = versions_of<S>().oldest.state;
   bool may_change_members_ = HasCluster<S> || follows_cluster_at();
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.

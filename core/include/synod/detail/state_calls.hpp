@@ -58,6 +58,18 @@ void let_components_tell([[maybe_unused]] S& state) {
   }
 }
 
+// The result is empty if the piece decodes.
+template <class S>
+[[nodiscard]] std::string why_piece_does_not_decode(StateVersion version,
+                                                    std::span<const std::byte> bytes) {
+  std::string undecoded;
+  const std::string thrown = caught("decoding a piece", [&] {
+    typename S::Piece piece{};
+    undecoded = decode_value(bytes, piece, version);
+  });
+  return thrown + undecoded;
+}
+
 template <class S>
 class FrozenPieces final : public FrozenState {
  public:

@@ -42,6 +42,7 @@ struct StoreProgress {
   bool can_stage = false;
   std::uint64_t staged = 0;  // The pieces beside the database. An error or a drop() leaves none.
   std::uint64_t bytes_kept_for_views = 0;
+  bool is_damaged = false;  // StateMachine::fault() names damage, and no failure of the program.
 };
 
 // The counts are those of a ScrubStatus.

@@ -259,6 +259,7 @@ ReadEnding<Function, S> read_state(const StateAdapter<S>& adapter, absl::Status 
                                    Function& function) {
   ready = with_state(adapter, std::move(ready));
   if (!ready.ok()) return ReadEnding<Function, S>(std::move(ready));
+  const ThreadMark mark(adapter.watched(), StallPlace::kAnswer);
   return result_of_reading<ReadValue<Function, S>>(
       [&]() -> decltype(auto) { return function(*adapter.state()); });
 }
@@ -292,6 +293,7 @@ void finish_read(const StateAdapter<S>& adapter, absl::Status ready, Duration ti
   if constexpr (ReadsDatabase<Function, S>) {
     read_database(adapter, std::move(ready), timeout, std::move(function), std::move(done));
   } else {
+    const ThreadMark mark(adapter.watched(), StallPlace::kHandler);
     done(read_state(adapter, std::move(ready), function));
   }
 }

@@ -9,8 +9,6 @@
 #include <synod/groups/detail/spare_threads.hpp>
 #include <synod/groups/serve.hpp>
 
-#include "hang_limit.hpp"
-
 namespace synod::groups {
 namespace {
 
@@ -84,8 +82,6 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
   if (options.storages == nullptr) options.storages = shared_journal(server.directory);
   std::string& notes = server.node.watch.notes_directory;
   if (notes.empty()) notes = server.directory;
-  const HangLimit hang_limit(server);
-  server.shutdown_max = options.shutdown_limit();
   share_log(server);
 
   const std::uint32_t threads = threads_of(options);
@@ -112,7 +108,7 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
 
   ServerLife::Subject subject = subject_of(*host.host_core());
   subject.threads = threads;
-  hang_limit.apply_to(subject, io);
+  subject.shutdown_max_of_groups = options.shutdown_limit();
   subject.open_admin = [&admin](const std::string& path) { return admin.listen(path); };
   subject.open_port = [&](const std::string& address) -> absl::StatusOr<std::string> {
     if (hooks.open_port) return hooks.open_port(address);

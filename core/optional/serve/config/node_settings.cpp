@@ -74,6 +74,11 @@ void add_files(Settings& settings, NodeOptions& node) {
   settings.add({"watch.stall_after"}, time_setting(node.watch.stall_after));
   settings.add({"watch.notes_deaths"}, switch_setting(node.watch.notes_deaths));
   settings.add({"watch.probes_executor"}, switch_setting(node.watch.probes_executor));
+  settings.add({"watch.hold_before", "--hold-before", "ROUND",
+                "Stop before this round, so that `synod skip` can void its entry"},
+               number_setting(node.watch.hold_before));
+  settings.add({"watch.hold_group"}, number_setting(node.watch.hold_group));
+  settings.add({"watch.trial_bytes_max"}, bytes_setting(node.watch.trial_bytes_max));
 }
 
 void add_tuning(const SectionOf& add, Tuning& tuning) {

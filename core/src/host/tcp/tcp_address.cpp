@@ -97,11 +97,6 @@ bool is_foreign_address(const absl::Status& failure) {
   return has_error_number(failure, EADDRNOTAVAIL) || has_error_number(failure, EAFNOSUPPORT);
 }
 
-std::string with_advice(const std::string& reason) {
-  const absl::Status in_use = socket_failure(asio::error::address_in_use);
-  return reason == in_use.message() ? with_advice(in_use) : reason;
-}
-
 std::string with_advice(const absl::Status& failure) {
   if (!has_error_number(failure, EADDRINUSE)) return std::string(failure.message());
   return "the address is in use: stop the process that uses it. If a node of this process used it, "

@@ -37,6 +37,5 @@ template <class Acceptor>
 [[nodiscard]] bool is_foreign_address(const absl::Status& failure);
 // Adds advice to the system's reason why a port of a node cannot listen.
 [[nodiscard]] std::string with_advice(const absl::Status& failure);
-[[nodiscard]] std::string with_advice(const std::string& reason);
 
 }  // namespace synod::tcp_detail

@@ -5,45 +5,21 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <cerrno>
-#include <charconv>
-#include <csignal>
 #include <fstream>
 #include <utility>
 
 #include <synod/hash.hpp>
 
-#include "host/watch/used_holds.hpp"
+#include "protocol/values/lineage.hpp"
 
 namespace synod::watch {
 namespace {
 
-constexpr int kDeathsForHold = 2;
+// A node can run without these calls. They stand in the order of CallSlot::suspicions.
+constexpr std::array kAvoidable = {StallPlace::kApply, StallPlace::kSave, StallPlace::kDigest};
 
-struct FatalSignal {
-  int number;
-  const char* name;
-};
-constexpr std::array<FatalSignal, 5> kFatalSignals = {{{SIGABRT, "SIGABRT"},
-                                                       {SIGBUS, "SIGBUS"},
-                                                       {SIGFPE, "SIGFPE"},
-                                                       {SIGILL, "SIGILL"},
-                                                       {SIGSEGV, "SIGSEGV"}}};
-
-// Globals, because a handler is a plain function.
-std::array<struct sigaction, NSIG> g_earlier_actions;
-void (*g_on_fatal)(int) = nullptr;
-
-// After the return, a fault repeats by itself. A signal that was sent must be sent again.
-void handle_fatal_signal(int signal, siginfo_t* origin, void* /*context*/) {
-  const int error = errno;
-  const bool was_sent = origin->si_code <= 0;
-  if (!was_sent || origin->si_pid == ::getpid()) g_on_fatal(signal);
-  ::sigaction(signal, &g_earlier_actions[static_cast<std::size_t>(signal)], nullptr);
-  if (was_sent) (void)::raise(signal);
-  errno = error;
-}
+unsigned bit_of(StallPlace kind) { return 1U << static_cast<unsigned>(kind); }
+Suspicion& suspicion_of_entry(CallSlot& slot) { return slot.suspicions.front(); }
 
 int add_program_file(dl_phdr_info* loaded, std::size_t /*size*/, void* digest) {
   struct stat file = {};
@@ -66,130 +42,178 @@ std::uint64_t program_digest() {
   return kDigest;
 }
 
-EntryHold hold_after(RoundNum round, int signal) {
-  const auto* const fatal = std::ranges::find(kFatalSignals, signal, &FatalSignal::number);
-  if (fatal == kFatalSignals.end()) {
-    return {round, FailureKind::kHangs, "apply() hung there until the process was ended"};
+// Release 0.3 wrote the round in which its processes died, and how many did, into a file of text.
+struct ReleasedNote {
+  std::uint64_t round = 0;
+  int deaths = 0;
+
+  // Each start lowered the count to one, so with two no later process has run.
+  [[nodiscard]] bool is_of_last_process() const { return deaths >= 2; }
+};
+
+// Reads and removes the file.
+ReleasedNote take_released_note(const std::string& directory, std::optional<std::uint64_t> group) {
+  const std::string path = directory + "/deaths" + (group ? '-' + std::to_string(*group) : "");
+  std::ifstream file(path);
+  if (!file.is_open()) return {};
+  ::unlink(path.c_str());
+  file.imbue(std::locale::classic());
+  ReleasedNote note;
+  return file >> note.round >> note.deaths ? note : ReleasedNote();
+}
+
+// The strand applies entries in order, so a mark in one round shows that it has applied the
+// earlier.
+RoundNum last_applied_in(const Whereabouts& marks) {
+  const std::uint64_t place = marks.places[Whereabouts::kStrand];
+  const std::uint64_t round =
+      Whereabouts::kind_of(place) == StallPlace::kApply ? Whereabouts::detail_of(place) : 0;
+  return RoundNum(round > marks.applied ? round - 1 : marks.applied.load());
+}
+
+// Whether the slot, together with the storage, shows every round that the node has ever applied.
+bool shows_all_applied(const CallFile::Claim& claim, bool is_of_journal,
+                       const FoundStorage& storage) {
+  if (storage.is_new()) return true;
+  // A node that stops in order gives its slot up only if the storage says as much.
+  if (!is_of_journal) return storage.was_closed && !claim.file->may_have_lost_slots();
+  const std::uint64_t complete_in = claim.slot->complete_in;
+  return complete_in == claim.file->identity() || (complete_in != 0 && storage.was_closed);
+}
+
+std::vector<std::uint64_t> take_places(Whereabouts& whereabouts) {
+  std::vector<std::uint64_t> places;
+  for (std::atomic<std::uint64_t>& lane : whereabouts.places) {
+    const std::uint64_t place = lane.exchange(0);
+    if (place != 0 && std::ranges::count(places, place) == 0) places.push_back(place);
   }
-  return {round, FailureKind::kDied,
-          "the process died twice in apply(), the last time by " + std::string(fatal->name)};
+  return places;
 }
 
 }  // namespace
 
-void intercept_fatal_signals(void (*on_fatal)(int signal)) {
-  static std::once_flag once;
-  std::call_once(once, [on_fatal] {
-    g_on_fatal = on_fatal;
-    struct sigaction action = {};
-    action.sa_sigaction = handle_fatal_signal;
-    action.sa_flags = SA_SIGINFO | SA_ONSTACK;
-    for (const FatalSignal& fatal : kFatalSignals) {
-      ::sigaction(fatal.number, &action,
-                  &g_earlier_actions[static_cast<std::size_t>(fatal.number)]);
-    }
-  });
-}
-
-std::optional<EntryHold> DeathNotes::open(std::string path) {
+absl::StatusOr<DeathNotes::Findings> DeathNotes::open(const std::string& directory,
+                                                      std::optional<std::uint64_t> group,
+                                                      const FoundStorage& storage) {
+  const absl::StatusOr<CallFile::Claim> claim =
+      CallFile::claim(directory, group.value_or(0), !storage.is_new() && !storage.was_closed);
+  if (!claim.ok()) return claim.status();
   const std::lock_guard lock(mutex_);
-  writer_ = std::make_shared<NoteWriter>(std::move(path));
-  program_ = program_digest();
-  is_open_ = true;
-  std::uint64_t round = 0;
-  std::uint64_t writer = 0;
-  int deaths = 0;
-  if (!(std::ifstream(writer_->path()) >> round >> deaths >> signal_ >> writer))
-    return std::nullopt;
-  round_ = round;
-  deaths_ = writer == program_ ? std::clamp(deaths, 0, kDeathsForHold) : 0;
-  if (round == 0 || deaths_ < kDeathsForHold) return std::nullopt;
-  return hold_after(RoundNum(round), signal_);
+  file_ = claim->file;
+  slot_ = claim->slot;
+  Whereabouts& marks = slot_->whereabouts;
+
+  // The rounds of another journal may belong to another history.
+  const std::uint64_t journal = protocol::lineage_of(storage.incarnation).value();
+  const bool is_of_journal =
+      !storage.is_new() && slot_->journal == journal && marks.applied == ~marks.applied_complement;
+  RoundNum applied = is_of_journal ? last_applied_in(marks) : RoundNum(0);
+  bool is_complete = shows_all_applied(*claim, is_of_journal, storage);
+  const ReleasedNote released = take_released_note(directory, group);
+  if (released.round > applied.value() && !storage.is_new()) {
+    applied = RoundNum(released.round - 1);
+    is_complete = is_complete || released.is_of_last_process();
+  }
+  slot_->complete_in = is_complete ? file_->identity() : 0;
+  marks.set_applied(applied);
+  slot_->journal = journal;
+
+  std::vector<std::uint64_t> ended_in = take_places(marks);
+  if (std::exchange(slot_->program, program_digest()) == program_digest() && is_of_journal) {
+    // A group that resumes must not end the process that the other groups share.
+    count_deaths(ended_in, group > 0 ? claim->age : CallFile::SlotAge::kOfEarlierProcess);
+  } else {
+    slot_->suspicions = {};
+  }
+  return Findings{&marks, std::move(ended_in), {entry_hold(), applied, is_complete}};
 }
 
-int DeathNotes::note_death(RoundNum round, int signal) const {
-  if (!is_open_) return 0;
-  used_holds::renew_all_before_death();
-  Line line = {};
-  return write_note(writer_->path().c_str(),
-                    format(line, round.value(), deaths_after_one_in(round), signal));
+void DeathNotes::count_deaths(const std::vector<std::uint64_t>& ended_in, CallFile::SlotAge age) {
+  using enum Suspicion;
+  for (std::size_t at = 0; at < kAvoidable.size(); ++at) {
+    Suspicion& suspicion = slot_->suspicions[at];
+    const auto place = std::ranges::find(ended_in, kAvoidable[at], Whereabouts::kind_of);
+    if (place != ended_in.end()) {
+      const std::uint64_t round = Whereabouts::detail_of(*place);
+      const bool is_same_call = kAvoidable[at] != StallPlace::kApply ||
+                                std::exchange(slot_->suspect_round, round) == round;
+      suspicion = is_same_call && suspicion != kNone ? kAvoid : kOneDeath;
+    } else if (suspicion == kTryAgain) {
+      suspicion = age == CallFile::SlotAge::kOfThisProcess ? kAvoid : kOneDeath;
+    } else if (suspicion != kAvoid && kAvoidable[at] != StallPlace::kApply) {
+      suspicion = kNone;  // These calls have no round, so only deaths in a row are the same.
+    }
+    if (suspicion == kAvoid) avoided_ |= bit_of(kAvoidable[at]);
+  }
+}
+
+std::optional<EntryHold> DeathNotes::entry_hold() const {
+  const RoundNum round(slot_->suspect_round);
+  if (!avoids(StallPlace::kApply) || round == RoundNum(0)) return std::nullopt;
+  if (slot_->hung_round == round.value())
+    return EntryHold{round, FailureKind::kHangs, "apply() hung there until the process was ended"};
+  return EntryHold{round, FailureKind::kDied,
+                   "the process died twice in apply(): it crashed, or was killed, as for lack of "
+                   "memory"};
+}
+
+void DeathNotes::erase(const std::string& directory, std::uint64_t group) {
+  (void)take_released_note(directory, group);
+  CallFile::release_in(directory, group);
+}
+
+bool DeathNotes::avoids(StallPlace kind) const { return (avoided_ & bit_of(kind)) != 0; }
+
+void DeathNotes::belong_to(Incarnation incarnation) {
+  const std::lock_guard lock(mutex_);
+  if (slot_ != nullptr) slot_->journal = protocol::lineage_of(incarnation).value();
+}
+
+void DeathNotes::note_caught_up() {
+  const std::lock_guard lock(mutex_);
+  if (slot_ != nullptr) slot_->complete_in = file_->identity();
 }
 
 void DeathNotes::note_hang(RoundNum round) {
   const std::lock_guard lock(mutex_);
-  if (!is_open_) return;
-  used_holds::renew_all();
-  Line line = {};
-  writer_->put(std::string(format(line, round.value(), deaths_after_one_in(round), kHang)));
+  if (slot_ != nullptr) slot_->hung_round = round.value();
 }
 
-void DeathNotes::take_back(RoundNum round) {
+void DeathNotes::acquit(RoundNum round) {
   const std::lock_guard lock(mutex_);
-  if (!is_open_) return;
-  if (round_ == round.value()) {
-    used_holds::remove(*writer_);
-    round_ = 0;
-  }
-  store();
+  if (slot_ == nullptr) return;
+  if (slot_->hung_round == round.value()) slot_->hung_round = 0;
+  if (slot_->suspect_round == round.value()) suspicion_of_entry(*slot_) = Suspicion::kNone;
 }
 
 absl::Status DeathNotes::order_hold(RoundNum round) {
   const std::lock_guard lock(mutex_);
-  if (!is_open_) return absl::FailedPreconditionError("it has no WatchOptions::notes_directory");
-  used_holds::remove(*writer_);
-  used_holds::renew_all();
-  round_ = round.value();
-  deaths_ = kDeathsForHold;
-  signal_ = kHang;
-  store();
+  if (slot_ == nullptr) return absl::FailedPreconditionError("it keeps no notes of its calls");
+  slot_->suspect_round = round.value();
+  suspicion_of_entry(*slot_) = Suspicion::kAvoid;
+  has_order_ = true;
   return absl::OkStatus();
 }
 
-void DeathNotes::use_up_hold() {
+void DeathNotes::use_up_holds() {
   const std::lock_guard lock(mutex_);
-  if (deaths_ < kDeathsForHold) return;
-  Line line = {};
-  if (round_ != 0) used_holds::add(writer_, std::string(format(line, round_, deaths_, signal_)));
-  deaths_ = kDeathsForHold - 1;
-  store();
+  if (slot_ == nullptr || has_order_) return;
+  std::ranges::replace(slot_->suspicions, Suspicion::kAvoid, Suspicion::kTryAgain);
 }
 
-void DeathNotes::renew_hold(RoundNum round) {
+std::shared_ptr<CallFile> DeathNotes::close(std::optional<RoundNum> journaled) {
+  use_up_holds();
   const std::lock_guard lock(mutex_);
-  if (round_ != round.value()) return;
-  used_holds::renew_all();
-  deaths_ = kDeathsForHold;
-  store();
-}
-
-void DeathNotes::forget_up_to(RoundNum passed) {
-  const std::lock_guard lock(mutex_);
-  if (round_ == 0 || round_ > passed.value()) return;
-  used_holds::remove(*writer_);
-  round_ = 0;
-  store();
-}
-
-absl::Status DeathNotes::settle() const { return is_open_ ? writer_->settle() : absl::OkStatus(); }
-
-int DeathNotes::deaths_after_one_in(RoundNum round) const {
-  return round_ == round.value() ? deaths_ + 1 : 1;
-}
-
-void DeathNotes::store() const {
-  Line line = {};
-  writer_->put(round_ != 0 ? std::string(format(line, round_, deaths_, signal_)) : "");
-}
-
-std::string_view DeathNotes::format(Line& line, std::uint64_t round, int deaths, int signal) const {
-  char* end = line.data();
-  for (const std::uint64_t number :
-       {round, static_cast<std::uint64_t>(deaths), static_cast<std::uint64_t>(signal), program_}) {
-    end = std::to_chars(end, end + kDigitsMax, number).ptr;
-    *end++ = ' ';
+  CallSlot* const slot = std::exchange(slot_, nullptr);
+  if (slot == nullptr) return nullptr;
+  if (journaled >= RoundNum(slot->suspect_round)) suspicion_of_entry(*slot) = Suspicion::kNone;
+  const bool suspects = std::ranges::max(slot->suspicions) > Suspicion::kOneDeath;
+  if (slot->complete_in == 0 || journaled < RoundNum(slot->whereabouts.applied)) {
+    if (journaled.has_value()) file_->leave_trace();
+  } else if (!suspects) {
+    file_->release(slot->group);
   }
-  end[-1] = '\n';
-  return {line.data(), end};
+  return std::exchange(file_, nullptr);
 }
 
 }  // namespace synod::watch

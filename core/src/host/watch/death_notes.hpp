@@ -1,4 +1,4 @@
-// What a node remembers of its process's deaths in apply().
+// What a node learns from the marks that its earlier processes have left (ADR 77).
 #pragma once
 
 #include <array>
@@ -8,14 +8,15 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <string_view>
+#include <vector>
 
-#include <absl/status/status.h>
+#include <absl/status/statusor.h>
 
 #include <synod/replica.hpp>
 #include <synod/types.hpp>
 
-#include "host/watch/note_writer.hpp"
+#include "host/watch/call_file.hpp"
+#include "node/shared/runner_shared.hpp"
 
 namespace synod::watch {
 
@@ -28,56 +29,51 @@ class InDirectory {
   ~InDirectory() = default;
 };
 
-// One small file, which names a round and counts the deaths in its entry. Only a fatal signal or a
-// hang writes it, so no other end of the process can count. It needs no sync: if it is lost, the
-// node tries the entry once more. Any thread may call these functions. Only open() and note_death()
-// touch the disk themselves.
+// If two processes end inside the same call, the next one avoids that call. One end proves
+// nothing, because a kill can hit any call. Any thread may call these functions.
 class DeathNotes {
  public:
-  static constexpr int kHang = 0;  // In place of a signal.
+  struct Findings {
+    Whereabouts* whereabouts = nullptr;   // For the marks of this process, until close().
+    std::vector<std::uint64_t> ended_in;  // The places that the last process did not leave.
+    EarlierRuns earlier;
+  };
 
-  // Reads the file, and ignores it if another program wrote it. Until then, nothing is noted.
-  // Returns the entry that the node must not try.
-  [[nodiscard]] std::optional<EntryHold> open(std::string path);
-  // Counts one death more than there were at open(). Returns errno, or 0. Safe in a signal handler.
-  [[nodiscard]] int note_death(RoundNum round, int signal) const;
-  // The same, for a process that may be killed during a hang.
+  // Call it once, when the node owns its directory. Until then, the other functions do nothing.
+  [[nodiscard]] absl::StatusOr<Findings> open(const std::string& directory,
+                                              std::optional<std::uint64_t> group,
+                                              const FoundStorage& storage);
+  // Forgets a group that this machine no longer has.
+  static void erase(const std::string& directory, std::uint64_t group);
+
+  [[nodiscard]] bool avoids(StallPlace kind) const;
+  [[nodiscard]] bool avoids_any() const { return avoided_ != 0; }
+  // The node has started. A node with a new journal has its incarnation only now.
+  void belong_to(Incarnation incarnation);
+  // The node has applied all that any of its earlier processes can have applied.
+  void note_caught_up();
   void note_hang(RoundNum round);
-  // The entry has not been the process's end after all.
-  void take_back(RoundNum round);
-  // Makes the next start hold before `round`.
+  // The entry of `round` has ended after all, or is void.
+  void acquit(RoundNum round);
+  // Makes the next start hold before `round`, however this process ends.
   [[nodiscard]] absl::Status order_hold(RoundNum round);
-  // The node has started, and owns its directory. A hold lasts for this start only, so that a
-  // correction outside the program's files takes effect too.
-  void use_up_hold();
-  // Undoes that, if the hold was for this round.
-  void renew_hold(RoundNum round);
-  // The node has passed the rounds up to this one.
-  void forget_up_to(RoundNum passed);
-  // Waits a few seconds at most until the file has the effect of these calls.
-  [[nodiscard]] absl::Status settle() const;
+  // Lets the next start try the avoided calls, because a correction may lie outside the program's
+  // files. Call it only after a while: if another node of this process ends it at once, the two
+  // would otherwise do so in turn for ever.
+  void use_up_holds();
+  // The node has stopped. Its storage shows all rounds up to `journaled` as applied; nothing if the
+  // storage has failed. The result keeps the marks' bytes mapped.
+  [[nodiscard]] std::shared_ptr<CallFile> close(std::optional<RoundNum> journaled);
 
  private:
-  static constexpr std::size_t kDigitsMax = 20;
-  using Line = std::array<char, 4 * (kDigitsMax + 1)>;
+  void count_deaths(const std::vector<std::uint64_t>& ended_in, CallFile::SlotAge age);
+  [[nodiscard]] std::optional<EntryHold> entry_hold() const;
 
-  [[nodiscard]] int deaths_after_one_in(RoundNum round) const;
-  [[nodiscard]] std::string_view format(Line& line, std::uint64_t round, int deaths,
-                                        int signal) const;
-  void store() const;
-
-  std::mutex mutex_;                    // For all that change the notes.
-  std::shared_ptr<NoteWriter> writer_;  // Constant once `is_open_`.
-  std::uint64_t program_ = 0;
-  std::atomic<bool> is_open_ = false;
-  // The deaths of earlier processes.
-  std::atomic<std::uint64_t> round_ = 0;
-  std::atomic<int> deaths_ = 0;
-  int signal_ = kHang;
+  std::atomic<unsigned> avoided_ = 0;  // One bit for each StallPlace.
+  std::mutex mutex_;                   // Guards the rest, and the slot except its whereabouts.
+  std::shared_ptr<CallFile> file_;
+  CallSlot* slot_ = nullptr;
+  bool has_order_ = false;
 };
-
-// Calls `on_fatal` on the thread that causes a fatal signal, and then passes the signal on to the
-// handler that was there before. Only the first call in a process has an effect.
-void intercept_fatal_signals(void (*on_fatal)(int signal));
 
 }  // namespace synod::watch

@@ -16,11 +16,13 @@ namespace {
 class WatchdogLifeline final : public Lifeline,
                                public std::enable_shared_from_this<WatchdogLifeline> {
  public:
-  WatchdogLifeline(std::shared_ptr<watch::Watchdog> watchdog, std::chrono::seconds shutdown_max)
+  WatchdogLifeline(std::shared_ptr<watch::Watchdog> watchdog, std::chrono::seconds limit,
+                   std::chrono::seconds limit_in_stall)
       : watchdog_(std::move(watchdog)),
         signals_(watchdog_->executor(), SIGINT, SIGTERM),
         timer_(watchdog_->executor()),
-        shutdown_max_(shutdown_max) {}
+        limit_(limit),
+        limit_in_stall_(std::min(limit, limit_in_stall)) {}
 
   void begin(const NodeCore& node, Hooks hooks) override {
     node_ = &node;
@@ -64,7 +66,8 @@ class WatchdogLifeline final : public Lifeline,
     phase_ = Phase::kStopping;
     signals_.cancel();
     signals_.clear();
-    look_after(shutdown_max_);
+    stopping_since_ = std::chrono::steady_clock::now();
+    look_after(watch::kLookEvery);
   }
 
   void look_after(std::chrono::milliseconds wait) {
@@ -75,16 +78,23 @@ class WatchdogLifeline final : public Lifeline,
   }
 
   void look() {
-    const std::optional<Stall> stall = node_->stall();
-    if (stall.has_value() && phase_ == Phase::kStarting) return hooks_.on_stalled_start();
-    if (stall.has_value() && stall->stops_node) return hooks_.on_stalled_shutdown(*stall);
+    if (phase_ == Phase::kStarting && node_->stall().has_value()) return hooks_.on_stalled_start();
+    if (phase_ == Phase::kStopping) {
+      const bool sees_a_stall = watchdog_->sees_a_stall();
+      const std::chrono::seconds limit = sees_a_stall ? limit_in_stall_ : limit_;
+      const auto taken = std::chrono::steady_clock::now() - stopping_since_;
+      if (std::chrono::floor<std::chrono::seconds>(taken) >= limit)
+        hooks_.on_late_shutdown(limit, sees_a_stall);
+    }
     look_after(watch::kLookEvery);
   }
 
   std::shared_ptr<watch::Watchdog> watchdog_;  // First, because the next two need its context.
   asio::signal_set signals_;
   asio::steady_timer timer_;
-  std::chrono::seconds shutdown_max_;
+  std::chrono::seconds limit_;
+  std::chrono::seconds limit_in_stall_;
+  std::chrono::steady_clock::time_point stopping_since_;
   const NodeCore* node_ = nullptr;
   Hooks hooks_;
   Phase phase_ = Phase::kStarting;
@@ -92,11 +102,12 @@ class WatchdogLifeline final : public Lifeline,
 
 }  // namespace
 
-absl::StatusOr<std::shared_ptr<Lifeline>> Lifeline::make(std::chrono::seconds shutdown_max) {
+absl::StatusOr<std::shared_ptr<Lifeline>> Lifeline::make(std::chrono::seconds limit,
+                                                         std::chrono::seconds limit_in_stall) {
   absl::StatusOr<std::shared_ptr<watch::Watchdog>> watchdog = watch::Watchdog::shared_for_io();
   if (!watchdog.ok()) return watchdog.status();
   try {
-    return std::make_shared<WatchdogLifeline>(*std::move(watchdog), shutdown_max);
+    return std::make_shared<WatchdogLifeline>(*std::move(watchdog), limit, limit_in_stall);
   } catch (const std::system_error& thrown) {
     return absl::UnavailableError("cannot open the pipe for signals: " + thrown.code().message());
   }

@@ -17,9 +17,19 @@ std::string stuck_code(const Stall& stall) {
     case StallPlace::kHook:
       return "a hook of the decoration " + stall.decoration;
     case StallPlace::kHandler:
-      return "the handler of an append";
+      return "the handler of an append or a read";
     case StallPlace::kObserver:
       return "an observer of the node's events";
+    case StallPlace::kAnswer:
+      return "answer() for a query, or the function of a read,";
+    case StallPlace::kSave:
+      return "the saving of the state for a snapshot, as by serialize(),";
+    case StallPlace::kLoad:
+      return "the loading of the state from a snapshot";
+    case StallPlace::kDigest:
+      return "the state's digest()";
+    case StallPlace::kVoter:
+      return "a function of the voter";
     case StallPlace::kOther:
       break;
   }
@@ -51,15 +61,20 @@ std::string way_out(const Stall& stall, std::optional<std::uint64_t> group) {
            skip_command(stall.round, group) +
            " at each node that hangs, restart those nodes, and run it again";
   }
+  if (stall.place == StallPlace::kSave || stall.place == StallPlace::kDigest) {
+    return "If it does not end, restart the node. After two restarts from here, it avoids that "
+           "call";
+  }
   if (stall.place != StallPlace::kOther) return "If it does not end, restart the node";
-  return "That may be any handler, many slow entries, or the saving or loading of the state; or no "
+  return "That may be any handler, many slow entries, or a disk that hangs; or no "
          "thread runs the executor. If it does not end, restart the node";
 }
 
 }  // namespace
 
 const char* name_of(StallPlace place) {
-  constexpr std::array kNames = {"executor", "apply", "hook", "handler", "observer"};
+  constexpr std::array kNames = {"executor", "apply", "hook", "handler", "observer",
+                                 "answer",   "save",  "load", "digest",  "voter"};
   return kNames.at(static_cast<std::size_t>(place));
 }
 
@@ -85,6 +100,17 @@ std::string end_text(const Stall& stall) {
   const auto took = std::chrono::system_clock::now() - stall.since;
   return stuck_code(stall) + " has ended, after about " +
          std::to_string(std::chrono::round<std::chrono::seconds>(took).count()) + " s";
+}
+
+std::string death_text(const Stall& place, bool is_avoided) {
+  return "the node's last process died, or was killed, while " + stuck_code(place) + " ran" +
+         (is_avoided ? ". That has happened before, so this process avoids the call until a restart"
+                     : ". If that happens again, look for a bug there");
+}
+
+std::string long_read_text() {
+  return "answer() for a query, or the function of a read, has kept a reader of the database for "
+         "seconds. If it does not end, and other reads time out, restart the node";
 }
 
 std::string command_for(std::optional<std::uint64_t> group) {

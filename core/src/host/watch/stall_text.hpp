@@ -19,6 +19,10 @@ namespace synod::watch {
 [[nodiscard]] std::string stall_text(const Stall& stall, std::optional<std::uint64_t> group);
 // For a stall that has just ended.
 [[nodiscard]] std::string end_text(const Stall& stall);
+// For a start whose last process ended at this place. `is_avoided`: this one leaves the call out.
+[[nodiscard]] std::string death_text(const Stall& place, bool is_avoided);
+// For a reader of a state on disk that takes longer than WatchOptions::stall_after.
+[[nodiscard]] std::string long_read_text();
 // "synod", and the option that names the group.
 [[nodiscard]] std::string command_for(std::optional<std::uint64_t> group);
 // The command that voids the entry, in backquotes.

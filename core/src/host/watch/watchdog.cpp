@@ -2,11 +2,11 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <future>
-#include <map>
 #include <mutex>
-#include <set>
 #include <utility>
+#include <vector>
 
 #include <asio/executor_work_guard.hpp>
 #include <asio/io_context.hpp>
@@ -17,7 +17,6 @@
 #include "host/shared/one_for_process.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/watch/node_watch.hpp"
-#include "host/watch/watched_threads.hpp"
 
 namespace synod::watch {
 
@@ -35,42 +34,32 @@ class Watchdog::Patrol {
 
   void add(NodeWatch& node) {
     const std::lock_guard lock(mutex_);
-    nodes_.emplace(&node, &node);
-    if (node.is_probed()) probed_.insert(&node);
+    nodes_.push_back(&node);
   }
 
   void remove(NodeWatch& node) {
     const std::lock_guard lock(mutex_);
-    nodes_.erase(&node);
-    probed_.erase(&node);
-    stalled_.erase(&node);
+    *std::ranges::find(nodes_, &node) = nodes_.back();
+    nodes_.pop_back();
   }
+
+  [[nodiscard]] std::size_t count() {
+    const std::lock_guard lock(mutex_);
+    return nodes_.size();
+  }
+  [[nodiscard]] bool has_seen_a_stall() const { return has_seen_a_stall_; }
 
  private:
   void look() {
     const std::lock_guard lock(mutex_);
-    // A node that was stalled needs a verdict too.
-    std::map<NodeWatch*, Sightings> seen;
-    for (NodeWatch* const node : std::exchange(stalled_, {})) seen.try_emplace(node);
-    look_at_threads([&](const Stay& stay) {
-      const auto node = nodes_.find(stay.node);
-      if (node == nodes_.end() || !node->second->is_too_long(stay.looks)) return;
-      seen[node->second].push_back(stay);
-    });
-    for (NodeWatch* const node : probed_) {
-      if (const std::optional<Stay> stay = node->probe()) seen[node].push_back(*stay);
-    }
-    for (const auto& [node, stays] : seen) {
-      node->judge(stays);
-      if (!stays.empty()) stalled_.insert(node);
-    }
+    has_seen_a_stall_ = false;
+    for (NodeWatch* const node : nodes_) has_seen_a_stall_ = node->look() || has_seen_a_stall_;
   }
 
   asio::io_context io_{1};
-  std::mutex mutex_;  // Guards the rest.
-  std::map<const WatchedNode*, NodeWatch*> nodes_;
-  std::set<NodeWatch*> probed_;
-  std::set<NodeWatch*> stalled_;
+  bool has_seen_a_stall_ = false;  // At the last look.
+  std::mutex mutex_;               // Guards the list.
+  std::vector<NodeWatch*> nodes_;
 };
 
 absl::StatusOr<std::shared_ptr<Watchdog>> Watchdog::shared() {
@@ -107,6 +96,8 @@ void Watchdog::run_and_wait(absl::FunctionRef<void()> work) const {
   done.get();
 }
 
+bool Watchdog::sees_a_stall() const { return patrol_->has_seen_a_stall(); }
+std::size_t Watchdog::node_count() const { return patrol_->count(); }
 void Watchdog::add(NodeWatch& node) { patrol_->add(node); }
 void Watchdog::remove(NodeWatch& node) { patrol_->remove(node); }
 

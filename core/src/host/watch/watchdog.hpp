@@ -18,8 +18,8 @@ class NodeWatch;  // NOLINT(cppcoreguidelines-virtual-class-destructor): it is f
 // lost no time in its eyes.
 inline constexpr std::chrono::milliseconds kLookEvery(500);
 
-// Looks at the threads and probes the executors, so a node without probes costs it nothing. It also
-// lends its thread to what must answer during a stall. It lives as long as someone holds it.
+// Looks at the nodes' marks and probes their executors; a node without probes is never woken. It
+// also lends its thread to what must answer during a stall. It lives as long as someone holds it.
 class Watchdog {
  public:
   // The watchdog of this process. Unavailable: it has none, and no thread can start.
@@ -35,6 +35,9 @@ class Watchdog {
   // Runs `work` on the watchdog's thread, after all that was posted before.
   void run_and_wait(absl::FunctionRef<void()> work) const;
 
+  // Whether any node of the process is stalled. Call it on the watchdog's thread.
+  [[nodiscard]] bool sees_a_stall() const;
+  [[nodiscard]] std::size_t node_count() const;
   void add(NodeWatch& node);
   // Afterwards the watchdog does not touch `node`.
   void remove(NodeWatch& node);

@@ -5,6 +5,8 @@
 
 #include <synod/detail/check.hpp>
 
+#include "node/shared/marked_voter.hpp"
+
 namespace synod {
 
 void Hooks::add(std::unique_ptr<Decoration> decoration,
@@ -19,7 +21,11 @@ std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
     voter = hook.decoration->wrap_voter(old_.hide_labels_from(std::move(voter)));
     SYNOD_CHECK(voter != nullptr, "Decoration::wrap_voter() must not return null.");
   }
-  return old_.hide_labels_from(std::move(voter));
+  voter = old_.hide_labels_from(std::move(voter));
+  // The replica recognises the default voter, and does not ask it about each entry.
+  const Voter& outermost = *voter;
+  if (watched_ == nullptr || typeid(outermost) == typeid(IndiscriminateVoter)) return voter;
+  return std::make_unique<MarkedVoter>(std::move(voter), *watched_);
 }
 
 void Hooks::start() {

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -12,10 +14,27 @@
 
 namespace synod {
 
+// What a start has found in the storage.
+struct FoundStorage {
+  Incarnation incarnation;  // 0 if the storage is empty or lost.
+  bool was_closed = false;
+
+  [[nodiscard]] bool is_new() const { return incarnation == Incarnation(); }
+};
+
+// What a host knows of the node's earlier processes. ReplicaOptions describes the fields.
+struct EarlierRuns {
+  std::optional<EntryHold> hold = std::nullopt;
+  RoundNum applied_before = {};
+  bool knows_all_applied = false;
+};
+
 struct RunnerOptions {
   ReplicaOptions replica;          // `incarnation` is filled in from the storage, or minted.
   std::vector<Member> peers;       // Those of the replica, with their addresses.
   WatchedNode* watched = nullptr;  // For the marks of the hooks; may be null.
+  // Runs once the node owns its storage, and before it calls its state. May be null.
+  std::function<EarlierRuns(const FoundStorage&)> recall = nullptr;
 };
 
 enum class RunnerPhase : std::uint8_t {

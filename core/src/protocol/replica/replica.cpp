@@ -147,6 +147,8 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
 
 // The replay has ended, and the node has sent nothing yet.
 void Replica::Implementation::start() {
+  // A node that has never known its cluster cannot have applied anything.
+  if (cluster_id_ == ClusterId()) shared_.options.knows_all_applied = true;
   begin_doubts();
   fetcher_.heard();
   founding_.start();
@@ -321,10 +323,7 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
 
 void Replica::Implementation::on(const Eject& given) {
   // A verdict also holds for the state that waits before a failed round.
-  if (failure_ != nullptr && failure_->keeps_state && !given.sources.empty()) {
-    learner_.resume();
-    clear_failure();
-  }
+  if (failure_ != nullptr && failure_->keeps_state && !given.sources.empty()) learner_.resume();
   const bool had_state = learner_.has_state();
   if (had_state) fetcher_.restrict_sources(given.sources);
   eject(given.reason);

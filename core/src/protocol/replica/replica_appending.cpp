@@ -49,7 +49,7 @@ std::optional<AppendErrorKind> Replica::Implementation::refusal_of(const Append&
         standing_ != Standing::kLagging && !electorates_.welcomes(shared_.options.id);
     return is_outsider ? AppendErrorKind::kWrongNode : AppendErrorKind::kPassive;
   }
-  if (!learner_.has_state()) return AppendErrorKind::kNoState;
+  if (!serves()) return AppendErrorKind::kNoState;
   if (!participant_.may_campaign()) return AppendErrorKind::kWrongNode;
   if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kRangeFull;
   const bool only_leading = append.importance != Importance::kGainLeadership;

@@ -26,7 +26,8 @@ void Replica::Implementation::review_roles() {
 }
 
 void Replica::Implementation::campaign_if_due() {
-  if (!rest_.is_resting()) proposer_.review_campaign(leader(), snapshots_.receiver().is_fetching());
+  if (!rest_.is_resting() && (failure_ == nullptr || !learner_.has_state()))
+    proposer_.review_campaign(leader(), snapshots_.receiver().is_fetching());
 }
 
 void Replica::Implementation::resign_if_unfit() {
@@ -71,8 +72,8 @@ bool Replica::Implementation::has_chores() const {
 void Replica::Implementation::calm_down() {
   const bool campaigns = proposer_.campaign_ballot() != Ballot();
   if (!has_stable_leader() || campaigns || !proposer_.succession().is_idle()) return;
-  const bool votes = may_vote() && !participant_.is_behind_its_admission() &&
-                     learner_.has_state() && !shared_.is_shut_down;
+  const bool votes =
+      may_vote() && !participant_.is_behind_its_admission() && serves() && !shared_.is_shut_down;
   if (!votes || !electorates_.has_member(shared_.options.id)) return;
   const bool members_stay = electorates_.last_change() <= learner_.applied() &&
                             !reconfiguration_.is_wanted() && readmission_.is_idle();

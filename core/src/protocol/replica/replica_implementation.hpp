@@ -250,9 +250,17 @@ class Replica::Implementation {
   void fail_at_next(FailureKind kind, std::string cause, bool keeps_state);
   void set_failure(StateFailure failure);
   void clear_failure();
+  void leave_failure_behind();
+  // During a further attempt at a failed entry, the node has a state, but must not act as if it
+  // worked.
+  [[nodiscard]] bool serves() const { return learner_.has_state() && failure_ == nullptr; }
+  [[nodiscard]] bool eject_if_faulty();
+  [[nodiscard]] RoundNum ever_applied() const;
   [[nodiscard]] std::string explain(const StateFailure& failure) const;
   void on(const Skip& skip);
   void on(const StateRebuilt& rebuilt);
+  void on(const RetryEntry& retry);
+  void on(const CaughtUp& /*caught_up*/) { shared_.options.knows_all_applied = true; }
   void on(From from, const SkipQuery& query);
   void on(From from, const SkipAnswer& answer);
   void on(From from, const VoidNote& note);

@@ -15,12 +15,17 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
   if (!learner_.has_state() || !electorates_.genesis().has_value()) return true;
   const RoundNum known_to = electorates_.window_end(learner_.applied(), rounds);
   const std::shared_ptr<const Cluster> wanted = state_.cluster();
-  if (const std::string_view fault = state_.fault(); !fault.empty()) {
-    if (!fault.starts_with("its database is damaged")) learner_.note_failure();
-    eject(std::string(fault));
-    return false;
-  }
+  if (eject_if_faulty()) return false;
   electorates_.extend(known_to, wanted);
+  return true;
+}
+
+bool Replica::Implementation::eject_if_faulty() {
+  const std::string_view fault = state_.fault();
+  if (fault.empty()) return false;
+  // Damage says nothing of the program, and a snapshot mends it.
+  if (!shared_.is_on_disk || !feeder_.progress().is_damaged) learner_.note_failure();
+  eject(std::string(fault));
   return true;
 }
 
@@ -40,6 +45,7 @@ bool Replica::Implementation::extend_window(std::uint64_t rounds) {
       if (!result.ejected) return stop_if_too_old();
       return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
     }
+    if (failure_ != nullptr) leave_failure_behind();
     if (learner_.upgraded_in() == round) note_upgrade();
     if (entry.kind != EntryKind::kState) obey_members(entry, round);
     const bool asks = !is_fixed || round == first;
@@ -123,6 +129,7 @@ void Replica::Implementation::leave_old_version() {
 
 [[gnu::noinline]] void Replica::Implementation::eject(const std::string& reason) {
   if (!learner_.has_state()) return;
+  clear_failure();
   ejected_ = "the node dropped its state: " + reason;
   stop_serving();
   learner_.drop_state();

@@ -33,6 +33,8 @@ void Replica::Implementation::load(const SnapshotRead& read) {
 void Replica::Implementation::leave_state_for(RoundNum snapshot) {
   calm_.reset();
   proposer_.step_down(StepDownReason::kLoadsSnapshot);
+  // A hold may rest on two kills by chance, so it does not count against the program afterwards.
+  if (failure_ != nullptr && failure_->kind != FailureKind::kThrew) learner_.resume();
   learner_.drop_state();
   clear_failure();
   ejected_ = "the node is loading the snapshot of round " + to_string(snapshot);

@@ -9,7 +9,7 @@
 namespace synod::protocol {
 
 Standing Replica::Implementation::standing() const {
-  if (!learner_.has_state()) return Standing::kNoState;
+  if (!serves()) return Standing::kNoState;
   // A leader that renews its mandate has promised the new number to itself.
   const CoordNum own = std::max(proposer_.campaign_ballot(), proposer_.ballot());
   if (proposer_.leads() && acceptor_.promised() <= own) return Standing::kLeading;

@@ -62,11 +62,7 @@ void Replica::Implementation::join_journal_to_store() {
 }
 
 void Replica::Implementation::apply_prepared() {
-  if (const std::string_view fault = state_.fault(); learner_.has_state() && !fault.empty()) {
-    // Damage says nothing of the program, and a snapshot mends it.
-    if (!fault.starts_with("its database is damaged")) learner_.note_failure();
-    return eject(std::string(fault));
-  }
+  if (learner_.has_state() && eject_if_faulty()) return;
   apply_up_to(feeder_.progress().prepared_to);
   if (!violations_.any()) feeder_.commit();
 }

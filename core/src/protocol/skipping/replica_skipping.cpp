@@ -51,13 +51,17 @@ std::string refusal_of_further_void(const std::vector<RoundNum>& voids, RoundNum
                                                              bool keeps_state) {
   const RoundNum round = learner_.applied().next();
   std::string reason = "round " + to_string(round) + ": " + cause;
-  set_failure({round, kind, std::move(cause), shared_.now, learner_.settled(round)->at(round),
-               keeps_state});
-  stop_serving();
+  const bool is_new = failure_ == nullptr;
+  SYNOD_CHECK(is_new || failure_->round == round, "only the failed entry is tried again");
+  if (!is_new) cause = failure_->cause;  // An alert begins anew if its text changes.
+  set_failure({round, kind, std::move(cause), is_new ? shared_.now : failure_->since,
+               learner_.settled(round)->at(round), keeps_state});
+  // A further attempt must not disturb the fetch of another node's state.
+  if (is_new || snapshots_.saver().taking().has_value()) stop_serving();
   learner_.note_failure();
   keeps_state ? learner_.keep_state() : learner_.drop_state();
   if (shared_.is_on_disk) feeder_.take_back();
-  shared_.outbox.event(Ejected{round, std::move(reason), failure_});
+  if (is_new) shared_.outbox.event(Ejected{round, std::move(reason), failure_});
 }
 
 void Replica::Implementation::set_failure(StateFailure failure) {
@@ -80,10 +84,10 @@ std::string Replica::Implementation::explain(const StateFailure& failure) const 
            "node";
   }
   const bool may_skip = learner_.version().format >= kSkipFormat && may_be_void(failure.entry) &&
-                        journal_.replayed_mark() < failure.round;
+                        ever_applied() < failure.round;
   return what +
-         ". It waits for the state of another node. If all nodes fail there, start a corrected "
-         "program" +
+         ". It waits for the state of another node. If all nodes fail there, restart them, in case "
+         "the cause has passed. If that does not help, start a corrected program" +
          (may_skip ? ", or run `" + shared_.options.command + " skip " + round + "`" : "");
 }
 
@@ -94,7 +98,7 @@ std::string Replica::Implementation::why_stuck() const {
            "nodes run. If one is gone for good, run `" + shared_.options.command + " skip " +
            round + "` again";
   }
-  const bool has_failed = learner_.health() == StateHealth::kFailed && !learner_.has_state();
+  const bool has_failed = learner_.health() == StateHealth::kFailed && !serves();
   return has_failed && !snapshots_.is_loading() ? ejected_ : std::string();
 }
 
@@ -107,7 +111,20 @@ void Replica::Implementation::on(const StateRebuilt& /*rebuilt*/) {
   set_failure(std::move(failure));
 }
 
+// The failure stays in the status until the entry has succeeded. Another failure would cost a state
+// in memory, so the attempt gives way to a snapshot of it, and to a skip.
+void Replica::Implementation::on(const RetryEntry& /*retry*/) {
+  if (failure_ == nullptr || !failure_->keeps_state || !shared_.skips.pledges.empty()) return;
+  if (skip_command_.runs() || snapshots_.is_wanted() || !snapshots_.saver().is_idle()) return;
+  learner_.resume();
+  learner_.note_failure();
+}
+
 // --- Deciding.
+
+RoundNum Replica::Implementation::ever_applied() const {
+  return std::max({learner_.applied(), journal_.replayed_mark(), shared_.options.applied_before});
+}
 
 void Replica::Implementation::on(const Skip& skip) {
   if (shared_.is_void(skip.round)) return shared_.outbox.event(SkipEnded{skip.round});
@@ -126,7 +143,9 @@ std::string Replica::Implementation::refusal_of(const Skip& skip) const {
   // After a restart, a node with a pledge may no longer know that the entry is committed.
   if (skip.round == next && shared_.first_pledged() == next) return {};
   if (!is_stopped || run == nullptr)
-    return "this node has not failed at that round: ask one that has";
+    return "this node has not failed at that round: ask one that has, or start this one with "
+           "--hold-before " +
+           to_string(skip.round);
   if (!may_be_void(run->at(next)))
     return "its entry is one of Synod's own: start a corrected program";
   if (learner_.version().format >= kSkipFormat)
@@ -138,15 +157,14 @@ std::string Replica::Implementation::refusal_of(const Skip& skip) const {
 // A snapshot of the round, or a proposal beyond its window, comes from a node that has applied it.
 std::optional<SkipStance> Replica::Implementation::stance_on(const SkipAttempt& attempt) const {
   const RoundNum round = attempt.round;
-  const RoundNum reached =
-      std::max({learner_.applied(), journal_.replayed_mark(), snapshots_.highest_round()});
+  const RoundNum reached = std::max(ever_applied(), snapshots_.highest_round());
   const RoundNum touched_end = std::max(learner_.end(), acceptor_.accepted_end());
   if (reached >= round || touched_end.previous() > attempt.window_end) return SkipStance::kApplied;
   if (shared_.is_on_disk && feeder_.is_working() && feeder_.handed_to() >= round)
     return std::nullopt;
-  const bool has_failed = (failure_ != nullptr && failure_->round == round) ||
-                          std::ranges::count(shared_.skips.pledges, round, &SkipAttempt::round) > 0;
-  return has_failed ? SkipStance::kFailed : SkipStance::kBehind;
+  const bool has_proof = shared_.options.knows_all_applied ||
+                         std::ranges::count(shared_.skips.pledges, round, &SkipAttempt::round) > 0;
+  return has_proof ? SkipStance::kFailed : SkipStance::kBehind;
 }
 
 void Replica::Implementation::on(From from, const SkipQuery& query) {
@@ -191,12 +209,17 @@ void Replica::Implementation::obey_voids() {
     if (failure_ != nullptr) set_failure(*failure_);
     drop_state_if_misapplied();
   }
-  if (failure_ == nullptr || !failure_->keeps_state || !learner_.is_void(failure_->round)) return;
+  if (failure_ != nullptr && failure_->keeps_state && learner_.is_void(failure_->round))
+    leave_failure_behind();
+}
+
+[[gnu::noinline]] void Replica::Implementation::leave_failure_behind() {
+  const RoundNum before = failure_->round.previous();
   clear_failure();
   ejected_.clear();
   learner_.resume();
   fetcher_.installed();
-  if (!learner_.is_replaying()) shared_.outbox.event(Installed{learner_.applied(), true});
+  if (!learner_.is_replaying()) shared_.outbox.event(Installed{before, true});
 }
 
 // An operator has vouched for this node, or it was no member when the round became void.
@@ -204,7 +227,6 @@ void Replica::Implementation::drop_state_if_misapplied() {
   const RoundNum round = learner_.misapplied();
   if (round == RoundNum(0)) return;
   if (failure_ != nullptr) learner_.resume();
-  clear_failure();
   eject("it has applied round " + to_string(round) + ", which an operator has skipped. Callers " +
         "of this node may have seen the effect of that entry");
 }

@@ -60,11 +60,11 @@ void SkipCommand::ask(std::optional<SkipStance> own) {
       return end("node " + to_string(node) + " has applied it, or knows that another node has. " +
                  way_out);
     }
-    const bool has_failed =
+    const bool has_proof =
         heard != heard_.end() && heard->second.answer.stance == SkipStance::kFailed;
-    if (!has_failed && node != self) open.push_back(node);
+    if (!has_proof && node != self) open.push_back(node);
   }
-  if (!open.empty() && shared_.now < give_up_at_) {
+  if ((!open.empty() || !own.has_value()) && shared_.now < give_up_at_) {
     if (shared_.now < ask_at_) return;
     ask_at_ = shared_.now.after(shared_.options.retransmit_after);
     return shared_.outbox.send(std::move(open), SkipQuery{attempt_});
@@ -100,7 +100,8 @@ void SkipCommand::end(std::string failure, bool may_still_happen) {
 std::string SkipCommand::doubt_about(NodeId node) const {
   const auto heard = heard_.find(node);
   if (heard == heard_.end()) return "does not answer";
-  if (heard->second.answer.stance != SkipStance::kFailed) return "has not tried the entry yet";
+  if (heard->second.answer.stance != SkipStance::kFailed)
+    return "cannot tell what it applied before its last start";
   const Incarnation known = electorates_.last_chosen(node);
   if (known == Incarnation(0) || known == heard->second.incarnation) return {};
   return is_same_journal(known, heard->second.incarnation) ? "may have lost part of its journal"
@@ -123,8 +124,10 @@ std::string SkipCommand::refusal() const {
   }
   if (doubts.empty()) return {};
   return doubts +
-         ". Such a node may have applied the entry. Start it, or restart it if it hangs, " +
-         "and repeat the command. If you are sure that it has not, run `" + words(doubted) + "`";
+         ". Such a node may have applied the entry. Start it if it is down, or restart it if it " +
+         "hangs, and repeat the command. If you are sure that it has not, and it cannot try "
+         "again because it answers or is stopped, run `" +
+         words(doubted) + "`";
 }
 
 // The nodes that are no parties must not be able to go on by themselves, in any round of the

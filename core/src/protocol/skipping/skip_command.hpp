@@ -13,9 +13,9 @@
 
 namespace synod::protocol {
 
-// First asks all members, which binds none of them. If each has failed at the entry, or the
-// operator vouches for it, those that answered become the parties of an attempt. The command then
-// only watches this node's pledge. SkipEnded follows in any case.
+// First asks all members, which binds none of them. If each can prove that it never applied the
+// entry, or the operator vouches for it, those that answered become the parties of an attempt. The
+// command then only watches this node's pledge. SkipEnded follows in any case.
 class SkipCommand {
  public:
   SkipCommand(Shared& shared, const Electorates& electorates, const Voids& voids, Pledges& pledges)

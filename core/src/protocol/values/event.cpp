@@ -59,6 +59,8 @@ std::string_view to_string(FailureKind kind) {
       return "died";
     case FailureKind::kHangs:
       return "hangs";
+    case FailureKind::kHeld:
+      return "held";
   }
   return "unknown";
 }

@@ -7,17 +7,19 @@ ApplyResult WatchedState::apply(RoundNum round, const Entry& entry) {
     follow_version(round, entry);
     return state_->apply(round, entry);
   }
+  if (round == defect_in_) return {true, "simulated defect"};
+  if (round == failed_in_) check_rebuilt_state();
   if (is_lethal(round, entry)) return fail(round, entry);
   follow_version(round, entry);
   concurrency_before_ = state_->concurrency();
   if (++applies_ == defect_.fails_at_apply) {
     report(round, entry);
     has_shown_defect_ = true;
-    failed_in_ = round;
+    failed_in_ = defect_in_ = round;
     return {true, "simulated defect"};
   }
   ApplyResult result = state_->apply(round, entry);
-  if (result.ejected && store_ == nullptr) {
+  if (result.ejected && (store_ == nullptr || result.is_undone)) {
     failed_in_ = round;
     digest_before_failure_.reset();
     return result;
@@ -75,12 +77,15 @@ void WatchedState::follow_version(RoundNum round, const Entry& entry) {
   version_ = std::max(version_, needed.state);
 }
 
+void WatchedState::check_rebuilt_state() {
+  if (!digest_before_failure_.has_value() || state_->digest() == digest_before_failure_) return;
+  checker_.violation("I30", "node " + to_string(node_) + " has another state before r" +
+                                to_string(failed_in_) + " than when it failed there");
+}
+
 void WatchedState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
   if (round < failed_in_) return state_->skip(round, entry, reason);
-  if (round == failed_in_ && digest_before_failure_ && state_->digest() != digest_before_failure_) {
-    checker_.violation("I30", "node " + to_string(node_) + " has another state before r" +
-                                  to_string(round) + " than when it failed there");
-  }
+  if (round == failed_in_) check_rebuilt_state();
   applied_ = round;
   concurrency_before_ = state_->concurrency();
   on_applied_(round, entry, reason);

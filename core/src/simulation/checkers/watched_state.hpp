@@ -112,6 +112,7 @@ class WatchedState final : public StateMachine {
 
  private:
   void report(RoundNum round, const Entry& entry);
+  void check_rebuilt_state();
   void follow_version(RoundNum round, const Entry& entry);
   [[nodiscard]] bool is_lethal(RoundNum round, const Entry& entry);
   [[nodiscard]] ApplyResult fail(RoundNum round, const Entry& entry);
@@ -130,6 +131,7 @@ class WatchedState final : public StateMachine {
   Defect defect_;
   bool has_shown_defect_ = false;
   std::uint64_t applies_ = 0;
+  RoundNum defect_in_;  // Each further attempt at this round fails too.
   StateStore* store_ = nullptr;
   OnOutcome on_outcome_;
   bool has_resumed_ = false;

@@ -150,7 +150,10 @@ void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
   };
   const bool does_not_fit = says("needs a database") || (says("is not whole") && !was_distrusted_);
   const bool has_failed = says("has failed") || says("cannot read") || says("database is damaged");
-  if (says(kPassingError) || (does_not_fit && !database_.may_not_fit && !may_be_damaged) ||
+  // An entry that lacks space for seconds fails, but the database stays as it was before the entry.
+  const bool is_kept = ejected.failure != nullptr && ejected.failure->keeps_state;
+  if ((says(kPassingError) && !is_kept) ||
+      (does_not_fit && !database_.may_not_fit && !may_be_damaged) ||
       (has_failed && !says(kLastingError) && !state_->has_shown_defect())) {
     report("loses its state, and no fault gave it a reason: " + ejected.reason);
   }

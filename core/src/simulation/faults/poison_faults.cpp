@@ -1,7 +1,9 @@
 // The program fails at some entries. An operator skips them, corrects the program at one node after
 // the other, or does both at once. The operator never vouches for a node that could apply the
-// entry.
+// entry. Some entries succeed once, at a node that is restarted before it has written its commit
+// mark, and then fail everywhere.
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -49,7 +51,27 @@ class PoisonFaults final : public FaultFamily {
     if (poison().count() < kEntriesMax) poison().arm(stage_.prng.chance(0.25) ? 3 : 1, sound);
     if (std::exchange(is_on_call_, true)) return;
     prng_ = stage_.prng.fork();
+    poison().on_new_case = std::bind_front(&PoisonFaults::plan_relapse, this);
+    poison().on_relapse = std::bind_front(&PoisonFaults::restart_before_mark, this);
     look_later();
+  }
+
+  // A skip asks only members, and knows nothing of a twin.
+  void plan_relapse(Poison::Case& fresh, NodeId first) {
+    if (!stage_.on || stage_.plan.faults.has(Fault::kTwin) || !prng_.chance(0.3)) return;
+    const SimulatedNode& node = *stage_.nodes[first.value() - 1];
+    if (!is_reachable(node) || node.view().cluster->find(first) == nullptr) return;
+    if (stage_.atlas.is_at_risk(node)) return;
+    fresh.corrected.insert(first);
+    fresh.was_corrected = fresh.relapses = true;
+    stage_.certainly_later(std::chrono::seconds(5), [&fresh] { fresh.relapses = false; });
+  }
+
+  void restart_before_mark(NodeId id) {
+    SimulatedNode& node = *stage_.nodes[id.value() - 1];
+    stage_.later(prng_.between(Duration(1), std::chrono::microseconds(300)), [this, &node] {
+      if (is_reachable(node) && !has(stage_.spared, node.id())) restart(node);
+    });
   }
 
   void on_lost_state(NodeId id, const std::string& text) {

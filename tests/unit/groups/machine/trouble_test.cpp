@@ -42,7 +42,9 @@ TEST_F(TroubleTest, a_group_that_throws_is_shown_as_failed_until_its_entry_is_sk
 
   Runner& runner = at(1).node(GroupId(1))->runner();
   const RoundNum poisoned = runner.view().failure->round;
-  ASSERT_EQ(await([&](auto reply) { runner.skip(poisoned, {}, reply); }), ok());
+  EXPECT_THAT(await([&](auto reply) { runner.skip(poisoned, {}, reply); }),
+              is_error(StatusCode::kFailedPrecondition, "node 3 cannot tell what it applied"));
+  ASSERT_EQ(await([&](auto reply) { runner.skip(poisoned, {NodeId(3)}, reply); }), ok());
   ASSERT_TRUE(becomes([this] { return members(1) == Ids({1, 3, 4}); }));
   EXPECT_EQ(add(1), 2u);
   EXPECT_EQ(lack(), "");

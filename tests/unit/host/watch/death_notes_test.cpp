@@ -1,168 +1,197 @@
+// A test ends a process by destroying its notes without closing them, as a kill does.
 #include "host/watch/death_notes.hpp"
 
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include <csignal>
+#include <deque>
 #include <filesystem>
 #include <fstream>
-#include <future>
 
 #include <gmock/gmock.h>
-
-#include "host/watch/used_holds.hpp"
 
 namespace synod::watch {
 namespace {
 
+constexpr Incarnation kNotedJournal(std::uint64_t{7} << 48);
+constexpr FoundStorage kAfterCrash{kNotedJournal, false};
+constexpr FoundStorage kAfterStop{kNotedJournal, true};
+
 class DeathNotesTest : public ::testing::Test {
  protected:
-  void TearDown() override { std::filesystem::remove(path_); }
-
-  // As a new process that has started. Returns the round before which it holds, or 0.
-  std::uint64_t restart() {
-    if (notes_.has_value()) (void)notes_->settle();
-    const std::optional<EntryHold> hold = notes_.emplace().open(path_);
-    notes_->use_up_hold();
-    EXPECT_TRUE(notes_->settle().ok());
-    reason_ = hold.has_value() ? hold->cause : "";
-    return hold.has_value() ? hold->round.value() : 0;
+  DeathNotesTest() {
+    std::filesystem::create_directory(folder_);
+    shared_path_ = CallFile::shared_path_of(folder_).value();
+    start({});
   }
-  std::uint64_t die_in(std::uint64_t round, int signal = SIGSEGV) {
-    EXPECT_EQ(notes_->note_death(RoundNum(round), signal), 0);
-    return restart();
+  void TearDown() override {
+    std::filesystem::remove_all(folder_);
+    std::filesystem::remove(shared_path_);
   }
 
-  bool has_file() {
-    EXPECT_TRUE(notes_->settle().ok());
-    return std::filesystem::exists(path_);
+  // Returns the round before which the new process holds, or 0.
+  std::uint64_t start(const FoundStorage& storage = kAfterCrash) {
+    found_ = notes_.emplace().open(folder_, std::nullopt, storage).value();
+    notes_->belong_to(kNotedJournal);
+    return found_.earlier.hold.value_or(EntryHold()).round.value();
+  }
+  std::uint64_t die_in(std::uint64_t round, StallPlace kind = StallPlace::kApply) {
+    found_.whereabouts->places[0] = Whereabouts::pack(kind, round);
+    return start();
+  }
+  std::uint64_t stop_and_start(std::uint64_t journaled = 0) {
+    (void)notes_->close(RoundNum(journaled));
+    return start(kAfterStop);
   }
 
-  std::string path_ = ::testing::TempDir() + "synod-deaths-" + std::to_string(::getpid());
+  std::string folder_ = ::testing::TempDir() + "synod-notes-" + std::to_string(::getpid());
+  std::string shared_path_;
   std::optional<DeathNotes> notes_;
-  std::string reason_;
+  DeathNotes::Findings found_;
 };
 
-TEST_F(DeathNotesTest, HoldsAfterTwoDeathsAtOneEntry) {
-  EXPECT_EQ(restart(), 0u);
-  EXPECT_FALSE(has_file());
-  EXPECT_EQ(die_in(6), 0u);
-  EXPECT_EQ(die_in(7, DeathNotes::kHang), 0u);
-  EXPECT_EQ(restart(), 0u);  // A kill elsewhere neither counts nor clears.
-  EXPECT_EQ(die_in(7), 7u);
-  EXPECT_THAT(reason_, ::testing::EndsWith("by SIGSEGV"));
+TEST_F(DeathNotesTest, OnlyTwoDeathsInOneEntryCauseAHold) {
+  EXPECT_EQ(die_in(4), 0u);
+  EXPECT_THAT(found_.ended_in, ::testing::ElementsAre(Whereabouts::pack(StallPlace::kApply, 4)));
+  EXPECT_EQ(die_in(5), 0u);
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(4));
+  EXPECT_EQ(start(), 0u) << "Another group may end the process in between.";
+  EXPECT_EQ(die_in(5), 5u);
+  EXPECT_EQ(found_.earlier.hold.value().kind, FailureKind::kDied);
 }
 
-TEST_F(DeathNotesTest, TheStartAfterAHoldTriesOnce) {
-  restart();
-  die_in(7);
-  ASSERT_EQ(die_in(7), 7u);
-  EXPECT_EQ(restart(), 0u);
-  EXPECT_EQ(die_in(7, DeathNotes::kHang), 7u);
-  EXPECT_THAT(reason_, ::testing::HasSubstr("hung there"));
-  notes_->renew_hold(RoundNum(7));
-  EXPECT_EQ(restart(), 7u);
-  notes_->forget_up_to(RoundNum(6));
-  EXPECT_TRUE(has_file());
-  notes_->forget_up_to(RoundNum(7));
-  EXPECT_FALSE(has_file());
+TEST_F(DeathNotesTest, AHoldOutlastsAnEarlyKillButNotARestart) {
+  die_in(5);
+  die_in(5);
+  EXPECT_EQ(start(), 5u);
+  EXPECT_EQ(stop_and_start(4), 0u);
+  EXPECT_EQ(die_in(5), 5u) << "One further death is enough.";
+  notes_->use_up_holds();
+  EXPECT_EQ(start(), 0u);
 }
 
-// As with two groups.
-TEST_F(DeathNotesTest, AHoldOutlastsWhatAnotherNodeDoesToTheProcess) {
-  restart();
-  die_in(7);
-  ASSERT_EQ(die_in(7), 7u);
-  DeathNotes other;
-  ASSERT_FALSE(other.open(path_ + "-other").has_value());
-  EXPECT_EQ(other.note_death(RoundNum(3), SIGABRT), 0);
-  EXPECT_EQ(restart(), 7u);
-  other.note_hang(RoundNum(3));
-  EXPECT_EQ(restart(), 7u);
-  EXPECT_TRUE(other.order_hold(RoundNum(3)).ok());
-  EXPECT_EQ(restart(), 7u);
-  notes_->forget_up_to(RoundNum(7));
-  EXPECT_FALSE(has_file());
-  EXPECT_EQ(other.note_death(RoundNum(3), SIGABRT), 0);
-  EXPECT_FALSE(has_file());
-  std::filesystem::remove(path_ + "-other");
+TEST_F(DeathNotesTest, AnOrderOutlastsARestartUnlessTheEntryEnds) {
+  notes_->note_hang(RoundNum(5));
+  ASSERT_TRUE(notes_->order_hold(RoundNum(5)).ok());
+  EXPECT_EQ(stop_and_start(4), 5u);
+  EXPECT_EQ(found_.earlier.hold.value().kind, FailureKind::kHangs);
+  notes_->acquit(RoundNum(5));
+  EXPECT_EQ(start(), 0u);
+}
+
+TEST_F(DeathNotesTest, OnlyCallsThatANodeCanDoWithoutAreAvoided) {
+  using enum StallPlace;
+  for (const StallPlace kind : {kSave, kDigest, kLoad, kVoter, kAnswer}) {
+    die_in(0, kind);
+    EXPECT_FALSE(notes_->avoids(kind));
+    EXPECT_EQ(die_in(0, kind), 0u);
+    EXPECT_EQ(notes_->avoids(kind), kind == kSave || kind == kDigest) << kind;
+  }
+}
+
+TEST_F(DeathNotesTest, TheAppliedRoundIsKeptUntilTheJournalHasIt) {
+  found_.whereabouts->set_applied(RoundNum(6));
+  start();
+  stop_and_start(5);
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
+  EXPECT_TRUE(found_.earlier.knows_all_applied);
+  (void)notes_->close(RoundNum(6));
+  EXPECT_FALSE(std::filesystem::exists(shared_path_));
+  start(kAfterStop);
+  EXPECT_TRUE(found_.earlier.knows_all_applied);
+  EXPECT_TRUE(std::filesystem::is_empty(folder_));
+}
+
+TEST_F(DeathNotesTest, NotesThatWereAheadOfTheJournalAreMissedAfterAReboot) {
+  found_.whereabouts->set_applied(RoundNum(6));
+  (void)notes_->close(RoundNum(5));
+  std::filesystem::remove(shared_path_);
+  start(kAfterStop);
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, LostNotesProveNothingUntilTheNodeHasCaughtUp) {
+  std::filesystem::remove(shared_path_);
+  start();
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+  stop_and_start();
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+  notes_->note_caught_up();
+  start();
+  EXPECT_TRUE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, WhereSharedMemoryDoesNotLastTheDirectoryTakesTheNotes) {
+  for (const std::uint64_t held : {0, 0, 5}) {
+    std::filesystem::remove(shared_path_);
+    EXPECT_EQ(die_in(5), held);
+  }
+  notes_->note_caught_up();
+  std::filesystem::copy_file(folder_ + "/calls", folder_ + "/copy");
+  std::filesystem::rename(folder_ + "/copy", folder_ + "/calls");
+  start();
+  EXPECT_FALSE(found_.earlier.knows_all_applied) << "A copy may be older than the last process.";
+}
+
+TEST_F(DeathNotesTest, DamagedNotesAndThoseOfAnotherJournalCountForNothing) {
+  found_.whereabouts->applied = 9;
+  start();
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(0));
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+  found_.whereabouts->set_applied(RoundNum(4));
+  die_in(5);
+  die_in(5);
+  EXPECT_EQ(start({Incarnation(std::uint64_t{8} << 48), true}), 0u);
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(0));
+}
+
+TEST_F(DeathNotesTest, ALinkInSharedMemoryIsNotFollowed) {
+  (void)notes_->close(RoundNum(0));
+  std::filesystem::create_symlink(folder_ + "/target", shared_path_);
+  start(kAfterStop);
+  EXPECT_FALSE(std::filesystem::exists(folder_ + "/target"));
+  EXPECT_TRUE(std::filesystem::exists(folder_ + "/calls"));
+}
+
+TEST_F(DeathNotesTest, ANoteOfRelease03SaysWhatWasApplied) {
+  std::filesystem::remove(shared_path_);
+  std::ofstream(folder_ + "/deaths") << "7 2 6 12345\n";
+  EXPECT_EQ(start(), 0u) << "Another program wrote it.";
+  start();
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
+  EXPECT_TRUE(found_.earlier.knows_all_applied);
+  EXPECT_FALSE(std::filesystem::exists(folder_ + "/deaths"));
+}
+
+TEST_F(DeathNotesTest, GroupsShareOneFileAndUseErasedSlotsAgain) {
+  constexpr std::uint64_t kGroups = 1023;  // With group 0, they fill two mappings.
+  for (const std::uint64_t life : {0, 1}) {
+    start();
+    std::deque<DeathNotes> groups(kGroups);
+    for (std::uint64_t id = 1; id <= kGroups; ++id) {
+      const DeathNotes::Findings found = groups[id - 1].open(folder_, id, kAfterCrash).value();
+      EXPECT_EQ(found.earlier.applied_before, RoundNum(life * id));
+      found.whereabouts->set_applied(RoundNum(id));
+    }
+  }
+  DeathNotes::erase(folder_, 3);
+  EXPECT_EQ(DeathNotes().open(folder_, 5000, kAfterCrash).value().earlier.applied_before,
+            RoundNum(0));
+  EXPECT_EQ(std::filesystem::file_size(shared_path_), (kGroups + 1) * sizeof(CallSlot));
 }
 
 TEST_F(DeathNotesTest, AGroupThatResumesInTheSameProcessStillHolds) {
-  restart();
-  die_in(7);
-  ASSERT_EQ(die_in(7), 7u);
-  notes_.reset();
-  used_holds::renew_at(path_);
-  EXPECT_EQ(restart(), 7u);
-  notes_->forget_up_to(RoundNum(7));
-  ASSERT_FALSE(has_file());
-  used_holds::renew_at(path_);
-  EXPECT_EQ(restart(), 0u);
-}
-
-// Whatever a reader can see, the end of the process can leave behind.
-TEST_F(DeathNotesTest, ANoteIsNeverEmptyWhileItIsReplaced) {
-  ASSERT_EQ(write_note(path_.c_str(), "7 2 11 1\n"), 0);
-  auto writes = std::async(std::launch::async, [this] {
-    for (int i = 0; i < 500; ++i) write_note(path_.c_str(), i % 2 ? "7 1 6 1\n" : "7 2 11 1\n");
-  });
-  while (writes.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
-    ASSERT_GT(std::filesystem::file_size(path_), 0u);
-  EXPECT_EQ(std::filesystem::file_size(path_), 8u);
-}
-
-TEST_F(DeathNotesTest, ASlowEntryLeavesTheNotesAsTheyWere) {
-  restart();
-  die_in(7);
-  notes_->note_hang(RoundNum(5));
-  notes_->take_back(RoundNum(5));
-  restart();
-  ASSERT_EQ(die_in(7), 7u);
-  ASSERT_TRUE(notes_->order_hold(RoundNum(7)).ok());
-  notes_->take_back(RoundNum(7));
-  EXPECT_FALSE(has_file());
-}
-
-TEST_F(DeathNotesTest, AnOrderHoldsAtOnceButNotForAnotherProgram) {
-  restart();
-  ASSERT_TRUE(notes_->order_hold(RoundNum(7)).ok());
-  EXPECT_EQ(restart(), 7u);
-  for (const char* const content : {"7 2 11 12345\n", "7 2", "", "\xff"}) {
-    std::ofstream(path_) << content;
-    EXPECT_EQ(restart(), 0u) << content;
+  std::optional<DeathNotes> group;
+  const auto holds = [&] {
+    return group.emplace().open(folder_, 3, kAfterStop).value().earlier.hold.has_value();
+  };
+  ASSERT_FALSE(holds());
+  ASSERT_TRUE(group->order_hold(RoundNum(5)).ok());
+  for (int resume = 0; resume < 2; ++resume) {
+    EXPECT_TRUE(holds());
+    (void)group->close(RoundNum(4));
   }
-}
-
-TEST_F(DeathNotesTest, SaysWhyItCannotWrite) {
-  DeathNotes notes;
-  EXPECT_FALSE(notes.order_hold(RoundNum(7)).ok());
-  EXPECT_FALSE(notes.open(path_ + "/missing").has_value());
-  EXPECT_EQ(notes.note_death(RoundNum(7), SIGABRT), ENOENT);
-  EXPECT_TRUE(notes.order_hold(RoundNum(7)).ok());
-  EXPECT_THAT(notes.settle().ToString(), ::testing::HasSubstr("No such file"));
-}
-
-// Opening a pipe blocks until it has a reader.
-TEST_F(DeathNotesTest, ADiskThatHangsBlocksNoCaller) {
-  restart();
-  ASSERT_EQ(::mkfifo(path_.c_str(), 0600), 0);
-  notes_->note_hang(RoundNum(7));
-  std::uint64_t round = 0;
-  std::ifstream(path_) >> round;
-  EXPECT_EQ(round, 7u);
-  EXPECT_TRUE(notes_->settle().ok());
-}
-
-void abort_under_two_handlers() {
-  (void)std::signal(SIGABRT, [](int) { std::_Exit(42); });
-  intercept_fatal_signals([](int) { (void)!::write(STDERR_FILENO, "noted", 5); });
-  std::abort();
-}
-
-TEST(FatalSignalsDeathTest, TheEarlierHandlerStillRuns) {
-  GTEST_FLAG_SET(death_test_style, "threadsafe");
-  EXPECT_EXIT(abort_under_two_handlers(), ::testing::ExitedWithCode(42), "noted");
+  start();
+  EXPECT_FALSE(holds());
 }
 
 }  // namespace

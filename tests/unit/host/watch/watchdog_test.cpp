@@ -12,7 +12,7 @@
 #include <synod/in_process_communicator.hpp>
 #include <synod/node.hpp>
 
-#include "host/watch/watched_threads.hpp"
+#include "host/watch/node_watch.hpp"
 
 namespace synod::watch {
 namespace {
@@ -154,15 +154,23 @@ TEST_F(WatchdogTest, FindsAHandlerThatTheNodeHasNotCalled) {
   EXPECT_EQ(node_.core()->last_status().cluster_name, "watched");
 }
 
-struct LoneNode final : WatchedNode {
-  void meet_thread() override { enlist_this_thread(); }
-};
+TEST_F(WatchdogTest, NamesTheFunctionOfARead) {
+  const auto spin = [this](const Spinner&) {
+    while (!is_released_) continue;
+    return 0;
+  };
+  node_.async_read(Consistency::kStale, spin, [](const absl::StatusOr<int>&) {});
+  EXPECT_THAT(wait_for(StallPlace::kAnswer, StallCause::kComputes).text,
+              ::testing::HasSubstr("answer()"));
+}
 
-TEST(WatchedThreads, OnlyLooksWithoutAStoreBetweenThemCount) {
-  LoneNode node;
-  const auto looks = [] {
+TEST(LaneWatch, OnlyLooksWithoutAStoreBetweenThemCount) {
+  const NodeOptions options;
+  NodeWatch node(options);
+  LaneWatch lanes;
+  const auto looks = [&] {
     std::uint64_t found = 0;
-    look_at_threads([&found](const Stay& stay) { found = stay.looks; });
+    lanes.look_at(node, [&found](const Stay& stay) { found = stay.looks; });
     return found;
   };
   for (int repeat = 0; repeat < 2; ++repeat) {
