@@ -2,6 +2,7 @@
 import itertools
 import pathlib
 import random
+import shutil
 import time
 from collections.abc import Callable
 from typing import TypeVar
@@ -33,6 +34,8 @@ class Cluster:
         self.copies = chance.choice((3, 4)) if setup.has_groups else self.size  # Of each log.
         self.id: str | None = None  # For --cluster-id.
         self.release = 0  # Of the service.
+        self.may_vouch = True  # Whether the operator knows that no node can have applied an entry that fails.
+        self.unnamed: list[str] = []  # Causes that no message has named. They fail the run only at its end.
         self._serial = itertools.count(1)
         self.members: list[Machine] = []
         for id in IDS[:self.size]:
@@ -59,6 +62,14 @@ class Cluster:
             machine.start([self.setup.state, str(self.release), "--name", NAME, "--cluster", ",".join(listed.values()),
                            *self.setup.flags, *(["--cluster-id", identity] if identity else [])])
 
+    def install_program(self, machines: list[Machine]) -> None:
+        """They get another program file for their next starts, so that they try the calls again that they avoid."""
+        program = shutil.copy(self._package.service, self._folder / f"lists-{next(self._serial)}")
+        for machine in machines:
+            machine.program = program
+        for unused in set(self._folder.glob("lists-*")) - {each.program for each in self.members}:
+            unused.unlink()
+
     def cut_off(self, machine: Machine) -> Impairment:
         """From the other nodes, but not from the clients."""
         return self.network.impair(Impairment(between([machine.host], IDS), loss=1))
@@ -72,7 +83,7 @@ class Cluster:
         if self.history.guilt:
             raise self.history.guilt
         for machine in self.members:
-            if (status := machine.exit_status()) is not None:
+            if (status := machine.exit_status()) is not None and not machine.is_excused():
                 last_lines = (machine.folder / "log").read_text(errors="replace").splitlines()[-3:]
                 raise Guilty(Verdict.NODE_ENDED, "\n".join([f"{machine}, with status {status}", *last_lines]))
 

@@ -55,7 +55,7 @@ class Episode:
             knowledge = 0.4 if fault.harm in table.OF_DISKS else 0.8  # That of the absent nodes is 0.
             returns.append(_Return(fault.victim, fault.end, knowledge + self._chance.random()))
         backup = self._bring_back(sorted(returns, key=lambda each: each.rank))
-        self._heal()
+        heal(self._scene, self._workload, self._faults, self._holders + self._absent)
         if backup:
             backups.verify(self._cluster, backup)
         if any(each.harm in table.OF_DISKS for each in self._faults):
@@ -132,25 +132,27 @@ class Episode:
         running = [each for each in self._holders + self._absent if each.is_up and not each.may_answer_wrongly]
         return bool(running) and self._workload.try_append(self._scene.log, running)
 
-    def _may_refuse(self) -> bool:
-        cluster = self._cluster
-        needs_spare_vote = cluster.setup.is_production and any(map(upkeep.files_set_aside, self._victims))
-        return table.may_need_recovery(_blows_of(self._faults), cluster.minority, needs_spare_vote)
 
-    def _heal(self) -> None:
-        cluster = self._cluster
-        cluster.until(lambda: all(each.status() for each in cluster.members), "all nodes have started")
-        if self._may_refuse() and not cluster.within(REFUSAL_SECONDS, lambda: upkeep.is_healthy(cluster)):
-            for machine in self._holders + self._absent:
-                cluster.story.tell(f"{machine} says: {machine.status(self._scene.log).get('detail')}")
-            recovery.recover(cluster, self._workload, self._chance.choice(self._holders + self._absent))
-        for fault in self._faults:
-            fault.finish()
-        upkeep.wait_until_healthy(cluster)
-        for log in cluster.logs:
-            self._workload.acknowledge(log, cluster.members)
-        self._workload.read_all(cluster.members)
-        cluster.story.tell("the cluster is healthy, and all nodes have all entries")
+def heal(scene: Scene, workload: Workload, faults: list[Fault], replicas: list[Machine]) -> None:
+    """The faults have ended, and all members are started."""
+    cluster = scene.cluster
+    cluster.until(lambda: all(each.status() for each in cluster.members), "all nodes have started")
+    if _may_refuse(cluster, faults) and not cluster.within(REFUSAL_SECONDS, lambda: upkeep.is_healthy(cluster)):
+        for machine in replicas:
+            cluster.story.tell(f"{machine} says: {machine.status(scene.log).get('detail')}")
+        recovery.recover(cluster, workload, scene.chance.choice(replicas))
+    for fault in faults:
+        fault.finish()
+    upkeep.wait_until_healthy(cluster)
+    for log in cluster.logs:
+        workload.acknowledge(log, cluster.members)
+    workload.read_all(cluster.members)
+    cluster.story.tell("the cluster is healthy, and all nodes have all entries")
+
+
+def _may_refuse(cluster: Cluster, faults: list[Fault]) -> bool:
+    needs_spare_vote = cluster.setup.is_production and any(upkeep.files_set_aside(each.victim) for each in faults)
+    return table.may_need_recovery(_blows_of(faults), cluster.minority, needs_spare_vote)
 
 
 def _blows_of(faults: list[Fault]) -> table.Blows:

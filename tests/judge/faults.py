@@ -134,5 +134,7 @@ class ChangeOfMembers(Fault):
         upkeep.admit_and_retire(self.cluster, self._newcomer, self.chance)
 
 
+# These end without any work of the operator.
+PASSING_FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, Isolation, PartialCut, LossyLinks, SlowLinks]
 FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, MissingVolumes, Isolation, PartialCut, LossyLinks, SlowLinks,
                              FailingEntry, FaultyProgram, ChangeOfMembers]

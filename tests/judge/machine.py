@@ -40,6 +40,10 @@ class Machine:
         self.images: list[Image] = []  # Those to which its volume can be rolled back, the oldest first.
         self.flags: list[str] = []  # Those that only this machine has.
         self.may_answer_wrongly = False  # The manual allows that for a while. Clients then avoid it.
+        self.program = package.service
+        self.excuse: str | None = None  # A process that has printed this may end by itself.
+        self.grace: float | None = None  # The seconds after which stop() may kill the process.
+        self._log_start = 0  # Where the lines of the latest process begin.
         self._process: subprocess.Popen[bytes] | None = None
         self._is_frozen = False
 
@@ -58,6 +62,20 @@ class Machine:
         """Of a process that has ended by itself."""
         return self._process.poll() if self._process else None
 
+    def is_excused(self) -> bool:
+        return self.excuse is not None and self.excuse in self.said()
+
+    def said(self, offset: int | None = None) -> str:
+        """The log from that offset on, or else that of the latest process."""
+        with open(self.folder / "log", "rb") as log:
+            log.seek(self._log_start if offset is None else offset)
+            return log.read().decode(errors="replace")
+
+    def shared_memory(self) -> list[pathlib.Path]:
+        """The files of its process that a reboot would remove."""
+        maps = pathlib.Path(f"/proc/{self._process.pid}/maps").read_text() if self._process else ""
+        return [pathlib.Path(each) for each in set(re.findall(r"(?m)/dev/shm/synod-\S+$", maps))]
+
     def start(self, arguments: list[str]) -> None:
         """Does nothing if it has a process. That process ends with this one at the latest."""
         if self._process:
@@ -66,7 +84,8 @@ class Machine:
                "--clients", f"{self.address}:{CLIENT_PORT}", "--monitor", f"{self.address}:{MONITOR_PORT}"]
         with open(self.folder / "log", "ab", buffering=0) as log, self._network.inside(self.host):
             log.write(f"--- {' '.join(arguments + own)}\n".encode())
-            command = ["setpriv", "--pdeathsig", "KILL", str(self._package.service), *arguments, *own]
+            self._log_start = log.tell()
+            command = ["setpriv", "--pdeathsig", "KILL", str(self.program), *arguments, *own]
             self._process = subprocess.Popen(command, cwd=self.folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def kill(self) -> None:
@@ -74,6 +93,11 @@ class Machine:
 
     def stop(self) -> None:
         self.thaw()
+        if self._process and self.grace:
+            self._process.terminate()
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self._process.wait(self.grace)
+            self.kill()
         self._end(signal.SIGTERM)
 
     def freeze(self) -> None:
@@ -112,20 +136,20 @@ class Machine:
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=2 * PATIENCE, check=False)
         return Answer(done.returncode, json.loads(done.stdout) if done.stdout else {"text": done.stderr})
 
-    def ask(self, line: str, log: int = 0) -> str:
+    def ask(self, line: str, log: int = 0, patience: float = 10) -> str:
         """The admin port's answer, which costs less than the command. It is empty if none comes."""
         with contextlib.suppress(OSError), socket.socket(socket.AF_UNIX) as port:
             if self.is_up:
-                port.settimeout(10)
+                port.settimeout(patience)
                 port.connect(str(self.folder / "admin.sock"))
                 port.sendall(f"group {log} {line}\n".encode() if log else f"{line}\n".encode())
                 with port.makefile(errors="replace") as lines:
                     return lines.readline().strip()
         return ""
 
-    def status(self, log: int = 0) -> dict[str, str]:
+    def status(self, log: int = 0, patience: float = 10) -> dict[str, str]:
         """It is empty if the machine runs no node of that log."""
-        answer = self.ask("status", log)
+        answer = self.ask("status", log, patience)
         pairs = re.findall(r'(\w+)=("[^"]*"|\S*)', answer) if answer.startswith("ok") else []
         return {key: value.strip('"') for key, value in pairs}
 

@@ -12,6 +12,7 @@ import sys
 import tempfile
 
 import package
+import traps
 from setups import SETUPS
 
 SKIPPED = 77
@@ -25,6 +26,9 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--setups", nargs="+", choices=SETUPS, default=list(SETUPS), metavar="NAME",
                         help=f"default: all of {', '.join(SETUPS)}")
     parser.add_argument("--skips", type=int, default=200, help="entries skipped before the first fault; default: 200")
+    words = [word for each in traps.WORDS for word in each]
+    parser.add_argument("--callbacks", nargs="+", choices=["all", *words], default=[], metavar="WORD",
+                        help=f"draw only failing callbacks: `all`, or those that fit some of {', '.join(words)}")
     parser.add_argument("--prefix", type=lambda text: pathlib.Path(text).resolve(),
                         help="the installed package to judge; default: this tree, built in build/judge")
     parser.add_argument("--keep", action="store_true", help="also keep the folders of the set-ups that pass")
@@ -34,10 +38,14 @@ def parse_arguments() -> argparse.Namespace:
 
 def in_namespace() -> list[str]:
     """The words before a command that gets a network of its own, and ends with this program at the latest."""
-    words = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"]), "setpriv", "--pdeathsig", "KILL"]
+    words = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
+    if not pathlib.Path(tempfile.gettempdir()).is_relative_to("/dev/shm"):
+        # Killed nodes leave files in shared memory, which must vanish with the run.
+        words += ["--mount", "sh", "-c", 'mount -t tmpfs judge /dev/shm && exec "$@"', "sh"]
+    words += ["setpriv", "--pdeathsig", "KILL"]
     probe = subprocess.run([*words, "ip", "tuntap", "add", "mode", "tun"], capture_output=True, text=True, check=False)
     if probe.returncode != 0:
-        print(f"skipped: the judge needs network namespaces and /dev/net/tun: {probe.stderr.strip()}")
+        print(f"skipped: the judge needs network and mount namespaces, and /dev/net/tun: {probe.stderr.strip()}")
         sys.exit(SKIPPED)
     return words
 
@@ -53,9 +61,10 @@ def main() -> int:
         folder = tempfile.mkdtemp(prefix=f"judge-{setup}-")
         print(f"{setup}, seed {arguments.seed}: runs in {folder}", flush=True)
         words = [*launcher, sys.executable, "-B", package.HERE / "trial.py", setup, arguments.seed,
-                 60 * arguments.minutes, arguments.skips, judged.prefix, folder]
+                 60 * arguments.minutes, arguments.skips, judged.prefix, folder, *arguments.callbacks]
         trials[setup] = folder, subprocess.Popen([str(word) for word in words], stdout=subprocess.PIPE, text=True)
     failed = 0
+    only = f" --callbacks {' '.join(arguments.callbacks)}" if arguments.callbacks else ""
     for setup, (folder, trial) in trials.items():
         report = trial.communicate()[0].strip()
         if trial.returncode == 0:
@@ -66,7 +75,7 @@ def main() -> int:
             failed += 1
             print(f"{setup}, seed {arguments.seed}: the story\n{report}\nIts files are in {folder}. To play it again: "
                   f"tests/judge/run --seed {arguments.seed} --setups {setup} --minutes {arguments.minutes:g} "
-                  f"--skips {arguments.skips} --prefix {judged.prefix}", flush=True)
+                  f"--skips {arguments.skips} --prefix {judged.prefix}{only}", flush=True)
     print(f"{len(trials) - failed} passed, {failed} failed")
     return int(failed > 0)
 

@@ -1,11 +1,13 @@
 """The life of one cluster: it is founded, grows old, and is struck until the time is over.
 
 main.py starts this program in a network namespace of its own: trial.py SETUP SEED SECONDS SKIPS PREFIX FOLDER
+Further words are those of --callbacks.
 """
 import itertools
 import os
 import pathlib
 import random
+import resource
 import sys
 import threading
 import time
@@ -15,31 +17,37 @@ from collections.abc import Callable
 import lost_quorum
 import poison
 import recovery
+import traps
 import upkeep
+from callbacks import CallbackEpisode
 from cluster import Cluster
 from episode import Episode
 from package import Package
 from setups import SETUPS
-from story import Guilty
+from story import Guilty, Verdict
 from workload import Workload
 
 
 class Trial:
-    def __init__(self, cluster: Cluster, seed: str, skips: int) -> None:
+    def __init__(self, cluster: Cluster, seed: str, skips: int, callbacks: list[str]) -> None:
         self._cluster, self._seed, self._skips = cluster, seed, skips
         self._workload = Workload(cluster, random.Random(f"{seed}/clients"))
+        self._has_only_traps, self._traps = bool(callbacks), traps.deal(callbacks, random.Random(f"{seed}/traps"))
 
     def run(self, end: float) -> None:
         """Each step has its own generator, so that the timing of one does not change what the next draws."""
         upkeep.found(self._cluster)
         self._workload.resume()
         self._grow_old(random.Random(f"{self._seed}/youth"))
+        step = self._fail_callback if self._has_only_traps else self._step
         for number in itertools.count():
-            self._step(random.Random(f"{self._seed}/{number}"))
+            step(random.Random(f"{self._seed}/{number}"))
             if time.monotonic() > end:
                 break
         self._workload.drain()
         self._workload.read_all(self._cluster.members)
+        if self._cluster.unnamed:
+            raise Guilty(Verdict.UNNAMED, "; ".join(self._cluster.unnamed))
 
     def _grow_old(self, chance: random.Random) -> None:
         stages: list[Callable[[random.Random], None]] = [self._restore, self._change_members, self._upgrade]
@@ -51,12 +59,15 @@ class Trial:
     def _step(self, chance: random.Random) -> None:
         steps: dict[Callable[[random.Random], None], int] = {
             self._strike: 24, self._lose_quorum: 6 if self._cluster.setup.has_groups else 2,
-            self._restore: 1, self._skip: 1, self._restart: 1, self._take_images: 3}
+            self._fail_callback: 10, self._restore: 1, self._skip: 1, self._restart: 1, self._take_images: 3}
         [step] = chance.choices(list(steps), list(steps.values()))
         step(chance)
 
     def _strike(self, chance: random.Random) -> None:
         Episode(self._cluster, self._workload, chance).play()
+
+    def _fail_callback(self, chance: random.Random) -> None:
+        CallbackEpisode(self._cluster, self._workload, chance, next(self._traps)).play()
 
     def _lose_quorum(self, chance: random.Random) -> None:
         lost_quorum.play(self._cluster, self._workload, chance)
@@ -82,13 +93,14 @@ class Trial:
             machine.take_image(f"its image of {time.strftime('%H:%M:%S', time.gmtime())}")
 
 
-def main(setup: str, seed: str, seconds: str, skips: str, prefix: str, folder: str) -> int:
+def main(setup: str, seed: str, seconds: str, skips: str, prefix: str, folder: str, *callbacks: str) -> int:
     """Prints one line if Synod has passed. The status is 1 if it has not, and 2 if the judge itself has failed."""
     began, seed = time.monotonic(), f"{seed}/{setup}"
     cluster = Cluster(SETUPS[setup], Package(pathlib.Path(prefix)), pathlib.Path(folder), random.Random(seed))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # The traps abort many processes.
     threading.excepthook = _end_after_error_in_thread
     try:
-        Trial(cluster, seed, int(skips)).run(began + float(seconds))
+        Trial(cluster, seed, int(skips), list(callbacks)).run(began + float(seconds))
         counts = {"acknowledged entries": cluster.history.acknowledged, **cluster.story.counts}
         print(f"passed in {time.monotonic() - began:.0f} s;", ", ".join(f"{name}: {n}" for name, n in counts.items()))
         return 0

@@ -103,12 +103,16 @@ def skip_failed_entry(cluster: Cluster, log: int) -> bool:
 
 
 def _skip(cluster: Cluster, machine: Machine, log: int, round: str) -> bool:
-    """No program can apply the entry, so the operator vouches for other nodes if the answer asks for that."""
+    return ask_to_skip(cluster, machine, log, round).startswith("ok")
+
+
+def ask_to_skip(cluster: Cluster, machine: Machine, log: int, round: str) -> str:
+    """If the answer asks for that, the operator vouches for nodes, but only if none can have applied the entry."""
     answer = machine.ask(f"skip {round}", log)
-    if advice := re.search(rf"skip {round} without( \d+)+", answer):
+    if cluster.may_vouch and (advice := re.search(rf"skip {round} without( \d+)+", answer)):
         cluster.story.tell(f"the operator follows this advice: {answer}")
         answer = machine.ask(advice[0], log)
-    return answer.startswith("ok")
+    return answer
 
 
 def restart_one_by_one(cluster: Cluster) -> None:

@@ -63,7 +63,7 @@ class Client:
         self._connections: dict[int, Connection] = {}
         self._sessions: dict[int, _Session] = {}
 
-    def append(self, log: int, machines: list[Machine]) -> bool:
+    def append(self, log: int, machines: list[Machine], mark: str = "") -> bool:
         """Whether a new entry was acknowledged. While its fate is unknown, it goes to one machine after the other."""
         try:
             if log not in self._sessions:
@@ -77,7 +77,7 @@ class Client:
             try:
                 with _trusting(machine):
                     outcome = self._connection_to(machine).append(name_of(log), session.id, session.number,
-                                                                  attempt == 0, b"%d %d" % (key, value))
+                                                                  attempt == 0, f"{key} {value}{mark}".encode())
                 self._history.succeed(operation, {key: list(map(int, outcome.split()))}, str(machine))
                 return True
             except Failed as failure:
@@ -150,8 +150,8 @@ class Workload:
             with busy:
                 pass
 
-    def try_append(self, log: int, machines: list[Machine]) -> bool:
-        return self._own.append(log, [self._chance.choice(machines)])
+    def try_append(self, log: int, machines: list[Machine], mark: str = "") -> bool:
+        return self._own.append(log, [self._chance.choice(machines)], mark)
 
     def acknowledge(self, log: int, machines: list[Machine], count: int = 1) -> None:
         """Returns just after that many new entries were acknowledged by these machines."""

@@ -1,6 +1,6 @@
 # The judge's service, built against an installed package as a user's program is.
 cmake_minimum_required(VERSION 3.25)
 project(judge_service LANGUAGES CXX)
-find_package(synod REQUIRED COMPONENTS config groups_config sqlite)
+find_package(synod REQUIRED COMPONENTS config groups_config sqlite verification)
 add_executable(lists lists.cpp)
-target_link_libraries(lists PRIVATE synod::config synod::groups_config synod::sqlite)
+target_link_libraries(lists PRIVATE synod::config synod::groups_config synod::sqlite synod::verification)

@@ -8,28 +8,39 @@
 //   for each of them that exists.
 //
 // An entry that does not begin with a number throws at every node. All entries throw at a node
-// while its working directory has the file `faulty`.
+// while its working directory has the file `faulty`. An entry or a query may end with a mark such
+// as "#12", which matters only to traps.hpp.
+//
+// With the file `extras` at its start, a node also has a voter, verification, a decoration of its
+// own and an observer. Other nodes lack these, so that the judge also sees the default paths.
 #include <cstdint>
 #include <filesystem>
 #include <iostream>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include <cereal/types/map.hpp>
 #include <cereal/types/string.hpp>
 #include <synod/config.hpp>
 #include <synod/decorations/membership.hpp>
+#include <synod/decorations/verification.hpp>
 #include <synod/groups/config.hpp>
 #include <synod/sqlite.hpp>
 
+#include "traps.hpp"
+
 namespace {
 
+using judge::pass_trap;
 using synod::Payload;
 
 std::int64_t key_of(const Payload& text) { return std::stoll(std::string(text.text())); }
@@ -37,7 +48,20 @@ std::int64_t key_of(const Payload& text) { return std::stoll(std::string(text.te
 // What an entry appends: a blank and the number.
 std::string item_of(const Payload& entry) {
   if (std::filesystem::exists("faulty")) throw std::runtime_error("this machine is faulty");
-  return std::string(entry.text().substr(entry.text().find(' ')));
+  pass_trap("apply", entry.text());
+  const std::string_view unmarked = entry.text().substr(0, entry.text().find('#'));
+  return std::string(unmarked.substr(unmarked.find(' ')));
+}
+
+template <class Archive>
+void pass_trap_of(const Archive& /*archive*/) {
+  pass_trap(Archive::is_loading::value ? "load" : "save");
+}
+
+// All states have the same digest, so that verification repairs nothing that the judge should find.
+std::uint64_t constant_digest() {
+  pass_trap("digest");
+  return 1;
 }
 
 // What both states share. The releases differ only in their version.
@@ -62,6 +86,7 @@ struct InMemory : Lists<kRelease> {
     return Payload::copy_of(lists[key] += item);
   }
   [[nodiscard]] Payload answer(const Payload& query) const {
+    pass_trap("answer", query.text());
     const std::int64_t wanted = key_of(query);
     std::string lines;
     for (const auto& [key, items] : lists) {
@@ -69,7 +94,11 @@ struct InMemory : Lists<kRelease> {
     }
     return Payload::copy_of(lines);
   }
-  void serialize(auto& archive) { archive(lists); }
+  void serialize(auto& archive) {
+    pass_trap_of(archive);
+    archive(lists);
+  }
+  [[nodiscard]] std::uint64_t digest() const { return constant_digest(); }
 
   std::map<std::int64_t, std::string> lists;
 };
@@ -93,6 +122,7 @@ struct InSqlite : Lists<kRelease> {
         database.first<std::string>("SELECT items FROM lists WHERE key = ?", key).value_or(""));
   }
   [[nodiscard]] Payload answer(const Payload& query, synod::Sqlite::View& view) const {
+    pass_trap("answer", query.text());
     std::string lines;
     for (const std::string& line : view.query<std::string>(
              "SELECT key || items FROM lists WHERE ? IN (0, key) ORDER BY key", key_of(query))) {
@@ -100,21 +130,81 @@ struct InSqlite : Lists<kRelease> {
     }
     return Payload::copy_of(lines);
   }
+  void serialize(auto& archive) {
+    pass_trap_of(archive);
+    archive(field);
+  }
+  [[nodiscard]] std::uint64_t digest(synod::Sqlite& /*database*/) const {
+    return constant_digest();
+  }
+
+  std::int64_t field = 0;  // It gives serialize() something to save.
 };
+
+void add_voter(synod::NodeOptions& options) {
+  if (std::filesystem::exists("extras")) options.voter = std::make_unique<judge::TrappedVoter>();
+}
+
+template <class State>
+void read_with_handler(synod::Node<State>& node) {
+  node.async_read([](const State& /*state*/) { return 0; },
+                  [](const auto& /*result*/) { pass_trap("handler"); });
+}
+
+// `read` must lead to read_with_handler() for this node.
+template <class State>
+void add_extras(synod::Node<State>& node, auto read) {
+  if (!std::filesystem::exists("extras")) return;
+  node.template decorate<synod::Verification>();
+  node.template decorate<judge::TrappedDecoration>();
+  node.on_event([read](const synod::Event& event) {
+    // The node of a group leaves its warnings to an observer, if it has one.
+    if (const auto* warning = std::get_if<synod::Warning>(&event))
+      std::cerr << "observed: " + warning->text + "\n";
+    if (!std::holds_alternative<synod::Applied>(event)) return;
+    pass_trap("observer");
+    if (std::filesystem::exists("trap-handler")) read();
+  });
+}
+
+template <class State>
+synod::ServeHooks<State> hooks() {
+  return {.before_start = [](synod::Node<State>& node) {
+    add_extras(node, [&node] { read_with_handler(node); });
+    return absl::OkStatus();
+  }};
+}
+
+template <class State>
+void define_kind(synod::groups::Host& host, synod::groups::GroupPort& clients) {
+  host.define("lists", [&host](synod::groups::NodeParts parts) {
+    add_voter(parts.options);
+    synod::Node<State> node = parts.make<State>();
+    synod::decorate_recommended(node);
+    add_extras(node, [&host, group = parts.group] {
+      host.async_open<State>(group, [](const auto& opened) {
+        if (opened.ok()) read_with_handler(**opened);
+      });
+    });
+    return node;
+  });
+  clients.offer<State>("lists");
+}
 
 template <synod::StateVersion kRelease>
 int serve(const std::string& state, std::vector<std::string> flags) {
   synod::Settings settings("lists", "Runs one node of the judge's service.");
   if (state == "groups") {
-    synod::groups::GroupServerConfig config(
-        settings, {.kinds = {synod::groups::kind<InMemory<kRelease>>("lists")}});
+    synod::groups::GroupServerConfig config(settings, {.kinds = {define_kind<InMemory<kRelease>>}});
     const std::optional<int> status = config.read(std::move(flags));
     return status.has_value() ? *status : synod::groups::serve(config);
   }
   synod::ServerConfig config(settings, {});
   if (const std::optional<int> status = config.read(std::move(flags))) return *status;
-  if (state == "memory") return synod::serve<InMemory<kRelease>>(config);
-  return synod::serve<InSqlite<kRelease>>(config, {}, synod::sqlite("volume/database/lists.db"));
+  add_voter(config.options().node);
+  if (state == "memory") return synod::serve(config, hooks<InMemory<kRelease>>());
+  return synod::serve(config, hooks<InSqlite<kRelease>>(),
+                      synod::sqlite("volume/database/lists.db"));
 }
 
 }  // namespace
