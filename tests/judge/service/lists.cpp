@@ -146,31 +146,33 @@ void add_voter(synod::NodeOptions& options) {
 }
 
 template <class State>
-void read_with_handler(synod::Node<State>& node) {
-  node.async_read([](const State& /*state*/) { return 0; },
-                  [](const auto& /*result*/) { pass_trap("handler"); });
+void append_with_handler(synod::Node<State>& node) {
+  synod::AppendOptions options;
+  options.rounds.last = synod::RoundNum(1);  // That round is taken, so the entry has no effect.
+  node.async_append(Payload::copy_of("late"), options,
+                    [](const auto& /*result*/) { pass_trap("handler"); });
 }
 
-// `read` must lead to read_with_handler() for this node.
+// `append` must lead to append_with_handler() for this node.
 template <class State>
-void add_extras(synod::Node<State>& node, auto read) {
+void add_extras(synod::Node<State>& node, auto append) {
   if (!std::filesystem::exists("extras")) return;
   node.template decorate<synod::Verification>();
   node.template decorate<judge::TrappedDecoration>();
-  node.on_event([read](const synod::Event& event) {
+  node.on_event([append](const synod::Event& event) {
     // The node of a group leaves its warnings to an observer, if it has one.
     if (const auto* warning = std::get_if<synod::Warning>(&event))
       std::cerr << "observed: " + warning->text + "\n";
     if (!std::holds_alternative<synod::Applied>(event)) return;
     pass_trap("observer");
-    if (std::filesystem::exists("trap-handler")) read();
+    if (std::filesystem::exists("trap-handler")) append();
   });
 }
 
 template <class State>
 synod::ServeHooks<State> hooks() {
   return {.before_start = [](synod::Node<State>& node) {
-    add_extras(node, [&node] { read_with_handler(node); });
+    add_extras(node, [&node] { append_with_handler(node); });
     return absl::OkStatus();
   }};
 }
@@ -183,7 +185,7 @@ void define_kind(synod::groups::Host& host, synod::groups::GroupPort& clients) {
     synod::decorate_recommended(node);
     add_extras(node, [&host, group = parts.group] {
       host.async_open<State>(group, [](const auto& opened) {
-        if (opened.ok()) read_with_handler(**opened);
+        if (opened.ok()) append_with_handler(**opened);
       });
     });
     return node;
