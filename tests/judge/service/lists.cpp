@@ -178,16 +178,19 @@ synod::ServeHooks<State> hooks() {
 }
 
 template <class State>
+void append_to_group(synod::groups::Host& host, auto group) {
+  host.async_open<State>(group, [](const auto& opened) {
+    if (opened.ok()) append_with_handler(**opened);
+  });
+}
+
+template <class State>
 void define_kind(synod::groups::Host& host, synod::groups::GroupPort& clients) {
   host.define("lists", [&host](synod::groups::NodeParts parts) {
     add_voter(parts.options);
     synod::Node<State> node = parts.make<State>();
     synod::decorate_recommended(node);
-    add_extras(node, [&host, group = parts.group] {
-      host.async_open<State>(group, [](const auto& opened) {
-        if (opened.ok()) append_with_handler(**opened);
-      });
-    });
+    add_extras(node, [&host, group = parts.group] { append_to_group<State>(host, group); });
     return node;
   });
   clients.offer<State>("lists");

@@ -217,6 +217,15 @@ std::vector<std::uint64_t> write_old_journal(JournalOnDisk& node,
   return batch_offsets(node.disk);
 }
 
+void expect_at_two_starts(JournalOnDisk& node, const SkipRecord& last) {
+  for (int start = 0; start < 2; ++start) {
+    const Streamed streamed = stream(node);
+    ASSERT_TRUE(streamed.loaded.loss.has_value()) << streamed.loaded.detail;
+    EXPECT_TRUE(streamed.records().back() == Record(last));
+    node.crash();
+  }
+}
+
 TEST(JournalHoles, AnyNumberOfVoidRoundsSurvivesTheLossOfAnyBatch) {
   for (const std::uint64_t voids : {1, 20, 30, 40, 5000}) {
     const std::vector<SkipRecord> skips = {skips_of(voids, 0), skips_of(voids + 1, 3)};
@@ -225,12 +234,7 @@ TEST(JournalHoles, AnyNumberOfVoidRoundsSurvivesTheLossOfAnyBatch) {
       JournalOnDisk node;
       const std::vector<std::uint64_t> offsets = write_old_journal(node, skips);
       ASSERT_TRUE(node.disk.rot(segment(1), offsets[lost] + 64));
-      for (int start = 0; start < 2; ++start) {
-        const Streamed streamed = stream(node);
-        ASSERT_TRUE(streamed.loaded.loss.has_value()) << streamed.loaded.detail;
-        EXPECT_TRUE(streamed.records().back() == Record(skips.back()));
-        node.crash();
-      }
+      expect_at_two_starts(node, skips.back());
     }
   }
 }

@@ -123,12 +123,13 @@ TEST_F(CopiesTest, no_entry_is_lost_that_clients_append_meanwhile) {
   wish_.consent = RecoveryWish::Consent::kDespiteQuorum;
   begin_recovery(wish_);
   const auto acknowledged = std::make_shared<std::uint64_t>(1);
+  const auto count = [acknowledged](const absl::StatusOr<AppendReceipt>& receipt) {
+    *acknowledged += receipt.ok() ? 1 : 0;
+  };
   while (!answer_.has_value()) {
     RunnerNode* const node = at(2).node(kGroup);
     if (node != nullptr && node->present_status().cluster_id == old) {
-      begin_add(*node, [acknowledged](const absl::StatusOr<AppendReceipt>& receipt) {
-        *acknowledged += receipt.ok() ? 1 : 0;
-      });
+      begin_add(*node, count);
     }
     run(milliseconds(5));
   }
