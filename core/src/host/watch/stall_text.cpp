@@ -17,13 +17,13 @@ std::string stuck_code(const Stall& stall) {
     case StallPlace::kHook:
       return "a hook of the decoration " + stall.decoration;
     case StallPlace::kHandler:
-      return "the handler of an append or a read";
+      return "the handler of an append";
     case StallPlace::kObserver:
       return "an observer of the node's events";
     case StallPlace::kAnswer:
       return "answer() for a query, or the function of a read,";
     case StallPlace::kSave:
-      return "the saving of the state for a snapshot, as by serialize(),";
+      return "the saving of the state for a snapshot, or its loading on trial,";
     case StallPlace::kLoad:
       return "the loading of the state from a snapshot";
     case StallPlace::kDigest:
@@ -104,7 +104,8 @@ std::string end_text(const Stall& stall) {
 
 std::string death_text(const Stall& place, bool is_avoided) {
   return "the node's last process died, or was killed, while " + stuck_code(place) + " ran" +
-         (is_avoided ? ". That has happened before, so this process avoids the call until a restart"
+         (is_avoided ? ". That has happened before, so this process avoids the call until the node "
+                       "is stopped in order and started again"
                      : ". If that happens again, look for a bug there");
 }
 

@@ -119,14 +119,15 @@ std::string SkipCommand::refusal() const {
     doubts += (doubts.empty() ? "node " : ", and node ") + to_string(node) + " " + doubt;
   }
   if (!has_quorums()) {
-    return "the nodes that answer and have their journals are no quorum: start the others, and "
-           "restart those that hang. If their disks are lost, see docs/how-to/recover.md";
+    return "the nodes that answer and have their journals are no quorum: start the others. At one "
+           "that hangs, run this command, and then restart it. If their disks are lost, see "
+           "docs/how-to/recover.md";
   }
   if (doubts.empty()) return {};
   return doubts +
-         ". Such a node may have applied the entry. Start it if it is down, or restart it if it " +
-         "hangs, and repeat the command. If you are sure that it has not, and it cannot try "
-         "again because it answers or is stopped, run `" +
+         ". Such a node may have applied the entry. If it is down, start it. If it hangs, run this "
+         "command there, and restart only that node. Then repeat the command. If you are sure that "
+         "it has not applied the entry, and it either answers or is stopped, run `" +
          words(doubted) + "`";
 }
 
