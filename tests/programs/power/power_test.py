@@ -114,6 +114,10 @@ class LongDamage(Strikes):
 class LongMissingSyncs(StrikesCase):
     """The same strikes find the faults of missing_sync.cpp. Another sync can hide one from a single strike."""
 
+    def log_of(self, node):
+        """Without syncs, a database may also outrun its record of versions. That warning is not yet a loss."""
+        return "\n".join(line for line in super().log_of(node).splitlines() if "so the node begins it anew" not in line)
+
     def expect_loss(self, omitted, moment, pattern):
         self.found({"LD_PRELOAD": os.environ["SYNOD_MISSING_SYNC"], "SYNOD_OMIT": omitted,
                     "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"})

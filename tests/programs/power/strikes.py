@@ -109,11 +109,14 @@ class StrikesCase(DisksCase):
             kept.mkdir(parents=True)
             subprocess.run(["cp", "-a", "--sparse=always", node.directory, node.log, kept], check=False)
 
+    def log_of(self, node):
+        return node.process.output()
+
     def check_logs(self):
         """A power cut is no damage. Damage may be found long after it was done."""
         for node in self.nodes:
             alarms = FATAL if node in self.ever_damaged else FORGOTTEN
-            if found := alarms.search(node.process.output()):
+            if found := alarms.search(self.log_of(node)):
                 raise Loss(f"node {node.number} reports: {found[0]}")
 
     def wait_for(self, condition, what, absent=()):
