@@ -293,7 +293,6 @@ void finish_read(const StateAdapter<S>& adapter, absl::Status ready, Duration ti
   if constexpr (ReadsDatabase<Function, S>) {
     read_database(adapter, std::move(ready), timeout, std::move(function), std::move(done));
   } else {
-    const ThreadMark mark(adapter.watched(), StallPlace::kHandler);
     done(read_state(adapter, std::move(ready), function));
   }
 }
