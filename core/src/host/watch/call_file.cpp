@@ -75,6 +75,14 @@ bool stamp_with_boot(const std::string& directory, const std::string& boot) {
   return ::setxattr(directory.c_str(), kAttribute, boot.data(), boot.size(), 0) != 0;
 }
 
+// Durably, unless the file exists.
+void make_empty_file(const std::string& path) {
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (descriptor < 0) return;
+  ::fsync(descriptor);
+  ::close(descriptor);
+}
+
 }  // namespace
 
 absl::StatusOr<std::string> CallFile::shared_path_of(const std::string& directory) {
@@ -120,8 +128,11 @@ absl::StatusOr<std::shared_ptr<CallFile>> CallFile::open(const std::string& dire
   const bool expects_shared_file = stamp_with_boot(directory, boot) && follows_crash;
   const bool has_own_file = std::filesystem::exists(own_path, ignored);
   std::array paths = {shared_path, own_path};
-  if ((expects_shared_file || has_own_file) && !std::filesystem::exists(shared_path, ignored))
-    std::ranges::reverse(paths);
+  // Beside slots in the directory, a shared file is one that the last process could not use.
+  const bool has_own_slots = has_own_file && !std::filesystem::is_empty(own_path, ignored);
+  const bool misses_shared_file =
+      (expects_shared_file || has_own_file) && !std::filesystem::exists(shared_path, ignored);
+  if (has_own_slots || misses_shared_file) std::ranges::reverse(paths);
   absl::Status failure;
   for (const std::string& path : paths) {
     auto file = std::make_shared<CallFile>(path, own_path);
@@ -188,16 +199,17 @@ void CallFile::release(std::uint64_t group) {
   ::unlink(path_.c_str());
 }
 
-void CallFile::leave_trace() const {
-  const int descriptor = ::open(own_path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  if (descriptor < 0) return;
-  ::fsync(descriptor);
-  ::close(descriptor);
-}
+void CallFile::leave_trace() const { make_empty_file(own_path_); }
 
-void CallFile::discard(const std::string& directory) {
-  ::unlink(shared_path_of(directory).value_or("").c_str());
-  ::unlink((directory + "/calls").c_str());
+void CallFile::discard(const std::string& directory, bool follows_crash) {
+  const std::string shared_path = shared_path_of(directory).value_or("");
+  const std::string own_path = directory + "/calls";
+  const std::lock_guard lock(open_call_files().mutex);
+  const std::shared_ptr<CallFile> file = open_call_files().by_shared_path[shared_path].lock();
+  if (file != nullptr && !file->taken_.empty()) return;
+  const bool had_shared_file = ::unlink(shared_path.c_str()) == 0;
+  const bool had_own_file = ::unlink(own_path.c_str()) == 0;
+  if (follows_crash || had_shared_file || had_own_file) make_empty_file(own_path);
 }
 
 void CallFile::release_in(const std::string& directory, std::uint64_t group) {

@@ -55,8 +55,10 @@ class CallFile {
                                                    std::uint64_t group, bool follows_crash);
   // As release(), if this process has the file of `directory` open.
   static void release_in(const std::string& directory, std::uint64_t group);
-  // Removes the file, because a process that keeps no notes outdates them.
-  static void discard(const std::string& directory);
+  // Removes the file, because a process that keeps no notes outdates them. If these may have said
+  // more than the journal, it leaves a trace, as leave_trace() does. A file that other groups of
+  // this process use stays.
+  static void discard(const std::string& directory, bool follows_crash);
   // The path of the directory's file in shared memory.
   [[nodiscard]] static absl::StatusOr<std::string> shared_path_of(const std::string& directory);
 

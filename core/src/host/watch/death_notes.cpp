@@ -21,6 +21,8 @@ constexpr std::array kAvoidable = {StallPlace::kApply, StallPlace::kSave, StallP
 unsigned bit_of(StallPlace kind) { return 1U << static_cast<unsigned>(kind); }
 Suspicion& suspicion_of_entry(CallSlot& slot) { return slot.suspicions.front(); }
 
+bool follows_crash(const FoundStorage& storage) { return !storage.is_new() && !storage.was_closed; }
+
 int add_program_file(dl_phdr_info* loaded, std::size_t /*size*/, void* digest) {
   struct stat file = {};
   const bool is_main = loaded->dlpi_name[0] == 0;
@@ -96,8 +98,11 @@ absl::StatusOr<DeathNotes::Findings> DeathNotes::open(const std::string& directo
                                                       std::optional<std::uint64_t> group,
                                                       const FoundStorage& storage) {
   const absl::StatusOr<CallFile::Claim> claim =
-      CallFile::claim(directory, group.value_or(0), !storage.is_new() && !storage.was_closed);
-  if (!claim.ok()) return claim.status();
+      CallFile::claim(directory, group.value_or(0), follows_crash(storage));
+  if (!claim.ok()) {
+    go_without(directory, storage);
+    return claim.status();
+  }
   const std::lock_guard lock(mutex_);
   file_ = claim->file;
   slot_ = claim->slot;
@@ -155,6 +160,10 @@ std::optional<EntryHold> DeathNotes::entry_hold() const {
   return EntryHold{round, FailureKind::kDied,
                    "the process died twice in apply(): it crashed, or was killed, as for lack of "
                    "memory"};
+}
+
+void DeathNotes::go_without(const std::string& directory, const FoundStorage& storage) {
+  CallFile::discard(directory, follows_crash(storage));
 }
 
 void DeathNotes::erase(const std::string& directory, std::uint64_t group) {

@@ -43,6 +43,8 @@ class DeathNotes {
   [[nodiscard]] absl::StatusOr<Findings> open(const std::string& directory,
                                               std::optional<std::uint64_t> group,
                                               const FoundStorage& storage);
+  // This process keeps no notes, so a later one must not take earlier notes for proof.
+  static void go_without(const std::string& directory, const FoundStorage& storage);
   // Forgets a group that this machine no longer has.
   static void erase(const std::string& directory, std::uint64_t group);
 

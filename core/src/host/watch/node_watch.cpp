@@ -68,7 +68,7 @@ absl::Status NodeWatch::refuse_skip(RoundNum round) {
   if (const absl::Status noted = notes_.order_hold(round); !noted.ok()) {
     return {noted.code(),
             hangs + ", and cannot note that for its next start: " + std::string(noted.message()) +
-                ". Restart it with --hold-before " + to_string(round)};
+                ". Restart it with " + hold_flags(round, options_.watch.group)};
   }
   return absl::UnavailableError(
       hangs + ", so the entry is not void yet. Restart the node: it will start without applying " +
@@ -94,7 +94,7 @@ EarlierRuns NodeWatch::recall(const std::string& directory, const FoundStorage& 
           std::string(found.status().message()));
     }
   } else if (!chosen.empty() && wanted.group.value_or(0) == 0) {
-    CallFile::discard(chosen);
+    DeathNotes::go_without(chosen, storage);
   }
   if (!earlier.knows_all_applied) proof_ = Proof::kLackingAtStart;
   const bool is_told = wanted.hold_before != 0 && wanted.hold_group == wanted.group.value_or(0);

@@ -122,4 +122,9 @@ std::string skip_command(RoundNum round, std::optional<std::uint64_t> group) {
   return '`' + command_for(group) + " skip " + to_string(round) + '`';
 }
 
+std::string hold_flags(RoundNum round, std::optional<std::uint64_t> group) {
+  return "--hold-before " + to_string(round) +
+         (group > 0 ? " --set watch.hold_group=" + std::to_string(*group) : "");
+}
+
 }  // namespace synod::watch

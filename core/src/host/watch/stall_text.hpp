@@ -27,5 +27,7 @@ namespace synod::watch {
 [[nodiscard]] std::string command_for(std::optional<std::uint64_t> group);
 // The command that voids the entry, in backquotes.
 [[nodiscard]] std::string skip_command(RoundNum round, std::optional<std::uint64_t> group);
+// The flags with which a server stops before the entry.
+[[nodiscard]] std::string hold_flags(RoundNum round, std::optional<std::uint64_t> group);
 
 }  // namespace synod::watch

@@ -152,6 +152,35 @@ TEST_F(DeathNotesTest, ALinkInSharedMemoryIsNotFollowed) {
   EXPECT_TRUE(std::filesystem::exists(folder_ + "/calls"));
 }
 
+TEST_F(DeathNotesTest, AProcessWithoutNotesLeavesNoProof) {
+  notes_.reset();
+  DeathNotes::go_without(folder_, kAfterCrash);
+  start(kAfterStop);
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, AProcessThatCannotOpenItsNotesLeavesNoProof) {
+  notes_.reset();
+  // A file with a second name is refused, and so is a link.
+  const std::string second_name = shared_path_ + "-linked";
+  std::filesystem::create_hard_link(shared_path_, second_name);
+  std::filesystem::create_symlink(folder_ + "/target", folder_ + "/calls");
+  EXPECT_FALSE(DeathNotes().open(folder_, std::nullopt, kAfterCrash).ok());
+  std::filesystem::remove(second_name);
+  start();
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, SharedNotesThatAProcessCouldNotUseStayUnused) {
+  const std::string second_name = shared_path_ + "-linked";
+  std::filesystem::create_hard_link(shared_path_, second_name);
+  start();
+  found_.whereabouts->set_applied(RoundNum(6));
+  std::filesystem::remove(second_name);
+  start();
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
+}
+
 TEST_F(DeathNotesTest, ANoteOfRelease03SaysWhatWasApplied) {
   std::filesystem::remove(shared_path_);
   std::ofstream(folder_ + "/deaths") << "7 2 6 12345\n";
