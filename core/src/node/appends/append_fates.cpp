@@ -221,8 +221,8 @@ void AppendFates::fail_overdue() {
     AppendError error;
     if (waiter.last_error != nullptr) {
       error = std::move(*waiter.last_error);
-      // An append that asks the log has been overdue before.
-      if (!error.detail.starts_with(kLastAttempt)) error.detail = kLastAttempt + reason_of(error);
+      // An append that asks the log can be overdue a second time.
+      if (!std::exchange(waiter.was_overdue, true)) error.detail = kLastAttempt + reason_of(error);
     } else if (!shared_.replica->leader().is_known()) {
       error = shared_.replica->why_no_leader();
     }

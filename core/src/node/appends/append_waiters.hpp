@@ -36,9 +36,10 @@ struct AppendProgress {
   std::size_t taken_by = kNoDecoration;  // The decoration that holds or took this attempt.
   std::uint32_t attempts = 0;
   State state = State::kFree;
-  bool is_awaited = false;  // Other appends wait for it, so the limits do not apply.
-  bool own = false;         // Its entry gets its number here.
-  bool possible = false;    // An attempt may have taken effect, or may still do so.
+  bool is_awaited = false;   // Other appends wait for it, so the limits do not apply.
+  bool own = false;          // Its entry gets its number here.
+  bool possible = false;     // An attempt may have taken effect, or may still do so.
+  bool was_overdue = false;  // `last_error` then says so already.
   const Cancellation* cancellation = nullptr;  // The callers keep it alive.
 };
 
