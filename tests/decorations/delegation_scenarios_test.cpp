@@ -32,7 +32,7 @@ class DelegationScenarioTest : public ::testing::Test {
   static constexpr Duration kHop = 1ms;
   using Links = std::vector<std::pair<std::uint64_t, std::uint64_t>>;
 
-  void found(std::uint64_t nodes, Delegation::Options delegation = {}) {
+  void found(std::uint64_t nodes, Delegation::Options delegation = {}, Duration hop = kHop) {
     SimulationOptions options;
     options.nodes = nodes;
     options.replica.limits.reads_max = 200;
@@ -43,7 +43,7 @@ class DelegationScenarioTest : public ::testing::Test {
       return decorations;
     };
     cluster_.emplace(options);
-    cluster_->world.network.set_conditions({.delay_min = kHop, .delay_mean = 0ms});
+    cluster_->world.network.set_conditions({.delay_min = hop, .delay_mean = 0ms});
     set_disk_delay(100us);
     ASSERT_TRUE(cluster_->found());
     for (std::uint64_t id = 1; id <= nodes; ++id) ASSERT_TRUE(cluster_->append_now(id));
@@ -143,6 +143,25 @@ TEST_F(DelegationScenarioTest, AmongFiveAnAppendTakesOneHopMoreThanAtTheLeader) 
   found(5);
   const Duration at_leader = median_append(1);
   EXPECT_EQ((median_append(2) - at_leader).count(), kHop.count());
+}
+
+// The appends overlap each other, and those of the leader.
+TEST_F(DelegationScenarioTest, SeveralAppendsAtADistantFollowerTakeOneRoundTrip) {
+  constexpr Duration kFarHop = 35ms;
+  found(3, {}, kFarHop);
+  std::vector<Duration> times;
+  for (int i = 0; i < 200; ++i) {
+    cluster_->append(cluster_->node(1), "x", 1s, [](bool ok) { EXPECT_TRUE(ok); });
+    cluster_->append(cluster_->node(2), "x", 1s, [&, began = now()](bool ok) {
+      EXPECT_TRUE(ok);
+      times.push_back(now().since(began));
+    });
+    cluster_->run(5ms);
+  }
+  ASSERT_TRUE(cluster_->run_until(1s, [&] { return times.size() == 200; }));
+  // The first ones wait for rounds that the leader had proposed before they arrived.
+  EXPECT_LT(*std::max_element(times.begin() + 20, times.end()), 2 * kFarHop + 5ms);
+  cluster_->run(1s);
 }
 
 TEST_F(DelegationScenarioTest, ErrorsArriveAsAtTheLeaderAlsoThroughARoute) {

@@ -5,6 +5,7 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "base/add_once.hpp"
 #include "base/earliest.hpp"
 
 namespace synod::protocol {
@@ -120,14 +121,21 @@ bool Leading::take(NodeId from, Incarnation incarnation, const Promise& page) {
   return added != PromiseJoiner::Added::kContradiction;
 }
 
-// Under load, the additional messages would cost more than they save.
-void Leading::let_origin_listen(Batch& batch) {
+// Under load, the additional messages would cost more than they save, unless the origin is distant.
+// Such a node listens to all entries for a while, because it applies its own only after the others.
+void Leading::let_origins_listen(Batch& batch, Peers& peers) {
+  const Electorate& voters = *batch.electorate;
+  for (const Batcher::Stretch& stretch : batcher_.stretches())
+    peers.note_delegation(stretch.provenance.tell_at_once);
+  for (const auto& [node, row] : peers.rows()) {
+    if (shared_.now < row.listens_until && voters.bit_of(node) != 0)
+      batch.listeners.push_back(node);
+  }
   if (phase2_.open_rounds() + batch.entries.size() > 1) return;
   NodeId& origin = batcher_.stretches().back().provenance.tell_at_once;
   if (origin == NodeId(0) || origin == shared_.options.id) return;
-  const Electorate& voters = *batch.electorate;
   if (voters.bit_of(origin) == 0) return;
-  batch.listeners.push_back(origin);
+  add_once(batch.listeners, origin);
   // The listener may not hear the other acceptors. If the two are a quorum, it does not need them.
   const AcceptorSet both = voters.bit_of(origin) | voters.bit_of(shared_.options.id);
   if (voters.is_phase2_quorum(both)) origin = {};

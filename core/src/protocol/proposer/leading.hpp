@@ -49,8 +49,8 @@ class Leading {
   // The next rounds up to `window_end`; empty if there is nothing to propose, or promises are
   // missing.
   [[nodiscard]] std::optional<Batch> next_batch(RoundNum window_end);
-  // If the only open round was appended for another node, that node becomes a listener of `batch`.
-  void let_origin_listen(Batch& batch);
+  // Names the voters that have delegated appends as listeners of `batch`, where that pays.
+  void let_origins_listen(Batch& batch, Peers& peers);
   void replace_refused(Batch& batch, const std::vector<Rejection>& rejections) {
     batcher_.replace_refused(batch, rejections);
   }

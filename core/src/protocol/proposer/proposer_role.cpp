@@ -53,7 +53,7 @@ ProposerRole::ProposerRole(Shared& shared, const Electorates& electorates, Learn
 void ProposerRole::propose(RoundNum window_end, bool has_listeners) {
   SYNOD_CHECK(leads(), "only a leader proposes");
   while (std::optional<Batch> batch = leading_->next_batch(window_end)) {
-    if (has_listeners) leading_->let_origin_listen(*batch);
+    if (has_listeners) leading_->let_origins_listen(*batch, peers_);
     const std::optional<Ballot> rival = vote_on_own(*batch);
     leading_->propose(*batch);
     if (rival.has_value()) return step_down(StepDownReason::kOutranked, *rival);

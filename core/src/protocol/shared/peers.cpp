@@ -208,6 +208,12 @@ Duration Peers::distance_to(NodeId node) const {
   return row == rows_.end() ? Duration() : row->second.shortest_round_trip.value_or(Duration());
 }
 
+void Peers::note_delegation(NodeId node) {
+  constexpr Duration kDistant = std::chrono::milliseconds(5);
+  if (distance_to(node) >= kDistant)
+    rows_.at(node).listens_until = shared_.now.after(10 * shared_.options.idle_interval);
+}
+
 std::vector<PeerStatus> Peers::status(Timestamp now) const {
   std::vector<PeerStatus> peers;
   if (electorates_.newest() == nullptr) return peers;

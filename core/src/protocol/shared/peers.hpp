@@ -32,6 +32,8 @@ class Peers {
     RoundNum goal = {};  // What this node had applied at `goal_at`.
     std::optional<Timestamp> goal_at = {};
     bool has_caught_up = false;  // With this node, when its last echo came.
+    Timestamp listens_until =
+        {};  // It is distant, and has lately delegated an append to this node.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // As Participant::has_files_aside(). A passive node cannot win, so it says this in `could_win`.
@@ -116,6 +118,8 @@ class Peers {
   [[nodiscard]] static bool is_large(std::uint64_t bytes);
   // The round trip when the link is idle; zero if unknown.
   [[nodiscard]] Duration distance_to(NodeId node) const;
+  // This node proposes an entry that `node` has delegated to it.
+  void note_delegation(NodeId node);
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:
