@@ -54,9 +54,20 @@ class SnapshotTransferTest : public testing::Test {
     return cluster_->run_until(
         within, [&] { return (cluster_->node(1).view().snapshots.rate_max > 0) == slowed; });
   }
+  void count_chunks() {
+    cluster_->world.network.on_delivery(
+        [this](NodeId from, NodeId, const Received& received, std::span<const std::byte>) {
+          const auto* const chunk = std::get_if<protocol::SnapshotChunk>(&received.message);
+          if (chunk == nullptr || chunk->bytes.size() == 0) return;
+          chunk_bytes_ += chunk->bytes.size();
+          sender_ = from;
+        });
+  }
   bool warned(const char* words) const { return warnings_.find(words) != std::string::npos; }
   void TearDown() override { EXPECT_EQ(cluster_->violations(), ""); }
 
+  std::uint64_t chunk_bytes_ = 0;
+  NodeId sender_;  // Of the last chunk.
   int installations_ = 0;
   std::string warnings_;
   Duration longest_append_ = Duration::zero();
@@ -399,8 +410,35 @@ TEST_F(SnapshotTransferTest, ATransferThatIsGivenUpLeavesNoFile) {
   };
   ASSERT_TRUE(cluster_->run_until(seconds(5), has_file));
   cluster_->isolate(3);
+  cluster_->run(seconds(55));
+  EXPECT_TRUE(has_file());
   cluster_->run(seconds(10));
   EXPECT_FALSE(has_file());
+  EXPECT_TRUE(warned("has stopped sending its snapshot")) << warnings_;
+}
+
+TEST_F(SnapshotTransferTest, ATransferResumesAfterEachBreakOfHalfAMinute) {
+  fall_behind(100'000, 50'000);
+  count_chunks();
+  for (const std::uint64_t bytes : {50'000, 150'000, 250'000}) {
+    ASSERT_TRUE(cluster_->run_until(seconds(10), [&] { return chunk_bytes_ >= bytes; }));
+    ASSERT_EQ(installations_, 0);
+    cluster_->isolate(3);
+    cluster_->run(seconds(30));
+    cluster_->isolate(3, false);
+  }
+  ASSERT_TRUE(arrives());
+  EXPECT_EQ(installations_, 1);
+  EXPECT_LT(chunk_bytes_, cluster_->node(3).view().snapshots.saved.value().size * 12 / 10);
+}
+
+TEST_F(SnapshotTransferTest, ANodeThatHearsAnotherDoesNotWaitForADeadSender) {
+  fall_behind(100'000, 50'000);
+  count_chunks();
+  ASSERT_TRUE(cluster_->run_until(seconds(10), [&] { return chunk_bytes_ >= 50'000; }));
+  const NodeId first = sender_;
+  cluster_->node(first.value()).crash();
+  EXPECT_TRUE(cluster_->run_until(seconds(5), [&] { return sender_ != first; }));
 }
 
 TEST(DamagedSnapshot, ARunningNodeReplacesItByItselfOrAtOnceOnRequest) {

@@ -43,6 +43,7 @@ void Replica::Implementation::hear(From from, const Message& message) {
   readmission_.heard(from.first, from.second);
   doubts_.heard(from.first, from.second);
   peers_.hear(from.first, from.second, message);
+  snapshots_.receiver().hear();
 }
 
 void Replica::Implementation::on(From from, const Announcement& announcement) {

@@ -14,6 +14,7 @@ void SnapshotReceiver::begin(NodeId sender, RoundNum round) {
   transfer_ = Transfer{sender, {{std::max(round, shared_.floor)}}};
   window_ = 1;
   wait_ = shared_.options.retransmit_after;
+  heard_at_ = shared_.now;
   tell_at_ = shared_.now.after(shared_.beat());
   ask_anew();
 }
@@ -141,14 +142,19 @@ void SnapshotReceiver::settle(RoundNum useful_from) {
     return;
   }
   if (shared_.now < question_->again_at) return;
-  if (has_waited_in_vain()) {
-    SYNOD_MARK("receiver.gives-up");
-    give_ups_ = std::min(give_ups_ + 1, 4);
-    // The sender may be busy saving a large state. Its snapshot then serves the next attempt.
-    return transfer_->received == 0 ? forget() : end();
-  }
+  if (has_waited_in_vain()) return give_up();
   ++question_->repeats;
   ask(0);
+}
+
+void SnapshotReceiver::give_up() {
+  SYNOD_MARK("receiver.gives-up");
+  give_ups_ = std::min(give_ups_ + 1, 4);
+  // The sender may be busy saving a large state. Its snapshot then serves the next attempt.
+  if (transfer_->received == 0) return forget();
+  shared_.outbox.event(Warning{"node " + to_string(transfer_->sender) +
+                               " has stopped sending its snapshot, so this node fetches one anew"});
+  end();
 }
 
 void SnapshotReceiver::made_progress(RoundNum applied) {
@@ -160,12 +166,16 @@ void SnapshotReceiver::made_progress(RoundNum applied) {
 }
 
 // The more the node would have to fetch again, the longer it waits. It also waits longer
-// after each attempt that it gave up: the link may be slow.
+// after each attempt that it gave up: the link may be slow. While it hears no node at all, no other
+// sender would do better, so it keeps what it has for as long as the sender keeps its place.
 bool SnapshotReceiver::has_waited_in_vain() const {
   SYNOD_CHECK(transfer_, "a transfer is under way");
   const auto megabytes = static_cast<int>(std::min<std::uint64_t>(transfer_->received >> 20, 100));
-  return shared_.now.since(progress_at_) >
-         ((12 << give_ups_) + megabytes) * shared_.options.retransmit_after;
+  const Timestamp due =
+      progress_at_.after(((12 << give_ups_) + megabytes) * shared_.options.retransmit_after);
+  const Duration break_max = kBreakIntervalsMax * shared_.options.idle_interval;
+  const bool is_worth_keeping = transfer_->received > 0 && shared_.now.since(heard_at_) < break_max;
+  return (is_worth_keeping ? heard_at_ : shared_.now) > due;
 }
 
 Timestamp SnapshotReceiver::deadline() const {

@@ -25,6 +25,13 @@ class SnapshotReceiver {
   // This node needs nothing more from the sender.
   void end();
   void on(NodeId from, const SnapshotChunk& chunk);
+  // Call it for each message from any node. After a break of all links, the wait begins anew.
+  void hear() {
+    if (!transfer_.has_value()) return;
+    if (shared_.now.since(heard_at_) > 2 * shared_.options.idle_interval)
+      progress_at_ = shared_.now;
+    heard_at_ = shared_.now;
+  }
   // Feeds the saver, and asks for more. A snapshot before `useful_from` is useless.
   void settle(RoundNum useful_from);
   // This node has saved, loaded or learned something: the sender should go on keeping its entries.
@@ -61,6 +68,7 @@ class SnapshotReceiver {
 
   void ask(std::uint32_t chunks);
   void ask_anew();
+  void give_up();
   void forget();
   void take(const SnapshotChunk& chunk);
   void feed_saver();
@@ -77,9 +85,11 @@ class SnapshotReceiver {
   Duration wait_ = Duration::zero();  // For the next chunk, before the node asks again.
   int give_ups_ = 0;                  // In a row.
   Timestamp progress_at_;
+  Timestamp heard_at_;
   Timestamp tell_at_;
 
-  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, tell_at_, stager_);
+  SYNOD_RECORDED(transfer_, question_, window_, wait_, give_ups_, progress_at_, heard_at_, tell_at_,
+                 stager_);
 };
 
 }  // namespace synod::protocol

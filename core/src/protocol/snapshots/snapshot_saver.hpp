@@ -12,6 +12,9 @@
 
 namespace synod::protocol {
 
+// Both ends of a transfer keep their place through a silence of so many idle_intervals.
+inline constexpr int kBreakIntervalsMax = 60;
+
 // Two nodes, or two starts of one, may write different bytes for the same round.
 struct SnapshotName : SavedSnapshot {
   std::uint64_t checksum = 0;

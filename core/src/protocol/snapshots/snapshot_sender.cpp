@@ -9,10 +9,9 @@
 namespace synod::protocol {
 namespace {
 
-// In idle_intervals. After so much silence a receiver no longer slows the appends, and then loses
-// its entries. It is silent while it loads a large state that has no pieces.
+// In idle_intervals. After so much silence a receiver no longer slows the appends. It is silent
+// while it loads a large state that has no pieces.
 constexpr int kSilenceWhileSlowing = 5;
-constexpr int kSilenceMax = 60;
 
 }  // namespace
 
@@ -207,8 +206,8 @@ void SnapshotSender::settle() {
       shared_.outbox.send(row.first, SnapshotChunk{});
       keep_for_return(row.first);
     }
-    return waits_in_vain ||
-           shared_.now.since(row.second.heard_at) > kSilenceMax * shared_.options.idle_interval;
+    return waits_in_vain || shared_.now.since(row.second.heard_at) >
+                                kBreakIntervalsMax * shared_.options.idle_interval;
   });
   drop_hopeless();
   settle_streams();
