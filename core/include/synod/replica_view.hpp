@@ -59,7 +59,9 @@ struct SnapshotStatus {
   std::vector<NodeId> receivers;  // They fetch a snapshot, or the entries above it, from this node.
   // The bytes a second to which a transfer slows the cluster's appends; 0: it does not.
   std::uint64_t rate_max = 0;
-  SYNOD_PRINTED(saved, work, bytes_done, bytes_total, receivers, rate_max);
+  // Why the node could not save its state at the last attempt; empty if it could.
+  std::string failure = {};
+  SYNOD_PRINTED(saved, work, bytes_done, bytes_total, receivers, rate_max, failure);
 };
 
 // The status that a node reports to callers and decorations.

@@ -4,7 +4,8 @@
 //
 //   options.tuning.quorum_timeout = std::chrono::seconds(3);
 //
-// A snapshot's transfer resumes after a break of up to twelve times retransmit_after, plus once for
+// A snapshot's transfer resumes if the receiver was cut off for up to sixty idle_intervals. While
+// it hears other nodes, it waits for the sender for twelve times retransmit_after, plus once for
 // each MiB received, up to 100 MiB. The factor twelve doubles, at most four times, with each
 // transfer in a row that the node gives up.
 #pragma once

@@ -75,7 +75,8 @@ std::string trouble_in_members(Json fields) {
 }
 
 std::string trouble_in_status(Json fields) {
-  for (const char* const key : {"stall_detail", "failure_detail", "divergence", "tls_problem"}) {
+  for (const char* const key :
+       {"stall_detail", "failure_detail", "divergence", "snapshot_failure", "tls_problem"}) {
     if (fields[key].is_string()) return fields[key];
   }
   if (fields["participation"] != "active")

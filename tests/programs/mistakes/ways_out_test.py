@@ -92,6 +92,8 @@ class LongSnapshots(WayOut):
         for node in self.nodes:
             self.assertEqual(node.synod("snapshot")["result"], "failed")
             node.process.wait_for("cannot load what it has saved")
+        self.assertIn("cannot load what it has saved", self.nodes[0].synod("status")["snapshot_failure"])
+        self.assertEqual(self.nodes[0].synod("--timeout", "1", "wait")["result"], "failed")
         self.assertEqual(self.nodes[0].synod("backup", "backups")["result"], "failed")
         self.restart_all()
         self.serve_entries()

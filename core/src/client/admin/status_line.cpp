@@ -86,6 +86,16 @@ void add_mistakes(std::string& line, const NodeStatus& status) {
   add_pair(line, "last_skipped_round", to_string(status.void_rounds.back()));
 }
 
+void add_snapshots(std::string& line, const SnapshotStatus& snapshots) {
+  if (snapshots.work != SnapshotWork::kNone) {
+    add_pair(line, "snapshot", std::string(to_string(snapshots.work)));
+    add_pair(line, "snapshot_bytes_done", snapshots.bytes_done);
+    if (snapshots.bytes_total > 0) add_pair(line, "snapshot_bytes_total", snapshots.bytes_total);
+  }
+  if (!snapshots.failure.empty()) add_pair(line, "snapshot_failure", quote_text(snapshots.failure));
+  if (snapshots.rate_max > 0) add_pair(line, "slowed_to", snapshots.rate_max);
+}
+
 void add_tls(std::string& line, const NodeStatus& status) {
   const std::optional<TlsStatus>& tls = status.network.tls;
   if (!tls.has_value()) return;
@@ -199,10 +209,7 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "scrubbed", status.disk.scrub.bytes);
   add_pair(line, "damage_found", status.disk.scrub.damage_found);
   add_pair(line, "damage_repaired", status.disk.scrub.damage_repaired);
-  if (status.snapshots.work != SnapshotWork::kNone) {
-    add_pair(line, "snapshot", std::string(to_string(status.snapshots.work)));
-  }
-  if (status.snapshots.rate_max > 0) add_pair(line, "slowed_to", status.snapshots.rate_max);
+  add_snapshots(line, status.snapshots);
   add_pair(line, "current_write_us", std::to_string(status.disk.current_write.count()));
   add_pair(line, "last_write_us", std::to_string(status.disk.last_write.count()));
   add_pair(line, "longest_write_us", std::to_string(status.disk.longest_write.count()));

@@ -70,11 +70,10 @@ void SnapshotSaver::part_found_no_space() {
 }
 
 void SnapshotSaver::fail() {
-  if (!std::exchange(failed_at_, shared_.now).has_value()) {
-    shared_.outbox.event(
-        Warning{"this node cannot save its state" + in_brackets(state_->snapshot_failure()) +
-                ", so its journal keeps growing: correct the program, and restart the node"});
-  }
+  std::string text = "this node cannot save its state" + in_brackets(state_->snapshot_failure()) +
+                     ", so its journal keeps growing: correct the program, and restart the node";
+  if (!failure_.has_value()) shared_.outbox.event(Warning{text});
+  failure_ = {shared_.now, std::move(text)};
   drop_job();
 }
 
@@ -200,7 +199,7 @@ bool SnapshotSaver::part_saved() {
   const bool is_foreign = is_receiving();
   job_.reset();
   warned_of_refusal_ = false;
-  if (!is_foreign) failed_at_.reset();
+  if (!is_foreign) failure_.reset();
   shared_.outbox.event(is_foreign ? Event(SnapshotFetched{*saved_}) : SnapshotTaken{*saved_});
   return is_foreign;
 }
@@ -217,12 +216,13 @@ bool SnapshotSaver::has_trouble() const {
   if (lacks_space() || shared_.state_hangs) return true;
   if (waits_since_.has_value() && shared_.hangs(*waits_since_)) return true;
   if (part_since_.has_value()) return shared_.hangs(*part_since_);
-  return failed_at_.has_value() &&
-         shared_.now.since(*failed_at_) < 30 * shared_.options.idle_interval;
+  return failure_.has_value() &&
+         shared_.now.since(failure_->at) < 30 * shared_.options.idle_interval;
 }
 
 void SnapshotSaver::show(SnapshotStatus& status) const {
   status.saved = saved_;
+  if (failure_.has_value()) status.failure = failure_->text;
   if (!job_.has_value()) return;
   status.work = is_receiving() ? SnapshotWork::kFetching : SnapshotWork::kSaving;
   status.bytes_done = job_->handed_out;

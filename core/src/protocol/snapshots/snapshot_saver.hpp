@@ -91,6 +91,11 @@ class SnapshotSaver {
     [[nodiscard]] bool has_all() const { return foreign ? added == foreign->size : !pieces; }
   };
 
+  struct Failure {
+    Timestamp at;
+    std::string text;
+  };
+
   [[nodiscard]] bool add_pieces();
   void add_end();
   [[nodiscard]] SnapshotPart next_part();
@@ -103,7 +108,7 @@ class SnapshotSaver {
   const StateMachine* state_ = nullptr;  // Of the last take().
   std::optional<Job> job_;
   std::optional<Timestamp> part_since_;   // While the storage works on a part.
-  std::optional<Timestamp> failed_at_;    // Until the state is saved again.
+  std::optional<Failure> failure_;        // Until the state is saved again.
   std::optional<Timestamp> waits_since_;  // For a database to give a piece, or to sync.
   Timestamp stub_due_at_;
   Timestamp lacks_space_until_;
@@ -111,7 +116,7 @@ class SnapshotSaver {
   bool warned_of_refusal_ = false;
   std::optional<SnapshotName> saved_;
 
-  SYNOD_RECORDED(state_, job_, part_since_, failed_at_, lacks_space_until_, has_leftover_,
+  SYNOD_RECORDED(state_, job_, part_since_, failure_, lacks_space_until_, has_leftover_,
                  warned_of_refusal_, saved_, waits_since_, stub_due_at_);
 };
 
