@@ -153,6 +153,7 @@ step_bench() (
   . core/cmake/install-packages.sh
   [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
   bench/etcd.py "$store" build/etcd/usr/bin/etcd --requests 10 --rounds 1
+  bench/gray.py build/bench/examples/calculator/synod-calculator build/etcd/usr/bin/etcd --rows proxy read-far --jobs 4
 )
 
 # --- The sanitizers --------------------------------------------------------------------------------

@@ -1,0 +1,199 @@
+"""The rows of gray.py. Each function strikes a new cluster at one point of a sweep, and returns one figure."""
+import contextlib
+import dataclasses
+import math
+import statistics
+import threading
+import time
+from collections.abc import Callable, Iterable
+
+from gray_clusters import NODES, Call, Cluster, wait_for
+from middlebox import Treatment  # type: ignore[import]
+from network import Impairment, between  # type: ignore[import]
+
+PAUSE_MAX = 30  # Seconds after which a cluster counts as stopped for good.
+
+
+class Load:
+    """Each client has one call open at a time, and begins at most twenty a second."""
+
+    def __init__(self, clients: Iterable[Call]) -> None:
+        self._calls: list[tuple[float, float]] = []  # When each successful one began and ended.
+        for client in clients:
+            wait_for(client, PAUSE_MAX)
+            threading.Thread(target=self._work, args=[client], daemon=True).start()
+
+    def next_success(self) -> float:
+        """The seconds until a call succeeds, apart from those whose answers are on their way."""
+        now = time.monotonic()
+        ended = wait_for(lambda: next((end for _, end in self._calls if end > now + 0.02), None), PAUSE_MAX)
+        return ended - now if ended else math.inf
+
+    def latencies(self, seconds: float) -> list[float]:
+        """Of the calls that succeed in the next seconds."""
+        first = len(self._calls)
+        time.sleep(seconds)
+        return [end - began for began, end in self._calls[first:]]
+
+    def median_ms(self, seconds: float) -> float:
+        return 1000 * statistics.median(self.latencies(seconds) or [math.inf])
+
+    def _work(self, client: Call) -> None:
+        with contextlib.suppress(OSError, ValueError):  # The cluster has ended.
+            while True:
+                began = time.monotonic()
+                if client():
+                    self._calls.append((began, time.monotonic()))
+                time.sleep(max(0.0, began + 0.05 - time.monotonic()))
+
+
+def settled_load(cluster: Cluster) -> Load:
+    """One client begins at each node."""
+    load = Load(map(cluster.appender, NODES))
+    time.sleep(3)
+    return load
+
+
+def rate_after(cluster: Cluster, strike: Callable[[int], object]) -> float:
+    """The rate from 15 to 20 seconds after the leader is struck, in percent of the rate before."""
+    leader = cluster.start()[0]
+    load = settled_load(cluster)
+    before = len(load.latencies(5))
+    strike(leader)
+    time.sleep(15)
+    return 100 * len(load.latencies(5)) / before
+
+
+def spread_over_regions(cluster: Cluster, near: int, other: int, far: int) -> None:
+    """The round trips are 10 ms between the first two, and 70 and 80 ms from them to the third."""
+    for one, another, round_trip in (near, other, 0.010), (near, far, 0.070), (other, far, 0.080):
+        cluster.network.impair(Impairment(between([one], [another]), delay=round_trip / 2))
+
+
+def lost_connections(treatment: Treatment) -> Callable[[Cluster, float], float]:
+    def measure(cluster: Cluster, _: float) -> float:
+        cluster.start()
+        load = settled_load(cluster)
+        cluster.network.middlebox.lose_connections(between(NODES, NODES), treatment)
+        return load.next_success()
+    return measure
+
+
+def outage(cluster: Cluster, seconds: float) -> float:
+    cluster.start()
+    load = settled_load(cluster)
+    cut = cluster.network.impair(Impairment(between(NODES, NODES), loss=1))
+    time.sleep(seconds)
+    cluster.network.lift(cut)
+    return load.next_success()
+
+
+def silent_leader(cluster: Cluster, _: float) -> float:
+    leader = cluster.start()[0]
+    load = settled_load(cluster)
+    cluster.network.impair(Impairment(between([leader], NODES), loss=1))
+    return load.next_success()
+
+
+def slow_links(cluster: Cluster, delay_ms: float) -> float:
+    return rate_after(cluster, lambda node: cluster.network.impair(
+        Impairment(between([node], NODES), delay=delay_ms / 1000)))
+
+
+def lossy_links(cluster: Cluster, percent: float) -> float:
+    return rate_after(cluster, lambda node: cluster.network.impair(
+        Impairment(between([node], NODES), loss=percent / 100)))
+
+
+def blinking_links(cluster: Cluster, dark_ms: float) -> float:
+    def blink(node: int) -> None:
+        while True:
+            cut = cluster.network.impair(Impairment(between([node], NODES), loss=1))
+            time.sleep(dark_ms / 1000)
+            cluster.network.lift(cut)
+            time.sleep(1 - dark_ms / 1000)
+    return rate_after(cluster, lambda node: threading.Thread(target=blink, args=[node], daemon=True).start())
+
+
+def starved_leader(cluster: Cluster, percent: float) -> float:
+    return rate_after(cluster, lambda node: cluster.starve(node, percent / 100))
+
+
+def far_leader(cluster: Cluster, _: float) -> float:
+    far, near, other = cluster.start()
+    settled_load(cluster)
+    spread_over_regions(cluster, near, other, far)
+    began = time.monotonic()
+    has_moved = wait_for(lambda: cluster.leader() in (near, other), 2 * PAUSE_MAX)
+    return time.monotonic() - began if has_moved else math.inf
+
+
+def slow_node_of_client(cluster: Cluster, delay_ms: float) -> float:
+    follower = cluster.start()[1]
+    load = Load([cluster.appender(follower)])
+    time.sleep(3)
+    cluster.network.impair(Impairment(between([follower], NODES), delay=delay_ms / 1000))
+    began = time.monotonic()
+    has_left = wait_for(lambda: load.median_ms(0.5) < delay_ms, PAUSE_MAX)
+    return time.monotonic() - began if has_left else math.inf
+
+
+def transfers(cluster: Cluster, _: float) -> float:
+    """The lead goes to the far node and back, ten times. Returns how often it arrives."""
+    near, other, far = cluster.start()
+    spread_over_regions(cluster, near, other, far)
+    Load(cluster.appender(node) for node in NODES * 4)
+    arrivals = 0
+    for _ in range(20):
+        time.sleep(1)
+        leader = wait_for(cluster.leader, PAUSE_MAX) or near
+        successor = near if leader == far else far
+        cluster.transfer(leader, successor)
+        arrivals += wait_for(cluster.leader, PAUSE_MAX) == successor
+    return arrivals
+
+
+def overlapping_appends(cluster: Cluster, clients: float) -> float:
+    """All nodes are 70 ms apart. Returns the median latency at a follower."""
+    follower = cluster.start()[1]
+    cluster.network.impair(Impairment(between(NODES, NODES), delay=0.035))
+    return Load(cluster.appender(follower) for _ in range(int(clients))).median_ms(3)
+
+
+def latency_in_region(place: int, is_read: bool) -> Callable[[Cluster, float], float]:
+    """For a client at the leader (0), at the node near it (1), or at the far node (2)."""
+    def measure(cluster: Cluster, _: float) -> float:
+        nodes = cluster.start()
+        spread_over_regions(cluster, *nodes)
+        return Load([(cluster.reader if is_read else cluster.appender)(nodes[place])]).median_ms(3)
+    return measure
+
+
+@dataclasses.dataclass(frozen=True)
+class Row:
+    title: str
+    unit: str
+    measure: Callable[[Cluster, float], float]
+    points: tuple[float, ...] = (0,)
+    unit_of_points: str = ""
+    is_more_better: bool = False
+
+
+ROWS = {
+    "proxy": Row("pause after a proxy stops forwarding", "s", lost_connections(Treatment.SWALLOWED)),
+    "nat": Row("pause after a NAT forgets the connections", "s", lost_connections(Treatment.FORGOTTEN)),
+    "outage": Row("pause after the network has returned", "s", outage, (3, 7, 15), "s of outage"),
+    "silence": Row("pause after the leader falls silent", "s", silent_leader),
+    "delay": Row("rate with slow links at the leader", "%", slow_links, (5, 15, 30, 100), "ms", True),
+    "loss": Row("rate with lossy links at the leader", "%", lossy_links, (1, 5, 20), "% loss", True),
+    "blink": Row("rate with blinking links at the leader", "%", blinking_links, (100, 300, 700), "ms a second", True),
+    "starved": Row("rate with a starved leader", "%", starved_leader, (5, 20, 50), "% of a core", True),
+    "far-leader": Row("time until the lead leaves the far region", "s", far_leader),
+    "client": Row("time until a client leaves a slow node", "s", slow_node_of_client, (50, 200), "ms"),
+    "transfers": Row("transfers of the lead between regions that arrive", "of 20", transfers, is_more_better=True),
+    "overlap": Row("append at a follower that is 70 ms away", "ms", overlapping_appends, (1, 8), "clients"),
+    **{f"{call}-{name}": Row(f"{call} {where}", "ms", latency_in_region(place, call == "read"))
+       for call in ("append", "read")
+       for place, (name, where) in enumerate(
+           [("leader", "at the leader"), ("near", "in the near region"), ("far", "in the far region")])},
+}
