@@ -28,14 +28,14 @@ class LongOldFiles(unittest.TestCase):
         self.assertEqual(cluster.synod(1, "recover", "old", "--into", node.directory)["exit"], 0)
         node.start(*cluster.options_of(node))
         cluster.shell("synod --admin 1.sock wait")
-        self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=9/0")
+        self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=10/0")
         self.assertEqual(snapshot_format(cluster, 1), 6)
-        self.assertEqual(cluster.synod(1, "upgrade")["version"], "9/0")
-        self.assertEqual(snapshot_format(cluster, 1), 9)
+        self.assertEqual(cluster.synod(1, "upgrade")["version"], "10/0")
+        self.assertEqual(snapshot_format(cluster, 1), 10)
         node.kill()
         node.start(*cluster.options_of(node))
         self.assertRegex(cluster.settle("value"), r"^ok \D*15\b")
-        self.assertEqual(node.status()["version"], "9/0")
+        self.assertEqual(node.status()["version"], "10/0")
 
 
 class LongRemoval(unittest.TestCase):
@@ -45,7 +45,7 @@ class LongRemoval(unittest.TestCase):
         cluster.settle("add 1")
         cluster.shell("export SYNOD_ADMIN=1.sock; synod members remove 3; synod wait")
         for command in ("versions", "upgrade"):
-            self.assertEqual(cluster.synod(1, command)["text"], "version=9/0 node1=9/0 node2=9/0")
+            self.assertEqual(cluster.synod(1, command)["text"], "version=10/0 node1=10/0 node2=10/0")
 
 
 class OldProgram(unittest.TestCase):
@@ -77,7 +77,7 @@ class OldProgram(unittest.TestCase):
         self.restart(self.old, 3, wipe=True)
         self.restart(self.old, 2, 1)
         self.restart(PROGRAM, 1, 2, 3)
-        self.assertEqual(self.cluster.synod(2, "upgrade")["version"], "9/0")
+        self.assertEqual(self.cluster.synod(2, "upgrade")["version"], "10/0")
         self.restart(PROGRAM, 3)
         self.cluster[3].stop()
         self.cluster.program = self.old

@@ -9,7 +9,7 @@ FOUND = ("--found-alone", "--set", "founding_delay=0s")
 
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
-    version, journals, restores_with = "9/0", ("data",), "restore"
+    version, journals, restores_with = "10/0", ("data",), "restore"
 
     def __init__(self, case):
         self.case, self.process = case, None
@@ -55,7 +55,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name, version = "store", "9/2"
+    name, version = "store", "10/2"
 
     def words(self):
         return ("--timeout", 60_000)

@@ -123,7 +123,8 @@ TEST_F(UpgradeTest, NamesTheMembersThatPreventIt) {
   found();
   start<Second>({1});
   cluster.isolate(3);
-  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 2 supports only 9/0; node 3 does not answer"));
+  EXPECT_THAT(upgrade(1).ToString(),
+              HasSubstr("node 2 supports only 10/0; node 3 does not answer"));
   EXPECT_EQ(cluster.node(1).view().version.state, 0);
 }
 
@@ -165,7 +166,7 @@ TEST_F(UpgradeTest, AnOldProgramStopsAtTheEntryAndANewOneContinues) {
   start<Second>({1, 2, 3});
   upgrade_without(3);
   start<First>({3});
-  EXPECT_THAT(stopped(3), HasSubstr("version 9/1, but this program supports at most 9/0"));
+  EXPECT_THAT(stopped(3), HasSubstr("version 10/1, but this program supports at most 10/0"));
   start<Second>({3});
   expect_everywhere(5, 5);
   start<First>({3});

@@ -17,7 +17,7 @@ namespace synod {
 
 // The formats of messages, records and snapshots that this release reads and writes.
 inline constexpr std::uint8_t kOldestFormat = 6;
-inline constexpr std::uint8_t kNewestFormat = 9;
+inline constexpr std::uint8_t kNewestFormat = 10;
 // From this format on, nodes can be unsure of their votes (synod/doubt.hpp).
 inline constexpr std::uint8_t kDoubtFormat = 8;
 // From this format on, an origin can be ordered (synod/origin.hpp).

@@ -14,9 +14,10 @@
 namespace synod::simulation {
 namespace {
 
-// Half of the runs begin at the last format before the newest, the others at any earlier one.
+// Half of the runs begin at the last format before the protocol's newest change, the others at any
+// earlier one. Later formats differ only in their rules for SQL.
 std::uint8_t draw_old_format(Prng& prng) {
-  constexpr std::uint64_t kEarlier = kNewestFormat - 1 - kOldestFormat;
+  constexpr std::uint64_t kEarlier = kSkipFormat - 1 - kOldestFormat;
   return static_cast<std::uint8_t>(kOldestFormat + std::min(prng.below(2 * kEarlier), kEarlier));
 }
 
