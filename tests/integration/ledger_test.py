@@ -100,7 +100,7 @@ class Commands(LedgerCase):
         endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT "
         other = self.folder / "other.db"
         for sql in ("DELETE FROM accounts", "DROP TABLE accounts", "SELECT 1; DELETE FROM accounts", "COMMIT",
-                    f"ATTACH '{other}' AS other", f"VACUUM INTO '{other}'", "PRAGMA journal_mode = DELETE",
+                    f"ATTACH '{other}' AS other", f"VACUUM INTO '{other}'", "PRAGMA user_version = 1",
                     "CREATE TEMP TABLE accounts (name)", "SELEKT", "", "SELECT ?", "SELECT zeroblob(1e9)",
                     endless + "zeroblob(1000) FROM n", endless + "count(*) FROM n"):
             status, output, complaints = self.ledger("sql", sql)

@@ -72,8 +72,8 @@ struct SqlOutcome {
   SYNOD_PRINTED(results, error_code, error);
 };
 
-// Its clients may read and change all data. A transaction's results, like those of a query, must
-// stay within SqlLimits::bytes_max.
+// Its clients may read and change all data. A transaction's results must stay within the default of
+// SqlLimits::bytes_max, and those of a query within kSqlBytesMax.
 class SqlState {
  public:
   using Database = Sqlite;       // Give the node synod::sqlite().
@@ -84,7 +84,7 @@ class SqlState {
   // Runs the statements, and undoes all of them if one fails.
   [[nodiscard]] SqlOutcome apply(const ApplyContext& context, const SqlTransaction& transaction,
                                  Sqlite& db) const;
-  // Runs a statement that only reads, within the default SqlLimits.
+  // Runs a statement that only reads, for a second at most.
   [[nodiscard]] SqlOutcome answer(const SqlStatement& query, Sqlite::View& view) const;
 };
 

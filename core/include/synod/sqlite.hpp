@@ -57,6 +57,14 @@ struct SqliteOptions {
 // machine, unless the entry has run `PRAGMA synod_steps_max = N`. create(), import() and upgrade()
 // have no such budget.
 inline constexpr std::uint64_t kSqlStepsMax = 100'000'000;
+// From format 10 on, a statement of an entry fails with SQLITE_TOOBIG if it adds more than this to
+// the tables, or reads or makes a larger value or row, unless the entry has run
+// `PRAGMA synod_bytes_max = N`. create(), import() and upgrade() have no such budget.
+//
+// The budget counts the sizes of inserted values, and the growth of updated rows. It does not count
+// indexes, or the temporary files of a sort, because their sizes differ between nodes. For the
+// count, CREATE TABLE AS runs its query twice, and a DELETE without WHERE takes steps for each row.
+inline constexpr std::uint64_t kSqlBytesMax = 64 << 20;
 
 // Bounds for View::table(), for a query that the program did not write. They stop mistakes, not
 // attacks.
@@ -84,6 +92,24 @@ struct SqlTable {
 // If SQLite cannot undo a failed statement alone, or an entry ends with a violated foreign key, the
 // node applies the entry again, and the statement at fault then throws without running. If that
 // statement is not known, as with handle(), or after three such failures, each write throws.
+//
+// If an index or a generated column uses a function such as date(), that function refuses 'now' in
+// all statements: pass it CURRENT_TIMESTAMP.
+//
+// From format 10 on:
+// - `PRAGMA synod_counters = '7 1 20'` sets last_insert_rowid(), changes() and total_changes(), so
+//   that a client can continue those of its last entry. Without it, last_insert_rowid() fails until
+//   the entry has run an INSERT.
+// - Pragmas that only tune a connection, such as journal_mode, synchronous, cache_size and
+//   busy_timeout, do nothing. Neither do DROP TABLE and DELETE for the whole table synod_head.
+// - Temporary tables and views end with their entry. The entry itself must drop a temporary
+// trigger,
+//   and whatever hides an object of the same name.
+// - An insert fails if its table has the row id 2^63 - 1, unless it names an id below 2^24, because
+//   SQLite would choose an id at random.
+// - exp(), sin() and their like round a result of 128 bits, so that all processors agree. Views do
+//   so in every format. The last bit can differ from that of plain SQLite.
+// - The library uses SQLite's pre-update hook, so the session extension cannot be used.
 class Sqlite final : public Database, public SqlQueries {
  public:
   class View;
@@ -143,7 +169,8 @@ class Sqlite final : public Database, public SqlQueries {
 
 // Undoes all changes since its construction when it is destroyed, unless keep() was called.
 // Savepoints nest, and must end within their entry. None may begin or end while a statement runs,
-// as in a scan(): the constructor then throws SQLITE_AUTH.
+// as in a scan(): the constructor then throws SQLITE_AUTH, and the destructor fails the entry at
+// every node.
 class Sqlite::Savepoint {
  public:
   explicit Savepoint(Sqlite& database);
@@ -171,10 +198,10 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
   // Runs one statement of a person whom you trust with all data, and with the time and memory of
   // the process: a query that is made for it can exceed the limits by far. Throws SqlError.
   //
-  // Besides `limits`, a query may have 64 KiB of text, or less if it uses WITH tables many times;
-  // 200 columns; expressions 200 deep; 50 parts of a compound SELECT; patterns of 256 bytes; and
-  // about 25,000 instructions. Nothing bounds the sum of its values or its temporary files, and
-  // SQLite before 3.41 does not look at the clock while it prepares a query.
+  // Besides `limits` and SQLite's own limits, a query may have about a million instructions, and
+  // must not use its WITH tables so often that their copies have 500,000 tokens. Nothing bounds the
+  // sum of its values or its temporary files, and SQLite before 3.41 does not look at the clock
+  // while it prepares a query.
   [[nodiscard]] SqlTable table(std::string_view sql, const SqlLimits& limits = {},
                                std::span<const SqlValue> parameters = {});
 

@@ -8,6 +8,7 @@
 #include "sqlite/checks/vfs.hpp"
 #include "sqlite/entry/entry.hpp"
 #include "sqlite/errors.hpp"
+#include "sqlite/functions/functions.hpp"
 #include "sqlite/tables.hpp"
 
 namespace synod::detail {
@@ -55,8 +56,13 @@ void SqlConnection::set_up(const SqliteOptions& options) {
     sqlite3_busy_timeout(handle(), kLockPatienceMilliseconds);
   }
   if (role_ == Role::kWriter) set_up_writer(options);
-  if (role_ == Role::kReader) check(replace_slow_functions(handle()));
-  if (role_ != Role::kCheckpointer && options.configure) options.configure(handle());
+  if (role_ == Role::kReader) check(refuse_counting_functions(handle()));
+  if (role_ != Role::kCheckpointer) {
+    const SqlEntryPointer* const writer = role_ == Role::kWriter ? &entry_ : nullptr;
+    check(replace_formatting_functions(handle(), writer));
+    check(replace_inexact_functions(handle(), writer));
+    if (options.configure) options.configure(handle());
+  }
   // NORMAL syncs only around checkpoints, and that keeps each commit whole through a power cut.
   run_own(options.simulated ? "PRAGMA synchronous = OFF" : "PRAGMA synchronous = NORMAL");
   const SqlFile::Layout layout = std::exchange(file_.layout, SqlFile::Layout::kEarly);
@@ -93,15 +99,17 @@ void SqlConnection::set_up_writer(const SqliteOptions& options) {
 
 SqlRules SqlConnection::rules() const {
   if (role_ != Role::kWriter) return SqlRules::kView;
-  return entry_ != nullptr && entry_->is_open() ? SqlRules::kEntry : SqlRules::kEarlyWriter;
+  if (entry_ == nullptr || !entry_->is_open()) return SqlRules::kEarlyWriter;
+  return entry_->has_limits() ? SqlRules::kEntry : SqlRules::kEarlyEntry;
 }
 
 int SqlConnection::authorize(int code, const char* first, const char* second, const char* schema) {
   if (is_own_) return SQLITE_OK;
   const SqlAction action{code, name_or_empty(first), name_or_empty(second), name_or_empty(schema)};
-  if (is_preparing_ && rules() == SqlRules::kEntry && is_of_command(action)) return SQLITE_IGNORE;
+  if (is_preparing_ && is_of_entry(rules()) && is_of_command(action, rules())) return SQLITE_IGNORE;
+  if (rules() == SqlRules::kView && reads_head_value(action)) return SQLITE_IGNORE;
   const char* refusal = refusal_of_action(action, rules());
-  if (refusal == nullptr && rules() == SqlRules::kEntry && !is_preparing_ && running_ == 0) {
+  if (refusal == nullptr && is_of_entry(rules()) && !is_preparing_ && running_ == 0) {
     refusal = entry_->refusal_for_handle(action);
   }
   if (refusal == nullptr && entry_ != nullptr) entry_->note(action);
@@ -180,7 +188,7 @@ int SqlConnection::check(int code, const SqlSource& source) {
   const bool is_readers_fault =
       role_ == Role::kReader &&
       (code == SQLITE_INTERRUPT || code == SQLITE_READONLY || is_inconsistency(code));
-  if (is_inconsistency(code) && rules() == SqlRules::kEntry) {
+  if (is_inconsistency(code) && is_of_entry(rules())) {
     message += ". If all nodes report this, give the files checksums with `synod-sqlite rewrite`";
   }
   if (is_local_sql_error(code) && !is_readers_fault) {
@@ -196,7 +204,7 @@ absl::Status SqlConnection::trouble() const {
   if (sqlite3_get_autocommit(handle()) != 0) {
     return absl::AbortedError(path() + ": SQLite has rolled the transaction back");
   }
-  if (rules() == SqlRules::kEntry) return absl::OkStatus();
+  if (is_of_entry(rules())) return absl::OkStatus();
   // Only through handle(). The commit would fail or not, depending on the entries that follow.
   int violated = 0;
   int unused = 0;

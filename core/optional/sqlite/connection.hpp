@@ -25,6 +25,8 @@
 
 namespace synod::detail {
 
+class SqlEntry;
+
 // What a connection needs to know of its file.
 struct SqlFile {
   // How to lay out a file that is empty.
@@ -121,6 +123,12 @@ class SqlConnection {
   [[nodiscard]] int authorize(int code, const char* first, const char* second, const char* schema);
   // Removes the first statement from `sql`. Null if there are only comments.
   [[nodiscard]] Statement prepare_next(std::string_view& sql);
+  // Likewise, but null also for an empty statement, and without a look at the text.
+  [[nodiscard]] Statement compile_next(std::string_view& sql);
+  // SQLite tells nobody of the rows that CREATE TABLE AS stores, so this runs its query before.
+  void count_rows_to_store(const SqlCommand& command, std::span<const SqlParameter> parameters,
+                           std::uint64_t number);
+  [[nodiscard]] int step(sqlite3_stmt* statement);
   // Returns whether the statement is one that writes.
   bool run_cached(Cache& cache, std::string_view sql, std::span<const SqlParameter> parameters,
                   Visit visit);

@@ -188,9 +188,10 @@ void SqliteFiles::require_transaction() {
 SqlConnection& SqliteFiles::writer() {
   hold();
   require_open();
-  if (successor_ != nullptr) return *successor_;
-  database::require(damage_at_open_);
-  return live_->writer();
+  if (successor_ == nullptr) database::require(damage_at_open_);
+  SqlConnection& connection = successor_ != nullptr ? *successor_ : live_->writer();
+  connection.entry().set_format(format_);
+  return connection;
 }
 
 SqlConnection* SqliteFiles::active_writer() {

@@ -12,18 +12,37 @@
 #include <absl/strings/ascii.h>
 
 #include "sqlite/entry/commands.hpp"
+#include "sqlite/stand_ins.hpp"
 #include "sqlite/tokens.hpp"
 
 namespace synod::detail {
 namespace {
 
 constexpr const char* kHeadIsPrivate = "the table synod_head belongs to Synod";
+constexpr const char* kLeaveHeadOut =
+    "the table synod_head belongs to Synod, and differs between nodes: leave it out, as with "
+    "name != 'synod_head' in a list of tables";
+constexpr const char* kOrphansArePrivate = "the name synod_orphans belongs to Synod: use another";
 constexpr const char* kNoStatistics = "with the statistics of ANALYZE, plans differ between nodes";
 constexpr const char* kNoPragma =
     "only pragmas that describe the schema may run: see SqliteOptions::configure";
+constexpr const char* kNoPragmaInView =
+    "a query can run only pragmas that read: run this one in an entry, or set it in "
+    "SqliteOptions::configure";
 
 constexpr const char* kChecksOneFile =
     "this pragma checks one node's file: run it with `sqlite3 -readonly FILE`";
+constexpr const char* kChecksInQuery =
+    "this pragma checks one node's file: send it as a query, outside of any transaction";
+
+const char* refusal_of_head(SqlRules rules) {
+  return rules == SqlRules::kEntry ? kLeaveHeadOut : kHeadIsPrivate;
+}
+
+const char* refusal_of_check(SqlRules rules) {
+  if (!is_of_entry(rules)) return kNoPragma;
+  return rules == SqlRules::kEntry ? kChecksInQuery : kChecksOneFile;
+}
 
 bool is_head_table(std::string_view name) { return is_word(name, "synod_head"); }
 
@@ -38,18 +57,29 @@ bool makes_statistics(const SqlAction& action) {
   return action.code == SQLITE_ANALYZE || (writes && is_statistics_table(action.first));
 }
 
+// A query's answer need not be the same at all nodes.
+bool may_run_pragma_in_view(const SqlAction& action) {
+  if (is_among(action.first, {"foreign_key_check", "integrity_check", "table_list"})) return true;
+  return action.second.empty() &&
+         (is_tuning_pragma(action.first) ||
+          is_among(action.first, {"application_id", "collation_list", "compile_options",
+                                  "database_list", "freelist_count", "function_list", "module_list",
+                                  "page_count", "pragma_list", "schema_version", "user_version"}));
+}
+
 bool may_run_pragma(const SqlAction& action, SqlRules rules) {
   // ALTER TABLE runs it to check a new column.
-  if (rules != SqlRules::kView && is_word(action.first, "quick_check")) return true;
-  const bool is_of_file = is_among(action.first, {"user_version", "application_id"});
-  if (rules == SqlRules::kEntry &&
-      (is_of_file || is_sql_switch(action.first) ||
-       is_among(action.first, {"defer_foreign_keys", "foreign_key_check"}) ||
-       (action.second.empty() && is_word(action.first, "foreign_keys")))) {
+  if (is_word(action.first, "quick_check")) return true;
+  if (is_of_entry(rules) && (is_sql_switch(action.first) ||
+                             is_among(action.first, {"user_version", "application_id",
+                                                     "defer_foreign_keys", "foreign_key_check"}) ||
+                             (action.second.empty() && is_word(action.first, "foreign_keys")))) {
     return true;
   }
-  if (rules == SqlRules::kView && ((is_of_file && action.second.empty()) ||
-                                   is_among(action.first, {"foreign_key_check", "table_list"}))) {
+  if (rules == SqlRules::kView && may_run_pragma_in_view(action)) return true;
+  if ((rules == SqlRules::kView || rules == SqlRules::kEntry) &&
+      (action.first == kIdlePragma ||
+       (action.second.empty() && is_word(action.first, "encoding")))) {
     return true;
   }
   if (is_among(action.first, {"table_info", "table_xinfo", "index_list", "index_info",
@@ -67,6 +97,8 @@ std::string_view table_of(const SqlAction& action) {
     case SQLITE_UPDATE:
     case SQLITE_DELETE:
     case SQLITE_DROP_TABLE:
+    case SQLITE_CREATE_TEMP_TABLE:
+    case SQLITE_CREATE_TEMP_VIEW:
       return action.first;
     case SQLITE_ALTER_TABLE:
     case SQLITE_CREATE_INDEX:
@@ -89,10 +121,10 @@ std::string_view name_defined_at(const std::vector<std::string_view>& tokens, st
 }
 
 // What entries say instead of an earlier refusal.
-const char* advice_for(const SqlAction& action, const char* refusal) {
-  if (is_of_command(action)) return "this does not work through handle(): use execute()";
+const char* advice_for(const SqlAction& action, const char* refusal, SqlRules rules) {
+  if (is_of_command(action, rules)) return "this does not work through handle(): use execute()";
   if (action.code == SQLITE_PRAGMA && is_word(action.first, "integrity_check"))
-    return kChecksOneFile;
+    return refusal_of_check(rules);
   if (action.code == SQLITE_PRAGMA && is_word(action.first, "writable_schema")) {
     return "an entry cannot edit the schema's table: use CREATE and ALTER. If this is a dump with "
            "virtual tables, load it with sqlite3, and give that file to `synod-sqlite found`";
@@ -105,7 +137,7 @@ const char* advice_for(const SqlAction& action, const char* refusal) {
   if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
     return "an attached database would not be replicated: move its tables into this one";
   }
-  if (action.code == SQLITE_INSERT && action.schema == "temp") {
+  if (rules != SqlRules::kEntry && action.code == SQLITE_INSERT && action.schema == "temp") {
     return "temporary tables, views and triggers would not be replicated: create an ordinary one, "
            "and drop it afterwards";
   }
@@ -119,18 +151,23 @@ const char* plain_refusal(const SqlAction& action, SqlRules rules) {
   if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
     return "an attached database would not be replicated";
   }
-  if (action.code == SQLITE_PRAGMA && !may_run_pragma(action, rules)) return kNoPragma;
-  if (rules != SqlRules::kEntry && makes_statistics(action)) return kNoStatistics;
+  if (action.code == SQLITE_PRAGMA && !may_run_pragma(action, rules)) {
+    return rules == SqlRules::kView ? kNoPragmaInView : kNoPragma;
+  }
+  if (!is_of_entry(rules) && makes_statistics(action)) return kNoStatistics;
   // With bound parameters, it works even though it is switched off.
   if (action.code == SQLITE_FUNCTION && is_word(action.second, "fts3_tokenizer")) {
     return "fts3_tokenizer() takes and returns addresses in memory";
   }
   // Each way to create something temporary inserts a row into that schema.
-  if (action.code == SQLITE_INSERT && action.schema == "temp") {
+  if (rules != SqlRules::kEntry && action.code == SQLITE_INSERT && action.schema == "temp") {
     return "temporary tables, views and triggers would not be replicated";
   }
   const std::string_view table = table_of(action);
-  if (is_head_table(table)) return kHeadIsPrivate;
+  if (is_head_table(table) && (rules != SqlRules::kView || action.code != SQLITE_READ)) {
+    return refusal_of_head(rules);
+  }
+  if (rules == SqlRules::kEntry && is_word(table, "synod_orphans")) return kOrphansArePrivate;
   if (is_among(table, {"sqlite_stmt", "sqlite_dbpage"}) ||
       (rules != SqlRules::kView && is_word(table, "dbstat"))) {
     return "this virtual table differs between nodes";
@@ -219,10 +256,20 @@ const char* refusal_of_definition(std::string_view sql) {
 
 }  // namespace
 
-bool is_of_command(const SqlAction& action) {
+bool is_of_command(const SqlAction& action, SqlRules rules) {
+  using enum SqlCommand::Kind;
   if (action.code == SQLITE_TRANSACTION || action.code == SQLITE_SAVEPOINT) return true;
-  return action.code == SQLITE_PRAGMA &&
-         kind_of_pragma(action.first, !action.second.empty()) != SqlCommand::Kind::kOther;
+  if (action.code != SQLITE_PRAGMA) return false;
+  const SqlCommand::Kind kind = kind_of_pragma(action.first, !action.second.empty());
+  return kind != kOther && (kind < kBytesMax || rules == SqlRules::kEntry);
+}
+
+bool reads_head_value(const SqlAction& action) {
+  return action.code == SQLITE_READ && is_head_table(action.first) && action.second == "value";
+}
+
+bool makes_temporary(const SqlAction& action) {
+  return action.code == SQLITE_INSERT && is_word(action.first, "sqlite_temp_master");
 }
 
 bool changes_schema(const SqlAction& action) {
@@ -232,7 +279,8 @@ bool changes_schema(const SqlAction& action) {
       return true;
     case SQLITE_INSERT:
     case SQLITE_DELETE:
-      return is_statistics_table(action.first) || is_word(action.first, "sqlite_master");
+      return is_statistics_table(action.first) || is_word(action.first, "sqlite_master") ||
+             makes_temporary(action);
     default:
       return action.code == SQLITE_UPDATE && is_statistics_table(action.first);
   }
@@ -278,11 +326,11 @@ bool may_expand_beyond(std::string_view sql, std::size_t tokens_max) {
 
 const char* refusal_of_action(const SqlAction& action, SqlRules rules) {
   const char* const refusal = plain_refusal(action, rules);
-  return refusal != nullptr && rules == SqlRules::kEntry ? advice_for(action, refusal) : refusal;
+  return refusal != nullptr && is_of_entry(rules) ? advice_for(action, refusal, rules) : refusal;
 }
 
 const char* refusal_of_text(std::string_view sql, SqlRules rules) {
-  const bool is_early = rules != SqlRules::kEntry;
+  const bool is_early = !is_of_entry(rules);
   if (const char* refusal = is_early ? nullptr : refusal_of_definition(sql)) return refusal;
   LastTokens last;
   bool is_pragma = false;
@@ -294,15 +342,18 @@ const char* refusal_of_text(std::string_view sql, SqlRules rules) {
     const std::string_view name = unquoted(token);
     // The authorizer is not asked when SQLite copies a whole table.
     const bool is_text = token[0] == '\'' && !is_among(last[1], {"from", "."});
-    if (is_head_table(name) && !is_text) return kHeadIsPrivate;
-    if (is_early && is_statistics_table(name) && !is_text) return kNoStatistics;
+    const bool may_name_head = rules == SqlRules::kView || (rules == SqlRules::kEntry && is_pragma);
+    if (is_head_table(name) && !is_text && !may_name_head) return refusal_of_head(rules);
+    if (rules == SqlRules::kEarlyWriter && is_statistics_table(name) && !is_text)
+      return kNoStatistics;
     // It cannot tell the state from the parts of SQLite that need these pragmas.
     is_pragma = is_pragma || is_word(token, "pragma");
     if (is_word(name, is_pragma ? "data_version" : "pragma_data_version")) {
       return "data_version differs between nodes";
     }
-    if (is_word(name, is_pragma ? "quick_check" : "pragma_quick_check")) {
-      return is_early ? kNoPragma : kChecksOneFile;
+    if (rules != SqlRules::kView &&
+        is_word(name, is_pragma ? "quick_check" : "pragma_quick_check")) {
+      return refusal_of_check(rules);
     }
   }
   return nullptr;

@@ -5,14 +5,9 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <string_view>
 
-struct sqlite3;
-
 namespace synod::detail {
-
-class SqlEntry;
 
 // The arguments of SQLite's authorizer. Absent names are empty.
 struct SqlAction {
@@ -25,15 +20,22 @@ struct SqlAction {
 enum class SqlRules : std::uint8_t {
   kView,
   kEarlyWriter,  // Before format 9, and between entries. Its refusals never change (ADR 45).
+  kEarlyEntry,   // In format 9. Its refusals never change either.
   kEntry,
 };
+
+[[nodiscard]] constexpr bool is_of_entry(SqlRules rules) { return rules >= SqlRules::kEarlyEntry; }
 
 // These return the reason for a refusal, or null.
 [[nodiscard]] const char* refusal_of_action(const SqlAction& action, SqlRules rules);
 // For the clauses of which the authorizer is not told.
 [[nodiscard]] const char* refusal_of_text(std::string_view sql, SqlRules rules);
 // Whether it belongs to a SqlCommand that the library runs in SQLite's place.
-[[nodiscard]] bool is_of_command(const SqlAction& action);
+[[nodiscard]] bool is_of_command(const SqlAction& action, SqlRules rules);
+// Whether it reads what the library has stored in its own table. A view gets NULL for that.
+[[nodiscard]] bool reads_head_value(const SqlAction& action);
+// Whether it creates a temporary table, index, view or trigger.
+[[nodiscard]] bool makes_temporary(const SqlAction& action);
 // With the statistics.
 [[nodiscard]] bool changes_schema(const SqlAction& action);
 
@@ -44,14 +46,5 @@ enum class SqlRules : std::uint8_t {
 // SQLite copies a common table expression for each use, and no limit stops that. This tells whether
 // the copies may have more than `tokens_max` tokens. It is an estimate, and usually too high.
 [[nodiscard]] bool may_expand_beyond(std::string_view sql, std::size_t tokens_max);
-
-// Replaces the functions whose result depends on the connection's past; with `is_strict` also
-// those that depend on the machine. The authorizer would miss those in a column's default.
-// While `*entry` is open, they give its values, and otherwise an error. Returns SQLite's result
-// code.
-[[nodiscard]] int replace_unsafe_functions(sqlite3* handle, bool is_strict,
-                                           const std::unique_ptr<SqlEntry>& entry);
-// Replaces printf(), which goes on repeating a character beyond SQLITE_LIMIT_LENGTH.
-[[nodiscard]] int replace_slow_functions(sqlite3* handle);
 
 }  // namespace synod::detail

@@ -8,6 +8,9 @@
 namespace synod {
 namespace {
 
+// Outcomes stay in the sessions of all nodes, but an answer goes only to its client.
+constexpr SqlLimits kAnswerLimits = {.bytes_max = kSqlBytesMax, .value_bytes_max = kSqlBytesMax};
+
 std::size_t size_of_table(const SqlTable& table) {
   std::size_t bytes = 0;
   for (const std::vector<SqlValue>& row : table.rows) {
@@ -45,7 +48,7 @@ SqlOutcome SqlState::apply(const ApplyContext& /*context*/, const SqlTransaction
 
 SqlOutcome SqlState::answer(const SqlStatement& query, Sqlite::View& view) const {
   try {
-    return {.results = {{.table = view.table(query.sql, {}, query.parameters)}}};
+    return {.results = {{.table = view.table(query.sql, kAnswerLimits, query.parameters)}}};
   } catch (const SqlError& error) {
     return {.error_code = error.code(), .error = error.what()};
   }

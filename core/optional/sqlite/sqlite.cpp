@@ -41,10 +41,16 @@ void Sqlite::execute_script(std::string_view sql) { connection().run_script(sql)
 SqlTable Sqlite::table(std::string_view sql, std::span<const SqlValue> parameters,
                        std::size_t bytes_max) {
   absl::Cleanup on_error = [this] { connection().note_failure(); };
-  SqlTable table = detail::collect_sql_table(connection(), connection().prepare(sql).get(),
-                                             parameters, bytes_max);
-  std::move(on_error).Cancel();
-  return table;
+  try {
+    SqlTable table = detail::collect_sql_table(connection(), connection().prepare(sql).get(),
+                                               parameters, bytes_max);
+    std::move(on_error).Cancel();
+    return table;
+  } catch (const detail::SqlResultTooLarge& error) {
+    if (!connection().entry().has_limits()) throw;
+    throw SqlError(error.code(), std::string(error.what()) +
+                                     ": read it as a query, or in parts with LIMIT or substr()");
+  }
 }
 
 std::uint64_t Sqlite::digest() { return detail::digest_sql_tables(connection()); }

@@ -1,10 +1,14 @@
 // Prepares, caches and runs the statements of a connection.
+#include <climits>
+#include <optional>
+#include <string>
 #include <utility>
 
 #include <absl/cleanup/cleanup.h>
 
 #include "sqlite/connection.hpp"
 #include "sqlite/entry/entry.hpp"
+#include "sqlite/stand_ins.hpp"
 
 namespace synod::detail {
 namespace {
@@ -62,6 +66,11 @@ void SqlConnection::scan_own(std::string_view sql, std::initializer_list<SqlPara
   const absl::Cleanup restore = [this, was_own = std::exchange(is_own_, true)] {
     is_own_ = was_own;
   };
+  // The limit on the state's values must not fail a statement that only some nodes run.
+  const absl::Cleanup restore_limit =
+      [this, limit = sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, INT_MAX)] {
+        sqlite3_limit(handle(), SQLITE_LIMIT_LENGTH, limit);
+      };
   run_cached(own_statements_, sql, {parameters.begin(), parameters.size()}, visit);
 }
 
@@ -77,7 +86,7 @@ bool SqlConnection::run_cached(Cache& cache, std::string_view sql,
     Statement statement = prepare(sql);
     std::move(on_error).Cancel();
     // An entry learns of the others only when they are prepared.
-    if (!is_own_ && rules() == SqlRules::kEntry &&
+    if (!is_own_ && is_of_entry(rules()) &&
         (!may_stay_prepared_ || command_in(sql).kind != SqlCommand::Kind::kRows)) {
       step_through(statement.get(), parameters, visit);
       return sqlite3_stmt_readonly(statement.get()) == 0;
@@ -123,28 +132,39 @@ SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
   }
   Statement statement(nullptr, sqlite3_finalize);
   while (statement == nullptr && !sql.empty()) {
-    sqlite3_stmt* prepared = nullptr;
-    const char* rest = nullptr;
-    refusal_ = nullptr;
-    is_preparing_ = true;
-    const int code = sqlite3_prepare_v2(handle(), sql.data(), int(sql.size()), &prepared, &rest);
-    is_preparing_ = false;
-    statement.reset(prepared);
-    if (code == SQLITE_NOMEM && is_limited_)
-      throw SqlError(SQLITE_TOOBIG, "the query is too complex");
-    check(code, {.may_write = false});
-    const std::string_view text(sql.data(), rest);
-    sql.remove_prefix(text.size());
+    if (const std::optional<std::string> stand_in =
+            is_own_ ? std::nullopt : take_stand_in(sql, rules())) {
+      std::string_view text = *stand_in;
+      return compile_next(text);
+    }
+    const std::string_view before = sql;
+    statement = compile_next(sql);
+    const std::string_view text = before.substr(0, before.size() - sql.size());
     const char* refusal = is_own_ ? nullptr : refusal_of_text(text, rules());
     if (refusal != nullptr) throw SqlError(SQLITE_AUTH, refusal);
   }
   return statement;
 }
 
+SqlConnection::Statement SqlConnection::compile_next(std::string_view& sql) {
+  sqlite3_stmt* prepared = nullptr;
+  const char* rest = nullptr;
+  refusal_ = nullptr;
+  is_preparing_ = true;
+  const int code = sqlite3_prepare_v2(handle(), sql.data(), int(sql.size()), &prepared, &rest);
+  is_preparing_ = false;
+  Statement statement(prepared, sqlite3_finalize);
+  if (code == SQLITE_NOMEM && is_limited_) {
+    throw SqlError(SQLITE_TOOBIG, "the query is too complex: split it, or run it in an entry");
+  }
+  check(code, {.may_write = false});
+  sql.remove_prefix(rest - sql.data());
+  return statement;
+}
+
 void SqlConnection::step_through(sqlite3_stmt* statement, std::span<const SqlParameter> parameters,
                                  Visit visit) {
-  const bool is_of_entry = rules() == SqlRules::kEntry;
-  run_prepared(statement, is_of_entry ? command_in(sqlite3_sql(statement)) : SqlCommand(),
+  run_prepared(statement, is_of_entry(rules()) ? command_in(sqlite3_sql(statement)) : SqlCommand(),
                parameters, visit);
 }
 
@@ -160,21 +180,48 @@ void SqlConnection::run_prepared(sqlite3_stmt* statement, const SqlCommand& comm
     sqlite3_reset(statement);
     sqlite3_clear_bindings(statement);
   };
-  const bool is_of_entry = !is_own_ && rules() == SqlRules::kEntry;
-  const std::uint64_t number = is_of_entry ? entry_->begin_statement(statement, running_ > 0) : 0;
+  const bool is_counted = !is_own_ && is_of_entry(rules());
+  const std::uint64_t number = is_counted ? entry_->begin_statement(statement, running_ > 0) : 0;
   bind(statement, parameters);
-  if (!is_of_entry) return step_to_end(statement, {}, visit);
+  if (!is_counted) return step_to_end(statement, {}, visit);
   ++running_;
   const absl::Cleanup leave = [this] { --running_; };
   if (!entry_->run(command, number)) return;
+  if (command.kind == SqlCommand::Kind::kCreateTableAs)
+    count_rows_to_store(command, parameters, number);
   step_to_end(statement, {number, writes}, visit);
-  if (writes) entry_->end_write(number);
+  if (writes) entry_->end_write(command, number, sqlite3_sql(statement));
+}
+
+void SqlConnection::count_rows_to_store(const SqlCommand& command,
+                                        std::span<const SqlParameter> parameters,
+                                        std::uint64_t number) {
+  if (entry_->rows().bytes_max() == 0) return;
+  if (!command.unless_exists.empty()) {
+    const int code =
+        sqlite3_table_column_metadata(handle(), nullptr, command.unless_exists.c_str(), nullptr,
+                                      nullptr, nullptr, nullptr, nullptr, nullptr);
+    if (code != SQLITE_ERROR && check(code) == SQLITE_OK) return;
+  }
+  const Statement query = prepare(command.argument);
+  bind(query.get(), parameters);
+  step_to_end(query.get(), {number, /*may_write=*/false}, [&](const SqlRow& /*row*/) {
+    entry_->rows().count_row_of(query.get());
+    return true;
+  });
+  entry_->forget_steps();
+}
+
+int SqlConnection::step(sqlite3_stmt* statement) {
+  const int code = sqlite3_step(statement);
+  // After an objection, the statement has ended with any code, and check() throws the objection.
+  return !is_own_ && entry_ != nullptr && entry_->rows().has_objection() ? SQLITE_TOOBIG : code;
 }
 
 void SqlConnection::step_to_end(sqlite3_stmt* statement, const SqlSource& source, Visit visit) {
   const SqlRow row(statement);
   bool wants_more = true;
-  while (wants_more && check(sqlite3_step(statement), source) == SQLITE_ROW) {
+  while (wants_more && check(step(statement), source) == SQLITE_ROW) {
     // A column that SQLite could not copy looks empty, and one that the program could not may
     // be caught like any other exception.
     try {
@@ -195,7 +242,7 @@ void SqlConnection::bind(sqlite3_stmt* statement, std::span<const SqlParameter> 
                                      " parameters, not " + std::to_string(parameters.size()));
   }
   for (int i = 0; i < count; ++i) {
-    check(std::visit(Binder{statement, i + 1}, parameters[i].value()));
+    check(std::visit(Binder{statement, i + 1}, parameters[i].value()), {.may_write = false});
   }
 }
 

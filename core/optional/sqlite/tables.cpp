@@ -129,7 +129,8 @@ SqlTable collect_sql_table(SqlConnection& connection, sqlite3_stmt* statement,
       bytes += size_in_result(values.emplace_back(row.get<SqlValue>(column)));
     }
     if (bytes <= bytes_max) return true;
-    throw SqlError(SQLITE_TOOBIG, "the result exceeds " + std::to_string(bytes_max) + " bytes");
+    throw SqlResultTooLarge(SQLITE_TOOBIG,
+                            "the result exceeds " + std::to_string(bytes_max) + " bytes");
   });
   // Only now, because the first step prepares the statement again if the schema has changed.
   for (int column = 0; column < sqlite3_column_count(statement); ++column) {

@@ -38,7 +38,12 @@ void adopt_sqlite_file(SqlConnection& writer);
 void write_sql_head_row(SqlConnection& writer, std::int64_t key, std::span<const std::byte> value);
 void write_sql_head(SqlConnection& writer, std::span<const HeadRow> rows);
 
-// Any columns. Throws SQLITE_TOOBIG beyond `bytes_max`, which is counted as in SqlLimits.
+// It has the code SQLITE_TOOBIG, like SQLite's error for a single value.
+struct SqlResultTooLarge : SqlError {
+  using SqlError::SqlError;
+};
+
+// Any columns. Throws SqlResultTooLarge beyond `bytes_max`, which is counted as in SqlLimits.
 [[nodiscard]] SqlTable collect_sql_table(SqlConnection& connection, sqlite3_stmt* statement,
                                          std::span<const SqlValue> parameters,
                                          std::size_t bytes_max);

@@ -17,7 +17,7 @@ namespace synod {
 namespace {
 
 constexpr int kStepsBetweenClockReads = 100;
-constexpr int kQueryBytesMax = 64 << 10;
+constexpr int kInstructionsMax = 1'000'000;
 constexpr std::size_t kExpandedTokensMax = 500'000;
 // SQLite's own messages and statements must fit.
 constexpr std::size_t kValueLimitMin = 4 << 10;
@@ -42,13 +42,8 @@ class LoweredLimits {
 
   sqlite3* handle_;
   // Those that are not in force.
-  std::array<std::pair<int, int>, 7> others_ = {{{SQLITE_LIMIT_LENGTH, 0},
-                                                 {SQLITE_LIMIT_SQL_LENGTH, kQueryBytesMax},
-                                                 {SQLITE_LIMIT_COLUMN, 200},
-                                                 {SQLITE_LIMIT_EXPR_DEPTH, 200},
-                                                 {SQLITE_LIMIT_COMPOUND_SELECT, 50},
-                                                 {SQLITE_LIMIT_VDBE_OP, 25'000},
-                                                 {SQLITE_LIMIT_LIKE_PATTERN_LENGTH, 256}}};
+  std::array<std::pair<int, int>, 2> others_ = {
+      {{SQLITE_LIMIT_LENGTH, 0}, {SQLITE_LIMIT_VDBE_OP, kInstructionsMax}}};
 };
 
 struct QueryClock {
@@ -77,20 +72,28 @@ detail::SqlConnection& Sqlite::View::connection() const { return *reader_; }
 
 SqlTable Sqlite::View::table(std::string_view sql, const SqlLimits& limits,
                              std::span<const SqlValue> parameters) {
-  if (sql.size() > kQueryBytesMax || detail::may_expand_beyond(sql, kExpandedTokensMax)) {
-    throw SqlError(SQLITE_TOOBIG, "the query is too long, or uses its WITH tables too often");
+  if (detail::may_expand_beyond(sql, kExpandedTokensMax)) {
+    throw SqlError(SQLITE_TOOBIG,
+                   "the query uses its WITH tables too often: split it, or run it in an entry");
   }
   QueryClock clock{limits.time_max};
   const LoweredLimits lowered(handle(), limits.value_bytes_max);
   sqlite3_progress_handler(handle(), kStepsBetweenClockReads, QueryClock::is_over, &clock);
   const absl::Cleanup stop_clock = [&] { sqlite3_progress_handler(handle(), 0, nullptr, nullptr); };
+  detail::SqlConnection::Statement statement(nullptr, sqlite3_finalize);
   try {
-    return collect_sql_table(*reader_, reader_->prepare_within_limits(sql).get(), parameters,
-                             limits.bytes_max);
+    statement = reader_->prepare_within_limits(sql);
+    return collect_sql_table(*reader_, statement.get(), parameters, limits.bytes_max);
+  } catch (const detail::SqlResultTooLarge& error) {
+    throw SqlError(SQLITE_TOOBIG, std::string(error.what()) +
+                                      " (SqlLimits::bytes_max): read it in parts, with LIMIT or "
+                                      "substr()");
   } catch (const SqlError& error) {
-    if (error.code() == SQLITE_TOOBIG &&
-        error.what() == std::string(sqlite3_errstr(SQLITE_TOOBIG))) {
-      throw SqlError(SQLITE_TOOBIG, std::string(error.what()) + " for SqlLimits::value_bytes_max");
+    if (error.code() == SQLITE_TOOBIG && statement != nullptr) {
+      throw SqlError(SQLITE_TOOBIG,
+                     std::string(error.what()) + " for SqlLimits::value_bytes_max, which is " +
+                         std::to_string(limits.value_bytes_max) +
+                         ": use substr() in an entry instead, after PRAGMA synod_bytes_max = N");
     }
     if (error.code() != SQLITE_INTERRUPT) throw;
     throw SqlError(SQLITE_INTERRUPT,

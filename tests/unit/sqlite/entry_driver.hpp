@@ -16,10 +16,11 @@ using SqlWork = std::function<std::string(Sqlite&)>;
 class EntryDriver : public SqliteDriver {
  public:
   // It is in a transaction, and the schema is committed.
-  explicit EntryDriver(const std::string& schema, SqliteOptions options = {.simulated = true})
-      : SqliteDriver(std::move(options)) {
+  explicit EntryDriver(const std::string& schema, SqliteOptions options = {.simulated = true},
+                       std::uint8_t format = 10)
+      : SqliteDriver(std::move(options)), format_(format) {
     open();
-    sql().set_format(9);
+    sql().set_format(format_);
     begin();
     EXPECT_EQ(run(schema), "");
     next_transaction();
@@ -27,7 +28,7 @@ class EntryDriver : public SqliteDriver {
 
   // The result of `work`, or "error: " and its text.
   std::string apply(SqlWork work) {
-    steps_.push_back({round_ = round_.next(), std::move(work)});
+    steps_.push_back({round_ = round_.next(), format_, std::move(work)});
     for (std::size_t next = steps_.size() - 1;;) {
       const std::optional<std::string> result = attempt(steps_[next]);
       if (!result.has_value()) {
@@ -58,6 +59,7 @@ class EntryDriver : public SqliteDriver {
     apply([bytes](Sqlite& db) { return db.apply_stamp(bytes), ""; });
   }
 
+  void upgrade_to(std::uint8_t format) { format_ = format; }
   void next_transaction() {
     commit();
     steps_.clear();
@@ -67,17 +69,19 @@ class EntryDriver : public SqliteDriver {
     commit();
     steps_.clear();
     reopen();
-    sql().set_format(9);
+    sql().set_format(format_);
     begin();
   }
 
  private:
   struct Step {
     RoundNum round;
+    std::uint8_t format;
     SqlWork work;
   };
 
   std::optional<std::string> attempt(const Step& step) {
+    sql().set_format(step.format);
     sql().begin_entry(step.round, false);
     std::string result;
     try {
@@ -90,6 +94,7 @@ class EntryDriver : public SqliteDriver {
 
   std::vector<Step> steps_;  // Of the open transaction.
   RoundNum round_;
+  std::uint8_t format_;
 };
 
 }  // namespace synod::testing

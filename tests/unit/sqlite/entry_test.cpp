@@ -149,7 +149,9 @@ TEST(SqliteEntry, RowIdsAndCountsAreThoseOfTheEntry) {
   EXPECT_EQ(own.value_after({"INSERT INTO t VALUES(1), (2)", "INSERT INTO t VALUES(3)", counts}),
             "313");
   EXPECT_EQ(own.run("INSERT INTO f VALUES('some words')"), "");
-  EXPECT_EQ(own.value_after({"SAVEPOINT s", "RELEASE s", counts}), "000");
+  EXPECT_EQ(own.value_after({"SAVEPOINT s", "RELEASE s", "SELECT changes() || total_changes()"}),
+            "00");
+  EXPECT_EQ(own.value_after({"INSERT INTO t SELECT 1 WHERE 0", counts}), "000");
   EXPECT_EQ(own.run("INSERT INTO t VALUES(4)"), "");
   const auto through_handle = [](Sqlite& db) {
     return std::to_string(sqlite3_last_insert_rowid(db.handle()) + sqlite3_changes(db.handle()));
@@ -321,8 +323,8 @@ TEST(SqliteEntry, TriggersRecurseOnlyInTheEntryThatAsksForIt) {
 TEST(SqliteEntry, PragmasOfDumpsAndChecksSayWhatToDoInstead) {
   EntryDriver own("CREATE TABLE t(a)");
   EXPECT_THAT(own.run("PRAGMA writable_schema = ON"), HasSubstr("synod-sqlite found"));
-  EXPECT_THAT(own.run("PRAGMA integrity_check"), HasSubstr("sqlite3 -readonly"));
-  EXPECT_THAT(own.run("PRAGMA quick_check"), HasSubstr("sqlite3 -readonly"));
+  EXPECT_THAT(own.run("PRAGMA integrity_check"), HasSubstr("as a query"));
+  EXPECT_THAT(own.run("PRAGMA quick_check"), HasSubstr("as a query"));
 }
 
 TEST(SqliteEntry, TransactionsAndSavepointsEndWithinTheirEntry) {
@@ -381,8 +383,7 @@ TEST(SqliteEntry, AnEmptiedDatabaseShrinksAndSoDoesOneAfterVacuum) {
 TEST(SqliteEntry, WhatStaysRefusedSaysWhatToWrite) {
   EntryDriver own("");
   for (const auto& [script, advice] : std::vector<std::pair<std::string, std::string>>{
-           {"CREATE TEMP TABLE t(a)", "create an ordinary one"},
-           {"PRAGMA journal_mode = WAL", "leave it out"},
+           {"PRAGMA wal_checkpoint", "leave it out"},
            {"ATTACH ':memory:' AS other", "move its tables"},
            {"PRAGMA synod_steps_max = 50000", "at least 10000000"},
            {"VACUUM INTO 'other'", "synod-sqlite export"}}) {

@@ -193,12 +193,9 @@ TEST(SqliteTable, ExpensiveQueriesAreRefused) {
            {"SELECT printf('%.*c', 2000000000, 'x')", SQLITE_TOOBIG},
            {"SELECT format('%d%%%-5.2000000000c', 1, 'x')", SQLITE_TOOBIG},
            {"SELECT instr(hex(zeroblob(500000)), hex(zeroblob(250000)) || 1)", SQLITE_TOOBIG},
-           {"SELECT hex(zeroblob(50000)) LIKE '%' || hex(zeroblob(200)) || 1", SQLITE_ERROR},
-           {"SELECT 1" + repeated(999, ", randomblob(1e5)"), SQLITE_ERROR},
-           {"SELECT 1" + repeated(300, " + 1"), SQLITE_ERROR},
-           {"SELECT 1" + repeated(60, " UNION SELECT 1"), SQLITE_ERROR},
-           {"SELECT 1" + repeated(70'000, " "), SQLITE_TOOBIG},
-           {"SELECT 1 FROM t WHERE a IN (1" + repeated(20'000, ",1") + ")", SQLITE_TOOBIG},
+           {"SELECT printf('%s%s', hex(zeroblob(40000)), hex(zeroblob(40000)))", SQLITE_TOOBIG},
+           {"SELECT 1" + repeated(999, ", randomblob(1e5)"), SQLITE_TOOBIG},
+           {"SELECT 1 FROM t WHERE a IN (1" + repeated(400'000, ",1") + ")", SQLITE_TOOBIG},
            {doubling_query(25), SQLITE_TOOBIG},
            {doubling_query(5), SQLITE_OK}}) {
     EXPECT_EQ(code_of([&] { std::ignore = view->table(pair.first); }), pair.second)
@@ -208,13 +205,27 @@ TEST(SqliteTable, ExpensiveQueriesAreRefused) {
   EXPECT_EQ(view->table("SELECT zeroblob(200000)", {.value_bytes_max = 1 << 20}).rows.size(), 1U);
   EXPECT_EQ(view->first<std::string>("SELECT printf('%d%.*c', 2000000000, 2, 'x')"),
             "2000000000xx");
-  EXPECT_EQ(view->first<int>("SELECT 1" + repeated(300, " + 1")), 301);
+  EXPECT_EQ(view->first<int>("SELECT length(printf('%200000d', 1))"), 200'000);
+}
+
+TEST(SqliteTable, OrdinaryQueriesHaveOnlySqlitesOwnLimits) {
+  SqliteDriver own = sqlite_with("CREATE TABLE t(a); INSERT INTO t VALUES(1)");
+  own.commit();
+  const auto view = own.sql_view();
+  for (const std::string& sql : std::vector<std::string>{
+           "SELECT hex(zeroblob(200)) NOT LIKE '%' || hex(zeroblob(200)) || 1",
+           "SELECT 1" + repeated(1999, ", 1"), "SELECT 1" + repeated(300, " * 1"),
+           "SELECT 1" + repeated(499, " UNION SELECT 1"), "SELECT 1" + repeated(70'000, " "),
+           "SELECT 1 FROM t WHERE a IN (1" + repeated(20'000, ",1") + ")"}) {
+    EXPECT_EQ(view->table(sql, {.time_max = std::chrono::hours(1)}).rows.at(0).at(0),
+              SqlValue(std::int64_t{1}));
+  }
 }
 
 TEST(SqliteTable, TheLimitsDoNotApplyToTheSchema) {
   SqliteDriver own = sqlite_with("");
   std::ignore = own.sql_view();  // The next view gets this connection, with its old schema.
-  own.sql().execute("CREATE TABLE t(a CHECK (a" + repeated(300, " + 1") + "))");
+  own.sql().execute("CREATE TABLE t(a CHECK (a != '" + repeated(200'000, "x") + "'))");
   own.commit();
   EXPECT_THAT(own.sql_view()->table("SELECT * FROM t").columns, ElementsAre("a"));
 }

@@ -60,6 +60,16 @@ SqlCommand vacuum_in(std::string_view rest) {
   return {CommandKind::kVacuum};
 }
 
+SqlCommand create_in(std::string_view rest) {
+  if (!skip_word(rest, "temp")) skip_word(rest, "temporary");
+  if (!skip_word(rest, "table")) return {CommandKind::kOther};
+  const bool is_optional = skip_word(rest, "if") && skip_word(rest, "not");
+  if (is_optional) skip_word(rest, "exists");
+  const std::string name = take_qualified_name(rest);
+  if (!skip_word(rest, "as")) return {CommandKind::kOther};
+  return {CommandKind::kCreateTableAs, std::string(rest), is_optional ? name : ""};
+}
+
 }  // namespace
 
 bool is_sql_switch(std::string_view pragma) {
@@ -70,6 +80,8 @@ CommandKind kind_of_pragma(std::string_view name, bool has_value) {
   if (is_word(name, "optimize")) return CommandKind::kOptimize;
   if (is_word(name, "incremental_vacuum")) return CommandKind::kVacuum;
   if (has_value && is_word(name, "foreign_keys")) return CommandKind::kForeignKeys;
+  if (has_value && is_word(name, "synod_bytes_max")) return CommandKind::kBytesMax;
+  if (has_value && is_word(name, "synod_counters")) return CommandKind::kCounters;
   return has_value && is_word(name, "synod_steps_max") ? CommandKind::kStepsMax
                                                        : CommandKind::kOther;
 }
@@ -90,6 +102,7 @@ SqlCommand command_in(std::string_view sql) {
   }
   if (is_word(first, "vacuum")) return vacuum_in(sql);
   if (is_word(first, "analyze")) return {CommandKind::kAnalyze};
+  if (is_word(first, "create")) return create_in(sql);
   if (is_word(first, "alter")) return {CommandKind::kAlterTable};
   if (!is_word(first, "drop") || !skip_word(sql, "table")) return {CommandKind::kOther};
   if (skip_word(sql, "if")) skip_word(sql, "exists");

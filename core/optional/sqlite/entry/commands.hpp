@@ -15,7 +15,8 @@ struct SqlCommand {
     kRows,  // Reads or changes rows. Only these stay prepared.
     kOther,
     kAlterTable,
-    kDropTable,  // The argument is its name.
+    kDropTable,      // The argument is its name.
+    kCreateTableAs,  // The argument is its query.
     kAnalyze,
     // SQLite does nothing for those that follow.
     kBegin,
@@ -28,10 +29,14 @@ struct SqlCommand {
     kStepsMax,
     kVacuum,
     kOptimize,
+    // These pragmas need format 10. The argument is their value.
+    kBytesMax,
+    kCounters,
   };
 
   Kind kind = Kind::kOther;
   std::string argument = {};
+  std::string unless_exists = {};  // For kCreateTableAs: the name after IF NOT EXISTS.
 };
 
 // Requires: SQLite has compiled the statement. Throws SqlError for one that cannot run.

@@ -64,11 +64,10 @@ void SqlEntry::begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts) {
   }
   guarded([&] {
     load_stamp();
-    forget_changes();
+    counters_.begin(/*requires_insert=*/has_limits());
+    if (has_limits()) rows_.begin(is_migration ? 0 : kSqlBytesMax);
     if (now_.ban) writer_.run_own("PRAGMA query_only = ON");
   });
-  sqlite3_set_last_insert_rowid(writer_.handle(), 0);
-  now_.changes_before = sqlite3_total_changes64(writer_.handle());
   verdicts_ = &verdicts;
 }
 
@@ -80,14 +79,32 @@ bool SqlEntry::end() {
   return !must_repeat;
 }
 
-void SqlEntry::finish() {
+std::optional<SqlVerdict> SqlEntry::verdict_at_end() {
+  // The state has written through the handle, and not checked the result.
+  if (rows_.has_objection()) {
+    const SqlError error = rows_.take_objection();
+    return SqlVerdict{0, error.code(), error.what()};
+  }
   const std::optional<std::uint64_t> unended = savepoints_.undo_open_ones();
-  if (now_.ban) return;
+  if (now_.ban) return std::nullopt;
   // A transaction in which a statement has failed was probably given up.
-  if (unended && !now_.has_failed) return condemn({*unended, SQLITE_AUTH, kUnendedTransaction});
+  if (unended && !now_.has_failed) return SqlVerdict{*unended, SQLITE_AUTH, kUnendedTransaction};
   if (const std::optional<std::uint64_t> culprit = keys_.culprit()) {
-    return condemn({*culprit, SQLITE_CONSTRAINT_FOREIGNKEY,
-                    absl::StrCat(kViolatedKey, " at the end of the entry", keys_.advice())});
+    return SqlVerdict{
+        *culprit, SQLITE_CONSTRAINT_FOREIGNKEY,
+        absl::StrCat(kViolatedKey, " at the end of the entry", keys_.advice(has_limits()))};
+  }
+  std::string objection = now_.temporary_by ? temporaries_.objection() : "";
+  if (objection.empty()) return std::nullopt;
+  return SqlVerdict{*now_.temporary_by, SQLITE_AUTH, std::move(objection)};
+}
+
+void SqlEntry::finish() {
+  if (std::optional<SqlVerdict> verdict = verdict_at_end()) return condemn(*std::move(verdict));
+  if (now_.ban) return;
+  if (now_.temporary_by) {
+    keys_.enforce(false);
+    temporaries_.drop();
   }
   if (now_.has_deferred_all_keys) writer_.run_own("PRAGMA defer_foreign_keys = OFF");
   if (now_.has_analyzed) tidy_statistics();
@@ -115,6 +132,8 @@ void SqlEntry::leave() {
   if (now_.ban && now_.has_deferred_all_keys) writer_.force("PRAGMA defer_foreign_keys = OFF");
   if (now_.has_switched) writer_.force(switches_as_configured_.c_str());
   keys_.reset();
+  if (has_limits()) rows_.end();
+  if (now_.has_changed_schema) rows_.forget_virtual_tables();
 }
 
 void SqlEntry::after_roll_back() {
@@ -123,6 +142,7 @@ void SqlEntry::after_roll_back() {
   has_loaded_stamp_ = false;
   if (!std::exchange(has_changed_schema_, false)) return;
   schema_.reset();
+  rows_.forget_virtual_tables();
   used_by_schema_.clear();
   reload_schema();
 }
@@ -134,21 +154,16 @@ void SqlEntry::reload_schema() {
   writer_.force("PRAGMA writable_schema = RESET");
 }
 
-void SqlEntry::forget_changes() {
-  if (sqlite3_changes64(writer_.handle()) != 0) writer_.run_own("DELETE FROM synod_head WHERE 0");
-}
-
 // These tables differ between nodes, and only some builds of SQLite have the last.
 void SqlEntry::tidy_statistics() {
   now_.has_analyzed = false;
   if (!first_number(writer_, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_stat1'")) return;
-  const std::int64_t changes = total_changes();
-  writer_.run_own(
-      "DELETE FROM sqlite_stat1 WHERE tbl = 'synod_head' OR "
-      "tbl IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')");
-  writer_.run_own("DROP TABLE IF EXISTS sqlite_stat4");
-  now_.changes_before += total_changes() - changes;
-  forget_changes();
+  counters_.leave_out([this] {
+    writer_.run_own(
+        "DELETE FROM sqlite_stat1 WHERE tbl = 'synod_head' OR "
+        "tbl IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')");
+    writer_.run_own("DROP TABLE IF EXISTS sqlite_stat4");
+  });
 }
 
 // --- Time and chance.
@@ -180,10 +195,6 @@ bool SqlEntry::draw(std::span<std::byte> bytes) {
   return true;
 }
 
-std::int64_t SqlEntry::total_changes() const {
-  return sqlite3_total_changes64(writer_.handle()) - now_.changes_before;
-}
-
 bool SqlEntry::is_used_by_schema(const std::string& function) {
   if (const auto known = used_by_schema_.find(function); known != used_by_schema_.end()) {
     return known->second;
@@ -205,6 +216,7 @@ std::uint64_t SqlEntry::begin_statement(sqlite3_stmt* statement, bool is_nested)
   // SQLite would count on from the statement's earlier runs.
   sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, /*resetFlg=*/1);
   if (!is_nested) now_.steps = 0;
+  if (!is_nested) rows_.begin_statement();
   const std::uint64_t number = ++now_.statements;
   const auto earlier = verdicts_->find(now_.round);
   if (earlier == verdicts_->end()) return number;
@@ -227,11 +239,16 @@ bool SqlEntry::run(const SqlCommand& command, std::uint64_t statement) {
   if (command.kind == kForeignKeys) keys_.set_enforced(command.argument, statement);
   if (command.kind == kVacuum) wants_to_shrink_ = true;
   if (command.kind == kStepsMax) now_.steps_max = steps_max_in(command.argument);
+  if (command.kind == kBytesMax) rows_.set_bytes_max(command.argument);
+  if (command.kind == kCounters) counters_.continue_from(command.argument);
   return false;
 }
 
-void SqlEntry::end_write(std::uint64_t statement) {
+void SqlEntry::end_write(const SqlCommand& command, std::uint64_t statement, std::string_view sql) {
   now_.is_analyzing = false;
+  counters_.after_write(sql);
+  if (now_.temporary_by == 0U) now_.temporary_by = statement;
+  if (has_limits() && command.kind == SqlCommand::Kind::kAlterTable) rows_.find_virtual_tables();
   keys_.after_write(statement);
   if (now_.has_analyzed) tidy_statistics();
 }
@@ -241,7 +258,9 @@ void SqlEntry::note(const SqlAction& action) {
     has_changed_schema_ = now_.has_changed_schema = true;
     used_by_schema_.clear();
     if (!is_open()) schema_.reset();
+    if (!is_open()) rows_.forget_virtual_tables();
   }
+  if (makes_temporary(action) && !now_.temporary_by) now_.temporary_by = 0;
   if (action.code == SQLITE_PRAGMA && is_sql_switch(action.first)) now_.has_switched = true;
   if (action.code == SQLITE_ANALYZE) now_.has_analyzed = true;
   if (action.code == SQLITE_PRAGMA && is_word(action.first, "defer_foreign_keys")) {
@@ -251,20 +270,24 @@ void SqlEntry::note(const SqlAction& action) {
 
 void SqlEntry::check_foreign_keys() {
   if (!is_open() || !keys_.culprit()) return;
-  throw SqlError(SQLITE_CONSTRAINT_FOREIGNKEY, absl::StrCat(kViolatedKey, keys_.advice()));
+  throw SqlError(SQLITE_CONSTRAINT_FOREIGNKEY,
+                 absl::StrCat(kViolatedKey, keys_.advice(has_limits())));
 }
 
 // --- Failures.
 
 // ANALYZE ends by itself, and reads tables that differ between nodes.
 bool SqlEntry::has_spent_budget() {
-  if (!is_open() || writer_.is_own() || now_.is_analyzing || now_.steps_max == 0) return false;
+  if (!is_open() || writer_.is_own()) return false;
+  if (rows_.has_objection()) return true;
+  if (now_.is_analyzing || now_.steps_max == 0) return false;
   now_.steps += kStepsPerCount;
   now_.is_over_budget = now_.steps > now_.steps_max;
   return now_.is_over_budget;
 }
 
 bool SqlEntry::is_of_the_data(int code) const {
+  if (code == SQLITE_TOOBIG) return has_limits();
   // AUTOINCREMENT has run out of numbers.
   if (code == SQLITE_FULL) {
     return !has_size_limit_ && writes_without_space() == now_.writes_without_space;
@@ -276,25 +299,40 @@ bool SqlEntry::is_of_the_data(int code) const {
 void SqlEntry::judge(int code, const std::string& message, const SqlSource& source) {
   if (!is_open()) return;
   now_.has_failed = true;
+  if (rows_.has_objection() && !writer_.is_own()) {
+    const SqlError error = rows_.take_objection();
+    condemn({source.statement, error.code(), error.what()});
+    throw SqlError(error);
+  }
   if (code == SQLITE_READONLY && now_.ban) throw SqlError(now_.ban->code, now_.ban->message);
   const bool is_cut_short =
       code == SQLITE_INTERRUPT ? std::exchange(now_.is_over_budget, false) : is_of_the_data(code);
   const bool has_ended = sqlite3_get_autocommit(writer_.handle()) != 0;
   // A clause with ROLLBACK ends the transaction for a constraint.
   if (!is_cut_short && (!has_ended || is_local_sql_error(code))) return;
-  SqlVerdict verdict{source.statement, code, message};
-  if (code == SQLITE_INTERRUPT) {
-    verdict.message = absl::StrCat("the statement took more than ", now_.steps_max,
-                                   " steps: if it does end, run PRAGMA synod_steps_max = N before "
-                                   "it in the same entry");
-  } else if (code == SQLITE_FULL) {
-    verdict.message = "no row id is left for AUTOINCREMENT: lower it in sqlite_sequence";
-  } else if (is_cut_short) {
-    verdict.message += ": an index does not fit its table. Rebuild it, or correct its triggers";
-  }
+  const SqlVerdict verdict{source.statement, code,
+                           is_cut_short ? explanation_of(code, message) : message};
   // Whether SQLite has undone the statement, the transaction or nothing depends on its plan.
   if (has_ended || source.may_write) condemn(verdict);
   throw SqlError(code, verdict.message);
+}
+
+// Requires: the error has cut its statement short.
+std::string SqlEntry::explanation_of(int code, const std::string& message) const {
+  if (code == SQLITE_INTERRUPT) {
+    return absl::StrCat("the statement took more than ", now_.steps_max,
+                        " steps: if it does end, run PRAGMA synod_steps_max = N before it in the "
+                        "same entry");
+  }
+  if (code == SQLITE_FULL)
+    return "no row id is left for AUTOINCREMENT: lower it in sqlite_sequence";
+  if (code != SQLITE_TOOBIG) {
+    return message + ": an index does not fit its table. Rebuild it, or correct its triggers";
+  }
+  if (rows_.bytes_max() == 0) return message;
+  return absl::StrCat(
+      message, ": a value or a row may have ", rows_.bytes_max(),
+      " bytes. For more, run PRAGMA synod_bytes_max = N before it in the same entry");
 }
 
 void SqlEntry::condemn(SqlVerdict verdict) {

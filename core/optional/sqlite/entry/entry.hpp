@@ -12,13 +12,19 @@
 
 #include "sqlite/connection.hpp"
 #include "sqlite/entry/commands.hpp"
+#include "sqlite/entry/counters.hpp"
 #include "sqlite/entry/foreign_keys.hpp"
+#include "sqlite/entry/row_watch.hpp"
 #include "sqlite/entry/savepoints.hpp"
 #include "sqlite/entry/stamps.hpp"
+#include "sqlite/entry/temporaries.hpp"
 
 namespace synod::detail {
 
 inline constexpr std::uint8_t kEntryRulesFormat = 9;
+// It adds the limit on bytes, and all other rules that release 0.3 lacks. Before it, each result
+// and each error's text must stay as in that release, whose nodes may apply the same entries.
+inline constexpr std::uint8_t kEntryLimitsFormat = 10;
 
 // What an earlier attempt has shown: when its entry runs again, this statement throws this error.
 struct SqlVerdict {
@@ -36,6 +42,10 @@ class SqlEntry {
  public:
   SqlEntry(SqlConnection& writer, bool is_simulated);
 
+  // The cluster's. It does not change while an entry is open.
+  void set_format(std::uint8_t format) { format_ = format; }
+  [[nodiscard]] bool has_limits() const { return format_ >= kEntryLimitsFormat; }
+
   // --- Life. Errors become the connection's trouble. `verdicts` lives until end(). ---
   void begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts);
   // As Database::end_entry().
@@ -52,7 +62,9 @@ class SqlEntry {
   [[nodiscard]] std::uint64_t begin_statement(sqlite3_stmt* statement, bool is_nested);
   // Returns whether SQLite must still run it.
   [[nodiscard]] bool run(const SqlCommand& command, std::uint64_t statement);
-  void end_write(std::uint64_t statement);
+  void end_write(const SqlCommand& command, std::uint64_t statement, std::string_view sql);
+  // After a trial of the statement's query, which does not count towards its steps.
+  void forget_steps() { now_.steps = 0; }
   // Throws if the error is one that every node has, but that SQLite does not treat as such.
   void judge(int code, const std::string& message, const SqlSource& source);
   // From the authorizer, and so for any statement. It does not throw.
@@ -62,6 +74,7 @@ class SqlEntry {
     return keys_.refusal_of_cascade(action);
   }
   [[nodiscard]] SqlSavepoints& savepoints() { return savepoints_; }
+  [[nodiscard]] SqlRowWatch& rows() { return rows_; }
   void check_foreign_keys();
   // A statement that is cached would fail only when it runs, and so have a number.
   void count_unprepared() { ++now_.statements; }
@@ -71,7 +84,7 @@ class SqlEntry {
   // These two are empty or false until the log has had a stamp.
   [[nodiscard]] std::optional<std::int64_t> milliseconds() const;
   [[nodiscard]] bool draw(std::span<std::byte> bytes);
-  [[nodiscard]] std::int64_t total_changes() const;
+  [[nodiscard]] const SqlCounters& counters() const { return counters_; }
   // Whether an index or a generated column calls the function. Also true after an error.
   [[nodiscard]] bool is_used_by_schema(const std::string& function);
 
@@ -88,7 +101,8 @@ class SqlEntry {
     std::uint64_t steps_max = 0;  // 0: no limit.
     std::uint64_t steps = 0;      // Of the outermost statement.
     std::uint64_t writes_without_space = 0;
-    std::int64_t changes_before = 0;
+    // The statement that has made the first temporary object; 0 if that is not known.
+    std::optional<std::uint64_t> temporary_by = {};
     std::optional<SqlChance> chance = {};
     std::optional<SqlVerdict> ban = {};  // On all writes.
     bool is_over_budget = false;
@@ -108,18 +122,24 @@ class SqlEntry {
   [[nodiscard]] bool is_of_the_data(int code) const;
   // Asks for a repeat, unless all writes are banned already.
   void condemn(SqlVerdict verdict);
+  // Nothing if the entry may end as it is.
+  [[nodiscard]] std::optional<SqlVerdict> verdict_at_end();
   void finish();
+  [[nodiscard]] std::string explanation_of(int code, const std::string& message) const;
   void tidy_statistics();
-  void forget_changes();
   void reload_schema();
   void leave();
 
   SqlConnection& writer_;
   const bool is_simulated_;
+  std::uint8_t format_ = 0;
   bool has_size_limit_ = false;
   std::string switches_as_configured_;  // Pragmas.
   SqlSavepoints savepoints_{writer_};
   SqlForeignKeys keys_{writer_};
+  SqlCounters counters_{writer_};
+  SqlRowWatch rows_{writer_};
+  SqlTemporaries temporaries_{writer_};
   SqlVerdicts* verdicts_ = nullptr;
   Progress now_;
   std::optional<Schema> schema_;

@@ -32,7 +32,8 @@ void SqlForeignKeys::set_enforced(std::string_view value, std::uint64_t statemen
 }
 
 void SqlForeignKeys::before_drop(const std::string& table) {
-  if (!is_enforced_) return before_alter();
+  has_dropped_after_alter_ = has_altered_;
+  if (!is_enforced_) return count_violations_once();
   std::vector<std::pair<std::string, std::string>> references;
   writer_.scan_own(
       R"(SELECT s.name, k."from" FROM sqlite_schema s, pragma_foreign_key_list(s.name) k
@@ -66,6 +67,11 @@ const char* SqlForeignKeys::refusal_of_cascade(const SqlAction& action) {
 }
 
 void SqlForeignKeys::before_alter() {
+  has_altered_ = true;
+  count_violations_once();
+}
+
+void SqlForeignKeys::count_violations_once() {
   if (is_configured_ && !is_enforced_ && !violations_) violations_ = count_violations();
 }
 
@@ -101,8 +107,15 @@ std::optional<std::uint64_t> SqlForeignKeys::culprit() {
   return std::nullopt;
 }
 
-const char* SqlForeignKeys::advice() const {
+const char* SqlForeignKeys::advice(bool may_name_renames) const {
   if (has_deferred_violation()) return "";
+  if (may_name_renames && has_dropped_after_alter_) {
+    return ": even with the keys off, DROP and ALTER TABLE must leave no new violation. If you "
+           "have "
+           "renamed a table away, the keys of other tables have followed it: run PRAGMA "
+           "legacy_alter_table = ON first, or create the new table under another name, drop the "
+           "old one, and rename the new one";
+  }
   return ": even with the keys off, DROP and ALTER TABLE must leave no new violation. Make the "
          "whole change in one transaction, or drop the child tables first";
 }
@@ -124,6 +137,7 @@ void SqlForeignKeys::end_entry(bool has_deferred_keys) {
 void SqlForeignKeys::reset() {
   enforce(is_configured_);
   turned_off_by_ = violated_by_ = 0;
+  has_altered_ = has_dropped_after_alter_ = false;
   being_dropped_.reset();
   violations_.reset();
 }

@@ -22,6 +22,8 @@ class SqlForeignKeys {
 
   // `value` is that of the pragma.
   void set_enforced(std::string_view value, std::uint64_t statement);
+  // For the library's own statements, until reset().
+  void enforce(bool is_on);
   // Refuses to drop a table if that would change the rows of another one.
   void before_drop(const std::string& table);
   // The same for the actions of a statement that the library does not run, and so cannot look at
@@ -34,7 +36,8 @@ class SqlForeignKeys {
   // Nothing if there is none. After a change of the schema without the keys, it reads all tables.
   [[nodiscard]] std::optional<std::uint64_t> culprit();
   // What to do about it, to follow the error's text. Requires: there is a culprit.
-  [[nodiscard]] const char* advice() const;
+  // `may_name_renames` is false under the rules of format 9, whose texts do not change.
+  [[nodiscard]] const char* advice(bool may_name_renames) const;
   // Requires: there is no culprit.
   void end_entry(bool has_deferred_keys);
   // Back to the configuration. It does not throw.
@@ -43,11 +46,13 @@ class SqlForeignKeys {
  private:
   [[nodiscard]] bool has_deferred_violation() const;
   [[nodiscard]] std::optional<std::int64_t> count_violations();
-  void enforce(bool is_on);
+  void count_violations_once();
 
   SqlConnection& writer_;
   bool is_configured_ = false;
   bool is_enforced_ = false;
+  bool has_altered_ = false;
+  bool has_dropped_after_alter_ = false;
   std::uint64_t turned_off_by_ = 0;
   std::uint64_t violated_by_ = 0;
   std::optional<std::string> being_dropped_;  // As refusal_of_cascade() has seen.

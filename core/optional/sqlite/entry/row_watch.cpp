@@ -1,0 +1,170 @@
+#include "sqlite/entry/row_watch.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include "sqlite/connection.hpp"
+#include "sqlite/errors.hpp"
+#include "sqlite/tables.hpp"
+
+namespace synod::detail {
+namespace {
+
+constexpr std::uint64_t kBytesMaxMin = 1 << 20;
+// SQLite's messages still fit.
+constexpr int kValueLimitAfterObjection = 512;
+// SQLite draws a random row id from 1 to 2^62, so only one in 2^38 is below this. Inserts with
+// smaller ids need no search for the largest one.
+constexpr std::int64_t kRandomRowIdMin = std::int64_t{1} << 24;
+constexpr std::int64_t kRandomRowIdMax = std::int64_t{1} << 62;
+
+// About what it takes in a record.
+std::uint64_t stored_size_of(sqlite3_value* value) {
+  switch (sqlite3_value_type(value)) {
+    case SQLITE_NULL:
+      return 1;
+    case SQLITE_INTEGER:
+      return 2 + std::bit_width(std::uint64_t(sqlite3_value_int64(value))) / 8;
+    case SQLITE_FLOAT:
+      return 9;
+    default:
+      return 2 + sqlite3_value_bytes(value);
+  }
+}
+
+}  // namespace
+
+SqlRowWatch::SqlRowWatch(SqlConnection& writer)
+    : writer_(writer),
+      configured_value_limit_(sqlite3_limit(writer.handle(), SQLITE_LIMIT_LENGTH, -1)) {}
+
+void SqlRowWatch::begin(std::uint64_t bytes_max) {
+  bytes_max_ = bytes_max;
+  limit_values();
+  begin_statement();
+  const auto hook = [](void* self, sqlite3* /*handle*/, int operation, const char* schema,
+                       const char* table, sqlite3_int64 /*old_id*/, sqlite3_int64 row_id) {
+    auto& watch = *static_cast<SqlRowWatch*>(self);
+    if (operation == SQLITE_DELETE || watch.writer_.is_own() || watch.has_objection()) return;
+    watch.writer_.add_trouble(catch_sql_errors(watch.writer_.path(), [&] {
+      watch.on_row(operation, schema, table, row_id);
+      return absl::OkStatus();
+    }));
+  };
+  sqlite3_preupdate_hook(writer_.handle(), hook, this);
+  if (!virtual_tables_) find_virtual_tables();
+}
+
+void SqlRowWatch::end() {
+  sqlite3_preupdate_hook(writer_.handle(), nullptr, nullptr);
+  objection_.reset();
+  bytes_max_ = 0;
+  limit_values();
+}
+
+void SqlRowWatch::begin_statement() {
+  bytes_ = 0;
+  has_largest_row_id_.clear();
+}
+
+void SqlRowWatch::set_bytes_max(const std::string& value) {
+  std::uint64_t bytes = 0;
+  if (!absl::SimpleAtoi(value, &bytes) || (bytes != 0 && bytes < kBytesMaxMin)) {
+    throw SqlError(SQLITE_ERROR, absl::StrCat("synod_bytes_max must be at least ", kBytesMaxMin,
+                                              ", or 0 for no limit"));
+  }
+  bytes_max_ = bytes;
+  limit_values();
+}
+
+void SqlRowWatch::limit_values() {
+  std::uint64_t limit = configured_value_limit_;
+  if (bytes_max_ != 0) limit = std::min(limit, bytes_max_);
+  if (has_objection()) limit = kValueLimitAfterObjection;
+  sqlite3_limit(writer_.handle(), SQLITE_LIMIT_LENGTH, int(limit));
+}
+
+// It keeps the names that it has, because a savepoint may bring them back.
+void SqlRowWatch::find_virtual_tables() {
+  auto names = std::exchange(virtual_tables_, std::nullopt).value_or(Names());
+  writer_.scan_own("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0", {},
+                   [&](const SqlRow& row) { return names.insert(row.get<std::string>(0)), true; });
+  virtual_tables_ = std::move(names);
+}
+
+void SqlRowWatch::count_row_of(sqlite3_stmt* query) {
+  for (int column = 0; column < sqlite3_column_count(query); ++column) {
+    bytes_ += stored_size_of(sqlite3_column_value(query, column));
+  }
+  if (is_over_limit()) throw error_of_limit();
+}
+
+void SqlRowWatch::on_row(int operation, const char* schema, const char* table,
+                         std::int64_t row_id) {
+  if (row_id == INT64_MAX) has_largest_row_id_[absl::StrCat(schema, ".", table)] = true;
+  if (operation == SQLITE_INSERT && row_id >= kRandomRowIdMin && row_id <= kRandomRowIdMax &&
+      has_largest_row_id(schema, table)) {
+    return object(SqlError(
+        SQLITE_AUTH, absl::StrCat(table, " has a row with the id ", INT64_MAX,
+                                  ", after which each node would choose another id at random: "
+                                  "lower that id, or give the new row one below ",
+                                  kRandomRowIdMin)));
+  }
+  if (bytes_max_ == 0 || is_index_of_module(table)) return;
+  const std::uint64_t before =
+      operation == SQLITE_UPDATE ? stored_size_of_row(sqlite3_preupdate_old) : 0;
+  bytes_ += std::max(stored_size_of_row(sqlite3_preupdate_new), before) - before;
+  if (is_over_limit()) object(error_of_limit());
+}
+
+std::uint64_t SqlRowWatch::stored_size_of_row(ReadValue read) {
+  std::uint64_t bytes = 0;
+  for (int column = 0; column < sqlite3_preupdate_count(writer_.handle()); ++column) {
+    sqlite3_value* value = nullptr;
+    const int code = read(writer_.handle(), column, &value);
+    // A generated column that is not stored has no value.
+    if (code == SQLITE_RANGE) continue;
+    if (code != SQLITE_OK) throw SqlError(code, sqlite3_errstr(code));
+    bytes += stored_size_of(value);
+  }
+  return bytes;
+}
+
+// What a module writes into its index depends on where this node's transactions have ended.
+bool SqlRowWatch::is_index_of_module(std::string_view table) const {
+  const std::size_t mark = table.rfind('_');
+  return mark != std::string_view::npos && table.substr(mark) != "_content" && virtual_tables_ &&
+         virtual_tables_->contains(table.substr(0, mark));
+}
+
+bool SqlRowWatch::has_largest_row_id(const char* schema, const char* table) {
+  const auto [known, is_new] = has_largest_row_id_.try_emplace(absl::StrCat(schema, ".", table));
+  if (!is_new) return known->second;
+  const std::string search = absl::StrCat("SELECT 1 FROM ", schema, ".", quoted_name(table),
+                                          " WHERE _rowid_ = ", INT64_MAX);
+  return known->second = first_number(writer_, search).has_value();
+}
+
+SqlError SqlRowWatch::error_of_limit() const {
+  return {SQLITE_TOOBIG,
+          absl::StrCat("the statement adds more than ", bytes_max_,
+                       " bytes: if that is meant, and all disks have room, run PRAGMA "
+                       "synod_bytes_max = N before it in the same entry")};
+}
+
+void SqlRowWatch::object(const SqlError& error) {
+  objection_ = error;
+  limit_values();
+}
+
+SqlError SqlRowWatch::take_objection() {
+  SqlError error = *std::exchange(objection_, std::nullopt);
+  limit_values();
+  return error;
+}
+
+}  // namespace synod::detail
