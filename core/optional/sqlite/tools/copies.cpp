@@ -13,18 +13,38 @@
 #include "sqlite/checks/vfs.hpp"
 
 namespace synod::sqlite_tool {
+namespace {
+
+// Whether the file is in WAL mode, but has no log, because no program has it open. A reader would
+// create the log and its index, and only a writer can remove them.
+bool is_idle_without_log(const std::string& path) {
+  constexpr std::size_t kReadVersionOffset = 19;
+  std::array<std::byte, detail::kSqliteHeaderBytes> header = {};
+  return std::filesystem::is_regular_file(path) && ::access(path.c_str(), R_OK) == 0 &&
+         database::File(path, O_RDONLY).read(0, header) == header.size() &&
+         header[kReadVersionOffset] == std::byte{2} && !database::exists(path + "-wal") &&
+         !database::exists(path + "-journal");
+}
+
+}  // namespace
 
 PlainConnection::PlainConnection(std::string path, Use use) : path_(std::move(path)) {
   if (!database::exists(path_)) database::refuse_call(path_ + " does not exist");
   // This comes first, because a running node may replace both files meanwhile.
   std::unique_ptr<detail::VersionFile> versions =
       use == Use::kReadChecked ? detail::VersionFile::find(database::resolved(path_)) : nullptr;
-  sqlite3* opened = nullptr;
   // An absolute path, because SQLite gives other names a meaning.
-  const int code =
-      sqlite3_open_v2(database::resolved(path_).c_str(), &opened,
-                      use == Use::kWrite ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY,
-                      use == Use::kReadChecked ? detail::checking_vfs() : nullptr);
+  std::string name = database::resolved(path_);
+  int flags = use == Use::kWrite ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY;
+  if (use == Use::kReadForeign && is_idle_without_log(name)) {
+    unlocked_at_ = std::filesystem::last_write_time(name);
+    name = "file:" + absl::StrReplaceAll(name, {{"%", "%25"}, {"?", "%3f"}, {"#", "%23"}}) +
+           "?immutable=1";
+    flags |= SQLITE_OPEN_URI;
+  }
+  sqlite3* opened = nullptr;
+  const int code = sqlite3_open_v2(name.c_str(), &opened, flags,
+                                   use == Use::kReadChecked ? detail::checking_vfs() : nullptr);
   handle_.reset(opened);
   check(code);
   if (use == Use::kReadChecked) detail::report_damage_to(opened, &damage_);
@@ -48,8 +68,18 @@ void PlainConnection::compare_with(std::unique_ptr<detail::VersionFile> found) {
   check(sqlite3_db_release_memory(handle_.get()));
 }
 
+void PlainConnection::require_unchanged() const {
+  if (!unlocked_at_) return;
+  const std::string path = database::resolved(path_);
+  if (!database::exists(path + "-wal") && std::filesystem::last_write_time(path) == *unlocked_at_) {
+    return;
+  }
+  database::refuse_call("a program has opened " + path_ + " while it was read: repeat the command");
+}
+
 void PlainConnection::check(int code) const {
   database::require(damage_.status());
+  require_unchanged();
   if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) return;
   std::string text = path_ + ": " + sqlite3_errmsg(handle_.get());
   if (sqlite3_db_readonly(handle_.get(), "main") != 0 &&
@@ -79,12 +109,38 @@ void PlainConnection::run(const std::string& sql) {
 }
 
 std::string PlainConnection::first(const std::string& sql) {
+  const std::vector<std::vector<std::string>> all = rows(sql);
+  return all.empty() ? "" : all.front().front();
+}
+
+std::vector<std::vector<std::string>> PlainConnection::rows(const std::string& sql) {
   sqlite3_stmt* prepared = nullptr;
   check(sqlite3_prepare_v2(handle_.get(), sql.c_str(), -1, &prepared, nullptr));
   const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> statement(prepared, sqlite3_finalize);
-  check(sqlite3_step(prepared));
-  const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(prepared, 0));
-  return bytes == nullptr ? "" : std::string(bytes, sqlite3_column_bytes(prepared, 0));
+  std::vector<std::vector<std::string>> all;
+  int code = SQLITE_OK;
+  while ((code = sqlite3_step(prepared)) == SQLITE_ROW) {
+    std::vector<std::string>& row = all.emplace_back(sqlite3_column_count(prepared));
+    for (int column = 0; column < std::ssize(row); ++column) {
+      // A file may keep its texts in UTF-16.
+      const void* const value = sqlite3_column_type(prepared, column) == SQLITE_BLOB
+                                    ? sqlite3_column_blob(prepared, column)
+                                    : sqlite3_column_text(prepared, column);
+      const auto* const bytes = static_cast<const char*>(value);
+      if (bytes != nullptr) row[column].assign(bytes, sqlite3_column_bytes(prepared, column));
+    }
+  }
+  check(code);
+  return all;
+}
+
+std::string PlainConnection::complaint_about(const std::string& sql) {
+  sqlite3_stmt* prepared = nullptr;
+  const int code = sqlite3_prepare_v2(handle_.get(), sql.c_str(), -1, &prepared, nullptr);
+  if (code == SQLITE_ERROR) return sqlite3_errmsg(handle_.get());
+  check(code);
+  sqlite3_finalize(prepared);
+  return {};
 }
 
 // VACUUM in place may change hidden row ids, but VACUUM INTO keeps them.
@@ -110,6 +166,7 @@ bool PlainConnection::copy_to(const std::string& target, bool is_for_node) {
                           error.starts_with("no such function") ||
                           error.starts_with("unknown function");
   lacks_code ? copy_pages_to(target) : check(code);
+  require_unchanged();
   return !lacks_code;
 }
 

@@ -4,8 +4,11 @@
 #include <sqlite3.h>
 
 #include <cstddef>
+#include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "database/damage.hpp"
 #include "sqlite/checks/version_file.hpp"
@@ -15,7 +18,12 @@ namespace synod::sqlite_tool {
 // A connection without the guards of a node.
 class PlainConnection {
  public:
-  enum class Use { kRead, kReadChecked, kWrite };
+  enum class Use {
+    kReadForeign,  // A file of another program, beside which nothing may be left.
+    kRead,
+    kReadChecked,
+    kWrite,
+  };
 
   PlainConnection(std::string path, Use use);
 
@@ -24,6 +32,10 @@ class PlainConnection {
   void run(const std::string& sql);
   // The first value of the result, as bytes; empty if there is none.
   [[nodiscard]] std::string first(const std::string& sql);
+  // All values of the result, likewise.
+  [[nodiscard]] std::vector<std::vector<std::string>> rows(const std::string& sql);
+  // Why SQLite cannot prepare the statement; empty if it can.
+  [[nodiscard]] std::string complaint_about(const std::string& sql);
   // One commit, laid out for a node or for plain SQLite. The pages of the result have wrong
   // trailers, until write_trailers(). Returns false if the copy keeps this file's layout, because
   // only the program that owns the data could build its indexes anew.
@@ -34,8 +46,11 @@ class PlainConnection {
   // Makes reads find the lost writes that a node would find.
   void compare_with(std::unique_ptr<detail::VersionFile> found);
   void copy_pages_to(const std::string& target);
+  void require_unchanged() const;
 
   std::string path_;
+  // When the file was last written, if this connection takes no locks.
+  std::optional<std::filesystem::file_time_type> unlocked_at_;
   database::Damage damage_;
   std::unique_ptr<sqlite3, int (*)(sqlite3*)> handle_{nullptr, sqlite3_close};
 };

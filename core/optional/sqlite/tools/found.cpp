@@ -16,6 +16,7 @@
 #include "sqlite/pages.hpp"
 #include "sqlite/tables.hpp"
 #include "sqlite/tools/copies.hpp"
+#include "sqlite/tools/schema_warnings.hpp"
 #include "sqlite/tools/verbs.hpp"
 #include "tools/journal/new_journal.hpp"
 
@@ -80,32 +81,25 @@ void save_snapshot(const std::string& path, SnapshotStream stream) {
 }
 
 // Returns warnings.
-std::vector<std::string> prepare_copy(const std::string& file, const std::string& target) {
-  std::vector<std::string> warnings;
+std::vector<std::string> prepare_copy(const std::string& file, const std::string& target,
+                                      const std::string& extension) {
   PlainConnection copy(target, PlainConnection::Use::kWrite);
+  copy.load(extension);
   if (!copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head' COLLATE NOCASE").empty()) {
     database::refuse_call(file + " has a table synod_head. If it is a node's, export it first");
   }
+  std::vector<std::string> warnings = warnings_about_schema(copy);
   copy.run(detail::kCreateHeadTable);
-  const std::string zoned = copy.first(
-      "SELECT group_concat(name, ', ') FROM sqlite_schema WHERE type IN ('table', 'trigger') "
-      "AND (sql LIKE '%''localtime''%' OR sql LIKE '%''utc''%')");
-  if (!zoned.empty()) {
-    warnings.push_back(
-        "a write fails if it needs 'localtime' or 'utc', which differ between nodes. Write an "
-        "offset such as '+2 hours' in: " +
-        zoned);
-  }
   return warnings;
 }
 
 // Returns warnings.
 std::vector<std::string> copy_for_nodes(const std::string& file, const std::string& target,
                                         const std::string& extension) {
-  PlainConnection source(file, PlainConnection::Use::kRead);
+  PlainConnection source(file, PlainConnection::Use::kReadForeign);
   source.load(extension);
   const bool is_laid_out_anew = source.copy_to(target, /*is_for_node=*/true);
-  std::vector<std::string> warnings = prepare_copy(file, target);
+  std::vector<std::string> warnings = prepare_copy(file, target, extension);
   if (write_trailers(target, /*has_checksums=*/true)) return warnings;
   warnings.push_back(file +
                      (is_laid_out_anew
