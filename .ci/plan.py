@@ -135,6 +135,7 @@ PIECES = {
     "judge": Group("judge kills", "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
                                   " core/optional/sqlite core/optional/groups/recovery"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
+                            " core/optional/sqlite/entry core/optional/sqlite/functions core/optional/sqlite/guard.cpp"
                             f" {headers('message version')} tests/released/mixed_*.py"),
     "paxos": Group("paxos", "core/src/protocol/paxos core/src/protocol/proposer/promise_joiner.?pp tests/paxos"
                             " core/src/protocol/shared/electorate.?pp core/src/protocol/shared/turnout.hpp"),

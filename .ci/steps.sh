@@ -96,7 +96,7 @@ step_kills() { run_ctest build/dev -R '(ledger|shards)_crash_test.LongStrikes'; 
 step_judge() { tests/judge/run --prefix build/released-prefix --minutes 5 || [ $? -eq 77 ]; }
 
 # Nodes of a release and of today in one cluster. It builds the releases.
-step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test; }
+step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test mixed_sql_test; }
 
 step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }

@@ -3,6 +3,6 @@ if(NOT TARGET synod::sqlite OR NOT TARGET synod::membership)
 endif()
 
 synod_add_executable(synod-sql
-  SOURCES main.cpp shell.cpp words.cpp
+  SOURCES counters.cpp main.cpp shell.cpp splitter.cpp statement.cpp
   DEPENDS examples_common synod::config synod::membership synod::sqlite SQLite::SQLite3 absl::strings)
 add_dependencies(synod-sql synod-sqlite)  # `run` needs both.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <initializer_list>
 #include <iostream>
 #include <map>
 #include <optional>
@@ -19,37 +20,46 @@
 
 #include "common/exit_status.hpp"
 #include "common/prompt.hpp"
+#include "sql/counters.hpp"
 #include "sql/service.hpp"
-#include "sql/words.hpp"
+#include "sql/splitter.hpp"
+#include "sql/statement.hpp"
 
 namespace sql {
 namespace {
 
-using namespace std::string_view_literals;
 using Answer = absl::StatusOr<synod::SqlOutcome>;
-using Statements = std::vector<synod::SqlStatement>;
+using Statements = std::vector<Statement>;
 
 constexpr int kNoAnswer = 3;
 constexpr std::size_t kPartBytes = 256 << 10;
-constexpr std::string_view kKeys = "foreign_keys";
-constexpr std::string_view kDeferral = "defer_foreign_keys";
-// It overflows unless the entry has made a row id. Not each INSERT does.
-constexpr const char* kRequireRowId =
-    "SELECT 1 WHERE abs(-9223372036854775807 - (last_insert_rowid() = 0)) < 0";
-constexpr const char* kOnlyOwnChanges =
-    "last_insert_rowid() and changes() see only their own transaction: put BEGIN "
-    "before the statement that they ask about, or use RETURNING";
+constexpr std::size_t kStatementBytesMax = 64 << 20;
+constexpr std::size_t kComplaintBytesMax = 1000;
+constexpr const char* kKeys = "foreign_keys";
+constexpr const char* kDeferral = "defer_foreign_keys";
+constexpr const char* kMoveLargeValuesIn =
+    "For larger values, use `synod-sqlite found` with a file that sqlite3 has loaded";
 
-// The name of the pragma, if the statement sets one that outlasts it in SQLite.
-std::string_view setting_in(const std::string& statement) {
-  const std::string words = words_of(statement);
-  const bool has_value = statement.find_first_of("=(") != std::string::npos;
-  if (!words.starts_with("pragma ") || !has_value) return {};
-  for (const std::string_view name :
-       {kKeys, kDeferral, "legacy_alter_table"sv, "recursive_triggers"sv, "synod_steps_max"sv}) {
-    if (words.find(' ' + std::string(name) + ' ') != std::string::npos) return name;
+bool is_pragma_among(const Statement& statement, std::initializer_list<std::string_view> names) {
+  return statement.kind == Statement::Kind::kPragma &&
+         std::ranges::count(names, statement.name) > 0;
+}
+
+// Whether it sets or reads what lasts for a session in SQLite, but only for an entry here.
+bool concerns_setting(const Statement& statement) {
+  return is_pragma_among(statement, {kKeys, kDeferral, "legacy_alter_table", "recursive_triggers",
+                                     "synod_bytes_max", "synod_steps_max"});
+}
+
+bool only_reads(const Statement& statement) {
+  if (statement.kind != Statement::Kind::kPragma) return statement.kind == Statement::Kind::kQuery;
+  if (!statement.has_value) {
+    return !concerns_setting(statement) &&
+           !is_pragma_among(statement, {"incremental_vacuum", "optimize"});
   }
-  return {};
+  return is_pragma_among(statement, {"foreign_key_check", "foreign_key_list", "index_info",
+                                     "index_list", "index_xinfo", "integrity_check", "quick_check",
+                                     "table_info", "table_list", "table_xinfo"});
 }
 
 struct Transaction {
@@ -86,13 +96,9 @@ std::string excerpt_of(const std::string& statement) {
   return std::string(absl::StripAsciiWhitespace(statement).substr(0, 200));
 }
 
-// The statement that has failed is the first without a result.
-void explain(synod::SqlOutcome& outcome, const Statements& statements) {
-  if (outcome.results.size() >= statements.size()) return;
-  const std::string& failed = statements[outcome.results.size()].sql;
-  if (failed == kRequireRowId)
-    outcome.error = std::string("this transaction has inserted no row. ") + kOnlyOwnChanges;
-  if (words_of(failed).starts_with("pragma ")) outcome.error += ". In: " + excerpt_of(failed);
+// The errors of pragmas do not name them.
+void name_if_pragma(const Statement& failed, synod::SqlOutcome& outcome) {
+  if (failed.kind == Statement::Kind::kPragma) outcome.error += ". In: " + excerpt_of(failed.text);
 }
 
 class Shell {
@@ -101,16 +107,13 @@ class Shell {
       : client_(io_, std::move(options)), in_parts_(in_parts) {}
 
   int run() {
-    std::string text;
-    while (status_ != kNoAnswer) {
-      const std::optional<std::string> line = examples::read_line(text.empty() ? "sql> " : "...> ");
+    while (reads_on()) {
+      const std::optional<std::string> line =
+          examples::read_line(splitter_.rest().empty() ? "sql> " : "...> ");
       if (!line.has_value()) break;
-      if (line->size() > examples::kLineBytesMax) complain(kNoAnswer, "a line is too long");
-      const std::size_t seen = text.size();
-      text += *line + '\n';
-      take_complete_statements(text, seen);
+      take_line(*line);
     }
-    if (status_ != kNoAnswer) take(text);
+    if (reads_on()) take_rest();
     if (transaction_) complain(examples::kFailed, "the last transaction has no COMMIT");
     if (transaction_ && transaction_->parts == Transaction::Parts::kSomeHaveRun) {
       complain(examples::kFailed, "its earlier parts stay");
@@ -128,64 +131,96 @@ class Shell {
     return *std::move(result);
   }
 
+  [[nodiscard]] bool reads_on() const { return status_ != kNoAnswer && !has_quit_; }
+
   void complain(int status, std::string_view text) {
-    std::cerr << "error: " + synod::printable_text(text) + '\n';
+    std::cerr << "error: " + synod::printable_text(text.substr(0, kComplaintBytesMax)) + '\n';
     status_ = std::max(status_, status);
   }
 
-  // None ends before `from`.
-  void take_complete_statements(std::string& text, std::size_t from) {
-    while (status_ != kNoAnswer && (from = text.find(';', from)) != std::string::npos) {
-      const std::string statement = text.substr(0, ++from);
-      if (sqlite3_complete(statement.c_str()) == 0) continue;
-      take(statement);
-      text.erase(0, std::exchange(from, 0));
+  void take_line(const std::string& line) {
+    if (line.size() > examples::kLineBytesMax || splitter_.rest().size() > kStatementBytesMax) {
+      return complain(kNoAnswer,
+                      std::string("a line or a statement is too long. ") + kMoveLargeValuesIn);
     }
-    if (text.find_first_not_of(" \t\n") == std::string::npos) text.clear();
+    for (std::string& text : splitter_.add_line(line)) {
+      if (!reads_on()) return;
+      text.starts_with('.') ? take_dot_command(text) : take(parser_.parse(std::move(text)));
+    }
   }
 
-  void take(const std::string& statement) {
-    const std::string words = words_of(statement);
-    if (words.empty()) return;
-    if (!transaction_ && words.starts_with("savepoint "))
+  // The last statement needs no semicolon.
+  void take_rest() {
+    if (const std::optional<std::size_t> line = splitter_.line_of_open_quote()) {
+      complain(examples::kFailed,
+               "the quote in line " + std::to_string(*line) +
+                   " is not closed, in: " + excerpt_of(std::string(splitter_.rest())));
+    } else if (!splitter_.rest().empty()) {
+      take(parser_.parse(std::string(splitter_.rest())));
+    }
+  }
+
+  void take_dot_command(const std::string& line) {
+    const std::string name = line.substr(0, line.find_first_of(" \t\r;"));
+    has_quit_ = name == ".quit" || name == ".exit" || name == ".q";
+    if (has_quit_) return;
+    complain(examples::kFailed,
+             "this shell has no dot commands: use SQL, or run `sqlite3 -readonly` on a node's "
+             "file. In: " +
+                 excerpt_of(line));
+  }
+
+  void take(const Statement& statement) {
+    using enum Statement::Kind;
+    if (!transaction_ && statement.kind == kSavepoint)
       transaction_ = Transaction{.has_begin = false};
-    if (transaction_) return take_in_transaction(statement, words);
-    if (words.starts_with("begin ")) {
+    if (transaction_) return take_in_transaction(statement);
+    if (statement.kind == kBegin) {
       transaction_.emplace();
-    } else if ((words.starts_with("select ") || words.starts_with("with ")) &&
-               !asks_for_changes(words)) {
+    } else if (statement.kind == kCreateTemporary) {
+      complain(examples::kFailed,
+               "what is temporary ends with its transaction: create and use it between BEGIN and "
+               "COMMIT");
+    } else if (only_reads(statement)) {
       ask(statement);
     } else {
-      run_entry({{statement}});
+      run_entry({statement});
     }
   }
 
-  // An entry may write, and has wider limits.
-  void ask(const std::string& query) {
-    auto answer =
-        wait_for<Answer>([&](auto done) { client_.async_ask(synod::SqlStatement{query}, done); });
+  // A query that fails is not repeated as an entry, because that would hold up all writes.
+  void ask(const Statement& query) {
+    auto answer = wait_for<Answer>(
+        [&](auto done) { client_.async_ask(synod::SqlStatement{query.text}, done); });
     const int code = answer.ok() ? answer->error_code : 0;
     if (code == SQLITE_INTERRUPT) {
-      answer->error += ": between BEGIN and COMMIT it may take longer, but holds up all writes";
+      answer->error +=
+          query.kind == Statement::Kind::kPragma
+              ? ": run it with `sqlite3 -readonly` on a node's file"
+              : ": between BEGIN and COMMIT it may take longer, but holds up all writes";
     }
-    code == SQLITE_AUTH || code == SQLITE_TOOBIG ? run_entry({{query}}) : show(answer);
+    if (code != 0) name_if_pragma(query, *answer);
+    show(answer);
   }
 
-  void take_in_transaction(const std::string& statement, const std::string& words) {
+  void take_in_transaction(const Statement& statement) {
     using enum Transaction::Parts;
     Transaction& open = *transaction_;
-    if (words.starts_with("rollback ") && words.find(" to ") == std::string::npos)
-      return roll_back();
-    const bool commits = words.starts_with("commit ") || words.starts_with("end ");
+    if (statement.kind == Statement::Kind::kRollBack) return roll_back();
+    const bool commits = statement.kind == Statement::Kind::kCommit;
+    const bool is_part_full = open.bytes > 0 && open.bytes + statement.text.size() > kPartBytes;
+    if (in_parts_ && is_part_full && !commits && !open.savepoints.are_open() &&
+        open.parts != kOneHasFailed) {
+      run_part(open, /*is_last=*/false);
+    }
     // As in SQLite, a transaction cannot turn the keys on or off.
-    const bool runs = !commits && open.parts != kOneHasFailed && setting_in(statement) != kKeys;
-    if (runs) open.statements.push_back({statement});
-    open.savepoints.follow(words);
-    open.bytes += statement.size();
-    const bool ends = commits || (!open.has_begin && !open.savepoints.are_open());
-    if (!ends && (!in_parts_ || open.bytes < kPartBytes || open.savepoints.are_open())) return;
-    if (open.parts != kOneHasFailed) run_part(open, ends);
-    if (!ends) return;
+    const bool is_ignored = statement.has_value && statement.name == kKeys;
+    if (!commits && !is_ignored && open.parts != kOneHasFailed)
+      open.statements.push_back(statement);
+    open.savepoints.follow(statement);
+    open.bytes += statement.text.size();
+    if (!commits && (open.has_begin || open.savepoints.are_open())) return;
+    if (open.parts != kOneHasFailed) run_part(open, /*is_last=*/true);
     transaction_.reset();
     settings_.erase(kDeferral);
   }
@@ -199,42 +234,58 @@ class Shell {
     if (!is_split || open.parts != kOneHasFailed || status_ == kNoAnswer) return;
     complain(examples::kFailed,
              "earlier parts stay, but the transaction has no effect from here on: " +
-                 excerpt_of(part.front().sql));
+                 excerpt_of(part.empty() ? "COMMIT" : part.front().text));
   }
 
   // The statements run nevertheless, for their rows and errors.
   void roll_back() {
     Transaction undone = *std::exchange(transaction_, std::nullopt);
+    undone.statements.insert(undone.statements.begin(), {"SAVEPOINT synod_shell"});
     undone.statements.push_back({"ROLLBACK TO synod_shell"});
-    run_entry(undone.statements, {{"SAVEPOINT synod_shell"}});
+    run_entry(undone.statements);
     settings_.erase(kDeferral);
     if (undone.parts == Transaction::Parts::kNone) return;
     complain(examples::kFailed, "ROLLBACK has undone only the last part");
   }
 
-  // Returns whether all went well, as does the next.
-  bool run_entry(const Statements& statements, Statements before = {}) {
-    Changes changes;
-    const auto is_sound = [&](const auto& each) { return changes.follow(words_of(each.sql)); };
-    if (!std::ranges::all_of(statements, is_sound)) {
-      complain(examples::kFailed, kOnlyOwnChanges);
-      return false;
-    }
-    for (const auto& [name, pragma] : settings_) before.push_back({pragma});
+  // Returns whether all went well, as does show().
+  bool run_entry(const Statements& statements) {
+    Statements all;
+    for (const auto& [name, pragma] : settings_) all.push_back({pragma});
+    all.insert(all.end(), statements.begin(), statements.end());
     if (!transaction_) settings_.erase(kDeferral);
-    synod::SqlTransaction entry(std::move(before));
-    for (const synod::SqlStatement& each : statements) {
-      if (writes_by_row_id(words_of(each.sql))) entry.statements.push_back({kRequireRowId});
-      entry.statements.push_back(each);
+    Answer answer = append_with_counters(all);
+    // The statement that has failed is the first without a result.
+    if (answer.ok() && answer->error_code != 0 && answer->results.size() < all.size()) {
+      name_if_pragma(all[answer->results.size()], *answer);
     }
-    auto answer = wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
-    if (answer.ok()) explain(*answer, entry.statements);
     if (!show(answer)) return false;
-    for (const synod::SqlStatement& each : statements) {
-      if (const std::string_view name = setting_in(each.sql); !name.empty())
-        settings_[name] = each.sql;
+    for (const Statement& each : statements) {
+      if (each.has_value && concerns_setting(each)) settings_[each.name] = each.text;
     }
     return true;
+  }
+
+  // The outcome has only the results of `statements`.
+  Answer append_with_counters(const Statements& statements) {
+    std::vector<synod::SqlStatement> first = {counters_.pragma()};
+    if (has_format_9_) first = counters_.writes_for_format_9();
+    synod::SqlTransaction entry(first);
+    for (const Statement& each : statements) entry.statements.push_back({each.text});
+    entry.statements.push_back(Counters::question());
+    auto answer = wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
+    if (!answer.ok()) return answer;
+    std::vector<synod::SqlResult>& results = answer->results;
+    if (!has_format_9_ && answer->error_code == SQLITE_AUTH && results.empty()) {
+      has_format_9_ = true;
+      return append_with_counters(statements);
+    }
+    // If that way fails too, the refusal had another cause.
+    if (results.size() < first.size()) has_format_9_ = false;
+    counters_.take_from(*answer);
+    results.erase(results.begin(),
+                  results.begin() + std::min(std::ssize(first), std::ssize(results)));
+    return answer;
   }
 
   bool show(const Answer& answer) {
@@ -242,7 +293,8 @@ class Shell {
       const auto error = synod::append_error(answer.status()).value_or(synod::AppendError());
       const bool is_long = error.kind == synod::AppendErrorKind::kTooLarge;
       complain(is_long ? examples::kFailed : kNoAnswer,
-               std::string(answer.status().message()) + (is_long ? "; see --in-parts" : ""));
+               std::string(answer.status().message()) +
+                   (is_long ? std::string("; see --in-parts. ") + kMoveLargeValuesIn : ""));
     } else if (answer->error_code != 0) {
       complain(examples::kFailed, answer->error);
     } else {
@@ -255,9 +307,14 @@ class Shell {
   asio::io_context io_;
   synod::Client<Service> client_;
   bool in_parts_;
+  Splitter splitter_;
+  Parser parser_;
+  Counters counters_;
+  bool has_format_9_ = false;  // The cluster has refused the pragma of the counters.
   // An entry forgets its pragmas, so each begins with these. SQLite's default for the keys is off.
-  std::map<std::string_view, std::string> settings_ = {{kKeys, "PRAGMA foreign_keys = OFF"}};
+  std::map<std::string, std::string> settings_ = {{kKeys, "PRAGMA foreign_keys = OFF"}};
   std::optional<Transaction> transaction_;
+  bool has_quit_ = false;
   int status_ = examples::kFine;
 };
 

@@ -26,12 +26,14 @@ SELECT count(*), 3.0, 1e5, 0.1 + 0.2 FROM names;
 """
 
 
-class Session(SqlCase):
+class ShellCase(SqlCase):
     def setUp(self):
         super().setUp()
         self.make_file(SCHEMA)
         self.found()
 
+
+class Session(ShellCase):
     def test_it_has_the_effects_that_it_has_in_plain_sqlite(self):
         self.assertEqual(self.sql(SESSION), (0, "0|1\n4|3.0|100000.0|0.3\n", ""))
         with contextlib.closing(sqlite3.connect(self.file)) as plain:
@@ -40,12 +42,10 @@ class Session(SqlCase):
 
     def test_what_would_differ_fails_and_says_what_to_write(self):
         before = self.dumps()
-        for text, advice in [("INSERT INTO changes VALUES (Last_Insert_RowId ())", "put BEGIN before"),
-                             ("SELECT changes()", "put BEGIN before"),
-                             ("BEGIN; DELETE FROM parents WHERE id > last_insert_rowid(); COMMIT", "put BEGIN before"),
-                             ("BEGIN; DELETE FROM changes; SELECT last_insert_rowid(); COMMIT", "put BEGIN before"),
-                             ("BEGIN; INSERT OR IGNORE INTO parents VALUES (1, 'again'); "
-                              "INSERT INTO changes VALUES (last_insert_rowid()); COMMIT", "put BEGIN before"),
+        for text, advice in [("SELECT changes()", "between BEGIN and COMMIT"),
+                             ("CREATE TEMP TABLE parents (id)", "between BEGIN and COMMIT"),
+                             (".headers off\nBEGIN;\nDELETE FROM changes;\nROLLBACK;", "no dot commands"),
+                             (".bail on\n.quit\nDELETE FROM changes;", "In: .bail on"),
                              ("PRAGMA case_sensitive_like = ON", "In: PRAGMA case_sensitive_like"),
                              ("SAVEPOINT a; DELETE FROM changes", "has no COMMIT"),
                              ("DROP TABLE parents", "in one transaction")]:
@@ -67,12 +67,53 @@ class Session(SqlCase):
                   SELECT type FROM pragma_table_list WHERE name = 'names'"""
         self.assertEqual(self.sql(text), (0, "2\nview\n", ""))
 
+    def test_a_query_that_fails_is_not_repeated_as_an_entry(self):
+        # As an entry, it would succeed.
+        status, output, complaint = self.sql("PRAGMA synod_bytes_max = 0; SELECT length(zeroblob(999000000))")
+        self.assertEqual((status, output), (1, ""))
+        self.assertIn("in an entry instead", complaint)
+
     def test_a_long_transaction_is_not_split_in_a_savepoint_and_says_what_a_rollback_leaves(self):
         rows = f"INSERT INTO parents (name) VALUES ('{'x' * 100_000}');" * 4
         text = f"BEGIN; SAVEPOINT a; {rows} ROLLBACK TO a; COMMIT; SELECT count(*) FROM parents"
         self.assertEqual(self.cluster.run("--in-parts", lines=text), (0, "2\n", ""))
         self.assertIn("only the last part", self.cluster.run("--in-parts", lines=f"BEGIN; {rows} ROLLBACK")[2])
         self.assertIn("earlier parts stay", self.cluster.run("--in-parts", lines=f"BEGIN; {rows}")[2])
+
+
+class LongSession(ShellCase):
+    def test_a_value_of_many_megabytes_can_be_read(self):
+        self.assertEqual(self.sql("UPDATE parents SET name = hex(zeroblob(1e7)) WHERE id = 2"), (0, "", ""))
+        status, output, complaint = self.sql("SELECT name FROM parents WHERE id = 2")
+        self.assertEqual((status, output.count("0"), complaint), (0, 20_000_000, ""))
+
+    def test_a_value_that_no_entry_can_hold_gets_advice(self):
+        half = "0" * 600_000
+        for text, status in ((f"'{half}\n{half}'", 1), (f"'{half}{half}'", 3)):
+            said = self.sql(f"INSERT INTO changes VALUES ({text})")
+            self.assertEqual(said[0], status)
+            self.assertIn("synod-sqlite found", said[2])
+
+    def test_a_statement_without_a_bound_fails_alone(self):
+        before = self.dumps()
+        endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) "
+        for text in (endless + "INSERT INTO changes SELECT zeroblob(40000) FROM n",
+                     "CREATE TABLE huge AS " + endless + "SELECT zeroblob(40000) FROM n",
+                     "UPDATE parents SET name = randomblob(999000000)"):
+            status, _, complaint = self.sql(text)
+            self.assertEqual(status, 1, complaint)
+            self.assertIn("PRAGMA synod_bytes_max", complaint)
+        self.assertEqual(self.dumps(), before)
+        self.assertEqual(self.sql("INSERT INTO changes VALUES (2) RETURNING parent"), (0, "2\n", ""))
+
+    def test_what_is_left_open_at_the_top_of_a_long_script_gets_a_short_complaint(self):
+        rest = "INSERT INTO changes VALUES (1234567890);\n" * 200_000  # Quadratic time would be hours.
+        for first, advice in (("SELECT 1;\nINSERT INTO changes VALUES ('oops);\n", "the quote in line 2"),
+                              ("SELECT 1;\nCREATE TRIGGER r AFTER INSERT ON parents BEGIN\n", "see --in-parts")):
+            status, output, complaint = self.sql(first + rest)
+            self.assertEqual((status, output), (1, "1\n"))
+            self.assertIn(advice, complaint)
+            self.assertLess(len(complaint), 1000)
 
 
 if __name__ == "__main__":

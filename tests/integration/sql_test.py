@@ -12,7 +12,7 @@ import subprocess
 import unittest
 
 from ledger_cluster import Cluster
-from sql_workload import SCHEMA, Plain, Workload, dump_of
+from sql_workload import SCHEMA, SCRIPT_SCHEMA, Plain, Workload, dump_of
 from support.processes import PATIENCE, ProcessCase, free_ports, wait_until
 
 PROGRAM, TOOL = (os.path.abspath(os.environ[name]) for name in ("SYNOD_SQL", "SYNOD_SQLITE"))
@@ -132,6 +132,49 @@ class Moving(SqlCase):
                             "--cluster", "1=127.0.0.1:1")
         self.assertEqual(status, 0, said)
         self.assertRegex(said, "warning: .*'localtime'.* in: visits, calls\n")
+
+    def test_a_founding_names_all_else_that_will_fail(self):
+        self.file = self.folder / "own.db"
+        with connect_with_own_code(self.file) as database:
+            database.executescript("""
+                CREATE TABLE notes (at DEFAULT (DateTime('now'))); CREATE TABLE days (at DEFAULT (date('now')));
+                CREATE TABLE events (at); CREATE INDEX by_time ON events (datetime(at));
+                CREATE TABLE builds (version DEFAULT (sqlite_version()), remark DEFAULT 'utc');
+                CREATE TABLE items (parent DEFAULT (last_insert_rowid()));
+                CREATE TABLE points (x); CREATE INDEX by_sine ON points (sin(x));
+                CREATE TABLE last (id INTEGER PRIMARY KEY); INSERT INTO last VALUES (9223372036854775807);
+                CREATE TABLE orphans (parent REFERENCES events (at));
+                CREATE VIEW doubled AS SELECT twice(at) FROM events; CREATE VIEW sound AS SELECT at FROM events;
+                CREATE TRIGGER r AFTER UPDATE OF x ON points BEGIN SELECT twice(new.x); END;
+                CREATE VIRTUAL TABLE search USING fts5 (a); CREATE VIRTUAL TABLE terms USING fts5vocab (search, row)""")
+        status, said = tool("found", self.file, "--into", self.folder / "new", "--name", "sql", "--cluster", "1=a:1")
+        self.assertEqual(status, 0, said)
+        warnings = re.findall("warning: (.*)", said)
+        wanted = ["'now' to datetime.* in: notes$", "version.* in: builds$", "last_insert_rowid.* in: items$",
+                  "REINDEX.* in: by_sine$", "at random.* in: last$", "on events .*foreign key mismatch",
+                  "on points .*twice", "on orphans .*foreign key mismatch", "on doubled .*twice"]
+        self.assertEqual(len(warnings), len(wanted), warnings)
+        for warning, pattern in zip(warnings, wanted):
+            self.assertRegex(warning, pattern)
+
+    def test_a_founding_leaves_no_file_beside_its_source_and_reads_its_log(self):
+        self.file = self.folder / "source" / "100% #1?.db"
+        self.file.parent.mkdir()
+        with contextlib.closing(sqlite3.connect(self.file)) as database:
+            database.executescript("PRAGMA journal_mode = WAL; CREATE TABLE t (a); INSERT INTO t VALUES ('closed')")
+        status, said = tool("found", self.file, "--into", self.folder / "new", "--name", "sql", "--cluster", "1=a:1")
+        self.assertEqual((status, list(self.file.parent.iterdir())), (0, [self.file]), said)
+        with contextlib.closing(sqlite3.connect(self.file)) as database:
+            database.executescript("INSERT INTO t VALUES ('open')")
+            self.found()
+        self.assertEqual(self.sql("SELECT a FROM t"), (0, "closed\nopen\n", ""))
+        self.assertEqual(list(self.file.parent.iterdir()), [self.file])
+
+    def test_a_file_in_utf_16_gets_its_warnings_and_formats_its_blobs(self):
+        self.make_file("PRAGMA encoding = 'UTF-16'; CREATE TABLE t (a DEFAULT (datetime('now', 'utc')))")
+        self.assertIn("in: t\n", self.found())
+        text = "INSERT INTO t VALUES (printf('%s-%s', 'é', CAST('ab' AS BLOB))); SELECT a FROM t"
+        self.assertEqual(self.sql(text), (0, "é-ab\n", ""))
 
     def test_an_edited_database_is_refused_until_it_is_rewritten(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t (rowid, a) VALUES (7, 'first')")
@@ -282,6 +325,35 @@ class Differential(SqlCase):
         self.assertEqual(self.dumps(), [dump_of(plain.database)] * 3)
         for node in self.nodes:
             self.assertEqual(node.status()["damage_found"], "0")
+
+    def test_scripts_do_in_the_shell_what_they_do_in_sqlite3(self):
+        self.make_file(SCRIPT_SCHEMA)
+        self.found()
+        workload = Workload(int(os.environ.get("SYNOD_SEED", 1)))
+        for _ in range(3):
+            script = workload.next_script(int(os.environ.get("SYNOD_TRANSACTIONS", 300)) // 3)
+            plain = subprocess.run(["sqlite3", "-init", os.devnull, "-batch", self.file], input=script, text=True,
+                                   capture_output=True, timeout=PATIENCE)
+            _, output, complaints = self.sql(script)
+            self.assertEqual(output.splitlines(), plain.stdout.splitlines())
+            errors = [line for line in complaints.splitlines() if "no dot commands" not in line]
+            self.assertEqual(len(errors), len(re.findall(r"^\w+ error near line", plain.stderr, re.M)), errors)
+            self.assertEqual(self.dumps(), [dump_at(self.file)] * 3)
+
+
+class LongMathematics(SqlCase):
+    def test_nodes_store_the_same_bits_whatever_their_processors_can_do(self):
+        self.make_file("CREATE TABLE t (a)")
+        self.found()
+        self.nodes[2].process.stop()
+        self.nodes[2].environment["GLIBC_TUNABLES"] = "glibc.cpu.hwcaps=-FMA,-AVX2,-FMA4"
+        self.nodes[2].start()
+        self.assertEqual(self.sql("""
+            CREATE TABLE u AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 10000)
+            SELECT exp(i / 1000.0), pow(1 + i / 100000.0, 360), sin(i / 7.0), ln(i) FROM n"""), (0, "", ""))
+        first, _, third = self.dumps()
+        self.assertEqual(len(first["u"]), 10000)
+        self.assertEqual(set(first["u"]) - set(third["u"]), set())
 
 
 class LongAbsence(SqlCase):
