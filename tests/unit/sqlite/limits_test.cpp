@@ -15,6 +15,17 @@ std::string numbers_to(int last) {
          std::to_string(last) + ") ";
 }
 
+// Returns the statement's error.
+std::string between_two_writes(Sqlite& db, const std::string& sql) {
+  db.execute_script(kSmallBudget + "INSERT INTO log VALUES(1)");
+  try {
+    return std::to_string(db.execute(sql));
+  } catch (const SqlError& error) {
+    db.execute("INSERT INTO log VALUES(zeroblob(1000))");
+    return error.what();
+  }
+}
+
 TEST(SqliteLimits, AStatementThatAddsTooMuchFailsAloneHoweverItWrites) {
   EntryDriver own(
       "CREATE TABLE letters(text); CREATE TABLE t(text); CREATE TABLE log(a);"
@@ -33,15 +44,7 @@ TEST(SqliteLimits, AStatementThatAddsTooMuchFailsAloneHoweverItWrites) {
            "UPDATE letters SET text = text || text",
            "INSERT INTO t VALUES(zeroblob(6e5)), (zeroblob(6e5))",
            numbers_to(1'000'000) + "INSERT INTO t SELECT i FROM n"}) {
-    const auto work = [sql](Sqlite& db) {
-      db.execute_script(kSmallBudget + "INSERT INTO log VALUES(1)");
-      try {
-        return std::to_string(db.execute(sql));
-      } catch (const SqlError& error) {
-        db.execute("INSERT INTO log VALUES(zeroblob(1000))");
-        return std::string(error.what());
-      }
-    };
+    const auto work = [sql](Sqlite& db) { return between_two_writes(db, sql); };
     EXPECT_THAT(own.apply(work), HasSubstr("adds more than 1048576 bytes")) << sql;
     EXPECT_EQ(own.value("SELECT count(*) FROM log"), std::to_string(2 * ++kept)) << sql;
     own.next_transaction();
@@ -112,9 +115,9 @@ TEST(SqliteLimits, TheBudgetEndsAtTheSameByteHoweverANodeCommits) {
     own.next_transaction();
     int most = 0;
     for (int step = 1 << 19; step > 0; step /= 2) {
-      const std::string fill = "printf('%.*c', " + std::to_string(most + step) + ", '.')";
-      const std::string sql =
-          "BEGIN; INSERT INTO f VALUES('a word'), (" + fill + "), (" + fill + "); ROLLBACK";
+      const std::string sql = "BEGIN; INSERT INTO f SELECT printf('a word%.*c', " +
+                              std::to_string(most + step) +
+                              ", '.') FROM (VALUES(1), (2)); ROLLBACK";
       most += own.run(kSmallBudget + sql).empty() ? step : 0;
       own.next_transaction();
     }

@@ -194,11 +194,14 @@ TEST(SqliteTable, ExpensiveQueriesAreRefused) {
            {"SELECT format('%d%%%-5.2000000000c', 1, 'x')", SQLITE_TOOBIG},
            {"SELECT instr(hex(zeroblob(500000)), hex(zeroblob(250000)) || 1)", SQLITE_TOOBIG},
            {"SELECT printf('%s%s', hex(zeroblob(40000)), hex(zeroblob(40000)))", SQLITE_TOOBIG},
-           {"SELECT 1" + repeated(999, ", randomblob(1e5)"), SQLITE_TOOBIG},
+           {"SELECT 1" + repeated(999, ", zeroblob(1e5)"), SQLITE_TOOBIG},
            {"SELECT 1 FROM t WHERE a IN (1" + repeated(400'000, ",1") + ")", SQLITE_TOOBIG},
            {doubling_query(25), SQLITE_TOOBIG},
            {doubling_query(5), SQLITE_OK}}) {
-    EXPECT_EQ(code_of([&] { std::ignore = view->table(pair.first); }), pair.second)
+    EXPECT_EQ(code_of([&] {
+                std::ignore = view->table(pair.first, {.time_max = std::chrono::hours(1)});
+              }),
+              pair.second)
         << pair.first.substr(0, 70);
   }
   EXPECT_TRUE(view->trouble().ok()) << view->trouble();

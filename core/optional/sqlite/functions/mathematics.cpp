@@ -1,6 +1,7 @@
 // The C library chooses its code for `double` by the processor's features, and the results differ
 // in the last bit. With 128 bits it computes in software, and so alike everywhere.
 #include <array>
+#include <functional>
 
 #include "sqlite/functions/functions.hpp"
 #include "sqlite/functions/original.hpp"
@@ -73,20 +74,21 @@ double rounded_result(const InexactFunction& function, SqlArguments arguments) {
   return static_cast<double>(function.of_two(first, sqlite3_value_double(arguments[1])));
 }
 
+// The original decides which arguments give NULL.
+void compute_alike(const InexactFunction& function, const SqlEntryPointer* writer,
+                   OriginalFunction& original, sqlite3_context* context, SqlArguments arguments) {
+  if (original.call(context, arguments) == SQLITE_FLOAT && has_newest_rules(writer)) {
+    sqlite3_result_double(context, rounded_result(function, arguments));
+  }
+}
+
 }  // namespace
 
 int replace_inexact_functions(sqlite3* handle, const SqlEntryPointer* writer) {
   if (sqlite3_compileoption_used("ENABLE_MATH_FUNCTIONS") == 0) return SQLITE_OK;
   for (const InexactFunction& function : kInexactFunctions) {
-    // The original decides which arguments give NULL.
-    const auto compute = [&function, writer](OriginalFunction& original, sqlite3_context* context,
-                                             SqlArguments arguments) {
-      if (original.call(context, arguments) == SQLITE_FLOAT && has_newest_rules(writer)) {
-        sqlite3_result_double(context, rounded_result(function, arguments));
-      }
-    };
-    const int code =
-        replace_function(handle, {function.name, function.of_one != nullptr ? 1 : 2}, compute);
+    const int code = replace_function(handle, {function.name, function.of_one != nullptr ? 1 : 2},
+                                      std::bind_front(compute_alike, function, writer));
     if (code != SQLITE_OK) return code;
   }
   return SQLITE_OK;
