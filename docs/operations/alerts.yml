@@ -87,6 +87,20 @@ groups:
         annotations:
           summary: Node {{ $labels.peer }} does not keep up with the leader. Check its disk and its link.
 
+      - alert: SynodLinkDown
+        expr: synod_peer_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.peer }} does not answer {{ $labels.instance }}. If both run, check the network between them.
+
+      - alert: SynodLinkFallsSilentOften
+        expr: increase(synod_peer_redials_total[15m]) > 4
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The link to node {{ $labels.peer }} keeps falling silent. Check whether that node pauses, and the proxies, firewalls and NAT on the way.
+
       - alert: SynodLeaderChangesOften
         expr: increase(synod_leader_changes_total[15m]) > 8
         for: 1m

@@ -37,6 +37,8 @@ CASES = {
     "SynodNodePassive": {'synod_is_active': (1, 0)},
     "SynodPeerBehind": {'synod_peer_caught_up{peer="2"}': (1, 0),
                         'synod_is_leader': (1, 1)},
+    "SynodLinkDown": {'synod_peer_up{peer="2"}': (1, 0)},
+    "SynodLinkFallsSilentOften": {'synod_peer_redials_total{peer="2"}': (3, '0+1')},
     "SynodLeaderChangesOften": {'synod_leader_changes_total': (1, '0+2')},
     "SynodAppendsFail": {'synod_appends_total{outcome="ok"}': ('0+100', '0+100'),
                          'synod_appends_total{outcome="unknown"}': (0, '0+5')},

@@ -100,6 +100,12 @@ class Communicator {
   // calls can_become() before start().
   [[nodiscard]] virtual bool can_become() const { return false; }
   virtual void become(Incarnation /*incarnation*/) {}
+  // Optional. No message has come from `node` since a beat that left `silence` ago, which is at
+  // least Tuning::quorum_timeout. The call repeats with each further beat, until a message comes.
+  // A proxy or a NAT can cut a connection without ending it, so dial again, unless a large message
+  // is moving. The peer may only pause: keep the old connection until the new one is up. Must not
+  // call the Receiver.
+  virtual void on_silence(NodeId /*node*/, Duration /*silence*/) {}
 
   // Not for applications.
   [[nodiscard]] virtual bool has_ignored_belong() const { return has_ignored_belong_; }

@@ -30,6 +30,7 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
   void become(Incarnation incarnation) override { inner_->become(incarnation); }
   void send(std::span<const Outgoing> turn) override { inner_->send(turn); }
   void reach(const std::vector<Member>& members) override { inner_->reach(members); }
+  void on_silence(NodeId node, Duration silence) override { inner_->on_silence(node, silence); }
   [[nodiscard]] std::string address_refusal(const std::string& address) const override {
     return inner_->address_refusal(address);
   }

@@ -9,8 +9,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
+#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -61,7 +63,10 @@ struct PeerTraffic {
   std::uint64_t sent = 0;
   std::uint64_t received = 0;
   std::uint64_t queued = 0;
-  SYNOD_PRINTED(id, sent, received, queued);
+  // How often the peer has fallen silent on an open connection, so that this node dialled again.
+  std::uint64_t redials = 0;
+  SYNOD_BINDS(id, sent, received, queued);
+  SYNOD_PRINTED(id, sent, received, queued, redials);
 };
 
 struct NetworkStatus {
@@ -76,3 +81,5 @@ struct NetworkStatus {
 SYNOD_PRINTS_NAMES(RefusalReason);
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::PeerTraffic);

@@ -57,6 +57,11 @@ class PacketCommunicator : public Communicator {
       for (const NodeId node : outgoing.to) send_to_node(node, packet);
     }
   }
+  void on_silence(NodeId node, Duration silence) final {
+    for (const Member& member : members_) {
+      if (member.id == node && !member.address.empty()) tell_of_silence(member.address, silence);
+    }
+  }
   void stop() final { receiver_ = nullptr; }
   [[nodiscard]] NetworkStatus status() const override {
     NetworkStatus status;
@@ -70,6 +75,9 @@ class PacketCommunicator : public Communicator {
   // Sends one packet, whole or not at all, on the node's strand. It must not block: drop the packet
   // instead, and the node repeats it. An exception drops it too, and the node warns of it once.
   virtual void send_packet(const std::string& address, std::span<const std::byte> packet) = 0;
+  // Optional, for a transport with connections: Communicator::on_silence() for the node at
+  // `address`. It must not block. The node warns once of an exception.
+  virtual void on_silence_at(const std::string& /*address*/, Duration /*silence*/) {}
 
   // Wraps a handler that runs on the node's strand, so that it does nothing once this is destroyed.
   template <class Handler>
@@ -133,6 +141,15 @@ class PacketCommunicator : public Communicator {
       warn_once("cannot send to " + quote_text(address) + ": " + failure.what());
     } catch (...) {
       warn_once("cannot send to " + quote_text(address));
+    }
+  }
+  void tell_of_silence(const std::string& address, Duration silence) {
+    try {
+      on_silence_at(address, silence);
+    } catch (const std::exception& failure) {
+      warn_once("cannot dial " + quote_text(address) + " again: " + failure.what());
+    } catch (...) {
+      warn_once("cannot dial " + quote_text(address) + " again");
     }
   }
 

@@ -6,6 +6,10 @@
 // node can answer one whose address it does not know yet. If a connection ends and the next dial
 // fails, the node reports the peer as gone. docs/formats/tcp.md shows the bytes.
 //
+// A node also dials a peer that has fallen silent, because a proxy or a NAT can cut a connection
+// without ending it. The old connection stays until the new one is up, so a peer that only pauses
+// loses nothing. A connection on which a large message is moving is left alone.
+//
 // A node closes a connection from another cluster. Both nodes then warn, with the other's address
 // and what to do. This prevents accidents, not attacks: any program that knows the cluster's id and
 // reaches the port can send messages. Use TLS (synod/tls.hpp), or a private network.
@@ -49,7 +53,9 @@ struct TcpOptions {
   // The pause before dialling again is random, up to a bound that doubles with each failure from
   // `redial_min` to `redial_max`. A completed handshake resets the bound.
   Duration redial_min = std::chrono::milliseconds(50);
-  Duration redial_max = std::chrono::seconds(1);  // The highest bound of that pause.
+  // The highest bound of that pause. A member that leaves beats unanswered is called with each
+  // beat, but at most five times in this time.
+  Duration redial_max = std::chrono::seconds(1);
   // If two processes run with one memory, neither is connected until one of them has not called for
   // twice this time.
   Duration stranger_redial = std::chrono::seconds(10);
@@ -135,6 +141,7 @@ class TcpCommunicator final : public Communicator {
   void become(Incarnation incarnation) override;
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override;
+  void on_silence(NodeId node, Duration silence) override;
   [[nodiscard]] std::string address_refusal(const std::string& address) const override;
   [[nodiscard]] NetworkStatus status() const override;
   void stop() override;

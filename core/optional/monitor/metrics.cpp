@@ -247,6 +247,8 @@ void add_peers(Families& out, const NodeStatus& status) {
             labels);
     out.add("synod_peer_queued_bytes", "Bytes that wait to be sent to the peer.", peer.queued,
             labels);
+    out.add("synod_peer_redials_total", "Silences of the peer after which this node dialled again.",
+            peer.redials, labels);
   }
 }
 

@@ -34,6 +34,7 @@
 #include "node/read_waiters.hpp"
 #include "node/shared/hooks.hpp"
 #include "node/shared/runner_shared.hpp"
+#include "node/silence_watch.hpp"
 #include "node/skip_callers.hpp"
 #include "node/state_rebuild.hpp"
 #include "node/storage/storage_driver.hpp"
@@ -314,6 +315,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   std::vector<ReadRequest> reads_;
   std::vector<protocol::Input> inputs_;
   AddressBook addresses_{options_.replica.founders.members, options_.peers};
+  SilenceWatch silences_{communicator_, options_.replica.quorum_timeout};
   ClusterId founded_;  // The identity that the communicator has.
 
   // The parts.

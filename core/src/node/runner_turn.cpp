@@ -104,6 +104,7 @@ void Runner::receive(std::span<Received> received) {
   bool has_proposals = false;
   for (Received& one : received) {
     ++stats_.messages_received;
+    silences_.heard(one.from);
     if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
       has_notes = true;
       const bool ours = founded_ != ClusterId() && one.cluster == founded_;
@@ -342,6 +343,7 @@ void Runner::send_all() {
     stats_.messages_sent += outgoing.to.size();
   }
   communicator_.send(leaving_);
+  silences_.sent(leaving_, now_);
   replica_->take_back(std::move(leaving_.back()));
   if (options_.replica.rests) release_unless_busy(leaving_);
   leaving_.clear();

@@ -4,7 +4,7 @@ synod_add_test(host_test LABEL unit
           multicast/multicast_communicator_test.cpp multicast/multicast_parts_test.cpp wrappers_test.cpp
           tcp/listener_test.cpp tcp/tcp_communicator_test.cpp tcp/tcp_hostile_test.cpp tcp/tcp_parts_test.cpp
           tcp/destinations_test.cpp tcp/tcp_transit_test.cpp tcp/frame_buffers_test.cpp quick_strand_test.cpp
-          watch/death_notes_test.cpp watch/watchdog_test.cpp turn_shares_test.cpp
+          watch/death_notes_test.cpp watch/watchdog_test.cpp turn_shares_test.cpp tcp/tcp_silence_test.cpp
   DEPENDS synod::host)
 # By itself, because a program has the contract test in one source file.
 synod_add_test(own_communicator_test LABEL unit SOURCES own_communicator_test.cpp DEPENDS synod::host)

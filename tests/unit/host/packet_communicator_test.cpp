@@ -39,10 +39,29 @@ class Mailbox final : public PacketCommunicator {
     if (!street_.contains(address)) throw std::runtime_error("no such house");
     street_[address] != nullptr ? street_[address]->deliver(packet) : report_gone(address);
   }
+  void on_silence_at(const std::string& address, Duration /*silence*/) override {
+    throw std::runtime_error("no bell at " + address);
+  }
 
   Street& street_;
   Mailbox*& place_;
 };
+
+TEST(PacketCommunicator, PassesASilenceOnWithTheAddressAndCatchesAnException) {
+  struct Warned final : Receiver {
+    void receive(std::span<Received> /*received*/) override {}
+    void warn(std::string text) override { texts.push_back(std::move(text)); }
+    std::vector<std::string> texts;
+  } warned;
+  asio::io_context io;
+  Mailbox::Street street;
+  Mailbox mailbox(io, street, "house 1");
+  mailbox.start({ClusterId::of("test"), NodeId(1), Incarnation(1)}, warned);
+  mailbox.reach({{NodeId(2), {}, 1, "house 2"}, {NodeId(3), {}, 1, "house 3"}});
+  mailbox.on_silence(NodeId(3), std::chrono::seconds(1));
+  io.run();
+  EXPECT_THAT(warned.texts, ElementsAre(HasSubstr("no bell at house 3")));
+}
 
 struct MailWorld final : testing::CommunicatorWorld {
   std::unique_ptr<Communicator> make(NodeId id) override {

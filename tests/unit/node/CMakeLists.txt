@@ -7,6 +7,7 @@ synod_add_test(synod_unit_node LABEL unit
     duration_test.cpp
     read_waiters_test.cpp
     appends/retry_test.cpp
+    silence_watch_test.cpp
     storage/snapshot_holds_test.cpp
     storage/snapshot_schedule_test.cpp
     status_test.cpp

@@ -41,7 +41,7 @@ std::string members_of(const NodeStatus& status) {
   return listed_ids(ids);
 }
 
-std::string peer_text(const PeerStatus& peer) {
+std::string peer_text(const PeerStatus& peer, const NetworkStatus& network) {
   std::string text(to_string(peer.link));
   if (peer.heard_ago) text += ",heard_ms:" + std::to_string(peer.heard_ago->count() / 1000);
   if (peer.applied) text += ",round:" + to_string(*peer.applied);
@@ -49,6 +49,9 @@ std::string peer_text(const PeerStatus& peer) {
   if (peer.link == PeerLink::kUp && !peer.votes) text += ",passive";
   if (peer.link == PeerLink::kUp && !peer.has_caught_up) text += ",behind";
   if (peer.is_unsure) text += ",unsure";
+  for (const PeerTraffic& link : network.peers) {
+    if (link.id == peer.id && link.redials > 0) text += ",redials:" + std::to_string(link.redials);
+  }
   return text;
 }
 
@@ -186,7 +189,7 @@ std::string status_line(const NodeStatus& status) {
     add_pair(line, "members_detail", quoted_value(status.members_detail));
   add_pair(line, "silent", listed_ids(status.silent));
   for (const PeerStatus& peer : status.peers) {
-    add_pair(line, "peer" + to_string(peer.id), peer_text(peer));
+    add_pair(line, "peer" + to_string(peer.id), peer_text(peer, status.network));
   }
   add_pair(line, "further_losses", status.further_losses);
   add_pair(line, "journal", status.storage_bytes);

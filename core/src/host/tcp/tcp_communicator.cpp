@@ -66,6 +66,9 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void become(Incarnation incarnation) { envelope_.incarnation = incarnation; }
   void send(std::span<const Outgoing> turn);
   void reach(const std::vector<Member>& members);
+  void on_silence(NodeId node, Duration silence) {
+    if (TcpPeer* const found = find(node)) found->on_silence(silence);
+  }
   void stop();
 
  private:
@@ -513,6 +516,9 @@ void TcpCommunicator::belong(ClusterId cluster) { implementation_->belong(cluste
 void TcpCommunicator::become(Incarnation incarnation) { implementation_->become(incarnation); }
 void TcpCommunicator::send(std::span<const Outgoing> turn) { implementation_->send(turn); }
 void TcpCommunicator::reach(const std::vector<Member>& members) { implementation_->reach(members); }
+void TcpCommunicator::on_silence(NodeId node, Duration silence) {
+  implementation_->on_silence(node, silence);
+}
 std::string TcpCommunicator::address_refusal(const std::string& address) const {
   return tcp_detail::refusal_to_dial(address);
 }

@@ -45,13 +45,30 @@ void TcpConnection::dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint) {
   ++stats_.dialled;
   end_after(std::min(options_.connect_timeout, options_.handshake_timeout));
   endpoint_ = endpoint;
-  stream_->connect(endpoint, [self = shared_from_this()](const asio::error_code& error) {
-    self->on_dialled(error);
+  call(stream_);
+}
+
+void TcpConnection::call_again() {
+  if (!calls_.empty()) call(std::make_shared<Stream>(stream_->get_executor()));
+}
+
+void TcpConnection::call(const std::shared_ptr<Stream>& stream) {
+  calls_.push_back(stream);
+  stream->connect(endpoint_, [self = shared_from_this(), stream](const asio::error_code& error) {
+    self->on_dialled(stream, error);
   });
 }
 
-void TcpConnection::on_dialled(asio::error_code error) {
-  if (owner_ == nullptr) return;
+void TcpConnection::end_calls() {
+  for (const std::shared_ptr<Stream>& each : std::exchange(calls_, {})) {
+    if (each != stream_) each->close();
+  }
+}
+
+void TcpConnection::on_dialled(const std::shared_ptr<Stream>& stream, asio::error_code error) {
+  if (calls_.empty()) return;
+  stream_ = stream;
+  end_calls();
   if (!error) error = prepare_socket();
   if (error) {
     lacked_descriptor_ = has_error_number(socket_failure(error), EMFILE);
@@ -130,10 +147,20 @@ asio::error_code TcpConnection::prepare_socket() {
   return {is_set ? 0 : errno, asio::error::get_system_category()};
 }
 
-bool TcpConnection::is_left() {
+ssize_t TcpConnection::peek() {
   std::byte next;
-  const ssize_t there = ::recv(stream_->descriptor(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  return ::recv(stream_->descriptor(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+}
+
+bool TcpConnection::is_left() {
+  const ssize_t there = peek();
   return there == 0 || (there < 0 && errno != EAGAIN && errno != EWOULDBLOCK);
+}
+
+// Writes that the socket takes at once prove nothing, because a proxy may swallow them. Unread
+// bytes count, because this process may be the one that has paused.
+bool TcpConnection::has_moved_since(std::chrono::steady_clock::time_point since) {
+  return up_since_ > since || read_at_ > since || (writing_ && room_at_ > since) || peek() > 0;
 }
 
 void TcpConnection::send_hello(Verdict verdict) {
@@ -218,6 +245,7 @@ void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
 void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   if (owner_ == nullptr) return;
   if (error) return fail(error);
+  read_at_ = std::chrono::steady_clock::now();
   ++stats_.reads;
   stats_.bytes_received += bytes;
   bytes_received_ += bytes;
@@ -288,6 +316,7 @@ void TcpConnection::wait_writable() {
   stream_->wait_writable([self = shared_from_this()](const asio::error_code& error) {
     self->writing_ = false;
     if (error || self->owner_ == nullptr) return;
+    self->room_at_ = std::chrono::steady_clock::now();
     self->owner_->on_writable(*self);
   });
 }
@@ -325,6 +354,7 @@ void TcpConnection::close() {
   owner_ = nullptr;
   ++stats_.closed;
   timer_.cancel();
+  end_calls();
   stream_->close();
 }
 

@@ -57,6 +57,9 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   // Call one of these first. `peer` is the node that the owner expects at `endpoint`.
   void dial(NodeId peer, const asio::ip::tcp::endpoint& endpoint);
   void accept();
+  // While no call of a dial has been answered, makes one more; the first answer wins. The system
+  // repeats a lost call only after a second, and the earlier calls may merely have far to go.
+  void call_again();
 
   // Writes as much as the socket takes, in as few system calls as possible. Does nothing while a
   // write is pending.
@@ -87,9 +90,16 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] std::uint64_t take_bytes_received() { return std::exchange(bytes_received_, 0); }
   // Whether the peer has closed the connection, even if no read has reported that yet.
   [[nodiscard]] bool is_left();
+  // Whether it has come up since then, has brought bytes, or is working off a backlog.
+  [[nodiscard]] bool has_moved_since(std::chrono::steady_clock::time_point since);
 
  private:
-  void on_dialled(asio::error_code error);
+  void call(const std::shared_ptr<Stream>& stream);
+  void on_dialled(const std::shared_ptr<Stream>& stream, asio::error_code error);
+  // Closes the calls other than `stream_`.
+  void end_calls();
+  // As recv(), for one byte that stays in the socket.
+  [[nodiscard]] ssize_t peek();
   [[nodiscard]] asio::error_code prepare_socket();
   void secure();
   void exchange_hellos();
@@ -115,6 +125,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   void end();
 
   std::shared_ptr<Stream> stream_;
+  std::vector<std::shared_ptr<Stream>> calls_;  // Of a dial, until the first one ends.
   std::string address_;
   Timer timer_;        // For the handshake, and for a retired connection.
   const Hello& self_;  // The owner's, like the next three: valid until the owner is null.
@@ -132,6 +143,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   bool up_ = false;
   bool has_parts_ = false;
   std::chrono::steady_clock::time_point up_since_;
+  std::chrono::steady_clock::time_point read_at_;
+  std::chrono::steady_clock::time_point room_at_;  // When the full socket last had room again.
 
   TcpFrames frames_;
   std::size_t counted_buffer_bytes_ = 0;  // Before the last read.

@@ -16,6 +16,8 @@ using protocol::is_same_journal;
 
 // Between two reports of large messages that move in one direction.
 constexpr std::chrono::milliseconds kTransitInterval(20);
+// Between two warnings of a silence on one link.
+constexpr std::chrono::seconds kRedialReportInterval(10);
 
 TcpPeer::TcpPeer(NodeId id, Shared& shared)
     : id_(id),
@@ -82,6 +84,38 @@ void TcpPeer::report_arrival(Cargo cargo) {
   shared_->in_transit({.node = id_, .is_incoming = true, .cargo = cargo});
 }
 
+// A connection that has moved during a long silence is spared only for a while.
+void TcpPeer::on_silence(Duration silence) {
+  const TcpOptions& options = shared_->options;
+  const Instant now = std::chrono::steady_clock::now();
+  if (!reached_ || addresses_.empty()) return;
+  if (connection_) {
+    if (connection_->has_moved_since(now - std::min(silence, options.handshake_timeout))) return;
+    if (!std::exchange(is_silent_, true)) report_redial(silence);
+  }
+  if (now < called_at_ + options.redial_max / (stranger_ ? 1 : 5)) return;
+  doubted_ = connection_ != nullptr;
+  if (dialling_) {
+    called_at_ = now;
+    return dialling_->call_again();
+  }
+  dial_pending_ = false;
+  dial();
+}
+
+void TcpPeer::report_redial(Duration silence) {
+  ++redials_;
+  const Instant now = std::chrono::steady_clock::now();
+  if (now < reports_redial_from_) return;
+  reports_redial_from_ = now + kRedialReportInterval;
+  const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(silence);
+  shared_->warn("node " + to_string(id_) + " at " + connection_->address() +
+                " has not answered for " + std::to_string(milliseconds.count()) +
+                " ms, so this node dials it again (redial " + std::to_string(redials_) +
+                "). If this repeats, check whether that node pauses, and the proxies, firewalls "
+                "and NAT on the way");
+}
+
 void TcpPeer::adopt(TcpConnection& connection) {
   forget_failures(connection.is_dialled() ? std::optional(connection.endpoint()) : std::nullopt);
   stranger_ = false;
@@ -120,6 +154,8 @@ bool TcpPeer::is_taken_from(const Hello& hello) {
 TcpPeer::Rival TcpPeer::rival(TcpConnection& connection) {
   const std::uint64_t session = connection.peer().session;
   const bool is_connected = connection_ && !connection_->is_left();
+  // A node that has hung finds calls that their caller has given up. They must replace nothing.
+  if (!connection.is_dialled() && connection.is_left()) return Rival::kGone;
   if (is_connected && connection_->peer().session == session) return Rival::kNone;
   // The process has already hung up, and its successor may be connected by now.
   if (connection.is_left()) return Rival::kGone;
@@ -152,7 +188,7 @@ bool TcpPeer::wants_to_dial() const {
   return !founded && !is_reached(connection_->peer().session);
 }
 
-// A node normally dials only if it has no connection, so a new connection replaces the old one.
+// A node normally dials only if it has no working connection, so a new one replaces the old one.
 // There is one exception:
 // 1. Both nodes dial each other at the same moment.
 // 2. Both connections come up at both nodes, in either order.
@@ -196,29 +232,28 @@ void TcpPeer::lost(TcpConnection& connection) {
 }
 
 void TcpPeer::count_failure(const std::string& cause, bool lacked_descriptor) {
-  ++failures_;
+  if (failures_++ == 0) failing_since_ = std::chrono::steady_clock::now();
   if (is_lap_over_) causes_.clear();
   lacked_descriptor_ = lacked_descriptor || (lacked_descriptor_ && !is_lap_over_);
   const bool is_plain = addresses_.size() == 1 && destinations_.text() == addresses_.front();
   causes_.push_back(is_plain ? cause : destinations_.text() + ": " + cause);
   is_lap_over_ = destinations_.pass();
   if (!is_lap_over_) return;
-  ++laps_;
   if (!connection_ && std::exchange(may_be_gone_, false)) shared_->gone(id_);
 }
 
 void TcpPeer::forget_failures(const std::optional<Endpoint>& worked) {
   failures_ = 0;
-  laps_ = 0;
   is_lap_over_ = true;
   destinations_.rewind(worked);
 }
 
 void TcpPeer::complain() {
-  constexpr unsigned kPatience = 15;  // Some ten seconds, if connections are refused at once.
   // A refusal has a warning of its own, which this one would contradict.
   if (connection_ || complained_ || stranger_ || addresses_.empty()) return;
-  if (laps_ < kPatience) return;
+  const Duration patience = 10 * shared_->options.redial_max;
+  const bool has_failed_all = failures_ > 0 && is_lap_over_;
+  if (!has_failed_all || std::chrono::steady_clock::now() < failing_since_ + patience) return;
   complained_ = true;
   std::string text = "cannot connect to node " + to_string(id_) + " at " + addresses_.front();
   for (std::size_t i = 1; i < addresses_.size(); ++i) text += " or " + addresses_[i];
@@ -272,6 +307,7 @@ void TcpPeer::dial() {
     count_failure(std::string(next->status().message()), has_error_number(next->status(), EMFILE));
     return dial_later();
   }
+  called_at_ = std::chrono::steady_clock::now();
   shared_->dials(id_, **next);
   dialling_ =
       std::make_shared<TcpConnection>(std::make_shared<Stream>(shared_->strand), shared_->self,

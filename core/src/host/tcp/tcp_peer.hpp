@@ -46,6 +46,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   [[nodiscard]] bool send_or_push(const Frame& frame, const FrameLabel& label);
   // A part of a large message from the peer has come.
   void report_arrival(Cargo cargo);
+  // As Communicator::on_silence(). It calls the peer now, instead of after a pause or a time-out.
+  void on_silence(Duration silence);
 
   // `connection` came up. If there are now two, keeps one and retires the other.
   void adopt(TcpConnection& connection);
@@ -74,9 +76,13 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   [[nodiscard]] bool is_connected() const { return connection_ != nullptr; }
   [[nodiscard]] const std::shared_ptr<TcpConnection>& connection() const { return connection_; }
   [[nodiscard]] std::uint64_t queued_bytes() const { return queue_.bytes(); }
-  void count_received(std::uint64_t bytes) { bytes_received_ += bytes; }
+  // Messages have come.
+  void count_received(std::uint64_t bytes) {
+    bytes_received_ += bytes;
+    is_silent_ = false;
+  }
   [[nodiscard]] PeerTraffic traffic() const {
-    return {id_, queue_.bytes_written(), bytes_received_, queue_.bytes()};
+    return {id_, queue_.bytes_written(), bytes_received_, queue_.bytes(), redials_};
   }
 
  private:
@@ -88,6 +94,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   // True even if the peer has dialled in, while either node has no cluster: an incoming call does
   // not prove which cluster the caller belongs to.
   [[nodiscard]] bool wants_to_dial() const;
+  // Tells the operator why this node dials although it has a connection.
+  void report_redial(Duration silence);
   // Warns the operator once if the peer stays unreachable.
   void complain();
   // Reports the peer as gone, once, if its connection had ended and each address has failed since.
@@ -113,7 +121,8 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   Timer redial_;
   bool dial_pending_ = false;  // Waiting to dial, or for a name.
   unsigned failures_ = 0;      // Since the last completed handshake.
-  unsigned laps_ = 0;          // In which all addresses failed; since then too.
+  Instant failing_since_;      // The time of the first of them.
+  Instant called_at_;
   bool is_lap_over_ = true;
   std::vector<std::string> causes_;  // Of the failures in the last lap.
   bool lacked_descriptor_ = false;   // A dial of the last lap found too many open files.
@@ -125,7 +134,13 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   std::chrono::steady_clock::time_point doubled_until_;
   Incarnation doubled_;        // The memory that two processes have.
   std::uint64_t refused_ = 0;  // That memory's last refused session.
-  bool doubted_ = false;       // Two processes claim this id; the address decides.
+  // The connection is silent, or two processes claim this id. One dial decides: if it succeeds, it
+  // replaces the connection.
+  bool doubted_ = false;
+
+  bool is_silent_ = false;     // No message has come since the last report_redial().
+  std::uint64_t redials_ = 0;  // Silences on an open connection.
+  Instant reports_redial_from_;
 };
 
 }  // namespace synod::tcp_detail
