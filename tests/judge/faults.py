@@ -1,5 +1,6 @@
 """Faults of processes, programs and the network. disk_faults.py has the others."""
 import upkeep
+from middlebox import Treatment
 from network import CLIENTS, Impairment, between
 from poison import Poisoner
 from scene import Fault
@@ -94,6 +95,20 @@ class SlowLinks(_NetworkFault):
                     f"has packets delayed by {delay * 1000:.0f} ms and more")
 
 
+class ForgottenConnections(Fault):
+    """Nothing ends this fault, so the nodes must dial again by themselves."""
+    treatment = Treatment.FORGOTTEN
+
+    def strike(self) -> None:
+        links = between([self.victim.host], [each.host for each in self.cluster.members])
+        self.cluster.network.middlebox.lose_connections(links, self.treatment)
+        self.tell(f"has its open connections {self.treatment.name.lower()}")
+
+
+class WedgedProxy(ForgottenConnections):
+    treatment = Treatment.SWALLOWED
+
+
 class FailingEntry(Fault):
     """An entry throws at every node, so the operator must skip it."""
 
@@ -135,6 +150,7 @@ class ChangeOfMembers(Fault):
 
 
 # These end without any work of the operator.
-PASSING_FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, Isolation, PartialCut, LossyLinks, SlowLinks]
+PASSING_FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, Isolation, PartialCut, LossyLinks, SlowLinks,
+                                     ForgottenConnections, WedgedProxy]
 FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, MissingVolumes, Isolation, PartialCut, LossyLinks, SlowLinks,
-                             FailingEntry, FaultyProgram, ChangeOfMembers]
+                             ForgottenConnections, WedgedProxy, FailingEntry, FaultyProgram, ChangeOfMembers]

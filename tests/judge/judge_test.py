@@ -2,11 +2,13 @@
 """The parts of the judge that need no cluster: each verdict on a history, the bookkeeping, and files as bytes."""
 import pathlib
 import random
+import struct
 import tempfile
 import unittest
 
 from client import crc32c
 from history import History
+from middlebox import Middlebox, Treatment
 from story import Verdict
 from table import Harm, is_survived, may_need_recovery
 from volume import BLOCK, Volume, writes_between
@@ -186,6 +188,38 @@ class Bytes(unittest.TestCase):
 
     def test_the_checksum_of_frames_has_the_standard_check_value(self):
         self.assertEqual(crc32c(b"123456789"), 0xE3069283)
+
+
+class Connections(unittest.TestCase):
+    SYN, ACK = 0x02, 0x10
+
+    @staticmethod
+    def packet(sequence, flags, content=b"", port=40000, to=2):
+        return (bytes([0x45, *[0] * 8, 6, 0, 0, 192, 0, 2, 1, 192, 0, 2, to])
+                + struct.pack("!HHIIBB6x", port, 7100, sequence, 900, 0x50, flags) + content)
+
+    def box_that_has_lost(self, treatment):
+        box = Middlebox()
+        for to in 2, 3:
+            box.handle(self.packet(2 ** 32 - 3, self.SYN, to=to))
+        box.lose_connections(frozenset({(1, 2)}), treatment)
+        return box
+
+    def test_only_open_connections_on_the_named_links_are_forgotten(self):
+        box = self.box_that_has_lost(Treatment.FORGOTTEN)
+        self.assertIsNone(box.handle(self.packet(2 ** 32 - 2, self.ACK, b"beat")))
+        for packet in (self.packet(2 ** 32 - 2, self.ACK, b"beat", to=3), self.packet(7, self.SYN),
+                       self.packet(8, self.ACK, b"hello")):
+            self.assertEqual(box.handle(packet), packet)
+
+    def test_a_wedged_proxy_acknowledges_bytes_and_keep_alives_to_their_sender(self):
+        box = self.box_that_has_lost(Treatment.SWALLOWED)
+        for packet in self.packet(2 ** 32 - 2, self.ACK, b"beat"), self.packet(1, self.ACK):
+            answer = box.handle(packet)
+            self.assertEqual((answer[19], *struct.unpack_from("!HHII", answer, 20)), (1, 7100, 40000, 900, 2))
+            for summed in answer[:20], answer[12:20] + struct.pack("!HH", 6, 20) + answer[20:]:
+                self.assertEqual(sum(word for word, in struct.iter_unpack("!H", summed)) % 0xFFFF, 0)
+        self.assertIsNone(box.handle(self.packet(2, self.ACK)))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""A network that cuts, delays and drops.
+"""A network that cuts, delays and drops, and has a middlebox between any two nodes.
 
 Each host has a network namespace with one TUN device, and a thread carries the IP packets between these devices. So
 the kernel's TCP meets real loss and delay, and no packet leaves the namespaces. The process must have a namespace of
@@ -18,6 +18,8 @@ import subprocess
 import threading
 import time
 from collections.abc import Iterable, Iterator
+
+from middlebox import Middlebox
 
 CLIENTS = 254
 _CLONE_NEWNET = 0x40000000
@@ -48,6 +50,7 @@ def address_of(host: int) -> str:
 class Network:
     def __init__(self, hosts: Iterable[int], chance: random.Random) -> None:
         self._chance = chance
+        self.middlebox = Middlebox()
         self._impairments: list[Impairment] = []  # It is replaced as a whole, because the carrier reads it.
         self._namespaces: dict[int, int] = {}
         self._devices: dict[int, int] = {}
@@ -100,7 +103,11 @@ class Network:
                 _, link, packet = heapq.heappop(under_way)
                 # Loss is decided at the arrival, so that a cut also takes the packets that are under way.
                 if not any(self._chance.random() < each.loss for each in self._impairments_of(link)):
-                    os.write(self._devices[link[1]], packet)
+                    self._deliver(link, packet)
+
+    def _deliver(self, link: Link, packet: bytes) -> None:
+        if passed := packet if CLIENTS in link else self.middlebox.handle(packet):
+            os.write(self._devices[passed[19]], passed)
 
     def _impairments_of(self, link: Link) -> list[Impairment]:
         return [each for each in self._impairments if link in each.links]
