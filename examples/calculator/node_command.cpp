@@ -55,6 +55,8 @@ class Front {
   absl::StatusOr<std::string> open(const std::string& address) {
     slow_start_.cancel();
     if (serves_lines()) {
+      if (absl::Status told = service_.clients().advertise(lines_.address()); !told.ok())
+        return told;
       lines_.start();
     } else if (absl::Status status = service_.clients().listen(address); !status.ok()) {
       return status;

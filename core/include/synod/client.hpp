@@ -15,6 +15,10 @@
 // however often the client retries: the client opens a session before its first append and renews
 // it when necessary. The nodes serve clients through synod::ClientPort (synod/client_port.hpp).
 //
+// If answers take more than 20 ms on average for two seconds, the client compares its node with the
+// others, by a few linearizable reads on two further connections. It moves to a node that needs
+// less than half the time. Otherwise it compares again after a minute, or when the time doubles.
+//
 // As with a Node, every async_* call takes an Asio completion token and completes once. All calls
 // may come from any thread, and can be cancelled: docs/how-to/append.md.
 // Where an outcome, a result or an answer is void, absl::Status takes the place of absl::StatusOr.

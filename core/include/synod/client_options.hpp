@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -16,6 +17,14 @@
 namespace synod {
 
 class Tls;  // synod/tls.hpp
+
+// Which members a client uses besides those in ClientOptions::nodes. The nodes tell it where they
+// serve clients (ClientPortOptions::advertise). A client of groups always learns all machines.
+enum class Discovery : std::uint8_t {
+  kNone,        // No others.
+  kNewMembers,  // Those that join after the client has first asked a node.
+  kAllMembers,  // All of them, so one address is enough to begin.
+};
 
 struct ClientOptions {
   // The client ports of the nodes, as "host:port"; at least one.
@@ -47,6 +56,8 @@ struct ClientOptions {
   // The client keeps a query that hangs or kills its node from reaching all the others. Set this
   // if answer() can do neither: the client then repeats every query, and queries cost less.
   bool trust_queries = false;
+  // Which further members the client learns from the nodes. It keeps those in `nodes`.
+  Discovery discovery = Discovery::kNewMembers;
 
   SYNOD_BINDS(nodes, cluster, cluster_id, timeout, patience, session_timeout, requests_max, trace,
               tls);
@@ -63,6 +74,8 @@ struct ClientRequestOptions {
   // For a query: the node answers from its own state, which may be old, without asking other nodes.
   bool stale = false;
 };
+
+SYNOD_PRINTS_NAMES(Discovery);
 
 }  // namespace synod
 

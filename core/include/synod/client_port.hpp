@@ -181,7 +181,7 @@ struct ClientPortOptions {
   std::size_t clients_max = 4096;
   std::uint32_t request_bytes_max = 2u << 20;  // One request; a longer one fails with kTooLarge.
   // How many requests of one client the node works on at once; it reads no more until one is done.
-  std::size_t requests_max = 1024;
+  std::size_t requests_max = 4096;
   // The size of the requests of all clients that the node works on. Beyond it, the port refuses
   // requests of more than 256 bytes as overloaded, and their clients try again.
   std::size_t busy_bytes_max = 8u << 20;
@@ -210,9 +210,13 @@ struct ClientPortOptions {
   // For users that change while the port runs: it replaces the content of `users`, which must be
   // set. The port calls it on the node's strand, for each login and request. It never returns null.
   std::function<std::shared_ptr<const Users>()> current_users = nullptr;
+  // The "host:port" that the nodes tell their clients for this port. Empty: where it listens. If
+  // that is all interfaces, the host is that of this node's Member::address.
+  std::string advertise = {};
 };
 
-// Runs on the node's strand. Its calls may come from any thread.
+// Runs on the node's strand. Its calls may come from any thread. Make it before the node starts: it
+// then adds a decoration, by which the members learn each other's ports and tell their clients.
 class ClientPort {
  public:
   template <class S>
@@ -235,6 +239,9 @@ class ClientPort {
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
   // A synod::Client's first byte is zero. Text never starts with it.
   void serve(asio::ip::tcp::socket socket);
+  // For a port that only gets serve(): the "host:port" at which your program accepts its clients.
+  // ClientPortOptions::advertise takes precedence. kInvalidArgument: the one in use is malformed.
+  [[nodiscard]] absl::Status advertise(const std::string& address);
   // Not for applications. Requires: the port runs on that node's strand.
   void close_with(const NodeCorePtr& node);
 

@@ -1,4 +1,4 @@
-// The client of one cluster, and the calls of all clients.
+// The calls of all clients.
 #include "client/client_core.hpp"
 
 #include <utility>
@@ -9,10 +9,6 @@
 #include <synod/fields.hpp>
 #include <synod/tls.hpp>
 
-#include "client/client_dialler.hpp"
-#include "host/shared/context_member.hpp"
-#include "host/shared/reactor.hpp"
-#include "host/shared/system_seed.hpp"
 #include "host/tcp/tcp_address.hpp"
 
 namespace synod {
@@ -75,134 +71,7 @@ void begin_cancellable(ClientRequests& requests, ClientCore::Begin request, Done
 
 }  // namespace client_detail
 
-namespace {
-
-// Asks one node, and the next one when that fails. Everything happens on the strand.
-class ClusterClient final : public ClientCore,
-                            public std::enable_shared_from_this<ClusterClient>,
-                            public ContextMember,
-                            private ClientDialler::Owner {
- public:
-  ClusterClient(const asio::any_io_executor& executor, ClientOptions options)
-      : ContextMember(executor),
-        options_(std::move(options)),
-        runtime_(executor),
-        requests_(options_, system_seed()) {}
-  void begin(Begin request, Done done, const CancellationPtr& cancellation) override;
-  void note_refused_append() override { requests_.note_refused_append(); }
-  [[nodiscard]] ClusterId cluster() const override { return requests_.cluster(); }
-  void close(ClientRequests::Closed done) override;
-  void drop() override {
-    const ClientCorePtr self = shared_from_this();
-    requests_.drop();
-  }
-  [[nodiscard]] const Strand& strand() const override { return runtime_.strand(); }
-
- private:
-  // Switches nodes, connects or sends, as the pending requests require.
-  void act();
-  void look_later();
-  void look();
-  [[nodiscard]] std::shared_ptr<void> kept_alive() override { return shared_from_this(); }
-  void on_progress() override { act(); }
-  void on_heard() override { requests_.heard(runtime_.now()); }
-  void on_answer(Answer answer) override {
-    requests_.on(runtime_.now(), std::move(answer));
-    act();
-  }
-  void on_query(std::uint64_t number, QueryNews news, const std::string& node) override {
-    requests_.on(runtime_.now(), number, news, node);
-  }
-  bool takes_late_answer(std::uint64_t number) override {
-    return requests_.takes_late_answer(number);
-  }
-  std::optional<Request> repeat_of(std::uint64_t number) override {
-    return requests_.repeat_of(number);
-  }
-  void on_left(const std::string& trouble, bool ends_name) override {
-    requests_.left_node(trouble, ends_name);
-  }
-
-  ClientOptions options_;
-  AsioRuntime runtime_;
-  std::optional<Timer> timer_;  // From the first request on, which can report a lack.
-  ClientGuard guard_{mistake_in_options(options_)};
-  ClientRequests requests_;
-  bool will_look_ = false;
-  ClientDialler dialler_{options_, options_.nodes, runtime_.strand(), *this};
-};
-
-void ClusterClient::begin(Begin request, Done done, const CancellationPtr& cancellation) {
-  if (const std::string why = guard_.refusal(); !why.empty())
-    return done(append_request::invalid(why));
-  if (!timer_.has_value()) {
-    if (const absl::Status opened = open_reactor(strand()); !opened.ok()) {
-      return done(to_status({.kind = AppendErrorKind::kOverloaded,
-                             .fate = Fate::kDidNotHappen,
-                             .detail = std::string(opened.message())}));
-    }
-    timer_.emplace(strand());
-  }
-  begin_cancellable(requests_, request, std::move(done), cancellation,
-                    [weak = weak_from_this()](std::uint64_t number, const Cancellation& own) {
-                      const auto self = weak.lock();
-                      if (self == nullptr) return;
-                      self->requests_.cancel(number, own);
-                      // Not now: that would send the next requests, which the same signal may be
-                      // about to cancel.
-                      asio::post(self->strand(), [self] { self->act(); });
-                    });
-  act();
-}
-
-void ClusterClient::close(ClientRequests::Closed done) {
-  if (guard_.refuses_to_close(done)) return;
-  requests_.close(runtime_.now(), std::move(done));
-  act();
-}
-
-void ClusterClient::act() {
-  if (guard_.is_forked()) return;  // The connection is the other process's.
-  if (dialler_.link() != nullptr && !requests_.complaint().empty())
-    dialler_.leave(requests_.complaint());
-  ClientLink* const link = dialler_.link();
-  if (requests_.idle()) {
-    if (requests_.closed()) return dialler_.hang_up();
-    if (link != nullptr) link->rest();
-    // A node that hangs never ends the handshake, which would keep the executor busy.
-    if (dialler_.shakes_hands()) look_later();
-    return;
-  }
-  const Timestamp now = runtime_.now();
-  look_later();
-  if (link == nullptr) return dialler_.connect();
-  link->resume();
-  while (const Request* request = requests_.next_to_send(now)) dialler_.send(*request);
-}
-
-// The handler keeps the core alive, so requests complete even if the client is destroyed first.
-void ClusterClient::look_later() {
-  if (std::exchange(will_look_, true)) return;
-  timer_->expires_after(kLook);
-  timer_->async_wait([self = shared_from_this()](const asio::error_code&) { self->look(); });
-}
-
-void ClusterClient::look() {
-  will_look_ = false;
-  requests_.tick(runtime_.now());
-  dialler_.look();
-  act();
-}
-
-}  // namespace
-
-// --- The calls -----------------------------------------------------------------------------------
-
 namespace client_calls {
-
-ClientCorePtr make(const asio::any_io_executor& executor, ClientOptions options) {
-  return std::make_shared<ClusterClient>(executor, std::move(options));
-}
 
 asio::any_io_executor executor_of(const ClientCorePtr& core) { return core->strand(); }
 

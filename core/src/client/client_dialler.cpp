@@ -41,6 +41,11 @@ void ClientDialler::send(const Request& request, std::string_view remark) {
   link_->send(frame_of(request));
 }
 
+void ClientDialler::ask_for_members(ClusterId cluster, Consistency consistency) {
+  link_->send(
+      frame_of(request_for_members(options_.cluster, cluster, consistency, options_.patience)));
+}
+
 void ClientDialler::connect() {
   if (dialling_ != nullptr || link_ != nullptr || AsioRuntime::boot_time() < connect_at_) return;
   const auto next = nodes_.current();
@@ -99,16 +104,43 @@ void ClientDialler::leave(const std::string& why) {
   close_current();
   const std::size_t name = nodes_.index();
   const bool ends_name = nodes_.pass() || nodes_.index() != name;
+  if (ends_name && !next_addresses_.empty()) turn_to(name + 1);
   // Once all nodes have failed, the client backs off exponentially.
   const std::size_t laps = ++nodes_left_ / nodes_.size();
   connect_at_ = laps == 0 ? Timestamp() : AsioRuntime::boot_time().after(doubled(kPause, laps));
   owner_.on_left(trouble, ends_name);
 }
 
+void ClientDialler::leave_for(const std::string& address, const Destinations::Endpoint& endpoint,
+                              const std::string& why) {
+  leave(why);
+  turn_to(0);
+  const auto found = std::ranges::find(addresses_, address);
+  if (found == addresses_.end()) return;
+  const auto place = static_cast<std::size_t>(found - addresses_.begin());
+  turn_to(place);
+  nodes_.rewind(endpoint);
+  turn_to(place);
+}
+
+void ClientDialler::turn_to(std::size_t place) {
+  if (!next_addresses_.empty()) {
+    addresses_ = std::exchange(next_addresses_, {});
+    nodes_ = Destinations(addresses_);
+    has_answered_.resize(addresses_.size());
+  }
+  nodes_.rewind();
+  while (nodes_.index() != place % addresses_.size()) nodes_.pass();
+}
+
 bool ClientDialler::on_frame(ClientLink& link, std::span<const std::byte> body) {
   Answer answer;
   if (!decode(body, answer)) return false;
   if (answer.number == kNoticeNumber) return on_notice(link, answer);
+  if (answer.number == kMembersNumber) {
+    if (&link == link_.get()) owner_.on_members(answer);
+    return true;
+  }
   if (&link != link_.get()) {
     const Aside& aside = *find_aside(link);
     if (answer.error.has_value() || !aside.queries.contains(answer.number)) return true;

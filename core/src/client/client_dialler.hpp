@@ -36,6 +36,8 @@ class ClientDialler final : private ClientLink::Owner {
     // Some bytes came, perhaps a part of an answer.
     virtual void on_heard() = 0;
     virtual void on_answer(Answer answer) = 0;
+    // The answer to ask_for_members(). It must not call the dialler.
+    virtual void on_members(const Answer& /*answer*/) {}
     // It may come from inside a call, so it must not call the dialler.
     virtual void on_query(std::uint64_t number, QueryNews news, const std::string& node) = 0;
     // Whether the answer to this query is worth keeping a connection aside.
@@ -66,6 +68,11 @@ class ClientDialler final : private ClientLink::Owner {
   void look();
   // Hangs up, and goes on to the next address.
   void leave(const std::string& why);
+  // The same, but goes on to that endpoint of that address.
+  void leave_for(const std::string& address, const Destinations::Endpoint& endpoint,
+                 const std::string& why);
+  // Takes effect when the dialler next leaves an address. Requires: the list is not empty.
+  void set_addresses(std::vector<std::string> addresses) { next_addresses_ = std::move(addresses); }
   // Closes all connections, also those aside.
   void hang_up();
   // Closes the connections aside for which nobody waits any more. Each look() does this too.
@@ -73,12 +80,15 @@ class ClientDialler final : private ClientLink::Owner {
   [[nodiscard]] bool waits_aside_for(std::uint64_t number) const;
   // Requires: link() is not null. In the trace, `remark` follows the address.
   void send(const Request& request, std::string_view remark = {});
+  // Requires: link() is not null. The trace shows neither this request nor its answer.
+  void ask_for_members(ClusterId cluster, Consistency consistency);
 
   // Null while it is not connected.
   [[nodiscard]] ClientLink* link() const { return link_.get(); }
   [[nodiscard]] bool is_dialling() const { return dialling_ != nullptr; }
   [[nodiscard]] bool shakes_hands() const { return is_dialling() && dialling_->tls() != nullptr; }
   [[nodiscard]] const std::string& address() const { return addresses_[nodes_.index()]; }
+  [[nodiscard]] const Destinations::Endpoint& endpoint() const { return endpoint_; }
 
  private:
   struct Aside : Visit {
@@ -87,6 +97,8 @@ class ClientDialler final : private ClientLink::Owner {
 
   void cut_off(Visit visit);
   void close_current();
+  // Goes to the first endpoint of the address at that place, in the newest list.
+  void turn_to(std::size_t place);
   [[nodiscard]] bool is_needed(const std::set<std::uint64_t>& queries) const;
   // Requires: the link is aside.
   [[nodiscard]] std::vector<Aside>::iterator find_aside(const ClientLink& link);
@@ -100,7 +112,8 @@ class ClientDialler final : private ClientLink::Owner {
   void on_ended(ClientLink& link) override;
 
   const ClientOptions& options_;
-  const std::vector<std::string> addresses_;
+  std::vector<std::string> addresses_;
+  std::vector<std::string> next_addresses_;  // Empty if the list stays.
   Strand strand_;
   Owner& owner_;
   Destinations nodes_{addresses_};

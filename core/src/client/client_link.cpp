@@ -167,6 +167,7 @@ void ClientLink::on_written(LinkOutput::Progress progress) {
   } else if (progress == LinkOutput::Progress::kNeedsRoom || unsent_ > 0) {
     write();
   } else {
+    if (side_ == Side::kClient && paused_) stream_->cancel_read();  // rest() has left it to here.
     owner_->on_drained(*this);
   }
 }

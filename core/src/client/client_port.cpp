@@ -20,6 +20,7 @@
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
+#include "client/port_directory.hpp"
 #include "client/query_announcer.hpp"
 #include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
@@ -78,7 +79,10 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
         options_(within_descriptor_limit(options)),
         strand_(executor) {}
 
+  // Only before any other call.
+  void belong_to(const NodeCorePtr& node);
   absl::Status listen(const std::string& address);
+  absl::Status advertise(const std::string& address);
   [[nodiscard]] std::string address() const;
   void serve(Socket socket);
   void serve_later(asio::ip::tcp::socket socket);
@@ -135,6 +139,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
   std::unique_ptr<ClientService> service_;
   ClientRouter* router_ = dynamic_cast<ClientRouter*>(service_.get());  // Null for one node.
+  std::optional<PortDirectory> directory_;  // Empty for a service without a node.
   ClientPortOptions options_;
   ClientGate gate_{options_, *service_};
   Strand strand_;
@@ -190,6 +195,8 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
     answer(request.number, refusal_when_busy(request, "ClientPortOptions::busy_bytes_max"));
   } else if (port->router_ != nullptr) {
     route(request, body.size());
+  } else if (asks_for_members(request) && port->directory_.has_value()) {
+    port->directory_->answer(request, begin(request, body.size()));
   } else {
     client_detail::serve(*port->service_, request, begin(request, body.size()),
                          observer_of(request));
@@ -290,6 +297,19 @@ void ClientPort::Implementation::admit_large() {
 
 // --- Connections ---------------------------------------------------------------------------------
 
+void ClientPort::Implementation::belong_to(const NodeCorePtr& node) {
+  directory_.emplace(node);
+  advertise("").IgnoreError();  // listen() reports a malformed option.
+}
+
+absl::Status ClientPort::Implementation::advertise(const std::string& address) {
+  const std::string& own = options_.advertise.empty() ? address : options_.advertise;
+  if (const std::string why = refusal_to_advertise(own); !why.empty())
+    return absl::InvalidArgumentError("cannot advertise the port for clients: " + why);
+  if (directory_.has_value() && !own.empty()) directory_->advertise(own);
+  return absl::OkStatus();
+}
+
 absl::Status ClientPort::Implementation::listen(const std::string& address) {
   const auto failed = [&](const std::string& why) {
     return absl::UnavailableError("cannot listen for clients at " + address + ": " + why);
@@ -299,6 +319,8 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
   }
   if (closed_) return failed("the node has stopped");
   if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
+  if (const std::string why = refusal_to_advertise(options_.advertise); !why.empty())
+    return absl::InvalidArgumentError("ClientPortOptions::advertise: " + why);
   const std::lock_guard lock(mutex_);
   if (!address_.empty()) return failed("this port already serves at " + address_);
   auto listener = std::make_unique<BasicListener<Socket>>(strand_);
@@ -312,7 +334,7 @@ absl::Status ClientPort::Implementation::listen(const std::string& address) {
     self->listener_->start(std::bind_front(&Implementation::serve, self),
                            std::bind_front(&Implementation::make_room, self));
   });
-  return absl::OkStatus();
+  return advertise(address_);
 }
 
 std::string ClientPort::Implementation::address() const {
@@ -379,6 +401,7 @@ ClientPort::ClientPort(const asio::any_io_executor& executor,
 
 // A port that outlived its node would keep the executor busy.
 void ClientPort::close_with(const NodeCorePtr& node) {
+  implementation_->belong_to(node);
   node->post(&NodeCore::wait_stopped, [weak = std::weak_ptr(implementation_)](const absl::Status&) {
     if (const auto port = weak.lock()) port->close();
   });
@@ -390,6 +413,9 @@ ClientPort::~ClientPort() {
 
 absl::Status ClientPort::listen(const std::string& address) {
   return implementation_->listen(address);
+}
+absl::Status ClientPort::advertise(const std::string& address) {
+  return implementation_->advertise(address);
 }
 std::string ClientPort::address() const { return implementation_->address(); }
 void ClientPort::serve(asio::ip::tcp::socket socket) {

@@ -43,6 +43,7 @@ class HostedNode final : public NodeCore,
 
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
+  Decoration* find_or_add(std::unique_ptr<Decoration> decoration) override;
   void start(Done<absl::Status> done) override;
   void append(std::unique_ptr<PendingAppends> appends) override;
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, Join add) override;

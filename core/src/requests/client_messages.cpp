@@ -9,6 +9,7 @@ namespace synod::client_detail {
 namespace {
 
 constexpr char kNoticeName[] = "/notices";
+constexpr char kMembersName[] = "/members";
 
 // `write` gets a FieldWriter, twice.
 template <class Write>
@@ -58,6 +59,17 @@ Request request_for_notices() {
 
 bool asks_for_notices(const Request& request) {
   return request.number == kNoticeNumber && request.name == kNoticeName;
+}
+
+Request request_for_members(const std::string& name, ClusterId cluster, Consistency consistency,
+                            Duration within) {
+  return {kMembersNumber, kMembersName, cluster, within,
+          AskRequest{consistency == kStale, Payload::copy_of(name)}};
+}
+
+bool asks_for_members(const Request& request) {
+  return request.number == kMembersNumber && request.name == kMembersName &&
+         request.query() != nullptr;
 }
 
 Bytes frame_of(const QueryNotice& notice) {

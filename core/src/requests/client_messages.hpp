@@ -112,6 +112,35 @@ inline constexpr std::uint64_t kNoticeNumber = std::numeric_limits<std::uint64_t
 [[nodiscard]] bool asks_for_notices(const Request& request);
 [[nodiscard]] Bytes frame_of(const QueryNotice& notice);
 
+inline constexpr std::size_t kAddressBytesMax = 256;  // Of a client port.
+
+// A note between the ports of two members.
+struct AddressNote {
+  bool asks = false;  // For an answer, which is a note that does not ask.
+  std::string own = {};
+  std::string yours = {};  // In an answer: the address in the note that asked.
+
+  static auto fields(auto& m) { return std::tie(m.asks, m.own, m.yours); }
+};
+
+struct MemberPort {
+  NodeId id;
+  std::string address = {};  // Empty if it is not known.
+  static auto fields(auto& m) { return std::tie(m.id, m.address); }
+};
+// The value of an answer that has kMembersNumber.
+struct MemberPorts {
+  std::vector<MemberPort> members;
+  static auto fields(auto& m) { return std::tie(m.members); }
+};
+inline constexpr std::uint64_t kMembersNumber = kNoticeNumber - 1;
+// Asks for the members of the cluster that has this name and identity, as in a Request. Unless the
+// answer may be stale, the node first makes a linearizable read. A node of Synod 0.3 or older takes
+// this for a query to another cluster, and refuses it.
+[[nodiscard]] Request request_for_members(const std::string& name, ClusterId cluster,
+                                          Consistency consistency, Duration within);
+[[nodiscard]] bool asks_for_members(const Request& request);
+
 // What a client learns about a query before its answer.
 enum class QueryNews : std::uint8_t {
   kAnnounced,           // The current node may be inside answer() from now on.

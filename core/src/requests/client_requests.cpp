@@ -14,8 +14,9 @@ constexpr Duration kGrace = std::chrono::milliseconds(500);
 constexpr Duration kPauseMin = std::chrono::milliseconds(20);
 constexpr Duration kPauseMax = std::chrono::seconds(1);
 constexpr std::size_t kDoublingsMax = 5;
-constexpr Duration kWaitMax = std::chrono::years(1);   // Before it is doubled.
-constexpr std::size_t kSentMax = 1024;                 // Requests in flight at a node.
+constexpr Duration kWaitMax = std::chrono::years(1);  // Before it is doubled.
+constexpr std::size_t kSentMax = 1024;  // Requests in flight, unless they are small appends.
+constexpr std::size_t kSmallEntryBytes = 4u << 10;
 constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // Until the first outcome.
 const std::string kNoSession = "no session could be opened: ";
 const std::string kClosed = "the client was closed";
@@ -204,17 +205,23 @@ bool ClientRequests::has_room_for_outcome() const {
          (origin_.unreleased() + 1) * (each + kOutcomeOverhead) <= kOutcomeBytesMax;
 }
 
+// Small appends need no further limit, because the room for their outcomes bounds their number.
+bool ClientRequests::has_room_to_send(const Operation& operation) const {
+  const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
+  return sent_ < kSentMax || (append != nullptr && append->payload.size() <= kSmallEntryBytes);
+}
+
 ClientRequests::Operation* ClientRequests::take_next() {
-  while (sent_ < kSentMax) {
+  while (true) {
     if (ready_.empty() && options_.ordered) return take_next_in_order();
     std::deque<std::uint64_t>& next = ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
     if (next.empty()) return nullptr;
     const auto found = operations_.find(next.front());
-    next.pop_front();
     const bool waits = found != operations_.end() && found->second.stage == Stage::kReady;
+    if (waits && !has_room_to_send(found->second)) return nullptr;
+    next.pop_front();
     if (waits) return &found->second;
   }
-  return nullptr;
 }
 
 // An append that overtook one that pauses would only wait at the node, and take its place there.
@@ -223,6 +230,7 @@ ClientRequests::Operation* ClientRequests::take_next_in_order() {
   Operation& first = operations_.at(*unsent_.begin());
   const bool is_named = !std::get<AppendMessage>(first.request.what).entry.session.is_nil();
   if (first.stage != Stage::kReady || !(is_named || has_room_for_outcome())) return nullptr;
+  if (!has_room_to_send(first)) return nullptr;
   unsent_.erase(unsent_.begin());
   return &first;
 }
@@ -248,6 +256,7 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
     next->answer_by = next->answer_by.after(follow->wait);
   }
   next->stage = Stage::kSent;
+  next->sent_at = now;
   ++sent_;
   next->may_have_happened = true;  // Until the node says that it did not.
   ++next->attempts;
@@ -269,6 +278,7 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
   wrong_nodes_ = 0;
   overloaded_since_.reset();
+  if (!operation.follows()) answer_times_.add(now, now.since(operation.sent_at));
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
   if (append != nullptr && append->entry.session == session_) {
     used_at_ = std::max(used_at_, operation.began);
@@ -425,6 +435,7 @@ void ClientRequests::count_nodes_lacking(bool ends_name) {
 void ClientRequests::left_node(const std::string& why, bool ends_name) {
   complaint_.clear();
   overloaded_since_.reset();
+  answer_times_ = {};
   trouble_ = why;
   // A silent node may still belong to the client's cluster. The next request tries all nodes.
   if (idle()) is_wrong_node_ = false;
@@ -467,6 +478,13 @@ void ClientRequests::tick(Timestamp now) {
   }
   if (has_suspect) admit_suspect();
   if (needs_session) open_session(now);
+}
+
+bool ClientRequests::awaits_only_entries() const {
+  const auto is_other = [](const auto& each) {
+    return each.second.stage == Stage::kSent && !each.second.follows();
+  };
+  return sent_ > 0 && std::ranges::none_of(operations_, is_other);
 }
 
 void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {

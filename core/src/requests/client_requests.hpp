@@ -18,6 +18,7 @@
 #include <synod/origin.hpp>
 
 #include "node/appends/call_order.hpp"
+#include "requests/answer_times.hpp"
 #include "requests/client_messages.hpp"
 
 namespace synod::client_detail {
@@ -82,6 +83,10 @@ class ClientRequests {
   void set_node_count(std::size_t count) { node_count_ = count; }
   // The requests that the current node has yet to answer.
   [[nodiscard]] std::size_t in_flight() const { return sent_; }
+  // Whether those requests exist, and all follow the log. The node may then be silent for long.
+  [[nodiscard]] bool awaits_only_entries() const;
+  // As AnswerTimes::take_suspicion(), for the current node.
+  [[nodiscard]] bool take_suspicion() { return answer_times_.take_suspicion(); }
   // The client is ordered, and all further appends fail.
   [[nodiscard]] bool is_broken() const { return options_.ordered && order_.is_broken(); }
   [[nodiscard]] bool closed() const { return closed_; }
@@ -115,6 +120,7 @@ class ClientRequests {
     bool is_last_attempt = false;  // The node had only the time that was left.
     bool may_have_happened = false;
     std::size_t unread = 0;        // Nodes that could not read it after its deadline.
+    Timestamp sent_at;             // Of the last attempt.
     Timestamp answer_by;           // Of a request that was sent.
     Timestamp again_at;            // After a pause.
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
@@ -126,6 +132,9 @@ class ClientRequests {
     bool name_lacks_entries = false;  // So have all earlier addresses of its name.
     std::size_t nodes_lacking = 0;    // The names before it, in a row, with all their addresses.
 
+    [[nodiscard]] bool follows() const {
+      return std::holds_alternative<FollowRequest>(request.what);
+    }
     [[nodiscard]] bool is_in_answer() const {
       return stage == Stage::kInAnswer || stage == Stage::kInAnswerElsewhere;
     }
@@ -146,6 +155,7 @@ class ClientRequests {
   }
   void make_ready(Operation& operation);
   [[nodiscard]] bool has_room_for_outcome() const;
+  [[nodiscard]] bool has_room_to_send(const Operation& operation) const;
   Operation* take_next();
   Operation* take_next_in_order();
   [[nodiscard]] Done in_order(Done done);
@@ -185,6 +195,7 @@ class ClientRequests {
   CallOrder<Payload> order_;
   std::size_t sent_ = 0;  // Requests in flight.
   Timestamp heard_at_;
+  AnswerTimes answer_times_;
   std::optional<Timestamp> overloaded_since_;  // The node has served nothing since it said so.
   std::uint64_t last_count_ = 0;
   bool closed_ = false;

@@ -80,6 +80,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* input, std::size_t siz
   fuzz_group_value<groups::GroupRoute>(body);
   fuzz_group_value<groups::CatalogRequest>(body);
   fuzz_group_value<groups::CatalogVerdict>(body);
-  fuzz_group_value<groups::AddressNote>(body);
+  fuzz_group_value<AddressNote>(body);
+  fuzz_group_value<MemberPorts>(body);
   return 0;
 }

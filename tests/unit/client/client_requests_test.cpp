@@ -81,6 +81,28 @@ class ClientRequestsTest : public ::testing::Test {
   std::vector<Result> results;
 };
 
+TEST_F(ClientRequestsTest, OnlyTheRoomForOutcomesLimitsSmallAppendsInFlight) {
+  append();
+  open_session();
+  answer(sent_one<AppendMessage>(), payload("8 bytes."));
+  for (int i = 0; i < 5000; ++i) append();
+  EXPECT_EQ(sent().size(), kOutcomeBytesMax / (8 + kOutcomeOverhead));
+}
+
+TEST_F(ClientRequestsTest, QueriesAndLargeAppendsInFlightHaveALimitOfTheirOwn) {
+  append();
+  open_session();
+  answer(sent_one<AppendMessage>(), payload("8 bytes."));
+  const Payload large = payload(std::string(5000, 'x'));
+  for (int i = 0; i < 2000; ++i) requests.append(now, large, {}, [](const Result& /*result*/) {});
+  const std::vector<Request> appends = sent();
+  ASSERT_EQ(appends.size(), 1024u);
+  requests.ask(now, payload("query"), {}, [](const Result& /*result*/) {});
+  EXPECT_TRUE(sent().empty());
+  answer(appends[0], payload("8 bytes."));
+  (void)sent_one<AskRequest>();
+}
+
 TEST_F(ClientRequestsTest, LeavesANodeThatStaysOverloaded) {
   const auto complains_of_overload = [&] {
     refuse(sent_one<AppendMessage>(), AppendErrorKind::kOverloaded, Fate::kDidNotHappen);
@@ -293,13 +315,13 @@ TEST_F(ClientRequestsTest, NotMoreIsSentThanTheClusterKeepsOutcomesOf) {
 }
 
 TEST_F(ClientRequestsTest, ANodeWorksOnABoundedNumber) {
-  for (int i = 0; i < 2000; ++i) append();
+  for (int i = 0; i < 10'000; ++i) append();
   open_session();
   for (std::vector<Request> all = sent(); !all.empty(); all = sent()) {
-    EXPECT_LE(all.size(), 1024u);
+    EXPECT_LE(all.size(), 4096u);
     for (const Request& request : all) answer(request, {});
   }
-  EXPECT_EQ(results.size(), 2000u);
+  EXPECT_EQ(results.size(), 10'000u);
 }
 
 // A long answer over a slow link would never arrive if it was asked for again and again.

@@ -2,6 +2,7 @@
 #include <synod/append.hpp>
 #include <synod/backup.hpp>
 #include <synod/bytes.hpp>
+#include <synod/client_options.hpp>
 #include <synod/cluster.hpp>
 #include <synod/communicator.hpp>
 #include <synod/component.hpp>
@@ -91,7 +92,8 @@ TEST(Printing, ValuesOfANode) {
       Timestamp, CoordNum, OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange,
       VersionReport, VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal,
       CandidateVote, ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath, FailureKind,
-      StateFailure, Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord, PastSize>();
+      StateFailure, Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord, PastSize,
+      Discovery>();
 }
 
 TEST(Printing, Messages) {

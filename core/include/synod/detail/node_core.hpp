@@ -72,6 +72,9 @@ class NodeCore {
   }
   // Requires: start() has not been called.
   virtual void add(std::unique_ptr<Decoration> decoration) = 0;
+  // Returns the node's decoration of that name. If it has none, it adds this one, or returns null
+  // if start() has been called. Do not call it at the same time as start() or add().
+  virtual Decoration* find_or_add(std::unique_ptr<Decoration> decoration);
   // These four share one inbox, so they reach the strand in the order of their calls.
   virtual void start(Done<absl::Status> done) = 0;
   virtual void append(std::unique_ptr<PendingAppends> appends) = 0;

@@ -43,7 +43,7 @@ void refuse_as_absent(GroupCall& call, const std::string& why) {
 
 GroupDispatcher::GroupDispatcher(Host& host, const GroupPortOptions& options)
     : host_(host.host_core()),
-      book_(host.decorate(std::make_unique<AddressBook>())),
+      book_(host.decorate(std::make_unique<client_detail::PortBook>())),
       has_users_(options.port.users.has_value()),
       clients_change_groups_(options.clients_change_groups),
       courier_(
@@ -53,10 +53,6 @@ void GroupDispatcher::offer(std::string kind, GroupPort::ServiceMaker maker) {
   post_to(machines()->executor(), [self = shared_from_this(), kind = std::move(kind), maker] {
     self->makers_[kind] = maker;
   });
-}
-
-void GroupDispatcher::advertise(std::string address) {
-  machines()->run([book = &book_, address = std::move(address)] { book->advertise(address); });
 }
 
 void GroupDispatcher::route(const client_detail::Request& request, ClientRouter::AdminCheck check,

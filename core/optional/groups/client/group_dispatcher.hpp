@@ -10,8 +10,9 @@
 
 #include <synod/groups/group_port.hpp>
 
-#include "groups/client/address_book.hpp"
+#include "client/port_book.hpp"
 #include "groups/client/group_calls.hpp"
+#include "groups/client/group_messages.hpp"
 
 namespace synod::groups {
 
@@ -26,10 +27,9 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
  public:
   GroupDispatcher(Host& host, const GroupPortOptions& options);
 
-  // These three may come from any thread.
+  // These two may come from any thread.
   [[nodiscard]] const NodeCorePtr& machines() const { return host_->machines(); }
   void offer(std::string kind, GroupPort::ServiceMaker maker);
-  void advertise(std::string address);
 
   void route(const client_detail::Request& request, client_detail::ClientRouter::AdminCheck check,
              client_detail::ClientRouter::Reply reply, QueryObserverPtr observer = nullptr);
@@ -58,7 +58,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   [[nodiscard]] GroupRoute all_machines() const;
 
   const HostCorePtr host_;
-  AddressBook& book_;  // The node of group 0 owns it.
+  client_detail::PortBook& book_;  // The node of group 0 owns it.
   const bool has_users_;
   const bool clients_change_groups_;
   const std::shared_ptr<GroupCourier> courier_;

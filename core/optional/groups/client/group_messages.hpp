@@ -37,8 +37,6 @@ struct GroupTarget {
   return name == name_of(target, cluster) ? std::optional(target) : std::nullopt;
 }
 
-inline constexpr std::size_t kAddressBytesMax = 256;
-
 struct MachineAddress {
   NodeId id;
   std::string address = {};  // Of its client port; empty if it is not known.
@@ -72,15 +70,6 @@ struct CatalogVerdict {
   Payload text = {};
 
   static auto fields(auto& m) { return std::tie(m.code, m.text); }
-};
-
-// A note between the ports of two machines.
-struct AddressNote {
-  bool asks = false;  // For an answer, which is a note that does not ask.
-  std::string own = {};
-  std::string yours = {};  // In an answer: the address in the note that asked.
-
-  static auto fields(auto& m) { return std::tie(m.asks, m.own, m.yours); }
 };
 
 }  // namespace synod::groups

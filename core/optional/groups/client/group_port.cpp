@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "client/client_router.hpp"
+#include "client/port_book.hpp"
 #include "groups/client/group_dispatcher.hpp"
-#include "host/tcp/tcp_address.hpp"
 
 namespace synod::groups {
 namespace {
@@ -41,15 +41,9 @@ class MachinesService final : public client_detail::ClientRouter {
   Administer administer_;
 };
 
-// Without its host, if that means all interfaces.
-std::string without_wildcard(const std::string& address) {
-  const auto parts = tcp_detail::parse_address(address);
-  const auto endpoint = parts.has_value() ? tcp_detail::numeric_endpoint(*parts) : std::nullopt;
-  return endpoint.has_value() && endpoint->address().is_unspecified() ? ":" + parts->port : address;
-}
-
-bool can_be_advertised(const std::string& address) {
-  return address.size() <= kAddressBytesMax && tcp_detail::parse_address(address).has_value();
+ClientPortOptions advertising(ClientPortOptions options, const std::string& address) {
+  if (!address.empty()) options.advertise = address;
+  return options;
 }
 
 }  // namespace
@@ -58,9 +52,8 @@ GroupPort::GroupPort(Host& host, GroupPortOptions options)
     : advertise_(std::move(options.advertise)),
       dispatcher_(std::make_shared<GroupDispatcher>(host, options)),
       port_(host.core()->executor(), std::make_unique<MachinesService>(dispatcher_, options),
-            std::move(options.port)) {
+            advertising(std::move(options.port), advertise_)) {
   port_.close_with(host.core());
-  if (can_be_advertised(advertise_)) dispatcher_->advertise(without_wildcard(advertise_));
 }
 
 void GroupPort::add(const std::string& kind, ServiceMaker maker) {
@@ -68,14 +61,9 @@ void GroupPort::add(const std::string& kind, ServiceMaker maker) {
 }
 
 absl::Status GroupPort::listen(const std::string& address) {
-  if (!advertise_.empty() && !can_be_advertised(advertise_)) {
-    return absl::InvalidArgumentError("GroupPortOptions::advertise: " + advertise_ +
-                                      " is not of the form HOST:PORT, with at most 256 bytes");
-  }
-  absl::Status listening = port_.listen(address);
-  if (listening.ok() && advertise_.empty())
-    dispatcher_->advertise(without_wildcard(port_.address()));
-  return listening;
+  if (const std::string why = client_detail::refusal_to_advertise(advertise_); !why.empty())
+    return absl::InvalidArgumentError("GroupPortOptions::advertise: " + why);
+  return port_.listen(address);
 }
 
 }  // namespace synod::groups

@@ -12,7 +12,8 @@
 namespace synod::groups {
 namespace {
 
-constexpr std::size_t kPortRequestsMax = 1024;  // The default of ClientPortOptions::requests_max.
+// The lowest default that ClientPortOptions::requests_max has in any release.
+constexpr std::size_t kPortRequestsMax = 1024;
 constexpr Duration kGreetingInterval = std::chrono::seconds(10);
 
 }  // namespace

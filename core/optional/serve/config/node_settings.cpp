@@ -153,6 +153,7 @@ void add_client_port_settings(Settings& settings, ClientPortOptions& port) {
   add("large_requests_max", number_setting(port.large_requests_max, 1));
   add("large_request_timeout", time_setting(port.large_request_timeout, kShortestTime));
   add("login_timeout", time_setting(port.login_timeout, kShortestTime));
+  add("advertise", address_setting(port.advertise));
 }
 
 }  // namespace synod::config_detail

@@ -1,4 +1,4 @@
-// The client ports of the machines, which tell each other in notes of group 0.
+// The client ports of the members, which tell each other in notes.
 #pragma once
 
 #include <cstddef>
@@ -9,18 +9,22 @@
 
 #include <synod/decoration.hpp>
 
-#include "groups/client/group_messages.hpp"
+#include "requests/client_messages.hpp"
 
-namespace synod::groups {
+namespace synod::client_detail {
 
-// Repeats its own address to each machine until that has confirmed it, and then sends nothing. The
-// confirmation carries the other's address, so a machine that starts or joins learns all of them.
-class AddressBook final : public Decoration {
+// Why a port cannot advertise `address`; empty if it can, or if `address` is empty.
+[[nodiscard]] std::string refusal_to_advertise(const std::string& address);
+
+// Repeats its own address to each member until that has confirmed it, and then sends nothing. The
+// confirmation carries the other's address, so a node that starts or joins learns all of them.
+class PortBook final : public Decoration {
  public:
-  // Call this in a task that a turn follows. An address without a host means all interfaces.
-  void advertise(std::string address);
-  // Empty if it is not known. `machines` are the members of group 0.
-  [[nodiscard]] std::string address_of(NodeId machine, const Cluster* machines) const;
+  // Call this in a task that a turn follows. For an address that means all interfaces, the others
+  // take the host of this node's Member::address.
+  void advertise(const std::string& address);
+  // Empty if it is not known.
+  [[nodiscard]] std::string address_of(NodeId node, const Cluster* members) const;
 
   [[nodiscard]] std::string_view name() const override { return "client-ports/1"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
@@ -42,4 +46,4 @@ class AddressBook final : public Decoration {
   std::size_t repeats_ = 0;
 };
 
-}  // namespace synod::groups
+}  // namespace synod::client_detail
