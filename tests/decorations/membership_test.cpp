@@ -73,6 +73,30 @@ TEST(Membership, ANewNodeLearnsFirstAndVotesOnceItHasCaughtUp) {
   EXPECT_TRUE(cluster.change(1, adding(4)).ok()) << "A repeat finds it done.";
 }
 
+TEST(Membership, ADemotedNodeVotesAgainOnceItHasCaughtUp) {
+  StaffedCluster cluster(4);
+  cluster.begin();
+  cluster.node(4).crash();
+  cluster.run(5s);
+  EXPECT_EQ(cluster.change(1, MemberChange().demote(NodeId(4))), absl::OkStatus());
+  EXPECT_EQ(cluster.members_at(1), "1 2 3 (4)");
+  cluster.node(4).start();
+  EXPECT_TRUE(cluster.run_until(20s, [&] { return cluster.members_at(1) == "1 2 3 4"; }));
+}
+
+TEST(Membership, AConditionIsCheckedAgainIfAnotherChangeComesFirst) {
+  StaffedCluster cluster(5);
+  cluster.begin();
+  cluster.run(2s);
+  const auto keeps_four = [](const Roster& /*before*/, const Roster& after) {
+    return after.cluster.members.size() >= 4 ? absl::OkStatus() : absl::OutOfRangeError("too few");
+  };
+  const auto first = cluster.ask(1, removing(4).only_if(keeps_four));
+  const auto second = cluster.ask(2, removing(5).only_if(keeps_four));
+  EXPECT_THAT((std::vector{cluster.wait(first), cluster.wait(second)}),
+              ::testing::UnorderedElementsAre(absl::OkStatus(), absl::OutOfRangeError("too few")));
+}
+
 TEST(Membership, ANewNodeStartsFromASnapshot) {
   StaffedCluster cluster;
   Limits limits;

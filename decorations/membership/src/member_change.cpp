@@ -103,6 +103,19 @@ absl::Status plan_promotion(Roster& roster, Promotion wanted) {
   return absl::OkStatus();
 }
 
+absl::Status demote_voter(Roster& roster, NodeId node) {
+  Member* const member = member_of(roster, node);
+  if (member == nullptr) return no_such_member(roster, node);
+  if (!member->roles.accept) return absl::OkStatus();
+  if (std::ranges::count(roster.swaps, node, &Swap::node) > 0) {
+    return absl::FailedPreconditionError(node_name(node) +
+                                         " is still replacing another node: wait, or remove it");
+  }
+  member->roles = kLearnerRoles;
+  roster.promotions.push_back({node, NodeId()});
+  return absl::OkStatus();
+}
+
 // Fixed quorums may fit the roster and not the one after a promotion.
 absl::Status check_quorums(const Roster& wanted) {
   const std::size_t members_max = Limits().members_max;
@@ -153,6 +166,10 @@ MemberChange& MemberChange::promote(NodeId node) {
   steps_.push_back({Kind::kPromote, node});
   return *this;
 }
+MemberChange& MemberChange::demote(NodeId node) {
+  steps_.push_back({Kind::kDemote, node});
+  return *this;
+}
 MemberChange& MemberChange::remove(NodeId node) {
   steps_.push_back({Kind::kRemove, node});
   return *this;
@@ -171,6 +188,10 @@ MemberChange& MemberChange::set_quorums(QuorumPolicy policy) {
 }
 MemberChange& MemberChange::force() {
   is_forced_ = true;
+  return *this;
+}
+MemberChange& MemberChange::only_if(Condition condition) {
+  condition_ = std::move(condition);
   return *this;
 }
 MemberChange& MemberChange::within(Duration wait) {
@@ -229,6 +250,8 @@ absl::Status MemberChange::take(const Step& step, Roster& roster, bool is_repeat
       roster = membership::promoted(std::move(roster), promotion);
       return absl::OkStatus();
     }
+    case Kind::kDemote:
+      return demote_voter(roster, step.node);
     case Kind::kRemove:
       return remove_member(roster, step.node, is_repeat);
     case Kind::kSetAddress:

@@ -170,6 +170,7 @@ void MemberControl::on_command(Command command) {
     return command.done(absl::InvalidArgumentError("wrong arguments"));
   }
   command.words = std::vector<std::string>();  // Frees them before the roster grows.
+  if (!wanted->is_forced()) wanted->only_if(guard_);
   change(*std::move(wanted), [this, done = std::move(command.done)](absl::Status status) mutable {
     if (!status.ok() && !change_goes_on(status)) return done(std::move(status));
     done(list_members(context_, readiness_.get()).value_or("recorded"));

@@ -72,6 +72,9 @@ void MemberControl::record(MemberChange change, int attempt, Done done) {
   if (attempt == kAttemptsMax) {
     return done(absl::AbortedError("other changes of members came first: try again"));
   }
+  if (const MemberChange::Condition& condition = change.condition()) {
+    if (absl::Status holds = condition(before, *after); !holds.ok()) return done(std::move(holds));
+  }
   if (absl::Status safe = check(before, *after, change.is_forced()); !safe.ok()) {
     return done(std::move(safe));
   }
@@ -186,6 +189,7 @@ void MemberControl::promote(const Membership& state) {
   std::vector<Roster> candidates;
   Roster with_all = roster;
   for (const Promotion& promotion : roster.promotions) {
+    if (readiness_->is_losing_vote(promotion.node, roster.cluster)) continue;
     candidates.push_back(membership::promoted(roster, promotion));
     with_all = membership::promoted(std::move(with_all), promotion);
   }

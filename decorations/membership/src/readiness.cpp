@@ -198,6 +198,15 @@ std::string Readiness::why_not_ready(const Cluster& next) const {
          " votes" + troubles;
 }
 
+bool Readiness::is_losing_vote(NodeId node, const Cluster& wanted) const {
+  const ReplicaView self = context_.replica();
+  if (node == self.id || !is_voter(*self.cluster, node)) return false;
+  const auto answers = [node](const PeerStatus& peer) {
+    return peer.id == node && peer.link == PeerLink::kUp;
+  };
+  return std::ranges::none_of(context_.peers(), answers) && why_not_ready(wanted).empty();
+}
+
 std::string Readiness::why_pending(const Roster& roster,
                                    std::span<const Promotion> promotions) const {
   const ReplicaView view = context_.replica();

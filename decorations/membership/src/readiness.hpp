@@ -37,6 +37,9 @@ class Readiness {
 
   // Why `next` could not choose entries now; empty if it could.
   [[nodiscard]] std::string why_not_ready(const Cluster& next) const;
+  // Whether `node` is down, and still votes only because `wanted`, which can work, has yet to take
+  // effect. Its promotion would change no votes, and so pass why_not_ready().
+  [[nodiscard]] bool is_losing_vote(NodeId node, const Cluster& wanted) const;
   // Why a promotion or the roster has not taken effect yet; empty if all have.
   [[nodiscard]] std::string why_pending(const Roster& roster,
                                         std::span<const Promotion> promotions) const;

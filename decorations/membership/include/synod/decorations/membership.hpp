@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <list>
 #include <map>
 #include <memory>
@@ -88,6 +89,9 @@ class Membership final : public Component {
 //   synod::MemberChange().promote(NodeId(4)).promote(NodeId(5)).set_quorums({4, 2})
 class MemberChange {
  public:
+  // Gets the roster that a change would replace, and the new one. An error refuses the change.
+  using Condition = std::function<absl::Status(const Roster& before, const Roster& after)>;
+
   MemberChange() {}
 
   // The node becomes a learner, and a voter once it has caught up.
@@ -98,6 +102,8 @@ class MemberChange {
   MemberChange& replace(NodeId old, NodeId node, std::string address);
   // A learner that has caught up becomes a voter.
   MemberChange& promote(NodeId node);
+  // The voter becomes a learner, and a voter again once it runs and has caught up.
+  MemberChange& demote(NodeId node);
   MemberChange& remove(NodeId node);
   MemberChange& set_address(NodeId node, std::string address);
   MemberChange& set_weight(NodeId node, std::uint32_t weight);
@@ -105,6 +111,9 @@ class MemberChange {
 
   // Records the change even if too few of the new voters run. It takes effect once enough do.
   MemberChange& force();
+  // The node calls `condition` on its executor, just before it appends the change, and again if
+  // another change has come first. So no other change lies between the check and this one.
+  MemberChange& only_if(Condition condition);
   // How long the call waits for the recorded change to take effect. The default is one minute.
   MemberChange& within(Duration wait);
 
@@ -117,9 +126,19 @@ class MemberChange {
   [[nodiscard]] bool adds(NodeId node) const;
   [[nodiscard]] bool is_forced() const { return is_forced_; }
   [[nodiscard]] Duration wait() const { return wait_; }
+  // That of only_if(); null without one.
+  [[nodiscard]] const Condition& condition() const { return condition_; }
 
  private:
-  enum class Kind : std::uint8_t { kAdd, kAddLearner, kReplace, kPromote, kRemove, kSetAddress };
+  enum class Kind : std::uint8_t {
+    kAdd,
+    kAddLearner,
+    kReplace,
+    kPromote,
+    kDemote,
+    kRemove,
+    kSetAddress
+  };
   struct Step {
     Kind kind;
     NodeId node;
@@ -134,6 +153,7 @@ class MemberChange {
   std::optional<QuorumPolicy> policy_;
   bool is_forced_ = false;
   Duration wait_ = std::chrono::minutes(1);
+  Condition condition_;
 };
 
 // Whether a call failed only because its wait ended. The change is recorded, and goes on.
@@ -154,6 +174,9 @@ class MemberControl final : public Decoration {
 
   // On the node's executor only; other callers use async_change_members().
   void change(MemberChange change, Done done);
+  // Gives each command `member` without `force` this MemberChange::only_if(). Call it before the
+  // node starts.
+  void guard_commands(MemberChange::Condition condition) { guard_ = std::move(condition); }
 
   [[nodiscard]] std::string_view name() const override { return kName; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
@@ -189,6 +212,7 @@ class MemberControl final : public Decoration {
   std::size_t calls_ = 0;  // Pending calls.
   bool is_promoting_ = false;
   Timestamp look_at_ = Timestamp::max();
+  MemberChange::Condition guard_;
 };
 
 // Each call completes with void(absl::Status): Ok when the change has taken effect at this node. It
