@@ -127,7 +127,8 @@ void MachineHost::note_on_disk(std::string kind) {
 
 void MachineHost::decorate(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!was_started_, "Call decorate(), and make a GroupPort, before the host starts.");
-  if (decoration->name() == MemberControl::kName) has_member_control_ = true;
+  if (auto* const control = dynamic_cast<MemberControl*>(decoration.get()))
+    member_control_ = control;
   machines()->add(std::move(decoration));
 }
 
@@ -154,7 +155,12 @@ void MachineHost::wait_stopped(Done<absl::Status> done) {
 
 void MachineHost::start_machines(Reply<absl::Status> reply) {
   if (!refusal_.empty()) return reply(absl::InvalidArgumentError(refusal_));
-  if (!has_member_control_) machines()->add(std::make_unique<MemberControl>());
+  if (member_control_ == nullptr) {
+    auto control = std::make_unique<MemberControl>();
+    member_control_ = control.get();
+    machines()->add(std::move(control));
+  }
+  machine_->steer(*member_control_);
   node_.async_start([self = shared_from_this(), reply = std::move(reply)](
                         const absl::Status& status) mutable { reply(status); });
 }

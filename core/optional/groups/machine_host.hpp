@@ -100,7 +100,7 @@ class MachineHost final : public HostCore,
   [[nodiscard]] absl::Status call_eraser(GroupId group);
 
   const std::string refusal_;  // Of the options.
-  std::atomic<bool> has_member_control_ = false;
+  std::atomic<MemberControl*> member_control_ = nullptr;
   std::atomic<bool> was_started_ = false;  // Set by the caller, before the strand hears of it.
   std::atomic<bool> is_stopping_ = false;  // Likewise; the eraser's strand reads it.
   std::shared_ptr<Switchboard> board_;

@@ -61,13 +61,18 @@ struct PlacementOptions {
   // A move is given up if its target is unheard for this long. That machine, like one that cannot
   // run a group, then gets no copy for as long again.
   Duration patience = std::chrono::seconds(30);
-  // Groups created with `copies` leave a machine that most others miss for this long. Zero: they
-  // wait until it is removed. It needs format 9.
+  // Groups created with `copies` replace a copy after this long, if most machines miss its machine,
+  // if it does not vote although its group has a quorum, or if its link to another copy is dead.
+  // Such a missed machine also loses its vote in group 0 until it returns, unless fewer than three
+  // voters would stay, or group 0 has fixed quorums. Zero: all this waits for a command. It needs
+  // format 9.
   Duration replace_after = std::chrono::minutes(10);
-  // So many such copies move at once, in the whole cluster.
+  // So many such copies move at once, in the whole cluster. Here and in `moves_max`, a move does
+  // not count while its group lacks a quorum. Nor does the oldest after four times `patience`, the
+  // second oldest after eight times, and so on.
   std::uint32_t replacements_max = 4;
-  // While a larger share of the machines with copies is unheard, none is replaced, and
-  // `replace_after` begins anew.
+  // While a larger share of the machines with copies is unheard, the time does not count towards
+  // `replace_after`. Machines that have been missed for that long already are left out.
   std::uint32_t unheard_percent_max = 34;
   // When the machines are made even, each such amount in a group's snapshot counts as one more
   // copy.

@@ -105,7 +105,7 @@ struct PlacementStatus {
   std::uint64_t unheard_groups = 0;     // This machine hears none of their members.
   // The groups that have fewer working copies than they should, by what the machines last said.
   std::uint64_t incomplete_groups = 0;
-  std::string first_incomplete = {};  // What the first of them lacks, for a person.
+  std::string first_incomplete = {};  // What the worst lacks and why, for a person.
   // The groups with two copies in one rack, or in one of several zones.
   std::uint64_t crowded_groups = 0;
   std::string first_crowded = {};  // Where the first of them has these, for a person.

@@ -40,8 +40,8 @@ GroupCondition condition_of(const GroupStatus& group, const HostStatus& host,
   return group.node.is_resting ? kResting : kAwake;
 }
 
-std::string first_and_more(const std::string& first, std::uint64_t count) {
-  return count > 1 ? first + " (the first of " + std::to_string(count) + " groups)" : first;
+std::string one_and_more(const std::string& one, const char* which, std::uint64_t count) {
+  return count > 1 ? one + " (the " + which + " of " + std::to_string(count) + " groups)" : one;
 }
 
 }  // namespace
@@ -103,11 +103,12 @@ std::string Census::trouble() const {
 }
 
 std::string Census::incompleteness() const {
-  return first_and_more(status.placement.first_incomplete, status.placement.incomplete_groups);
+  return one_and_more(status.placement.first_incomplete, "worst",
+                      status.placement.incomplete_groups);
 }
 
 std::string Census::crowdedness() const {
-  return first_and_more(status.placement.first_crowded, status.placement.crowded_groups);
+  return one_and_more(status.placement.first_crowded, "first", status.placement.crowded_groups);
 }
 
 std::string state_of(const MachineStatus& machine, std::string_view separator) {

@@ -40,6 +40,7 @@ void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
   if (is_forced || going.empty()) {
     return run_admin_words(host->machines(), std::move(words), std::move(done));
   }
+  // This check awaits new bulletins. The one that counts comes with the entry (Machine::steer()).
   host->check_removal(std::move(going), [weak = std::weak_ptr(host), words = std::move(words),
                                          done = std::move(done)](const absl::Status& safe) mutable {
     if (!safe.ok()) return done("failed " + reason_line(safe));

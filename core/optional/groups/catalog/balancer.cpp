@@ -40,18 +40,18 @@ void Balancer::weigh() {
   }
 }
 
-// A move that is given up, or whose group cannot work, must not keep others waiting.
 void Balancer::count_move(GroupId group, const GroupRecord& record) {
   const Move& move = *record.move;
   count_copy(group, record, move.is_abandoned ? move.to : move.from, -1);
-  if (move.is_abandoned || obstacle(group, record) != nullptr) return;
-  if (move.to != NodeId()) {
-    ++shares_.at(move.to).moves;
+  if (move.to != NodeId() && !move.is_abandoned)
     shares_.at(move.to).coming_units += units_of(group);
+}
+
+void Balancer::take_turns(GroupId group, const GroupRecord& record, const Move& move) {
+  for (const NodeId machine : {move.from, move.to}) {
+    if (machine != NodeId()) ++shares_.at(machine).moves;
   }
-  if (move.from == NodeId() || (move.to != NodeId() && !shares_.at(move.to).is_heard)) return;
-  ++shares_.at(move.from).moves;
-  if (is_replaced(move.from, record)) ++replacements_;
+  if (move.to != NodeId() && is_replaced(move.from, group, record)) ++replacements_;
 }
 
 void Balancer::count_copy(GroupId group, const GroupRecord& record, NodeId machine,
@@ -65,9 +65,7 @@ void Balancer::count_copy(GroupId group, const GroupRecord& record, NodeId machi
 
 CatalogChanges Balancer::next_changes() {
   abandon_moves();
-  for (const auto& [group, record] : catalog_.groups()) {
-    record.identity == ClusterId() ? refound(group, record) : mend(group, record);
-  }
+  repair();
   if (!catalog_.domains().empty()) {
     for (const auto& [group, record] : catalog_.groups()) separate(group, record);
   }
@@ -83,91 +81,6 @@ CatalogChanges Balancer::next_changes() {
     if (!shares_.contains(machine)) changes_.emplace_back(Drain{machine, DrainStage::kNone});
   }
   return std::move(changes_);
-}
-
-void Balancer::abandon_moves() {
-  for (const GroupId group : catalog_.moving()) {
-    const GroupRecord& record = *catalog_.find(group);
-    const Move& move = *record.move;
-    const auto is_missed = [&](const Member& member) {
-      return member.id != move.from &&
-             (machines_.lost.contains(member.id) || !machines_.members.contains(member.id));
-    };
-    const bool is_futile = move.to == NodeId()
-                               ? std::ranges::any_of(record.members, is_missed)
-                               : !shares_.at(move.to).is_open || machines_.lost.contains(move.to) ||
-                                     machines_.member_cut_from(move.to, record) != NodeId();
-    if (!is_futile || move.is_abandoned || is_full()) continue;
-    changes_.emplace_back(Abandonment{group, record.moves});
-  }
-}
-
-// Replaces the founders that are down. If there are too few machines for that, a majority of the
-// copies may begin, and the group grows later.
-void Balancer::refound(GroupId group, const GroupRecord& record) {
-  if (!machines_.is_upgraded || record.annex.is_suspended || is_full()) return;
-  const auto is_gone = [this](const Member& member) {
-    return !machines_.members.contains(member.id) || machines_.absent.contains(member.id);
-  };
-  const std::size_t wanted = record.copies_wanted();
-  const bool is_in_vain = record.annex.needs_all && record.members.size() < wanted;
-  if (!is_in_vain && std::ranges::none_of(record.members, is_gone)) return;
-  GroupRecord draft = record;
-  std::erase_if(draft.members, is_gone);
-  while (draft.members.size() < wanted) {
-    const NodeId to = target_for(group, draft, NodeId());
-    if (to == NodeId()) break;
-    draft.members = draft.after({NodeId(), to}).members;
-  }
-  const std::size_t size = draft.members.size();
-  if (size < (record.annex.needs_all ? wanted : wanted / 2 + 1)) return;
-  const std::uint32_t attempt = record.annex.attempt + 1;
-  const std::string name =
-      machines_.cluster + "/" + std::to_string(group.value()) + "#" + std::to_string(attempt);
-  if (name.size() > kClusterBytesMax || !refusal(draft.present(), size).empty()) return;
-  for (const Member& member : record.members) count_copy(group, record, member.id, -1);
-  for (const Member& member : draft.members) count_copy(group, record, member.id, 1);
-  changes_.emplace_back(Refounding{group, attempt, std::move(draft.members), name});
-}
-
-// Replaces a copy on a machine that is dead or not open, or makes the number of copies right.
-void Balancer::mend(GroupId group, const GroupRecord& record) {
-  if (record.annex.copies != 0 && record.members.size() > record.annex.copies) {
-    reduce(group, record);
-  }
-  NodeId from;
-  for (const Member& member : record.members) {
-    const Share& share = shares_.at(member.id);
-    const bool leaves = !share.is_open || (is_replaced(member.id, record) &&
-                                           replacements_ < options_.replacements_max);
-    if (leaves && (from == NodeId() || !share.is_heard)) from = member.id;
-  }
-  if (from == NodeId() && record.members.size() >= record.copies_wanted()) return;
-  if (!is_free(group, record)) return;
-  if (const NodeId to = target_for(group, record, from); to != NodeId())
-    begin_move(group, from, to);
-}
-
-// The worst copy goes, but only if quorums of those that stay work.
-void Balancer::reduce(GroupId group, const GroupRecord& record) {
-  if (!is_free(group, record)) return;
-  std::vector<NodeId> working = ids_of(record.members);
-  std::erase_if(working, [&](NodeId id) { return !machines_.has_working_copy(id, group); });
-  const auto badness = [&](NodeId id) {
-    return std::tuple(std::ranges::count(working, id) == 0, !shares_.at(id).is_open,
-                      crowding(id, record, NodeId()), shares_.at(id).weight);
-  };
-  NodeId worst;
-  for (const Member& member : record.members) {
-    const Cluster rest = record.after({member.id, NodeId()});
-    const auto is_lost = [this](const Member& each) {
-      return machines_.lost.contains(each.id) || !machines_.members.contains(each.id);
-    };
-    if (!refusal(rest, rest.members.size()).empty() || !rest.has_quorums(working)) continue;
-    if (std::ranges::any_of(rest.members, is_lost)) continue;
-    if (worst == NodeId() || badness(member.id) > badness(worst)) worst = member.id;
-  }
-  if (worst != NodeId()) begin_move(group, worst, NodeId());
 }
 
 // Moves a copy out of a zone or rack that has several, if there is a better place.
@@ -234,10 +147,7 @@ void Balancer::begin_move(GroupId group, NodeId from, NodeId to) {
   const GroupRecord& record = *catalog_.find(group);
   count_copy(group, record, to, 1);
   count_copy(group, record, from, -1);
-  for (const NodeId machine : {from, to}) {
-    if (machine != NodeId()) ++shares_.at(machine).moves;
-  }
-  if (is_replaced(from, record)) ++replacements_;
+  take_turns(group, record, {from, to});
   begun_.insert(group);
   if (to == NodeId()) {
     changes_.emplace_back(Reduction{group, from});
@@ -261,7 +171,10 @@ Balancer::DrainProgress Balancer::progress_of(NodeId drained) const {
         std::ranges::any_of(heirs_of(drained, record, catalog_, machines_), is_heard)) {
       ++progress.leads;
     }
-    const char* why = obstacle(group, record);
+    // Copies that have just started soon vote.
+    const Obstacle obstacle = obstacle_of(group, record, machines_);
+    const bool passes = obstacle == Obstacle::kPassive && !machines_.passive.contains(group);
+    const char* why = obstacle == Obstacle::kNone || passes ? nullptr : explain(obstacle);
     if (why == nullptr && !record.move.has_value() &&
         target_for(group, record, drained) == NodeId()) {
       why = lack_of_target(group, record);

@@ -1,17 +1,22 @@
 // Decides which copies and leads should move. It is a pure function of its arguments.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
-#include "groups/catalog/machines.hpp"
+#include "groups/catalog/group_health.hpp"
 
 namespace synod::groups {
 
-// Use each object for one call. The arguments must outlive it. balancer_targets.cpp finds the
-// machines for a copy.
+// Use each object for one call. The arguments must outlive it.
+//
+// Repairs come before all other moves, and the worst group first. PlacementOptions limits the moves
+// that have a *turn* at once. Only a move that can end has one, so no other blocks a repair.
 //
 // A copy weighs 1, and 1 more for each PlacementOptions::copy_bytes of its snapshot. No move that
 // makes the weights even makes a group more crowded, so it never undoes one that separates copies.
@@ -29,6 +34,9 @@ class Balancer {
     Remainder remainder;
   };
   [[nodiscard]] DrainProgress progress_of(NodeId drained) const;
+  // For a group without a move or an Obstacle. It continues a sentence that begins with the group.
+  // Null if no repair is due.
+  [[nodiscard]] const char* why_repair_waits(GroupId group) const;
 
  private:
   enum class Zeal : std::uint8_t {
@@ -48,34 +56,62 @@ class Balancer {
     bool is_heard = false;
     bool takes_copies = false;
   };
+  // The greater, the sooner a copy leaves its machine.
+  struct Badness {
+    bool frees_target = false;  // It is broken, and its machine could take a new copy in its place.
+    bool is_down = false;       // It is broken, or its machine does not run.
+    bool is_idle = false;
+    std::ptrdiff_t dead_links = 0;  // To the other copies.
+    bool is_doubtful = false;
+    bool is_dismissed = false;
+    Crowding crowding;
+    std::int64_t weight = 0;
+
+    friend auto operator<=>(const Badness&, const Badness&) = default;
+  };
 
   // --- balancer.cpp ---
   void weigh();
   void count_move(GroupId group, const GroupRecord& record);
   // The machine, if it is not 0, gains or loses `step` copies of the group.
   void count_copy(GroupId group, const GroupRecord& record, NodeId machine, std::int64_t step);
-  void abandon_moves();
-  void refound(GroupId group, const GroupRecord& record);
-  void mend(GroupId group, const GroupRecord& record);
-  void reduce(GroupId group, const GroupRecord& record);
+  void take_turns(GroupId group, const GroupRecord& record, const Move& move);
   void separate(GroupId group, const GroupRecord& record);
   void spread_copies(Zeal zeal);
   void place_lead(GroupId group, const GroupRecord& record);
   void begin_move(GroupId group, NodeId from, NodeId to);
   [[nodiscard]] bool is_full() const;
 
+  // --- balancer_repairs.cpp ---
+  void abandon_moves();
+  [[nodiscard]] bool is_futile(GroupId group, const GroupRecord& record) const;
+  void refound(GroupId group, const GroupRecord& record);
+  void repair();
+  void mend(GroupId group, const GroupRecord& record);
+  [[nodiscard]] bool needs_repair(GroupId group, const GroupRecord& record) const;
+  [[nodiscard]] static bool has_surplus(const GroupRecord& record);
+  [[nodiscard]] bool has_certain_quorums(GroupId group, const GroupRecord& record) const;
+  // The group's next step, whether or not it has a turn. Empty if there is none.
+  [[nodiscard]] std::optional<Move> repair_of(GroupId group, const GroupRecord& record) const;
+  // The worst comes first.
+  [[nodiscard]] std::vector<NodeId> flawed_copies(GroupId group, const GroupRecord& record) const;
+  // The worst copy without which the group can commit. 0: none.
+  [[nodiscard]] NodeId surplus_copy(GroupId group, const GroupRecord& record) const;
+  [[nodiscard]] Badness badness_of(NodeId machine, GroupId group, const GroupRecord& record) const;
+
   // --- balancer_targets.cpp ---
   [[nodiscard]] bool is_free(GroupId group, const GroupRecord& record) const;
   // It is free, its plan leaves the choice to the hosts, and no other move is more urgent.
   [[nodiscard]] bool is_settled(GroupId group, const GroupRecord& record) const;
-  // Why the group cannot move; null if it can.
-  [[nodiscard]] const char* obstacle(GroupId group, const GroupRecord& record) const;
+  // Whether the group's open move can end, as far as is known.
+  [[nodiscard]] bool advances(GroupId group, const GroupRecord& record) const;
   [[nodiscard]] bool is_busy(NodeId machine) const;
   // A move from it needs no command, but counts against PlacementOptions::replacements_max.
-  [[nodiscard]] bool is_replaced(NodeId machine, const GroupRecord& record) const;
+  [[nodiscard]] bool is_replaced(NodeId machine, GroupId group, const GroupRecord& record) const;
   [[nodiscard]] std::uint32_t units_of(GroupId group) const;
   [[nodiscard]] Crowding crowding(NodeId machine, const GroupRecord& record, NodeId leaving) const;
   [[nodiscard]] bool can_take(NodeId machine, GroupId group, const GroupRecord& record) const;
+  [[nodiscard]] bool is_cut_off(NodeId target, GroupId group, const GroupRecord& record) const;
   // For the copy on `from`, or for a further one if that is 0. 0: none.
   [[nodiscard]] NodeId target_for(GroupId group, const GroupRecord& record, NodeId from) const;
   // Why target_for() finds none for a copy that must leave.

@@ -9,41 +9,23 @@ namespace synod::groups {
 
 bool Balancer::is_free(GroupId group, const GroupRecord& record) const {
   return !record.move.has_value() && !begun_.contains(group) && !is_full() &&
-         obstacle(group, record) == nullptr;
+         obstacle_of(group, record, machines_) == Obstacle::kNone;
 }
 
 bool Balancer::is_settled(GroupId group, const GroupRecord& record) const {
   const auto is_sound = [&](const Member& member) {
     return shares_.at(member.id).is_open && shares_.at(member.id).is_heard &&
-           !machines_.has_failed_copy(member.id, group);
+           !machines_.has_idle_copy(member.id, group);
   };
   return record.plan.copies != 0 && std::ranges::all_of(record.members, is_sound) &&
          is_free(group, record);
 }
 
-const char* Balancer::obstacle(GroupId group, const GroupRecord& record) const {
-  if (record.identity == ClusterId()) return "is not founded yet";
-  if (record.awaits_recovery()) return "waits for its recovery";
-  if (!record.can_move) return "has a state without a synod::Membership";
-  if (record.annex.is_suspended) return "is suspended";
-  std::vector<NodeId> left = ids_of(record.members);
-  const auto loses_quorums = [&](const auto& is_out) {
-    return std::erase_if(left, is_out) > 0 && !record.present().has_quorums(left);
-  };
-  if (loses_quorums([this](NodeId machine) { return !machines_.heard.contains(machine); })) {
-    return "has too few members on machines that answer";
-  }
-  if (loses_quorums([&](NodeId machine) { return machines_.has_failed_copy(machine, group); })) {
-    return "has failed: `synod groups list failed` at its machines gives the cause";
-  }
-  const auto could_lead = [&](NodeId machine) {
-    std::vector<NodeId> reached = left;
-    std::erase_if(reached, [&](NodeId other) { return machines_.cuts.contains({machine, other}); });
-    return record.present().has_quorums(reached);
-  };
-  if (!machines_.cuts.empty() && std::ranges::none_of(left, could_lead))
-    return "has too few members that reach each other: check the network";
-  return nullptr;
+bool Balancer::advances(GroupId group, const GroupRecord& record) const {
+  const Move& move = *record.move;
+  return !move.is_abandoned && (move.to == NodeId() || shares_.at(move.to).is_heard) &&
+         !machines_.overdue.contains(group) &&
+         obstacle_of(group, record, machines_) == Obstacle::kNone;
 }
 
 bool Balancer::is_busy(NodeId machine) const {
@@ -51,8 +33,9 @@ bool Balancer::is_busy(NodeId machine) const {
          shares_.at(machine).moves >= options_.moves_max;
 }
 
-bool Balancer::is_replaced(NodeId machine, const GroupRecord& record) const {
-  return record.plan.copies != 0 && machines_.dead.contains(machine) && shares_.at(machine).is_open;
+bool Balancer::is_replaced(NodeId machine, GroupId group, const GroupRecord& record) const {
+  return machine != NodeId() &&
+         flaw_of(machine, group, record, catalog_, machines_) == Flaw::kOutage;
 }
 
 std::uint32_t Balancer::units_of(GroupId group) const {
@@ -70,6 +53,7 @@ bool Balancer::can_take(NodeId machine, GroupId group, const GroupRecord& record
   const bool is_needed = record.annex.needs_all && record.identity == ClusterId() &&
                          share.is_heard && machines_.members.contains(machine);
   if ((!share.takes_copies && !is_needed) || record.has_member(machine)) return false;
+  if (machines_.has_failed_copy(machine, group)) return false;
   if (std::cmp_greater_equal(share.copies, groups_max_)) return false;
   const std::uint32_t units = units_of(group);
   if (!machines_.has_space(machine, units > 0 ? units + share.coming_units : 0)) return false;
@@ -77,20 +61,28 @@ bool Balancer::can_take(NodeId machine, GroupId group, const GroupRecord& record
          std::cmp_less(share.disk_copies, machines_.disk_groups_max_of(machine));
 }
 
-// A machine that the plan names comes first, and a group that grows waits for it.
+// Any member may lead, even the one that leaves, and must then reach the target directly. Only a
+// broken copy will not lead.
+bool Balancer::is_cut_off(NodeId target, GroupId group, const GroupRecord& record) const {
+  return std::ranges::any_of(record.members, [&](const Member& member) {
+    return machines_.cuts.contains({target, member.id}) &&
+           !machines_.broken.contains({group, member.id});
+  });
+}
+
+// A machine that the plan names comes first. A group that grows back to its plan waits for it.
 NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId from) const {
   const auto is_awaited = [&](const Member& named) {
     return !record.has_member(named.id) && is_open(catalog_, machines_, named.id);
   };
-  const bool takes_only_named =
-      from == NodeId() && std::ranges::any_of(record.plan.members, is_awaited);
+  const bool takes_only_named = from == NodeId() && record.annex.copies == 0 &&
+                                std::ranges::any_of(record.plan.members, is_awaited);
   NodeId best;
   std::tuple<bool, bool, Crowding, std::int64_t> best_rank;
   for (const auto& [machine, share] : shares_) {
     const bool is_named = std::ranges::count(record.plan.members, machine, &Member::id) > 0;
     if ((takes_only_named && !is_named) || !can_take(machine, group, record)) continue;
-    // Any member may lead, even the one that leaves, and must then reach the target directly.
-    if (machines_.member_cut_from(machine, record) != NodeId()) continue;
+    if (is_cut_off(machine, group, record)) continue;
     const std::tuple rank(!is_named, !share.is_open, crowding(machine, record, from), share.weight);
     if (best != NodeId() && rank >= best_rank) continue;
     best = machine;

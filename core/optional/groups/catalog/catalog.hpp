@@ -74,6 +74,8 @@ class Catalog {
   // As an entry with this change, for a catalog that no node runs.
   absl::Status change(const CatalogChange& change);
 
+  // The machines that group 0 wants. Null while these are its founders.
+  [[nodiscard]] const Roster* roster() const { return machines_.roster(); }
   // Null if the group was never created, or is removed.
   [[nodiscard]] const GroupRecord* find(GroupId group) const;
   [[nodiscard]] bool is_removed(GroupId group) const;

@@ -41,6 +41,11 @@ bool GroupRecord::is_uncleared(NodeId machine) const {
   return std::ranges::count(annex.uncleared, machine) > 0;
 }
 
+std::string GroupRecord::awaited_recovery() const {
+  return annex.is_deferred ? "waits for `synod groups restore deferred BACKUP`"
+                           : "is being recovered on " + machine_name(annex.survivor);
+}
+
 // The target takes the roles and the weight of the source, or those that the plan has for it.
 Cluster GroupRecord::after(const Move& change) const {
   std::vector<Member> list = members;

@@ -66,6 +66,8 @@ struct GroupRecord {
   [[nodiscard]] bool awaits_recovery() const {
     return annex.is_deferred || annex.survivor != NodeId();
   }
+  // Requires: awaits_recovery(). For a person; it continues a sentence that begins with the group.
+  [[nodiscard]] std::string awaited_recovery() const;
   // That of its nodes' cluster. `hosts` is the name of group 0.
   [[nodiscard]] std::string name(GroupId group, const std::string& hosts) const;
   [[nodiscard]] Cluster founding() const { return cluster_of(founders); }

@@ -4,6 +4,10 @@
 
 namespace synod::groups {
 
+bool Machines::runs(NodeId machine) const {
+  return heard.contains(machine) || (absent.contains(machine) && is_heard_by_others(machine));
+}
+
 bool Machines::has_working_copy(NodeId machine, GroupId group) const {
   if (!members.contains(machine) || !heard.contains(machine)) return false;
   const auto found = bulletins.find(machine);
@@ -15,6 +19,12 @@ bool Machines::may_have_working_copy(NodeId machine, GroupId group) const {
   if (!heard.contains(machine)) return false;
   const auto found = bulletins.find(machine);
   return found == bulletins.end() || found->second.is_starting || has_working_copy(machine, group);
+}
+
+bool Machines::has_idle_copy(NodeId machine, GroupId group) const {
+  const auto found = bulletins.find(machine);
+  return found != bulletins.end() &&
+         (std::ranges::binary_search(found->second.idle, group) || has_failed_copy(machine, group));
 }
 
 bool Machines::has_failed_copy(NodeId machine, GroupId group) const {
@@ -30,6 +40,11 @@ std::size_t Machines::hearers_of(NodeId machine) const {
 
 bool Machines::is_heard_by_others(NodeId machine) const {
   return !bulletins.empty() && 2 * hearers_of(machine) >= bulletins.size();
+}
+
+bool Machines::has_dead_link(NodeId machine) const {
+  const auto first = cuts.lower_bound({machine, NodeId()});
+  return first != cuts.end() && first->first == machine;
 }
 
 NodeId Machines::member_cut_from(NodeId machine, const GroupRecord& record) const {

@@ -49,14 +49,13 @@ using DiskCopies = std::map<NodeId, std::uint64_t>;
 
 struct Machines {
   std::set<NodeId> members = {};  // Of group 0.
+  std::set<NodeId> voters = {};   // Among them.
   std::set<NodeId> heard = {};
   std::set<NodeId> absent = {};               // Unheard for some seconds.
   std::set<NodeId> lost = {};                 // Unheard for PlacementOptions::patience.
-  std::set<NodeId> dead = {};                 // Unheard, also by others, for `replace_after`.
   std::set<NodeId> shunned = {};              // A move to them was given up lately.
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
-  bool are_many_unheard = false;              // More than PlacementOptions::unheard_percent_max.
   // Pairs of machines that run, and miss each other. Each is listed in both orders.
   std::set<std::pair<NodeId, NodeId>> cuts = {};
   // These three are this machine's own.
@@ -64,16 +63,32 @@ struct Machines {
   std::set<std::string> disk_kinds = {};  // Their states are on disk.
   std::uint64_t disk_groups_max = 0;      // For machines without a bulletin.
 
+  bool are_many_unheard = false;  // More than PlacementOptions::unheard_percent_max.
+  bool replaces = false;          // Whether outages are repaired without a command.
+  // These three have been out for PlacementOptions::replace_after.
+  std::set<NodeId> dead = {};  // Unheard, also by others.
+  std::set<std::pair<NodeId, NodeId>> lasting_cuts = {};
+  std::set<std::pair<GroupId, NodeId>> broken = {};  // Idle copies in groups that have quorums.
+  std::set<GroupId> passive =
+      {};  // Too few of their copies have voted for PlacementOptions::patience.
+  std::set<GroupId> overdue = {};  // Their moves have no known obstacle, and take very long.
+
+  // Whether it is heard, if only by others.
+  [[nodiscard]] bool runs(NodeId machine) const;
   // Whether the copy on that machine votes, and has a working state. Older programs send no
   // bulletin, so before the upgrade it is enough that they are heard.
   [[nodiscard]] bool has_working_copy(NodeId machine, GroupId group) const;
   // The same, but with the benefit of the doubt for a machine that is heard.
   [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;
+  // Whether the machine says so. A copy that has failed is idle too.
+  [[nodiscard]] bool has_idle_copy(NodeId machine, GroupId group) const;
   [[nodiscard]] bool has_failed_copy(NodeId machine, GroupId group) const;
   // So many bulletins, with this machine's own, say that it is heard.
   [[nodiscard]] std::size_t hearers_of(NodeId machine) const;
   // Whether these are at least half.
   [[nodiscard]] bool is_heard_by_others(NodeId machine) const;
+  // Whether one of the cuts ends at it.
+  [[nodiscard]] bool has_dead_link(NodeId machine) const;
   // A member whose link to `machine` is among the cuts; 0: none.
   [[nodiscard]] NodeId member_cut_from(NodeId machine, const GroupRecord& record) const;
   // Whether its disk takes a further copy of this size, and then has as much left.

@@ -1,8 +1,12 @@
 #include "groups/catalog/soundness.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
+#include <utility>
+
+#include "groups/catalog/balancer.hpp"
 
 namespace synod::groups {
 namespace {
@@ -27,23 +31,30 @@ std::string advice_without_quorum(const GroupRecord& record, const Machines& mac
              : ". Too many of its machines are removed for a quorum: recover or restore it";
 }
 
-// What becomes of the copy on a machine that is unheard or removed.
-std::string prospect_of(NodeId machine, const GroupRecord& record, const Machines& machines) {
-  if (machines.absent.contains(machine) && machines.hearers_of(machine) > 0)
-    return " here. Other machines hear it: check the network";
-  if (const std::string link = dead_link_in(record, machines); !link.empty()) return ". It " + link;
-  std::vector<NodeId> heard = ids_of(record.members);
-  std::erase_if(heard, [&machines](NodeId id) { return !machines.heard.contains(id); });
-  if (!record.present().has_quorums(heard)) return advice_without_quorum(record, machines);
-  if (!record.can_move) return {};
-  if (record.move.has_value()) return ". It is moving";
-  if (!machines.members.contains(machine) ||
-      (record.plan.copies != 0 && machines.dead.contains(machine))) {
-    return ". It waits for its turn to move, or for a machine that can take it";
+// Why the group is not repaired yet, or how it will be. It follows what_group_lacks().
+std::string prospect_of(GroupId group, const GroupRecord& record, const Machines& machines,
+                        const Balancer& balancer) {
+  switch (const Obstacle obstacle = lack_of_quorums(group, record, machines)) {
+    case Obstacle::kNone:
+      break;
+    case Obstacle::kUnheard:
+      return advice_without_quorum(record, machines);
+    case Obstacle::kCut:
+      return {};
+    default:
+      return std::string(". It ") + explain(obstacle);
   }
-  return record.plan.copies != 0 && machines.are_many_unheard
+  if (!record.can_move) return ". It cannot move, because its state has no synod::Membership";
+  if (machines.overdue.contains(group)) return ". Its move takes long: see its machines' logs";
+  if (record.move.has_value()) return ". It is moving";
+  if (const char* const why = balancer.why_repair_waits(group)) return std::string(". It ") + why;
+  if (record.plan.copies == 0) return ". Its plan names its machines, so it moves only on command";
+  if (!machines.replaces) {
+    return ". No copy is replaced, because placement.replace_after is 0 or group 0 lacks format 9";
+  }
+  return machines.are_many_unheard
              ? ". No copy is replaced while so many machines are unheard: start or remove them"
-             : "";
+             : ". If that lasts for placement.replace_after, the copy is replaced";
 }
 
 // Empty unless the machine's bulletin does not say which of its copies work.
@@ -54,31 +65,49 @@ std::string caveat_about(NodeId machine, const Machines& machines) {
          std::to_string(Bulletin::kListMax) + " copies that do not vote";
 }
 
-// Empty if the group has all its copies, and each works.
-std::string what_group_lacks(GroupId group, const GroupRecord& record, const Machines& machines) {
-  if (record.annex.is_deferred) return "waits for `synod groups restore deferred BACKUP`";
-  if (record.awaits_recovery()) {
-    return "is being recovered on " + machine_name(record.annex.survivor);
-  }
+// Empty unless the group runs nowhere on purpose, or not yet.
+std::string why_group_is_stopped(const GroupRecord& record) {
+  if (record.awaits_recovery()) return record.awaited_recovery();
   if (record.annex.is_suspended) return "is suspended";
-  if (record.identity == ClusterId()) return "is not founded yet";
+  return record.identity == ClusterId() ? "is not founded yet" : "";
+}
+
+// Empty if the copy works.
+std::string what_copy_lacks(NodeId machine, GroupId group, const Machines& machines) {
+  if (machines.has_working_copy(machine, group)) return {};
+  const std::string name = machine_name(machine);
+  if (machines.has_failed_copy(machine, group)) return "has failed on " + name;
+  if (!machines.members.contains(machine)) return "has a copy on the removed " + name;
+  if (machines.heard.contains(machine)) {
+    return "has a copy on " + name + " that does not vote" + caveat_about(machine, machines);
+  }
+  const bool is_cut_off = machines.absent.contains(machine) && machines.hearers_of(machine) > 0;
+  return "has a copy on " + name + ", which is unheard" +
+         (is_cut_off ? " here. Other machines hear it: check the network" : "");
+}
+
+// Empty if the group has all its copies, and these work and reach each other.
+std::string what_group_lacks(GroupId group, const GroupRecord& record, const Machines& machines) {
   if (record.members.size() < record.copies_wanted()) {
     return "has " + std::to_string(record.members.size()) + " of its " +
-           std::to_string(record.copies_wanted()) +
-           (record.move.has_value() ? " copies, and grows"
-                                    : " copies, and waits for a machine that can take another");
+           std::to_string(record.copies_wanted()) + " copies";
   }
+  std::string link = dead_link_in(record, machines);
   for (const Member& member : record.members) {
-    if (machines.has_working_copy(member.id, group)) continue;
-    const std::string name = machine_name(member.id);
-    if (machines.has_failed_copy(member.id, group)) return "has failed on " + name;
-    const bool is_member = machines.members.contains(member.id);
-    if (is_member && machines.heard.contains(member.id))
-      return "has a copy on " + name + " that does not vote" + caveat_about(member.id, machines);
-    return "has a copy on " + (is_member ? name + ", which is unheard" : "the removed " + name) +
-           prospect_of(member.id, record, machines);
+    std::string lack = what_copy_lacks(member.id, group, machines);
+    if (lack.empty()) continue;
+    const bool names_link = machines.runs(member.id) && !machines.heard.contains(member.id);
+    return link.empty() || names_link ? lack : lack.append(". It ").append(link);
   }
-  return dead_link_in(record, machines);
+  return link;
+}
+
+// The lowest is the worst. A group that is stopped on purpose must not hide one without quorums.
+std::pair<int, Margin> rank_of(GroupId group, const GroupRecord& record, const Machines& machines) {
+  if (!why_group_is_stopped(record).empty()) return {record.awaits_recovery() ? 0 : 1, {}};
+  const Cluster present = record.present();
+  const bool commits = can_commit(present, working_copies(group, present, machines), machines);
+  return {commits ? 2 : 0, margin_of(group, record, machines)};
 }
 
 // Empty unless two copies lie together.
@@ -119,15 +148,9 @@ bool has_several_zones(const std::vector<MachineStatus>& machines) {
 
 bool goes_on_without(const std::vector<NodeId>& going, GroupId group, const Cluster& cluster,
                      const Machines& machines) {
-  std::vector<NodeId> staying;
-  bool has_proposer = false;
-  for (const Member& member : cluster.members) {
-    if (std::ranges::count(going, member.id) > 0) continue;
-    if (!machines.has_working_copy(member.id, group)) continue;
-    staying.push_back(member.id);
-    has_proposer = has_proposer || member.roles.propose;
-  }
-  return has_proposer && cluster.has_quorums(staying);
+  std::vector<NodeId> staying = working_copies(group, cluster, machines);
+  std::erase_if(staying, [&going](NodeId id) { return std::ranges::count(going, id) > 0; });
+  return can_commit(cluster, staying, machines);
 }
 
 // During a move, either list of members may be the one that takes part.
@@ -146,7 +169,8 @@ bool is_stranded(const std::vector<NodeId>& going, GroupId group, const GroupRec
 
 }  // namespace
 
-PlacementStatus placement_status(const Catalog& catalog, const Machines& machines) {
+PlacementStatus placement_status(const Catalog& catalog, const Machines& machines,
+                                 const PlacementOptions& options, std::uint64_t groups_max) {
   PlacementStatus status;
   status.groups = catalog.groups().size();
   status.machines = status_of_each_machine(catalog, machines);
@@ -156,17 +180,29 @@ PlacementStatus placement_status(const Catalog& catalog, const Machines& machine
   }
   const bool has_zones = has_several_zones(status.machines);
   const auto is_heard = [&](const Member& member) { return machines.heard.contains(member.id); };
+  std::optional<std::pair<std::pair<int, Margin>, GroupId>> worst;
   for (const auto& [group, record] : catalog.groups()) {
     if (std::ranges::none_of(record.members, is_heard)) ++status.unheard_groups;
-    const std::string lack = what_group_lacks(group, record, machines);
-    if (!lack.empty() && status.incomplete_groups++ == 0) {
-      status.first_incomplete = describe(group) + " " + lack;
+    if (!why_group_is_stopped(record).empty() ||
+        !what_group_lacks(group, record, machines).empty()) {
+      ++status.incomplete_groups;
+      const std::pair ranked(rank_of(group, record, machines), group);
+      worst = std::min(worst.value_or(ranked), ranked);
     }
     const std::string crowd = where_group_crowds(record, catalog.domains(), has_zones);
     if (!crowd.empty() && status.crowded_groups++ == 0) {
       status.first_crowded = describe(group) + " has " + crowd;
     }
   }
+  if (!worst.has_value()) return status;
+  const GroupId group = worst->second;
+  const GroupRecord& record = *catalog.find(group);
+  std::string text = why_group_is_stopped(record);
+  if (text.empty()) {
+    text = what_group_lacks(group, record, machines) +
+           prospect_of(group, record, machines, Balancer(catalog, machines, options, groups_max));
+  }
+  status.first_incomplete = describe(group) + " " + text;
   return status;
 }
 
@@ -181,9 +217,10 @@ absl::Status check_going(const std::vector<NodeId>& going, const Catalog& catalo
   if (count > 1) names += " and " + std::to_string(count - 1) + " more";
   return absl::FailedPreconditionError(
       names +
-      " would keep no quorum of copies that vote, and could not move any more. Start the machines "
-      "that are down, mend or resume the groups that `groups` shows there, and run `groups drain "
-      "MACHINE` first. To remove it anyway, keep its directory, and use `remove MACHINE force`");
+      " would keep no quorum of copies that vote and reach each other, and could not move any "
+      "more. Start the machines that are down, mend or resume the groups that `groups` shows "
+      "there, and run `groups drain MACHINE` first. To remove it anyway, keep its directory, and "
+      "use `remove MACHINE force`");
 }
 
 }  // namespace synod::groups

@@ -9,10 +9,13 @@
 
 namespace synod::groups {
 
-[[nodiscard]] PlacementStatus placement_status(const Catalog& catalog, const Machines& machines);
+// The last two arguments are as for the Balancer.
+[[nodiscard]] PlacementStatus placement_status(const Catalog& catalog, const Machines& machines,
+                                               const PlacementOptions& options,
+                                               std::uint64_t groups_max);
 
 // FailedPrecondition if a group with a copy on the `going` machines would keep no quorums of
-// working copies, or none that may lead. It could then not replace the others.
+// working copies, or no copy that may lead and reaches them. It could then not replace the others.
 [[nodiscard]] absl::Status check_going(const std::vector<NodeId>& going, const Catalog& catalog,
                                        const Machines& machines);
 

@@ -52,6 +52,10 @@ StorageStatus JournalStation::status() const {
   const Timestamp now = runtime_->now();
   disk.current_write = now.since(std::min(began_at_, now));
   disk.space_left = log_.journal().space_left();  // An idle journal does not measure it.
+  // A journal notices the lack only when it needs a segment, which may be long after the disk has
+  // filled.
+  const bool lacks_space =
+      disk.space_left.value_or(UINT64_MAX) < log_.options().journal.segment_bytes;
   disk.scrub = scrubber_.status();
   disk.writes = log_.journal().write_status();
   return {.live_bytes = journal.live_bytes,
@@ -59,7 +63,7 @@ StorageStatus JournalStation::status() const {
           .batches = journal.batches,
           .compactions = journal.compactions,
           .has_lost_groups = journal.has_lost_groups,
-          .is_nearly_full = log_.is_nearly_full(),
+          .is_nearly_full = lacks_space || log_.is_nearly_full(),
           .hangs = hangs_,
           .disk = disk};
 }

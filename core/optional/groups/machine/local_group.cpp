@@ -133,7 +133,9 @@ void LocalGroup::on_identity_due(const ClusterId& recorded) {
 void LocalGroup::advance(const Catalog& catalog, const GroupRecord& record) {
   const NodeId self = shared_.options.id;
   const bool is_target = record.move.has_value() && record.move->to == self;
-  if (phase_ == GroupPhase::kFailed && is_target && !record.move->is_abandoned) {
+  // A stall does not count, because the target may only be loading a large snapshot.
+  const bool cannot_run = phase_ == GroupPhase::kFailed || (runs() && !life_.news.failure.empty());
+  if (cannot_run && is_target && !record.move->is_abandoned) {
     shared_.tell(Abandonment{group_, record.moves});
   }
   follow_suspension(record.annex.is_suspended);
@@ -306,6 +308,11 @@ void LocalGroup::open(Reply<absl::StatusOr<GroupNodePtr>> reply) {
   // Requests would only pile up before the node's thread.
   if (!life_.stall.empty()) return reply(ailment());
   if (phase_ == GroupPhase::kServing) return reply(life_.node);
+  // Only an operator ends that wait.
+  if (const GroupRecord* const known = find_record();
+      known != nullptr && known->annex.is_deferred) {
+    return reply(absl::UnavailableError(describe(group_) + " " + known->awaited_recovery()));
+  }
   const Duration timeout = shared_.options.tuning.append_timeout;
   openers_.push_back({shared_.now().after(timeout), std::move(reply)});
   shared_.after(timeout, [weak = weak_from_this()] {
@@ -321,13 +328,21 @@ void LocalGroup::expire_openers() {
   while (!openers_.empty() && openers_.front().deadline <= shared_.now()) {
     Opener opener = std::move(openers_.front());
     openers_.pop_front();
-    opener.reply(
-        absl::DeadlineExceededError(describe(group_) +
-                                    " does not serve here yet. A new group needs a majority of its "
-                                    "members to run, and all its members "
-                                    "if it cannot move or group 0 lacks format 9. Each must define "
-                                    "its kind. A copy that moves here must catch up"));
+    opener.reply(absl::DeadlineExceededError(describe(group_) + " " + why_not_serving()));
   }
+}
+
+const GroupRecord* LocalGroup::find_record() const {
+  const Catalog* const catalog = shared_.catalog();
+  return catalog != nullptr ? catalog->find(group_) : nullptr;
+}
+
+std::string LocalGroup::why_not_serving() const {
+  const GroupRecord* const known = find_record();
+  if (known != nullptr && known->awaits_recovery()) return known->awaited_recovery();
+  return "does not serve here yet. A new group needs a majority of its members to run, and all its "
+         "members if it cannot move or group 0 lacks format 9. Each must define its kind. A copy "
+         "that moves here must catch up";
 }
 
 bool LocalGroup::refresh(const std::function<void()>& done) {

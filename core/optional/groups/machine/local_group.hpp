@@ -111,6 +111,9 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void stop_node(Task done);
   void answer_openers();
   void expire_openers();
+  // Null if this machine's catalog lacks the group, or the machine has no catalog.
+  [[nodiscard]] const GroupRecord* find_record() const;
+  [[nodiscard]] std::string why_not_serving() const;
 
   MachineShared& shared_;
   GroupId group_;

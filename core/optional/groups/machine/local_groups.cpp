@@ -227,6 +227,7 @@ void LocalGroups::erase(GroupId group, std::uint32_t attempt) {
       forget(group);
     } else {
       if (!shared_.is_closed()) shared_.environment.report(group, status);
+      if (absl::IsFailedPrecondition(status)) kept_[group] = status;
       confirm_after(10 * shared_.options.tuning.storage_retry, group);
     }
     end_task();
@@ -247,6 +248,7 @@ void LocalGroups::forget(GroupId group) {
     groups_.erase(found);
   }
   leaving_.erase(group);
+  kept_.erase(group);
   touch(group);
 }
 
@@ -280,8 +282,11 @@ Bulletin LocalGroups::bulletin() const {
   for (const GroupId group : idle_) {
     const auto found = groups_.find(group);
     const bool has_failed = found != groups_.end() && found->second->has_failed();
-    if (has_failed && bulletin.failed.size() < Bulletin::kListMax) bulletin.failed.push_back(group);
+    if (has_failed && !kept_.contains(group)) bulletin.failed.push_back(group);
   }
+  for (const auto& [group, why] : kept_) bulletin.failed.push_back(group);
+  std::ranges::sort(bulletin.failed);
+  bulletin.failed.resize(std::min(bulletin.failed.size(), Bulletin::kListMax));
   for (const auto& [group, units] : units_) bulletin.largest.push_back({group, units});
   std::ranges::stable_sort(bulletin.largest, std::greater(), &Bulletin::Size::units);
   bulletin.largest.resize(std::min(bulletin.largest.size(), Bulletin::kListMax));
@@ -316,6 +321,12 @@ std::vector<GroupStatus> LocalGroups::known_status() const {
   std::vector<GroupStatus> status;
   status.reserve(groups_.size());
   for (const auto& [group, local] : groups_) status.push_back(local->status(catalog));
+  for (const auto& [group, why] : kept_) {
+    auto place = std::ranges::lower_bound(status, group, {}, &GroupStatus::id);
+    if (place == status.end() || place->id != group) place = status.insert(place, {.id = group});
+    place->phase = GroupPhase::kFailed;
+    place->failure = why;
+  }
   return status;
 }
 

@@ -95,6 +95,9 @@ class LocalGroups {
   absl::btree_map<GroupId, Timestamp> starting_;  // Since when.
   std::set<GroupId> leaving_;
   std::map<GroupId, std::uint32_t> cleared_;  // The attempt of each Clearance on its way.
+  // These have moved away, but must not be erased, as after a violation. They count as failed, so
+  // that a repair hides nothing from the operator.
+  std::map<GroupId, absl::Status> kept_;
   // For the bulletin.
   absl::btree_set<GroupId> idle_;
   std::map<GroupId, std::uint32_t> units_;

@@ -52,6 +52,10 @@ void Machine::close(Task done) {
 void Machine::tick() {
   if (shared_.is_closed()) return;
   look();
+  if (shared_.leads_machines() && shared_.context_of_machines() != nullptr) {
+    demote_dead_machine();
+    pass_lead_of_machines();
+  }
   shared_.send_bulletin();
   shared_.after(shared_.options.tuning.idle_interval / 2, [this] { tick(); });
 }
@@ -203,7 +207,8 @@ void Machine::status(Reply<HostStatus> reply) {
     status.groups = std::move(groups);
     if (const Catalog* const catalog = shared_.catalog()) {
       look_around();
-      status.placement = placement_status(*catalog, shared_.machines());
+      status.placement = placement_status(*catalog, shared_.machines(), shared_.options.placement,
+                                          shared_.options.groups_max);
     }
     reply(std::move(status));
   });

@@ -28,6 +28,9 @@ class Machine {
   [[nodiscard]] std::unique_ptr<Decoration> make_courier() const {
     return std::make_unique<Courier>(mailbox_);
   }
+  // `control` is among the decorations of group 0. The machine guards its commands, and takes the
+  // votes of dead machines through it.
+  void steer(MemberControl& control);
   // As Catalog::Local::on_change. It acts only later.
   void follow(const Catalog& catalog, std::optional<GroupId> changed);
   // Call it once, when the node of group 0 has started. `stored` have a storage here.
@@ -80,6 +83,12 @@ class Machine {
   // As open(), with a read if the group is not known here.
   void find(GroupId group, Reply<absl::StatusOr<LocalGroup*>> reply);
 
+  // --- machine_voters.cpp ---
+  [[nodiscard]] absl::Status check_roster(const Roster& before, const Roster& after) const;
+  // These two require that the node of group 0 runs, and leads.
+  void demote_dead_machine();
+  void pass_lead_of_machines();
+
   // --- machine_requests.cpp ---
   void record(CatalogChange change, Reply<absl::Status> reply);
   [[nodiscard]] absl::Status check_plan(const std::vector<GroupId>& groups,
@@ -99,6 +108,10 @@ class Machine {
   MachineShared shared_;
   LocalGroups groups_{shared_};
   std::shared_ptr<Mailbox> mailbox_ = std::make_shared<Mailbox>();
+  MemberControl* member_control_ = nullptr;
+  // Each further owner is a demotion under way.
+  std::shared_ptr<const bool> demotion_ = std::make_shared<const bool>();
+  Timestamp may_pass_lead_at_;
   bool has_begun_ = false;
   bool is_look_due_ = false;
   bool is_balancing_ = false;

@@ -248,8 +248,9 @@ void Machine::await_move(const Departure& departure, Timestamp deadline,
     if (known == nullptr) return reply(catalog->absence_of(departure.group));
     if (known->has_member(departure.to)) return reply(absl::OkStatus());
     if (!known->has_copy_on(departure.to)) {
-      return reply(absl::AbortedError(name + " was given up: that machine is down, drained or cut "
-                                             "off from a member, or its log has the reason"));
+      return reply(absl::AbortedError(name +
+                                      " was given up: that machine is down, drained, full or cut "
+                                      "off from a member, or its log has the reason"));
     }
   }
   if (shared_.now() >= deadline) {

@@ -112,10 +112,10 @@ void MachineShared::look_at_machines() {
   read_bulletins(moment);
   for (const Member& member : status.cluster->members) {
     machines_.members.insert(member.id);
-    const auto [heard_at, is_new] = heard_at_.try_emplace(member.id, HeardAt{moment, moment});
+    if (member.roles.accept) machines_.voters.insert(member.id);
+    const auto [heard_at, is_new] = heard_at_.try_emplace(member.id, moment);
     if (is_new) newest_since_ = moment;
-    if (machines_.heard.contains(member.id)) heard_at->second.here = moment;
-    if (machines_.is_heard_by_others(member.id)) heard_at->second.by_others = moment;
+    if (machines_.heard.contains(member.id)) heard_at->second = moment;
   }
   if (before.members != machines_.members || before.heard != machines_.heard) have_changed_ = true;
   std::erase_if(heard_at_, [this](auto& each) { return !machines_.members.contains(each.first); });
@@ -131,38 +131,18 @@ void MachineShared::look_at_machines() {
   }
 }
 
-// If many vanish at once, the cause is likely the network or the power, and moves would only add
-// load. They may then return one by one, so each gets the whole time again.
 void MachineShared::judge_silences(Timestamp moment) {
-  const PlacementOptions& placement = options.placement;
-  machines_.are_many_unheard = are_many_unheard();
-  if (machines_.are_many_unheard) many_unheard_at_ = moment;
-  const bool replaces = machines_.is_upgraded && placement.replace_after > Duration::zero();
+  const Duration some_seconds = 3 * options.tuning.idle_interval;
   for (const auto& [machine, heard_at] : heard_at_) {
-    const Duration silence = moment.since(heard_at.here);
-    if (silence > 3 * options.tuning.idle_interval) machines_.absent.insert(machine);
+    const Duration silence = moment.since(heard_at);
+    if (silence > some_seconds) machines_.absent.insert(machine);
     if (machines_.absent.contains(machine) && machines_.is_heard_by_others(machine))
       machines_.cuts.insert({{options.id, machine}, {machine, options.id}});
-    if (silence > placement.patience) machines_.lost.insert(machine);
-    const Timestamp excused_at = std::max({heard_at.here, heard_at.by_others, many_unheard_at_});
-    if (replaces && moment.since(excused_at) > placement.replace_after)
-      machines_.dead.insert(machine);
+    if (silence > options.placement.patience) machines_.lost.insert(machine);
   }
-}
-
-bool MachineShared::are_many_unheard() const {
-  const Catalog* const present = catalog();
-  if (present == nullptr) return true;
-  std::uint64_t heard = 0;
-  std::uint64_t unheard = 0;
-  for (const NodeId machine : machines_.members) {
-    if (machines_.heard.contains(machine)) {
-      ++heard;
-    } else if (present->loads().contains(machine)) {
-      ++unheard;
-    }
-  }
-  return 100 * unheard > options.placement.unheard_percent_max * (heard + unheard);
+  // This machine knows nothing of a long time in which it has not looked.
+  const Duration step = std::min(moment.since(std::exchange(looked_at_, moment)), some_seconds);
+  outages_.judge(step, catalog(), machines_);
 }
 
 bool MachineShared::knows_who_runs() const {

@@ -14,6 +14,7 @@
 #include "groups/catalog/balancer.hpp"
 #include "groups/machine/environment.hpp"
 #include "groups/machine/herald.hpp"
+#include "groups/machine/outages.hpp"
 
 namespace synod::groups {
 
@@ -66,6 +67,8 @@ class MachineShared {
   [[nodiscard]] bool knows_who_runs() const;
 
   [[nodiscard]] std::unique_ptr<Decoration> make_herald() const;
+  // Null unless the node of group 0 runs, and so has its decorations.
+  [[nodiscard]] DecorationContext* context_of_machines() const { return board_->context; }
   // look_at_machines() takes it from then on.
   void post_bulletin(Bulletin own) { board_->posted[options.id] = {std::move(own), now()}; }
   // Sends the one that was last posted.
@@ -80,7 +83,6 @@ class MachineShared {
   void wake();
   void append_told();
   void judge_silences(Timestamp moment);
-  [[nodiscard]] bool are_many_unheard() const;
   void read_bulletins(Timestamp moment);
 
   Runtime* runtime_;  // Null once it is closed.
@@ -95,13 +97,10 @@ class MachineShared {
   bool have_changed_ = false;
   bool leads_machines_ = false;
   Timestamp newest_since_;  // When this machine learned of the newest member.
-  struct HeardAt {
-    Timestamp here;
-    Timestamp by_others;
-  };
-  std::map<NodeId, HeardAt> heard_at_;
+  std::map<NodeId, Timestamp> heard_at_;
   std::map<NodeId, Timestamp> shunned_until_;
-  Timestamp many_unheard_at_;
+  Timestamp looked_at_;
+  Outages outages_{options.placement};
   std::shared_ptr<BulletinBoard> board_ = std::make_shared<BulletinBoard>();
   // Each further owner is a node with a state on disk.
   std::shared_ptr<const bool> room_on_disk_ = std::make_shared<const bool>();

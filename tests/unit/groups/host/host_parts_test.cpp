@@ -127,6 +127,9 @@ class HostErasureTest : public ThreeHosts {
     await(2, [this](const HostStatus& /*now*/) { return *complaints_ > 0 || erased_ > 0; });
     EXPECT_EQ(erased_.load(), 0);
     EXPECT_TRUE(std::filesystem::exists(note));
+    await(2, [](const HostStatus& now) {
+      return !now.groups.empty() && now.groups[0].phase == GroupPhase::kFailed;
+    });
 
     ASSERT_EQ(remove(1, 1), ok());
     await(2, [&note](const HostStatus& /*now*/) { return !std::filesystem::exists(note); });

@@ -11,7 +11,9 @@ TEST_F(RefoundingTest, a_majority_of_the_copies_begins_and_the_last_one_follows)
   at(3).crash();
   populate(1, 2, copies(3));
   EXPECT_EQ(members(1), Ids({1, 2}));
-  EXPECT_EQ(lack(), "group 1 has 2 of its 3 copies, and waits for a machine that can take another");
+  EXPECT_EQ(lack(),
+            "group 1 has 2 of its 3 copies. It finds no other machine that answers, has room and "
+            "lacks a copy");
   start(3);
   ASSERT_TRUE(becomes([this] { return members(1).size() + members(2).size() == 6; }));
   ASSERT_TRUE(calms_down());

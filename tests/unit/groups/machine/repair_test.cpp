@@ -95,8 +95,8 @@ TEST_F(RepairTest, a_dead_copy_does_not_hide_a_dead_link_between_the_others) {
   EXPECT_THAT(lack(), ::testing::HasSubstr("4, which is unheard. It has copies on machines 3, 5,"));
 }
 
-TEST_F(RepairTest, a_machine_that_only_the_leader_misses_keeps_its_copies) {
-  site.placement.replace_after = seconds(10);
+TEST_F(RepairTest, a_machine_that_only_the_leader_misses_is_not_dead) {
+  site.placement.replace_after = seconds(40);
   found(5);
   populate(1, 5, copies(3));
   ASSERT_TRUE(calms_down());
@@ -108,9 +108,9 @@ TEST_F(RepairTest, a_machine_that_only_the_leader_misses_keeps_its_copies) {
   ASSERT_TRUE(status(leader).machines.leader.is_self());
   EXPECT_EQ(loads(&Load::copies), before);
   EXPECT_THAT(status(leader).placement.first_incomplete,
-              ::testing::EndsWith("unheard here. Other machines hear it: check the network"));
+              ::testing::HasSubstr("unheard here. Other machines hear it: check the network"));
   at(missed).crash();
-  run(seconds(8));
+  run(seconds(30));
   EXPECT_EQ(loads(&Load::copies), before);
   EXPECT_TRUE(becomes([&] { return !has_copies(missed); }));
 }
@@ -154,7 +154,8 @@ TEST_F(RepairTest, the_status_says_why_a_copy_is_not_replaced) {
   EXPECT_THAT(lack(), ::testing::EndsWith("so many machines are unheard: start or remove them"));
   start(4);
   run(seconds(30));
-  EXPECT_THAT(lack(), ::testing::EndsWith("or for a machine that can take it"));
+  EXPECT_THAT(lack(),
+              ::testing::EndsWith("no other machine that answers, has room and lacks a copy"));
 }
 
 TEST_F(RepairTest, the_status_promises_no_move_to_a_group_without_a_quorum) {

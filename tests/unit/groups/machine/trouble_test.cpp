@@ -6,6 +6,7 @@ namespace {
 
 using TroubleTest = FleetTest;
 using ::testing::HasSubstr;
+using ::testing::StartsWith;
 
 TEST_F(TroubleTest, a_hung_group_is_shown_as_failed_and_a_drain_goes_on_past_it) {
   found(4);
@@ -16,7 +17,7 @@ TEST_F(TroubleTest, a_hung_group_is_shown_as_failed_and_a_drain_goes_on_past_it)
   EXPECT_EQ(hung.phase, GroupPhase::kFailed);
   EXPECT_THAT(hung.failure, is_error(StatusCode::kUnavailable, "group 2 has failed on machine 1"));
   EXPECT_THAT(open(3, 2), is_error(StatusCode::kUnavailable, "hangs in round 7"));
-  EXPECT_EQ(lack(), "group 2 has failed on machine 1");
+  EXPECT_THAT(lack(), StartsWith("group 2 has failed on machine 1. "));
 
   const Remainder left = drain(2).value();
   EXPECT_EQ(left.copies, 1u);
@@ -32,7 +33,7 @@ TEST_F(TroubleTest, a_group_that_throws_is_shown_as_failed_until_its_entry_is_sk
   populate(1, 2, on({1, 2, 3}));
   begin_add(
       *at(1).node(GroupId(1)), [](const auto& /*receipt*/) {}, 0);
-  EXPECT_EQ(lack(), "group 1 has failed on machine 1");
+  EXPECT_THAT(lack(), StartsWith("group 1 has failed on machine 1. "));
   at(3).crash();
   start(3);
   EXPECT_EQ(drain(2).value().copies, 1u);
@@ -121,7 +122,7 @@ TEST_F(TroubleTest, a_copy_that_cannot_vote_counts_neither_for_health_nor_for_a_
   for (const std::uint64_t id : {3u, 4u}) at(id).stall(1);  // So nothing admits the empty copy.
   start(2);
   run(seconds(2));
-  EXPECT_EQ(lack(), "group 1 has a copy on machine 2 that does not vote");
+  EXPECT_THAT(lack(), StartsWith("group 1 has a copy on machine 2 that does not vote. "));
   EXPECT_THAT(check_removal(4),
               is_error(StatusCode::kFailedPrecondition, "group 1 would keep no quorum"));
   for (const std::uint64_t id : {3u, 4u}) at(id).resume();

@@ -81,6 +81,8 @@ std::string what_is_amiss(Site& site, const SimulatedMachines& machines) {
     const std::string lack =
         what_node_lacks(machine->runner_of_machines().view(), site.audit->ledger(GroupId(0)));
     if (!lack.empty()) return "on " + machine_name(machine->id()) + ", group 0 " + lack;
+    const Member* const own = machine->runner_of_machines().view().cluster->find(machine->id());
+    if (own == nullptr || !own->roles.accept) return machine_name(machine->id()) + " gets no vote";
     all.members.insert(machine->id());
     all.bulletins[machine->id()] = {};
   }

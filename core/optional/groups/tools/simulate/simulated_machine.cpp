@@ -76,6 +76,7 @@ void SimulatedMachine::make_zero() {
   for (const auto& each : parts.decorations) {
     if (auto* const found = dynamic_cast<MemberControl*>(each.get())) life_->member_control = found;
   }
+  if (life_->member_control != nullptr) life_->machine->steer(*life_->member_control);
   parts.decorations.push_back(life_->machine->make_herald());
   if (has_courier_) parts.decorations.push_back(life_->machine->make_courier());
   life_->zero->build(std::move(options), GroupId(0), std::move(parts), site_.audit);
