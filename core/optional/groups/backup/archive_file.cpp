@@ -10,6 +10,7 @@
 
 #include <synod/checksum.hpp>
 #include <synod/fields.hpp>
+#include <synod/hash.hpp>
 
 #include "journal/format.hpp"
 #include "journal/steps.hpp"
@@ -28,6 +29,13 @@ void remove_files(FileSystem& files, const std::vector<std::string>& names, File
     steps.emplace_back(std::bind_front(&FileSystem::remove, &files, name));
   }
   journal_format::run_in_turn(std::move(steps), std::move(done));
+}
+
+// Sixteen digits that differ for different sets.
+std::string name_of_set(const std::set<GroupId>& groups) {
+  std::uint64_t hash = 0;
+  for (const GroupId group : groups) hash = mix(hash + group.value());
+  return absl::StrCat(absl::Hex(hash, absl::kZeroPad16));
 }
 
 void encode_label(ArchiveEncoder& encoder, const BackupLabel& label,
@@ -153,21 +161,36 @@ void ArchiveFile::clear_scratch(Done done) {
       });
 }
 
-void ArchiveFile::finish(ClusterId cluster, bool is_partial, std::uint32_t keep, Done done) {
+void ArchiveFile::finish(ClusterId cluster, const std::optional<std::set<GroupId>>& missing,
+                         std::uint32_t keep, Done done) {
   done = as_operation(std::move(done));
   encoder_.add({BlockKind::kEnd});
-  const std::string stem = "backup-" + to_string(cluster) + "-groups";
-  write(true, [=, this, done = std::move(done)](const absl::Status& status) mutable {
+  const std::string whole = "backup-" + to_string(cluster) + "-groups-";
+  const std::string partial = "partial-" + whole;
+  if (!missing.has_value() && best_ != journal_format::Completeness::kKnownStale) {
+    done = [this, partial, end = std::move(done)](const absl::Status& status) mutable {
+      status.ok() ? remove_partial_backups(partial, std::move(end)) : end(status);
+    };
+  }
+  const std::string prefix = missing.has_value() ? partial + name_of_set(*missing) + "-" : whole;
+  write(true, [this, prefix, keep, done = std::move(done)](const absl::Status& status) mutable {
     if (!status.ok()) return done(status);
-    if (is_partial) {
-      name_ = "partial-" + stem;
-      return give_name(std::move(done));
-    }
-    files_.list([this, stem, keep,
+    files_.list([this, prefix, keep,
                  done = std::move(done)](absl::StatusOr<std::vector<std::string>> names) mutable {
-      names.ok() ? rename(*std::move(names), stem + "-", keep, std::move(done))
-                 : done(names.status());
+      names.ok() ? rename(*std::move(names), prefix, keep, std::move(done)) : done(names.status());
     });
+  });
+}
+
+void ArchiveFile::remove_partial_backups(std::string prefix, Done done) {
+  files_.list([this, prefix = std::move(prefix),
+               done = std::move(done)](absl::StatusOr<std::vector<std::string>> names) mutable {
+    if (!names.ok()) return done(names.status());
+    std::erase_if(*names, [&prefix](const std::string& name) {
+      return !name.starts_with(prefix) ||
+             name.size() != prefix.size() + name_of_set({}).size() + 1 + kArchiveDigits;
+    });
+    prune(*std::move(names), 0, std::move(done));
   });
 }
 

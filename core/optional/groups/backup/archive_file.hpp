@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,8 +38,11 @@ class ArchiveFile {
   [[nodiscard]] std::string scratch_folder() const { return directory_ + "/scratch"; }
   // Adds the snapshot in that backup, part by part, and removes the backup.
   void take_over(GroupId group, const Backup& backup, Done done);
-  // A partial backup replaces the last partial one, and nothing else.
-  void finish(ClusterId cluster, bool is_partial, std::uint32_t keep, Done done);
+  // A partial backup has a set of `missing` groups, which may be empty. It pushes out only partial
+  // ones that miss the same groups, because any other may be the last to hold some group. A
+  // complete backup removes all partial ones.
+  void finish(ClusterId cluster, const std::optional<std::set<GroupId>>& missing,
+              std::uint32_t keep, Done done);
   // The last call, also during an operation. It lets that end, and removes an unfinished file.
   void close(Done done);
 
@@ -54,6 +59,7 @@ class ArchiveFile {
   void give_name(Done done);
   void rename(std::vector<std::string> names, const std::string& prefix, std::uint32_t keep,
               Done done);
+  void remove_partial_backups(std::string prefix, Done done);
   // Removes all but the last `keep` of this machine's backups among `names`.
   void prune(std::vector<std::string> names, std::uint32_t keep, Done done);
 

@@ -19,6 +19,16 @@ bool has_waited_in_vain(const absl::Status& read) {
   return !error.has_value() || error->kind != AppendErrorKind::kNoState;
 }
 
+// The text of a read that has timed out has the advice for a cluster without groups.
+absl::Status blaming_group(const absl::Status& read) {
+  std::optional<AppendError> error = append_error(read);
+  if (!error.has_value() || error->kind != AppendErrorKind::kDeadline) return read;
+  error->detail =
+      "this needs a quorum of the group. Start its machines, make a `stale` backup, or recover the "
+      "group (docs/how-to/groups-backups.md). `synod --group ID status` says what it waits for";
+  return to_status(*error);
+}
+
 }  // namespace
 
 BackupRun::BackupRun(HostParts host, ArchiveFile& file, BackupWish wish)
@@ -82,7 +92,8 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
 
 void BackupRun::begin_jobs() {
   if (left_.empty()) {
-    return file_.finish(identity_, !flaws_.empty(), wish_.options.keep, if_ok(&BackupRun::finish));
+    return file_.finish(identity_, flaws_.empty() ? std::nullopt : std::optional(missing_),
+                        wish_.options.keep, if_ok(&BackupRun::finish));
   }
   for (; open_.size() < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
     open_.insert(left_.back());
@@ -104,7 +115,7 @@ void BackupRun::on_read(const absl::Status& status, const Job& job) {
   if (status.ok()) {
     return job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_saved, job));
   }
-  note_failure(job.group, status);
+  note_failure(job.group, blaming_group(status));
   if (!flaws_.contains(job.group)) return end_job(job.group);
   if (has_waited_in_vain(status)) reads_ = false;
   job.node->post(&NodeCore::take_snapshot, then(&BackupRun::on_salvaged, job));
@@ -132,6 +143,7 @@ void BackupRun::on_copied(const absl::StatusOr<SnapshotPtr>& snapshot, const Gro
   if (!open_.contains(group)) return;
   if (snapshot.ok()) {
     file_.encoder().add({BlockKind::kSnapshot, group, (*snapshot)->round}, (*snapshot)->bytes);
+    missing_.erase(group);
   } else {
     note_failure(group, snapshot.status());
   }
@@ -165,7 +177,10 @@ void BackupRun::copy_large() {
 void BackupRun::on_backed_up(const absl::StatusOr<Backup>& backup, const Job& job) {
   if (job.group != streamed_) return;
   streamed_ = GroupId(0);
-  if (backup.ok()) return file_.take_over(job.group, *backup, if_ok(&BackupRun::copy_large));
+  if (backup.ok()) {
+    missing_.erase(job.group);
+    return file_.take_over(job.group, *backup, if_ok(&BackupRun::copy_large));
+  }
   note_failure(job.group, backup.status());
   copy_large();
 }
@@ -178,6 +193,7 @@ void BackupRun::note_failure(GroupId group, const absl::Status& why) {
     if (record != nullptr && !record->has_member(host_.workshop.inherited().id)) return;
   }
   if (!flaws_.insert(group).second) return;
+  missing_.insert(group);
   const std::string text(why.message());
   file_.encoder().add({BlockKind::kFlaw, group}, std::as_bytes(std::span(text)));
   if (flaws_.size() == 1) {

@@ -75,7 +75,8 @@ class BackupRun final : public std::enable_shared_from_this<BackupRun> {
   GroupId streamed_;  // Its node backs it up now; 0: none does.
   bool reads_ = true;
   std::set<GroupId> flaws_;
-  std::string flawed_;  // The first of these groups, for a person.
+  std::set<GroupId> missing_;  // Those of them that are not even saved as they are here.
+  std::string flawed_;         // The first of these groups, for a person.
 };
 
 }  // namespace synod::groups

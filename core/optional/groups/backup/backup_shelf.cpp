@@ -59,20 +59,27 @@ std::map<GroupId, std::string> kinds_in(const std::string& path,
 }  // namespace
 
 absl::StatusOr<BackupShelf> BackupShelf::read(const std::vector<std::string>& paths,
-                                              const std::string& hosts) {
+                                              const std::string& hosts, OnBadBackup on_bad) {
   BackupShelf shelf;
+  shelf.on_bad_ = on_bad;
   for (const std::string& path : paths) {
-    std::error_code error;
-    if (std::filesystem::is_directory(path, error))
-      return absl::NotFoundError(path + " is a directory: name a backup in it");
-    if (!std::filesystem::is_regular_file(path, error) || !std::ifstream(path)) {
-      return absl::NotFoundError(path + " is no file that the server can read");
-    }
-    const absl::Status status =
-        is_archive(path) ? shelf.add_archive(path, hosts) : shelf.add_single(path);
-    if (!status.ok()) return about_backup(path, status);
+    const absl::Status status = shelf.add(path, hosts);
+    if (status.ok()) continue;
+    if (on_bad == OnBadBackup::kFail) return status;
+    shelf.passed_over_.emplace_back(status.message());
   }
   return shelf;
+}
+
+absl::Status BackupShelf::add(const std::string& path, const std::string& hosts) {
+  std::error_code error;
+  if (std::filesystem::is_directory(path, error))
+    return absl::NotFoundError(path + " is a directory: name a backup in it");
+  if (!std::filesystem::is_regular_file(path, error) || !std::ifstream(path)) {
+    return absl::NotFoundError(path + " is no file that the server can read");
+  }
+  const absl::Status status = is_archive(path) ? add_archive(path, hosts) : add_single(path);
+  return status.ok() ? status : about_backup(path, status);
 }
 
 absl::Status BackupShelf::add_archive(const std::string& path, const std::string& hosts) {
@@ -124,29 +131,42 @@ bool BackupShelf::holds(GroupId group, ClusterId name) const {
   return by_group_.contains(group) || by_name_.contains(name);
 }
 
+absl::StatusOr<SnapshotPtr> BackupShelf::snapshot_at(const Place& place, GroupId group,
+                                                     ClusterId name, ClusterId& identity) {
+  const std::string& path = place.path;
+  absl::StatusOr<SnapshotPtr> snapshot =
+      place.block.has_value() ? read_snapshot_block(path, *place.block) : read_single(path);
+  if (!snapshot.ok()) return about_backup(path, snapshot.status());
+  const std::optional<protocol::SnapshotHead> head = protocol::head_of(**snapshot);
+  if (!head.has_value() || protocol::is_stub(**snapshot)) {
+    return absl::FailedPreconditionError(path + " has no state that this release can read");
+  }
+  const ClusterId found = identity_of(name, head->membership.genesis);
+  if (identity != ClusterId() && found != identity) {
+    return absl::FailedPreconditionError(
+        path + " has another history of " + describe(group) +
+        ", from before or after a recovery. To return to it, name it alone in `groups restore`");
+  }
+  identity = found;
+  return snapshot;
+}
+
 absl::StatusOr<BackupShelf::Found> BackupShelf::newest(GroupId group, ClusterId name,
                                                        ClusterId identity) const {
   Found best;
-  for (const auto& [path, block, kind] : places_of(group, name)) {
-    const absl::StatusOr<SnapshotPtr> snapshot =
-        block.has_value() ? read_snapshot_block(path, *block) : read_single(path);
-    if (!snapshot.ok()) return about_backup(path, snapshot.status());
-    const std::optional<protocol::SnapshotHead> head = protocol::head_of(**snapshot);
-    if (!head.has_value() || protocol::is_stub(**snapshot)) {
-      return absl::FailedPreconditionError(path + " has no state that this release can read");
-    }
-    const ClusterId found = identity_of(name, head->membership.genesis);
-    if (identity != ClusterId() && found != identity) {
-      return absl::FailedPreconditionError(
-          path + " has another history of " + describe(group) +
-          ", from before or after a recovery. To return to it, name it alone in `groups restore`");
-    }
-    identity = found;
-    if (best.snapshot == nullptr || best.snapshot->round < (*snapshot)->round) {
-      best = {path, *snapshot, kind};
+  absl::Status refusal;
+  for (const Place& place : places_of(group, name)) {
+    const absl::StatusOr<SnapshotPtr> snapshot = snapshot_at(place, group, name, identity);
+    refusal.Update(snapshot.status());
+    if (!snapshot.ok()) {
+      if (on_bad_ == OnBadBackup::kFail) return refusal;
+      best.passed_over.emplace_back(snapshot.status().message());
+    } else if (best.snapshot == nullptr || best.snapshot->round < (*snapshot)->round) {
+      best = {place.path, *snapshot, place.kind, std::move(best.passed_over)};
     }
   }
   if (best.snapshot != nullptr) return best;
+  if (!refusal.ok()) return refusal;
   return absl::NotFoundError("none of these backups holds " + describe(group));
 }
 

@@ -1,6 +1,7 @@
 // The snapshots of groups in the backups that an operator has named.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -19,12 +20,16 @@ class BackupShelf {
   struct Found {
     std::string path;
     SnapshotPtr snapshot;
-    std::string kind;  // Empty if the backup does not say it.
+    std::string kind;                           // Empty if the backup does not say it.
+    std::vector<std::string> passed_over = {};  // Why other backups of the group were not used.
   };
+  // What a call does with a backup that it cannot use.
+  enum class OnBadBackup : std::uint8_t { kFail, kPassOver };
 
   // Checks the backups of machines. `hosts` is the name of group 0.
   [[nodiscard]] static absl::StatusOr<BackupShelf> read(const std::vector<std::string>& paths,
-                                                        const std::string& hosts);
+                                                        const std::string& hosts,
+                                                        OnBadBackup on_bad = OnBadBackup::kFail);
 
   // `name` is the id of the group's name.
   [[nodiscard]] bool holds(GroupId group, ClusterId name) const;
@@ -34,6 +39,8 @@ class BackupShelf {
                                              ClusterId identity) const;
   // A sentence for each stale backup, each with a space before it.
   [[nodiscard]] const std::string& warnings() const { return warnings_; }
+  // Why read() has passed over some backups.
+  [[nodiscard]] const std::vector<std::string>& passed_over() const { return passed_over_; }
 
  private:
   struct Place {
@@ -42,11 +49,17 @@ class BackupShelf {
     std::string kind = {};
   };
 
+  [[nodiscard]] absl::Status add(const std::string& path, const std::string& hosts);
   [[nodiscard]] absl::Status add_archive(const std::string& path, const std::string& hosts);
   [[nodiscard]] absl::Status add_single(const std::string& path);
   void warn_if_stale(const std::string& path, journal_format::Completeness completeness);
   [[nodiscard]] std::vector<Place> places_of(GroupId group, ClusterId name) const;
+  // If `identity` is 0, it becomes that of the snapshot.
+  [[nodiscard]] static absl::StatusOr<SnapshotPtr> snapshot_at(const Place& place, GroupId group,
+                                                               ClusterId name, ClusterId& identity);
 
+  OnBadBackup on_bad_ = OnBadBackup::kFail;
+  std::vector<std::string> passed_over_;
   std::multimap<GroupId, Place> by_group_;
   std::multimap<ClusterId, Place> by_name_;
   std::string warnings_;

@@ -63,8 +63,10 @@ Reply<std::decay_t<Given>> RecoveryCommand::then(void (RecoveryCommand::*method)
 
 // The backups come first, so that what the command knows of the machines is new.
 void RecoveryCommand::start() {
-  auto job = [shelf = shelf_, paths = wish_.backups, hosts = parts_.shared().options.cluster] {
-    absl::StatusOr<BackupShelf> read = BackupShelf::read(paths, hosts);
+  auto job = [shelf = shelf_, paths = wish_.backups, hosts = parts_.shared().options.cluster,
+              goes_on = is_of_many()] {
+    using enum BackupShelf::OnBadBackup;
+    absl::StatusOr<BackupShelf> read = BackupShelf::read(paths, hosts, goes_on ? kPassOver : kFail);
     if (!read.ok()) return read.status();
     *shelf = *std::move(read);
     return absl::OkStatus();
@@ -101,10 +103,11 @@ void RecoveryCommand::on_surveyed(const absl::Status& status) {
 }
 
 absl::Status RecoveryCommand::choose_groups(const Catalog& catalog) {
-  if (wish_.group != GroupId(0)) {
+  if (!is_of_many()) {
     left_ = {wish_.group};
     return absl::OkStatus();
   }
+  note_passed_over(shelf_->passed_over());
   const MachineOptions& own = parts_.shared().options;
   for (const auto& [group, record] : catalog.groups()) {
     const bool fits = record.annex.is_deferred && (record.can_move || record.has_member(own.id));
@@ -117,7 +120,8 @@ absl::Status RecoveryCommand::choose_groups(const Catalog& catalog) {
       "these backups hold " + std::to_string(left_.size()) +
       " deferred groups that can run on this machine. Their later entries are lost, even "
       "acknowledged ones." +
-      shelf_->warnings() + " Nothing was changed: to restore them, add `force`");
+      shelf_->warnings() + sentence_on_passed_over() +
+      " Nothing was changed: to restore them, add `force`");
 }
 
 absl::Status RecoveryCommand::check_group(const Catalog& catalog, GroupId group) const {
@@ -149,10 +153,15 @@ void RecoveryCommand::begin_group() {
   // Another machine may have restored it meanwhile.
   const auto is_taken = [&](GroupId group) {
     const GroupRecord* const record = catalog->find(group);
-    return wish_.group == GroupId(0) && (record == nullptr || !record->annex.is_deferred);
+    return record == nullptr || !record->annex.is_deferred;
   };
-  while (!left_.empty() && is_taken(left_.back())) left_.pop_back();
-  if (left_.empty()) return done_(report_);
+  for (; is_of_many() && !left_.empty(); left_.pop_back()) {
+    if (is_taken(left_.back())) continue;
+    const absl::Status fits = check_group(*catalog, left_.back());
+    if (fits.ok()) break;
+    note_passed_over({describe(left_.back()) + ": " + std::string(fits.message())});
+  }
+  if (left_.empty()) return finish();
   const GroupId group = left_.back();
   left_.pop_back();
   if (const absl::Status wrong = check_group(*catalog, group); !wrong.ok()) return fail(wrong);
@@ -248,7 +257,12 @@ void RecoveryCommand::plan(RecoveryCase given) {
 }
 
 void RecoveryCommand::on_planned(const absl::Status& status) {
-  if (!status.ok()) return fail(status);
+  if (!status.ok() && !is_of_many()) return fail(status);
+  if (!status.ok()) {
+    note_passed_over({describe(case_.group) + ": " + std::string(status.message())});
+    return begin_group();
+  }
+  note_passed_over(plan_->passed_over);
   if (stage_ == Stage::kPreview) {
     stage_ = Stage::kSuspended;
     return parts_.shared().append({Suspension{case_.group, true}},
@@ -292,7 +306,10 @@ void RecoveryCommand::run_plan() {
 // Two machines may race for a deferred group, and the other one then restores it.
 void RecoveryCommand::on_run_ended(const absl::Status& status) {
   run_.reset();
-  if (!status.ok() && wish_.group != GroupId(0)) return fail(status);
+  if (!status.ok() && !is_of_many()) return fail(status);
+  if (!status.ok() && !absl::IsAborted(status)) {
+    note_passed_over({describe(case_.group) + ": " + std::string(status.message())});
+  }
   report_.groups += status.ok() ? 1 : 0;
   begin_group();
 }
@@ -309,6 +326,28 @@ void RecoveryCommand::resume_group(Reply<absl::Status> reply) {
                             RecoveryStep::kResume,
                             parts_.process.random() | 1};
   parts_.shared().append({withdrawal, Suspension{case_.group, false}}, std::move(reply));
+}
+
+void RecoveryCommand::note_passed_over(const std::vector<std::string>& reasons) {
+  passed_over_.insert(passed_over_.end(), reasons.begin(), reasons.end());
+}
+
+std::string RecoveryCommand::sentence_on_passed_over() const {
+  constexpr std::size_t kNamedMax = 10;
+  std::string text;
+  for (std::size_t place = 0; place < std::min(passed_over_.size(), kNamedMax); ++place) {
+    text.append(place == 0 ? " It passes over these: " : "; ").append(passed_over_[place]);
+  }
+  if (passed_over_.size() > kNamedMax) {
+    text += "; and " + std::to_string(passed_over_.size() - kNamedMax) + " more";
+  }
+  return text.empty() ? text : text + ".";
+}
+
+void RecoveryCommand::finish() {
+  if (passed_over_.empty()) return done_(report_);
+  done_(absl::FailedPreconditionError("it has restored " + std::to_string(report_.groups) +
+                                      " groups." + sentence_on_passed_over()));
 }
 
 void RecoveryCommand::fail(const absl::Status& why) {

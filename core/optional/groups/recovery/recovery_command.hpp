@@ -59,6 +59,11 @@ class RecoveryCommand final : public std::enable_shared_from_this<RecoveryComman
   void run_plan();
   void on_run_ended(const absl::Status& status);
   void resume_group(Reply<absl::Status> reply);
+  // Whether the command restores all deferred groups, and so goes on past a bad backup or group.
+  [[nodiscard]] bool is_of_many() const { return wish_.group == GroupId(0); }
+  void note_passed_over(const std::vector<std::string>& reasons);
+  [[nodiscard]] std::string sentence_on_passed_over() const;
+  void finish();
   void fail(const absl::Status& why);
 
   RecoveryParts parts_;
@@ -71,6 +76,7 @@ class RecoveryCommand final : public std::enable_shared_from_this<RecoveryComman
   std::shared_ptr<RecoveryPlan> plan_ = std::make_shared<RecoveryPlan>();
   std::vector<GroupId> left_;  // The last one is next.
   RecoveryReport report_;
+  std::vector<std::string> passed_over_;  // Why backups or groups were.
   // Of the present group.
   RecoveryCase case_;         // As at its beginning, and with the preview's snapshot.
   std::vector<NodeId> used_;  // By the preview.

@@ -69,10 +69,10 @@ std::string sentences_on_erasures(const RecoveryCase& given, const RecoveryWish&
   if (wish.uses_own_copy && !given.unreached().empty()) {
     text += " It has NOT read the copy on " + machine_names(given.unreached()) + ".";
   }
-  if (!heard.empty()) text += " The copy on " + machine_names(heard) + " is erased.";
+  if (!heard.empty()) text += " A recovery erases the copy on " + machine_names(heard) + ".";
   if (unheard.empty()) return text;
-  return text + " The copy on " + machine_names(unheard) +
-         " is erased at its return. Make sure that it is down: copies that are only cut off can "
+  return text + " A recovery erases the copy on " + machine_names(unheard) +
+         " at its return. Make sure that it is down: copies that are only cut off can "
          "serve the old history until then.";
 }
 
@@ -123,10 +123,10 @@ absl::Status check_own_copy(const RecoveryCase& given) {
       own + " has a history that a recovery has ended: run the command at another machine");
 }
 
-// Returns the path of the backup that holds the group.
-absl::StatusOr<std::string> add_backup(RecoveryCase& given, const RecoveryWish& wish,
-                                       const BackupShelf& shelf) {
-  if (wish.backups.empty()) return std::string();
+// Returns the backup that holds the group, without its snapshot.
+absl::StatusOr<BackupShelf::Found> add_backup(RecoveryCase& given, const RecoveryWish& wish,
+                                              const BackupShelf& shelf) {
+  if (wish.backups.empty()) return BackupShelf::Found();
   // Only an operator who names the group is told that a backup has another history.
   const bool takes_any = !wish.uses_own_copy && wish.group == given.group;
   auto found =
@@ -139,7 +139,8 @@ absl::StatusOr<std::string> add_backup(RecoveryCase& given, const RecoveryWish& 
   if (given.snapshot == nullptr || given.snapshot->round < found->snapshot->round) {
     given.snapshot = std::move(found->snapshot);
   }
-  return found->path;
+  found->snapshot = nullptr;
+  return found;
 }
 
 // It takes the records of the used copies.
@@ -201,7 +202,7 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   if (wish.uses_own_copy) {
     if (absl::Status own = check_own_copy(given); !own.ok()) return own;
   }
-  const absl::StatusOr<std::string> backup = add_backup(given, wish, shelf);
+  const absl::StatusOr<BackupShelf::Found> backup = add_backup(given, wish, shelf);
   if (!backup.ok()) return backup.status();
   const CopySummaries summaries = summaries_of(given);
   const std::vector<NodeId> used = given.used();
@@ -216,12 +217,13 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
         identity_of(given.name(), replace_founders(log->memory, record.present()));
     restoration.members = record.members;
   }
-  std::string loss = sentences_on_log(given, *log, used, *backup);
+  std::string loss = sentences_on_log(given, *log, used, backup->path);
   for (const auto& [machine, copy] : summaries) loss += sentence_on_copy(machine, copy);
   loss += sentences_on_erasures(given, wish) + shelf.warnings();
   RecoveryPlan plan;
   plan.report = {1, restoration.identity, log->last, log->next, std::move(loss), used};
   if (wish.uses_own_copy) plan.report.unreached = given.unreached();
+  plan.passed_over = backup->passed_over;
   plan.has_other_history = log->old_cluster != record.identity;
   plan.file.memory = std::move(log->memory);
   plan.file.recovery = Recovery{std::move(restoration),

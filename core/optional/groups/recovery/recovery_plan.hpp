@@ -18,6 +18,7 @@ struct RecoveryPlan {
   ImportFile file;
   RecoveryReport report;
   bool has_other_history = false;
+  std::vector<std::string> passed_over = {};  // As in BackupShelf::Found.
 };
 
 // It merges the used copies with Salvage, as `synod recover` does. It reads the backups, so it

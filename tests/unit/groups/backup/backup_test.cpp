@@ -294,6 +294,39 @@ TEST_F(HostBackup, ItKeepsTheNewestAndAPartialOneReplacesNone) {
   EXPECT_EQ(host(1).async_status(asio::use_future).get().machines.backups.failed, 1u);
 }
 
+TEST_F(HostBackup, APartialOneStaysUntilAnotherHasAllItsGroups) {
+  machines_.resize(1);
+  start(1);
+  for (const std::uint64_t group : {1u, 2u, 3u}) {
+    create(group, "fixed", {1});
+    add(1, group, "one");
+  }
+  const auto partial_backup_without = [this](std::uint64_t group) {
+    EXPECT_EQ(host(1).async_suspend(GroupId(group), asio::use_future).get(), absl::OkStatus());
+    await([&] {
+      return !host(1).async_open<FixedText>(GroupId(group), asio::use_future).get().ok();
+    });
+    const std::string text(back_up(1, 1).status().message());
+    return text.substr(text.rfind(' ') + 1);
+  };
+  const std::string with_two = partial_backup_without(1);
+  const std::string older = partial_backup_without(2);
+  const std::string newer = partial_backup_without(2);
+  EXPECT_TRUE(tool_says({"inspect", with_two}, 1, "with 2 groups"));
+  EXPECT_FALSE(fs::exists(older));
+  EXPECT_TRUE(fs::exists(newer));
+
+  for (const std::uint64_t group : {1u, 2u}) {
+    ASSERT_EQ(host(1).async_resume(GroupId(group), asio::use_future).get(), absl::OkStatus());
+    await(
+        [&] { return host(1).async_open<FixedText>(GroupId(group), asio::use_future).get().ok(); });
+  }
+  ASSERT_TRUE(back_up(1, 1, kStale).ok());
+  EXPECT_TRUE(fs::exists(with_two));
+  ASSERT_TRUE(back_up(1, 1).ok());
+  EXPECT_FALSE(fs::exists(with_two) || fs::exists(newer));
+}
+
 TEST_F(HostBackup, AStaleOneSaysSoAndNeverPushesOutTheLastCompleteOne) {
   machines_.resize(1);
   start(1);

@@ -352,6 +352,46 @@ TEST_F(LongGroupRecovery, EachMachineOfARestoredClusterTakesItsOwnBackup) {
   EXPECT_EQ(host(1).async_status(asio::use_future).get().groups.size(), 1u);
 }
 
+TEST_F(LongGroupRecovery, TheRestoreOfDeferredGroupsGoesOnPastBadBackupsAndNamesThem) {
+  machines_.resize(2);
+  start_all();
+  for (const std::uint64_t group : {1u, 2u, 3u}) {
+    create(group, "fixed", {2});
+    add(2, group, "one");
+  }
+  const auto kept_backup = [this](const std::string& name) {
+    fs::copy_file(back_up(2).value().path, path(9, name));
+    return std::string(path(9, name));
+  };
+  fs::create_directories(fs::path(path(9, "old")).parent_path());
+  const std::string old = kept_backup("old");
+  ASSERT_THAT(ask(2, "recover 3 force despite-quorum"), StartsWith("ok "));
+  await_lack(1, "");
+  EXPECT_EQ(add(2, 3, "!"), 4u);
+  const std::string good = kept_backup("good");
+  const std::string damaged = kept_backup("damaged");
+  std::fstream(damaged).seekp(100) << "some damage";
+  const std::string first = back_up(1).value().path;
+  stop_all();
+  recover({first, "--defer"});
+  start_all();
+  await_lack(2, "waits for `synod groups restore deferred");
+  EXPECT_THAT(host(2).async_open<FixedText>(GroupId(1), asio::use_future).get().status().ToString(),
+              HasSubstr("group 1 waits for `synod groups restore deferred"));
+
+  const std::string restore = "restore deferred " + damaged + " " + old;
+  EXPECT_THAT(ask(2, restore),
+              AllOf(is_refused("hold 3 deferred"), HasSubstr(damaged + ": is damaged")));
+  EXPECT_THAT(ask(2, restore + " force"),
+              AllOf(is_refused("it has restored 2 groups"), HasSubstr(damaged + ": is damaged"),
+                    HasSubstr(old + " has another history of group 3")));
+  EXPECT_EQ(add(2, 1, "!"), 4u);
+  EXPECT_THAT(
+      ask(2, "restore deferred " + old + " " + good + " force"),
+      AllOf(is_refused("it has restored 1 groups"), HasSubstr(old + " has another history")));
+  EXPECT_EQ(add(2, 3, "!"), 5u);
+}
+
 // No balancer can part them later.
 TEST_F(LongGroupRecovery, AGroupThatCannotMoveServesAloneAndAsksForNoEmptyDirectory) {
   start_all();
