@@ -32,6 +32,8 @@ class Cluster:
         self.logs = [1, 2, 3] if setup.has_groups else [0]
         self.size = 5 if setup.has_groups else chance.choice((3, 3, 3, 4, 5))  # Except while the members change.
         self.copies = chance.choice((3, 4)) if setup.has_groups else self.size  # Of each log.
+        if setup.heals:
+            self.logs, self.size, self.copies = list(range(1, 13)), 6, 3
         self.id: str | None = None  # For --cluster-id.
         self.release = 0  # Of the service.
         self.may_vouch = True  # Whether the operator knows that no node can have applied an entry that fails.

@@ -6,9 +6,12 @@ import dataclasses
 class Setup:
     state: str  # The first argument of the service.
     is_production: bool
+    heals: bool = False  # Whether it has six machines, whose faults last until Synod has repaired what it can.
 
     @property
     def name(self) -> str:
+        if self.heals:
+            return f"{self.state}-outages"
         return f"{self.state}-{'production' if self.is_production else 'defaults'}"
 
     @property
@@ -25,8 +28,10 @@ class Setup:
         checklist = ["--found", "on-command", "--doubt", "every-start", "--backups", "regular-backups",
                      "--backup-interval", "30s", "--backup-keep", "2"]
         # On a busy machine, the default limit would turn some clean stops into crashes.
-        return ["--set", "shutdown_max=100s", *(checklist if self.is_production else [])]
+        return ["--set", "shutdown_max=100s", *(checklist if self.is_production else []),
+                *(["--set", "placement.replace_after=10s"] if self.heals else [])]
 
 
 SETUPS = {setup.name: setup for setup in (Setup(state, is_production) for state in ("memory", "sqlite", "groups")
                                           for is_production in (False, True))}
+SETUPS["groups-outages"] = Setup("groups", is_production=False, heals=True)

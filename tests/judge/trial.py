@@ -22,6 +22,7 @@ import upkeep
 from callbacks import CallbackEpisode
 from cluster import Cluster
 from episode import Episode
+from outage import Outage
 from package import Package
 from setups import SETUPS
 from story import Guilty, Verdict
@@ -39,7 +40,8 @@ class Trial:
         upkeep.found(self._cluster)
         self._workload.resume()
         self._grow_old(random.Random(f"{self._seed}/youth"))
-        step = self._fail_callback if self._has_only_traps else self._step
+        usual = self._suffer_outage if self._cluster.setup.heals else self._step
+        step = self._fail_callback if self._has_only_traps else usual
         for number in itertools.count():
             step(random.Random(f"{self._seed}/{number}"))
             if time.monotonic() > end:
@@ -65,6 +67,9 @@ class Trial:
 
     def _strike(self, chance: random.Random) -> None:
         Episode(self._cluster, self._workload, chance).play()
+
+    def _suffer_outage(self, chance: random.Random) -> None:
+        Outage(self._cluster, self._workload, chance).play()
 
     def _fail_callback(self, chance: random.Random) -> None:
         CallbackEpisode(self._cluster, self._workload, chance, next(self._traps)).play()
