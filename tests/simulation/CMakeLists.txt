@@ -61,6 +61,13 @@ if(TARGET synod::delegation)
     DEPENDS synod::simulation synod::delegation synod::recommended)
 endif()
 
+# Machines and links that are slow or far away.
+if(TARGET synod::delegation AND TARGET synod::ensure_leadership)
+  synod_add_test(gray_test LABEL simulation
+    SOURCES distant_transfer_test.cpp
+    DEPENDS synod::simulation synod::delegation synod::ensure_leadership)
+endif()
+
 if(TARGET synod::delegation AND TARGET synod::leases AND TARGET synod::membership)
   synod_add_test(rest_test LABEL simulation
     SOURCES rest_test.cpp resting_links_test.cpp resting_start_test.cpp

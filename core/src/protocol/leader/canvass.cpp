@@ -4,8 +4,10 @@
 
 namespace synod::protocol {
 
+// A distant candidate needs a round trip for its next step, and a sync besides.
 void Canvass::stand_back(NodeId candidate) {
-  const Duration pause = shared_.pace.patience(shared_.options.campaign_timeout / 2);
+  const Duration pause = std::max(shared_.pace.patience(shared_.options.campaign_timeout / 2),
+                                  2 * peers_.round_trip_to(candidate));
   not_before_ = std::max(not_before_, shared_.now.after(pause));
   waits_for_ = candidate;
   // One of this node's beats leaves between then and the end of the pause.

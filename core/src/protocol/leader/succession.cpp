@@ -87,12 +87,15 @@ bool Succession::is_current(const Request& request) const {
   return shared_.now < request.last_at.after(3 * shared_.options.retransmit_after);
 }
 
-// Of two requests for different successors, the first one stays.
+// Of two requests for different successors, the first one stays. A starved leader gets the repeats
+// after long pauses. If it began anew with each, no echo would ever be recent enough.
 void Succession::on(const TransferRequest& request) {
-  if (!request_.has_value() || request_->message.coord != request.coord || !is_current(*request_)) {
-    request_ = Request{request, shared_.now, shared_.now};
-  } else if (request_->message.successor == request.successor) {
+  const bool has_one = request_.has_value() && request_->message.coord == request.coord;
+  if (has_one && request_->message.successor == request.successor &&
+      shared_.now < request_->last_at.after(10 * shared_.options.retransmit_after)) {
     request_->last_at = shared_.now;
+  } else if (!has_one || !is_current(*request_)) {
+    request_ = Request{request, shared_.now, shared_.now};
   }
 }
 

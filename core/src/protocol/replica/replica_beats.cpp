@@ -69,6 +69,7 @@ Timestamp Replica::Implementation::next_beat() const {
 void Replica::Implementation::beat() {
   if (shared_.now < next_beat()) return;
   beats_.send(report(), proposer_.leads());
+  peers_.note_beat(learner_.applied());
   if (shared_.options.rests) rest_.note_beat();
   limit_rate();
   warn_if_out_of_touch();
@@ -206,6 +207,7 @@ void Replica::Implementation::hand_over(NodeId successor, StepDownReason reason)
   proposer_.step_down(reason);
   if (coord == CoordNum() || successor == NodeId()) return;
   SYNOD_MARK("replica.hands-over");
+  proposer_.canvass().stand_back(successor);
   shared_.outbox.send(shared_.without_self(electorates_.members_left()),
                       HandOver{coord, successor});
 }
@@ -218,8 +220,11 @@ void Replica::Implementation::on(From from, const HandOver& message) {
   acceptor_.lessor().release(message.coord);
   acceptor_.promise_sender().end_pause_by(
       shared_.now);  // The campaign that needed the promise is over.
-  if (message.successor == shared_.options.id) return proposer_.succession().designate();
-  proposer_.canvass().stand_back(message.successor);
+  if (message.successor != shared_.options.id)
+    return proposer_.canvass().stand_back(message.successor);
+  // A follower has timed no quorum, and would give up its campaign before distant promises arrive.
+  shared_.pace.expect_answer_after(peers_.round_trip_to(from.first));
+  proposer_.succession().designate();
 }
 
 std::vector<PeerStatus> Replica::Implementation::peers(Timestamp now) const {

@@ -1,6 +1,7 @@
 // Measures how long a quorum takes to answer, and stretches the time-outs to match.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 
@@ -32,6 +33,9 @@ class Pace {
   // `from` has agreed for `count` rounds, starting at `first`.
   void answered(Question question, const CoordNum& coord, RoundNum first, std::uint64_t count,
                 NodeId from, Incarnation incarnation, Timestamp now);
+
+  // The next quorum will probably take at least so long to answer.
+  void expect_answer_after(Duration wait) { answer_ = std::max(answer_, wait); }
 
   // Four times the measured time, but at least `usual` and at most ten times `usual`.
   [[nodiscard]] Duration patience(Duration usual) const;

@@ -35,6 +35,12 @@ bool Peers::is_news(NodeId node, const PeerReport& report) const {
          (report.trust == Duration::zero() && last.trust > Duration::zero());
 }
 
+void Peers::note_beat(RoundNum applied_here) {
+  const Timestamp oldest = shared_.now.after(-2 * shared_.options.quorum_timeout);
+  std::erase_if(beats_, [oldest](const SentBeat& beat) { return beat.at < oldest; });
+  beats_.push_back({shared_.now, applied_here});
+}
+
 bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   const auto known = rows_.find(node);
   const Timestamp sent_at(static_cast<std::int64_t>(echo.sent_at));
@@ -44,9 +50,12 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   if (row.reached_at >= sent_at) return false;
   if (row.is_passive() == echo.report.may_vote) ++version_;
   row.report = echo.report;
-  // Under load even a follower that keeps up is behind by up to two windows.
+  // Under load even a follower that keeps up is behind by up to two windows. It cannot know of the
+  // rounds that were applied after the beat left, which are many more if it is far away.
   const std::uint64_t window = electorates_.known_to().above(applied_here);
-  row.has_caught_up = applied_here.above(echo.report.applied) <= 2 * window;
+  const auto beat = std::ranges::find(beats_, sent_at, &SentBeat::at);
+  const RoundNum applied_then = beat != beats_.end() ? beat->applied : applied_here;
+  row.has_caught_up = applied_then.above(echo.report.applied) <= 2 * window;
   if (sent_at >= row.goal_at) {
     row.keeps_up = echo.report.applied >= (row.goal_at.has_value() ? row.goal : applied_here);
     row.goal = applied_here;
@@ -206,6 +215,12 @@ bool Peers::is_large(std::uint64_t bytes) {
 Duration Peers::distance_to(NodeId node) const {
   const auto row = rows_.find(node);
   return row == rows_.end() ? Duration() : row->second.shortest_round_trip.value_or(Duration());
+}
+
+Duration Peers::round_trip_to(NodeId node) const {
+  const auto row = rows_.find(node);
+  if (row == rows_.end()) return Duration::zero();
+  return std::min(row->second.round_trip, shared_.options.quorum_timeout);
 }
 
 std::vector<PeerStatus> Peers::status(Timestamp now) const {

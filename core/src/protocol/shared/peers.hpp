@@ -31,7 +31,7 @@ class Peers {
     bool keeps_up = false;
     RoundNum goal = {};  // What this node had applied at `goal_at`.
     std::optional<Timestamp> goal_at = {};
-    bool has_caught_up = false;  // With this node, when its last echo came.
+    bool has_caught_up = false;  // With this node, as of the last beat that it echoed.
 
     [[nodiscard]] bool is_passive() const { return report.has_value() && !report->may_vote; }
     // As Participant::has_files_aside(). A passive node cannot win, so it says this in `could_win`.
@@ -53,6 +53,8 @@ class Peers {
 
   // Only members, and nodes that the state wants as members, get a row.
   void hear(NodeId node, Incarnation memory, const Message& message);
+  // This node sends a beat now.
+  void note_beat(RoundNum applied_here);
   // False if a later beat was echoed already. Requires: hear() was called for the message.
   bool on(NodeId node, const Echo& echo, RoundNum applied_here = {});
   // `node` counts as not answering until it echoes a later beat.
@@ -116,6 +118,9 @@ class Peers {
   [[nodiscard]] static bool is_large(std::uint64_t bytes);
   // The round trip when the link is idle; zero if unknown.
   [[nodiscard]] Duration distance_to(NodeId node) const;
+  // The last round trip; zero if unknown. It is at most a quorum_timeout, because a longer one
+  // shows a pause, and not a distance.
+  [[nodiscard]] Duration round_trip_to(NodeId node) const;
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
 
  private:
@@ -123,6 +128,11 @@ class Peers {
   struct Transits {
     Timestamp any_at;
     std::optional<Timestamp> delegating_at = {};  // As PeerStatus::transit_ago.
+  };
+
+  struct SentBeat {
+    Timestamp at;
+    RoundNum applied;  // By this node.
   };
 
   // The time `length` before `now`, where the last rest does not count.
@@ -140,8 +150,10 @@ class Peers {
   std::map<NodeId, Transits> transits_;
   Timestamp rested_from_;
   std::optional<Timestamp> rested_until_;
+  std::vector<SentBeat> beats_;  // Of the last two quorum_timeouts.
 
-  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_, transits_, rested_from_, rested_until_);
+  SYNOD_RECORDED(started_at_, rows_, version_, cleared_at_, transits_, rested_from_, rested_until_,
+                 beats_);
 };
 
 }  // namespace synod::protocol
