@@ -1,6 +1,7 @@
 # <name>_test.cpp and <name>_scenarios_test.cpp need only the decoration of that name;
 # cluster_test.cpp and components_test.cpp need all.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.cpp)
+list(REMOVE_ITEM sources ensure_leadership_test.cpp)  # Its folder builds it.
 get_property(left_out GLOBAL PROPERTY SYNOD_DECORATIONS_LEFT_OUT)
 foreach(decoration IN LISTS left_out)
   list(REMOVE_ITEM sources ${decoration}_test.cpp ${decoration}_scenarios_test.cpp
@@ -19,4 +20,5 @@ list(JOIN left_out "," left_out)
 target_compile_definitions(decorations_test PRIVATE
   SYNOD_BUILT="${built}" SYNOD_LEFT_OUT="${left_out}")
 
+add_subdirectory(ensure_leadership)
 add_subdirectory(verification)

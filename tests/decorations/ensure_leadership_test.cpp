@@ -79,7 +79,7 @@ TEST_F(EnsureLeadershipTest, TheLeaderStaysIfAllDisksAreSlow) {
   EXPECT_EQ(changes(), 0u);
 }
 
-// Only node 2 has a fast disk, and its voter keeps it from campaigning.
+// Node 2 is preferred, and its voter keeps it from campaigning.
 TEST_F(EnsureLeadershipTest, ASuccessorThatCannotWinIsNamedLessAndLess) {
   struct Modest final : Voter {
     CandidateVote vote_on_candidate(const Candidacy& candidacy) override {
@@ -87,13 +87,11 @@ TEST_F(EnsureLeadershipTest, ASuccessorThatCannotWinIsNamedLessAndLess) {
     }
   };
   cluster_.options.voter = [](NodeId) { return std::make_unique<Modest>(); };
-  found();
+  found({{NodeId(2), 1}});
   int resignations = 0;
   cluster_.world.watcher = [&](NodeId, const Event& event) {
     resignations += std::holds_alternative<MandateLost>(event) ? 1 : 0;
   };
-  set_delay(1, 400ms);
-  set_delay(3, 400ms);
   work_for(5min);
   EXPECT_GT(resignations, 0);
   EXPECT_LE(resignations, 12);

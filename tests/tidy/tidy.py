@@ -213,7 +213,8 @@ def check_good_news(root):
     """That each text which the log takes for good news still begins a message."""
     path = "core/src/host/log/log_record.cpp"
     listed = re.search(r"kGoodNews = \{.*?\};", read(root, path), re.S)
-    sources = "".join(read(folder, name) for folder, _, names in os.walk(os.path.join(root, "core"))
+    sources = "".join(read(folder, name) for top in ("core", "decorations")
+                      for folder, _, names in os.walk(os.path.join(root, top))
                       for name in names if name.endswith(".cpp"))
     for text in re.findall(r'"([^"]+)"', listed.group()) if listed else []:
         if sources.count(f'"{text}') < 2:

@@ -3,19 +3,58 @@
 #include <algorithm>
 #include <utility>
 
+#include "inheritance.hpp"
+#include "lead_rule.hpp"
+#include "prober.hpp"
+#include "slow_watch.hpp"
+#include "suspicion.hpp"
+
 namespace synod {
 namespace {
 
+using lead_choice::in_milliseconds;
+using lead_choice::Move;
+using lead_choice::Profile;
+using lead_choice::Survey;
+
 constexpr Duration kLookEvery = std::chrono::milliseconds(100);
 constexpr Duration kBusyFor = std::chrono::seconds(1);
-constexpr int kTimesAsFast = 4;
+constexpr Duration kConfirmAfter = std::chrono::seconds(3);
+constexpr Duration kWriteTimeMax = std::chrono::hours(24);  // No report may overflow a sum.
 constexpr int kDoublingsMax = 6;
+
+std::string reason_for(const Move& move) {
+  const std::string present = in_milliseconds(move.present);
+  return "this node hands the lead to node " + to_string(move.successor) +
+         ", which would commit in " + in_milliseconds(move.expected) + ": " +
+         (move.cause == lead_choice::Cause::kDisk
+              ? "this node's writes take " + present + ". Check its disk"
+              : "a quorum answers this node after " + present +
+                    ". Unless it is that far away, check its links and its processor");
+}
 
 }  // namespace
 
+struct EnsureLeadership::Measuring {
+  lead_choice::Prober prober;
+  lead_choice::SlowWatch slow_watch;
+  lead_choice::Inheritance inheritance;
+  lead_choice::Suspicion suspicion{kConfirmAfter};  // That another member should lead.
+};
+
+// Behind a shared address, either many nodes would measure the same machine, or each probe would
+// go to all members.
+void EnsureLeadership::on_start(DecorationContext& context) {
+  measuring_ = context.shares_addresses() ? nullptr : std::make_shared<Measuring>();
+}
+
 void EnsureLeadership::on_event(DecorationContext& context, const Event& event) {
   if (is_paused_) resume_if_busy(context.now());
-  if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
+  if (const auto* applied = std::get_if<Applied>(&event)) {
+    if (measuring_ != nullptr) measuring_->prober.note_applied(applied->placed, context.now());
+  } else if (const auto* changed = std::get_if<LeaderChanged>(&event)) {
+    const bool takes_over = changed->leader.is_self() && changed->leader.id() != last_leader_;
+    if (takes_over && measuring_ != nullptr) inherit(context);
     due_ = changed->leader.is_self() ? context.now().after(kLookEvery) : Timestamp::max();
     is_paused_ = false;
     fit_since_.clear();
@@ -54,60 +93,121 @@ void EnsureLeadership::note_failure(NodeId node, Timestamp now) {
   failures_[node] = {std::min(failures_[node].in_a_row + 1, kDoublingsMax), now};
 }
 
+void EnsureLeadership::on_message(DecorationContext& context, NodeId from,
+                                  std::span<const std::byte> bytes) {
+  if (measuring_ != nullptr) measuring_->prober.on_message(context, from, bytes);
+}
+
+Timestamp EnsureLeadership::deadline() const {
+  return measuring_ == nullptr ? due_ : std::min(due_, measuring_->prober.deadline());
+}
+
 void EnsureLeadership::on_deadline(DecorationContext& context) {
-  due_ = context.now().after(kLookEvery);
+  if (measuring_ != nullptr && measuring_->prober.deadline() <= context.now()) measure(context);
+  if (due_ <= context.now()) review_lead(context);
+}
+
+void EnsureLeadership::measure(DecorationContext& context) {
+  if (!measuring_->prober.wake(context.now())) return;
+  const ReplicaView own = context.replica();
+  // A node that rests shares its machine with many others, and all would measure the same.
+  if (own.is_resting) return measuring_.reset();
+  if (options_.margin <= Duration::zero() || own.cluster == nullptr)
+    return measuring_->prober.stop();
+  const std::vector<PeerStatus> peers = context.peers();
+  measuring_->prober.probe(context, peers);
+  measuring_->slow_watch.look(context, survey(own, peers, context.now()));
+}
+
+// The links still show how the last leader has fared.
+void EnsureLeadership::inherit(DecorationContext& context) {
+  measuring_->suspicion.forget();
+  const ReplicaView own = context.replica();
+  if (own.cluster == nullptr) return;
+  const Survey before = survey(own, context.peers(), context.now());
+  measuring_->inheritance.begin(delay_of_quorum(before, last_leader_), context.now());
+}
+
+Survey EnsureLeadership::survey(const ReplicaView& own, const std::vector<PeerStatus>& peers,
+                                Timestamp now) const {
+  Survey survey{own.cluster, own.leader.id()};
+  survey.members.reserve(peers.size() + 1);
+  survey.members.push_back({.id = own.id,
+                            .priority = priority_of(own.id),
+                            .votes = own.participation != Participation::kPassive,
+                            .write_time = own.write_time});
+  for (const PeerStatus& peer : peers) {
+    const auto failed = failures_.find(peer.id);
+    const Duration age =
+        peer.reached_ago.value_or(Duration::zero()) - peer.round_trip.value_or(Duration::zero());
+    survey.members.push_back(
+        {.id = peer.id,
+         .priority = priority_of(peer.id),
+         .votes = peer.votes,
+         .could_lead = peer.could_lead,
+         .is_on_probation =
+             failed != failures_.end() && now.since(failed->second.last) < probation_of(peer.id),
+         .write_time = std::min(peer.write_time, kWriteTimeMax),
+         .report_age = age});
+  }
+  if (measuring_ == nullptr) return survey;
+  measuring_->prober.complete(survey, own.id, now);
+  if (own.leader.is_self()) survey.inherited_delay = measuring_->inheritance.delay();
+  return survey;
+}
+
+void EnsureLeadership::review_lead(DecorationContext& context) {
+  const Timestamp now = context.now();
+  due_ = now.after(kLookEvery);
   if (successor_ != NodeId()) return;
   const ReplicaView own = context.replica();
   is_paused_ = own.is_resting;
   if (is_paused_) {
     due_ = Timestamp::max();
-    busy_since_ = last_event_ = context.now();
+    busy_since_ = last_event_ = now;
     return;
   }
-  const std::vector<PeerStatus> peers = context.peers();
-  const PeerStatus* next = faster(peers, own.write_time, context.now());
-  if (next == nullptr) next = preferred(peers, own, context.now());
-  if (next == nullptr) return;
-  successor_ = next->id;
-  context.transfer_leadership(successor_);
-}
-
-const PeerStatus* EnsureLeadership::faster(const std::vector<PeerStatus>& peers, Duration own,
-                                           Timestamp now) const {
-  if (options_.slow_write <= Duration::zero() || own < options_.slow_write) return nullptr;
-  const PeerStatus* best = nullptr;
-  for (const PeerStatus& peer : peers) {
-    const auto failed = failures_.find(peer.id);
-    const bool waits =
-        failed != failures_.end() && now.since(failed->second.last) < probation_of(peer.id);
-    if (!peer.could_lead || waits) continue;
-    // Its write may have hung since its last report, as on a disk that all nodes share.
-    const Duration at_worst = peer.write_time + peer.reached_ago.value_or(own) -
-                              peer.round_trip.value_or(Duration::zero());
-    if (at_worst * kTimesAsFast > own) continue;
-    if (best == nullptr || priority_of(peer.id) > priority_of(best->id)) best = &peer;
+  if (own.cluster == nullptr || !own.leader.is_self()) return;
+  const Survey present = survey(own, context.peers(), now);
+  const std::optional<Move> move = faster_member(present, {options_.slow_write, options_.margin});
+  bool is_confirmed = false;
+  if (measuring_ != nullptr) {
+    measuring_->inheritance.review(delay_of_quorum(present, own.id), now);
+    measuring_->suspicion.look(move.has_value(), now);
+    is_confirmed = measuring_->suspicion.is_confirmed();
   }
-  return best;
+  if (move.has_value() && (move->is_urgent || is_confirmed)) {
+    hand_over(context, move->successor, reason_for(*move));
+  } else if (const NodeId next = preferred(present, now); next != NodeId()) {
+    hand_over(context, next,
+              "this node hands the lead to a preferred member, node " + to_string(next));
+  }
 }
 
-const PeerStatus* EnsureLeadership::preferred(const std::vector<PeerStatus>& peers,
-                                              const ReplicaView& own, Timestamp now) {
-  // Otherwise the member would hand the lead back.
-  const Duration write_time_max =
-      options_.slow_write <= Duration::zero()
-          ? Duration::max()
-          : std::max(options_.slow_write / kTimesAsFast, own.write_time);
-  const PeerStatus* best = nullptr;
-  for (const PeerStatus& peer : peers) {
-    if (!peer.could_lead || peer.write_time > write_time_max) {
-      fit_since_.erase(peer.id);
+NodeId EnsureLeadership::preferred(const Survey& survey, Timestamp now) {
+  NodeId best = survey.leader;
+  for (const Profile& member : survey.members) {
+    if (member.id == survey.leader) continue;
+    const bool is_fit =
+        member.priority > priority_of(survey.leader)
+            ? would_keep_the_lead(survey, member, {options_.slow_write, options_.margin})
+            : member.could_lead;
+    if (!is_fit) {
+      fit_since_.erase(member.id);
       continue;
     }
-    const Timestamp since = fit_since_.try_emplace(peer.id, now).first->second;
-    const bool is_better = priority_of(peer.id) > priority_of(best == nullptr ? own.id : best->id);
-    if (is_better && now.since(since) >= probation_of(peer.id)) best = &peer;
+    const Timestamp since = fit_since_.try_emplace(member.id, now).first->second;
+    if (member.priority > priority_of(best) && now.since(since) >= probation_of(member.id))
+      best = member.id;
   }
-  return best;
+  return best == survey.leader ? NodeId() : best;
+}
+
+void EnsureLeadership::hand_over(DecorationContext& context, NodeId successor, std::string why) {
+  if (measuring_ != nullptr) measuring_->suspicion.forget();
+  successor_ = successor;
+  context.warn(std::move(why));
+  context.transfer_leadership(successor);
 }
 
 int EnsureLeadership::priority_of(NodeId node) const {

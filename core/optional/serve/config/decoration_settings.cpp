@@ -161,6 +161,7 @@ void DecorationSettings::add_leadership() {
   leadership.add("priorities", priorities_setting(leadership->priorities));
   leadership.add("probation", time_setting(leadership->probation));
   leadership.add("slow_write", time_setting(leadership->slow_write));
+  leadership.add("margin", time_setting(leadership->margin));
 #endif
 #ifdef SYNOD_HAS_HEARTBEATS
   const Section<Heartbeats> heartbeats(*this);

@@ -11,7 +11,7 @@ namespace {
 
 // An observer gets the end of a problem as a Warning too. These are the beginnings of those texts.
 // tests/tidy checks that the sources still have each of them.
-constexpr std::array<std::string_view, 7> kGoodNews = {
+constexpr std::array<std::string_view, 9> kGoodNews = {
     "this node's storage completes writes in time again",
     "this node's storage takes records again",
     "this node's database takes commits again",
@@ -19,6 +19,8 @@ constexpr std::array<std::string_view, 7> kGoodNews = {
     "this node has all entries again",
     "this node uses its new certificate",
     "this node can use its TLS files again",
+    "this node hands the lead to a preferred member",
+    "a slow member is fast again",
 };
 
 using LogFields = std::vector<LogField>;

@@ -1,0 +1,47 @@
+#include "slow_watch.hpp"
+
+#include <algorithm>
+
+namespace synod::lead_choice {
+namespace {
+
+std::string warning_about(NodeId node, const Slowness& slowness) {
+  const std::string delay = in_milliseconds(slowness.delay);
+  return "node " + to_string(node) + " is slow: " +
+         (slowness.cause == Cause::kDisk
+              ? "its writes take " + delay + ". Check its disk"
+              : "its answers take " + delay +
+                    " longer than usual. Check its links and its processor");
+}
+
+bool has_measured_link(const Survey& survey, NodeId node) {
+  return std::ranges::any_of(survey.links, [node](const auto& each) {
+    return each.first.first == node || each.first.second == node;
+  });
+}
+
+}  // namespace
+
+std::string in_milliseconds(Duration time) {
+  return std::to_string(std::chrono::ceil<std::chrono::milliseconds>(time).count()) + " ms";
+}
+
+void SlowWatch::look(DecorationContext& context, const Survey& survey) {
+  std::erase_if(members_, [&](const auto& each) { return survey.find(each.first) == nullptr; });
+  for (const Profile& member : survey.members) {
+    // Without measurements, as after an idle time, the last verdict stands.
+    if (!has_measured_link(survey, member.id)) continue;
+    const std::optional<Slowness> slowness = slowness_of(survey, member);
+    Watched& watched = members_[member.id];
+    watched.suspicion.look(slowness.has_value(), context.now());
+    if (!watched.is_named && slowness.has_value() && watched.suspicion.is_confirmed()) {
+      watched.is_named = true;
+      context.warn(warning_about(member.id, *slowness));
+    } else if (watched.is_named && watched.suspicion.is_forgotten()) {
+      watched.is_named = false;
+      context.warn("a slow member is fast again: node " + to_string(member.id));
+    }
+  }
+}
+
+}  // namespace synod::lead_choice
