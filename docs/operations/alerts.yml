@@ -87,6 +87,13 @@ groups:
         annotations:
           summary: Node {{ $labels.peer }} does not keep up with the leader. Check its disk and its link.
 
+      - alert: SynodMemberSlow
+        expr: synod_member_is_slow == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.member }} is slow, so one more fault may slow down every append. The log says whether to check its disk, or its links and its processor.
+
       - alert: SynodLeaderChangesOften
         expr: increase(synod_leader_changes_total[15m]) > 8
         for: 1m

@@ -37,6 +37,7 @@ CASES = {
     "SynodNodePassive": {'synod_is_active': (1, 0)},
     "SynodPeerBehind": {'synod_peer_caught_up{peer="2"}': (1, 0),
                         'synod_is_leader': (1, 1)},
+    "SynodMemberSlow": {'synod_member_is_slow{member="2"}': (0, 1)},
     "SynodLeaderChangesOften": {'synod_leader_changes_total': (1, '0+2')},
     "SynodAppendsFail": {'synod_appends_total{outcome="ok"}': ('0+100', '0+100'),
                          'synod_appends_total{outcome="unknown"}': (0, '0+5')},

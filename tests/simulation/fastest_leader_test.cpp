@@ -166,9 +166,11 @@ TEST(FastestLeader, ASlowFollowerIsNamedUntilItIsFastAgain) {
   cluster.set_links_of(3, 200ms);
   cluster.run(20s);
   EXPECT_THAT(cluster.warnings, HasSubstr("node 3 is slow: its answers take 20"));
+  for (const auto& node : cluster.nodes) EXPECT_EQ(node->view().slow, std::vector{NodeId(3)});
   cluster.set_links_of(3, 0ms);
   cluster.run(20s);
   EXPECT_THAT(cluster.warnings, HasSubstr("a slow member is fast again: node 3"));
+  EXPECT_EQ(cluster.node(1).view().slow, std::vector<NodeId>());
   cluster.set_disk(2, 300ms);
   cluster.run(20s);
   EXPECT_THAT(cluster.warnings, HasSubstr("node 2 is slow: its writes take "));

@@ -138,6 +138,8 @@ class DecorationContext {
   virtual void limit_memory(std::uint64_t /*bytes*/) {}
   // Puts it into the node's status, in the place of an earlier one. Null takes that away.
   virtual void show_divergence(const std::shared_ptr<const Divergence>& /*divergence*/) {}
+  // Names these members as slow in the node's status, in the place of earlier ones.
+  virtual void show_slow_members(std::span<const NodeId> /*members*/) {}
 };
 
 // A random number that also differs between two starts with one seed.

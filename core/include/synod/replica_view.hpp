@@ -109,12 +109,14 @@ struct ReplicaStatus {
   std::vector<RoundNum> void_rounds = {};  // Their entries were skipped on command. Ascending.
   // The node takes part in nothing else until it knows whether this round is void. 0: none.
   RoundNum pledged = RoundNum(0);
+  // The members that a decoration has found slow, by ascending id. This node may be one of them.
+  std::vector<NodeId> slow = {};
   SYNOD_PRINTED(id, incarnation, standing, participation, passive_reason, participation_detail,
                 cluster_id, version, supported, applied, durably_applied, highest_seen, leader,
                 promised, mandate, has_lease, concurrency, queued_appends, rounds_in_flight,
                 write_time, cluster, members_detail, silent, further_losses, sessions, log_digest,
                 snapshots, is_unsure, floor, is_state_stuck, is_resting, failure, divergence,
-                void_rounds, pledged);
+                void_rounds, pledged, slow);
 };
 
 // Valid until the next step() of the replica.

@@ -227,7 +227,13 @@ void add_backups(Families& out, const NodeStatus& status) {
 }
 
 void add_peers(Families& out, const NodeStatus& status) {
+  const auto add_slowness = [&](NodeId member) {
+    out.add("synod_member_is_slow", "1 if the member's disk, links or processor are slow.",
+            std::ranges::count(status.slow, member) > 0, {{"member", to_string(member)}});
+  };
+  add_slowness(status.id);
   for (const PeerStatus& peer : status.peers) {
+    add_slowness(peer.id);
     const Labels labels = {{"peer", to_string(peer.id)}};
     out.add("synod_peer_up", "1 if the peer answers.", peer.link == PeerLink::kUp, labels);
     out.add("synod_peer_is_active", "1 if the peer answers, and is not passive.", peer.votes,

@@ -81,6 +81,9 @@ class HookContext final : public DecorationContext {
   void show_divergence(const std::shared_ptr<const Divergence>& divergence) override {
     node_.shared.divergence = divergence;
   }
+  void show_slow_members(std::span<const NodeId> members) override {
+    node_.shared.slow_members.assign(members.begin(), members.end());
+  }
 
  private:
   void want_turn() {

@@ -395,6 +395,7 @@ ReplicaView Runner::view() const {
   if (replica_ != nullptr) {
     ReplicaView running = replica_->view();
     running.divergence = shared_.divergence;
+    running.slow = shared_.slow_members;
     return running;
   }
   ReplicaView view;

@@ -110,10 +110,12 @@ void EnsureLeadership::on_deadline(DecorationContext& context) {
 void EnsureLeadership::measure(DecorationContext& context) {
   if (!measuring_->prober.wake(context.now())) return;
   const ReplicaView own = context.replica();
-  // A node that rests shares its machine with many others, and all would measure the same.
-  if (own.is_resting) return measuring_.reset();
-  if (options_.margin <= Duration::zero() || own.cluster == nullptr)
-    return measuring_->prober.stop();
+  if (own.is_resting || options_.margin <= Duration::zero() || own.cluster == nullptr) {
+    context.show_slow_members({});
+    measuring_->slow_watch = {};
+    // A node that rests shares its machine with many others, and all would measure the same.
+    return own.is_resting ? measuring_.reset() : measuring_->prober.stop();
+  }
   const std::vector<PeerStatus> peers = context.peers();
   measuring_->prober.probe(context, peers);
   measuring_->slow_watch.look(context, survey(own, peers, context.now()));

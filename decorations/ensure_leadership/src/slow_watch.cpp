@@ -1,6 +1,7 @@
 #include "slow_watch.hpp"
 
 #include <algorithm>
+#include <vector>
 
 namespace synod::lead_choice {
 namespace {
@@ -42,6 +43,11 @@ void SlowWatch::look(DecorationContext& context, const Survey& survey) {
       context.warn("a slow member is fast again: node " + to_string(member.id));
     }
   }
+  std::vector<NodeId> named;
+  for (const auto& [node, watched] : members_) {
+    if (watched.is_named) named.push_back(node);
+  }
+  context.show_slow_members(named);
 }
 
 }  // namespace synod::lead_choice

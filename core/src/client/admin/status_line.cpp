@@ -185,6 +185,7 @@ std::string status_line(const NodeStatus& status) {
   if (!status.members_detail.empty())
     add_pair(line, "members_detail", quoted_value(status.members_detail));
   add_pair(line, "silent", listed_ids(status.silent));
+  if (!status.slow.empty()) add_pair(line, "slow", listed_ids(status.slow));
   for (const PeerStatus& peer : status.peers) {
     add_pair(line, "peer" + to_string(peer.id), peer_text(peer));
   }

@@ -69,6 +69,7 @@ struct RunnerShared {
   Timestamp& stepped_at;
   mutable RunnerMemory memory = {};
   mutable std::shared_ptr<const Divergence> divergence = {};  // As a decoration has reported it.
+  mutable std::vector<NodeId> slow_members = {};              // As a decoration has reported them.
 
   [[nodiscard]] bool active() const { return phase == RunnerPhase::kRunning; }
   // If true, the storage may be gone.
