@@ -101,6 +101,13 @@ groups:
         annotations:
           summary: The link to node {{ $labels.peer }} keeps falling silent. Check whether that node pauses, and the proxies, firewalls and NAT on the way.
 
+      - alert: SynodMemberSlow
+        expr: synod_member_is_slow == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.member }} is slow, so one more fault may slow down every append. The log says whether to check its disk, or its links and its processor.
+
       - alert: SynodLeaderChangesOften
         expr: increase(synod_leader_changes_total[15m]) > 8
         for: 1m

@@ -39,6 +39,7 @@ CASES = {
                         'synod_is_leader': (1, 1)},
     "SynodLinkDown": {'synod_peer_up{peer="2"}': (1, 0)},
     "SynodLinkFallsSilentOften": {'synod_peer_redials_total{peer="2"}': (3, '0+1')},
+    "SynodMemberSlow": {'synod_member_is_slow{member="2"}': (0, 1)},
     "SynodLeaderChangesOften": {'synod_leader_changes_total': (1, '0+2')},
     "SynodAppendsFail": {'synod_appends_total{outcome="ok"}': ('0+100', '0+100'),
                          'synod_appends_total{outcome="unknown"}': (0, '0+5')},
