@@ -151,7 +151,7 @@ class Moving(SqlCase):
         self.assertEqual(status, 0, said)
         warnings = re.findall("warning: (.*)", said)
         wanted = ["'now' to datetime.* in: notes$", "version.* in: builds$", "last_insert_rowid.* in: items$",
-                  "REINDEX.* in: by_sine$", "at random.* in: last$", "on events .*foreign key mismatch",
+                  "same processor.* in: by_sine$", "at random.* in: last$", "on events .*foreign key mismatch",
                   "on points .*twice", "on orphans .*foreign key mismatch", "on doubled .*twice"]
         self.assertEqual(len(warnings), len(wanted), warnings)
         for warning, pattern in zip(warnings, wanted):

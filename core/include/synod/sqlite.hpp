@@ -103,12 +103,12 @@ struct SqlTable {
 // - Pragmas that only tune a connection, such as journal_mode, synchronous, cache_size and
 //   busy_timeout, do nothing. Neither do DROP TABLE and DELETE for the whole table synod_head.
 // - Temporary tables and views end with their entry. The entry itself must drop a temporary
-// trigger,
-//   and whatever hides an object of the same name.
+//   trigger, and whatever hides an object of the same name.
 // - An insert fails if its table has the row id 2^63 - 1, unless it names an id below 2^24, because
 //   SQLite would choose an id at random.
 // - exp(), sin() and their like round a result of 128 bits, so that all processors agree. Views do
-//   so in every format. The last bit can differ from that of plain SQLite.
+//   so in every format. The last bit can differ from that of plain SQLite. So a function that an
+//   index or a generated column uses keeps SQLite's results, and needs alike processors.
 // - The library uses SQLite's pre-update hook, so the session extension cannot be used.
 class Sqlite final : public Database, public SqlQueries {
  public:

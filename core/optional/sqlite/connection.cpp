@@ -60,7 +60,7 @@ void SqlConnection::set_up(const SqliteOptions& options) {
   if (role_ != Role::kCheckpointer) {
     const SqlEntryPointer* const writer = role_ == Role::kWriter ? &entry_ : nullptr;
     check(replace_formatting_functions(handle(), writer));
-    check(replace_inexact_functions(handle(), writer));
+    check(replace_inexact_functions(*this, writer));
     if (options.configure) options.configure(handle());
   }
   // NORMAL syncs only around checkpoints, and that keeps each commit whole through a power cut.

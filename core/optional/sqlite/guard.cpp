@@ -268,8 +268,11 @@ bool reads_head_value(const SqlAction& action) {
   return action.code == SQLITE_READ && is_head_table(action.first) && action.second == "value";
 }
 
+// With `temp.` before the name instead of TEMP, SQLite reports the table of the main schema's name.
 bool makes_temporary(const SqlAction& action) {
-  return action.code == SQLITE_INSERT && is_word(action.first, "sqlite_temp_master");
+  return action.code == SQLITE_INSERT &&
+         (is_word(action.first, "sqlite_temp_master") ||
+          (action.schema == "temp" && is_word(action.first, "sqlite_master")));
 }
 
 bool changes_schema(const SqlAction& action) {

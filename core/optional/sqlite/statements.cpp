@@ -85,9 +85,11 @@ bool SqlConnection::run_cached(Cache& cache, std::string_view sql,
     };
     Statement statement = prepare(sql);
     std::move(on_error).Cancel();
-    // An entry learns of the others only when they are prepared.
+    // An entry learns of the others only when they are prepared. And SQLite compares a literal with
+    // the limit on values only in a statement's first run.
     if (!is_own_ && is_of_entry(rules()) &&
-        (!may_stay_prepared_ || command_in(sql).kind != SqlCommand::Kind::kRows)) {
+        (!may_stay_prepared_ || sql.size() > kBytesMaxMin ||
+         command_in(sql).kind != SqlCommand::Kind::kRows)) {
       step_through(statement.get(), parameters, visit);
       return sqlite3_stmt_readonly(statement.get()) == 0;
     }

@@ -8,6 +8,7 @@
 #include <synod/hash.hpp>
 
 #include "database/failure.hpp"
+#include "sqlite/guard.hpp"
 
 namespace synod::detail {
 namespace {
@@ -51,6 +52,17 @@ std::optional<std::int64_t> first_number(SqlConnection& connection, std::string_
     return false;
   });
   return found;
+}
+
+bool schema_derives_with(SqlConnection& connection, std::string_view function) {
+  bool derives = false;
+  const auto look = [&](const SqlRow& row) {
+    derives = derives_with(row.get<std::string>(0), function);
+    return !derives;
+  };
+  connection.scan_own("SELECT sql FROM sqlite_schema WHERE instr(lower(sql), lower(?))",
+                      {SqlParameter(function)}, look);
+  return derives;
 }
 
 std::string quoted_name(std::string_view name) {

@@ -22,6 +22,8 @@ inline constexpr const char* kCreateHeadTable =
 // The first column of the first row, of one of the library's own statements.
 [[nodiscard]] std::optional<std::int64_t> first_number(SqlConnection& connection,
                                                        std::string_view sql);
+// Whether an index or a generated column calls the function.
+[[nodiscard]] bool schema_derives_with(SqlConnection& connection, std::string_view function);
 [[nodiscard]] std::string quoted_name(std::string_view name);
 
 // Turns on the write-ahead log and creates the table for the rows, unless that is done.

@@ -62,8 +62,14 @@ TEST(SqliteHabits, WhatIsTemporaryWorksAndEndsWithItsEntry) {
         "");
     EXPECT_EQ(own.value("SELECT count(*) FROM sqlite_temp_master"), "0");
   }
+  for (const char* sql : {"CREATE TABLE temp.x(a)", "CREATE TABLE temp.x AS SELECT 1",
+                          "CREATE VIEW temp.x AS SELECT 1"}) {
+    EXPECT_EQ(own.run(sql), "") << sql;
+    EXPECT_EQ(own.value("SELECT count(*) FROM sqlite_temp_master"), "0") << sql;
+  }
   for (const auto& [script, advice] : std::vector<std::pair<std::string, std::string>>{
            {"CREATE TEMP TABLE T(a)", "drop it in the same transaction"},
+           {"CREATE TABLE temp.t(a)", "drop it in the same transaction"},
            {"CREATE TRIGGER temp.r AFTER INSERT ON t BEGIN SELECT 1; END", "drop it in the same"},
            {"CREATE TEMP TABLE u(id INTEGER PRIMARY KEY AUTOINCREMENT); DROP TABLE u",
             "an ordinary one"},

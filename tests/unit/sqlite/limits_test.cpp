@@ -150,6 +150,36 @@ TEST(SqliteLimits, NoInsertGetsARandomRowId) {
   EXPECT_EQ(own.value("SELECT group_concat(id) FROM t"), "5,1125899906842624,1125899906842625");
 }
 
+TEST(SqliteLimits, NoInsertGetsARandomRowIdByReplacingTheLargest) {
+  EntryDriver own("CREATE TABLE t(id INTEGER PRIMARY KEY, k UNIQUE); INSERT INTO t VALUES(" +
+                  kLargestId + ", 'a')");
+  EXPECT_THAT(own.run("REPLACE INTO t(k) VALUES('a')"), HasSubstr("lower that id"));
+  EXPECT_EQ(own.value("SELECT id FROM t"), kLargestId);
+}
+
+TEST(SqliteLimits, ALongLiteralFailsAlsoIfItsStatementHasRunBefore) {
+  EntryDriver own("");
+  const std::string sql = "SELECT length('" + std::string(2 << 20, 'x') + "')";
+  EXPECT_EQ(own.value(sql), "2097152");
+  EXPECT_THAT(own.value_after({"PRAGMA synod_bytes_max = 1048576", sql}), HasSubstr("too big"));
+}
+
+// SQLite's own log10() misses the nearest double for many of these numbers.
+TEST(SqliteLimits, AnIndexOnAnInexactFunctionFindsItsRowsAfterTheUpgrade) {
+  EntryDriver own(
+      "CREATE TABLE t(x); CREATE INDEX i ON t(log10(x));"
+      "WITH RECURSIVE n(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM n WHERE x < 100) "
+      "INSERT INTO t SELECT x FROM n",
+      {.simulated = true}, 9);
+  const std::string found = "SELECT count(*) FROM t a JOIN t b ON log10(b.x) = log10(a.x + 0)";
+  EXPECT_EQ(own.sql_view()->first<int>(found), 100);
+  own.upgrade_to(10);
+  EXPECT_EQ(own.value(found), "100");
+  EXPECT_EQ(own.run("DELETE FROM t WHERE x > 1; CREATE INDEX j ON t(log2(x + 2))"), "");
+  own.next_transaction();
+  EXPECT_EQ(own.sql_view()->first<std::string>("PRAGMA integrity_check"), "ok");
+}
+
 // The numbers are the doubles that are nearest to the true values, computed with 60 digits. For
 // most of these arguments, SQLite's own functions miss them on x86-64.
 TEST(SqliteLimits, InexactFunctionsAreRoundedAlikeInEntriesAndQueries) {

@@ -200,11 +200,7 @@ bool SqlEntry::is_used_by_schema(const std::string& function) {
     return known->second;
   }
   bool is_used = false;
-  const auto look = [&](const SqlRow& row) {
-    is_used = derives_with(row.get<std::string>(0), function);
-    return !is_used;
-  };
-  guarded([&] { writer_.scan_own("SELECT sql FROM sqlite_schema WHERE sql NOT NULL", {}, look); });
+  guarded([&] { is_used = schema_derives_with(writer_, function); });
   if (!writer_.trouble().ok()) return true;
   if (!now_.has_changed_schema) used_by_schema_[function] = is_used;
   return is_used;

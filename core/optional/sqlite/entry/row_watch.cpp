@@ -14,7 +14,6 @@
 namespace synod::detail {
 namespace {
 
-constexpr std::uint64_t kBytesMaxMin = 1 << 20;
 // SQLite's messages still fit.
 constexpr int kValueLimitAfterObjection = 512;
 // SQLite draws a random row id from 1 to 2^62, so only one in 2^38 is below this. Inserts with
@@ -47,11 +46,13 @@ void SqlRowWatch::begin(std::uint64_t bytes_max) {
   limit_values();
   begin_statement();
   const auto hook = [](void* self, sqlite3* /*handle*/, int operation, const char* schema,
-                       const char* table, sqlite3_int64 /*old_id*/, sqlite3_int64 row_id) {
+                       const char* table, sqlite3_int64 old_id, sqlite3_int64 row_id) {
     auto& watch = *static_cast<SqlRowWatch*>(self);
-    if (operation == SQLITE_DELETE || watch.writer_.is_own() || watch.has_objection()) return;
+    if (watch.writer_.is_own() || watch.has_objection()) return;
     watch.writer_.add_trouble(catch_sql_errors(watch.writer_.path(), [&] {
-      watch.on_row(operation, schema, table, row_id);
+      // REPLACE and triggers can remove the largest id after SQLite has drawn a random one.
+      if (operation != SQLITE_INSERT) watch.note_row_id(schema, table, old_id);
+      if (operation != SQLITE_DELETE) watch.on_row(operation, schema, table, row_id);
       return absl::OkStatus();
     }));
   };
@@ -103,9 +104,13 @@ void SqlRowWatch::count_row_of(sqlite3_stmt* query) {
   if (is_over_limit()) throw error_of_limit();
 }
 
+void SqlRowWatch::note_row_id(const char* schema, const char* table, std::int64_t row_id) {
+  if (row_id == INT64_MAX) has_largest_row_id_[absl::StrCat(schema, ".", table)] = true;
+}
+
 void SqlRowWatch::on_row(int operation, const char* schema, const char* table,
                          std::int64_t row_id) {
-  if (row_id == INT64_MAX) has_largest_row_id_[absl::StrCat(schema, ".", table)] = true;
+  note_row_id(schema, table, row_id);
   if (operation == SQLITE_INSERT && row_id >= kRandomRowIdMin && row_id <= kRandomRowIdMax &&
       has_largest_row_id(schema, table)) {
     return object(SqlError(

@@ -18,6 +18,9 @@ namespace synod::detail {
 
 class SqlConnection;
 
+// The lowest limit that an entry may set.
+inline constexpr std::uint64_t kBytesMaxMin = 1 << 20;
+
 // It objects to a statement that adds too many bytes, or that may have got a random row id.
 // Invariant: it judges only by values, because the pages that hold them differ between nodes.
 //
@@ -51,6 +54,7 @@ class SqlRowWatch {
   using Names = std::set<std::string, std::less<>>;
   using ReadValue = int (*)(sqlite3*, int, sqlite3_value**);
 
+  void note_row_id(const char* schema, const char* table, std::int64_t row_id);
   void on_row(int operation, const char* schema, const char* table, std::int64_t row_id);
   [[nodiscard]] std::uint64_t stored_size_of_row(ReadValue read);
   [[nodiscard]] bool is_index_of_module(std::string_view table) const;

@@ -15,6 +15,7 @@ struct sqlite3;
 
 namespace synod::detail {
 
+class SqlConnection;
 class SqlEntry;
 using SqlEntryPointer = std::unique_ptr<SqlEntry>;
 
@@ -36,7 +37,8 @@ inline constexpr std::array<const char*, 7> kDateFunctions = {
 // error, and go on repeating a character.
 [[nodiscard]] int replace_formatting_functions(sqlite3* handle, const SqlEntryPointer* writer);
 // Replaces exp(), sin() and the others for which IEEE 754 does not fix the last bit.
-[[nodiscard]] int replace_inexact_functions(sqlite3* handle, const SqlEntryPointer* writer);
+[[nodiscard]] int replace_inexact_functions(SqlConnection& connection,
+                                            const SqlEntryPointer* writer);
 // Their names.
 [[nodiscard]] std::vector<std::string_view> inexact_functions();
 

@@ -1,10 +1,14 @@
 // The C library chooses its code for `double` by the processor's features, and the results differ
 // in the last bit. With 128 bits it computes in software, and so alike everywhere.
 #include <array>
-#include <functional>
+#include <cstdint>
+#include <optional>
 
+#include "sqlite/connection.hpp"
+#include "sqlite/entry/entry.hpp"
 #include "sqlite/functions/functions.hpp"
 #include "sqlite/functions/original.hpp"
+#include "sqlite/tables.hpp"
 
 namespace synod::detail {
 
@@ -74,21 +78,48 @@ double rounded_result(const InexactFunction& function, SqlArguments arguments) {
   return static_cast<double>(function.of_two(first, sqlite3_value_double(arguments[1])));
 }
 
-// The original decides which arguments give NULL.
-void compute_alike(const InexactFunction& function, const SqlEntryPointer* writer,
-                   OriginalFunction& original, sqlite3_context* context, SqlArguments arguments) {
-  if (original.call(context, arguments) == SQLITE_FLOAT && has_newest_rules(writer)) {
-    sqlite3_result_double(context, rounded_result(function, arguments));
+// A function that an index or a generated column uses keeps the original's results. The database
+// may hold these from an older format or from plain SQLite, and would no longer find its rows.
+class AlikeFunction {
+ public:
+  AlikeFunction(InexactFunction function, SqlConnection& connection, const SqlEntryPointer* writer)
+      : function_(function), connection_(&connection), writer_(writer) {}
+
+  // The original decides which arguments give NULL.
+  void operator()(OriginalFunction& original, sqlite3_context* context, SqlArguments arguments) {
+    if (original.call(context, arguments) != SQLITE_FLOAT || !has_newest_rules(writer_)) return;
+    try {
+      if (!is_stored()) sqlite3_result_double(context, rounded_result(function_, arguments));
+    } catch (const SqlError& error) {
+      sqlite3_result_error_code(context, error.code());
+    }
   }
-}
+
+ private:
+  bool is_stored() {
+    if (writer_ != nullptr) return (*writer_)->is_used_by_schema(function_.name);
+    const std::optional<std::int64_t> version = first_number(*connection_, "PRAGMA schema_version");
+    if (version != schema_version_) is_stored_ = schema_derives_with(*connection_, function_.name);
+    schema_version_ = version;
+    return is_stored_;
+  }
+
+  InexactFunction function_;
+  SqlConnection* connection_;
+  const SqlEntryPointer* writer_;
+  // What a reader has last found. It sees only commits, so a version stands for one schema.
+  std::optional<std::int64_t> schema_version_;
+  bool is_stored_ = false;
+};
 
 }  // namespace
 
-int replace_inexact_functions(sqlite3* handle, const SqlEntryPointer* writer) {
+int replace_inexact_functions(SqlConnection& connection, const SqlEntryPointer* writer) {
   if (sqlite3_compileoption_used("ENABLE_MATH_FUNCTIONS") == 0) return SQLITE_OK;
   for (const InexactFunction& function : kInexactFunctions) {
-    const int code = replace_function(handle, {function.name, function.of_one != nullptr ? 1 : 2},
-                                      std::bind_front(compute_alike, function, writer));
+    const int code =
+        replace_function(connection.handle(), {function.name, function.of_one != nullptr ? 1 : 2},
+                         AlikeFunction(function, connection, writer));
     if (code != SQLITE_OK) return code;
   }
   return SQLITE_OK;

@@ -161,8 +161,8 @@ std::vector<std::string> warnings_about_schema(PlainConnection& file) {
         return object.type == "table" && calls(object, "last_insert_rowid");
       });
   warn(
-      "exp(), sin() and their like can differ from this SQLite's in the last bit, so a write may "
-      "not find its row in an index. Run REINDEX on the cluster for what is",
+      "exp(), sin() and their like can differ between processors once the schema stores their "
+      "results. Give all nodes the same processor and C library, or remove the calls",
       derives_inexactly);
   warn(
       absl::StrCat(
