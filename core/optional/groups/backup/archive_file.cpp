@@ -168,8 +168,8 @@ void ArchiveFile::finish(ClusterId cluster, const std::optional<std::set<GroupId
   const std::string whole = "backup-" + to_string(cluster) + "-groups-";
   const std::string partial = "partial-" + whole;
   if (!missing.has_value() && best_ != journal_format::Completeness::kKnownStale) {
-    done = [this, partial, end = std::move(done)](const absl::Status& status) mutable {
-      status.ok() ? remove_partial_backups(partial, std::move(end)) : end(status);
+    done = [this, partial, keep, end = std::move(done)](const absl::Status& status) mutable {
+      status.ok() ? prune_partial_backups(partial, keep - 1, std::move(end)) : end(status);
     };
   }
   const std::string prefix = missing.has_value() ? partial + name_of_set(*missing) + "-" : whole;
@@ -182,15 +182,16 @@ void ArchiveFile::finish(ClusterId cluster, const std::optional<std::set<GroupId
   });
 }
 
-void ArchiveFile::remove_partial_backups(std::string prefix, Done done) {
-  files_.list([this, prefix = std::move(prefix),
+void ArchiveFile::prune_partial_backups(std::string prefix, std::uint32_t keep, Done done) {
+  files_.list([this, keep, prefix = std::move(prefix),
                done = std::move(done)](absl::StatusOr<std::vector<std::string>> names) mutable {
     if (!names.ok()) return done(names.status());
     std::erase_if(*names, [&prefix](const std::string& name) {
       return !name.starts_with(prefix) ||
              name.size() != prefix.size() + name_of_set({}).size() + 1 + kArchiveDigits;
     });
-    prune(*std::move(names), 0, std::move(done));
+    std::ranges::sort(*names);
+    prune(*std::move(names), keep, std::move(done));
   });
 }
 

@@ -40,7 +40,7 @@ class ArchiveFile {
   void take_over(GroupId group, const Backup& backup, Done done);
   // A partial backup has a set of `missing` groups, which may be empty. It pushes out only partial
   // ones that miss the same groups, because any other may be the last to hold some group. A
-  // complete backup removes all partial ones.
+  // complete backup leaves `keep` - 1 partial ones, which may hold a group that is gone since.
   void finish(ClusterId cluster, const std::optional<std::set<GroupId>>& missing,
               std::uint32_t keep, Done done);
   // The last call, also during an operation. It lets that end, and removes an unfinished file.
@@ -59,7 +59,7 @@ class ArchiveFile {
   void give_name(Done done);
   void rename(std::vector<std::string> names, const std::string& prefix, std::uint32_t keep,
               Done done);
-  void remove_partial_backups(std::string prefix, Done done);
+  void prune_partial_backups(std::string prefix, std::uint32_t keep, Done done);
   // Removes all but the last `keep` of this machine's backups among `names`.
   void prune(std::vector<std::string> names, std::uint32_t keep, Done done);
 

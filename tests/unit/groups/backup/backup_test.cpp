@@ -322,7 +322,8 @@ TEST_F(HostBackup, APartialOneStaysUntilAnotherHasAllItsGroups) {
         [&] { return host(1).async_open<FixedText>(GroupId(group), asio::use_future).get().ok(); });
   }
   ASSERT_TRUE(back_up(1, 1, kStale).ok());
-  EXPECT_TRUE(fs::exists(with_two));
+  ASSERT_TRUE(back_up(1, 3).ok());
+  EXPECT_TRUE(fs::exists(with_two) && fs::exists(newer));
   ASSERT_TRUE(back_up(1, 1).ok());
   EXPECT_FALSE(fs::exists(with_two) || fs::exists(newer));
 }
