@@ -137,11 +137,17 @@ absl::StatusOr<std::shared_ptr<CallFile>> CallFile::open(const std::string& dire
   for (const std::string& path : paths) {
     auto file = std::make_shared<CallFile>(path, own_path);
     failure = file->map_more();
-    if (!failure.ok()) continue;
+    if (!failure.ok()) {
+      // Whatever these files hold is out of date once this process applies an entry.
+      ::unlink(shared_path.c_str());
+      if (has_own_file) ::unlink(own_path.c_str());
+      if (has_own_file) make_empty_file(own_path);
+      continue;
+    }
     const bool may_hide_reboot = boot.empty() && path == own_path;
     const std::uint64_t era = may_hide_reboot ? system_seed() : digest_of_text(boot);
     file->identity_ = (digest_of_inode(path).value_or(0) ^ era) | 1;
-    file->had_own_file_ = has_own_file;
+    file->may_have_lost_slots_ = has_own_file && (path == own_path || paths.front() == own_path);
     return file;
   }
   return failure;

@@ -73,7 +73,7 @@ class CallFile {
   // A slot stays although its node has stopped in order. This leaves an empty file in the
   // directory, so that a start after a reboot does not take the lost slot for a released one.
   void leave_trace() const;
-  [[nodiscard]] bool may_have_lost_slots() const { return path_ == own_path_ && had_own_file_; }
+  [[nodiscard]] bool may_have_lost_slots() const { return may_have_lost_slots_; }
   // Never 0. It differs for a copy of the file and after a reboot, because both may lack stores.
   [[nodiscard]] std::uint64_t identity() const { return identity_; }
 
@@ -91,7 +91,7 @@ class CallFile {
 
   const std::string path_;
   const std::string own_path_;  // In the directory.
-  bool had_own_file_ = false;
+  bool may_have_lost_slots_ = false;
   std::uint64_t identity_ = 0;
   std::vector<CallSlot*> windows_;
   std::size_t slots_ = 0;

@@ -161,7 +161,7 @@ TEST_F(DeathNotesTest, AProcessWithoutNotesLeavesNoProof) {
 
 TEST_F(DeathNotesTest, AProcessThatCannotOpenItsNotesLeavesNoProof) {
   notes_.reset();
-  // A file with a second name is refused, and so is a link.
+  // A file with a second name is refused, and so is a symbolic link.
   const std::string second_name = shared_path_ + "-linked";
   std::filesystem::create_hard_link(shared_path_, second_name);
   std::filesystem::create_symlink(folder_ + "/target", folder_ + "/calls");
@@ -177,6 +177,19 @@ TEST_F(DeathNotesTest, SharedNotesThatAProcessCouldNotUseStayUnused) {
   start();
   found_.whereabouts->set_applied(RoundNum(6));
   std::filesystem::remove(second_name);
+  start();
+  EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
+}
+
+TEST_F(DeathNotesTest, NotesInTheDirectoryThatAProcessCouldNotUseStayUnused) {
+  std::filesystem::remove(shared_path_);
+  start();
+  notes_->note_caught_up();
+  std::filesystem::create_hard_link(folder_ + "/calls", folder_ + "/linked");
+  start(kAfterStop);
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+  found_.whereabouts->set_applied(RoundNum(6));
+  std::filesystem::remove(folder_ + "/linked");
   start();
   EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
 }
