@@ -10,7 +10,9 @@ class CostTest : public FleetTest {
  protected:
   static constexpr std::uint64_t kGroups = 12;
 
+  // The links keep the order, as TCP does. A message that is overtaken costs further beats.
   void create_idle_groups() {
+    site.network.set_conditions({.delay_mean = Duration::zero()});
     found(3);
     ASSERT_EQ(create(1, kGroups, on({1, 2, 3})), ok());
     ASSERT_TRUE(calms_down());
