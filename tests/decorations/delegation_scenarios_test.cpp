@@ -156,11 +156,11 @@ TEST_F(DelegationScenarioTest, SeveralAppendsAtADistantFollowerTakeOneRoundTrip)
       EXPECT_TRUE(ok);
       times.push_back(now().since(began));
     });
-    cluster_->run(5ms);
+    cluster_->run(25ms);  // About six rounds are open, and the window has eight.
   }
   ASSERT_TRUE(cluster_->run_until(1s, [&] { return times.size() == 200; }));
   // The first ones wait for rounds that the leader had proposed before they arrived.
-  EXPECT_LT(*std::max_element(times.begin() + 20, times.end()), 2 * kFarHop + 5ms);
+  EXPECT_LT(*std::max_element(times.begin() + 5, times.end()), 2 * kFarHop + 5ms);
   cluster_->run(1s);
 }
 
