@@ -155,8 +155,8 @@ def transfers(cluster: Cluster, _: float) -> float:
 
 def overlapping_appends(cluster: Cluster, clients: float) -> float:
     """All nodes are 70 ms apart. Returns the median latency at a follower."""
-    follower = cluster.start()[1]
     cluster.network.impair(Impairment(between(NODES, NODES), delay=0.035))
+    follower = cluster.start()[1]
     return Load(cluster.appender(follower) for _ in range(int(clients))).median_ms(3)
 
 
