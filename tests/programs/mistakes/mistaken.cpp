@@ -97,7 +97,10 @@ struct OnDisk {
   Outcome apply(const synod::ApplyContext& /*context*/, const std::string& name,
                 synod::Sqlite& db) {
     trap.set_by(name);
-    if (name == "huge") (void)db.first<std::int64_t>("SELECT length(hex(zeroblob(450000000)))");
+    if (name == "huge") {
+      db.execute("PRAGMA synod_bytes_max = 0");  // Within a budget, the statement would fail alone.
+      (void)db.first<std::int64_t>("SELECT length(hex(zeroblob(450000000)))");
+    }
     const std::int64_t rows = db.execute("INSERT INTO names VALUES (?)", name);
     return rows + misbehave(name);
   }
@@ -126,7 +129,10 @@ int run_server(const Words& words, ForState... for_state) {
   options.node.founding_delay = {};
   if (const char* const round = std::getenv("HOLD_BEFORE"))
     options.node.watch.hold_before = std::stoul(round);
-  if (std::getenv("LATE_MARKS") != nullptr) options.node.tuning.lazy_after = std::chrono::hours(1);
+  if (std::getenv("LATE_MARKS") != nullptr) {
+    // In each idle interval a node reports its votes, and writes what waits before it does so.
+    options.node.tuning.lazy_after = options.node.tuning.idle_interval = std::chrono::hours(1);
+  }
   options.log_level = synod::LogLevel::kDebug;
   options.directory = words[2];
   options.admin = words[2] + "/admin.sock";

@@ -6,6 +6,7 @@ It uses the programs of mistakes_test.py.
 import pathlib
 import re
 import resource
+import signal
 import unittest
 
 from mistakes_test import Cluster, wait_until
@@ -27,6 +28,8 @@ class WayOut(Cluster):
         return self.call("append", name), self.supervise_until_all_hold(restart_if_dead)[0]
 
     def restart_all(self, **environment):
+        for node in self.nodes:  # Otherwise the others would answer the first death with an election, and write.
+            node.process.send_signal(signal.SIGSTOP)
         for node in self.nodes:
             node.process.close()
         for node in self.nodes:
