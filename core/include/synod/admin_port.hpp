@@ -37,6 +37,11 @@ class AdminPort {
 
   // Creates a socket at `path` that only this process's user may open, and removes it at the end.
   // It replaces a socket that a killed process has left, and no other file. Call it at most once.
+  //
+  // The socket serves 16 connections, and closes the oldest for a new one. A line has up to 4096
+  // bytes. In a line, `members add` and its relatives are spelled `member add`, and `backup` needs
+  // an absolute path, in double quotes if it has spaces. After the answer `unknown`, a
+  // `leader transfer` can still succeed within 30 seconds.
   [[nodiscard]] absl::Status listen(const std::string& path);
 
   // Runs one command, for a program that has a port of its own; listen() is not needed for it.

@@ -58,12 +58,13 @@ class Receiver {
   // Optional. A node takes the echo of a beat as a sign that its earlier messages have arrived or
   // are lost. A communicator that lets beats overtake large messages should call in_transit() every
   // few tens of milliseconds while those move, or the node sends them again. As for receive(),
-  // never call it from inside send().
+  // never call it from inside send(). If follows_transit() is false, keep all messages in order.
   [[nodiscard]] virtual bool follows_transit() const { return false; }
   virtual void in_transit(const Transit& /*transit*/) {}
   // Optional, and only for a node that rests. Report each change for the nodes that reach() lists;
   // reports of others are dropped. A wrong report is never unsafe, but a member that wrongly stays
-  // kUnheard may lag until the next append.
+  // kUnheard may lag until the next append. Without reports, the nodes keep sending beats while a
+  // dead member lags, and wait one Tuning::quorum_timeout before they replace a dead leader.
   virtual void sees(NodeId /*node*/, Presence /*presence*/) {}
 };
 

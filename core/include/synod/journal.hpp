@@ -108,7 +108,9 @@ class Journal : public Storage {
 
  protected:
   // What load_in_parts() does for a plain Journal. Unlike load(), it keeps a damaged journal if it
-  // can tell what is lost (Loaded::loss).
+  // can tell what is lost (Loaded::loss). A derived class must call it in its load_in_parts().
+  // Otherwise the node starts empty after any damage, and a start holds all records in memory,
+  // where very small ones can need more than 16 times their space on disk.
   void open_for_parts(LoadDone done);
   // What keep_past() does for a plain Journal. Requires: the class writes the records as they are.
   void keep_past_records(const PastSize& size);

@@ -19,10 +19,10 @@ namespace synod {
 
 // Why a connection was refused.
 enum class RefusalReason : std::uint8_t {
-  kNoCertificate,
-  kForeignCertificate,  // No trusted authority has issued it for this use.
+  kNoCertificate,       // The peer showed neither a certificate nor a login.
+  kForeignCertificate,  // It is too weak, or no trusted authority has issued it for this use.
   kExpiredCertificate,  // Or not valid yet.
-  kWrongName,           // The certificate names another cluster, node or kind of peer.
+  kWrongName,           // It names a peer that this port does not accept, or a password is wrong.
   kByPeer,              // The other side refused this node.
   kStranger,            // Another protocol, version or cluster, or an id that is in use.
 };

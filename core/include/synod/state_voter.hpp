@@ -41,7 +41,7 @@ class StateVoter : public TypedVoter<Yea, Nay, Abstention> {
     return ProposalAnswer::yes();
   }
   // The same for any other entry: one of the library or of a decoration, or one that this program
-  // cannot decode.
+  // cannot decode. The node accepts Synod's own entries even if the voter refuses them.
   [[nodiscard]] virtual ProposalAnswer judge_other(const Proposal& /*proposal*/,
                                                    const S* /*state*/) {
     return ProposalAnswer::yes();

@@ -22,7 +22,9 @@ namespace synod {
 // reads back what it wrote, and refuses the value if that fails. read() gets bytes that may be
 // hostile, and that last only for the call. It must replace all of `value`.
 //
-// A type that has cereal's functions keeps using these, and its ValueFormat is ignored.
+// A type that has cereal's functions keeps using these, and its ValueFormat is ignored. So declare
+// them where every source file that uses the type sees them, or two files would encode it
+// differently.
 template <class T>
 struct ValueFormat {};
 
@@ -45,6 +47,11 @@ struct ValueFormat<Payload> {
 };
 
 // A class that protoc generated, in Protobuf's wire format.
+//
+// A message is invalid if it lacks a required field, is nested more than 100 levels deep, or has a
+// `string` that is not UTF-8. Appending such a message fails with kInvalid, and a state that holds
+// one cannot be saved in a snapshot. Synod sorts maps when it writes them, but not inside an `Any`.
+// A parsed message can take much memory: at worst one nested object for every two bytes.
 template <protobuf_message::Generated T>
 struct ValueFormat<T> {
   // Writes maps in the order of their keys.

@@ -8,6 +8,11 @@
 //   $ synod --admin data/admin.sock groups
 //   $ synod --admin data/admin.sock --group 7 status
 //
+// In the lines that a script sends to the socket, `group ID COMMAND` asks that group's node, and
+// `groups create` takes at most 65,536 ids. A long `groups list` ends with `more_after=ID`;
+// continue with `groups list after ID`. If the answer to a move or a drain has `pending`, repeat
+// the line. The command `synod groups` takes these two steps by itself.
+//
 // See docs/how-to/groups-operate.md.
 #pragma once
 

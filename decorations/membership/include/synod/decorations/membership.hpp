@@ -216,7 +216,14 @@ class MemberControl final : public Decoration {
 };
 
 // Each call completes with void(absl::Status): Ok when the change has taken effect at this node. It
-// may be made at any member. docs/how-to/decorations.md lists the errors.
+// may be made at any member. An error has one of these meanings:
+//
+// - If change_goes_on(status) is true, the call has only stopped waiting. The change is recorded,
+//   and continues by itself.
+// - If there is an append_error(status), the change may be recorded, so repeat the call. If the
+//   first remove() or replace() took effect, the repeat fails with NotFound.
+// - Aborted means that other changes came before this one, or have undone it.
+// - After any other error, the change was refused, and had no effect.
 template <class AnyNode, class Token>
 auto async_change_members(AnyNode& node, const MemberChange& change, Token&& token) {
   const auto start = [change](const std::shared_ptr<NodeLink>& link, auto done,
