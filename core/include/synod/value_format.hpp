@@ -1,7 +1,7 @@
 // File: value_format.hpp
 //
 // Formats other than cereal's, for entries, outcomes, queries, answers and pieces. Protobuf
-// messages and plain bytes have one here; docs/how-to/state.md adds another.
+// messages and plain bytes have one here. See docs/how-to/state.md.
 #pragma once
 
 #include <concepts>

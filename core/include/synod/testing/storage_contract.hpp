@@ -5,7 +5,7 @@
 //   INSTANTIATE_TEST_SUITE_P(Mine, StorageContract, ::testing::Values(StorageFactory{
 //       "mine", true, [] { return std::make_unique<MyStorageUnderTest>(); }}));
 //
-// inside namespace synod::testing, in one source file. docs/how-to/storage.md shows the whole.
+// inside namespace synod::testing, in one source file. examples/embedding has a whole test.
 #pragma once
 
 #include <functional>

@@ -96,7 +96,7 @@ std::string FeedChecker::check_rounds(RoundNum after, const FeedPage<Payload>& p
   return next == page.entries.end() ? "" : "has " + text::round(next->round) + " out of order";
 }
 
-// The codes are those of the table in docs/how-to/follow.md.
+// The codes are those that the comment of async_follow() lists.
 std::string FeedChecker::check_error(const FeedCall& call, const absl::Status& error) {
   if (absl::IsInvalidArgument(error) ||
       (absl::IsFailedPrecondition(error) && !names_another_cluster(call))) {
