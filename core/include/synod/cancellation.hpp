@@ -2,6 +2,18 @@
 //
 // Tells an operation that its caller has cancelled it, through Asio's cancellation slot. For the
 // authors of decorations: see Node::async_call(). Applications read docs/how-to/append.md.
+//
+// The calls of a node or a client react to these types of cancellation:
+//
+// - Every type ends async_read(), Client::async_ask(), async_wait_stopped(), and an append that the
+//   node has not tried yet. The fate is kDidNotHappen.
+// - Only `terminal` ends any other append, also one with `until_certain`. The fate is kUnknown.
+//   async_append_all() treats each entry that has not ended like a single append.
+// - Only `terminal` ends async_take_lease(). The fate is kUnknown, and the node stops waiting for
+//   the lease, or releases it.
+// - No type ends async_status() or AdminPort::async_ask().
+// - Only `terminal` ends any other call. The fate is kUnknown, and the node finishes the work in
+//   the background.
 #pragma once
 
 #include <atomic>

@@ -96,6 +96,18 @@ struct SqlTable {
 // If an index or a generated column uses a function such as date(), that function refuses 'now' in
 // all statements: pass it CURRENT_TIMESTAMP.
 //
+// From format 9 on:
+// - OR ROLLBACK and RAISE(ROLLBACK) undo only their statement, like ABORT. They cost time, because
+//   the node applies the entries since its last commit again.
+// - Deferred foreign keys are checked at the outermost COMMIT or Savepoint::keep().
+// - `PRAGMA foreign_keys = OFF` lasts for the entry. Even so, it is an error if DROP or ALTER TABLE
+//   leaves more violated keys than there were before. With the keys on, a DROP that would cascade
+//   is refused.
+// - The pragmas legacy_alter_table and recursive_triggers last for the entry.
+// - ANALYZE and `PRAGMA user_version` work. ANALYZE resets changes(), and `PRAGMA optimize` does
+//   nothing.
+// - VACUUM gives free pages back, as the node does by itself when half of the pages are free.
+//
 // From format 10 on:
 // - `PRAGMA synod_counters = '7 1 20'` sets last_insert_rowid(), changes() and total_changes(), so
 //   that a client can continue those of its last entry. Without it, last_insert_rowid() fails until
