@@ -94,7 +94,6 @@ nav:
       - hazards.md
       - Protocol:
           - protocol.md
-          - protocol/messages.md
           - protocol/phases.md
           - protocol/learning.md
           - protocol/leadership.md

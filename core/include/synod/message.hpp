@@ -3,7 +3,7 @@
 // The messages between nodes, one struct for each. Each struct lists its fields once, for its bytes
 // and for its line in a trace; synod/fields.hpp explains the list. The communicator adds the
 // envelope: cluster id, sender, the sender's incarnation and the format version.
-// docs/protocol/messages.md explains which node sends which message when, docs/formats/wire.md
+// docs/protocol.md explains which node sends which message when, docs/formats/wire.md
 // shows the bytes.
 #pragma once
 
