@@ -43,7 +43,9 @@ class Feed final : public FeedSource {
   // The nodes of a cluster may have different ones.
   struct Options {
     // The disk space for the parts of the journal that the node itself no longer needs. Beyond it,
-    // or if the disk is full, the oldest go. Only synod::journal() can keep any.
+    // or if the disk is full, the oldest go. Only synod::journal() can keep any. The disk
+    // counts as full below eight segments (128 MiB) of free space. Each write takes at least one
+    // sector, and up to a quarter of the space can be unused.
     std::uint64_t keep_bytes = 1u << 30;
     // The latest entries, for consumers that keep up.
     std::uint64_t memory_bytes = 8u << 20;

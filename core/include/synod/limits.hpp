@@ -93,7 +93,8 @@ struct Limits {
   std::uint64_t snapshot_bytes_max = 1ull << 30;
 
   // Beyond its last snapshot, the journal keeps entries for nodes that lag: half the size of a
-  // state of 32 MiB or more, and at least this many bytes.
+  // state of 32 MiB or more, and at least this many bytes. They never take more than a quarter of
+  // the free space, or more than a Feed's keep_bytes. The journal that groups share keeps none.
   std::uint64_t journaled_bytes_min = 0;
   // The most that it keeps so. 0: a node that needs more than the retained entries gets a snapshot.
   std::uint64_t journaled_bytes_max = 64ull << 30;

@@ -92,8 +92,9 @@ struct NodeOptions {
   // Set this at all members to found the cluster as soon as a quorum of the acceptors runs. The
   // other members join when they start, and those that do not accept need no durable storage. The
   // risk: if a quorum of the acceptors has empty directories and hears no other member during
-  // `founding_delay`, it founds a second cluster. The state must not change the members. See
-  // docs/how-to/members.md.
+  // `founding_delay`, it founds a second cluster. The state must not change the members. An
+  // acceptor that starts later votes only after a leader has admitted it, so losing another one
+  // before then can leave the cluster without a quorum.
   bool found_by_quorum = false;
   // How long a node with `members` and an empty directory listens before it takes part in a
   // founding. Its cluster may exist already: then members call the node, or its `peers` answer.

@@ -222,6 +222,10 @@ template <class S>
 concept HasOnLoaded = requires(const S& state, typename S::Local& local) {
   state.on_loaded(local);
 };
+// The function that freeze() returns may read the live state instead of a copy. In that case,
+// apply() must save the old value whenever it changes data that the function has not returned yet.
+// To set that up, freeze() may change the state, so it need not be const. Several such functions
+// may exist at once, and the node may destroy one early. None outlives the state.
 template <class S>
 concept HasPieces = Serializable<typename S::Piece> &&
     std::default_initializable<typename S::Piece> &&

@@ -2,6 +2,12 @@
 //
 // A communicator's report that a large message is on its way. The node then neither repeats that
 // message nor gives up waiting for its answer.
+//
+// With a communicator that keeps all messages in order, votes wait behind the transfer of a
+// snapshot. If the cluster needs the vote of the node that catches up, each message must then cross
+// the link within Tuning::quorum_timeout minus one round trip. On a link that is too slow for that,
+// lower Limits::snapshot_chunk_bytes, and Limits::batch_bytes_max plus the largest entry. If the
+// node forwards bursts of appends, also lower Delegation::Options::window_bytes_max.
 #pragma once
 
 #include <cstdint>

@@ -36,7 +36,9 @@ struct Tuning {
   // The pause before the node retries a write that failed because the disk was full.
   Duration storage_retry = std::chrono::milliseconds(500);
   // How many processes and sessions the cluster remembers; half of them may be sessions. The
-  // founding fixes it for the life of the cluster. At least four times Limits::members_max.
+  // founding fixes it for the life of the cluster. At least four times Limits::members_max. Each
+  // ordered stream counts too. When the table is full, the cluster forgets the process or stream
+  // that was idle for longest, and that stream's next append fails.
   std::uint64_t origins_max = 4096;
 
   // The node repeats a question that gets no answer after this time, which doubles up to three

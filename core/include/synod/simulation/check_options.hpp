@@ -28,10 +28,17 @@ struct CheckOptions {
   bool exactly = false;          // Each seed takes all of `faults`.
   std::uint64_t first_seed = 1;  // The first of the consecutive seeds.
 
-  EntrySource<S> entries = {};       // Required. Entry(Prng&): what clients append.
-  StateRule<S> invariant = {};       // A rule for one state, after every round.
-  ClusterRule<S> across_nodes = {};  // A rule for the states of all nodes.
-  StateReading<S> read = {};         // What clients read, at every node.
+  // Required. Entry(Prng&): returns the next entry to append. It may depend only on the random
+  // generator that it gets, so that a seed can be replayed.
+  EntrySource<S> entries = {};
+  // Checks a state after every round. It returns a bool, or an error as std::optional<std::string>.
+  StateRule<S> invariant = {};
+  // Checks the states of all running nodes together, which it gets as a
+  // `const std::vector<NodeState<S>>&`. It returns the same as `invariant`.
+  ClusterRule<S> across_nodes = {};
+  // Reads a value from a state. The simulated clients call it at any node, and the check verifies
+  // that the results are linearizable. It may also take a Prng&.
+  StateReading<S> read = {};
 
   // Called at each start of a node. Null: a default state. A state without a default constructor
   // needs it; it then also runs for each snapshot.

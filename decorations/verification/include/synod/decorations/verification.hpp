@@ -27,7 +27,11 @@ struct Report;
 //
 // Weights are ignored. A node without digest(), or whose digest() throws, warns once and counts as
 // silent. A leader without this decoration appends no markers. A node that lags by more than eight
-// markers gets no verdict.
+// markers gets no verdict, and neither does one that reaches no majority directly.
+//
+// A node that has ejected its state fetches only from the nodes that agreed. If all of those leave
+// the cluster before the repair, restart it. A state that was loaded from a snapshot does not count
+// towards the majority at first, because it may be a copy of a wrong one.
 class Verification final : public Decoration {
  public:
   struct Options {
