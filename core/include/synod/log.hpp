@@ -7,7 +7,7 @@
 //     if (synod::is_notable(event)) synod::write_log(synod::log_record(id, event));
 //   });
 //
-// See docs/how-to/monitoring.md.
+// An observer must not block, because it runs on the node's thread. See docs/how-to/monitoring.md.
 #pragma once
 
 #include <chrono>
