@@ -174,9 +174,8 @@ class Node {
   // first result of `select(const S&)`, and whenever an entry or a snapshot changes that result.
   // `select` runs after every round, so it should return a number or a reference; never a pointer
   // or a view, because the node keeps a copy. If either throws, the exception leaves the
-  // io_context's run(), and the node tries again in the next round. So refuse a bad value in
-  // apply(): it would make `set` throw at every node, and again after each restart. A state on disk
-  // shows its fields as they are after the whole transaction.
+  // io_context's run(), and the node tries again in the next round. A state on disk shows its
+  // fields as they are after the whole transaction.
   template <class Select, class Set>
   void follow_setting(Select select, Set set) {
     using Value = std::decay_t<std::invoke_result_t<Select&, const S&>>;
