@@ -56,6 +56,13 @@ endfunction()
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
 
+# A state with one of these components needs its library, also in a program that only simulates.
+foreach(decoration leases membership window)
+  if(TARGET synod_${decoration})
+    target_link_libraries(synod_simulation INTERFACE synod::${decoration})
+  endif()
+endforeach()
+
 # Programs for release 0.1 get track_leadership through these two.
 foreach(decoration delegation heartbeats)
   if(TARGET synod_${decoration} AND TARGET synod_track_leadership)

@@ -57,4 +57,4 @@ if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
 endif()
 
 add_executable(check check.cpp)
-target_link_libraries(check PRIVATE synod::synod)
+target_link_libraries(check PRIVATE synod::simulation)

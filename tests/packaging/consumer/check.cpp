@@ -1,5 +1,6 @@
 // A state of another project under the simulator that was installed: a right one passes, and one
 // whose snapshots forget is found.
+#include <synod/decorations/membership.hpp>
 #include <synod/simulation/check.hpp>
 
 #include <iostream>
@@ -29,6 +30,11 @@ struct Sum {
   std::int64_t value = 0;
 };
 
+struct WithMembers : Sum {
+  auto components() { return std::tie(members); }
+  synod::Membership members;
+};
+
 struct Forgetful : Sum {
   template <class Archive>
   void serialize(Archive& /*archive*/) {}
@@ -47,7 +53,7 @@ synod::simulation::CheckResult check_some() {
 }  // namespace
 
 int main() {
-  const auto right = check_some<Sum>();
+  const auto right = check_some<WithMembers>();
   const auto wrong = check_some<Forgetful>();
   std::cout << right << '\n' << wrong << '\n';
   return right && !wrong ? 0 : 1;
