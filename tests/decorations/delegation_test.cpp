@@ -343,6 +343,26 @@ TEST_F(DelegationTest, ATroubleOfTheLeadersOwnMayGoWellElsewhere) {
             "the leader could not append it: the node has stopped");
 }
 
+// A failure would reach the caller with an unknown fate, although the log makes it certain.
+TEST_F(DelegationTest, AnEntryThatTheLeaderHasClosedWaitsForTheOriginsOwnLog) {
+  lead(1, 5);
+  append(2, 200);
+  append(2, 201);
+  pass(1);
+  for (AppendRequest& request : context(1).appends)
+    request.done(to_status({.kind = AppendErrorKind::kClosed, .fate = Fate::kDidNotHappen}));
+  pass(1);
+  EXPECT_TRUE(context(2).failed.empty());
+  apply(2, 200, 9);
+  EXPECT_EQ(place(2).delegation.waiting(), 1u);
+
+  // No event tells of an entry that was closed with an earlier one, so the node must look it up.
+  context(2).pass(std::chrono::milliseconds(100), {&place(2).delegation});
+  EXPECT_EQ(context(2).resumed, std::vector{id_of(201)});
+  EXPECT_TRUE(context(2).failed.empty());
+  EXPECT_EQ(place(2).delegation.waiting(), 0u);
+}
+
 TEST_F(DelegationTest, ForgetsWhatIsOverdueAndWhatItHadWhenTheNodeStops) {
   lead(1, 5);
   lost = [](std::uint64_t from, std::uint64_t) { return from == 1; };

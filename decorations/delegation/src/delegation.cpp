@@ -72,10 +72,11 @@ void Delegation::Implementation::on_message(NodeId from, std::span<const std::by
 
 void Delegation::Implementation::on_answers(NodeId from, delegation::Answers answers) {
   answers.path.pop_back();
-  const auto settled = delegation::AnswerKind::kSettled;
+  const auto is_in_log = [](const delegation::Answer& answer) {
+    return answer.kind == delegation::AnswerKind::kSettled || answer.is_closed();
+  };
   const bool has_the_commit = !answers.path.empty() && from == context_->leader().id();
-  if (!has_the_commit &&
-      std::ranges::count(answers.items, settled, &delegation::Answer::kind) > 0) {
+  if (!has_the_commit && std::ranges::any_of(answers.items, is_in_log)) {
     SYNOD_MARK("delegation.settled-unseen");
     // An empty range: the answer says how far `from` is, and the node fetches what it lacks.
     context_->fetch({from, RoundNum(1), RoundNum(0)});

@@ -50,6 +50,7 @@ class Delegation::Implementation {
     Timestamp due;  // When it is sent again.
     Timestamp sent_at = {};
     std::uint32_t unanswered = 0;  // Copies in a row.
+    bool is_closed = false;        // In the leader's log.
   };
   using ForwardedById = std::map<EntryId, Forwarded>;
   struct Deferred {

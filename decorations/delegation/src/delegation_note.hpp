@@ -48,6 +48,11 @@ struct Answer {
   AnswerKind kind = AnswerKind::kWorking;
   AppendError error;
 
+  // The log has settled that the entry never takes effect, for instance by a skip.
+  [[nodiscard]] bool is_closed() const {
+    return kind == AnswerKind::kFailed && error.kind == AppendErrorKind::kClosed &&
+           error.fate == Fate::kDidNotHappen;
+  }
   static auto fields(auto& m) { return std::tie(m.id, m.kind, m.error); }
 };
 struct Answers {

@@ -143,6 +143,9 @@ void Delegation::Implementation::resend() {
       forget(place);
     } else if (place->second.due > now) {
       wake(place->second.due);
+    } else if (place->second.is_closed) {
+      context_->resume(place->first);  // The node looks the fate up before it offers the entry.
+      forget(place);
     } else if (leader.is_another() && place->second.sent_at <= drained_to) {
       forward(place->second, leader);
     } else {
@@ -157,7 +160,11 @@ void Delegation::Implementation::on_answer(const delegation::Answer& answer) {
     return;
   }
   place->second.unanswered = 0;
-  if (answer.kind == delegation::AnswerKind::kFailed) {
+  if (answer.is_closed()) {
+    // The node cannot rule out other copies of an entry that it has handed over, so a failure would
+    // leave the caller with an unknown fate. The node's own log gives a certain one.
+    place->second.is_closed = true;
+  } else if (answer.kind == delegation::AnswerKind::kFailed) {
     if (options_.dissents) dissent.on_failure(*context_, place->second.entry, answer.error);
     forget(place);
     context_->fail(answer.id, seen_from_here(answer.error));
