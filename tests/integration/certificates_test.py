@@ -100,7 +100,7 @@ class LongCertificates(unittest.TestCase):
                 self.assertNotIn("trusted", text)
 
     def test_an_unfit_authority_is_named(self):
-        for extensions, how, said in ((AUTHORITY, "-days 0", "has expired"),
+        for extensions, how, said in ((AUTHORITY, "-days 0", "has expired.*replace the authority"),
                                       ("basicConstraints=CA:FALSE", "", "CA:TRUE"),
                                       (AUTHORITY + "extendedKeyUsage=serverAuth", "", "lacks clientAuth")):
             with self.subTest(said):

@@ -89,9 +89,12 @@ RefusedConnection explain_failure(X509_STORE_CTX* check, const std::string& cert
           ? certificate
           : "the authority " + name_text(X509_get_subject_name(culprit)) + " of " + certificate;
   if (error == X509_V_ERR_CERT_HAS_EXPIRED) {
+    const char* const remedy = X509_STORE_CTX_get_error_depth(check) == 0
+                                   ? ": renew it"
+                                   : ": replace the authority, as docs/how-to/tls.md describes";
     return {RefusalReason::kExpiredCertificate, subject + " has expired, at " +
                                                     date_text(X509_get0_notAfter(culprit)) +
-                                                    ": renew it, or correct this machine's clock"};
+                                                    remedy + ", or correct this machine's clock"};
   }
   if (error == X509_V_ERR_CERT_NOT_YET_VALID) {
     return {RefusalReason::kExpiredCertificate, subject + " is not valid yet, only from " +

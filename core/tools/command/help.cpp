@@ -120,11 +120,11 @@ const std::vector<Section> kSections = {
       {"journal adopt DIR", "Explain how a node can use a copied journal."},
       {"journal import DIR...", "Make a stopped cluster a group of a host.",
        "Add --into HOST_DIR --group N --kind KIND, and perhaps --copies N or --force."},
-      {"restore BACKUP [--into DIR]", "Make a new cluster from a backup.",
-       "All later entries are lost. Stop all nodes first. Without --into, the command only "
-       "reports. If a quorum still has its disks, do not restore: start the other nodes with empty "
-       "directories. The new cluster goes on at a much higher round, unless you add "
-       "--keep-rounds."},
+      {"restore BACKUP... [--into DIR]", "Make a new cluster from a backup.",
+       "All later entries are lost. For groups, name the newest backup of each machine. Stop all "
+       "nodes first. Without --into, the command only reports. If a quorum still has its disks, do "
+       "not restore: start the other nodes with empty directories. The new cluster goes on at a "
+       "much higher round, unless you add --keep-rounds."},
       {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
        "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
        "and name all remaining directories. The node whose directory you list first starts the new "
