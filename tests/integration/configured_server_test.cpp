@@ -12,6 +12,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <synod/communicator.hpp>
+
 #include "docs/my_state.hpp"
 
 namespace synod::test {
@@ -78,6 +80,28 @@ TEST_F(ConfiguredServerTest, TheProgramsDefaultsApplyUnlessTheFileReplacesThem) 
   members[0].weight = 2;
   members[2].roles = {.propose = false, .accept = false, .learn = true};
   EXPECT_EQ(node.members, members);
+}
+
+TEST_F(ConfiguredServerTest, AnOwnCommunicatorHasItsOwnAddresses) {
+  const std::vector<std::string> words = {"--id",   "2",    "--cluster", "1=a.sock,2=ipc://b",
+                                          "--data", folder, "--clients", "127.0.0.1:0",
+                                          "--join"};
+  Settings for_tcp("shop", "");
+  ::testing::internal::CaptureStderr();
+  EXPECT_EQ(ServerConfig(for_tcp, {.node = {.cluster = "shop"}}).read(words), kWrongSettings);
+  EXPECT_THAT(::testing::internal::GetCapturedStderr(), ::testing::HasSubstr("1=HOST:PORT"));
+
+  std::vector<std::string> log;
+  const auto keep = [&log](const std::string& line) { log.push_back(line); };
+  Settings settings("shop", "");
+  ServerConfig config(settings, {.node = {.cluster = "shop"}, .log = keep});
+  config.use_communicator([](const std::string& address) -> CommunicatorFactory {
+    return [address](const HostContext& /*host*/) { return absl::UnavailableError(address); };
+  });
+  ASSERT_EQ(config.read(words), std::nullopt);
+  EXPECT_EQ(config.options().node.peers, members_at({"a.sock"}));
+  EXPECT_EQ(serve<MyState>(config), kServerCannotStart);
+  EXPECT_THAT(log, ::testing::Contains(::testing::HasSubstr("cannot start: ipc://b")));
 }
 
 }  // namespace

@@ -41,6 +41,9 @@ class ServerConfig {
   ServerConfig(const ServerConfig&) = delete;
   ServerConfig& operator=(const ServerConfig&) = delete;
 
+  // Gives the server your own communicator, which `make` gets this node's address for. Call it
+  // before read(). With any communicator of yours, an address may be any text without `,` and `=`.
+  void use_communicator(std::function<CommunicatorFactory(const std::string& address)> make);
   // Reads and checks the settings, loads the certificates, and answers --check-config. Returns the
   // exit status if the program is to end now: 0, kWrongSettings or kServerCannotStart. Call
   // set_log_writer() only after it. A reload that changes log.format replaces your writer.

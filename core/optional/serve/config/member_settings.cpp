@@ -65,19 +65,30 @@ MemberSettings::MemberSettings(Settings& settings, ServeOptions& options) : opti
   add_places(settings);
 }
 
+// A program may set its communicator until it reads the settings, so the choice waits until then.
+SettingValue MemberSettings::addresses_setting(ByNode& target) const {
+  SettingValue value = by_node_setting(target, is_address, "1=HOST:PORT,2=HOST:PORT,...");
+  const auto is_any = [](const std::string& text) { return !text.empty(); };
+  value.read = [this, for_tcp = value.read,
+                for_own = by_node_setting(target, is_any, "1=ADDRESS,2=ADDRESS,...").read](
+                   const std::string& list) {
+    return options_.communicator == nullptr ? for_tcp(list) : for_own(list);
+  };
+  return value;
+}
+
 void MemberSettings::add_members(Settings& settings) {
   NodeOptions& node = options_.node;
-  const std::string addresses = "1=HOST:PORT,2=HOST:PORT,...";
   settings.add({"id", "--id", "N", "This node", "", true}, id_setting(node.id));
   const std::string name = node.cluster.empty() ? "" : " (default " + node.cluster + ")";
   settings.add({"name", "--name", "NAME", "The cluster's name" + name, "", node.cluster.empty()},
                text_setting(node.cluster));
   settings.add({"members", "--cluster", "1=HOST:PORT,...",
                 "The members, and where they reach each other", "", members_.empty()},
-               by_node_setting(members_, is_address, addresses));
+               addresses_setting(members_));
   settings.add({"roles"}, by_node_setting(roles_, are_roles, "1=propose+accept+learn,2=learn,..."));
   settings.add({"weights"}, by_node_setting(weights_, is_weight, "1=WEIGHT,2=WEIGHT,..."));
-  settings.add({"peers"}, by_node_setting(peers_, is_address, addresses));
+  settings.add({"peers"}, addresses_setting(peers_));
   settings.add({"join", "--join", "", "Join the other members of --cluster"},
                switch_setting(joins_));
 }

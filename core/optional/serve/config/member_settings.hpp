@@ -19,6 +19,7 @@ class MemberSettings {
   [[nodiscard]] std::string finish();
 
  private:
+  [[nodiscard]] SettingValue addresses_setting(ByNode& target) const;
   void add_members(Settings& settings);
   void add_places(Settings& settings);
 

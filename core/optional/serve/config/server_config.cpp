@@ -79,6 +79,7 @@ class ServerConfig::Implementation {
   std::optional<int> read(std::vector<std::string> arguments) {
     if (const std::optional<int> status = settings_.parse(std::move(arguments))) return status;
     if (const std::string why = finish(); !why.empty()) return settings_.refuse(why);
+    node_address = own_address(options);
     options.log_level = log_level();
     own_log_ = options.log;
     id_ = options.node.id;
@@ -107,7 +108,8 @@ class ServerConfig::Implementation {
     return address.status();
   }
 
-  ServeOptions options;  // serve() takes them, so a reload must not read them.
+  ServeOptions options;      // serve() takes them, so a reload must not read them.
+  std::string node_address;  // This node's, after read().
   std::shared_ptr<const Users> users;
   std::function<void()> on_reloaded;
   MetricSource metrics;
@@ -236,6 +238,13 @@ ServerConfig::ServerConfig(Settings& settings, ServeOptions defaults, ServerPart
     : implementation_(std::make_unique<Implementation>(settings, std::move(defaults), parts)) {}
 
 ServerConfig::~ServerConfig() = default;
+
+void ServerConfig::use_communicator(std::function<CommunicatorFactory(const std::string&)> make) {
+  implementation_->options.communicator = [config = implementation_.get(),
+                                           make = std::move(make)](const HostContext& host) {
+    return make(config->node_address)(host);
+  };
+}
 
 std::optional<int> ServerConfig::read(std::vector<std::string> arguments) {
   return implementation_->read(std::move(arguments));
