@@ -1,6 +1,6 @@
 synod_add_library(recommended
   INCLUDE ${CMAKE_CURRENT_SOURCE_DIR}/include
-  SOURCES src/recommended.cpp
+  SOURCES src/packet_size.cpp src/recommended.cpp
   DEPENDS synod::node)
 synod_link_decorations(synod_recommended)
 

@@ -6,7 +6,7 @@ HEADERS = {
         "state: state value_format state_arguments node: database sqlite: sqlite sql sql_state rocksdb: rocksdb"
         " base: head_row state: guarded_archive protocol_values: cluster version base: types hash",
     "Run a node":
-        "serve: serve config: config settings: settings host: node node_options base: release limits tuning node:"
+        "serve: serve config: config settings: settings host: node node_options leader_work leader_term base: release limits tuning node:"
         " duration request_options retry protocol_values: append node: status protocol_values: event leader doubt"
         " journal: backup",
     "Run many groups":
@@ -36,11 +36,12 @@ HEADERS = {
         " protocol_values: message wire: wire node: storage protocol_values: record snapshot node: file_system"
         " write_status protocol_values: voter state: typed_voter state_source base: silence node: decoration"
         " protocol_values: component node: component_access cancellation host: node_link protocol_values: entry"
-        " replica_view fields base: bytes checksum: checksum base: prng",
+        " replica_view fields base: bytes checksum: checksum base: prng node: repeatable"
+        " recommended: decorations/packet_size",
     "Test your own parts":
         "node: testing/communicator_contract testing/storage_contract testing/database_contract"
         " testing/database_fixture testing/voter_contract testing/decoration_contract testing/decoration_life"
-        " testing/scripted_node testing/filler",
+        " testing/scripted_node testing/filler serve: in_process_cluster",
     "Test a state in the simulator":
         "simulation: simulation/check simulation/check_options simulation/check_result simulation/compatibility"
         " simulation/faults simulation/linearizability simulation/register_model",
@@ -57,7 +58,7 @@ HEADERS = {
 OPTIONS = {
     "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions WatchOptions",
     "Requests to a node": "AppendOptions ReadOptions SessionOptions FollowOptions",
-    "A server": "ServeOptions ServeHooks ClientPortOptions",
+    "A server": "ServeOptions ServeHooks ClientPortOptions InProcessClusterOptions",
     "A client": "ClientOptions ClientRequestOptions",
     "Networks and storage": "TcpOptions MulticastOptions FaultOptions JournalOptions PosixOptions",
     "Many groups":

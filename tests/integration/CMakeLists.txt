@@ -52,6 +52,19 @@ if(TARGET synod::delegation)
   endif()
 endif()
 
+if(TARGET synod::delegation AND TARGET synod::track_leadership)
+  synod_add_test(in_process_test LABEL integration
+                 SOURCES in_process_cluster_test.cpp leader_terms_test.cpp leader_work_test.cpp
+                 DEPENDS synod::serve synod::delegation synod::track_leadership)
+  # g++ takes Asio's memory for coroutines for a mismatch, and the sources of a unity build for headers.
+  target_compile_options(in_process_test PRIVATE
+                         "$<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete;-Wno-subobject-linkage>")
+  if(TARGET synod::groups)
+    target_sources(in_process_test PRIVATE leader_work_of_group_test.cpp)
+    target_link_libraries(in_process_test PRIVATE synod::groups)
+  endif()
+endif()
+
 # A program of its own, because it handles signals.
 synod_add_test(serve_test LABEL integration SOURCES serve_test.cpp state_voter_test.cpp void_test.cpp
                DEPENDS synod::serve synod::follow)

@@ -44,7 +44,7 @@ FOLDER_ORDER = {
     "protocol": ["values", "shared", "paxos", "log", "leader", "reads", "acceptor", "snapshots", "members", "doubt",
                  "learning", "proposer", "rest", "replica recording skipping"],
     "node": ["shared", "appends", "storage", ""],
-    "host": ["posix", "log", "shared", "tcp", "multicast", "watch", ""],
+    "host": ["posix", "log", "shared", "tcp", "multicast", "watch", "work", ""],
 }
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
@@ -55,13 +55,13 @@ PUBLIC = {
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
-            " write_status",
+            " repeatable write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
-            " pending_appends posix_file_system lifeline"
+            " pending_appends posix_file_system lifeline leader_term leader_work"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
@@ -69,7 +69,8 @@ PUBLIC = {
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
-    "serve": "serve", "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
+    "serve": "in_process_cluster serve",
+    "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
 }
 FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.split()}
 # The floors that may include each third-party header; a std header has neither dot nor slash.
@@ -91,7 +92,8 @@ THIRD_PARTY = [
 # What need not print: options, secrets, holders of functions, traits, and the calls of a replica.
 NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
-             r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot")
+             r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot"
+             r"|InProcessParts|Repeatable|WorkLaunch")
 WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
 # The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
 NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}

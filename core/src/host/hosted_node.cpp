@@ -14,12 +14,14 @@
 #include <synod/detail/check.hpp>
 #include <synod/detail/feed_source.hpp>
 #include <synod/hash.hpp>
+#include <synod/repeatable.hpp>
 #include <synod/status.hpp>
 
 #include "compat/api/host/old_options.hpp"
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
 #include "host/shared/reactor.hpp"
+#include "host/work/leader_works.hpp"
 
 namespace synod {
 namespace {
@@ -138,6 +140,7 @@ absl::Status HostedNode::build() {
   for (const auto& decoration : decorations_) {
     names.push_back(decoration->name());
     if (std::ranges::count(names, names.back()) == 1) continue;
+    if (dynamic_cast<const Repeatable*>(decoration.get()) != nullptr) continue;
     return absl::InvalidArgumentError(
         "the node has the decoration " + std::string(decoration->name()) +
         " twice. To change one of the recommended set, use set_options()");
@@ -182,7 +185,9 @@ absl::Status HostedNode::build() {
                    [this](std::string text) { show(Warning{std::move(text)}); });
   runner_->on_event([this](const Event& event) { show(event); });
   runner_->observe_each_entry(reporter_.has_observers());
-  runner_->on_stopped([this](absl::Status status) { stopped(std::move(status)); });
+  runner_->on_stopped([this](absl::Status status) {
+    after_work([this, status = std::move(status)] { stopped(status); });
+  });
   return absl::OkStatus();
 }
 
@@ -232,8 +237,9 @@ void HostedNode::shut_down(Done<absl::Status> done) {
   if (runner_ == nullptr) {
     return ended();
   }
-  runner_->shut_down(
-      [self = shared_from_this()] { self->backups_->stop([self] { self->close_state(); }); });
+  runner_->shut_down([self = shared_from_this()] {
+    self->after_work([self] { self->backups_->stop([self] { self->close_state(); }); });
+  });
 }
 
 void HostedNode::close_state() {
@@ -271,6 +277,7 @@ void HostedNode::drop() {
   recordings_.wait();
   if (StateStore* const store = state_->state_store()) store->life()->halt();
   watch_.end();
+  works_.reset();
   streams_.reset();
   sessions_.reset();
   upgrades_.reset();
@@ -283,6 +290,40 @@ void HostedNode::drop() {
   stop_waiters_.clear();
   transfer_waiters_.clear();
   founding_waiters_.clear();
+}
+
+// --- Work at the leader --------------------------------------------------------------------------
+
+void HostedNode::add_work(void* node, leader_work_detail::Launcher launch) {
+  SYNOD_CHECK(!start_begun_, "Work at the leader is added before the node starts.");
+  options_.tuning.rests = false;
+  if (works_ == nullptr) {
+    works_ = std::make_shared<LeaderWorks>(
+        strand(), options_.watch.stall_after,
+        LeaderWorks::Outlets{
+            .append = [this](AppendRequest request) { runner_->append(std::move(request)); },
+            .cluster = [this] { return cluster_id(); },
+            .warn = [this](std::string text) { show(Warning{std::move(text)}); }});
+  }
+  works_->set_node(node);
+  works_->add(std::move(launch));
+}
+
+void HostedNode::note_move(void* node) {
+  if (works_ != nullptr) works_->set_node(node);
+}
+
+// The work refers to the Node, which its owner may destroy as soon as it hears of the stop.
+void HostedNode::after_work(absl::AnyInvocable<void()> then) {
+  works_ != nullptr ? works_->stop(std::move(then)) : then();
+}
+
+void leader_work_detail::add(NodeCore& core, void* node, Launcher launch) {
+  dynamic_cast<HostedNode&>(core).add_work(node, std::move(launch));
+}
+
+void leader_work_detail::note_move(NodeCore& core, void* node) {
+  dynamic_cast<HostedNode&>(core).note_move(node);
 }
 
 // --- Events --------------------------------------------------------------------------------------
@@ -314,6 +355,9 @@ void HostedNode::show(const Event& event) {
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
   if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
+  if (const auto* const led = std::get_if<LeaderChanged>(&event); led && works_ != nullptr) {
+    works_->on(led->leader);
+  }
   const ThreadMark mark(watch_.marks(), StallPlace::kObserver);
   reporter_.report(event);
 }

@@ -15,6 +15,7 @@
 
 #include <synod/asio_runtime.hpp>
 #include <synod/detail/node_core.hpp>
+#include <synod/leader_term.hpp>
 #include <synod/node_link.hpp>
 
 #include "host/activity_record.hpp"
@@ -33,6 +34,8 @@
 
 namespace synod {
 
+class LeaderWorks;
+
 class HostedNode final : public NodeCore,
                          public std::enable_shared_from_this<HostedNode>,
                          public ContextMember {
@@ -44,6 +47,9 @@ class HostedNode final : public NodeCore,
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
   Decoration* find_or_add(std::unique_ptr<Decoration> decoration) override;
+  // As add() and note_move() in synod/leader_term.hpp.
+  void add_work(void* node, leader_work_detail::Launcher launch);
+  void note_move(void* node);
   void start(Done<absl::Status> done) override;
   void append(std::unique_ptr<PendingAppends> appends) override;
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, Join add) override;
@@ -138,6 +144,7 @@ class HostedNode final : public NodeCore,
   void show(const Event& event);
   void on(const ClusterChanged& changed);
   void stopped(absl::Status status);
+  void after_work(absl::AnyInvocable<void()> then);
   void close_state();
   void ended();
 
@@ -166,6 +173,7 @@ class HostedNode final : public NodeCore,
   std::optional<Upgrades> upgrades_;    // Likewise.
   std::optional<Streams> streams_;      // Likewise.
   std::optional<NodeBackups> backups_;  // Likewise.
+  std::shared_ptr<LeaderWorks> works_;  // Null unless the program has work at the leader.
   RecordingFiles recordings_{options_, runtime_};
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;

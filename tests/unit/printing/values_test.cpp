@@ -15,6 +15,7 @@
 #include <synod/head_row.hpp>
 #include <synod/journal.hpp>
 #include <synod/leader.hpp>
+#include <synod/leader_term.hpp>
 #include <synod/log.hpp>
 #include <synod/message.hpp>
 #include <synod/multicast_communicator.hpp>
@@ -77,9 +78,9 @@ TEST(Printing, ValuesOfANode) {
       Ejected, AppendFailed, ReadReady, ReadFailed, SnapshotTaken, SnapshotFetched, PeerProgress,
       RemovalComplete, SilenceChanged, Warning, Violation, Standing, Participation, PassiveReason,
       DirectiveKind, Event, Followed<int>, FeedPage<std::string>, WithRound<double>, FileIdentity,
-      Stall, StallPlace, StallCause, FeedPosition, HeadRow, Copies, Leader, LogField, LogRecord,
-      LogLevel, Outgoing, Message, MulticastStats, RefusalCounts, CertificateName, TlsStatus,
-      PeerTraffic, NetworkStatus, RefusalReason, TimeHistogram, RunnerStats, PastEvent,
+      Stall, StallPlace, StallCause, FeedPosition, HeadRow, Copies, Leader, LeaderTerm, LogField,
+      LogRecord, LogLevel, Outgoing, Message, MulticastStats, RefusalCounts, CertificateName,
+      TlsStatus, PeerTraffic, NetworkStatus, RefusalReason, TimeHistogram, RunnerStats, PastEvent,
       NodeActivity, ScrubStatus, DiskStatus, BackupStatus, NodeStatus, OpenOrigin, CloseEntries,
       EndOrigin, OpenOrdered, EntryFate, ProbeCounts, IdentityRecord, GenesisRecord, PromiseRecord,
       AcceptedRecord, CommittedRecord, CommitMarkRecord, AdmissionRecord, GenesisVoteRecord,

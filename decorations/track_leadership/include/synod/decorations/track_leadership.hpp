@@ -10,11 +10,12 @@
 #include <absl/functional/any_invocable.h>
 
 #include <synod/decoration.hpp>
+#include <synod/repeatable.hpp>
 
 namespace synod {
 
-// Use it on the node's thread only.
-class TrackLeadership final : public Decoration {
+// Use it on the node's thread only. A program may add its own, beside that of the recommended set.
+class TrackLeadership final : public Decoration, public Repeatable {
  public:
   using Subscriber = absl::AnyInvocable<void(std::optional<NodeId>)>;
 
