@@ -62,6 +62,18 @@ TEST_F(LeaderWorkTest, ItFollowsTheLeadAndSeesAllEarlierEntries) {
   EXPECT_EQ(diary_.ended.at(0), first.term.token);
 }
 
+TEST_F(LeaderWorkTest, ItRunsAtANodeThatTheProgramHasMoved) {
+  found(3);
+  const std::uint64_t next = diary_.begun.at(0).node % 3 + 1;
+  ASSERT_EQ(cluster_->append(Deposit{5}).value_or(0), 5);
+  Node<Account> moved = std::move(cluster_->node(next));
+  EXPECT_EQ(moved.async_transfer_leadership(NodeId(next), asio::use_future).get(),
+            absl::OkStatus());
+  EXPECT_EQ(diary_.begun.at(1).node, next);
+  EXPECT_EQ(moved.async_read(&Account::total, asio::use_future).get().value_or(0), 5);
+  cluster_->node(next) = std::move(moved);
+}
+
 TEST_F(LeaderWorkTest, ALeaderThatIsCutOffStopsAndItsSuccessorHasAHigherToken) {
   found(3);
   const WorkRun first = diary_.begun.at(0);

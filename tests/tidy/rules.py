@@ -55,7 +55,7 @@ PUBLIC = {
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
-            " repeatable write_status",
+            " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
@@ -93,7 +93,7 @@ THIRD_PARTY = [
 NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
              r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot"
-             r"|InProcessParts|Repeatable|WorkLaunch")
+             r"|InProcessParts|WorkLaunch")
 WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
 # The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
 NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}

@@ -213,6 +213,9 @@ class Decoration : public compat::OldAppendHook {
   // For one that wants each entry: whether it would ignore them now. The node asks before each run
   // of entries, and may then treat it as one that does not want them.
   [[nodiscard]] virtual bool ignores_entries(EntryStage /*stage*/) const { return false; }
+  // Return true if it only watches: it sends no messages, and takes no commands. A node refuses to
+  // start if it has any other decoration twice.
+  [[nodiscard]] virtual bool may_repeat() const { return false; }
 };
 SYNOD_OLD_NAMES_END
 

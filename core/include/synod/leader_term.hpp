@@ -37,7 +37,6 @@ namespace leader_work_detail {
 
 // What one run of a work needs.
 struct WorkLaunch {
-  void* node = nullptr;          // The Node<S>.
   LeaderTerm term;               // In which it runs.
   asio::cancellation_slot slot;  // It signals the end of the term.
   // Call it once, on the node's strand. The slot and the launcher live as long as this function.
@@ -46,10 +45,8 @@ struct WorkLaunch {
 // Begins a run, on the node's strand.
 using Launcher = absl::AnyInvocable<void(WorkLaunch)>;
 
-// Adds a work before the start. `node` is the Node<S> that owns `core`.
-void add(NodeCore& core, void* node, Launcher launch);
-// Says before the start that the owner of `core` has moved to `node`.
-void note_move(NodeCore& core, void* node);
+// Adds a work before the start.
+void add(NodeCore& core, Launcher launch);
 
 }  // namespace leader_work_detail
 }  // namespace synod

@@ -10,9 +10,9 @@
 // whatever the work changes.
 #pragma once
 
-#include <concepts>
 #include <exception>
 #include <functional>
+#include <memory>
 #include <type_traits>
 #include <utility>
 
@@ -27,14 +27,24 @@
 
 namespace synod {
 
+// Gives each run of a work a Node of its own, which refers to the program's node. Not for
+// applications.
+struct NodeHandles {
+  template <class S>
+  static auto maker_for(const Node<S>& node) {
+    return [adapter = node.adapter_, core = std::weak_ptr(node.core())] {
+      return std::make_unique<Node<S>>(Node<S>(adapter, NodeCorePtr(core)));
+    };
+  }
+};
+
+// The type of the coroutine that a work returns.
+template <class Work, class S>
+using LeaderWorkResult = std::invoke_result_t<Work&, Node<S>&, const LeaderTerm&>;
 // A function that work_at_leader() accepts.
 template <class Work, class S>
-concept LeaderWorkFor = std::same_as < std::invoke_result_t < Work&,
-        Node<S>
-&, const LeaderTerm& >,
-    asio::awaitable < void >> ||
-        std::same_as<std::invoke_result_t<Work&, Node<S>&, const LeaderTerm&>,
-                     asio::awaitable<absl::Status>>;
+concept LeaderWorkFor = std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitable<void>> ||
+    std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitable<absl::Status>>;
 
 // Runs `work(node, term)` in each term of this node. The coroutine starts when the node leads, and
 // has applied all entries of earlier leaders. It runs on the node's strand, so it must not block.
@@ -48,24 +58,27 @@ concept LeaderWorkFor = std::same_as < std::invoke_result_t < Work&,
 // quarter of a second to half a minute.
 //
 // Call this before the start, once for each work: in ServeHooks::before_start, or for a group in
-// the function that makes its node. The node keeps `work`, so a lambda may use its captures. Do not
-// move the node afterwards, except by returning it to a host of groups. Destroy it only after
-// async_shut_down() or async_wait_stopped() has completed; both wait for the work.
+// the function that makes its node. The node keeps `work`, so a lambda may use its captures. The
+// Node that a run gets is valid until that run ends, even if the program moves or destroys its own.
+// async_shut_down() and async_wait_stopped() wait for the work.
 //
 // A node with such work does not rest (Tuning::rests), because nothing would replace a dead leader
 // of an idle cluster.
 template <class S, LeaderWorkFor<S> Work>
 void work_at_leader(Node<S>& node, Work work) {
-  auto launch = [own = std::move(work)](leader_work_detail::WorkLaunch run) mutable {
-    auto* const typed = static_cast<Node<S>*>(run.node);
+  auto launch = [own = std::move(work), make_handle = NodeHandles::maker_for(node)](
+                    leader_work_detail::WorkLaunch run) mutable {
+    std::unique_ptr<Node<S>> handle = make_handle();
+    Node<S>* const typed = handle.get();
     const auto begin = [&own, typed, term = run.term] { return std::invoke(own, *typed, term); };
-    auto end = [done = std::move(run.done)](const std::exception_ptr& thrown, auto... result) {
+    auto end = [handle = std::move(handle), done = std::move(run.done)](
+                   const std::exception_ptr& thrown, auto... result) {
       done(thrown, absl::Status(std::move(result)...));
     };
     asio::co_spawn(typed->get_executor(), begin,
                    asio::bind_cancellation_slot(run.slot, std::move(end)));
   };
-  leader_work_detail::add(*node.core(), &node, std::move(launch));
+  leader_work_detail::add(*node.core(), std::move(launch));
 }
 
 }  // namespace synod

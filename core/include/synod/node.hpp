@@ -488,7 +488,8 @@ class Node {
 
  private:
   template <class>
-  friend class NodeService;  // synod/client_port.hpp
+  friend class NodeService;   // synod/client_port.hpp
+  friend struct NodeHandles;  // synod/leader_work.hpp
   struct Made {};
 
   template <class... Values>
@@ -496,6 +497,7 @@ class Node {
     return MadeState<S>::in_memory(
         std::make_unique<StateAdapter<S>>(std::move(values).template maker<S>()));
   }
+  Node(StateAdapter<S>* adapter, NodeCorePtr core) : adapter_(adapter), owner_(std::move(core)) {}
   Node(Made, MadeState<S> state, const asio::any_io_executor& executor, NodeOptions&& options,
        CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(state.adapter),

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
-#include <synod/leader_term.hpp>
 
 #include "groups/memory/budget_share.hpp"
 #include "groups/network/group_communicator.hpp"
@@ -66,7 +65,6 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
   };
   try {
     AnyNode node = makers_.at(recipe.kind)(std::move(parts));
-    leader_work_detail::note_move(*node.core, node.node.get());
     node.core->add(std::make_unique<BudgetShare>(budget_, recipe.group,
                                                  std::bind_front(post_to, node.core->executor())));
     return node;

@@ -14,7 +14,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/detail/feed_source.hpp>
 #include <synod/hash.hpp>
-#include <synod/repeatable.hpp>
 #include <synod/status.hpp>
 
 #include "compat/api/host/old_options.hpp"
@@ -139,8 +138,7 @@ absl::Status HostedNode::build() {
   names.reserve(decorations_.size());
   for (const auto& decoration : decorations_) {
     names.push_back(decoration->name());
-    if (std::ranges::count(names, names.back()) == 1) continue;
-    if (dynamic_cast<const Repeatable*>(decoration.get()) != nullptr) continue;
+    if (std::ranges::count(names, names.back()) == 1 || decoration->may_repeat()) continue;
     return absl::InvalidArgumentError(
         "the node has the decoration " + std::string(decoration->name()) +
         " twice. To change one of the recommended set, use set_options()");
@@ -294,7 +292,7 @@ void HostedNode::drop() {
 
 // --- Work at the leader --------------------------------------------------------------------------
 
-void HostedNode::add_work(void* node, leader_work_detail::Launcher launch) {
+void HostedNode::add_work(leader_work_detail::Launcher launch) {
   SYNOD_CHECK(!start_begun_, "Work at the leader is added before the node starts.");
   options_.tuning.rests = false;
   if (works_ == nullptr) {
@@ -305,25 +303,16 @@ void HostedNode::add_work(void* node, leader_work_detail::Launcher launch) {
             .cluster = [this] { return cluster_id(); },
             .warn = [this](std::string text) { show(Warning{std::move(text)}); }});
   }
-  works_->set_node(node);
   works_->add(std::move(launch));
 }
 
-void HostedNode::note_move(void* node) {
-  if (works_ != nullptr) works_->set_node(node);
-}
-
-// The work refers to the Node, which its owner may destroy as soon as it hears of the stop.
+// The work may refer to objects that the program destroys as soon as it hears of the stop.
 void HostedNode::after_work(absl::AnyInvocable<void()> then) {
   works_ != nullptr ? works_->stop(std::move(then)) : then();
 }
 
-void leader_work_detail::add(NodeCore& core, void* node, Launcher launch) {
-  dynamic_cast<HostedNode&>(core).add_work(node, std::move(launch));
-}
-
-void leader_work_detail::note_move(NodeCore& core, void* node) {
-  dynamic_cast<HostedNode&>(core).note_move(node);
+void leader_work_detail::add(NodeCore& core, Launcher launch) {
+  dynamic_cast<HostedNode&>(core).add_work(std::move(launch));
 }
 
 // --- Events --------------------------------------------------------------------------------------

@@ -47,9 +47,8 @@ class HostedNode final : public NodeCore,
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
   Decoration* find_or_add(std::unique_ptr<Decoration> decoration) override;
-  // As add() and note_move() in synod/leader_term.hpp.
-  void add_work(void* node, leader_work_detail::Launcher launch);
-  void note_move(void* node);
+  // As add() in synod/leader_term.hpp.
+  void add_work(leader_work_detail::Launcher launch);
   void start(Done<absl::Status> done) override;
   void append(std::unique_ptr<PendingAppends> appends) override;
   [[nodiscard]] bool join(const void* kind, const AppendOptions& options, Join add) override;

@@ -11,12 +11,14 @@ NodeOwner::NodeOwner(const asio::any_io_executor& executor, NodeOptions options,
                                          std::move(storage), std::move(state))) {}
 
 NodeOwner::~NodeOwner() {
-  if (core_ != nullptr) HostedNode::abandon(std::static_pointer_cast<HostedNode>(std::move(core_)));
+  if (core_ == nullptr || is_borrowed_) return;
+  HostedNode::abandon(std::static_pointer_cast<HostedNode>(std::move(core_)));
 }
 
 NodeOwner& NodeOwner::operator=(NodeOwner&& other) noexcept {
   const NodeOwner before(std::move(*this));
   core_ = std::move(other.core_);
+  is_borrowed_ = other.is_borrowed_;
   return *this;
 }
 

@@ -148,6 +148,8 @@ class NodeOwner {
   NodeOwner(const asio::any_io_executor& executor, NodeOptions options,
             CommunicatorFactory communicator, StorageFactory storage,
             std::unique_ptr<StateMachine> state);
+  // Only refers to the core of another owner, and so never begins its shutdown.
+  explicit NodeOwner(NodeCorePtr core) : core_(std::move(core)), is_borrowed_(true) {}
   ~NodeOwner();
   NodeOwner(NodeOwner&&) noexcept = default;
   NodeOwner& operator=(NodeOwner&& other) noexcept;
@@ -156,6 +158,7 @@ class NodeOwner {
 
  private:
   NodeCorePtr core_;
+  bool is_borrowed_ = false;
 };
 
 }  // namespace synod

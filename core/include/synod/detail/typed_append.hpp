@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -261,7 +262,7 @@ ReadEnding<Function, S> read_state(const StateAdapter<S>& adapter, absl::Status 
   if (!ready.ok()) return ReadEnding<Function, S>(std::move(ready));
   const ThreadMark mark(adapter.watched(), StallPlace::kAnswer);
   return result_of_reading<ReadValue<Function, S>>(
-      [&]() -> decltype(auto) { return function(*adapter.state()); });
+      [&]() -> decltype(auto) { return std::invoke(function, *adapter.state()); });
 }
 
 // The same for a function that runs on a reader's thread. Calls `done` with the result, on the

@@ -96,7 +96,7 @@ void LeaderWorks::review(Work& work, Clock::time_point now) {
   if (!term_.has_value()) return;
   if (std::exchange(work.token, term_->token) != term_->token) work.pause = {};
   work.began_at = now;
-  work.launch({node_, *term_, work.signal.slot(),
+  work.launch({*term_, work.signal.slot(),
                [self = shared_from_this(), &work](const std::exception_ptr& thrown,
                                                   const absl::Status& returned) {
                  self->on_end(work, thrown, returned);

@@ -34,7 +34,6 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
   LeaderWorks(Strand strand, Duration patience, Outlets outlets);
 
   void add(leader_work_detail::Launcher launch);
-  void set_node(void* node) { node_ = node; }
   void on(const Leader& leader);
   // Ends the term for good. Calls `done` when no run is left, in the order of the calls.
   void stop(absl::AnyInvocable<void()> done);
@@ -74,7 +73,6 @@ class LeaderWorks : public std::enable_shared_from_this<LeaderWorks> {
   Strand strand_;
   Duration patience_;
   Outlets outlets_;
-  void* node_ = nullptr;
   std::list<Work> works_;
   std::optional<asio::steady_timer> timer_;  // Making it needs descriptors, which a start checks.
 

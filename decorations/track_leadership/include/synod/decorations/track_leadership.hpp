@@ -10,12 +10,11 @@
 #include <absl/functional/any_invocable.h>
 
 #include <synod/decoration.hpp>
-#include <synod/repeatable.hpp>
 
 namespace synod {
 
 // Use it on the node's thread only. A program may add its own, beside that of the recommended set.
-class TrackLeadership final : public Decoration, public Repeatable {
+class TrackLeadership final : public Decoration {
  public:
   using Subscriber = absl::AnyInvocable<void(std::optional<NodeId>)>;
 
@@ -70,6 +69,7 @@ class TrackLeadership final : public Decoration, public Repeatable {
   void subscribe(Subscriber subscriber);
 
   [[nodiscard]] std::string_view name() const override { return "track_leadership"; }
+  [[nodiscard]] bool may_repeat() const override { return true; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
