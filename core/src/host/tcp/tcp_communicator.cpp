@@ -4,161 +4,19 @@
 #include <synod/listener.hpp>
 #include <synod/wire.hpp>
 
-#include "host/shared/crowded_host.hpp"
 #include "host/shared/long_message.hpp"
-#include "host/shared/system_seed.hpp"
-#include "host/shared/warning_filter.hpp"
-#include "host/tcp/certificate_watch.hpp"
 #include "host/tcp/dialled_address.hpp"
-#include "host/tcp/frame_pool.hpp"
-#include "host/tcp/node_port.hpp"
 #include "host/tcp/tcp_address.hpp"
-#include "host/tcp/tcp_peer.hpp"
+#include "host/tcp/tcp_implementation.hpp"
 #include "wire/frame.hpp"
 
 #include <asio/post.hpp>
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <utility>
 
 namespace synod {
-
-using tcp_detail::Frame;
-using tcp_detail::Socket;
-using tcp_detail::TcpConnection;
-using tcp_detail::TcpPeer;
-using tcp_detail::Timer;
-using tcp_detail::Verdict;
-using Tcp = asio::ip::tcp;
-
-// Shared with pending handlers, which do nothing after stop().
-class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
-                                              private tcp_detail::TcpConnectionOwner {
- public:
-  Implementation(Strand strand, std::string address, TcpOptions options)
-      : shared_{.strand = strand,
-                .options = options,
-                .stats = {},
-                .prng = Prng(options.seed != 0 ? options.seed : system_seed()),
-                .self = {},
-                .name = {},
-                .owner = this,
-                .warn = [this](std::string text) { warn_later(std::move(text)); },
-                .gone = [this](NodeId node) { report_gone_later(node); },
-                .in_transit = std::bind_front(&Implementation::report_transit_later, this),
-                .dials = std::bind_front(&Implementation::on_dial, this),
-                .retired = {}},
-        address_(std::move(address)),
-        port_(strand),
-        watch_timer_(strand) {}
-
-  absl::Status listen();
-  std::uint16_t port() const { return port_.listener().endpoint().port(); }
-  const TcpStats& stats() const { return shared_.stats; }
-  bool is_connected(NodeId id) const;
-  NetworkStatus status() const;
-
-  void start(const LocalIdentity& self, Receiver& receiver);
-  void belong(ClusterId cluster);
-  // Hellos keep the first one: the peers compare them to tell processes apart.
-  void become(Incarnation incarnation) { envelope_.incarnation = incarnation; }
-  void send(std::span<const Outgoing> turn);
-  void reach(const std::vector<Member>& members);
-  void on_silence(NodeId node, Duration silence) {
-    if (TcpPeer* const found = find(node)) found->on_silence(silence);
-  }
-  void stop();
-
- private:
-  void start_accepting();
-  void warn_of_wide_port();
-  void widen_port();
-  void on_dial(NodeId node, const Tcp::endpoint& endpoint);
-  void watch_later();
-  void look_at_address();
-  void look_at_certificate();
-  void on_accepted(Socket socket);
-  Frame encode(const Message& message, bool has_cargo);
-  TcpPeer* find(NodeId id) const;
-  TcpPeer& peer(NodeId id);
-  [[nodiscard]] bool is_stranger(ClusterId cluster) const;
-  void refuse(TcpConnection& connection, ClusterId cluster);
-  [[nodiscard]] std::shared_ptr<TcpConnection> guest_to_drop() const;
-  void limit_guests();
-  [[nodiscard]] bool make_room_for_guest();
-  void drop(const std::shared_ptr<TcpConnection>& guest);
-  void warn_later(std::string text);
-  void warn_once(std::string text);
-  void report_gone_later(NodeId node);
-  void report_transit_later(const Transit& transit);
-
-  Verdict on_hello(TcpConnection& connection) override;
-  void on_refused(TcpConnection& connection, const RefusedConnection& why) override;
-  void on_up(TcpConnection& connection) override;
-  void on_received(TcpConnection& connection, std::span<Received> received) override;
-  void on_arriving(TcpConnection& connection, Cargo cargo) override;
-  void on_long_frame(TcpConnection& connection) override;
-  void on_grown() override { limit_guests(); }
-  void on_writable(TcpConnection& connection) override;
-  void on_ended(TcpConnection& connection) override;
-
-  TcpPeer::Shared shared_;
-  const std::string address_;
-  tcp_detail::NodePort port_;
-  Timer watch_timer_;
-  CertificateWatch certificate_watch_;
-  Envelope envelope_;
-  tcp_detail::FramePool frames_;
-  Receiver* receiver_ = nullptr;  // Null before start() and after stop().
-
-  std::map<NodeId, std::shared_ptr<TcpPeer>> peers_;
-  // Accepted, and not up yet; the oldest first.
-  std::vector<std::shared_ptr<TcpConnection>> greeting_;
-  std::vector<TcpPeer*> touched_;  // By the current send().
-  tcp_detail::WarningFilter warnings_{6 * shared_.options.stranger_redial};
-};
-
-absl::Status TcpCommunicator::Implementation::listen() {
-  const TcpOptions& options = shared_.options;
-  return options.listen.empty()
-             ? port_.listen_for_calls_to(address_, options.connect_timeout, options.tls != nullptr)
-             : port_.listen_exactly_at(options.listen);
-}
-
-void TcpCommunicator::Implementation::start_accepting() {
-  port_.listener().start(std::bind_front(&Implementation::on_accepted, shared_from_this()), [this] {
-    warn_later("cannot accept calls from other nodes: " +
-               port_.listener().accept_error().message());
-  });
-}
-
-void TcpCommunicator::Implementation::warn_of_wide_port() {
-  warn_later("this node listens on all interfaces, at " +
-             address_text(port_.listener().endpoint()) +
-             (shared_.options.tls == nullptr ? " and without TLS" : "") + ", because " +
-             port_.why_wide() + ". To choose the address, set --listen (TcpOptions::listen)");
-}
-
-void TcpCommunicator::Implementation::widen_port() {
-  const absl::Status widened = port_.widen();
-  start_accepting();
-  if (widened.ok()) return warn_of_wide_port();
-  warn_later("other machines cannot call this node, whose name leads to a loopback address. " +
-             std::string(widened.message()));
-}
-
-void TcpCommunicator::Implementation::on_dial(NodeId node, const Tcp::endpoint& endpoint) {
-  const Tcp::endpoint& own = port_.listener().endpoint();
-  const bool is_far = !endpoint.address().is_loopback() && !endpoint.address().is_unspecified();
-  if (!is_far || !own.address().is_loopback() || !shared_.options.listen.empty()) return;
-  if (port_.may_widen()) return widen_port();
-  warn_later("this node listens only at the loopback address " + address_text(own) + ", so node " +
-             to_string(node) +
-             " cannot call it from another machine: list this node with the address "
-             "at which the others reach it");
-}
 
 bool TcpCommunicator::Implementation::is_connected(NodeId id) const {
   const TcpPeer* const found = find(id);
@@ -182,29 +40,6 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
   if (shared_.options.tls != nullptr || port_.follows_a_name()) watch_later();
 }
 
-void TcpCommunicator::Implementation::watch_later() {
-  watch_timer_.expires_after(std::chrono::seconds(1));
-  watch_timer_.async_wait([self = shared_from_this()](const asio::error_code& stopped) {
-    if (stopped || self->receiver_ == nullptr) return;
-    self->watch_later();
-    if (self->port_.follows_a_name()) self->look_at_address();
-    if (self->shared_.options.tls != nullptr) self->look_at_certificate();
-  });
-}
-
-void TcpCommunicator::Implementation::look_at_address() {
-  tcp_detail::NodePort::News news = port_.follow_the_name();
-  if (news.has_reopened) start_accepting();
-  if (!news.text.empty()) receiver_->warn(std::move(news.text));
-}
-
-void TcpCommunicator::Implementation::look_at_certificate() {
-  const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
-  for (std::string& text : certificate_watch_.look(shared_.options.tls->status(), now)) {
-    if (receiver_ != nullptr) receiver_->warn(std::move(text));
-  }
-}
-
 NetworkStatus TcpCommunicator::Implementation::status() const {
   NetworkStatus status;
   for (const auto& [id, each] : peers_) {
@@ -221,19 +56,6 @@ NetworkStatus TcpCommunicator::Implementation::status() const {
 void TcpCommunicator::Implementation::belong(ClusterId cluster) {
   envelope_.cluster = cluster;
   shared_.self.cluster = cluster;
-}
-
-void TcpCommunicator::Implementation::on_accepted(Socket socket) {
-  if (greeting_.size() >= shared_.options.handshakes_max) {
-    ++shared_.stats.handshakes_dropped;
-    const auto dropped = tcp_detail::oldest_of_crowded_host(greeting_, &TcpConnection::address);
-    (*dropped)->close();
-    greeting_.erase(dropped);
-  }
-  greeting_.push_back(std::make_shared<TcpConnection>(
-      std::make_shared<tcp_detail::Stream>(std::move(socket)), shared_.self, shared_.options,
-      shared_.stats, *shared_.owner));
-  greeting_.back()->accept();
 }
 
 void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
@@ -267,58 +89,7 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
   if (std::ranges::any_of(touched_, &TcpPeer::is_guest)) limit_guests();
 }
 
-// The guest connection that uses the most memory; null if the total is within the limit.
-std::shared_ptr<TcpConnection> TcpCommunicator::Implementation::guest_to_drop() const {
-  std::shared_ptr<TcpConnection> largest;
-  std::uint64_t most = 0;
-  std::uint64_t total = 0;
-  const auto count = [&](const std::shared_ptr<TcpConnection>& connection, std::uint64_t queued) {
-    const std::uint64_t bytes = connection->buffer_bytes() + queued;
-    total += bytes;
-    if (bytes > most) largest = connection;
-    most = std::max(most, bytes);
-  };
-  for (const auto& [id, each] : peers_) {
-    if (each->is_guest() && each->is_connected()) count(each->connection(), each->queued_bytes());
-  }
-  // Also those of members: any program can claim a member's id, again and again.
-  for (const auto& connection : shared_.retired) count(connection, 0);
-  const std::uint64_t two_frames = std::uint64_t{2} * shared_.options.limits.frame_bytes_max;
-  return total > std::max(shared_.options.guest_bytes_max, two_frames) ? largest : nullptr;
-}
-
-void TcpCommunicator::Implementation::limit_guests() {
-  while (const std::shared_ptr<TcpConnection> connection = guest_to_drop()) {
-    warn_later("non-members hold too much of this node's memory, so it closed a connection from " +
-               connection->address() +
-               ". If many nodes are joining, raise TcpOptions::guest_bytes_max. Otherwise keep "
-               "other programs away from this port");
-    drop(connection);
-  }
-}
-
-// Guests take turns: the caller may be a new member, and the only one that can bring this node up
-// to date (H29).
-bool TcpCommunicator::Implementation::make_room_for_guest() {
-  std::vector<std::shared_ptr<TcpConnection>> guests;
-  for (const auto& [id, each] : peers_) {
-    if (each->is_guest() && each->is_connected()) guests.push_back(each->connection());
-  }
-  if (guests.size() < shared_.options.guests_max) return true;
-  const auto oldest = std::ranges::min_element(guests, {}, &TcpConnection::up_since);
-  const auto long_ago = std::chrono::steady_clock::now() - shared_.options.stranger_redial;
-  if (oldest == guests.end() || (*oldest)->up_since() > long_ago) return false;
-  drop(*oldest);
-  return true;
-}
-
-void TcpCommunicator::Implementation::drop(const std::shared_ptr<TcpConnection>& guest) {
-  ++shared_.stats.guests_dropped;
-  guest->close();
-  on_ended(*guest);
-}
-
-Frame TcpCommunicator::Implementation::encode(const Message& message, bool has_cargo) {
+tcp_detail::Frame TcpCommunicator::Implementation::encode(const Message& message, bool has_cargo) {
   std::shared_ptr<Bytes> bytes = frames_.take(has_cargo);
   wire::write_frame(envelope_, message, *bytes, 0);
   frames_.drop_if_large(bytes);
@@ -365,34 +136,15 @@ void TcpCommunicator::Implementation::stop() {
   shared_.retired.clear();
 }
 
-TcpPeer* TcpCommunicator::Implementation::find(NodeId id) const {
+tcp_detail::TcpPeer* TcpCommunicator::Implementation::find(NodeId id) const {
   const auto found = peers_.find(id);
   return found == peers_.end() ? nullptr : found->second.get();
 }
 
-TcpPeer& TcpCommunicator::Implementation::peer(NodeId id) {
+tcp_detail::TcpPeer& TcpCommunicator::Implementation::peer(NodeId id) {
   std::shared_ptr<TcpPeer>& known = peers_[id];
   if (!known) known = std::make_shared<TcpPeer>(id, shared_);
   return *known;
-}
-
-// A node without a cluster cannot tell, and leaves the decision to its peer.
-bool TcpCommunicator::Implementation::is_stranger(ClusterId cluster) const {
-  const bool knows = shared_.self.cluster != shared_.name;
-  return knows && cluster != shared_.self.cluster && cluster != shared_.name;
-}
-
-void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterId cluster) {
-  const tcp_detail::Hello& other = connection.peer();
-  const bool refused = other.verdict != Verdict::kWelcome;
-  ++shared_.stats.refusals[refused ? RefusalReason::kByPeer : RefusalReason::kStranger];
-  if (TcpPeer* const wanted = connection.is_dialled() ? find(connection.expected()) : nullptr) {
-    wanted->found_a_stranger();
-  }
-  std::string text = tcp_detail::describe_stranger(shared_.self, other,
-                                                   is_stranger(cluster) ? cluster : ClusterId(),
-                                                   connection.address(), connection.expected());
-  warn_once(std::move(text));
 }
 
 // Defers the warning, because the receiver may be the current caller.
@@ -418,33 +170,6 @@ void TcpCommunicator::Implementation::warn_once(std::string text) {
   if (warnings_.pass(text)) receiver_->warn(std::move(text));
 }
 
-Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& connection) {
-  const tcp_detail::Hello& hello = connection.peer();
-  const bool expected = !connection.is_dialled() || connection.expected() == hello.id;
-  if (hello.verdict != Verdict::kWelcome || is_stranger(hello.cluster) || hello.id == NodeId() ||
-      hello.id == shared_.self.id || !expected) {
-    refuse(connection, hello.cluster);
-    return Verdict::kStranger;
-  }
-  TcpPeer* const known = find(hello.id);
-  using Rival = tcp_detail::TcpPeer::Rival;
-  const Rival rival = known != nullptr ? known->rival(connection) : Rival::kNone;
-  if (rival == Rival::kGone) return Verdict::kTwin;
-  const bool is_taken = known != nullptr && !connection.is_dialled() && known->is_taken_from(hello);
-  if (rival == Rival::kDoubled || is_taken) {
-    refuse(connection, hello.cluster);
-    return Verdict::kTwin;
-  }
-  if (known != nullptr || make_room_for_guest()) return Verdict::kWelcome;
-  ++shared_.stats.guests_refused;
-  return Verdict::kFull;
-}
-
-void TcpCommunicator::Implementation::on_up(TcpConnection& connection) {
-  std::erase(greeting_, connection.shared_from_this());
-  peer(connection.peer().id).adopt(connection);
-}
-
 // Two nodes that were in no cluster when they said hello may each have found another one since.
 void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
                                                   std::span<Received> received) {
@@ -458,17 +183,6 @@ void TcpCommunicator::Implementation::on_received(TcpConnection& connection,
     return on_ended(connection);
   }
   receiver_->receive(received);
-}
-
-void TcpCommunicator::Implementation::on_refused(TcpConnection& connection,
-                                                 const RefusedConnection& why) {
-  const bool dialled = connection.is_dialled();
-  std::string text = "no connection with " +
-                     (dialled ? "node " + to_string(connection.expected()) : "a caller") + " at " +
-                     connection.address() + ": " + why.text;
-  if (TcpPeer* const wanted = find(connection.expected())) wanted->found_a_stranger();
-  if (warnings_.has_passed(text)) return;
-  if (dialled || warnings_.take_turn_of_caller(why.reason)) warn_later(std::move(text));
 }
 
 void TcpCommunicator::Implementation::on_arriving(TcpConnection& connection, Cargo cargo) {
