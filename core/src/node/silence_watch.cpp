@@ -4,8 +4,8 @@
 
 namespace synod {
 
-// Each beat goes to all members, so a node that is not among its receivers has left.
-void SilenceWatch::on_beat(const std::vector<NodeId>& receivers, Timestamp now) {
+// Each roll call goes to all peers, so a node that is not among its receivers has left.
+void SilenceWatch::on_roll_call(const std::vector<NodeId>& receivers, Timestamp now) {
   std::erase_if(unanswered_, [&](const Unanswered& each) {
     return std::ranges::count(receivers, each.node) == 0;
   });

@@ -1,4 +1,4 @@
-// Finds the peers that leave this node's beats unanswered, and tells the communicator.
+// Finds the peers that leave this node's questions unanswered, and tells the communicator.
 #pragma once
 
 #include <span>
@@ -8,8 +8,9 @@
 
 namespace synod {
 
-// Each beat demands an echo, so a peer from which nothing comes after a beat is silent. The beats
-// are also the watch's only clock: a node that rests sends none, and so suspects no peer.
+// A beat demands an echo, and so does the note of a node that has no cluster yet. A node repeats
+// these roll calls, so a peer from which nothing comes after one is silent. They are also the
+// watch's only clock: a node that rests sends none, and so suspects no peer.
 class SilenceWatch {
  public:
   // A silence that is shorter than `patience` is not reported.
@@ -19,9 +20,7 @@ class SilenceWatch {
   // The communicator has just taken these messages.
   void sent(std::span<const Outgoing> turn, Timestamp now) {
     for (const Outgoing& outgoing : turn) {
-      const auto* const beat = std::get_if<protocol::Beat>(&outgoing.message);
-      // A beat without a time wants no echo.
-      if (beat != nullptr && beat->sent_at != 0) on_beat(outgoing.to, now);
+      if (is_roll_call(outgoing.message)) on_roll_call(outgoing.to, now);
     }
   }
   void heard(NodeId node) {
@@ -29,13 +28,19 @@ class SilenceWatch {
   }
 
  private:
-  // The first beat that a peer has got since its last message.
+  // The first roll call that a peer has got since its last message.
   struct Unanswered {
     NodeId node;
     Timestamp sent_at;
   };
 
-  void on_beat(const std::vector<NodeId>& receivers, Timestamp now);
+  [[nodiscard]] static bool is_roll_call(const Message& message) {
+    // A beat without a time wants no echo.
+    if (const auto* const beat = std::get_if<protocol::Beat>(&message)) return beat->sent_at != 0;
+    const auto* const note = std::get_if<protocol::GenesisNote>(&message);
+    return note != nullptr && note->answer_wanted;
+  }
+  void on_roll_call(const std::vector<NodeId>& receivers, Timestamp now);
   void forget(NodeId node);
 
   Communicator& communicator_;

@@ -62,6 +62,14 @@ TEST_F(SilenceWatchTest, OnlyABeatThatWantsAnEchoBeginsASilence) {
   EXPECT_THAT(reports, ::testing::IsEmpty());
 }
 
+TEST_F(SilenceWatchTest, ANodeWithoutAClusterReportsTheFoundersThatDoNotAnswer) {
+  protocol::GenesisNote note;
+  send_at(0, note, {NodeId(2)});
+  note.answer_wanted = true;
+  for (const std::int64_t time : {500, 1000, 1500}) send_at(time, note, {NodeId(2)});
+  EXPECT_THAT(reports, ::testing::ElementsAre("2:1000"));
+}
+
 TEST_F(SilenceWatchTest, ForgetsAMemberThatHasLeft) {
   beat_at(0);
   beat_at(500, {NodeId(3)});

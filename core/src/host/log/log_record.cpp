@@ -11,11 +11,12 @@ namespace {
 
 // An observer gets the end of a problem as a Warning too. These are the beginnings of those texts.
 // tests/tidy checks that the sources still have each of them.
-constexpr std::array<std::string_view, 9> kGoodNews = {
+constexpr std::array<std::string_view, 10> kGoodNews = {
     "this node's storage completes writes in time again",
     "this node's storage takes records again",
     "this node's database takes commits again",
     "this node has repaired its storage",
+    "this node dials again, because the other side closed",
     "this node has all entries again",
     "this node uses its new certificate",
     "this node can use its TLS files again",

@@ -160,7 +160,7 @@ bool TcpConnection::is_left() {
 // Writes that the socket takes at once prove nothing, because a proxy may swallow them. Unread
 // bytes count, because this process may be the one that has paused.
 bool TcpConnection::has_moved_since(std::chrono::steady_clock::time_point since) {
-  return up_since_ > since || read_at_ > since || (writing_ && room_at_ > since) || peek() > 0;
+  return up_since_ > since || fragment_at_ > since || (writing_ && room_at_ > since) || peek() > 0;
 }
 
 void TcpConnection::send_hello(Verdict verdict) {
@@ -245,12 +245,13 @@ void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
 void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   if (owner_ == nullptr) return;
   if (error) return fail(error);
-  read_at_ = std::chrono::steady_clock::now();
   ++stats_.reads;
   stats_.bytes_received += bytes;
   bytes_received_ += bytes;
   frames_.filled(bytes);
   const TcpFrames::Taken taken = frames_.take(peer_.id, received_);
+  // A whole message ends a silence by itself, so most reads need no clock.
+  if (received_.empty()) fragment_at_ = std::chrono::steady_clock::now();
   stats_.frames_unknown += taken.unknown;
   stats_.frames_too_long += taken.too_long;
   if (taken.too_long > 0) owner_->on_long_frame(*this);

@@ -90,7 +90,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   [[nodiscard]] std::uint64_t take_bytes_received() { return std::exchange(bytes_received_, 0); }
   // Whether the peer has closed the connection, even if no read has reported that yet.
   [[nodiscard]] bool is_left();
-  // Whether it has come up since then, has brought bytes, or is working off a backlog.
+  // Whether it has come up since then, has brought a part of a message, or is working off a
+  // backlog.
   [[nodiscard]] bool has_moved_since(std::chrono::steady_clock::time_point since);
 
  private:
@@ -143,8 +144,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   bool up_ = false;
   bool has_parts_ = false;
   std::chrono::steady_clock::time_point up_since_;
-  std::chrono::steady_clock::time_point read_at_;
-  std::chrono::steady_clock::time_point room_at_;  // When the full socket last had room again.
+  std::chrono::steady_clock::time_point fragment_at_;  // The last read that completed no message.
+  std::chrono::steady_clock::time_point room_at_;      // When the full socket last had room again.
 
   TcpFrames frames_;
   std::size_t counted_buffer_bytes_ = 0;  // Before the last read.

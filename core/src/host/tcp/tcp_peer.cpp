@@ -91,10 +91,9 @@ void TcpPeer::on_silence(Duration silence) {
   if (!reached_ || addresses_.empty()) return;
   if (connection_) {
     if (connection_->has_moved_since(now - std::min(silence, options.handshake_timeout))) return;
-    if (!std::exchange(is_silent_, true)) report_redial(silence);
+    if (std::exchange(hearing_, Hearing::kRedialling) == Hearing::kHeard) report_redial(silence);
   }
   if (now < called_at_ + options.redial_max / (stranger_ ? 1 : 5)) return;
-  doubted_ = connection_ != nullptr;
   if (dialling_) {
     called_at_ = now;
     return dialling_->call_again();
@@ -123,7 +122,7 @@ void TcpPeer::adopt(TcpConnection& connection) {
   may_be_gone_ = false;
   if (connection.is_dialled()) {
     session_found_ = connection.peer().session;
-    doubted_ = false;
+    end_doubts();
   }
   if (dialling_.get() == &connection) dialling_ = nullptr;
   if (connection_ && keeps_old(connection)) return retire(connection);
@@ -137,6 +136,7 @@ void TcpPeer::adopt(TcpConnection& connection) {
   }
   if (connection_) retire(*connection_);
   connection_ = connection.shared_from_this();
+  if (hearing_ == Hearing::kRedialling) hearing_ = Hearing::kSilent;
   queue_.start_anew(connection.has_parts());
   flush();
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) dial();
@@ -146,7 +146,7 @@ bool TcpPeer::is_taken_from(const Hello& hello) {
   if (!connection_ || is_same_journal(connection_->peer().incarnation, hello.incarnation))
     return false;
   if (connection_->is_left()) return false;
-  doubted_ = reached_;
+  if (reached_) claim_ = Claim::kContested;
   if (reached_ && !dialling_ && !dial_pending_) dial();
   return true;
 }
@@ -182,10 +182,15 @@ TcpPeer::Rival TcpPeer::rival(TcpConnection& connection) {
 }
 
 bool TcpPeer::wants_to_dial() const {
-  if (!connection_ || doubted_) return true;
+  if (!connection_ || claim_ == Claim::kContested || hearing_ == Hearing::kRedialling) return true;
   const bool founded =
       shared_->self.cluster != shared_->name && connection_->peer().cluster != shared_->name;
   return !founded && !is_reached(connection_->peer().session);
+}
+
+void TcpPeer::end_doubts() {
+  claim_ = Claim::kSole;
+  if (hearing_ == Hearing::kRedialling) hearing_ = Hearing::kSilent;
 }
 
 // A node normally dials only if it has no working connection, so a new one replaces the old one.
@@ -211,17 +216,14 @@ void TcpPeer::lost(TcpConnection& connection) {
   bool at_once = false;
   if (dialling_.get() == &connection) {
     dialling_ = nullptr;
-    doubted_ = false;
+    end_doubts();
     count_failure(connection.failure().empty() ? "it closed the connection" : connection.failure(),
                   connection.lacked_descriptor());
   } else if (connection_.get() == &connection) {
     connection_ = nullptr;
     may_be_gone_ = true;
     forget_failures();
-    if (reached_ && !connection.failure().empty()) {
-      shared_->warn("the connection with node " + to_string(id_) + " at " + connection.address() +
-                    " broke: " + connection.failure());
-    }
+    if (reached_) report_end(connection);
     // A peer that closes each new connection must not keep this node busy.
     at_once =
         std::chrono::steady_clock::now() - connection.up_since() > shared_->options.redial_min;
@@ -229,6 +231,17 @@ void TcpPeer::lost(TcpConnection& connection) {
     return;
   }
   if (reached_ && wants_to_dial() && !dialling_ && !dial_pending_) at_once ? dial() : dial_later();
+}
+
+void TcpPeer::report_end(const TcpConnection& connection) {
+  const std::string subject =
+      "the connection with node " + to_string(id_) + " at " + connection.address();
+  if (!connection.failure().empty())
+    return shared_->warn(subject + " broke: " + connection.failure());
+  // A peer that takes this node's dial closes the connection that the new one replaces.
+  if (dialling_ || addresses_.empty()) return;
+  shared_->warn("this node dials again, because the other side closed " + subject +
+                ". If that node has not stopped, check the proxies on the way");
 }
 
 void TcpPeer::count_failure(const std::string& cause, bool lacked_descriptor) {

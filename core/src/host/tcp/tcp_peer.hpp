@@ -79,7 +79,7 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   // Messages have come.
   void count_received(std::uint64_t bytes) {
     bytes_received_ += bytes;
-    is_silent_ = false;
+    hearing_ = Hearing::kHeard;
   }
   [[nodiscard]] PeerTraffic traffic() const {
     return {id_, queue_.bytes_written(), bytes_received_, queue_.bytes(), redials_};
@@ -89,11 +89,27 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   using Endpoint = asio::ip::tcp::endpoint;
   using Instant = std::chrono::steady_clock::time_point;
 
+  // Whether the peer answers on its open connection.
+  enum class Hearing : std::uint8_t {
+    kHeard,
+    kRedialling,  // It has fallen silent. If the next dial succeeds, that replaces the connection.
+    kSilent,      // No message has come since the silence was reported, and no dial is due.
+  };
+  // Whether the connected process is the only one that claims the peer's id.
+  enum class Claim : std::uint8_t {
+    kSole,
+    kContested,  // If the next dial succeeds, whoever answers it replaces the connection.
+  };
+
   [[nodiscard]] bool keeps_old(const TcpConnection& fresh) const;
   void retire(TcpConnection& connection);
   // True even if the peer has dialled in, while either node has no cluster: an incoming call does
   // not prove which cluster the caller belongs to.
   [[nodiscard]] bool wants_to_dial() const;
+  // A dial has come up or failed, which settles the doubts about the open connection.
+  void end_doubts();
+  // Tells the operator why this node dials after the end of a connection.
+  void report_end(const TcpConnection& connection);
   // Tells the operator why this node dials although it has a connection.
   void report_redial(Duration silence);
   // Warns the operator once if the peer stays unreachable.
@@ -134,11 +150,9 @@ class TcpPeer : public std::enable_shared_from_this<TcpPeer> {
   std::chrono::steady_clock::time_point doubled_until_;
   Incarnation doubled_;        // The memory that two processes have.
   std::uint64_t refused_ = 0;  // That memory's last refused session.
-  // The connection is silent, or two processes claim this id. One dial decides: if it succeeds, it
-  // replaces the connection.
-  bool doubted_ = false;
+  Claim claim_ = Claim::kSole;
 
-  bool is_silent_ = false;     // No message has come since the last report_redial().
+  Hearing hearing_ = Hearing::kHeard;
   std::uint64_t redials_ = 0;  // Silences on an open connection.
   Instant reports_redial_from_;
 };

@@ -65,6 +65,15 @@ TEST_F(TcpSilenceTest, the_old_connection_stays_while_dials_fail_and_one_silence
   EXPECT_TRUE(one_.reported_gone().empty());
 }
 
+TEST_F(TcpSilenceTest, a_dial_after_a_clean_close_says_why) {
+  one_.reach({&two_});
+  stuck_.close();
+  ASSERT_TRUE(run_until(io_, [&] { return one_.stats().handshakes_completed == 2; }));
+  EXPECT_THAT(one_.warnings(),
+              ::testing::ElementsAre(::testing::HasSubstr(
+                  "dials again, because the other side closed the connection with node 2")));
+}
+
 TEST_F(TcpSilenceTest, a_connection_that_came_up_during_the_silence_is_spared) {
   one_.reach({&two_});
   one_.communicator().on_silence(kPeer, std::chrono::hours(1));
