@@ -24,21 +24,6 @@ constexpr std::size_t kHeaderSummedBytes = kFrameHeaderBytes - sizeof(std::uint3
 
 using wire::Header;
 
-void write_header(const Header& header, std::byte* at) {
-  wire::Fill fill(at);
-  fill.raw(kMagic);
-  fill.u16(header.envelope.version);
-  fill.u8(header.kind);
-  fill.u8(0);
-  fill.u32(header.body_bytes);
-  fill.u64(header.envelope.cluster.value());
-  fill.u64(header.envelope.from.value());
-  fill.u64(header.envelope.incarnation.value());
-  fill.u32(header.body_checksum);
-  fill.u32(crc32c({at, kHeaderSummedBytes}));
-  SYNOD_CHECK(fill.at() == at + kFrameHeaderBytes, "a frame's header has a fixed size");
-}
-
 bool starts_with_magic(std::span<const std::byte> bytes) {
   const std::size_t shown = std::min(bytes.size(), kMagic.size());
   return std::equal(bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(shown),
@@ -105,20 +90,28 @@ std::string_view to_string(FrameStatus status) {
 }
 
 void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) {
-  wire::write_frame(envelope, message, out, out.size());
+  const std::size_t start = out.size();
+  wire::write_body(message, start + kFrameHeaderBytes, out);
+  const std::span<const std::byte> body = std::span(out).subspan(start + kFrameHeaderBytes);
+  wire::write_header(envelope, message, body.size(), crc32c(body), out.data() + start);
 }
 
-void wire::write_frame(const Envelope& envelope, const Message& message, Bytes& out,
-                       std::size_t start) {
-  write_body(message, start + kFrameHeaderBytes, out);
-  const std::span<const std::byte> body = std::span(out).subspan(start + kFrameHeaderBytes);
-  SYNOD_CHECK(body.size() <= std::numeric_limits<std::uint32_t>::max() - kFrameHeaderBytes,
+void wire::write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,
+                        std::uint32_t body_checksum, std::byte* at) {
+  SYNOD_CHECK(body_bytes <= std::numeric_limits<std::uint32_t>::max() - kFrameHeaderBytes,
               "no message is that long");
-  write_header({.envelope = envelope,
-                .kind = static_cast<std::uint8_t>(message.index()),
-                .body_bytes = static_cast<std::uint32_t>(body.size()),
-                .body_checksum = crc32c(body)},
-               out.data() + start);
+  wire::Fill fill(at);
+  fill.raw(kMagic);
+  fill.u16(envelope.version);
+  fill.u8(static_cast<std::uint8_t>(message.index()));
+  fill.u8(0);
+  fill.u32(static_cast<std::uint32_t>(body_bytes));
+  fill.u64(envelope.cluster.value());
+  fill.u64(envelope.from.value());
+  fill.u64(envelope.incarnation.value());
+  fill.u32(body_checksum);
+  fill.u32(crc32c({at, kHeaderSummedBytes}));
+  SYNOD_CHECK(fill.at() == at + kFrameHeaderBytes, "a frame's header has a fixed size");
 }
 
 FrameStatus wire::peek_header(std::span<const std::byte> bytes, const Limits& limits,

@@ -21,8 +21,9 @@ struct Header {
   [[nodiscard]] std::size_t frame_bytes() const { return kFrameHeaderBytes + body_bytes; }
 };
 
-// As encode_frame(), but the frame replaces the bytes of `out` from `start` on.
-void write_frame(const Envelope& envelope, const Message& message, Bytes& out, std::size_t start);
+// Writes kFrameHeaderBytes bytes at `at`: the header for the body that encodes `message`.
+void write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,
+                  std::uint32_t body_checksum, std::byte* at);
 
 // Looks only at the header in `bytes`. It is valid after kReady and kTooLong.
 [[nodiscard]] FrameStatus peek_header(std::span<const std::byte> bytes, const Limits& limits,

@@ -8,7 +8,6 @@
 #include "host/tcp/dialled_address.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "host/tcp/tcp_implementation.hpp"
-#include "wire/frame.hpp"
 
 #include <asio/post.hpp>
 
@@ -90,10 +89,10 @@ void TcpCommunicator::Implementation::send(std::span<const Outgoing> turn) {
 }
 
 tcp_detail::Frame TcpCommunicator::Implementation::encode(const Message& message, bool has_cargo) {
-  std::shared_ptr<Bytes> bytes = frames_.take(has_cargo);
-  wire::write_frame(envelope_, message, *bytes, 0);
-  frames_.drop_if_large(bytes);
-  if (bytes->size() <= shared_.options.limits.frame_bytes_max) return bytes;
+  std::shared_ptr<wire::GatheredFrame> frame = frames_.take(has_cargo);
+  frame->assign(envelope_, message);
+  frames_.drop_if_large(frame);
+  if (frame->size() <= shared_.options.limits.frame_bytes_max) return frame;
   ++shared_.stats.frames_refused;
   warn_later(too_long_to_send(message, shared_.options.limits));
   return nullptr;

@@ -18,6 +18,8 @@ namespace synod::tcp_detail {
 namespace {
 
 constexpr std::size_t kGatherMax = 1024;  // IOV_MAX on Linux.
+// A socket seldom takes more at once, and the system reads the whole list of each write.
+constexpr std::size_t kWriteBytes = 1u << 20;
 // How long this side waits for the peer to close a retired connection.
 constexpr Duration kRetiredMax = std::chrono::seconds(1);
 constexpr std::size_t kTlsBufferBytes = 128u << 10;
@@ -286,7 +288,8 @@ void TcpConnection::count(StreamFault fault) {
 void TcpConnection::write(TcpSendQueue& queue) {
   if (!may_write()) return;
   // TLS takes all that it gets into a buffer, where nothing can overtake it.
-  const std::size_t bytes_wanted = has_parts_ && stream_->tls() != nullptr ? kPartBytes : SIZE_MAX;
+  const std::size_t bytes_wanted =
+      has_parts_ && stream_->tls() != nullptr ? kPartBytes : kWriteBytes;
   while (!queue.empty()) {
     std::array<iovec, kGatherMax> parts;
     const TcpSendQueue::Gathered gathered = queue.gather(parts, bytes_wanted);
@@ -297,7 +300,7 @@ void TcpConnection::write(TcpSendQueue& queue) {
   }
 }
 
-std::size_t TcpConnection::write(const Bytes& frame) {
+std::size_t TcpConnection::write(std::span<const std::byte> frame) {
   if (!may_write()) return 0;
   // iovec needs a non-const pointer, but the stream only reads.
   iovec all = {const_cast<std::byte*>(frame.data()), frame.size()};

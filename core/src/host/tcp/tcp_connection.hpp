@@ -65,7 +65,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   // write is pending.
   void write(TcpSendQueue& queue);
   // Returns how many bytes the socket took. Requires: the queue lets it pass, and gets the rest.
-  [[nodiscard]] std::size_t write(const Bytes& frame);
+  [[nodiscard]] std::size_t write(std::span<const std::byte> frame);
   void retire();
   // Closes the socket at once and forgets the owner.
   void close();

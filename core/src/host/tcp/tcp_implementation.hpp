@@ -11,10 +11,10 @@
 #include <synod/tcp_communicator.hpp>
 #include <synod/wire.hpp>
 
+#include "host/shared/frame_pool.hpp"
 #include "host/shared/system_seed.hpp"
 #include "host/shared/warning_filter.hpp"
 #include "host/tcp/certificate_watch.hpp"
-#include "host/tcp/frame_pool.hpp"
 #include "host/tcp/node_port.hpp"
 #include "host/tcp/tcp_peer.hpp"
 

@@ -54,7 +54,7 @@ void TcpPeer::push(const Frame& frame, const FrameLabel& label) {
 
 bool TcpPeer::send_or_push(const Frame& frame, const FrameLabel& label) {
   const std::size_t written =
-      connection_ && queue_.lets_pass(*frame) ? connection_->write(*frame) : 0;
+      connection_ && queue_.lets_pass(*frame) ? connection_->write(frame->piece_at(0)) : 0;
   if (written == frame->size()) {
     queue_.count_passed(written);
     return true;

@@ -29,12 +29,13 @@ class TcpSendQueue::Gathering {
   // Requires: `to` is the end of a part, or of the item.
   void add(const Item& item, std::size_t from, std::size_t to) {
     static const PartHead kWholeHead = encode_part_head(kPartBytes);
-    if (!queue_.is_cut(item)) return add(std::span(*item.frame), from);
+    if (!queue_.is_cut(item)) return add(*item.frame, from, item.frame->size());
     for (std::size_t part = from / kWholePartBytes; from < to && !is_full(); ++part) {
-      const std::span<const std::byte> rest = std::span(*item.frame).subspan(part * kPartBytes);
+      const std::size_t start = part * kPartBytes;
+      const std::size_t size = std::min(item.frame->size() - start, kPartBytes);
       const std::size_t skip = from % kWholePartBytes;
-      add(rest.size() < kPartBytes ? item.last_head : kWholeHead, skip);
-      add(rest.first(std::min(rest.size(), kPartBytes)), skip - std::min(skip, kPartHeadBytes));
+      add(size < kPartBytes ? item.last_head : kWholeHead, skip);
+      add(*item.frame, start + skip - std::min(skip, kPartHeadBytes), start + size);
       from += kWholePartBytes - skip;
     }
   }
@@ -44,6 +45,14 @@ class TcpSendQueue::Gathering {
  private:
   [[nodiscard]] bool is_full() const {
     return gathered_.parts == parts_.size() || gathered_.bytes >= bytes_wanted_;
+  }
+
+  void add(const wire::GatheredFrame& frame, std::size_t from, std::size_t to) {
+    while (from < to && !is_full()) {
+      const std::span<const std::byte> piece = frame.piece_at(from);
+      add(piece.first(std::min(piece.size(), to - from)), 0);
+      from += piece.size();
+    }
   }
 
   void add(std::span<const std::byte> bytes, std::size_t skip) {

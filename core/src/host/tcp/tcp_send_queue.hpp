@@ -5,6 +5,7 @@
 
 #include "base/fifo.hpp"
 #include "host/tcp/tcp_parts.hpp"
+#include "wire/gathered_frame.hpp"
 
 #include <sys/uio.h>
 
@@ -17,7 +18,7 @@
 
 namespace synod::tcp_detail {
 
-using Frame = std::shared_ptr<const Bytes>;
+using Frame = std::shared_ptr<const wire::GatheredFrame>;
 
 // What the queue must know of the message in a frame.
 struct FrameLabel {
@@ -48,8 +49,9 @@ class TcpSendQueue {
   [[nodiscard]] Gathered gather(std::span<iovec> parts, std::size_t bytes_wanted = SIZE_MAX) const;
   // Removes the written bytes. Returns the number of completed frames.
   std::size_t written(std::size_t bytes);
-  // Whether the frame may be written at once: nothing waits, and it has no parts and no transit.
-  [[nodiscard]] bool lets_pass(const Bytes& frame) const {
+  // Whether the frame may be written at once: nothing waits, it lies in one piece, and it has no
+  // parts and no transit.
+  [[nodiscard]] bool lets_pass(const wire::GatheredFrame& frame) const {
     return empty() && frame.size() <= kBacklogBytes;
   }
   void count_passed(std::size_t bytes) { bytes_written_ += bytes; }
@@ -69,7 +71,7 @@ class TcpSendQueue {
  private:
   // Fewer bytes than this are not worth overtaking.
   static constexpr std::size_t kBacklogBytes = 16u << 10;
-  static_assert(kBacklogBytes <= kPartBytes);
+  static_assert(kBacklogBytes <= kPartBytes && kBacklogBytes <= wire::GatheredFrame::kLoanBytesMin);
 
   struct Item {
     Frame frame;

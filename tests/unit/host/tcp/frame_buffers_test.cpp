@@ -6,10 +6,11 @@
 
 #include <gtest/gtest.h>
 
-#include "host/tcp/frame_pool.hpp"
+#include "host/shared/frame_pool.hpp"
 #include "host/tcp/joined_frame.hpp"
+#include "host/tcp/tcp_send_queue.hpp"
 #include "tcp_test_support.hpp"
-#include "wire/frame.hpp"
+#include "wire/gathered_frame.hpp"
 
 namespace synod::tcp_detail {
 namespace {
@@ -20,43 +21,100 @@ Message note_of_size(std::size_t size) {
 
 Bytes frame_of_size(std::size_t size) { return test::Stranger::frame(2, note_of_size(size)); }
 
+using wire::GatheredFrame;
+
+// Its payloads have these sizes, and no two neighbouring bytes are equal.
+protocol::Propose proposal_of_sizes(const std::vector<std::size_t>& sizes) {
+  std::vector<Entry> entries;
+  for (const std::size_t size : sizes) {
+    Bytes bytes(size);
+    for (std::size_t i = 0; i < size; ++i) bytes[i] = static_cast<std::byte>((size + i) % 251);
+    entries.emplace_back().payload = Payload::of(std::move(bytes));
+  }
+  protocol::Propose proposal;
+  proposal.entries = std::move(entries);
+  return proposal;
+}
+
+// Takes at most `step` bytes of each piece, as a socket may.
+Bytes bytes_of(const GatheredFrame& frame, std::size_t step) {
+  Bytes bytes;
+  while (bytes.size() < frame.size()) {
+    const std::span<const std::byte> piece = frame.piece_at(bytes.size());
+    const std::span<const std::byte> taken = piece.first(std::min(step, piece.size()));
+    bytes.insert(bytes.end(), taken.begin(), taken.end());
+  }
+  return bytes;
+}
+
 TEST(FramePoolTest, ReusesABufferOnlyWhenNoQueueHoldsIt) {
   FramePool pool;
-  std::shared_ptr<Bytes> queued = pool.take();
-  queued->resize(1000);
-  EXPECT_TRUE(pool.take()->empty());
+  std::shared_ptr<GatheredFrame> queued = pool.take();
+  *queued = GatheredFrame(Bytes(1000));
+  EXPECT_EQ(pool.take()->size(), 0U);
   queued = nullptr;
   EXPECT_EQ(pool.take()->size(), 1000U);
 }
 
 TEST(FramePoolTest, ASmallFrameDoesNotShortenTheBufferOfProposals) {
   FramePool pool;
-  pool.take(true)->resize(1000);
-  pool.take()->resize(10);
+  *pool.take(true) = GatheredFrame(Bytes(1000));
+  *pool.take() = GatheredFrame(Bytes(10));
   EXPECT_EQ(pool.take(true)->size(), 1000U);
 }
 
-TEST(FramePoolTest, KeepsFewBuffersAndNoHugeOne) {
+TEST(FramePoolTest, KeepsFewBuffersNoHugeOneAndNoPayload) {
   FramePool pool;
-  std::vector<std::shared_ptr<Bytes>> queued(2 * FramePool::kBuffers);
-  for (std::shared_ptr<Bytes>& buffer : queued) buffer = pool.take();
-  queued[0]->reserve(FramePool::kBufferBytesMax + 1);
-  for (const std::shared_ptr<Bytes>& buffer : queued) pool.drop_if_large(buffer);
-  const std::vector<std::weak_ptr<Bytes>> all(queued.begin(), queued.end());
+  std::vector<std::shared_ptr<GatheredFrame>> queued(2 * FramePool::kBuffers);
+  for (std::shared_ptr<GatheredFrame>& buffer : queued) buffer = pool.take();
+  *queued[0] = GatheredFrame(Bytes(FramePool::kBufferBytesMax + 1));
+  queued[1]->assign({}, note_of_size(GatheredFrame::kLoanBytesMin));
+  for (const std::shared_ptr<GatheredFrame>& buffer : queued) pool.drop_if_large(buffer);
+  const std::vector<std::weak_ptr<GatheredFrame>> all(queued.begin(), queued.end());
   queued.clear();
-  EXPECT_TRUE(all[0].expired());
-  EXPECT_EQ(std::ranges::count(all, false, &std::weak_ptr<Bytes>::expired),
-            FramePool::kBuffers - 1);
+  EXPECT_TRUE(all[0].expired() && all[1].expired());
+  EXPECT_EQ(std::ranges::count(all, false, &std::weak_ptr<GatheredFrame>::expired),
+            FramePool::kBuffers - 2);
 }
 
-TEST(FramePoolTest, AFrameLeavesNothingOfTheOneBeforeIt) {
-  Bytes reused(5000, std::byte{0xff});
-  for (const std::size_t size : {100, 9000, 0}) {
-    Bytes fresh;
-    encode_frame({}, note_of_size(size), fresh);
-    wire::write_frame({}, note_of_size(size), reused, 0);
-    EXPECT_EQ(reused, fresh);
+TEST(GatheredFrameTest, HasTheBytesOfAnEncodedFrameAndNothingOfTheOneBeforeIt) {
+  constexpr std::size_t kLoan = GatheredFrame::kLoanBytesMin;
+  GatheredFrame reused(Bytes(5000, std::byte{0xff}));
+  for (const std::vector<std::size_t>& sizes : std::vector<std::vector<std::size_t>>{
+           {100}, {kLoan}, {kLoan - 1}, {7, kLoan + 1, 3 * kLoan, 0, 9, kLoan, 5}, {0}}) {
+    Bytes encoded;
+    encode_frame({}, proposal_of_sizes(sizes), encoded);
+    reused.assign({}, proposal_of_sizes(sizes));
+    EXPECT_EQ(bytes_of(reused, 1), encoded);
+    EXPECT_EQ(bytes_of(reused, encoded.size()), encoded);
   }
+}
+
+TEST(GatheredFrameTest, ALargeFieldThatIsNoPayloadOutlivesItsMessage) {
+  Message message = protocol::Note{std::string(GatheredFrame::kLoanBytesMin, 'n'), {}};
+  Bytes encoded;
+  encode_frame({}, message, encoded);
+  GatheredFrame frame;
+  frame.assign({}, message);
+  std::ranges::fill(std::get<protocol::Note>(message).name, 'x');
+  EXPECT_EQ(bytes_of(frame, encoded.size()), encoded);
+}
+
+TEST(GatheredFrameTest, LargeEntriesReachTheSocketWithoutACopy) {
+  const protocol::Propose proposal = proposal_of_sizes({64U << 10U, 64U << 10U, 64U << 10U});
+  const auto frame = std::make_shared<GatheredFrame>();
+  frame->assign({}, proposal);
+  TcpSendQueue queue(1U << 20U, 10);
+  queue.start_anew(true);
+  (void)queue.push(frame);
+  std::vector<iovec> ranges(100);
+  ranges.resize(queue.gather(ranges).parts);
+  for (const Entry& entry : proposal.entries) {
+    const auto* next = entry.payload.bytes().data();
+    for (const iovec& range : ranges) next += range.iov_base == next ? range.iov_len : 0;
+    EXPECT_EQ(next, std::to_address(entry.payload.bytes().end()));
+  }
+  EXPECT_LT(frame->capacity(), 200U);
 }
 
 TEST(JoinedFrameTest, EndsWithItsFrameWhereverThePartsEnd) {

@@ -18,7 +18,7 @@ namespace synod::tcp_detail {
 namespace {
 
 Frame frame_of(char letter, std::size_t size) {
-  return std::make_shared<const Bytes>(size, static_cast<std::byte>(letter));
+  return std::make_shared<const wire::GatheredFrame>(Bytes(size, static_cast<std::byte>(letter)));
 }
 
 std::string gathered(const TcpSendQueue& queue) {

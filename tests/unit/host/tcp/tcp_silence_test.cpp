@@ -122,7 +122,7 @@ class TcpMovementTest : public ::testing::Test, private tcp_detail::TcpConnectio
   }
   void TearDown() override { connection_->close(); }
   void send(std::size_t bytes) {
-    (void)queue_.push(std::make_shared<const Bytes>(bytes));
+    (void)queue_.push(std::make_shared<const wire::GatheredFrame>(Bytes(bytes)));
     connection_->write(queue_);
   }
 

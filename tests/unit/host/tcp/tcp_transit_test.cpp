@@ -25,8 +25,9 @@ struct QueueAndReader {
   explicit QueueAndReader(Limits limits = {}) : frames(limits, 1024) { queue.start_anew(true); }
 
   void push(const Message& message) {
-    queue.push(std::make_shared<const Bytes>(test::Stranger::frame(2, message)),
-               {is_urgent(message), cargo_of(message)});
+    auto frame = std::make_shared<wire::GatheredFrame>();
+    frame->assign({.cluster = {}, .from = NodeId(2), .incarnation = {}}, message);
+    queue.push(std::move(frame), {is_urgent(message), cargo_of(message)});
   }
   void move(std::size_t bytes) {
     std::array<iovec, 5> parts;

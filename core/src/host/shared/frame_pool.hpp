@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <memory>
 
-#include <synod/bytes.hpp>
+#include "wire/gathered_frame.hpp"
 
 namespace synod::tcp_detail {
 
@@ -18,24 +18,26 @@ class FramePool {
 
   // A buffer that no other holds, with any content. The pool has it back with its last pointer.
   // A buffer that grows is zeroed first, so frames `with_cargo` take theirs from the other end.
-  [[nodiscard]] std::shared_ptr<Bytes> take(bool with_cargo = false) {
+  [[nodiscard]] std::shared_ptr<wire::GatheredFrame> take(bool with_cargo = false) {
     for (std::size_t place = 0; place < kBuffers; ++place) {
-      std::shared_ptr<Bytes>& buffer = buffers_[with_cargo ? kBuffers - 1 - place : place];
-      if (buffer == nullptr) buffer = std::make_shared<Bytes>();
+      std::shared_ptr<wire::GatheredFrame>& buffer =
+          buffers_[with_cargo ? kBuffers - 1 - place : place];
+      if (buffer == nullptr) buffer = std::make_shared<wire::GatheredFrame>();
       if (buffer.use_count() == 1) return buffer;
     }
-    return std::make_shared<Bytes>();
+    return std::make_shared<wire::GatheredFrame>();
   }
-  // Call it after filling a buffer.
-  void drop_if_large(const std::shared_ptr<Bytes>& filled) {
-    if (filled->capacity() <= kBufferBytesMax) return;
-    for (std::shared_ptr<Bytes>& buffer : buffers_) {
+  // Call it after filling a buffer. In the pool, a frame that borrows would keep its payloads
+  // alive.
+  void drop_if_large(const std::shared_ptr<wire::GatheredFrame>& filled) {
+    if (!filled->borrows() && filled->capacity() <= kBufferBytesMax) return;
+    for (std::shared_ptr<wire::GatheredFrame>& buffer : buffers_) {
       if (buffer == filled) buffer = nullptr;
     }
   }
 
  private:
-  std::array<std::shared_ptr<Bytes>, kBuffers> buffers_;
+  std::array<std::shared_ptr<wire::GatheredFrame>, kBuffers> buffers_;
 };
 
 }  // namespace synod::tcp_detail
