@@ -107,8 +107,8 @@ OpenSslSession::OpenSslSession(std::shared_ptr<RenewedCredentials> source, TlsRo
       role_(role),
       credentials_(source_->current()),
       ssl_(SSL_new(credentials_->context.get())) {
-  BIO* const input = BIO_new(BIO_s_mem());
-  BIO* const output = BIO_new(BIO_s_mem());
+  BIO* const input = input_.make_bio();
+  BIO* const output = output_.make_bio();
   SYNOD_CHECK(ssl_ != nullptr && input != nullptr && output != nullptr, "out of memory");
   SSL_set_bio(ssl_.get(), input, output);
   SSL_set_app_data(ssl_.get(), this);
@@ -192,19 +192,9 @@ void OpenSslSession::on_failure(int result) {
   phase_ = Phase::kEnded;
 }
 
-void OpenSslSession::add_input(std::span<const std::byte> encrypted) {
-  const int size = static_cast<int>(encrypted.size());
-  if (size > 0 && BIO_write(SSL_get_rbio(ssl_.get()), encrypted.data(), size) != size)
-    phase_ = Phase::kEnded;
-}
+void OpenSslSession::add_input(std::span<const std::byte> encrypted) { input_.push(encrypted); }
 
-void OpenSslSession::take_output(Bytes& encrypted) {
-  BIO* const output = SSL_get_wbio(ssl_.get());
-  const std::size_t size = BIO_ctrl_pending(output);
-  if (size == 0) return;
-  encrypted.resize(encrypted.size() + size);
-  BIO_read(output, std::span(encrypted).last(size).data(), static_cast<int>(size));
-}
+void OpenSslSession::take_output(Bytes& encrypted) { output_.pop_all(encrypted); }
 
 void OpenSslSession::shake_hands() {
   if (phase_ != Phase::kHandshake) return;
@@ -214,9 +204,7 @@ void OpenSslSession::shake_hands() {
 }
 
 std::size_t OpenSslSession::read(std::span<std::byte> plain) {
-  const auto has_input = [this] {
-    return SSL_pending(ssl_.get()) > 0 || BIO_ctrl_pending(SSL_get_rbio(ssl_.get())) > 0;
-  };
+  const auto has_input = [this] { return SSL_pending(ssl_.get()) > 0 || input_.size() > 0; };
   if (!has_input() || !stays_open()) return 0;
   std::size_t filled = 0;
   while (filled < plain.size() && has_input()) {
@@ -227,7 +215,7 @@ std::size_t OpenSslSession::read(std::span<std::byte> plain) {
     }
     filled += bytes;
   }
-  if (BIO_ctrl_pending(SSL_get_wbio(ssl_.get())) > kUnsentRepliesBytesMax) {
+  if (output_.size() > kUnsentRepliesBytesMax) {
     refusal_ = {RefusalReason::kStranger, "it keeps asking for new TLS keys: stop that program"};
     phase_ = Phase::kEnded;
   }

@@ -1,10 +1,11 @@
-// A TlsSession on OpenSSL's memory buffers.
+// A TlsSession with OpenSSL.
 #pragma once
 
 #include <cstdint>
 #include <memory>
 #include <optional>
 
+#include "tls/byte_queue.hpp"
 #include "tls/credentials.hpp"
 
 namespace synod::tls_detail {
@@ -42,6 +43,8 @@ class OpenSslSession final : public TlsSession {
   const std::shared_ptr<RenewedCredentials> source_;
   const TlsRole role_;
   CredentialsPtr credentials_;  // Those that last verified the peer.
+  ByteQueue input_;
+  ByteQueue output_;
   Owned<SSL> ssl_;
   Phase phase_ = Phase::kHandshake;
   Verified peer_;

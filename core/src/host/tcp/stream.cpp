@@ -13,6 +13,12 @@
 #include "host/tcp/tcp_address.hpp"
 
 namespace synod::tcp_detail {
+namespace {
+
+// A shorter piece costs less to copy than a record of its own would.
+constexpr std::size_t kOwnRecordBytesMin = 8u << 10;
+
+}  // namespace
 
 Stream::Stream(Socket connected) : Stream(connected.get_executor()) {
   asio::error_code error;
@@ -111,12 +117,20 @@ void Stream::write_tls(Transferred done) {
 }
 
 void Stream::stage(const void* plain, std::size_t size) {
-  const auto* const first = static_cast<const std::byte*>(plain);
-  staged_.insert(staged_.end(), first, first + std::min(size, input_.size() - staged_.size()));
+  const std::span piece(static_cast<const std::byte*>(plain),
+                        std::min(size, input_.size() - taken_));
+  taken_ += piece.size();
+  if (piece.size() < kOwnRecordBytesMin) {
+    staged_.insert(staged_.end(), piece.begin(), piece.end());
+    return;
+  }
+  if (!staged_.empty()) session_->write(staged_);
+  staged_.clear();
+  session_->write(piece);
 }
 
 std::size_t Stream::encrypt_staged() {
-  const std::size_t bytes = staged_.size();
+  const std::size_t bytes = std::exchange(taken_, 0);
   session_->write(staged_);
   staged_.clear();
   flush();

@@ -117,9 +117,10 @@ class Stream : public std::enable_shared_from_this<Stream> {
   // With the strand as its executor, it would copy that several times for each read.
   asio::ip::tcp::socket socket_;
   std::unique_ptr<TlsSession> session_;
-  Bytes input_;   // Encrypted.
-  Bytes staged_;  // Plain. Small frames are gathered here, so that they share a record.
-  Bytes output_;  // Encrypted; the socket has not taken it yet.
+  Bytes input_;            // Encrypted.
+  Bytes staged_;           // Plain. Small frames are gathered here, so that they share a record.
+  Bytes output_;           // Encrypted; the socket has not taken it yet.
+  std::size_t taken_ = 0;  // The plain bytes of the current write, staged or encrypted.
   asio::error_code error_;
   bool awaits_room_ = false;
   bool is_finishing_ = false;
