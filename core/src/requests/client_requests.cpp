@@ -11,40 +11,16 @@ namespace {
 
 // How long the client waits for an answer beyond the node's own deadline.
 constexpr Duration kGrace = std::chrono::milliseconds(500);
-constexpr Duration kPauseMin = std::chrono::milliseconds(20);
-constexpr Duration kPauseMax = std::chrono::seconds(1);
 constexpr std::size_t kDoublingsMax = 5;
 constexpr Duration kWaitMax = std::chrono::years(1);  // Before it is doubled.
 constexpr std::size_t kSentMax = 1024;  // Requests in flight, unless they are small appends.
 constexpr std::size_t kSmallEntryBytes = 4u << 10;
-constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // Until the first outcome.
-const std::string kNoSession = "no session could be opened: ";
 const std::string kClosed = "the client was closed";
-const absl::Status kLeftBehind =
-    absl::UnavailableError("no node of the cluster ended the session: it ends after its time-out");
-
-// Another node may do better.
-bool is_the_nodes_fault(AppendErrorKind kind) {
-  switch (kind) {
-    case AppendErrorKind::kDeadline:
-    case AppendErrorKind::kNoState:
-    case AppendErrorKind::kWrongNode:
-    case AppendErrorKind::kLost:
-    case AppendErrorKind::kNoQuorum:
-    case AppendErrorKind::kPassive:
-    case AppendErrorKind::kShutDown:
-    case AppendErrorKind::kStorage:
-      return true;
-    default:
-      return false;
-  }
-}
+}  // namespace
 
 std::string text_of(const AppendError& error) {
   return error.detail.empty() ? reason_of(error) : error.detail;
 }
-
-}  // namespace
 
 Duration doubled(Duration duration, std::size_t times) {
   return std::min(duration, kWaitMax) * (1 << std::min(times, kDoublingsMax));
@@ -52,7 +28,10 @@ Duration doubled(Duration duration, std::size_t times) {
 
 ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce,
                                std::uint64_t last_count)
-    : options_(options), last_count_(last_count), cluster_(options.cluster_id), nonce_(nonce) {
+    : options_(options),
+      last_count_(last_count),
+      cluster_(options.cluster_id),
+      sessions_(nonce, options.session_timeout) {
   if (!options.nodes.empty()) trouble_ = options.nodes.front() + ": no answer yet";
 }
 
@@ -74,7 +53,7 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
       begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
   operation.until_certain = options.until_certain;
   if (options_.ordered) unsent_.insert(operation.number);
-  if (session_is_fresh(now)) {
+  if (sessions_.review(now)) {
     make_ready(operation);
   } else {
     operation.stage = Stage::kNeedsSession;
@@ -163,28 +142,13 @@ void ClientRequests::close(Timestamp now, Closed done) {
     const auto found = operations_.find(number);
     if (found != operations_.end()) give_up(found->second, AppendErrorKind::kShutDown);
   }
-  end_session(absl::OkStatus());
+  end_sessions();
 }
 
 void ClientRequests::drop() {
   operations_.clear();
   order_.drop();
   closers_.clear();
-}
-
-// The last thing that a closed client does, once its session is open.
-void ClientRequests::end_session(const absl::Status& last) {
-  if (!operations_.empty()) return;
-  if (session_.is_nil()) {
-    for (Closed& done : std::exchange(closers_, {})) done(last);
-    return;
-  }
-  Operation& end = begin(close_by_, EndRequest{std::exchange(session_, {})}, {},
-                         [this](const absl::StatusOr<Payload>& ended) {
-                           end_session(ended.ok() ? absl::OkStatus() : kLeftBehind);
-                         });
-  end.deadline = close_by_;
-  make_ready(end);
 }
 
 // --- Attempts ------------------------------------------------------------------------------------
@@ -197,24 +161,17 @@ void ClientRequests::make_ready(Operation& operation) {
   (is_unnamed ? unnamed_ : ready_).push_back(operation.number);
 }
 
-// The cluster keeps a limited amount of outcomes, starting at the client's oldest pending entry.
-// Any other outcome is lost if the node that has it fails.
-bool ClientRequests::has_room_for_outcome() const {
-  const std::size_t each = outcome_bytes_ > 0 ? outcome_bytes_ : kOutcomeBytesGuess;
-  return origin_.unreleased() == 0 ||
-         (origin_.unreleased() + 1) * (each + kOutcomeOverhead) <= kOutcomeBytesMax;
-}
-
 // Small appends need no further limit, because the room for their outcomes bounds their number.
 bool ClientRequests::has_room_to_send(const Operation& operation) const {
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-  return sent_ < kSentMax || (append != nullptr && append->payload.size() <= kSmallEntryBytes);
+  return sent_ < kSentMax || operation.request.opening() != nullptr ||
+         (append != nullptr && append->payload.size() <= kSmallEntryBytes);
 }
 
 ClientRequests::Operation* ClientRequests::take_next() {
   while (true) {
     if (ready_.empty() && options_.ordered) return take_next_in_order();
-    std::deque<std::uint64_t>& next = ready_.empty() && has_room_for_outcome() ? unnamed_ : ready_;
+    std::deque<std::uint64_t>& next = ready_.empty() && sessions_.has_room() ? unnamed_ : ready_;
     if (next.empty()) return nullptr;
     const auto found = operations_.find(next.front());
     const bool waits = found != operations_.end() && found->second.stage == Stage::kReady;
@@ -229,7 +186,7 @@ ClientRequests::Operation* ClientRequests::take_next_in_order() {
   if (unsent_.empty()) return nullptr;
   Operation& first = operations_.at(*unsent_.begin());
   const bool is_named = !std::get<AppendMessage>(first.request.what).entry.session.is_nil();
-  if (first.stage != Stage::kReady || !(is_named || has_room_for_outcome())) return nullptr;
+  if (first.stage != Stage::kReady || !(is_named || sessions_.has_room())) return nullptr;
   if (!has_room_to_send(first)) return nullptr;
   unsent_.erase(unsent_.begin());
   return &first;
@@ -240,7 +197,9 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
   if (next == nullptr) return nullptr;
   const bool is_late = now >= next->deadline;
   if (auto* const append = std::get_if<AppendMessage>(&next->request.what)) {
-    if (append->entry.session.is_nil()) name(*append);
+    // It gets its number only now, to release as many others as possible.
+    if (append->entry.session.is_nil()) append->entry = sessions_.name();
+    next->crowded = !unnamed_.empty() && sessions_.are_crowded() ? sessions_.in_use() : 0;
     append->entry.is_first = !next->may_have_happened;
     append->certain = next->until_certain && is_late;
   }
@@ -279,16 +238,13 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   wrong_nodes_ = 0;
   overloaded_since_.reset();
   if (!operation.follows()) answer_times_.add(now, now.since(operation.sent_at));
-  const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-  if (append != nullptr && append->entry.session == session_) {
-    used_at_ = std::max(used_at_, operation.began);
-    latest_bytes_ = std::max({latest_bytes_, answer.value.size(), std::size_t{1}});
-    outcome_bytes_ = std::max(outcome_bytes_, latest_bytes_);
+  if (const auto* const append = std::get_if<AppendMessage>(&operation.request.what)) {
+    sessions_.answered(append->entry, operation.began, answer.value.size());
+    if (sessions_.wants_more_after(now.since(operation.sent_at), operation.crowded))
+      open_session(now, sessions_.in_use());
   }
   end(operation.number, std::move(answer.value));
-  // Once all outcomes are released, lower the estimate: one large outcome must not slow the rest.
-  if (origin_.unreleased() > 0) return;
-  outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
+  sessions_.relax();
 }
 
 void ClientRequests::turned_away(std::uint64_t sent_number) {
@@ -300,156 +256,6 @@ void ClientRequests::turned_away(std::uint64_t sent_number) {
   --operation.attempts;
   --sent_;
   make_ready(operation);
-}
-
-// Switching nodes would resend all requests, so the client waits for a node that is only busy.
-bool ClientRequests::stays_overloaded(Timestamp now, AppendErrorKind kind) {
-  if (kind != AppendErrorKind::kOverloaded) return false;
-  overloaded_since_ = overloaded_since_.value_or(now);
-  return now.since(*overloaded_since_) >= options_.patience;
-}
-
-// 1. The node refuses an ordered entry. 2. It holds the later ones, which have come early.
-// 3. They fill the connection's share of the port, which then does not read the retry.
-bool ClientRequests::blocks_its_retry(const Operation& operation, AppendErrorKind kind) const {
-  const auto is_sent_append = [](const Operation& each) {
-    return each.stage == Stage::kSent && std::holds_alternative<AppendMessage>(each.request.what);
-  };
-  return options_.ordered && kind == AppendErrorKind::kOverloaded && is_sent_append(operation) &&
-         std::any_of(operations_.upper_bound(operation.number), operations_.end(),
-                     [&](const auto& later) { return is_sent_append(later.second); });
-}
-
-void ClientRequests::failed(Timestamp now, Operation& operation, AppendError error) {
-  if (error.kind == AppendErrorKind::kWrongNode && !std::exchange(is_wrong_node_, true))
-    ++wrong_nodes_;
-  // If all nodes belong to another cluster, none will ever know the outcome. One address may lead
-  // to several nodes, so the client keeps trying for a while.
-  const bool is_misled =
-      error.kind == AppendErrorKind::kWrongNode && wrong_nodes_ >= node_count_ &&
-      now >=
-          (operation.until_certain ? operation.deadline : operation.began.after(options_.patience));
-  const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-  // Another process uses this session, too. Any node would answer with the outcome of its entry.
-  const bool is_reused = error.kind == AppendErrorKind::kInvalid && error.fate == Fate::kUnknown &&
-                         append != nullptr && append->entry.is_first;
-  const bool is_forgotten = error.kind == AppendErrorKind::kSessionEnded ||
-                            error.kind == AppendErrorKind::kReleased || is_misled || is_reused;
-  if (error.kind == AppendErrorKind::kSessionEnded) used_at_ = Timestamp();
-  if (operation.request.opening() != nullptr) session_trouble_ = text_of(error);
-  // A node that did not read the entry says only that it did not take it. Another one may have a
-  // copy.
-  const bool is_unread = error.kind == AppendErrorKind::kTooLarge ||
-                         (error.kind == AppendErrorKind::kInvalid && !is_reused);
-  if (is_unread && error.fate == Fate::kDidNotHappen && append != nullptr) {
-    error.fate = append->entry.fate_if_refused();
-  }
-  const bool is_elsewhere =
-      is_unread && error.fate == Fate::kUnknown &&
-      (now < operation.deadline || (operation.until_certain && ++operation.unread < node_count_));
-  operation.may_have_happened = error.fate != Fate::kDidNotHappen;
-  if (error.kind == AppendErrorKind::kSessionEnded && !operation.may_have_happened &&
-      now < operation.deadline && !options_.ordered) {
-    return begin_anew(operation);
-  }
-  const bool asks_log =
-      operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
-  // The request had too little time left, which is not the node's fault.
-  const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
-  note_gap(operation, error);
-  const bool is_at_fault =
-      (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;
-  if (is_at_fault || stays_overloaded(now, error.kind)) complaint_ = text_of(error);
-  if (blocks_its_retry(operation, error.kind)) complaint_ = text_of(error);
-  const bool may_help = (is_at_fault || error.curable()) && !is_forgotten;
-  if (error.fate == Fate::kHappened || (!may_help && !asks_log)) {
-    return end(operation.number, to_status(error));
-  }
-  // If no retry helps, the client can still learn the entry's fate from the log.
-  if (!may_help) operation.deadline = std::min(operation.deadline, now);
-  if (operation.stage == Stage::kSent) --sent_;
-  operation.stage = Stage::kPausing;
-  if (append != nullptr && options_.ordered) unsent_.insert(operation.number);
-  operation.again_at = now.after(std::min(doubled(kPauseMin, operation.attempts), kPauseMax));
-  operation.last_reason = text_of(error);
-}
-
-// The nodes' lists of users differ during a change, so the client first tries all other nodes.
-void ClientRequests::denied(const AppendError& error) {
-  if (denial_.empty()) left_since_denial_ = 0;
-  complaint_ = denial_ = text_of(error);
-  for (auto& [number, operation] : operations_) {
-    const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-    if (append != nullptr && operation.stage == Stage::kSent && append->entry.is_first)
-      operation.may_have_happened = false;
-  }
-}
-
-void ClientRequests::give_up_as_denied() {
-  std::vector<std::uint64_t> hopeless;
-  for (auto& [number, operation] : operations_) {
-    if (operation.is_in_answer()) continue;
-    operation.last_reason = denial_;
-    if (!operation.until_certain || !operation.may_have_happened) hopeless.push_back(number);
-  }
-  denial_.clear();
-  session_trouble_.clear();
-  for (const std::uint64_t number : hopeless) {
-    const auto found = operations_.find(number);
-    if (found != operations_.end()) give_up(found->second, AppendErrorKind::kUnacceptable);
-  }
-}
-
-// The node may have got over some rounds without entries, which the nodes before it lack.
-void ClientRequests::note_gap(Operation& operation, const AppendError& error) {
-  auto* const follow = std::get_if<FollowRequest>(&operation.request.what);
-  operation.node_lacks_entries = follow != nullptr && error.kind == AppendErrorKind::kRangeFull;
-  if (!operation.node_lacks_entries || error.id.origin.round <= follow->after) return;
-  follow->after = error.id.origin.round;
-  operation.name_lacks_entries = false;
-  operation.nodes_lacking = 0;
-}
-
-// A node that does not answer may have the entries, so the count begins anew. A name counts only
-// if the client has asked it from its first address on.
-void ClientRequests::count_nodes_lacking(bool ends_name) {
-  std::vector<std::uint64_t> hopeless;
-  for (auto& [number, operation] : operations_) {
-    const bool lacks = std::exchange(operation.node_lacks_entries, false);
-    operation.name_lacks_entries = lacks && (begins_name_ || operation.name_lacks_entries);
-    if (!lacks) {
-      operation.nodes_lacking = 0;
-    } else if (ends_name && operation.name_lacks_entries &&
-               ++operation.nodes_lacking >= node_count_) {
-      hopeless.push_back(number);
-    } else {
-      make_ready(operation);
-    }
-  }
-  for (const std::uint64_t number : hopeless) {
-    const auto found = operations_.find(number);
-    if (found != operations_.end()) give_up(found->second, AppendErrorKind::kRangeFull);
-  }
-}
-
-void ClientRequests::left_node(const std::string& why, bool ends_name) {
-  complaint_.clear();
-  overloaded_since_.reset();
-  answer_times_ = {};
-  trouble_ = why;
-  // A silent node may still belong to the client's cluster. The next request tries all nodes.
-  if (idle()) is_wrong_node_ = false;
-  if ((ends_name && !std::exchange(is_wrong_node_, false)) || idle()) wrong_nodes_ = 0;
-  ready_.clear();
-  unnamed_.clear();
-  sent_ = 0;
-  for (auto& [number, operation] : operations_) {
-    if (operation.stage == Stage::kInAnswer) operation.stage = Stage::kInAnswerElsewhere;
-    if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
-  }
-  count_nodes_lacking(ends_name);
-  begins_name_ = ends_name;
-  if (ends_name && !denial_.empty() && ++left_since_denial_ >= node_count_) give_up_as_denied();
 }
 
 void ClientRequests::tick(Timestamp now) {
@@ -477,6 +283,7 @@ void ClientRequests::tick(Timestamp now) {
     if (found != operations_.end()) give_up(found->second, AppendErrorKind::kDeadline);
   }
   if (has_suspect) admit_suspect();
+  sessions_.review(now);
   if (needs_session) open_session(now);
 }
 
@@ -491,7 +298,7 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
   const Fate fate = fate_so_far(operation);
   std::string why = operation.last_reason.empty() ? trouble_ : std::move(operation.last_reason);
   if (operation.stage == Stage::kNeedsSession && !session_trouble_.empty()) {
-    why = kNoSession + session_trouble_;
+    why = std::string(kNoSession) + session_trouble_;
   }
   if (operation.is_in_answer()) why = why_not_repeated(operation, kind);
   if (kind == AppendErrorKind::kShutDown) why = kClosed;
@@ -509,80 +316,10 @@ void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
   operations_.erase(found);
   unsent_.erase(number);
   if (operation.stage == Stage::kSent) --sent_;
-  if (const auto* append = std::get_if<AppendMessage>(&operation.request.what)) {
-    if (append->entry.session == session_) origin_.release({session_.origin, append->entry.number});
-  }
+  if (const auto* append = std::get_if<AppendMessage>(&operation.request.what))
+    sessions_.release(append->entry);
   if (operation.is_suspect) admit_suspect();
   operation.done(std::move(result));
-}
-
-// --- The session ---------------------------------------------------------------------------------
-
-// The cluster forgets an unused session, which leaves the fate of its entries unknown. So the
-// client renews the session well before its time-out.
-bool ClientRequests::session_is_fresh(Timestamp now) const {
-  return !session_.is_nil() && used_at_ != Timestamp() &&
-         now.since(used_at_) < options_.session_timeout / 3;
-}
-
-void ClientRequests::open_session(Timestamp now) {
-  if (std::exchange(opening_, true)) return;
-  using What = decltype(Request::what);
-  const OpenRequest open{nonce_, options_.session_timeout};
-  make_ready(begin(now, options_.ordered ? What(OpenOrderedRequest{open}) : What(open), {},
-                   [this, now](const absl::StatusOr<Payload>& result) {
-                     opened(now, result);
-                     const bool is_left =
-                         !result.ok() && append_error(result.status())->fate == Fate::kUnknown;
-                     if (closed_) end_session(is_left ? kLeftBehind : absl::OkStatus());
-                   }));
-}
-
-void ClientRequests::opened(Timestamp began, const absl::StatusOr<Payload>& result) {
-  opening_ = false;
-  SessionId session;
-  if (!result.ok()) return no_session(*append_error(result.status()));
-  if (!decode(*result, session)) return;
-  session_trouble_.clear();
-  if (session != session_) {
-    // The cluster orders the entries of one session only.
-    if (options_.ordered && origin_.unreleased() > 0)
-      give_up_appends(0, AppendErrorKind::kSessionEnded);
-    session_ = session;
-    origin_ = Origin(nonce_);
-    origin_.found(session.origin);
-  }
-  used_at_ = began;
-  for (auto& [number, operation] : operations_) {
-    if (operation.stage == Stage::kNeedsSession) make_ready(operation);
-  }
-}
-
-// Fails the waiting appends. After a mere time-out, they wait for the next attempt instead.
-void ClientRequests::no_session(AppendError error) {
-  if (error.kind == AppendErrorKind::kDeadline) return;
-  error.fate = Fate::kDidNotHappen;  // The entries were not sent.
-  error.detail = kNoSession + text_of(error);
-  std::vector<std::uint64_t> hopeless;
-  for (const auto& [number, operation] : operations_) {
-    if (operation.stage == Stage::kNeedsSession) hopeless.push_back(number);
-  }
-  for (const std::uint64_t number : hopeless) end(number, to_status(error));
-}
-
-// The append had no effect, so the client sends it as a new entry of the next session.
-void ClientRequests::begin_anew(Operation& operation) {
-  SessionEntry& entry = std::get<AppendMessage>(operation.request.what).entry;
-  if (entry.session == session_) origin_.release({session_.origin, entry.number});
-  entry = {};
-  if (operation.stage == Stage::kSent) --sent_;
-  operation.stage = Stage::kNeedsSession;
-}
-
-void ClientRequests::name(AppendMessage& append) {
-  Entry entry;
-  origin_.name(entry);
-  append.entry = {session_, entry.id.number, entry.released_below};
 }
 
 }  // namespace synod::client_detail

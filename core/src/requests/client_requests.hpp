@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -20,12 +21,18 @@
 #include "node/appends/call_order.hpp"
 #include "requests/answer_times.hpp"
 #include "requests/client_messages.hpp"
+#include "requests/client_sessions.hpp"
 
 namespace synod::client_detail {
 
 // Doubles `duration` `times` times, but at most five times. Never overflows.
 [[nodiscard]] Duration doubled(Duration duration, std::size_t times);
 
+// The words of an error, for a message.
+[[nodiscard]] std::string text_of(const AppendError& error);
+
+// client_requests.cpp takes and sends the requests, client_failures.cpp decides what follows from
+// an error, and client_session_requests.cpp opens and ends the sessions.
 class ClientRequests {
  public:
   using Done = absl::AnyInvocable<void(absl::StatusOr<Payload>)>;
@@ -94,6 +101,8 @@ class ClientRequests {
   [[nodiscard]] bool idle() const { return operations_.empty(); }
 
  private:
+  static constexpr std::string_view kNoSession = "no session could be opened: ";
+
   enum class Stage : std::uint8_t {
     kNeedsSession,
     kReady,              // To be sent.
@@ -126,6 +135,7 @@ class ClientRequests {
     std::string last_reason = {};  // Why an attempt failed; empty: none did.
     std::string entered_at = {};   // This node was the last to announce the query.
     bool is_suspect = false;       // A node was lost while it had announced the query.
+    std::size_t crowded = 0;       // The sessions that this attempt has left without room; or 0.
     // For a FollowRequest.
     Timestamp wait_until;
     bool node_lacks_entries = false;  // The current one has said so.
@@ -154,7 +164,6 @@ class ClientRequests {
     return is_there ? &found->second : nullptr;
   }
   void make_ready(Operation& operation);
-  [[nodiscard]] bool has_room_for_outcome() const;
   [[nodiscard]] bool has_room_to_send(const Operation& operation) const;
   Operation* take_next();
   Operation* take_next_in_order();
@@ -177,14 +186,12 @@ class ClientRequests {
   void give_up(Operation& operation, AppendErrorKind kind);
   void end(std::uint64_t number, absl::StatusOr<Payload> result);
 
-  void end_session(const absl::Status& last);
-  [[nodiscard]] bool session_is_fresh(Timestamp now) const;
-  void open_session(Timestamp now);
-  void opened(Timestamp began, const absl::StatusOr<Payload>& result);
+  void end_sessions();
+  // The places are those of ClientSessions.
+  void open_session(Timestamp now, std::size_t place = 0);
+  void opened(std::size_t place, Timestamp began, const absl::StatusOr<Payload>& result);
   void no_session(AppendError error);
   void begin_anew(Operation& operation);
-  // Numbers the entry when the client first sends it, to release as many others as possible.
-  void name(AppendMessage& append);
 
   const ClientOptions options_;
   std::size_t node_count_ = options_.nodes.size();
@@ -210,14 +217,9 @@ class ClientRequests {
   ClusterId cluster_;            // From the options or the first answer; 0 if unknown.
   std::size_t wrong_nodes_ = 0;  // Consecutive nodes that belonged to another cluster.
   bool is_wrong_node_ = false;   // The current node is one of them.
-  std::uint64_t nonce_;          // Identifies the session while it is open.
-  Origin origin_;
-  SessionId session_;              // Nil: none was opened.
-  Timestamp used_at_;              // When the last renewing request began; 0: session gone.
-  std::size_t outcome_bytes_ = 0;  // The largest recent outcome; 0 if none is known.
-  std::size_t latest_bytes_ = 0;   // The largest since all outcomes were last released.
+  ClientSessions sessions_;
   std::string session_trouble_;    // Why the last attempt to open a session failed.
-  bool opening_ = false;
+  bool leaves_a_session_ = false;  // The closed client could not end one.
 };
 
 }  // namespace synod::client_detail
