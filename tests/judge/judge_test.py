@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
 """The parts of the judge that need no cluster: each verdict on a history, the bookkeeping, and files as bytes."""
+import contextlib
+import itertools
 import pathlib
 import random
 import struct
@@ -7,9 +9,10 @@ import tempfile
 import unittest
 
 from client import crc32c
+from gray_failure import demand_rate
 from history import History
 from middlebox import Middlebox, Treatment
-from story import Verdict
+from story import Guilty, Verdict
 from table import Harm, is_survived, may_need_recovery
 from volume import BLOCK, Volume, writes_between
 
@@ -148,6 +151,32 @@ class Bookkeeping(unittest.TestCase):
         self.assertFalse(may_need_recovery([(Harm.ROT, "a"), (Harm.LOSS, "b")], 2, needs_spare_vote=False))
         self.assertFalse(may_need_recovery([(Harm.ROT, "a"), (Harm.NONE, "b")], 1, needs_spare_vote=False))
         self.assertTrue(may_need_recovery([(Harm.ROT, "a"), (Harm.NONE, "b")], 1, needs_spare_vote=True))
+
+
+class Rates(unittest.TestCase):
+    @staticmethod
+    def judge(during, after, can_end=True):
+        """The rate is 10 before the fault. The last of the rates during the fault stays."""
+        rates = [itertools.repeat(10)]
+
+        @contextlib.contextmanager
+        def fault():
+            rates.append(itertools.chain(during, itertools.repeat(during[-1])))
+            yield
+            rates.append(itertools.repeat(after))
+        return demand_rate(lambda: next(rates[-1]), fault, can_end)
+
+    def test_one_good_window_is_enough(self):
+        self.assertIn("in window 3", self.judge([0, 2, 7, 0], after=10))
+
+    def test_appends_that_complete_slowly_are_not_enough(self):
+        for during, after, can_end in ([2, 5], 10, True), ([0], 0, True), ([5], 5, False):
+            with self.assertRaises(Guilty) as caught:
+                self.judge(during, after, can_end)
+            self.assertEqual(caught.exception.verdict, Verdict.SLOW_SERVICE)
+
+    def test_a_machine_that_is_as_slow_without_the_fault_is_excused(self):
+        self.assertIn("without the fault", self.judge([3], after=4))
 
 
 class Bytes(unittest.TestCase):

@@ -12,6 +12,7 @@ class Verdict(enum.Enum):
     SECOND_HISTORY = "there is a second history"
     INCOMPLETE_BACKUP = "a backup that said ok is incomplete"
     NO_SERVICE = "service has not returned"
+    SLOW_SERVICE = "the rate has not returned"
     NODE_ENDED = "a node has ended by itself"
     UNNAMED = "no message has named the callback that failed"
     PROCEDURE_FAILED = "a procedure of the manual has failed"

@@ -14,6 +14,7 @@ import time
 import traceback
 from collections.abc import Callable
 
+import gray_failure
 import lost_quorum
 import poison
 import recovery
@@ -61,7 +62,8 @@ class Trial:
     def _step(self, chance: random.Random) -> None:
         steps: dict[Callable[[random.Random], None], int] = {
             self._strike: 24, self._lose_quorum: 6 if self._cluster.setup.has_groups else 2,
-            self._fail_callback: 10, self._restore: 1, self._skip: 1, self._restart: 1, self._take_images: 3}
+            self._fail_callback: 10, self._restore: 1, self._skip: 1, self._restart: 1, self._take_images: 3,
+            self._suffer_gray_failure: 4}
         [step] = chance.choices(list(steps), list(steps.values()))
         step(chance)
 
@@ -70,6 +72,9 @@ class Trial:
 
     def _suffer_outage(self, chance: random.Random) -> None:
         Outage(self._cluster, self._workload, chance).play()
+
+    def _suffer_gray_failure(self, chance: random.Random) -> None:
+        gray_failure.play(self._cluster, self._workload, chance)
 
     def _fail_callback(self, chance: random.Random) -> None:
         CallbackEpisode(self._cluster, self._workload, chance, next(self._traps)).play()
