@@ -34,6 +34,9 @@ synod_add_benchmark(synod-bench-journal
   SOURCES journal_bench.cpp
   DEPENDS synod::journal synod::posix synod::wire benchmark::benchmark)
 synod_add_benchmark(synod-bench-multicast SOURCES multicast_bench.cpp DEPENDS Asio::asio Threads::Threads)
+if(SYNOD_EXAMPLES AND TARGET synod::config)
+  synod_add_benchmark(synod-bench-pipeline SOURCES pipeline_bench.cpp DEPENDS calculator_parts synod::client)
+endif()
 if(TARGET synod::master_leases)
   synod_add_benchmark(synod-bench-reads
     SOURCES read_bench.cpp

@@ -14,6 +14,8 @@
 #include <thread>
 #include <vector>
 
+#include <absl/strings/str_split.h>
+
 #include <synod/heap.hpp>
 
 #include "cluster/report.hpp"
@@ -27,11 +29,12 @@ constexpr double kForeignMax = 0.25;
 
 struct Options {
   std::vector<std::uint32_t> outstanding = {1, 8, 64, 512};
+  std::vector<std::uint32_t> rates;  // Offered appends a second; empty: a closed loop.
   int repeats = 3;
   double seconds = 1.0;
   double warm = 0.5;
   std::string directory;  // Where journals go; empty: the system's for temporary files.
-  std::string only;       // The one system to run; empty: all.
+  std::string only;       // The systems to run, separated by commas; empty: all.
   int tries = 4;          // Of a window that something else disturbs.
   bool pinned = true;
   LoadShape load;
@@ -42,11 +45,11 @@ struct Options {
 [[noreturn]] void usage() {
   std::fprintf(stderr,
                "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
-               "         [--warm 0.5] [--directory DIR] [--only NAME] [--no-pinned]\n"
+               "         [--warm 0.5] [--directory DIR] [--only NAME,...] [--no-pinned]\n"
                "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256] [--per-call 1]\n"
-               "         [--sustained SECONDS]\n"
+               "         [--sustained SECONDS] [--rates 1000,10000]\n"
                "NAME: echo, fan-out, syncs, bare-log, memory, journal, or tls (with memory)\n"
-               "More --bytes need --only memory, journal or tls.\n");
+               "With more --bytes, echo and syncs do not run. With --rates, only nodes do.\n");
   std::exit(2);
 }
 
@@ -79,6 +82,8 @@ Options parse(const std::vector<std::string_view>& words) {
     const std::string_view value = words[++i];
     if (name == "--outstanding") {
       options.outstanding = numbers_of(value);
+    } else if (name == "--rates") {
+      options.rates = numbers_of(value);
     } else if (name == "--repeats") {
       options.repeats = static_cast<int>(number_of(value));
     } else if (name == "--seconds") {
@@ -103,11 +108,7 @@ Options parse(const std::vector<std::string_view>& words) {
       usage();
     }
   }
-  // The controls have only one size.
-  const bool has_only_nodes =
-      options.only == "memory" || options.only == "journal" || options.only == "tls";
-  const std::size_t bytes = options.load.entry_bytes;
-  if (bytes < kMessageBytes || (bytes > kMessageBytes && !has_only_nodes)) usage();
+  if (options.load.entry_bytes < kMessageBytes || std::ranges::count(options.rates, 0) > 0) usage();
   return options;
 }
 
@@ -143,16 +144,24 @@ struct Contender {
   std::vector<std::uint32_t> outstanding;
 };
 
+bool is_wanted(const Options& options, std::string_view name) {
+  const bool has_nodes = name == "memory" || name == "journal" || name == "tls";
+  const bool has_one_size = name == "echo" || name == "syncs";
+  if (!has_nodes && !options.rates.empty()) return false;
+  if (has_one_size && options.load.entry_bytes != kMessageBytes) return false;
+  const std::vector<std::string> named = absl::StrSplit(options.only, ',');
+  return options.only.empty() || std::ranges::count(named, name) > 0;
+}
+
 // Pinned ones run at one outstanding alone: with more, waking is not what is measured.
 std::vector<Contender> make_contenders(const Options& options,
                                        const TemporaryDirectory& directory) {
   std::vector<Contender> contenders;
-  const auto wanted = [&](const char* name) {
-    return options.only.empty() || options.only == name;
-  };
+  const auto wanted = [&options](std::string_view name) { return is_wanted(options, name); };
+  const std::size_t bytes = options.load.entry_bytes;
   const int any = Process::kAnyCpu;
   if (wanted("echo")) contenders.push_back({make_echo(any, ""), options.outstanding});
-  if (wanted("fan-out")) contenders.push_back({make_fan_out(any, ""), options.outstanding});
+  if (wanted("fan-out")) contenders.push_back({make_fan_out(any, bytes, ""), options.outstanding});
   if (wanted("memory") || wanted("tls"))
     contenders.push_back({make_cluster(any, options.load, "", ""), options.outstanding});
   if (wanted("tls"))
@@ -160,16 +169,17 @@ std::vector<Contender> make_contenders(const Options& options,
         {make_cluster(any, options.load, "", ", TLS", directory.part("tls")), options.outstanding});
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
   if (wanted("bare-log")) {
-    contenders.push_back({make_fan_out(any, "", directory.part("log")), options.outstanding});
+    contenders.push_back(
+        {make_fan_out(any, bytes, "", directory.part("log")), options.outstanding});
   }
   if (wanted("journal")) {
     contenders.push_back(
         {make_cluster(any, options.load, directory.part("free"), ""), options.outstanding});
   }
-  if (!options.pinned) return contenders;
+  if (!options.pinned || !options.rates.empty()) return contenders;
   const std::string pinned = ", pinned";
   if (wanted("echo")) contenders.push_back({make_echo(0, pinned), {1}});
-  if (wanted("fan-out")) contenders.push_back({make_fan_out(0, pinned), {1}});
+  if (wanted("fan-out")) contenders.push_back({make_fan_out(0, bytes, pinned), {1}});
   if (wanted("memory")) contenders.push_back({make_cluster(0, options.load, "", pinned), {1}});
   if (wanted("journal")) {
     contenders.push_back({make_cluster(0, options.load, directory.part("pinned"), pinned), {1}});
@@ -177,17 +187,24 @@ std::vector<Contender> make_contenders(const Options& options,
   return contenders;
 }
 
+// The `step` is a number of outstanding requests, or else one of the offered rates.
 void measure_one(const Options& options, const System& system, const System::Driver& driver,
-                 std::uint32_t outstanding, Report& report) {
+                 std::uint32_t step, Report& report) {
+  // Beyond this, an offered append waits in the benchmark, where no limit of the node refuses it.
+  const auto offered_max = static_cast<std::uint32_t>(
+      std::clamp<std::size_t>((32u << 20) / options.load.entry_bytes, 1, 4096));
+  const bool is_offered = !options.rates.empty();
   for (int tries = 1;; ++tries) {
-    const Window window = system.measure(driver, outstanding, options.warm, options.seconds);
+    if (is_offered) system.offer(driver, step);
+    const Window window =
+        system.measure(driver, is_offered ? offered_max : step, options.warm, options.seconds);
     const bool alone = window.foreign <= kForeignMax;
     if (!alone) {
-      std::fprintf(stderr, "%s, %u outstanding: %.2f processors were busy with something else%s\n",
-                   driver.name.c_str(), outstanding, window.foreign,
+      std::fprintf(stderr, "%s, at %u: %.2f processors were busy with something else%s\n",
+                   driver.name.c_str(), step, window.foreign,
                    tries < options.tries ? ", once more" : ", DISTURBED");
     }
-    if (alone || tries >= options.tries) return report.add(driver.name, outstanding, window);
+    if (alone || tries >= options.tries) return report.add(driver.name, step, window);
   }
 }
 
@@ -206,17 +223,26 @@ void measure_all(const Options& options, const std::vector<Contender>& contender
   }
 }
 
+// The first driver of a cluster is its leader.
+void measure_rates(const Options& options, const std::vector<Contender>& contenders,
+                   Report& report) {
+  for (const std::uint32_t rate : options.rates) {
+    for (const Contender& contender : contenders)
+      measure_one(options, contender.system, contender.system.drivers()[0], rate, report);
+  }
+}
+
 int run_benchmark(const Options& options) {
   const TemporaryDirectory directory(options.directory);
   const std::vector<Contender> contenders = make_contenders(options, directory);
   if (contenders.empty()) usage();
   Report report;
   for (int i = 0; i < options.repeats; ++i) {
-    measure_all(options, contenders, report);
+    (options.rates.empty() ? measure_all : measure_rates)(options, contenders, report);
     std::fprintf(stderr, "repetition %d of %d is done\n", i + 1, options.repeats);
   }
-  report.print_table();
-  report.print_ratios();
+  report.print_table(options.rates.empty() ? "outst." : "offered");
+  if (options.rates.empty()) report.print_ratios();
   return 0;
 }
 

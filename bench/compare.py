@@ -13,7 +13,7 @@ import statistics
 import subprocess
 import sys
 
-ROW = re.compile(r"^((?:memory|journal)(?:, pinned)?(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
+ROW = re.compile(r"^((?:memory|journal)(?:, TLS)?(?:, pinned)?(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
 FIGURES = ("time per entry", "median latency", "99th percentile", "processor time")
 
 

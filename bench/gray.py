@@ -44,7 +44,7 @@ def worst_of(row: Row, figures: dict[float, float]) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("calculator", help="the path of synod-calculator")
+    parser.add_argument("calculator", help="the path of synod-calculator, in a build that has synod-bench-pipeline")
     parser.add_argument("etcd", nargs="?", help="the path of etcd 3.4")
     parser.add_argument("--rows", nargs="+", choices=ROWS, default=list(ROWS), metavar="ROW", help=", ".join(ROWS))
     parser.add_argument("--jobs", type=int, default=1, help="so many clusters run at once")
@@ -54,11 +54,12 @@ def main() -> None:
     print("| |", *(f"{system} |" for system in programs), "\n" + "|---" * (len(programs) + 1) + "|")
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         runs = {(name, system, point): pool.submit(measure, system, program, name, point)
-                for name in options.rows for system, program in programs.items() for point in ROWS[name].points}
+                for name in options.rows for system, program in programs.items() for point in ROWS[name].points
+                if system in ROWS[name].systems}
         for name in options.rows:
             row = ROWS[name]
             cells = [worst_of(row, {point: runs[name, system, point].result() for point in row.points})
-                     for system in programs]
+                     if system in row.systems else "–" for system in programs]
             print(f"| {row.title} |", *(f"{cell} |" for cell in cells), flush=True)
 
 

@@ -92,6 +92,14 @@ class Cluster(abc.ABC):
 class Synod(Cluster):
     """The calculator. Its clients use synod::Client."""
 
+    flags: tuple[str, ...] = ()  # Further ones, for the nodes that start from now on.
+
+    def pipelined_rate(self, node: int) -> float:
+        """The appends a second of one client that always has more of them waiting."""
+        # In a build, bench/ lies beside examples/.
+        program = pathlib.Path(self.program).parents[2] / "bench/synod-bench-pipeline"
+        return float(subprocess.check_output([program, f"{address_of(node)}:{CLIENT_PORT}"]))
+
     def leads(self, node: int) -> bool:
         return " status=leading " in self._ask_admin(node, "status")
 
@@ -118,7 +126,7 @@ class Synod(Cluster):
     def _command(self, node: int) -> list[str]:
         return [self.program, "node", "--id", str(node), "--data", str(node), "--admin", f"{node}.sock",
                 "--cluster", ",".join(f"{each}={address_of(each)}:{PEER_PORT}" for each in NODES),
-                "--clients", f"{address_of(node)}:{CLIENT_PORT}"]
+                "--clients", f"{address_of(node)}:{CLIENT_PORT}", *self.flags]
 
     def _ask_admin(self, node: int, line: str, seconds: float = 2) -> str:
         with contextlib.suppress(OSError), socket.socket(socket.AF_UNIX) as port:

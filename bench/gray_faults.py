@@ -7,9 +7,9 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 
-from gray_clusters import NODES, Call, Cluster, wait_for
+from gray_clusters import NODES, Call, Cluster, Synod, wait_for
 from middlebox import Treatment  # type: ignore[import]
-from network import Impairment, between  # type: ignore[import]
+from network import CLIENTS, Impairment, between  # type: ignore[import]
 
 PAUSE_MAX = 30  # Seconds after which a cluster counts as stopped for good.
 
@@ -160,6 +160,23 @@ def overlapping_appends(cluster: Cluster, clients: float) -> float:
     return Load(cluster.appender(follower) for _ in range(int(clients))).median_ms(3)
 
 
+def distant_client(cluster: Cluster, _: float) -> float:
+    """The nodes are close to each other, and 70 ms from the client."""
+    assert isinstance(cluster, Synod)
+    leader = cluster.start()[0]
+    cluster.network.impair(Impairment(between([CLIENTS], NODES), delay=0.035))
+    return cluster.pipelined_rate(leader)
+
+
+def distant_nodes(cluster: Cluster, window: float) -> float:
+    """All nodes are 70 ms apart, and the client is at the leader."""
+    assert isinstance(cluster, Synod)
+    cluster.flags = ("--window", f"{window:.0f}", "--set", f"client_port.requests_max={max(window, 4096):.0f}")
+    leader = cluster.start()[0]
+    cluster.network.impair(Impairment(between(NODES, NODES), delay=0.035))
+    return cluster.pipelined_rate(leader)
+
+
 def latency_in_region(place: int, is_read: bool) -> Callable[[Cluster, float], float]:
     """For a client at the leader (0), at the node near it (1), or at the far node (2)."""
     def measure(cluster: Cluster, _: float) -> float:
@@ -177,6 +194,7 @@ class Row:
     points: tuple[float, ...] = (0,)
     unit_of_points: str = ""
     is_more_better: bool = False
+    systems: tuple[str, ...] = ("Synod", "etcd")
 
 
 ROWS = {
@@ -192,6 +210,10 @@ ROWS = {
     "client": Row("time until a client leaves a slow node", "s", slow_node_of_client, (50, 200), "ms"),
     "transfers": Row("transfers of the lead between regions that arrive", "of 20", transfers, is_more_better=True),
     "overlap": Row("append at a follower that is 70 ms away", "ms", overlapping_appends, (1, 8), "clients"),
+    "pipeline": Row("one client that is 70 ms away", "appends a second", distant_client, systems=("Synod",)),
+    **{f"window-{window}": Row(f"one client, nodes 70 ms apart, a window of {window}", "appends a second",
+                               distant_nodes, (window,), systems=("Synod",))
+       for window in (1024, 8192)},
     **{f"{call}-{name}": Row(f"{call} {where}", "ms", latency_in_region(place, call == "read"))
        for call in ("append", "read")
        for place, (name, where) in enumerate(

@@ -25,6 +25,7 @@ constexpr std::size_t kAnswerBytes = 8;
 constexpr std::size_t kReadBytes = 64u << 10;
 // How far the slower follower may fall behind.
 constexpr std::uint64_t kBehindMax = 16'384;
+constexpr std::uint64_t kBehindBytesMax = 32u << 20;  // As much as a node queues for a peer.
 
 template <class Result>
 Result must(Result result, const char* what) {
@@ -48,8 +49,8 @@ class BareLog {
     if (pwrite(file_, bytes_.get(), sector_, 0) < 0) sector_ = alignof(Content);
   }
 
-  void write(std::size_t messages) {
-    for (std::size_t left = messages * kMessageBytes; file_ >= 0 && left > 0;) {
+  void write(std::size_t bytes) {
+    for (std::size_t left = bytes; file_ >= 0 && left > 0;) {
       const std::size_t size =
           std::min((left + sector_ - 1) / sector_ * sector_, sizeof(Content) - at_);
       must(pwrite(file_, bytes_.get(), size, static_cast<off_t>(at_)), "write");
@@ -73,8 +74,11 @@ class BareLog {
 // The leader of the fan-out. Messages are alike, so that what is unsent is a number of bytes.
 class Leader {
  public:
-  Leader(Control& control, int first, int second, const std::string& log)
-      : control_(control), log_(log), poll_(must(epoll_create1(EPOLL_CLOEXEC), "epoll_create1")) {
+  Leader(Control& control, std::size_t bytes, int first, int second, const std::string& log)
+      : control_(control),
+        bytes_(bytes),
+        log_(log),
+        poll_(must(epoll_create1(EPOLL_CLOEXEC), "epoll_create1")) {
     followers_[0].socket = first;
     followers_[1].socket = second;
     watch(control.descriptor(), EPOLLIN, EPOLL_CTL_ADD);
@@ -111,15 +115,16 @@ class Leader {
   void fill() {
     const std::uint64_t slower = std::min(followers_[0].received, followers_[1].received);
     const std::uint32_t count = loop_.missing();
-    if (count == 0 || sent_ - slower / kAnswerBytes > kBehindMax) return;
+    const std::uint64_t behind = sent_ - slower / kAnswerBytes;
+    if (count == 0 || behind > kBehindMax || behind * bytes_ > kBehindBytesMax) return;
     began_.insert(began_.end(), count, monotonic_now());
     loop_.begin(count);
     sent_ += count;
     for (Follower& follower : followers_) {
-      follower.unsent += count * kMessageBytes;
+      follower.unsent += count * bytes_;
       flush(follower);
     }
-    log_.write(count);
+    log_.write(count * bytes_);
   }
 
   void flush(Follower& follower) {
@@ -164,6 +169,7 @@ class Leader {
   }
 
   Control& control_;
+  std::size_t bytes_;  // Of a message.
   BareLog log_;
   int poll_;
   std::array<Follower, 2> followers_;
@@ -197,16 +203,17 @@ Connection::Connection() {
   }
 }
 
-void run_fan_out_leader(Control& control, int first, int second, const std::string& log) {
-  Leader leader(control, first, second, log);
+void run_fan_out_leader(Control& control, std::size_t bytes, int first, int second,
+                        const std::string& log) {
+  Leader leader(control, bytes, first, second, log);
   control.answer({});
   leader.run();
 }
 
-void run_fan_out_follower(Control& control, int socket, const std::string& log) {
+void run_fan_out_follower(Control& control, std::size_t bytes, int socket, const std::string& log) {
   BareLog file(log);
   // One write takes all that has arrived.
-  std::vector<char> received(log.empty() ? kReadBytes : 1u << 20);
+  std::vector<char> received(log.empty() && bytes == kMessageBytes ? kReadBytes : 1u << 20);
   const std::vector<char> answers(received.size() / kMessageBytes * kAnswerBytes + kAnswerBytes);
   std::size_t part = 0;  // Bytes of a message that has not come as a whole.
   control.answer({});
@@ -214,10 +221,11 @@ void run_fan_out_follower(Control& control, int socket, const std::string& log) 
     const ssize_t got = recv(socket, received.data(), received.size(), 0);
     if (got <= 0) _exit(0);
     part += static_cast<std::size_t>(got);
-    const std::size_t bytes = part / kMessageBytes * kAnswerBytes;
-    file.write(part / kMessageBytes);
-    part %= kMessageBytes;
-    if (bytes > 0 && ::send(socket, answers.data(), bytes, MSG_NOSIGNAL) < 0) _exit(0);
+    const std::size_t whole = part / bytes;
+    part %= bytes;
+    file.write(whole * bytes);
+    if (whole > 0 && ::send(socket, answers.data(), whole * kAnswerBytes, MSG_NOSIGNAL) < 0)
+      _exit(0);
   }
 }
 

@@ -7,11 +7,13 @@
 #include <cstdio>
 #include <list>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include <asio/detached.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
+#include <asio/steady_timer.hpp>
 
 #include <synod/node.hpp>
 #include <synod/prng.hpp>
@@ -30,6 +32,7 @@
 #include "cluster/closed_loop.hpp"
 #include "cluster/coalesced.hpp"
 #include "cluster/frames.hpp"
+#include "cluster/schedule.hpp"
 
 namespace synod::bench {
 namespace {
@@ -56,6 +59,7 @@ class LoadedNode {
       : node_(io, options_of(plan), kept_tcp(plan.members[plan.id.value() - 1].address, plan.tls),
               storage_of(plan)),
         control_(io, control, [this](const Command& command) { obey(command); }),
+        timer_(io),
         entries_per_call_(plan.load.entries_per_call),
         prng_(monotonic_now() + static_cast<std::uint64_t>(getpid())) {
     next_.high = prng_.next();
@@ -95,8 +99,14 @@ class LoadedNode {
 
   void obey(const Command& command) {
     if (command.order == Order::kSample) return sample();
+    if (command.order == Order::kOffer) return offer(command.value);
     loop_.set(command.value);
     fill();
+  }
+
+  void offer(std::uint32_t per_second) {
+    schedule_.reset();
+    if (per_second > 0) schedule_.emplace(per_second, monotonic_now());
   }
 
   void sample() {
@@ -112,6 +122,7 @@ class LoadedNode {
   // bench/against compiles this with releases that lack async_append_all().
   template <class Caller = BlobNode>
   void fill() {
+    if (schedule_.has_value()) return fill_on_schedule();
     if constexpr (requires(Caller & node) { node.async_append_all(blobs_, asio::detached); }) {
       if (entries_per_call_ > 1) return fill_with_many<Caller>(node_);
     }
@@ -137,16 +148,29 @@ class LoadedNode {
   }
 
   void fill_one_by_one() {
-    for (std::uint32_t missing = loop_.missing(); missing > 0; --missing) {
-      loop_.begin();
-      ++next_.low;
-      node_.async_append(
-          next_, [this, began_at = monotonic_now()](const absl::StatusOr<std::uint64_t>& result) {
-            loop_.end(began_at, monotonic_now(), result.ok());
-            if (!result.ok()) tell(result.status());
-            fill();
-          });
-    }
+    for (std::uint32_t missing = loop_.missing(); missing > 0; --missing) append(monotonic_now());
+  }
+
+  void fill_on_schedule() {
+    const std::int64_t now = monotonic_now();
+    for (; loop_.missing() > 0 && schedule_->next() <= now; schedule_->advance())
+      append(schedule_->next());
+    if (loop_.missing() == 0 || std::exchange(is_timer_set_, true)) return;
+    timer_.expires_after(std::chrono::nanoseconds(schedule_->next() - monotonic_now()));
+    timer_.async_wait([this](asio::error_code) {
+      is_timer_set_ = false;
+      fill();
+    });
+  }
+
+  void append(std::int64_t began_at) {
+    loop_.begin();
+    ++next_.low;
+    node_.async_append(next_, [this, began_at](const absl::StatusOr<std::uint64_t>& result) {
+      loop_.end(began_at, monotonic_now(), result.ok());
+      if (!result.ok()) tell(result.status());
+      fill();
+    });
   }
 
   void tell(const absl::Status& status) {
@@ -159,6 +183,9 @@ class LoadedNode {
   BlobNode node_;
   AsioControl control_;
   ClosedLoop loop_;
+  std::optional<Schedule> schedule_;
+  asio::steady_timer timer_;
+  bool is_timer_set_ = false;
   std::uint32_t entries_per_call_;
   Prng prng_;
   Blob next_;

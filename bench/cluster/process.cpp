@@ -121,6 +121,17 @@ std::int64_t Process::processor_time() const {
   return nanoseconds_of(time);
 }
 
+std::uint64_t Process::page_faults() const {
+  constexpr int kFieldsBefore = 7;  // After the program's name; see proc(5).
+  std::ifstream file("/proc/" + std::to_string(id_) + "/stat");
+  std::string skipped;
+  std::getline(file, skipped, ')');
+  for (int field = 0; field < kFieldsBefore; ++field) file >> skipped;
+  std::uint64_t faults = 0;
+  file >> faults;
+  return faults;
+}
+
 std::uint64_t Process::resident_bytes() const {
   std::ifstream file("/proc/" + std::to_string(id_) + "/statm");
   std::uint64_t total = 0;

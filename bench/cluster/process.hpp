@@ -9,7 +9,7 @@
 
 namespace synod::bench {
 
-// Of every message, in all the systems that are compared.
+// Of a message, unless LoadShape says otherwise.
 inline constexpr std::size_t kMessageBytes = 256;
 
 // What a node appends for its own load.
@@ -20,6 +20,7 @@ struct LoadShape {
 
 enum class Order : std::uint32_t {
   kLoad,    // Keep `value` requests outstanding from now on; 0: none.
+  kOffer,   // A node begins `value` appends a second, as far as kLoad allows; 0: all at once.
   kSample,  // Tell the counters, and begin to collect latencies anew.
   kTrim,    // Return the allocator's unused memory to the system.
   kEnd,     // End the process.
@@ -101,6 +102,8 @@ class Process {
   // Processor time of all its threads so far, in nanoseconds.
   [[nodiscard]] std::int64_t processor_time() const;
   [[nodiscard]] std::uint64_t resident_bytes() const;
+  // The minor ones so far.
+  [[nodiscard]] std::uint64_t page_faults() const;
   [[nodiscard]] pid_t id() const { return id_; }
 
  private:

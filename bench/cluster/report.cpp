@@ -27,23 +27,25 @@ double Report::median(const std::string& name, std::uint32_t outstanding, Field 
   return values[values.size() / 2];
 }
 
-void Report::print_table() const {
-  std::printf("\n%-24s %6s %11s %6s %9s %9s %8s %8s %8s %8s %7s %7s %5s\n", "system", "outst.",
+void Report::print_table(const char* load) const {
+  std::printf("\n%-24s %7s %11s %6s %9s %9s %8s %8s %8s %8s %7s %7s %7s %5s\n", "system", load,
               "entries/s", "±%", "p50 µs", "p99 µs", "cpu µs", "ent/sync", "msg/ent", "call/ent",
-              "alloc 1", "alloc 2", "fail");
+              "flt/ent", "alloc 1", "alloc 2", "fail");
   for (const auto& [key, windows] : windows_) {
     const auto& [name, outstanding] = key;
     const auto middle = [&](Field field) { return median(key.first, key.second, field); };
     const std::vector<double> rates = sorted(windows, rate_of);
     const double spread = 50 * (rates.back() - rates.front()) / std::max(middle(rate_of), 1.0);
-    std::printf("%-24s %6u %11.0f %6.1f %9.1f %9.1f %8.2f %8.1f %8.3f %8.3f %7.2f %7.2f %5.0f\n",
-                name.c_str(), outstanding, middle(rate_of), spread, middle(p50_of),
-                middle([](const Window& w) { return w.p99; }), middle(processor_of),
-                middle(per_sync_of), middle([](const Window& w) { return w.messages; }),
-                middle([](const Window& w) { return w.socket_calls; }),
-                middle([](const Window& w) { return w.leader_allocations; }),
-                middle([](const Window& w) { return w.follower_allocations; }),
-                middle([](const Window& w) { return w.failed; }));
+    std::printf(
+        "%-24s %7u %11.0f %6.1f %9.1f %9.1f %8.2f %8.1f %8.3f %8.3f %7.2f %7.2f %7.2f %5.0f\n",
+        name.c_str(), outstanding, middle(rate_of), spread, middle(p50_of),
+        middle([](const Window& w) { return w.p99; }), middle(processor_of), middle(per_sync_of),
+        middle([](const Window& w) { return w.messages; }),
+        middle([](const Window& w) { return w.socket_calls; }),
+        middle([](const Window& w) { return w.page_faults; }),
+        middle([](const Window& w) { return w.leader_allocations; }),
+        middle([](const Window& w) { return w.follower_allocations; }),
+        middle([](const Window& w) { return w.failed; }));
   }
 }
 

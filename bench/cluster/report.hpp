@@ -16,7 +16,8 @@ class Report {
   void add(const std::string& name, std::uint32_t outstanding, const Window& window) {
     windows_[{name, outstanding}].push_back(window);
   }
-  void print_table() const;
+  // `load` is the title of the number that add() has got with each window.
+  void print_table(const char* load) const;
   // One line for each comparison whose sides were measured.
   void print_ratios() const;
 

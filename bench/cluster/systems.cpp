@@ -70,6 +70,11 @@ void System::load(const Driver& driver, std::uint32_t outstanding) const {
   for (const std::size_t index : driver.processes) processes_[index].load(outstanding);
 }
 
+void System::offer(const Driver& driver, std::uint32_t per_second) const {
+  for (const std::size_t index : driver.processes)
+    processes_[index].send({Order::kOffer, per_second});
+}
+
 System::Moment System::look(const Driver& driver) const {
   std::vector<bool> asked(processes_.size(), false);
   for (const std::size_t index : driver.processes) asked[index] = true;
@@ -79,6 +84,7 @@ System::Moment System::look(const Driver& driver) const {
   for (std::size_t index = 0; index < processes_.size(); ++index) {
     if (asked[index]) moment.samples[index] = processes_[index].sample();
     moment.processor_time += processes_[index].processor_time();
+    moment.page_faults += processes_[index].page_faults();
   }
   moment.machine_busy = machine_busy();
   moment.at = monotonic_now();
@@ -118,6 +124,8 @@ Window System::between(const Driver& driver, const Moment& begin, const Moment& 
   };
   const auto processor_time = static_cast<double>(end.processor_time - begin.processor_time);
   window.processor = quotient(processor_time / 1000, window.entries);
+  window.page_faults =
+      quotient(static_cast<double>(end.page_faults - begin.page_faults), window.entries);
   const auto busy = static_cast<double>(end.machine_busy - begin.machine_busy);
   window.foreign = (busy - processor_time) / static_cast<double>(end.at - begin.at);
   if (nodes_ == 0) return window;
@@ -139,15 +147,18 @@ System make_echo(int cpu, const std::string& suffix) {
   return {std::move(processes), {{"echo" + suffix, {0}}}, 0};
 }
 
-System make_fan_out(int cpu, const std::string& suffix, const std::string& directory) {
+System make_fan_out(int cpu, std::size_t bytes, const std::string& suffix,
+                    const std::string& directory) {
   const auto log = [&](const char* name) { return directory.empty() ? "" : directory + name; };
   const Connection first;
   const Connection second;
   std::vector<Process> processes;
   processes.emplace_back(
-      cpu, [&](Control& c) { run_fan_out_leader(c, first.near, second.near, log("/1")); });
-  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, first.far, log("/2")); });
-  processes.emplace_back(cpu, [&](Control& c) { run_fan_out_follower(c, second.far, log("/3")); });
+      cpu, [&](Control& c) { run_fan_out_leader(c, bytes, first.near, second.near, log("/1")); });
+  processes.emplace_back(cpu,
+                         [&](Control& c) { run_fan_out_follower(c, bytes, first.far, log("/2")); });
+  processes.emplace_back(
+      cpu, [&](Control& c) { run_fan_out_follower(c, bytes, second.far, log("/3")); });
   require_ready(processes);
   return {std::move(processes), {{(directory.empty() ? "fan-out" : "bare log") + suffix, {0}}}, 0};
 }

@@ -20,6 +20,7 @@ struct Window {
   double entries_per_sync = 0;      // Over all nodes; 0 where nothing is synced.
   double messages = 0;              // Per entry, over all nodes.
   double socket_calls = 0;          // Likewise.
+  double page_faults = 0;           // Per entry, of all processes together.
   double leader_allocations = 0;    // Per entry, at the first process.
   double follower_allocations = 0;  // Per entry, at the second.
   double foreign = 0;               // Processors that were busy with something else.
@@ -41,6 +42,8 @@ class System {
   [[nodiscard]] const std::vector<Driver>& drivers() const { return drivers_; }
   [[nodiscard]] const Process& process(std::size_t index) const { return processes_[index]; }
   void load(const Driver& driver, std::uint32_t outstanding) const;
+  // The next load begins so many requests a second; 0: as many as it may. Only nodes obey it.
+  void offer(const Driver& driver, std::uint32_t per_second) const;
   // Lets `warm` seconds pass under load, measures for `seconds`, and takes the load off.
   [[nodiscard]] Window measure(const Driver& driver, std::uint32_t outstanding, double warm,
                                double seconds) const;
@@ -49,6 +52,7 @@ class System {
   struct Moment {
     std::vector<Sample> samples;
     std::int64_t processor_time = 0;  // Of all processes.
+    std::uint64_t page_faults = 0;    // Likewise.
     std::int64_t machine_busy = 0;    // Of the whole machine; nanoseconds.
     std::int64_t at = 0;
   };
@@ -63,8 +67,8 @@ class System {
 // Each forks its processes, on `cpu` alone where it is not Process::kAnyCpu, and waits until they
 // are ready; ends the program where they are not. Names get `suffix`.
 [[nodiscard]] System make_echo(int cpu, const std::string& suffix);
-// With a `directory`, each process keeps a log there.
-[[nodiscard]] System make_fan_out(int cpu, const std::string& suffix,
+// Each message has so many `bytes`. With a `directory`, each process keeps a log there.
+[[nodiscard]] System make_fan_out(int cpu, std::size_t bytes, const std::string& suffix,
                                   const std::string& directory = {});
 // Three processes that sync at once, in `directory`.
 [[nodiscard]] System make_syncs(const std::string& directory, const std::string& suffix);
