@@ -30,11 +30,22 @@ class ProxiedCluster(SecureCluster):
             proxy.close()
 
 
+class UnfoundedCluster(ProxiedCluster):
+    """It is entered when the nodes talk to each other, and wait for the command to found it."""
+
+    def __init__(self):
+        super().__init__(options=("--found", "on-command"))
+
+    def all_active(self):
+        details = [self.synod(node.number, "status").get("detail", "") for node in self.nodes]
+        return all("only on command" in each and "waiting to hear" not in each for each in details)
+
+
 @contextlib.contextmanager
-def client_of(*ports):
+def client_of(*ports, options=()):
     """Yields a function that appends through one synod::Client, and says whether that has succeeded."""
     addresses = ",".join(f"127.0.0.1:{port}" for port in ports)
-    with Process(PROGRAM, "client", "--connect", addresses, "--timeout", f"{PATIENCE}s",
+    with Process(PROGRAM, "client", "--connect", addresses, "--timeout", f"{PATIENCE}s", *options,
                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as client:
         def append():
             print("add 1", file=client.stdin, flush=True)
@@ -65,6 +76,21 @@ class LongWedgedProxy(unittest.TestCase):
             node = next(each for each in cluster.nodes if cluster.metric(each.number, "synod_peer_redials_total") > 0)
             node.wait_to_say(r"node \d at \S+ has not answered for \d+ ms, so this node dials it again")
             self.assertIn(",redials:", cluster.shell(f"synod --admin {node.number}.sock status"))
+
+    def test_founders_dial_again(self):
+        with UnfoundedCluster() as cluster:
+            for proxy in cluster.proxies:
+                proxy.wedge()
+            wait_until(lambda: cluster.synod(1, "found")["exit"] == 0 or ProxiedCluster.all_active(cluster),
+                       "the cluster is founded")
+            wait_until(lambda: ProxiedCluster.all_active(cluster), "all nodes are ready")
+
+    def test_a_client_with_tls_dials_its_only_address_again(self):
+        with (SecureCluster() as cluster, Proxy(*free_ports(1), cluster[1].port) as proxy,
+              client_of(proxy.port, options=("--name", "sums", "--tls", cluster.folder / "certs/user-ann")) as append):
+            self.assertTrue(append())
+            proxy.wedge()
+            self.assertTrue(append())
 
 
 class LongClients(unittest.TestCase):
