@@ -21,12 +21,7 @@ class ClientWindowTest : public ::testing::Test {
   std::size_t run(std::size_t window, std::size_t waiting, int round_trips) {
     std::size_t in_flight = 0;
     for (int trip = 0; trip < round_trips; ++trip) {
-      for (; open < waiting; ++open) {
-        requests.append(now, {}, {}, [this](const absl::StatusOr<Payload>& result) {
-          EXPECT_TRUE(result.ok()) << result.status();
-          --open;
-        });
-      }
+      while (open < waiting) append();
       while (const Request* request = requests.next_to_send(now)) sent.push_back(*request);
       in_flight = sent.size();
       now = now.after(kRoundTrip);
@@ -39,9 +34,17 @@ class ClientWindowTest : public ::testing::Test {
     return in_flight;
   }
 
+  void append() {
+    ++open;
+    requests.append(now, {}, {}, [this](const absl::StatusOr<Payload>& result) {
+      EXPECT_TRUE(result.ok()) << result.status();
+      --open;
+    });
+  }
+
   Payload serve(const Request& request) {
     if (const OpenRequest* const opening = request.opening()) {
-      const auto [row, is_new] = rows.emplace(opening->nonce, RoundNum(rows.size() + 1));
+      const auto row = rows.emplace(opening->nonce, RoundNum(rows.size() + 1)).first;
       return encode(SessionId{ClusterId(5), {row->second, 0}});
     }
     if (const auto* const end = std::get_if<EndRequest>(&request.what)) {

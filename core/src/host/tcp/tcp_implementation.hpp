@@ -25,7 +25,7 @@ namespace synod {
 class TcpCommunicator::Implementation final : public std::enable_shared_from_this<Implementation>,
                                               private tcp_detail::TcpConnectionOwner {
  public:
-  Implementation(Strand strand, std::string address, TcpOptions options)
+  Implementation(const Strand& strand, std::string address, const TcpOptions& options)
       : shared_{.strand = strand,
                 .options = options,
                 .stats = {},
@@ -43,10 +43,10 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
         watch_timer_(strand) {}
 
   absl::Status listen();
-  std::uint16_t port() const { return port_.listener().endpoint().port(); }
-  const TcpStats& stats() const { return shared_.stats; }
-  bool is_connected(NodeId id) const;
-  NetworkStatus status() const;
+  [[nodiscard]] std::uint16_t port() const { return port_.listener().endpoint().port(); }
+  [[nodiscard]] const TcpStats& stats() const { return shared_.stats; }
+  [[nodiscard]] bool is_connected(NodeId id) const;
+  [[nodiscard]] NetworkStatus status() const;
 
   void start(const LocalIdentity& self, Receiver& receiver);
   void belong(ClusterId cluster);
@@ -76,7 +76,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void look_at_certificate();
   void on_accepted(Socket socket);
   Frame encode(const Message& message, bool has_cargo);
-  TcpPeer* find(NodeId id) const;
+  [[nodiscard]] TcpPeer* find(NodeId id) const;
   TcpPeer& peer(NodeId id);
   [[nodiscard]] bool is_stranger(ClusterId cluster) const;
   void refuse(TcpConnection& connection, ClusterId cluster);
