@@ -18,6 +18,8 @@ namespace synod::tcp_detail {
 namespace {
 
 constexpr std::size_t kGatherMax = 1024;  // IOV_MAX on Linux.
+// A socket seldom takes more at once, and the system reads the whole list of each write.
+constexpr std::size_t kWriteBytes = 1u << 20;
 // How long this side waits for the peer to close a retired connection.
 constexpr Duration kRetiredMax = std::chrono::seconds(1);
 constexpr std::size_t kTlsBufferBytes = 128u << 10;
@@ -160,7 +162,7 @@ bool TcpConnection::is_left() {
 // Writes that the socket takes at once prove nothing, because a proxy may swallow them. Unread
 // bytes count, because this process may be the one that has paused.
 bool TcpConnection::has_moved_since(std::chrono::steady_clock::time_point since) {
-  return up_since_ > since || read_at_ > since || (writing_ && room_at_ > since) || peek() > 0;
+  return up_since_ > since || fragment_at_ > since || (writing_ && room_at_ > since) || peek() > 0;
 }
 
 void TcpConnection::send_hello(Verdict verdict) {
@@ -245,12 +247,13 @@ void TcpConnection::read(std::shared_ptr<TcpConnection>&& self) {
 void TcpConnection::on_read(const asio::error_code& error, std::size_t bytes) {
   if (owner_ == nullptr) return;
   if (error) return fail(error);
-  read_at_ = std::chrono::steady_clock::now();
   ++stats_.reads;
   stats_.bytes_received += bytes;
   bytes_received_ += bytes;
   frames_.filled(bytes);
   const TcpFrames::Taken taken = frames_.take(peer_.id, received_);
+  // A whole message ends a silence by itself, so most reads need no clock.
+  if (received_.empty()) fragment_at_ = std::chrono::steady_clock::now();
   stats_.frames_unknown += taken.unknown;
   stats_.frames_too_long += taken.too_long;
   if (taken.too_long > 0) owner_->on_long_frame(*this);
@@ -285,7 +288,8 @@ void TcpConnection::count(StreamFault fault) {
 void TcpConnection::write(TcpSendQueue& queue) {
   if (!may_write()) return;
   // TLS takes all that it gets into a buffer, where nothing can overtake it.
-  const std::size_t bytes_wanted = has_parts_ && stream_->tls() != nullptr ? kPartBytes : SIZE_MAX;
+  const std::size_t bytes_wanted =
+      has_parts_ && stream_->tls() != nullptr ? kPartBytes : kWriteBytes;
   while (!queue.empty()) {
     std::array<iovec, kGatherMax> parts;
     const TcpSendQueue::Gathered gathered = queue.gather(parts, bytes_wanted);
@@ -296,7 +300,7 @@ void TcpConnection::write(TcpSendQueue& queue) {
   }
 }
 
-std::size_t TcpConnection::write(const Bytes& frame) {
+std::size_t TcpConnection::write(std::span<const std::byte> frame) {
   if (!may_write()) return 0;
   // iovec needs a non-const pointer, but the stream only reads.
   iovec all = {const_cast<std::byte*>(frame.data()), frame.size()};
