@@ -107,12 +107,13 @@ class Calculator(Case):
                 for section, body in re.findall(r"(?ms)^\[([\w.]+)\]$(.*?)(?=^\[|\Z)", "[node]\n" + printed)}
         sections = {"NodeOptions": "node", "Tuning": "tuning", "Limits": "limits", "QuorumPolicy": "quorum",
                     "BackupOptions": "backup", "ClientPortOptions": "client_port", "WatchOptions": "watch",
-                    "WindowControl::Options": "decorations.window"}
+                    "WindowControl::Options": "decorations.window", "HttpOptions": "http" in keys and "http"}
         # These are code, or have other names.
         others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
                           "recording_directory recording_bytes watch",
                   "watch": "notes_directory group on_stall",
-                  "client_port": "tls users allow_plain current_users", "decorations.heartbeats": "make_entry"}
+                  "client_port": "tls users allow_plain current_users http", "http": "protocol",
+                  "decorations.heartbeats": "make_entry"}
         for header, parsed in public_headers(ROOT).items():
             for options in parsed.structs_of_options():
                 struct, fields = options.name, [field.name for field in options.fields if not field.advice]

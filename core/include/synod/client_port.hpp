@@ -20,6 +20,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <absl/cleanup/cleanup.h>
 #include <absl/status/status.h>
@@ -44,6 +45,8 @@ class NodeService final : public ClientService {
   // May outlive the node: then every call fails.
   explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.core()) {}
 
+  // Not for applications.
+  [[nodiscard]] const NodeCorePtr& core() const { return core_; }
   const std::string& name() const override { return core_->cluster_name(); }
   ClusterId cluster() const override { return core_->cluster_id(); }
   bool uses_tls() const override { return core_->uses_tls(); }
@@ -175,6 +178,29 @@ class NodeService final : public ClientService {
   NodeCorePtr core_;
 };
 
+namespace client_detail {
+class PortProtocol;
+}
+
+// How a port for clients answers HTTP. synod::http_for() in synod/http.hpp makes these options.
+struct HttpOptions {
+  // The "host:port" for HTTP. Empty: the port does not answer it.
+  std::string address = {};
+  // The sites whose pages may call the port from a browser, such as "https://shop.example".
+  std::vector<std::string> origins = {};
+  // Without TLS, a GET must name an IP address, "localhost" or one of these as its host. Otherwise
+  // a site could point its own name at the port, and read the feed (DNS rebinding).
+  std::vector<std::string> hosts = {};
+  // An Idempotency-Key holds at least this long after its entry took effect. At least a second.
+  Duration key_lifetime = std::chrono::minutes(10);
+  // A request must arrive within this time after its first byte. Its answer may take longer.
+  Duration request_timeout = std::chrono::seconds(10);
+  // Not for applications: http_for() sets it.
+  std::function<std::shared_ptr<client_detail::PortProtocol>(const HttpOptions& options,
+                                                             std::uint32_t request_bytes_max)>
+      protocol = nullptr;
+};
+
 struct ClientPortOptions {
   // Beyond this, the port closes the connection that has been idle for longest. The port takes at
   // most half of the file descriptors that the process may open: the journal needs some too.
@@ -213,6 +239,8 @@ struct ClientPortOptions {
   // The "host:port" that the nodes tell their clients for this port. Empty: where it listens. If
   // that is all interfaces, the host is that of this node's Member::address.
   std::string advertise = {};
+  // A second address, for HTTP. Its clients share the users and the limits with all others.
+  HttpOptions http = {};
 };
 
 // Runs on the node's strand. Its calls may come from any thread. Make it before the node starts: it
@@ -232,10 +260,14 @@ class ClientPort {
   ClientPort(const ClientPort&) = delete;
   ClientPort& operator=(const ClientPort&) = delete;
 
-  // Listens at "host:port". An error names the address and the reason.
+  // Listens at "host:port", and at HttpOptions::address. An error names the address and the reason.
   [[nodiscard]] absl::Status listen(const std::string& address);
   // The address where it listens, with the port that the system chose if it was 0.
   [[nodiscard]] std::string address() const;
+  // For a port that only gets serve(): listens at HttpOptions::address, unless that is empty.
+  [[nodiscard]] absl::Status listen_for_http();
+  // As address(), for HTTP. It is empty if the port does not listen for that.
+  [[nodiscard]] std::string http_address() const;
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
   // A synod::Client's first byte is zero. Text never starts with it.
   void serve(asio::ip::tcp::socket socket);

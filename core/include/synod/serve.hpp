@@ -171,7 +171,8 @@ template <class S, class... ForState>
   const OpenPort open_default =
       [&clients](const std::string& address) -> absl::StatusOr<std::string> {
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
-    return clients.address();
+    const std::string http = clients.http_address();
+    return clients.address() + (http.empty() ? "" : " and HTTP at " + http);
   };
   life.set_before_stop(std::move(hooks.before_stop));
   return life.run(node.core(), hooks.open_port ? hooks.open_port : open_default, admin, prepared,

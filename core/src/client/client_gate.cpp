@@ -61,15 +61,16 @@ std::string ClientGate::mistake() const {
          "ClientPortOptions::allow_plain";
 }
 
-void ClientGate::admit(Socket socket, Admitted admitted) {
+void ClientGate::admit(Socket socket, const PortProtocol* protocol, Admitted admitted) {
   auto stream = std::make_shared<Stream>(std::move(socket));
   if (const std::string why = mistake(); !why.empty())
     return service_.on_refused(RefusalReason::kStranger, why);
-  if (options_.tls == nullptr) return admitted(std::move(stream), "");
+  if (options_.tls == nullptr) return admitted(std::move(stream), "", {});
   make_room();
   const auto deadline = std::make_shared<Timer>(stream->get_executor(), options_.login_timeout);
   handshakes_.push_back({stream, stream->address(false), Timer::clock_type::now(), deadline});
-  const auto caller = std::make_shared<Caller>(Caller{handshakes_.back(), std::move(admitted)});
+  const auto caller =
+      std::make_shared<Caller>(Caller{handshakes_.back(), protocol, std::move(admitted)});
   deadline->async_wait([this, caller](const asio::error_code&) {
     if (!forget(caller->handshake)) return;
     report(*caller, {RefusalReason::kStranger,
@@ -114,6 +115,7 @@ void ClientGate::on_secured(const CallerPtr& caller) {
   if (caller->handshake.stream->tls()->is_for_admin()) return on_administrator(caller);
   const CertificateName& name = caller->handshake.stream->tls()->peer();
   if (name.user.empty()) {
+    if (caller->protocol != nullptr) return on_introduction(caller);
     if (has_passwords(*users())) return read(caller, kFrameHeadBytes, &ClientGate::on_login_head);
     return deny(
         caller,
@@ -162,23 +164,56 @@ void ClientGate::on_login(const CallerPtr& caller) {
   Login login;
   if (crc32c(body) != decode_head(caller->input).checksum || !decode(body, login))
     return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
+  check_login(caller, login);
+}
+
+void ClientGate::on_introduction(const CallerPtr& caller) {
+  const std::size_t filled = caller->input.size();
+  if (filled >= kIntroductionBytesMax || caller->protocol->is_introduced(caller->input)) {
+    const std::optional<Login> login = caller->protocol->login_in(caller->input);
+    if (login.has_value()) return check_login(caller, *login);
+    return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
+  }
+  caller->input.resize(std::min(filled + kReadBytes, kIntroductionBytesMax));
+  caller->handshake.stream->async_read_some(
+      asio::buffer(caller->input) + filled,
+      [this, caller, filled](const asio::error_code& error, std::size_t bytes) {
+        caller->input.resize(filled + bytes);
+        proceed(caller, error, &ClientGate::on_introduction);
+      });
+}
+
+void ClientGate::check_login(const CallerPtr& caller, const Login& login) {
   if (options_.tls->accepts(*users(), login.user, login.password))
     return let_in(caller, login.user);
-  // An unknown name may be a password in the wrong field, so the log omits it.
+  deny(caller, wrong_password(login), "the user name or the password is wrong");
+}
+
+bool ClientGate::accepts(const Stream& stream, const Login& login) {
+  if (options_.tls->accepts(*users(), login.user, login.password)) return true;
+  const RefusedConnection why = wrong_password(login);
+  service_.on_refused(why.reason,
+                      "no request of a client at " + stream.address(false) + ": " + why.text);
+  return false;
+}
+
+// An unknown name may be a password in the wrong field, so the log omits it.
+RefusedConnection ClientGate::wrong_password(const Login& login) const {
   const std::string whom = users()->contains(login.user)
                                ? describe(CertificateName{service_.name(), {}, login.user})
                                : "a user who is not listed";
-  deny(caller, {RefusalReason::kWrongName, "it sent a wrong password for " + whom},
-       "the user name or the password is wrong");
+  return {RefusalReason::kWrongName, "it sent a wrong password for " + whom};
 }
 
 void ClientGate::let_in(const CallerPtr& caller, const std::string& user) {
   forget(caller->handshake);
-  caller->admitted(caller->handshake.stream, user);
+  caller->admitted(caller->handshake.stream, user, std::move(caller->input));
 }
 
 void ClientGate::deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer) {
   report(*caller, why);
+  if (caller->protocol != nullptr)
+    return hang_up(caller, caller->protocol->denial(caller->input, answer));
   const AppendError error{.kind = AppendErrorKind::kUnacceptable,
                           .fate = Fate::kDidNotHappen,
                           .detail = std::move(answer)};

@@ -9,6 +9,7 @@
 
 #include "client/admin/admin_talks.hpp"
 #include "client/client_link.hpp"
+#include "client/port_protocol.hpp"
 #include "requests/client_messages.hpp"
 
 namespace synod::client_detail {
@@ -17,15 +18,18 @@ namespace synod::client_detail {
 // so strangers cannot displace users.
 class ClientGate {
  public:
-  // `user` is empty without TLS.
-  using Admitted = absl::AnyInvocable<void(std::shared_ptr<Stream>, std::string user)>;
+  // `user` is empty without TLS. `early` are the bytes of another protocol that the gate has read.
+  using Admitted = absl::AnyInvocable<void(std::shared_ptr<Stream>, std::string user, Bytes early)>;
 
   ClientGate(const ClientPortOptions& options, ClientService& service);
 
   // Why the port must serve no client with these options; empty if it may. On any thread.
   [[nodiscard]] std::string mistake() const;
-  // Calls `admitted`, perhaps at once, or drops it. It must keep the gate alive.
-  void admit(Socket socket, Admitted admitted);
+  // Calls `admitted`, perhaps at once, or drops it. It must keep the gate alive. `protocol` is null
+  // for Synod's own.
+  void admit(Socket socket, const PortProtocol* protocol, Admitted admitted);
+  // For a further login on a connection that was admitted with a password. It reports a wrong one.
+  [[nodiscard]] bool accepts(const Stream& stream, const Login& login);
   // An error if the admitted `user` may not make this request.
   [[nodiscard]] absl::Status authorize(const std::string& user, const Request& request) const;
   // Empty if the caller whose certificate names `user` may administer.
@@ -43,6 +47,7 @@ class ClientGate {
   // Only handlers own it, because `admitted` owns the gate.
   struct Caller {
     Handshake handshake;
+    const PortProtocol* protocol;
     Admitted admitted;
     Bytes input = {};
     bool is_denied = false;
@@ -60,6 +65,10 @@ class ClientGate {
   void on_administrator(const CallerPtr& caller);
   void on_login_head(const CallerPtr& caller);
   void on_login(const CallerPtr& caller);
+  // Reads until the caller of another protocol has said who it is.
+  void on_introduction(const CallerPtr& caller);
+  void check_login(const CallerPtr& caller, const Login& login);
+  [[nodiscard]] RefusedConnection wrong_password(const Login& login) const;
   void let_in(const CallerPtr& caller, const std::string& user);
   // Reports `why` to the operator, and sends `answer` to the caller.
   void deny(const CallerPtr& caller, const RefusedConnection& why, std::string answer);

@@ -15,7 +15,6 @@ namespace synod::client_detail {
 namespace {
 
 constexpr std::size_t kFirstReadBytes = 128;
-constexpr std::size_t kReadBytes = 4u << 10;
 
 Bytes greeting() {
   const auto bytes = std::as_bytes(std::span(kGreeting));
@@ -43,6 +42,14 @@ void ClientLink::welcome() {
                    });
 }
 
+void ClientLink::welcome_unframed(Bytes early) {
+  has_frames_ = false;
+  buffer_ = std::move(early);
+  filled_ = buffer_.size();
+  buffer_.resize(std::max(filled_, kReadBytes));
+  wake();
+}
+
 void ClientLink::greet() {
   side_ = Side::kClient;
   send(greeting());
@@ -57,7 +64,7 @@ std::size_t ClientLink::next_buffer_size() const {
 }
 
 void ClientLink::read() {
-  if (reading_ || (filled_ >= kReadBytes && !owner_->may_grow(*this))) return;
+  if (reading_ || ((filled_ >= kReadBytes || !has_frames_) && !owner_->may_grow(*this))) return;
   reading_ = true;
   if (buffer_.size() == filled_) {
     buffer_.reserve(next_buffer_size());
@@ -102,6 +109,10 @@ void ClientLink::go_on() {
 }
 
 bool ClientLink::hand_over() {
+  if (!has_frames_) {
+    owner_->on_bytes(*this, std::span(buffer_).first(std::exchange(filled_, 0)));
+    return true;
+  }
   std::size_t start = 0;
   bool sound = true;
   while (sound && !paused_ && owner_ != nullptr) {

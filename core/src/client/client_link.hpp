@@ -23,6 +23,9 @@ using tcp_detail::Timer;
 // and a text protocol.
 inline constexpr std::string_view kGreeting{"\0synod\0\1", 8};
 
+// How many bytes a link reads at a time. A longer request needs the leave of Owner::may_grow().
+inline constexpr std::size_t kReadBytes = 4u << 10;
+
 class ClientLink : public std::enable_shared_from_this<ClientLink> {
  public:
   // Called from handlers only: never from inside a call to a link. False ends the link.
@@ -34,10 +37,12 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     virtual bool on_long_frame(ClientLink& /*link*/, std::span<const std::byte> /*start*/) {
       return false;
     }
+    // After welcome_unframed(): takes all bytes that have come. They are none after a wake().
+    virtual void on_bytes(ClientLink& /*link*/, std::span<const std::byte> /*bytes*/) {}
     // Some bytes came, perhaps a part of a frame.
     virtual void on_heard(ClientLink& /*link*/) {}
     // Whether the link may buffer a frame that is larger than one read. After false it reads
-    // nothing until wake().
+    // nothing until wake(). A link without frames asks before each read.
     virtual bool may_grow(ClientLink& /*link*/) { return true; }
     // The link has written all queued frames.
     virtual void on_drained(ClientLink& /*link*/) {}
@@ -52,6 +57,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
 
   // The node's side: reads the client's greeting first.
   void welcome();
+  // The node's side, for another protocol. `early` are the bytes that were read before.
+  void welcome_unframed(Bytes early);
   // The client's side: greets.
   void greet();
   // The link delivers no frame until resume().
@@ -61,6 +68,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void resume();
   void wake();
   void send(Bytes frame);
+  // The peer reads the end of the stream. Requires: no bytes are unsent.
+  void finish_writing() { stream_->finish_writing(); }
   // Makes the frames of this turn of the strand leave together, after it.
   void gather();
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }
@@ -95,6 +104,7 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   std::size_t last_filled_ = 0;  // Right after the last read.
   std::size_t skip_ = 0;         // Bytes of an oversized frame still to discard.
   std::size_t unsent_ = 0;
+  bool has_frames_ = true;
   bool writing_ = false;
   bool reading_ = false;
   bool paused_ = false;

@@ -21,6 +21,7 @@
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
 #include "client/port_directory.hpp"
+#include "client/port_protocol.hpp"
 #include "client/query_announcer.hpp"
 #include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
@@ -82,23 +83,54 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   // Only before any other call.
   void belong_to(const NodeCorePtr& node);
   absl::Status listen(const std::string& address);
+  absl::Status listen_for_http();
   absl::Status advertise(const std::string& address);
-  [[nodiscard]] std::string address() const;
-  void serve(Socket socket);
+  [[nodiscard]] std::string address() const { return address_of(own_); }
+  [[nodiscard]] std::string http_address() const { return address_of(http_); }
+  // `protocol` is null for Synod's own.
+  void serve(PortProtocol* protocol, Socket socket);
   void serve_later(asio::ip::tcp::socket socket);
   void close();
   [[nodiscard]] const Strand& strand() const { return strand_; }
 
  private:
+  // An address at which the port listens.
+  struct Entrance {
+    std::shared_ptr<PortProtocol> protocol;           // Null for Synod's own.
+    std::unique_ptr<BasicListener<Socket>> listener;  // Once the strand has it from open().
+    std::string address;                              // Guarded by mutex_.
+  };
   // One client, for as long as its connection is there.
-  struct Connection final : ClientLink::Owner, std::enable_shared_from_this<Connection> {
+  struct Connection final : ClientLink::Owner, Seat, std::enable_shared_from_this<Connection> {
     explicit Connection(Implementation& on) : port(&on) {}
 
     bool on_frame(ClientLink& from, std::span<const std::byte> body) override;
     bool on_long_frame(ClientLink& from, std::span<const std::byte> start) override;
-    void on_drained(ClientLink& /*from*/) override { go_on(); }
+    void on_bytes(ClientLink& /*from*/, std::span<const std::byte> bytes) override {
+      dialogue->on_bytes(bytes);
+      go_on();
+    }
+    void on_drained(ClientLink& /*from*/) override {
+      if (dialogue != nullptr) dialogue->on_drained();
+      go_on();
+    }
     void on_ended(ClientLink& /*from*/) override { port->drop(*this); }
-    bool may_grow(ClientLink& /*from*/) override { return port->begin_large(*this); }
+    bool may_grow(ClientLink& /*from*/) override {
+      return dialogue != nullptr ? dialogue->wants_bytes() : begin_large();
+    }
+
+    ClientLink& client_link() override { return *link; }
+    [[nodiscard]] const std::string& cluster_name() const override {
+      return port->service_->name();
+    }
+    [[nodiscard]] bool serves_groups() const override { return port->router_ != nullptr; }
+    [[nodiscard]] const std::string& user_name() const override { return user; }
+    bool log_in(const Login& login) override;
+    bool begin_large() override { return port->begin_large(*this); }
+    void end_request() override;
+    void submit(Request request, std::size_t bytes) override;
+    void leave() override { port->drop(*this); }
+
     // Counts a request in progress, and returns what takes its result.
     auto begin(const Request& request, std::size_t bytes);
     void route(const Request& request, std::size_t bytes);
@@ -118,8 +150,9 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
     Implementation* port;
     std::shared_ptr<ClientLink> link;
-    std::string user;      // Empty without TLS.
-    std::size_t busy = 0;  // Requests without an answer.
+    std::shared_ptr<Dialogue> dialogue;  // It is null for Synod's own protocol.
+    std::string user;                    // Empty without TLS.
+    std::size_t busy = 0;                // Requests without an answer.
     std::size_t busy_bytes = 0;
     Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
     Shares byte_shares{port->options_.busy_bytes_max / 2};
@@ -130,7 +163,9 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     std::optional<Timer::time_point> read_since;  // Empty while that request waits for its turn.
   };
 
-  void add(std::shared_ptr<Stream> stream, std::string user);
+  [[nodiscard]] absl::Status open(Entrance& entrance, const std::string& address);
+  [[nodiscard]] std::string address_of(const Entrance& entrance) const;
+  void add(PortProtocol* protocol, std::shared_ptr<Stream> stream, std::string user, Bytes early);
   void make_room();
   void drop(Connection& connection);
   [[nodiscard]] bool begin_large(Connection& connection);
@@ -143,7 +178,12 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   ClientPortOptions options_;
   ClientGate gate_{options_, *service_};
   Strand strand_;
-  std::unique_ptr<BasicListener<Socket>> listener_;     // Once the strand has it from listen().
+  Entrance own_;
+  Entrance http_{options_.http.protocol
+                     ? options_.http.protocol(options_.http, options_.request_bytes_max)
+                     : nullptr,
+                 nullptr,
+                 {}};
   std::list<std::shared_ptr<Connection>> connections_;  // Least recently heard first.
   std::vector<Connection*> large_;  // Those that are sending a large request, the oldest first.
   std::optional<Timer> patience_;   // Closes the oldest of them if it is late and another waits.
@@ -152,7 +192,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   UnsentAnswers unsent_{options_.unsent_bytes_max};
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
-  std::string address_;  // Where the port listens. Guarded by mutex_.
 };
 
 // --- Clients -------------------------------------------------------------------------------------
@@ -177,32 +216,45 @@ auto ClientPort::Implementation::Connection::begin(const Request& request, std::
   };
 }
 
-bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
+bool ClientPort::Implementation::Connection::on_frame(ClientLink& /*from*/,
                                                       std::span<const std::byte> body) {
   Request request;
   if (!decode(body, request)) return false;
-  port->connections_.splice(port->connections_.end(), port->connections_, place);
-  port->end_large(*this);
+  end_request();
   if (asks_for_notices(request)) {
     if (announcer == nullptr) announcer = std::make_shared<QueryAnnouncer>(link, port->strand_);
-    return true;
+  } else {
+    submit(std::move(request), body.size());
   }
+  return true;
+}
+
+bool ClientPort::Implementation::Connection::log_in(const Login& login) {
+  if (!port->gate_.accepts(link->stream(), login)) return false;
+  user = login.user;
+  return true;
+}
+
+void ClientPort::Implementation::Connection::end_request() {
+  port->connections_.splice(port->connections_.end(), port->connections_, place);
+  port->end_large(*this);
+}
+
+void ClientPort::Implementation::Connection::submit(Request request, std::size_t bytes) {
   request.within = std::min(request.within, kWithinMax);
   ++busy;
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
-  } else if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
+  } else if (bytes > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
     answer(request.number, refusal_when_busy(request, "ClientPortOptions::busy_bytes_max"));
   } else if (port->router_ != nullptr) {
-    route(request, body.size());
+    route(request, bytes);
   } else if (asks_for_members(request) && port->directory_.has_value()) {
-    port->directory_->answer(request, begin(request, body.size()));
+    port->directory_->answer(request, begin(request, bytes));
   } else {
-    client_detail::serve(*port->service_, request, begin(request, body.size()),
-                         observer_of(request));
+    client_detail::serve(*port->service_, request, begin(request, bytes), observer_of(request));
   }
-  if (is_full()) from.pause();
-  return true;
+  if (is_full()) link->pause();
 }
 
 // A part that exceeded its share would stop the reading of the connection, or fill the port.
@@ -247,6 +299,10 @@ void ClientPort::Implementation::Connection::answer(std::uint64_t number,
                                                     absl::StatusOr<Payload> result,
                                                     const ClientRouter::Postscript* postscript) {
   --busy;
+  if (dialogue != nullptr) {
+    dialogue->on_answer(std::move(result), postscript);
+    return go_on();
+  }
   if (announcer != nullptr) announcer->on_answer(number, result.status());
   const ClusterId cluster = postscript != nullptr ? postscript->cluster : port->service_->cluster();
   Answer whole = answer_of(number, cluster, std::move(result));
@@ -311,43 +367,60 @@ absl::Status ClientPort::Implementation::advertise(const std::string& address) {
 }
 
 absl::Status ClientPort::Implementation::listen(const std::string& address) {
+  if (const std::string why = refusal_to_advertise(options_.advertise); !why.empty())
+    return absl::InvalidArgumentError("ClientPortOptions::advertise: " + why);
+  if (absl::Status opened = listen_for_http(); !opened.ok()) return opened;
+  if (absl::Status opened = open(own_, address); !opened.ok()) return opened;
+  return advertise(address_of(own_));
+}
+
+absl::Status ClientPort::Implementation::listen_for_http() {
+  if (options_.http.address.empty() || !http_address().empty()) return absl::OkStatus();
+  if (http_.protocol == nullptr)
+    return absl::InvalidArgumentError("ClientPortOptions::http must come from synod::http_for()");
+  return open(http_, options_.http.address);
+}
+
+absl::Status ClientPort::Implementation::open(Entrance& entrance, const std::string& address) {
   const auto failed = [&](const std::string& why) {
-    return absl::UnavailableError("cannot listen for clients at " + address + ": " + why);
+    const std::string whom = entrance.protocol != nullptr ? "HTTP" : "clients";
+    return absl::UnavailableError("cannot listen for " + whom + " at " + address + ": " + why);
   };
   if (const absl::Status opened = open_reactor(strand_); !opened.ok()) {
     return failed(std::string(opened.message()));
   }
   if (closed_) return failed("the node has stopped");
   if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
-  if (const std::string why = refusal_to_advertise(options_.advertise); !why.empty())
-    return absl::InvalidArgumentError("ClientPortOptions::advertise: " + why);
   const std::lock_guard lock(mutex_);
-  if (!address_.empty()) return failed("this port already serves at " + address_);
+  if (!entrance.address.empty()) return failed("this port already serves at " + entrance.address);
   auto listener = std::make_unique<BasicListener<Socket>>(strand_);
   if (const absl::Status status = listener->listen(address); !status.ok()) {
     return failed(tcp_detail::with_advice(status));
   }
-  address_ = address_text(listener->endpoint());
-  asio::post(strand_, [self = shared_from_this(), listener = std::move(listener)]() mutable {
+  entrance.address = address_text(listener->endpoint());
+  asio::post(strand_, [self = shared_from_this(), &entrance,
+                       listener = std::move(listener)]() mutable {
     if (self->closed_) return;  // Then the address is free again.
-    self->listener_ = std::move(listener);
-    self->listener_->start(std::bind_front(&Implementation::serve, self),
-                           std::bind_front(&Implementation::make_room, self));
+    entrance.listener = std::move(listener);
+    entrance.listener->start(std::bind_front(&Implementation::serve, self, entrance.protocol.get()),
+                             std::bind_front(&Implementation::make_room, self));
   });
-  return advertise(address_);
+  return absl::OkStatus();
 }
 
-std::string ClientPort::Implementation::address() const {
+std::string ClientPort::Implementation::address_of(const Entrance& entrance) const {
   const std::lock_guard lock(mutex_);
-  return address_;
+  return entrance.address;
 }
 
-void ClientPort::Implementation::serve(Socket socket) {
+void ClientPort::Implementation::serve(PortProtocol* protocol, Socket socket) {
   if (closed_) return;
-  gate_.admit(std::move(socket), std::bind_front(&Implementation::add, shared_from_this()));
+  gate_.admit(std::move(socket), protocol,
+              std::bind_front(&Implementation::add, shared_from_this(), protocol));
 }
 
-void ClientPort::Implementation::add(std::shared_ptr<Stream> stream, std::string user) {
+void ClientPort::Implementation::add(PortProtocol* protocol, std::shared_ptr<Stream> stream,
+                                     std::string user, Bytes early) {
   if (connections_.size() >= options_.clients_max) make_room();
   if (connections_.size() >= options_.clients_max) return;  // The client tries another node.
   (void)::setsockopt(stream->descriptor(), IPPROTO_TCP, TCP_USER_TIMEOUT,
@@ -357,7 +430,9 @@ void ClientPort::Implementation::add(std::shared_ptr<Stream> stream, std::string
   connection->link =
       std::make_shared<ClientLink>(std::move(stream), *connection, options_.request_bytes_max);
   connection->place = connections_.insert(connections_.end(), connection);
-  connection->link->welcome();
+  if (protocol == nullptr) return connection->link->welcome();
+  connection->dialogue = protocol->begin(*connection);
+  connection->link->welcome_unframed(std::move(early));
 }
 
 void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
@@ -367,7 +442,7 @@ void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
   if (!error) own.assign(local.protocol(), socket.release(), error);
   if (error) return;
   asio::post(strand_, [self = shared_from_this(), own = std::move(own)]() mutable {
-    self->serve(std::move(own));
+    self->serve(nullptr, std::move(own));
   });
 }
 
@@ -386,7 +461,8 @@ void ClientPort::Implementation::drop(Connection& connection) {
 
 void ClientPort::Implementation::close() {
   closed_ = true;
-  listener_.reset();
+  own_.listener.reset();
+  http_.listener.reset();
   if (patience_.has_value()) patience_->cancel();
   large_.clear();
   gate_.close();
@@ -418,6 +494,8 @@ absl::Status ClientPort::advertise(const std::string& address) {
   return implementation_->advertise(address);
 }
 std::string ClientPort::address() const { return implementation_->address(); }
+absl::Status ClientPort::listen_for_http() { return implementation_->listen_for_http(); }
+std::string ClientPort::http_address() const { return implementation_->http_address(); }
 void ClientPort::serve(asio::ip::tcp::socket socket) {
   implementation_->serve_later(std::move(socket));
 }

@@ -141,6 +141,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
     return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce);
   }
+  // For the rest of the table of origins. It is null until the node has started.
+  [[nodiscard]] const protocol::Replica* replica() const { return replica_.get(); }
   [[nodiscard]] bool is_process(const OriginId& row) const {
     return replica_ != nullptr && replica_->is_process(row);
   }

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,8 @@
 #include <synod/types.hpp>
 
 namespace synod::client_detail {
+
+class Errand;
 
 struct OpenRequest {
   std::uint64_t nonce = 0;
@@ -71,6 +74,8 @@ struct Request {
   std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound,
                OpenOrderedRequest>
       what;
+  // Only a request of another protocol has one. Then `what` only says which right it needs.
+  std::shared_ptr<Errand> errand = nullptr;
 
   // Null unless it opens a session of either kind.
   [[nodiscard]] const OpenRequest* opening() const {

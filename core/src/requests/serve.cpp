@@ -6,6 +6,8 @@
 
 #include <synod/status.hpp>
 
+#include "requests/errand.hpp"
+
 namespace synod::client_detail {
 namespace {
 
@@ -33,7 +35,9 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
   if (const auto refusal = misdirected(request, service.name(), service.cluster())) {
     return done(to_status(*refusal));
   }
-  if (const OpenRequest* const open = request.opening()) {
+  if (request.errand != nullptr) {
+    request.errand->run(service, request.within, std::move(done));
+  } else if (const OpenRequest* const open = request.opening()) {
     service.open_session(
         {.timeout = open->timeout,
          .nonce = open->nonce,

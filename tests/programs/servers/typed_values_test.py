@@ -14,7 +14,7 @@ MEMBER = ("--id=1", "--cluster=1=127.0.0.1:7101", "--clients=127.0.0.1:7201", "-
 PATH = re.compile("DIR|FILE|PATH|SOCKET")
 SLIPS_IN_PATHS = ("~/d", '"d"', "\u201cd\u201d", "d ", "=d", "d/$(POD)", "${HOME}/d", "\u2013join")
 MAY_BE_EMPTY = {"--with", "--without", "--admins", "decorations.with", "decorations.without", "admins", "roles",
-                "weights", "peers", "decorations.ensure_leadership.priorities"}
+                "weights", "peers", "decorations.ensure_leadership.priorities", "http.origins", "http.hosts"}
 ANY_TEXT = {"--exec", "--submit"}
 
 

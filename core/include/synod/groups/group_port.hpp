@@ -66,6 +66,8 @@ class GroupPort {
   [[nodiscard]] absl::Status listen(const std::string& address);
   // Where it listens.
   [[nodiscard]] std::string address() const { return port_.address(); }
+  // Where it listens for HTTP; empty if it does not.
+  [[nodiscard]] std::string http_address() const { return port_.http_address(); }
   // Serves a connection that was accepted elsewhere.
   void serve(asio::ip::tcp::socket socket) { port_.serve(std::move(socket)); }
 

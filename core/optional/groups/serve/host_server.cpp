@@ -113,7 +113,8 @@ int serve(GroupServeOptions options, GroupServeHooks hooks) {
   subject.open_port = [&](const std::string& address) -> absl::StatusOr<std::string> {
     if (hooks.open_port) return hooks.open_port(address);
     if (absl::Status listening = clients.listen(address); !listening.ok()) return listening;
-    return clients.address();
+    const std::string http = clients.http_address();
+    return clients.address() + (http.empty() ? "" : " and HTTP at " + http);
   };
   SpareThreads spares(io);
   if (adds_threads) prepared.Update(spares.start());

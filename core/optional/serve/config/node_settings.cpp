@@ -1,8 +1,16 @@
 #include "node_settings.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+
+#include <synod/text.hpp>
 
 namespace synod::config_detail {
 namespace {
@@ -36,6 +44,38 @@ SettingValue write_path_setting(WritePath& path) {
     return "io_uring, direct or buffered";
   };
   return {.read = read, .show = [&path] { return std::string(to_string(path)); }};
+}
+
+bool is_host_name(std::string_view text) {
+  return !text.empty() && std::ranges::all_of(text, [](char each) {
+    return absl::ascii_isalnum(each) || each == '.' || each == '-' || each == '_';
+  });
+}
+
+// A browser sends the scheme, the host and perhaps the port, but no path.
+bool is_origin(std::string_view text) {
+  const std::size_t colon = text.find("://");
+  return colon != text.npos && is_host_name(text.substr(0, colon)) && colon + 3 < text.size() &&
+         text.find_first_of("/*\" ", colon + 3) == text.npos;
+}
+
+SettingValue list_setting(std::vector<std::string>& items, bool (*fits)(std::string_view),
+                          const char* wanted) {
+  const auto read = [&items, fits, wanted](const std::string& list) {
+    items = split_list(list);
+    return std::ranges::all_of(items, fits) ? "" : wanted;
+  };
+  return {SettingType::kList, read, [&items] { return absl::StrJoin(items, ","); }};
+}
+
+void add_http_settings(Settings& settings, HttpOptions& http) {
+  settings.add({"http.address", "--http", "HOST:PORT", "Also serve clients over HTTP, with JSON"},
+               address_setting(http.address));
+  const SectionOf add{settings, "http"};
+  add("origins", list_setting(http.origins, is_origin, "sites such as https://shop.example"));
+  add("hosts", list_setting(http.hosts, is_host_name, "names of hosts, without a port"));
+  add("key_lifetime", time_setting(http.key_lifetime, kSessionTimeoutMin));
+  add("request_timeout", time_setting(http.request_timeout, kShortestTime));
 }
 
 void add_founding(Settings& settings, NodeOptions& node) {
@@ -154,6 +194,7 @@ void add_client_port_settings(Settings& settings, ClientPortOptions& port) {
   add("large_request_timeout", time_setting(port.large_request_timeout, kShortestTime));
   add("login_timeout", time_setting(port.login_timeout, kShortestTime));
   add("advertise", address_setting(port.advertise));
+  if (port.http.protocol) add_http_settings(settings, port.http);
 }
 
 }  // namespace synod::config_detail

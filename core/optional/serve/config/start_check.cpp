@@ -78,7 +78,9 @@ std::string trouble_with_addresses(const NodeOptions& node) {
 }
 
 std::string shared_port(const ServeOptions& options, const std::string& monitor) {
-  std::vector<OwnPort> ports = {{"clients", options.clients}, {"monitor", monitor}};
+  std::vector<OwnPort> ports = {{"clients", options.clients},
+                                {"monitor", monitor},
+                                {"http.address", options.client_port.http.address}};
   if (!options.listen.empty()) {
     ports.push_back({"listen", options.listen});
   } else if (options.communicator == nullptr && !is_multicast_group(own_address(options))) {

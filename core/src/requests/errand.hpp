@@ -1,0 +1,17 @@
+// Work that a request of another protocol does at its node.
+#pragma once
+
+#include <synod/detail/client_service.hpp>
+#include <synod/types.hpp>
+
+namespace synod::client_detail {
+
+// Only the node knows the type of its state, so such a request is translated there.
+class Errand {
+ public:
+  virtual ~Errand() = default;
+  // Runs on the node's strand, and calls `done` there. `service` lives only during this call.
+  virtual void run(ClientService& service, Duration within, ClientService::Done done) = 0;
+};
+
+}  // namespace synod::client_detail
