@@ -17,8 +17,9 @@ class Synod(ConanFile):
     license = "MIT"
     package_type = "static-library"
     settings = "os", "arch", "compiler", "build_type"
-    options = {"tls": [True, False], "monitor": [True, False], "command": [True, False], "config": [True, False]}
-    default_options = {"tls": False, "monitor": False, "command": False, "config": False}
+    options = {"tls": [True, False], "monitor": [True, False], "command": [True, False], "config": [True, False],
+               "http": [True, False]}
+    default_options = {"tls": False, "monitor": False, "command": False, "config": False, "http": False}
     exports_sources = "CMakeLists.txt", "LICENSE", "README.md", "CHANGELOG.md", "core/*", "decorations/*", "docs/*"
 
     def set_version(self):
@@ -27,7 +28,7 @@ class Synod(ConanFile):
 
     def requirements(self):
         linked = ["abseil/[>=20220623.1]", "asio/[>=1.22.1 <2]", "cereal/[>=1.3.2 <2]", "isa-l/[>=2.30.0 <3]"]
-        if self.options.tls:
+        if self.options.tls or self.options.http:
             linked += ["openssl/[>=3 <4]"]
         if self.options.monitor:
             linked += ["prometheus-cpp/[>=1.0.1 <2]", "libmicrohttpd/[>=0.9.75 <2]"]
@@ -37,7 +38,9 @@ class Synod(ConanFile):
         for reference in linked:
             # find_package(synod) looks for all of them, and for their headers.
             self.requires(reference, transitive_headers=True, transitive_libs=True)
-        if self.options.command:
+        if self.options.http:
+            self.requires("boost/[>=1.74.0 <2]", options={"header_only": True})
+        if self.options.command or self.options.http:
             self.requires("nlohmann_json/[>=3.11.2 <4]")
 
     def validate(self):
@@ -53,6 +56,7 @@ class Synod(ConanFile):
         toolchain.cache_variables.update(
             SYNOD_TESTS=False, SYNOD_EXAMPLES=False, SYNOD_SHARED=False, SYNOD_TLS=bool(self.options.tls),
             SYNOD_MONITOR=bool(self.options.monitor), SYNOD_COMMAND=bool(self.options.command),
+            SYNOD_HTTP=bool(self.options.http),
             SYNOD_CONFIG=bool(self.options.config), SYNOD_SQLITE=False, SYNOD_ROCKSDB=False, SYNOD_IO_URING=False)
         toolchain.generate()
         CMakeDeps(self).generate()

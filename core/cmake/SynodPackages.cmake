@@ -17,7 +17,7 @@ set(needed "libsynod${SYNOD_ABI} (= ${PROJECT_VERSION})" libabsl-dev libasio-dev
 if(SYNOD_IO_URING)
   list(APPEND needed liburing-dev)
 endif()
-if(SYNOD_TLS)
+if(SYNOD_TLS OR SYNOD_HTTP)
   list(APPEND needed libssl-dev)
 endif()
 if(SYNOD_MONITOR)

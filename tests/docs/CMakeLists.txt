@@ -32,6 +32,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS extract.py)
 # What every block may use without saying so.
 file(GLOB headers CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/core/include
      ${PROJECT_SOURCE_DIR}/core/include/synod/*.hpp)
+list(REMOVE_ITEM headers synod/json_protobuf.hpp)  # It includes Protobuf.
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)
 foreach(decoration IN LISTS decorations)
   list(APPEND headers synod/decorations/${decoration}.hpp)

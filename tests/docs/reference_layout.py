@@ -16,7 +16,8 @@ HEADERS = {
         " groups/group_client groups_admin: groups/admin_port groups_monitor: groups/monitor groups:"
         " groups/shared_journal",
     "Serve and write clients":
-        "client: client client_options client_port follow: feed node: feed_page host: destinations listener",
+        "client: client client_options client_port follow: feed node: feed_page host: destinations listener"
+        " http: http json json_format json_protobuf",
     "Watch and control a node":
         "node: node_status network_status base: stall text host: text_file client: status_line admin_port"
         " monitor: monitor host: log tracer heap",
@@ -57,7 +58,7 @@ HEADERS = {
 OPTIONS = {
     "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions WatchOptions",
     "Requests to a node": "AppendOptions ReadOptions SessionOptions FollowOptions",
-    "A server": "ServeOptions ServeHooks ClientPortOptions",
+    "A server": "ServeOptions ServeHooks ClientPortOptions HttpOptions",
     "A client": "ClientOptions ClientRequestOptions",
     "Networks and storage": "TcpOptions MulticastOptions FaultOptions JournalOptions PosixOptions",
     "Many groups":

@@ -21,6 +21,7 @@ BELOW = {
     "client": ["base", "protocol", "node", "wire", "requests", "state", "host"],
     "groups_client": ["base", "protocol", "node", "wire", "requests", "state", "host", "groups", "client"],
     "monitor": ["base", "protocol", "node", "host", "client"],
+    "http": ["base", "protocol", "node", "requests", "state", "host", "client"],
     "groups_admin": ["base", "protocol", "node", "journal", "host", "groups", "client"],
     "groups_monitor": ["base", "protocol", "node", "host", "groups", "client", "monitor", "groups_admin"],
     "database": ["base", "node"],  # Only headers, which the next two share.
@@ -37,7 +38,7 @@ BELOW = {
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
-                 "groups_serve", "groups_config", "compat", "database", "disk"],
+                 "groups_serve", "groups_config", "compat", "database", "disk", "http"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
@@ -67,6 +68,7 @@ PUBLIC = {
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
+    "http": "http http/ json json_format json_protobuf",
     "client": "admin_port client client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve", "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
@@ -75,23 +77,26 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
-               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"),
-    (r"cereal/", "state groups sqlite examples"),
+               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"
+               " http"),
+    (r"cereal/", "state groups sqlite http examples"),
     (r"asio", "host groups groups_admin groups_client groups_serve client monitor serve config examples"),
     (r"sqlite3\.h", "sqlite examples"),
     (r"rocksdb/", "rocksdb examples"),
-    (r"openssl/", "tls examples"),
+    (r"openssl/", "tls http examples"),
+    (r"boost/beast/|google/protobuf/|cxxabi\.h", "http"),
+    (r"nlohmann/", "http examples"),
     (r"prometheus/|microhttpd", "monitor"),
     (r"isa-l|xxh", "wire journal"),
     (r"CLI/|spdlog/|toml\+\+/", "config"),
-    (r"boost/asio/|lua5\.1/|nlohmann/|ext/pb_ds/|zmq\.hpp", "examples"),
+    (r"boost/asio/|lua5\.1/|ext/pb_ds/|zmq\.hpp", "examples"),
     (r"gtest/|gmock/", "testing"),
     (r"[\w/]+\.h$", "host client database tls monitor serve config examples"),
 ]
 # What need not print: options, secrets, holders of functions, traits, and the calls of a replica.
 NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|DiskFaults|NetworkConditions|FaultPlan"
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
-             r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot")
+             r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|JsonFormat|SqlTuple|LoadedSnapshot")
 WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
 # The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
 NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}

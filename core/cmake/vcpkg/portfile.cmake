@@ -3,7 +3,7 @@ get_filename_component(SOURCE_PATH "${CMAKE_CURRENT_LIST_DIR}/../../.." ABSOLUTE
 
 vcpkg_check_linkage(ONLY_STATIC_LIBRARY)
 vcpkg_check_features(OUT_FEATURE_OPTIONS parts
-                     FEATURES command SYNOD_COMMAND config SYNOD_CONFIG monitor SYNOD_MONITOR tls SYNOD_TLS)
+                     FEATURES command SYNOD_COMMAND config SYNOD_CONFIG http SYNOD_HTTP monitor SYNOD_MONITOR tls SYNOD_TLS)
 vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}"
                       OPTIONS ${parts} -DSYNOD_TESTS=OFF -DSYNOD_EXAMPLES=OFF -DSYNOD_SHARED=OFF
                               -DSYNOD_SQLITE=OFF -DSYNOD_ROCKSDB=OFF -DSYNOD_IO_URING=OFF)

@@ -29,7 +29,7 @@ struct SqlStatement {
   std::vector<SqlValue> parameters = {};  // One for each `?`.
 
   // For cereal.
-  void serialize(auto& archive) { archive(sql, parameters); }
+  void serialize(auto& archive) { archive(CEREAL_NVP(sql), CEREAL_NVP(parameters)); }
   SYNOD_PRINTED(sql, parameters);
 };
 
@@ -45,7 +45,7 @@ struct SqlTransaction {
   std::vector<SqlStatement> statements;  // In the order in which they run.
 
   // For cereal.
-  void serialize(auto& archive) { archive(statements); }
+  void serialize(auto& archive) { archive(CEREAL_NVP(statements)); }
   SYNOD_PRINTED(statements);
 };
 
@@ -56,7 +56,10 @@ struct SqlResult {
   std::int64_t last_row_id = 0;  // Of the transaction's last insert so far; 0 before the first.
 
   // For cereal.
-  void serialize(auto& archive) { archive(table.columns, table.rows, changes, last_row_id); }
+  void serialize(auto& archive) {
+    archive(cereal::make_nvp("columns", table.columns), cereal::make_nvp("rows", table.rows),
+            CEREAL_NVP(changes), CEREAL_NVP(last_row_id));
+  }
   SYNOD_PRINTED(table, changes, last_row_id);
 };
 
@@ -68,7 +71,9 @@ struct SqlOutcome {
   std::string error = {};       // Its text.
 
   // For cereal.
-  void serialize(auto& archive) { archive(results, error_code, error); }
+  void serialize(auto& archive) {
+    archive(CEREAL_NVP(results), CEREAL_NVP(error_code), CEREAL_NVP(error));
+  }
   SYNOD_PRINTED(results, error_code, error);
 };
 

@@ -1,0 +1,65 @@
+// File: http.hpp
+//
+// Lets a port for clients also answer HTTP with JSON (synod/json.hpp). Link synod::http.
+//
+//   return synod::serve<Chat>(count, words, {.node = {.cluster = "chat"},
+//                                            .client_port = {.http = synod::http_for<Chat>()}});
+//
+// The server then has the flag --http. See docs/how-to/client.md.
+//
+// The routes are these. At a port of many groups, "/groups/7" goes before each of them.
+//
+// - POST /append takes an entry, and returns its outcome. With the header Idempotency-Key, of 1 to
+//   255 bytes, it takes effect once.
+// - POST /query takes a query, and returns the answer. An empty body stands for {}, and so does
+//   GET /query. The read is linearizable unless the parameter `stale` is given. The header
+//   Synod-Position tells after which round the state was read: follow the feed from there.
+// - GET /feed returns server-sent events, if the node has a synod::Feed. Each has an entry as its
+//   data, and its position as its id. The feed begins after the header Last-Event-ID, or else after
+//   the parameter `after`, or else at the start of the log. If it fails later, its last event has
+//   the type `problem`.
+//
+// The parameter `timeout`, such as ?timeout=30s, says how long the node tries or waits: ten seconds
+// by default, and a minute at most. A body must be application/json, or application/octet-stream
+// if the type has only a ValueFormat, as synod::Payload does.
+//
+// An error is application/problem+json (RFC 9457). Beside `title`, `status` and `detail`, it has
+// the `fate` of the entry: "did-not-happen", "unknown" or "happened". It may have the `kind` of an
+// AppendError, and the `path` of a wrong field as a JSON Pointer. These are the statuses:
+//
+// - 400: the request is invalid. 404, 405, 413, 415 and 431 mean what they always do.
+// - 401: the password is missing or wrong. 403: the user, the site or the entry is refused.
+// - 408: the request did not arrive within HttpOptions::request_timeout.
+// - 409: the entry took effect, but its outcome is not kept; or its key was refused for good.
+// - 410: the feed no longer has the entries, or the position is of another cluster.
+// - 421: this node does not serve the request. For a group, `machines` lists those that do.
+// - 422: the Idempotency-Key has taken effect with another entry.
+// - 429, 503, 504 and 507: a limit is reached, the node cannot serve, the time-out has passed, or
+//   the disk is full. Try again, at any node, with the same Idempotency-Key.
+// - 500: the state's answer() has thrown.
+//
+// Each user has their own keys, and so has each group. They are kept in up to 256 sessions, and in
+// at most a quarter of the sessions that Tuning::origins_max allows. These hold about 200,000 keys
+// with small outcomes for each node of three; further keys get 429 until older ones expire. An
+// outcome of more than 64 KiB may not be kept. If the cluster has the maximum of sessions, a key
+// may hold for only a minute. If two different entries race with one key, only one takes effect,
+// but both requests may get its outcome.
+#pragma once
+
+#include <utility>
+
+#include <synod/client_port.hpp>
+#include <synod/http/detail/http_codec.hpp>
+#include <synod/json.hpp>
+
+namespace synod {
+
+// Returns `options`, for ClientPortOptions::http, made able to serve the state S. For a port of
+// many groups, name the state of each kind.
+template <class... S>
+[[nodiscard]] HttpOptions http_for(HttpOptions options = {}) {
+  static_assert(sizeof...(S) > 0, "synod: name the state, as in http_for<Chat>()");
+  return http_detail::with_codecs(std::move(options), {http_detail::codec_of<S>()...});
+}
+
+}  // namespace synod

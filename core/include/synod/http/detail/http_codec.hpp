@@ -1,0 +1,101 @@
+// File: http_codec.hpp
+//
+// All that the port for HTTP knows of the type of a state. Not for applications: they use
+// synod/http.hpp.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <span>
+#include <stdexcept>
+#include <string>
+#include <type_traits>
+#include <typeinfo>
+#include <utility>
+#include <vector>
+
+#include <synod/client.hpp>
+#include <synod/client_port.hpp>
+#include <synod/http/detail/json_archive.hpp>
+
+namespace synod::http_detail {
+
+// Turns JSON into the bytes of a value, or throws. It is null for a type of plain bytes.
+using FromJson = void (*)(json::Reader& reader, Bytes& out);
+// The reverse.
+using ToJson = void (*)(std::span<const std::byte> bytes, json::Writer& writer);
+
+// The FromJson of T.
+template <class T>
+[[nodiscard]] FromJson from_json_of() {
+  if constexpr (json::PlainBytes<T>) {
+    json::check_plain_bytes<T>();
+    return nullptr;
+  } else {
+    return [](json::Reader& reader, Bytes& out) {
+      T value{};
+      json::read(reader, value);
+      reader.finish();
+      write_value(value, out);
+    };
+  }
+}
+
+// The ToJson of T.
+template <class T>
+[[nodiscard]] ToJson to_json_of() {
+  if constexpr (json::PlainBytes<T>) {
+    json::check_plain_bytes<T>();
+    return nullptr;
+  } else {
+    return [](std::span<const std::byte> bytes, json::Writer& writer) {
+      T value{};
+      if (const std::string wrong = decode_value(bytes, value); !wrong.empty())
+        throw std::runtime_error(wrong);
+      json::write(value, writer);
+    };
+  }
+}
+
+// A node's service, for as long as a request needs it.
+struct KeptService {
+  std::unique_ptr<ClientService> service;  // A copy.
+  NodeCorePtr core;                        // Of its node.
+};
+
+// The functions for one type of state.
+struct Codec {
+  const std::type_info* service_type = nullptr;         // Its NodeService.
+  KeptService (*keep)(const ClientService&) = nullptr;  // Requires: the service has that type.
+  FromJson entry = nullptr;                             // For an append.
+  ToJson outcome = nullptr;                             // For an append.
+  ToJson followed = nullptr;                            // For an entry of the feed.
+  bool answers_queries = false;                         // Otherwise the next two are null.
+  FromJson query = nullptr;                             // For a query.
+  ToJson answer = nullptr;                              // For a query.
+};
+
+// The Codec of the state S.
+template <class S>
+[[nodiscard]] Codec codec_of() {
+  Codec codec{.service_type = &typeid(NodeService<S>),
+              .keep =
+                  [](const ClientService& service) {
+                    const auto& own = static_cast<const NodeService<S>&>(service);
+                    return KeptService{std::make_unique<NodeService<S>>(own), own.core()};
+                  },
+              .entry = from_json_of<EntryOf<S>>(),
+              .outcome = to_json_of<OutcomeValue<S>>(),
+              .followed = to_json_of<EntryOf<S>>(),
+              .answers_queries = AnswersQueries<S>};
+  if constexpr (AnswersQueries<S>) {
+    codec.query = from_json_of<typename S::Query>();
+    codec.answer = to_json_of<OrSilence<typename AnswerOf<S>::Type>>();
+  }
+  return codec;
+}
+
+// Sets HttpOptions::protocol.
+[[nodiscard]] HttpOptions with_codecs(HttpOptions options, std::vector<Codec> codecs);
+
+}  // namespace synod::http_detail

@@ -1,0 +1,74 @@
+// The work of one request at its node: from JSON to the state's types, and back.
+#pragma once
+
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <synod/http/detail/http_codec.hpp>
+
+#include "http/key_shelves.hpp"
+#include "http/problem.hpp"
+#include "http/route.hpp"
+#include "requests/errand.hpp"
+
+namespace synod::http_detail {
+
+// What all requests of one port share.
+struct Site {
+  HttpOptions options;
+  std::vector<Codec> codecs;
+  std::size_t body_bytes_max = 0;
+  std::shared_ptr<ShelfLoads> loads = std::make_shared<ShelfLoads>();
+};
+
+// Its result is the body of the response. Only the node's strand uses it between run() and the
+// result, except for abandon().
+class Call final : public client_detail::Errand,
+                   public QueryObserver,
+                   public std::enable_shared_from_this<Call> {
+ public:
+  // What the port needs beside the result.
+  struct Report {
+    std::optional<Problem> problem;  // It replaces the error.
+    Media media = Media::kJson;
+    FeedPosition position;  // Of the answer to a query, or at the end of the events.
+  };
+
+  // A call for the feed waits for an entry unless it `is_first`.
+  Call(std::shared_ptr<const Site> site, Route route, std::string user, std::string body,
+       bool is_first);
+
+  void run(ClientService& service, Duration within, ClientService::Done done) override;
+  // The client has gone. Any thread may call this.
+  void abandon() { is_abandoned_ = true; }
+  [[nodiscard]] const Route& route() const { return route_; }
+  [[nodiscard]] const Report& report() const { return report_; }
+
+  [[nodiscard]] bool on_enter() override { return !is_abandoned_; }
+  void on_return() override {}
+
+ private:
+  void append(ClientService& service, Duration within);
+  void ask(ClientService& service, Duration within);
+  void follow(ClientService& service, Duration within);
+  // Returns the bytes of the body's value. If it returns none, it has refused the request.
+  [[nodiscard]] std::optional<Payload> read_body(FromJson from_json);
+  void answer(ToJson to_json, absl::StatusOr<Payload> value);
+  void answer_with_events(const FeedPage<Payload>& page);
+  void refuse(Problem problem);
+
+  std::shared_ptr<const Site> site_;
+  Route route_;
+  std::string user_;
+  std::string body_;
+  bool is_first_;
+  const Codec* codec_ = nullptr;
+  ClientService::Done done_;
+  Report report_;
+  std::atomic<bool> is_abandoned_ = false;
+};
+
+}  // namespace synod::http_detail

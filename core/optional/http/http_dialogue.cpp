@@ -1,0 +1,193 @@
+#include "http/http_dialogue.hpp"
+
+#include <utility>
+
+#include <synod/fields.hpp>
+
+namespace synod::http_detail {
+namespace {
+
+// What a port of many groups tells with an error (docs/formats/client.md).
+struct GroupHint {
+  NodeId from;
+  NodeId leader;
+  std::vector<client_detail::MemberPort> machines;
+  static auto fields(auto& m) { return std::tie(m.from, m.leader, m.machines); }
+};
+
+void add_hint(const Payload& bytes, Problem& problem) {
+  GroupHint hint;
+  if (bytes.size() == 0 || !from_bytes(bytes.bytes(), hint)) return;
+  if (hint.machines.empty()) problem.code = Code::kNotFound;
+  for (const client_detail::MemberPort& each : hint.machines) problem.machines.push_back(each.id);
+}
+
+}  // namespace
+
+// A response to HEAD must have no body, so none may follow it on the connection.
+Envelope envelope_for(const HttpRequest& request, const HttpOptions& options) {
+  const bool is_foreign = refusal_of_origin(request, options.origins).has_value();
+  return {request.keeps_alive && request.method != "HEAD",
+          is_foreign ? std::nullopt : request.origin};
+}
+
+HttpDialogue::HttpDialogue(std::shared_ptr<const Site> site, client_detail::Seat& seat)
+    : site_(std::move(site)),
+      seat_(seat),
+      link_(seat.client_link()),
+      reader_(std::in_place, site_->body_bytes_max) {}
+
+HttpDialogue::~HttpDialogue() {
+  if (call_ != nullptr) call_->abandon();
+}
+
+// --- Requests ------------------------------------------------------------------------------------
+
+void HttpDialogue::on_bytes(std::span<const std::byte> bytes) {
+  if (!reader_.has_value()) return;
+  reader_->add({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+  if (phase_ == Phase::kReading) read();
+}
+
+bool HttpDialogue::wants_bytes() {
+  if (!reader_.has_value() || reader_->held_bytes() < client_detail::kReadBytes) return true;
+  return phase_ == Phase::kReading && seat_.begin_large();
+}
+
+void HttpDialogue::read() {
+  if (reader_->held_bytes() == 0) return;
+  const RequestReader::Progress progress = reader_->read();
+  if (progress == RequestReader::Progress::kComplete) return serve(reader_->take());
+  if (progress == RequestReader::Progress::kRefused) {
+    envelope_ = {false, envelope_for(reader_->request(), site_->options).origin};
+    return refuse(reader_->refusal());
+  }
+  if (!timer_.has_value()) start_timer();
+  if (progress == RequestReader::Progress::kInBody && reader_->request().expects_continue &&
+      !std::exchange(has_continued_, true))
+    link_.send(bytes_of("HTTP/1.1 100 Continue\r\n\r\n"));
+}
+
+void HttpDialogue::serve(HttpRequest request) {
+  seat_.end_request();
+  timer_.reset();
+  has_continued_ = false;
+  envelope_ = envelope_for(request, site_->options);
+  if (const auto foreign = refusal_of_origin(request, site_->options.origins))
+    return refuse(*foreign);
+  if (request.method == "OPTIONS") return respond(envelope_.for_preflight());
+  if (const auto refusal = refusal_of_caller(request)) return refuse(*refusal);
+  std::variant<Route, Problem> route = route_of(request, seat_.serves_groups());
+  if (const auto* const problem = std::get_if<Problem>(&route)) return refuse(*problem);
+  submit(std::get<Route>(std::move(route)), std::move(request.body));
+}
+
+// A proxy may send the requests of several users over one connection, so each has its password.
+std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& request) {
+  const TlsSession* const tls = link_.stream().tls();
+  if (tls == nullptr) return refusal_of_host(request, site_->options.hosts);
+  if (!tls->peer().user.empty()) return std::nullopt;
+  const std::optional<client_detail::Login> login = login_of(request);
+  if (login.has_value() && seat_.log_in(*login)) return std::nullopt;
+  envelope_.keeps_alive = false;  // The next guess needs a new handshake.
+  return Problem{Code::kUnauthorized, "the user name or the password is wrong"};
+}
+
+void HttpDialogue::submit(Route route, std::string body) {
+  client_detail::Request request;
+  if (route.group != 0) request.name = seat_.cluster_name() + '/' + std::to_string(route.group);
+  request.within = route.timeout;
+  if (route.action == Action::kAppend) {
+    request.what.emplace<client_detail::AppendMessage>().entry.is_first = true;
+  } else {
+    request.what = client_detail::AskRequest();
+  }
+  const std::size_t bytes = std::max<std::size_t>(body.size(), 1);
+  call_ = std::make_shared<Call>(site_, std::move(route), seat_.user_name(), std::move(body),
+                                 !feed_.has_value());
+  request.errand = call_;
+  phase_ = Phase::kCalling;
+  seat_.submit(std::move(request), bytes);
+}
+
+// --- Responses -----------------------------------------------------------------------------------
+
+void HttpDialogue::on_answer(absl::StatusOr<Payload> result,
+                             const client_detail::ClientRouter::Postscript* postscript) {
+  const std::shared_ptr<Call> call = std::move(call_);
+  if (result.ok()) return answer(*call, *result);
+  if (call->report().problem.has_value()) return refuse(*call->report().problem);
+  Problem problem = problem_of(result.status());
+  if (postscript != nullptr) add_hint(postscript->hint, problem);
+  // An earlier request with the same key may have taken effect.
+  if (!call->route().key.empty() && problem.fate == Fate::kDidNotHappen)
+    problem.fate = Fate::kUnknown;
+  refuse(problem);
+}
+
+void HttpDialogue::answer(const Call& call, const Payload& body) {
+  const Call::Report& report = call.report();
+  if (call.route().action == Action::kFeed) {
+    if (!feed_.has_value()) link_.send(envelope_.for_events());
+    reader_.reset();
+    feed_ = call.route();
+    feed_->after = report.position;
+    phase_ = Phase::kStreaming;
+    return link_.send(bytes_of(body.text()));
+  }
+  const bool is_query = call.route().action == Action::kQuery;
+  respond(envelope_.with(Code::kOk, report.media == Media::kJson ? kJsonType : kBytesType,
+                         body.text(),
+                         is_query ? "Synod-Position: " + to_string(report.position) + "\r\n" : ""));
+}
+
+void HttpDialogue::refuse(const Problem& problem) {
+  if (!feed_.has_value()) return respond(envelope_.with(problem));
+  envelope_.keeps_alive = false;
+  respond(bytes_of("event: problem\ndata: " + json_of(problem) + "\n\n"));
+}
+
+void HttpDialogue::respond(Bytes response) {
+  link_.send(std::move(response));
+  phase_ = envelope_.keeps_alive ? Phase::kAnswering : Phase::kEnding;
+  if (phase_ == Phase::kAnswering) return;
+  reader_.reset();
+  timer_.reset();
+  seat_.end_request();
+}
+
+// To close a socket with unread bytes resets the connection, which can destroy the response. So an
+// ending connection discards them, until the client hangs up or the time is over.
+void HttpDialogue::on_drained() {
+  if (phase_ == Phase::kStreaming) return submit(*feed_, {});
+  if (phase_ == Phase::kEnding) {
+    link_.finish_writing();
+    start_timer();
+  } else if (phase_ == Phase::kAnswering) {
+    phase_ = Phase::kReading;
+    if (reader_->held_bytes() == 0) return;  // Then the link is reading.
+    read();
+  } else {
+    return;
+  }
+  link_.wake();
+}
+
+void HttpDialogue::start_timer() {
+  timer_.emplace(link_.stream().get_executor(), site_->options.request_timeout);
+  timer_->async_wait([weak = weak_from_this()](const asio::error_code& error) {
+    const std::shared_ptr<HttpDialogue> self = weak.lock();
+    // A handler that was already due also runs after its timer is gone.
+    if (!error && self != nullptr && self->timer_.has_value() &&
+        self->timer_->expiry() <= client_detail::Timer::clock_type::now())
+      self->on_time_out();
+  });
+}
+
+void HttpDialogue::on_time_out() {
+  if (phase_ == Phase::kEnding) return seat_.leave();
+  envelope_ = {};
+  refuse({Code::kRequestTimeout, "the request did not arrive within HttpOptions::request_timeout"});
+}
+
+}  // namespace synod::http_detail

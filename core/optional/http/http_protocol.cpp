@@ -1,0 +1,62 @@
+// HTTP as a protocol of the port for clients.
+#include <utility>
+
+#include "client/port_protocol.hpp"
+#include "http/http_dialogue.hpp"
+
+namespace synod::http_detail {
+namespace {
+
+// The first request in `input`, as far as it is there.
+struct Introduction {
+  explicit Introduction(std::span<const std::byte> input) {
+    reader.add({reinterpret_cast<const char*>(input.data()), input.size()});
+    progress = reader.read();
+  }
+
+  RequestReader reader{SIZE_MAX};
+  RequestReader::Progress progress;
+};
+
+class HttpProtocol final : public client_detail::PortProtocol {
+ public:
+  explicit HttpProtocol(Site site) : site_(std::make_shared<const Site>(std::move(site))) {}
+
+  [[nodiscard]] std::shared_ptr<client_detail::Dialogue> begin(client_detail::Seat& seat) override {
+    return std::make_shared<HttpDialogue>(site_, seat);
+  }
+  // This runs after each read, so it only searches, and parses nothing.
+  [[nodiscard]] bool is_introduced(std::span<const std::byte> input) const override {
+    const std::string_view text(reinterpret_cast<const char*>(input.data()), input.size());
+    return text.find("\r\n\r\n") != std::string_view::npos;
+  }
+  [[nodiscard]] std::optional<client_detail::Login> login_in(
+      std::span<const std::byte> input) const override {
+    return login_of(Introduction(input).reader.request());
+  }
+  // A browser sends no password when it asks what a page may send.
+  [[nodiscard]] Bytes denial(std::span<const std::byte> input,
+                             const std::string& why) const override {
+    const Introduction first(input);
+    const Envelope envelope{false, envelope_for(first.reader.request(), site_->options).origin};
+    if (first.progress == RequestReader::Progress::kRefused)
+      return envelope.with(first.reader.refusal());
+    if (first.reader.request().method == "OPTIONS") return envelope.for_preflight();
+    return envelope.with({input.empty() ? Code::kForbidden : Code::kUnauthorized, why});
+  }
+
+ private:
+  std::shared_ptr<const Site> site_;
+};
+
+}  // namespace
+
+HttpOptions with_codecs(HttpOptions options, std::vector<Codec> codecs) {
+  options.protocol = [codecs = std::move(codecs)](const HttpOptions& chosen,
+                                                  std::uint32_t request_bytes_max) {
+    return std::make_shared<HttpProtocol>(Site{chosen, codecs, request_bytes_max});
+  };
+  return options;
+}
+
+}  // namespace synod::http_detail

@@ -1,0 +1,61 @@
+#include "http/key_shelves.hpp"
+
+#include <array>
+#include <string>
+
+#include <openssl/sha.h>
+
+namespace synod::http_detail {
+namespace {
+
+using Digest = std::array<unsigned char, SHA256_DIGEST_LENGTH>;
+
+// Callers choose their keys, so a hash that is only fast would let one aim at another's.
+Digest sha256_of(std::string_view text) {
+  Digest digest{};
+  SHA256(reinterpret_cast<const unsigned char*>(text.data()), text.size(), digest.data());
+  return digest;
+}
+
+// From 1 to 2^63.
+std::uint64_t entry_number_in(const Digest& digest) {
+  std::uint64_t number = 0;
+  for (const unsigned char byte : std::span(digest).first(sizeof(number)))
+    number = number << 8 | byte;
+  return (number >> 1) + 1;
+}
+
+std::string with_length(std::string_view text) {
+  return std::to_string(text.size()).append(":").append(text);
+}
+
+}  // namespace
+
+KeyNumbers numbers_of(std::string_view user, std::string_view key,
+                      std::span<const std::byte> entry) {
+  std::string text = with_length(user) + with_length(key);
+  const Digest of_key = sha256_of(text);
+  text += with_length({reinterpret_cast<const char*>(entry.data()), entry.size()});
+  return {of_key.back() % kBuckets, entry_number_in(of_key), entry_number_in(sha256_of(text))};
+}
+
+std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot) {
+  constexpr std::uint64_t kFirstNonce = 0x4854'5450'4b45'0000;  // It spells HTTPKE.
+  return kFirstNonce + (std::uint64_t{bucket} << 8) + slot;
+}
+
+std::size_t ShelfLoads::of(const SessionId& shelf, std::uint32_t bucket) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = loads_.find({shelf.cluster, bucket});
+  return found != loads_.end() && found->second.shelf == shelf.origin.round ? found->second.bytes
+                                                                            : 0;
+}
+
+void ShelfLoads::add(const SessionId& shelf, std::uint32_t bucket, std::size_t bytes) {
+  const std::lock_guard lock(mutex_);
+  Load& load = loads_[{shelf.cluster, bucket}];
+  if (shelf.origin.round > load.shelf) load = {shelf.origin.round};
+  if (shelf.origin.round == load.shelf) load.bytes += bytes;
+}
+
+}  // namespace synod::http_detail

@@ -1,0 +1,52 @@
+// Where the table of origins keeps the Idempotency-Keys.
+//
+// A key is the number of an entry in a session that all nodes share, and that is called a shelf
+// here. A hash of the key selects one of kBuckets buckets. A bucket has up to kShelvesMax shelves,
+// whose nonces are fixed. New keys go to its newest shelf, so the older ones fall idle, and the
+// cluster ends them by its own time. Sessions that follow the time of day would trust every clock.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include <synod/types.hpp>
+
+namespace synod::http_detail {
+
+inline constexpr std::uint32_t kBuckets = 32;
+inline constexpr std::uint32_t kShelvesMax = 8;
+
+// The same at every node and in every release.
+struct KeyNumbers {
+  std::uint32_t bucket = 0;
+  std::uint64_t entry = 0;  // From the user and the key.
+  // Also from the bytes of the entry. It is closed on the shelf before the entry is appended.
+  std::uint64_t mark = 0;
+};
+[[nodiscard]] KeyNumbers numbers_of(std::string_view user, std::string_view key,
+                                    std::span<const std::byte> entry);
+[[nodiscard]] std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot);
+
+// How many bytes this process has put on the newest shelf of each bucket. The table does not tell
+// how full a session is, so each node keeps to its share. Any thread may use it.
+class ShelfLoads {
+ public:
+  [[nodiscard]] std::size_t of(const SessionId& shelf, std::uint32_t bucket) const;
+  void add(const SessionId& shelf, std::uint32_t bucket, std::size_t bytes);
+
+ private:
+  struct Load {
+    RoundNum shelf;  // The round that opened it.
+    std::size_t bytes = 0;
+  };
+
+  mutable std::mutex mutex_;
+  std::map<std::pair<ClusterId, std::uint32_t>, Load> loads_;
+};
+
+}  // namespace synod::http_detail
