@@ -11,6 +11,7 @@ add_library(calculator_parts STATIC abbreviations.cpp answers.cpp calculator.cpp
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(calculator_parts PUBLIC synod::state synod::config
                                               calculator_decorations examples_common
+                                              $<TARGET_NAME_IF_EXISTS:synod::http>
                                               $<TARGET_NAME_IF_EXISTS:synod::tls>
                                               $<TARGET_NAME_IF_EXISTS:synod::monitor>)
 synod_compile_options(calculator_parts)

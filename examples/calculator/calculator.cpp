@@ -8,21 +8,9 @@
 namespace calculator {
 
 std::string_view to_string(Refusal refusal) {
-  switch (refusal) {
-    case Refusal::kNone:
-      return "none";
-    case Refusal::kDivisionByZero:
-      return "division-by-zero";
-    case Refusal::kOperandNotFinite:
-      return "operand-not-finite";
-    case Refusal::kResultNotFinite:
-      return "result-not-finite";
-    case Refusal::kExpired:
-      return "expired";
-    case Refusal::kTooFarAhead:
-      return "too-far-ahead";
-  }
-  return "unknown";
+  const auto names = json_names(refusal);
+  const auto place = static_cast<std::size_t>(refusal);
+  return place < names.size() ? names[place] : "unknown";
 }
 
 std::string to_text(double value) {

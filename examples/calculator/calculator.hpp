@@ -4,6 +4,7 @@
 // were applied to it. Deterministic, like every state: no clock, no random numbers, IEEE doubles.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -21,6 +22,9 @@
 namespace calculator {
 
 enum class OperationKind : std::uint8_t { kAdd = 0, kSub = 1, kMul = 2, kDiv = 3 };
+constexpr std::array<std::string_view, 4> json_names(OperationKind /*kind*/) {
+  return {"add", "sub", "mul", "div"};
+}
 
 // What is appended to the log.
 class Operation {
@@ -44,16 +48,16 @@ class Operation {
   template <class Archive>
   void save(Archive& archive) const {
     check_kind();
-    archive(kind_, operand_);
-    if (!is_plain()) archive(id_);
-    if (last_round_ != synod::RoundNum::max()) archive(last_round_);
+    archive(cereal::make_nvp("kind", kind_), cereal::make_nvp("operand", operand_));
+    if (!is_plain()) archive(cereal::make_nvp("id", id_));
+    if (last_round_ != synod::RoundNum::max()) archive(cereal::make_nvp("last_round", last_round_));
   }
   template <class Archive>
   void load(Archive& archive) {
-    archive(kind_, operand_);
+    archive(cereal::make_nvp("kind", kind_), cereal::make_nvp("operand", operand_));
     check_kind();
-    if (archive.left() > 0) archive(id_);
-    if (archive.left() > 0) archive(last_round_);
+    if (archive.left() > 0) archive(cereal::make_nvp("id", id_));
+    if (archive.left() > 0) archive(cereal::make_nvp("last_round", last_round_));
   }
 
  private:
@@ -80,6 +84,10 @@ enum class Refusal : std::uint8_t {
   kTooFarAhead = 5,  // Its id would be forgotten before its last round.
 };
 [[nodiscard]] std::string_view to_string(Refusal refusal);
+constexpr std::array<std::string_view, 6> json_names(Refusal /*refusal*/) {
+  return {"none",    "division-by-zero", "operand-not-finite", "result-not-finite",
+          "expired", "too-far-ahead"};
+}
 
 // What an operation came to: the same for its first request and for each repeat.
 struct Result {
@@ -91,7 +99,7 @@ struct Result {
   // Kept by the cluster for a client that asks again.
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(value, round, refusal);
+    archive(CEREAL_NVP(value), CEREAL_NVP(round), CEREAL_NVP(refusal));
   }
 };
 
@@ -107,7 +115,7 @@ struct Reading {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(value, round, operations);
+    archive(CEREAL_NVP(value), CEREAL_NVP(round), CEREAL_NVP(operations));
   }
 };
 

@@ -92,7 +92,7 @@ bool load_into(std::shared_ptr<synod::Tls>& tls,
 synod::ServeOptions default_options() {
   // The other half is for the clients that speak lines.
   return {.node = {.cluster = kClusterName},
-          .client_port = {.clients_max = examples::clients_max(4096) / 2},
+          .client_port = {.clients_max = examples::clients_max(4096) / 2, .http = http_options()},
           .logs_node = false,
           .shutdown_max = std::chrono::seconds(4)};
 }

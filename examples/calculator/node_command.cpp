@@ -57,12 +57,15 @@ class Front {
     if (serves_lines()) {
       if (absl::Status told = service_.clients().advertise(lines_.address()); !told.ok())
         return told;
+      if (absl::Status status = service_.clients().listen_for_http(); !status.ok()) return status;
       lines_.start();
     } else if (absl::Status status = service_.clients().listen(address); !status.ok()) {
       return status;
     }
     has_served_ = true;
-    return serves_lines() ? lines_.address() : service_.clients().address() + " with TLS";
+    const std::string http = service_.clients().http_address();
+    return (serves_lines() ? lines_.address() : service_.clients().address() + " with TLS") +
+           (http.empty() ? "" : " and HTTP at " + http);
   }
 
   void begin_stop(const absl::Status& why) {

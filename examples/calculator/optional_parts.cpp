@@ -1,5 +1,9 @@
 #include "optional_parts.hpp"
 
+#include <synod/http.hpp>
+
+#include "calculator.hpp"
+
 namespace calculator {
 
 absl::StatusOr<std::shared_ptr<synod::Tls>> load_certificates(const std::string& directory) {
@@ -21,6 +25,14 @@ absl::StatusOr<std::shared_ptr<synod::Tls>> load_password(const std::string& dir
   return synod::load_login(login);
 #else
   return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
+#endif
+}
+
+synod::HttpOptions http_options() {
+#ifdef SYNOD_HAS_HTTP
+  return synod::http_for<Calculator>();
+#else
+  return {};
 #endif
 }
 

@@ -25,7 +25,7 @@ struct OperationId {
   friend auto operator<=>(const OperationId&, const OperationId&) = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(high, low);
+    archive(CEREAL_NVP(high), CEREAL_NVP(low));
   }
 };
 

@@ -20,7 +20,7 @@ struct Open {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(account, amount);
+    archive(CEREAL_NVP(account), CEREAL_NVP(amount));
   }
 };
 
@@ -34,7 +34,7 @@ struct Transfer {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(id, payer, payee, amount);
+    archive(CEREAL_NVP(id), CEREAL_NVP(payer), CEREAL_NVP(payee), CEREAL_NVP(amount));
   }
 };
 
@@ -50,7 +50,7 @@ struct Select {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(sql, parameters);
+    archive(CEREAL_NVP(sql), CEREAL_NVP(parameters));
   }
 };
 
@@ -61,7 +61,7 @@ struct Selected {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(columns, rows, error);
+    archive(CEREAL_NVP(columns), CEREAL_NVP(rows), CEREAL_NVP(error));
   }
 };
 

@@ -5,6 +5,7 @@
 
 #include <synod/config.hpp>
 #include <synod/feed.hpp>
+#include <synod/http.hpp>
 #include <synod/sqlite.hpp>
 
 #include "ledger/ledger.hpp"
@@ -19,6 +20,9 @@ int run_node(std::vector<std::string> arguments) {
   if (auto verified = synod::choose_decorations({.with = "verification"}); verified.ok()) {
     defaults.decorations = *std::move(verified);
   }
+#ifdef SYNOD_HAS_HTTP
+  defaults.client_port.http = synod::http_for<Ledger>();
+#endif
   synod::ServerConfig config(settings, std::move(defaults));
   settings.add({.key = "feed.keep_bytes"}, synod::bytes_setting(feed.keep_bytes));
   settings.add({.key = "feed.memory_bytes"}, synod::bytes_setting(feed.memory_bytes));

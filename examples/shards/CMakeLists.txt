@@ -3,7 +3,8 @@ if(NOT TARGET synod::groups_config OR NOT TARGET synod::delegation OR NOT TARGET
   return()
 endif()
 
-synod_add_executable(synod-shards-server SOURCES server.cpp DEPENDS synod::groups_config synod::verification)
+synod_add_executable(synod-shards-server SOURCES server.cpp
+  DEPENDS synod::groups_config synod::verification $<TARGET_NAME_IF_EXISTS:synod::http>)
 synod_add_executable(synod-shards-client SOURCES client.cpp
   DEPENDS synod::groups_client synod::settings $<TARGET_NAME_IF_EXISTS:synod::tls> absl::strings)
 

@@ -1,8 +1,10 @@
 // synod-shards-server: one machine, which runs its share of the counters.
 #include <memory>
+#include <utility>
 
 #include <synod/decorations/verification.hpp>
 #include <synod/groups/config.hpp>
+#include <synod/http.hpp>
 
 #include "counter.hpp"
 
@@ -22,8 +24,12 @@ synod::Node<Counter> make_counter(synod::groups::NodeParts parts) {
 }  // namespace shards
 
 int main(int count, char** words) {
+  synod::ServeOptions server{.node = {.cluster = shards::kClusterName}};
+#ifdef SYNOD_HAS_HTTP
+  server.client_port.http = synod::http_for<shards::Counter>();
+#endif
   return synod::groups::serve(
       count, words,
       {.kinds = {synod::groups::kind<shards::Counter>("counter", shards::make_counter)},
-       .server = {.node = {.cluster = shards::kClusterName}}});
+       .server = std::move(server)});
 }

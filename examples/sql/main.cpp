@@ -5,6 +5,7 @@
 #include <vector>
 
 #include <synod/config.hpp>
+#include <synod/http.hpp>
 #include <synod/text.hpp>
 
 #include "common/addresses.hpp"
@@ -17,7 +18,11 @@ namespace {
 
 int run_node(std::vector<std::string> arguments) {
   synod::Settings settings("synod-sql node", "Runs one node of the database.");
-  synod::ServerConfig config(settings, {.node = {.cluster = kClusterName}});
+  synod::ServeOptions defaults{.node = {.cluster = kClusterName}};
+#ifdef SYNOD_HAS_HTTP
+  defaults.client_port.http = synod::http_for<Service>();
+#endif
+  synod::ServerConfig config(settings, std::move(defaults));
   if (const std::optional<int> status = config.read(std::move(arguments))) return *status;
   return synod::serve<Service>(config, {}, synod::sqlite(config.options().directory + "/sql.db"));
 }
