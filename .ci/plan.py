@@ -52,7 +52,8 @@ STEPS = {
     # The short tests of the optional parts, with what they build.
     **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
         "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
-        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3}.items()},
+        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3,
+        "http": 0.9}.items()},
     # The long tests.
     "build-long": build(4, "build-tests build-examples"),
     "long-core": Step(8, "build-long"),
@@ -110,6 +111,9 @@ PARTS = [
                           " examples/ledger examples/sql examples/common/*.sh"
                           f" {headers('feed sql sql_state sqlite database')}"
                           f" {cases('ledger sql')}"),
+    Group("short-http", "core/optional/http core/src/client/client_gate.?pp core/src/client/client_port.cpp"
+                        f" {headers('http json*')} core/include/synod/http"
+                        " tests/unit/http tests/programs/http docs/formats/client.md"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
                            f" {headers('rocksdb database')}"),
     Group("short-groups", "core/optional/groups core/include/synod/groups examples/shards tests/programs/shards"),
@@ -148,7 +152,7 @@ PIECES = {
     "asan-programs": Group("asan-programs", "core/src/host core/src/client CMakePresets.json"),
     "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
-                          " examples/store/resp"),
+                          " examples/store/resp core/optional/http"),
     "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
                           " core/optional/groups/client CMakePresets.json"),
 }

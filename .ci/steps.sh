@@ -52,6 +52,7 @@ step_short_ledger() { run_ctest build/dev/tests/integration -R 'ledger_test.Long
 step_short_rocksdb() { short_tests tests/unit/rocksdb; }
 step_short_groups() { short_tests tests/programs/shards; }
 step_short_entries() { short_tests tests/unit/entries; }
+step_short_http() { short_tests tests/{unit,programs}/http; }
 step_short_chat() { short_tests tests/{unit,programs}/chat; }
 step_short_console() { short_tests tests/programs/console; }
 step_short_broadcast() { short_tests tests/{unit,programs}/broadcast; }
@@ -73,9 +74,9 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 # --- The long tests --------------------------------------------------------------------------------
 
 # All that `./tests/run --slow` runs, but for the examples and the step paxos. The code in the documents compiles.
-step_build_long() { build dev tests/{unit/rocksdb,unit/entries,docs}/all docs_snippets; }
+step_build_long() { build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets; }
 step_long_core() {
-  local examples='^(integration\.)?(store|shards|console|chat|broadcast|kit_test|checker_test)'
+  local examples='^(integration\.)?(store|shards|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
   examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
@@ -153,6 +154,7 @@ step_bench() (
   . core/cmake/install-packages.sh
   [ -x build/etcd/usr/bin/etcd ] || synod_unpack_package etcd-server build/etcd
   bench/etcd.py "$store" build/etcd/usr/bin/etcd --requests 10 --rounds 1
+  bench/http_rate.py "$programs-http" build/etcd/usr/bin/etcd --requests 10 --rounds 1
   bench/gray.py build/bench/examples/calculator/synod-calculator build/etcd/usr/bin/etcd --rows proxy read-far --jobs 4
 )
 

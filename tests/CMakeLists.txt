@@ -24,14 +24,14 @@ endif()
 add_custom_target(tests_quick DEPENDS $<TARGET_NAME_IF_EXISTS:checked_example_test>)
 foreach(folder unit/base unit/protocol unit/node unit/wire unit/journal unit/state unit/host unit/client
                unit/disk unit/groups unit/follow unit/sqlite unit/rocksdb unit/entries unit/ledger unit/printing
-               unit/tls unit/migrate unit/tools unit/calculator unit/common unit/console unit/chat unit/broadcast
+               unit/tls unit/http unit/migrate unit/tools unit/calculator unit/common unit/console unit/chat unit/broadcast
                traces paxos models simulation decorations mutants integration programs docs packaging ci tidy judge)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
     string(REPLACE "/" "_" name tests_${folder})
     get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
     add_custom_target(${name} DEPENDS ${targets})
-    if(NOT folder MATCHES "rocksdb|entries|ledger|chat|broadcast|programs|docs|tidy")
+    if(NOT folder MATCHES "rocksdb|entries|http|ledger|chat|broadcast|programs|docs|tidy")
       add_dependencies(tests_quick ${name})
     endif()
   endif()

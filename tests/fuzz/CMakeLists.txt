@@ -33,6 +33,10 @@ set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls
                                  ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)
 set(client_messages_fuzz_links synod::node)
 set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
+set(http_request_fuzz_links synod::state Boost::headers nlohmann_json::nlohmann_json absl::strings absl::time)
+file(GLOB http_request_fuzz_sources ${optional}/http/json_*.cpp)
+list(APPEND http_request_fuzz_sources ${optional}/http/problem.cpp ${optional}/http/request_reader.cpp
+                                      ${optional}/http/route.cpp)
 set(journal_files_fuzz_links synod::wire)
 set(journal_files_fuzz_sources ${core}/journal/format.cpp ${core}/journal/scan.cpp ${core}/journal/migration_advice.cpp
                                ${core}/journal/reading/chain.cpp ${core}/journal/reading/record_reader.cpp

@@ -1,0 +1,10 @@
+if(NOT TARGET synod::http)
+  return()
+endif()
+
+synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES json_test.cpp request_test.cpp DEPENDS synod::http)
+find_package(Protobuf QUIET)
+if(Protobuf_FOUND)
+  target_sources(http_unit_test PRIVATE json_protobuf_test.cpp)
+  target_link_libraries(http_unit_test PRIVATE protobuf::libprotobuf)
+endif()

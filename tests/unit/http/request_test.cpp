@@ -1,0 +1,75 @@
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+
+#include "http/key_shelves.hpp"
+#include "http/request_reader.hpp"
+
+namespace synod::http_detail {
+namespace {
+
+using Progress = RequestReader::Progress;
+
+// Gives the text to a reader in parts of `step` bytes. Returns each body, and then the status of a
+// refusal.
+std::vector<std::string> read_in_steps(const std::string& text, std::size_t step) {
+  RequestReader reader(100);
+  std::vector<std::string> found;
+  for (std::size_t at = 0; at < text.size(); at += step) {
+    reader.add(text.substr(at, step));
+    Progress progress = reader.read();
+    for (; progress == Progress::kComplete; progress = reader.read())
+      found.push_back(reader.take().body);
+    if (progress != Progress::kRefused) continue;
+    found.push_back(std::to_string(static_cast<int>(reader.refusal().code)));
+    break;
+  }
+  return found;
+}
+
+void expect_read(const std::string& text, const std::vector<std::string>& expected) {
+  for (const std::size_t step : {1, 2, 7, 4096})
+    EXPECT_EQ(read_in_steps(text, step), expected) << step << ": " << text.substr(0, 200);
+}
+
+const std::string kPost = "POST /append HTTP/1.1\r\n";
+const std::string kChunked = kPost + "Transfer-Encoding: chunked\r\n\r\n";
+
+TEST(RequestReader, FindsTheEndOfEachRequest) {
+  expect_read(kPost + "Content-Length: 2\r\n\r\nab" + kChunked +
+                  "1\r\nc\r\n2;x=y\r\nde\r\n0\r\n\r\n" + kPost + "\r\n",
+              {"ab", "cde", ""});
+}
+
+TEST(RequestReader, RefusesARequestWhoseEndIsAmbiguous) {
+  for (const char* headers :
+       {"Content-Length: 1\r\nContent-Length: 2", "Content-Length: -1",
+        "Content-Length: 1\r\nTransfer-Encoding: chunked",
+        "Transfer-Encoding: chunked\r\nContent-Length: 1", "Transfer-Encoding: gzip",
+        "Content-Length : 1", "Idempotency-Key: a\r\nidempotency-key: b"})
+    expect_read(kPost + headers + "\r\n\r\n0\r\n\r\n", {"400"});
+}
+
+TEST(RequestReader, RefusesTooMuchBeforeItHasAllOfIt) {
+  expect_read(kPost + "Content-Length: 101\r\n\r\n", {"413"});
+  expect_read(kChunked + "40\r\n" + std::string(64, 'a') + "\r\n40\r\n", {"413"});
+  expect_read(kChunked + "1;" + std::string(kHeadBytesMax, 'a'), {"431"});
+  expect_read("GET /" + std::string(kHeadBytesMax, 'a'), {"431"});
+  std::string many = kPost;
+  while (many.size() < 2 * kHeadBytesMax) many += "A: b\r\n";
+  expect_read(many, {"431"});
+}
+
+// Clusters store these numbers, so no release may compute others. Python's hashlib gave them.
+TEST(KeyNumbers, AreTheSameInEveryRelease) {
+  const KeyNumbers numbers = numbers_of("ann", "key", Payload::copy_of("entry").bytes());
+  EXPECT_EQ(numbers.bucket, 16u);
+  EXPECT_EQ(numbers.entry, 343018387338262234u);
+  EXPECT_EQ(numbers.mark, 359599593223423522u);
+  EXPECT_EQ(nonce_of_shelf(31, 7), 0x4854'5450'4b45'1f07u);
+  EXPECT_NE(numbers_of("an", "nkey", {}).entry, numbers.entry);
+}
+
+}  // namespace
+}  // namespace synod::http_detail
