@@ -74,6 +74,12 @@ if(TARGET synod::delegation AND TARGET synod::leases AND TARGET synod::membershi
     DEPENDS synod::simulation synod::state synod::recommended synod::leases synod::membership)
 endif()
 
+if(TARGET synod::delegation)
+  synod_add_test(state_time_test LABEL simulation
+    SOURCES answer_versions_test.cpp state_time_test.cpp
+    DEPENDS synod::simulation synod::state synod::recommended)
+endif()
+
 synod_add_test(output_watch_test LABEL simulation
   SOURCES output_watch_test.cpp
   DEPENDS synod_simulate_tool)

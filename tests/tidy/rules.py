@@ -50,7 +50,7 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
-            " head_row or_silence printing release silence stall stored text tuning types whereabouts",
+            " head_row log_time query_topic or_silence printing release silence stall stored text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
@@ -58,16 +58,16 @@ PUBLIC = {
             " write_status",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
-             " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
+             " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
-            " pending_appends posix_file_system lifeline"
+            " typed_query waiting_query pending_appends posix_file_system lifeline"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
     "groups_admin": "groups/admin_port", "groups_monitor": "groups/monitor",
-    "client": "admin_port client client_port status_line",
+    "client": "admin_port client client_question client_port status_line",
     "simulation": "simulation/", "testing": "testing/", "decorations": "decorations/",
     "serve": "serve", "config": "config settings", "groups_serve": "groups/serve", "groups_config": "groups/config",
 }

@@ -43,6 +43,7 @@
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
+#include <synod/detail/service/typed_query.hpp>
 #include <synod/detail/typed_append.hpp>
 #include <synod/detail/typed_appends.hpp>
 #include <synod/detail/typed_page.hpp>
@@ -51,18 +52,6 @@
 #include <synod/status.hpp>
 
 namespace synod {
-
-// The type of a state's answers to queries.
-template <class S>
-struct AnswerOf {
-  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
-      std::declval<const typename S::Query&>()))>;
-};
-template <AnswersFromDatabase S>
-struct AnswerOf<S> {
-  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
-      std::declval<const typename S::Query&>(), std::declval<typename S::Database::View&>()))>;
-};
 
 class ClientCore;
 using ClientCorePtr = std::shared_ptr<ClientCore>;
@@ -245,7 +234,8 @@ class Client {
                             std::forward<Token>(token));
   }
 
-  // Completes with what S::answer(query) returns on a node: void(absl::StatusOr<that>).
+  // Completes with what S::answer(query) returns on a node: void(absl::StatusOr<that>). If the
+  // state has waits_for(), the query waits until that allows, or fails at its time-out.
   template <class State = S, class Query = typename State::Query, class Token>
   requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
   typename State::Query >

@@ -29,6 +29,7 @@
 #include <synod/admin_port.hpp>
 #include <synod/detail/client_service.hpp>
 #include <synod/detail/feed_source.hpp>
+#include <synod/detail/service/client_question.hpp>
 #include <synod/fields.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
@@ -100,23 +101,15 @@ class NodeService final : public ClientService {
     if constexpr (AnswersQueries<S>) {
       typename S::Query query{};
       std::string wrong = read(bytes, options.needs_version, query);
-      if (wrong.empty()) {
-        wrong = adapter::caught("version_of_query()", [&] {
-          options.needs_version =
-              std::max(options.needs_version, version_needed_by_query<S>(query));
-        });
-      }
+      if (wrong.empty()) wrong = query_detail::add_version<S>(query, options);
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
-      // The port gets each answer at once, so the answers of one turn do not pile up in memory.
-      auto on_ready =
-          [adapter = adapter_, answer = answerer(std::move(query), with_round, observer),
-           timeout = options.timeout, done = std::move(done)](absl::Status ready) mutable {
-            auto flatten = [own = std::move(done)](auto result) mutable {
-              own(result.ok() ? *std::move(result) : std::move(result).status());
-            };
-            finish_read(*adapter, std::move(ready), timeout, answer, flatten);
-          };
-      core_->post(&NodeCore::read, options, std::move(on_ready));
+      ClientQuestion<S> question{std::move(query), with_round, observer, core_.get()};
+      if constexpr (LetsQueriesWait<S>) {
+        query_detail::begin_waiting(*core_, *adapter_, options, std::move(question), bytes.size(),
+                                    std::move(done));
+      } else {
+        answer_after_read(std::move(question), options, std::move(done));
+      }
     } else {
       done(append_request::invalid(
           "this state answers no queries: define Query and answer() in it"));
@@ -124,36 +117,22 @@ class NodeService final : public ClientService {
   }
 
  private:
-  template <class Answer>
-  static absl::StatusOr<Payload> observed(QueryObserver* observer, const Answer& answer) {
-    if (observer != nullptr && !observer->on_enter())
-      return append_request::invalid("the client has gone");
-    const absl::Cleanup at_return = [observer] {
-      if (observer != nullptr) observer->on_return();
-    };
-    return encoded(call_or_silence(answer));
-  }
-  template <class Query>
-  auto answerer(Query query, bool with_round, const QueryObserverPtr& observer) const {
-    const auto finish = [with_round](absl::StatusOr<Payload> answer, RoundNum round) {
-      if (with_round && answer.ok()) answer = to_payload(WithRound<Payload>{round, *answer});
-      return answer;
-    };
-    if constexpr (AnswersFromDatabase<S>) {
-      return [own = std::move(query), finish, observer](const S& state,
-                                                        typename S::Database::View& view) {
-        const auto answer = [&]() -> decltype(auto) { return state.answer(own, view); };
-        return finish(observed(observer.get(), answer), view.round());
+  // The port gets each answer at once, so the answers of one turn do not pile up in memory.
+  template <class Question>
+  void answer_after_read(Question question, ReadOptions options, Done done) {
+    auto on_ready = [adapter = adapter_, question = std::move(question), timeout = options.timeout,
+                     done = std::move(done)](absl::Status ready) mutable {
+      auto answer =
+          query_detail::reader_of<S>([asked = std::move(question), version = adapter->version()](
+                                         const S& state, auto&... view) {
+            return std::get<1>(asked.put(version, state, view...));
+          });
+      auto flatten = [own = std::move(done)](auto result) mutable {
+        own(result.ok() ? *std::move(result) : std::move(result).status());
       };
-    } else {
-      // The core calls the function, so it lives.
-      return [own = std::move(query), finish, observer, with_round,
-              core = core_.get()](const S& state) {
-        const auto answer = [&]() -> decltype(auto) { return state.answer(own); };
-        return finish(observed(observer.get(), answer),
-                      with_round ? core->view().applied : RoundNum());
-      };
-    }
+      finish_read(*adapter, std::move(ready), timeout, answer, flatten);
+    };
+    core_->post(&NodeCore::read, options, std::move(on_ready));
   }
   // Returns what is wrong. Bytes of a later version than this program's stay unread: the node
   // refuses them, and names the versions.
@@ -183,7 +162,9 @@ struct ClientPortOptions {
   // How many requests of one client the node works on at once; it reads no more until one is done.
   std::size_t requests_max = 4096;
   // The size of the requests of all clients that the node works on. Beyond it, the port refuses
-  // requests of more than 256 bytes as overloaded, and their clients try again.
+  // requests of more than 256 bytes as overloaded, and their clients try again. Queries that wait
+  // for the state count in none of these limits; they may take as much again, at least 256 bytes
+  // each.
   std::size_t busy_bytes_max = 8u << 20;
   // The size of the answers that clients have not read yet. Beyond it, the port replaces answers of
   // more than 256 bytes by the error kOverloaded, and their clients ask again. It also reads no

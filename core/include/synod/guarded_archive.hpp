@@ -121,7 +121,7 @@ void refuse_value() {
 }  // namespace guarded
 
 // For serialize() of a state, its members and its pieces: the version of the snapshot that
-// `archive` writes or reads. For all other values and archives, the highest possible version.
+// `archive` writes or reads. Elsewhere it is the highest possible one, so no answer may rely on it.
 template <class Archive>
 [[nodiscard]] StateVersion snapshot_version(const Archive& archive) {
   if constexpr (requires { archive.snapshot_version(); }) return archive.snapshot_version();

@@ -38,8 +38,8 @@
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/disk_state.hpp>
 #include <synod/detail/node_core.hpp>
+#include <synod/detail/service/typed_query.hpp>
 #include <synod/detail/state_adapter.hpp>
-#include <synod/detail/typed_append.hpp>
 #include <synod/detail/typed_appends.hpp>
 #include <synod/state.hpp>
 #include <synod/state_arguments.hpp>
@@ -51,13 +51,6 @@ namespace synod {
 template <class T>
 concept HasOptions = !compat::IgnoresOptions<T> && requires {
   typename T::Options;
-};
-
-// A function that async_read accepts.
-template <class F, class S>
-concept ReaderFor = ReadsDatabase<std::decay_t<F>, S> ||
-    requires(std::decay_t<F>& function, const S& state) {
-  std::invoke(function, state);
 };
 
 template <class S>
@@ -313,6 +306,12 @@ class Node {
   requires ReaderFor<Function, S>
   auto async_read(Function&& function, Token&& token) {
     return async_read(ReadOptions(), std::forward<Function>(function), std::forward<Token>(token));
+  }
+  // Completes with the state's answer(query) once its waits_for() allows: void(StatusOr<that>).
+  template <AnswersQueries State = S, class Token>
+  auto async_ask(const typename State::Query& query, ReadOptions options, Token&& token) {
+    return initiate<AskEnding<State>, Token>(token, at_core(query_detail::BeginAsk()), adapter_,
+                                             options, query);
   }
 
   // Programs for release 0.1 pass `std::move(variable)`, which is safe but looks like a temporary.

@@ -19,6 +19,13 @@
 //                                    // Rounds under way at once; 1024 without it.
 //   void skip(RoundNum);             // A round without an entry for the state (H24).
 //   std::uint64_t digest() const;    // Equal states, equal digests.
+//   std::optional<LogTime> wake_at() const;
+//                                    // When it next wants on_time(); empty: never. Keep it cheap.
+//   void on_time(const ApplyContext&);
+//                                    // That time has come. It takes a Local or a Database as
+//                                    // apply() does, and is repeated until wake_at() changes.
+//   std::optional<QueryTopic> waits_for(const Query&) const;
+//                                    // Empty: answer() may run. It may take a View if that does.
 //   auto components() { return std::tie(members, leases); }
 //                                    // Replicated parts of decorations; serialize() omits them.
 //   using Local = …;                 // Not replicated: one for each node, kept across snapshots.
@@ -56,9 +63,12 @@
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
 #include <synod/detail/or_silence.hpp>
+#include <synod/detail/service/apply_link.hpp>
 #include <synod/detail/stand_in.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
+#include <synod/log_time.hpp>
+#include <synod/query_topic.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 
@@ -72,7 +82,21 @@ struct ApplyContext {
   RoundNum round;
   EntryId id;                // Of the process or session that appended it, and its number there.
   StateVersion version = 0;  // The cluster's, in this round.
-  SYNOD_PRINTED(round, id, version);
+  // The node sets it. A test that calls apply() itself may give a LogTime, which now() returns.
+  ApplyLink link = {};
+
+  // The replicated time, which never steps back. The first call starts the state's clock at zero,
+  // so all nodes must make it in the same round.
+  [[nodiscard]] LogTime now() const { return link.now(); }
+  // A deadline that now() does not reach before `duration` has passed by the clocks of a majority.
+  [[nodiscard]] LogTime after(Duration duration) const {
+    return now() + kTimeResolution + duration;
+  }
+  // Makes the node call waits_for() again, after this round, for the queries that wait for `topic`.
+  void notify(QueryTopic topic) const { link.notify(topic); }
+
+  SYNOD_BINDS(round, id, version);
+  SYNOD_PRINTED(round, id, version, link);
 };
 
 // apply() may also return synod::Eject{reason} if the state has become unusable. The node then runs
@@ -210,6 +234,21 @@ concept HasDigest = requires(const S& state) {
   { state.digest() } -> std::convertible_to<std::uint64_t>;
 };
 template <class S>
+concept HasWakeAt = requires(const S& state) {
+  { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
+};
+template <class S>
+concept HasOnTime = requires(S& state, const ApplyContext& context) {
+  state.on_time(context);
+};
+template <class S>
+concept HasOnTimeWithLocal =
+    requires(S& state, const ApplyContext& context,
+             std::conditional_t<OnDisk<S>, std::remove_pointer_t<typename LocalOf<S>::Type>,
+                                typename LocalOf<S>::Type>& local) {
+  state.on_time(context, local);
+};
+template <class S>
 concept TiesComponents = requires(S& state) {
   std::tuple_size<decltype(state.components())>::value;
 };
@@ -315,6 +354,10 @@ concept MentionsDigest = requires {
   &S::digest;
 };
 template <class S>
+concept MentionsWakeAt = requires(S& state) {
+  { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
+};
+template <class S>
 concept MentionsComponents = requires {
   &S::components;
 };
@@ -382,6 +425,49 @@ template <class S>
 concept MentionsQuery = requires {
   typename S::Query;
 };
+
+// The type of a state's answers to queries.
+template <class S>
+struct AnswerOf {
+  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
+      std::declval<const typename S::Query&>()))>;
+};
+template <AnswersFromDatabase S>
+struct AnswerOf<S> {
+  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
+      std::declval<const typename S::Query&>(), std::declval<typename S::Database::View&>()))>;
+};
+
+template <class S>
+concept WaitsInDatabase = OnDisk<S> &&
+    requires(const S& state, const typename S::Query& query, typename S::Database::View& view) {
+  { state.waits_for(query, view) } -> std::same_as<std::optional<QueryTopic>>;
+};
+// Whether a query may have to wait until the state is ready for it.
+template <class S>
+concept LetsQueriesWait = WaitsInDatabase<S> ||
+    requires(const S& state, const typename S::Query& query) {
+  { state.waits_for(query) } -> std::same_as<std::optional<QueryTopic>>;
+};
+template <class S>
+concept MentionsWaitsFor = requires(S& state, const typename S::Query& query) {
+  requires std::same_as<decltype(state.waits_for(query)), std::optional<QueryTopic>> ||
+      std::same_as<decltype(state.waits_for(query)), QueryTopic>;
+};
+
+template <class S>
+consteval bool check_time_and_waiting() {
+  static_assert(!MentionsWakeAt<S> || (HasWakeAt<S> && (HasOnTime<S> || HasOnTimeWithLocal<S>)),
+                "synod::State: a state that wants to be called at a time needs both "
+                "`std::optional<synod::LogTime> wake_at() const` and "
+                "`void on_time(const synod::ApplyContext&)`");
+  static_assert(!MentionsWaitsFor<S> || LetsQueriesWait<S>,
+                "synod::State: waits_for() must have the signature "
+                "`std::optional<synod::QueryTopic> waits_for(const Query&) const`");
+  static_assert(!WaitsInDatabase<S> || AnswersFromDatabase<S>,
+                "synod::State: if waits_for() takes a View, answer() must take one too");
+  return true;
+}
 
 template <class S>
 consteval bool check_versions() {
@@ -466,7 +552,7 @@ consteval bool check_state() {
                 "synod::State: Local needs a default constructor");
   static_assert(!MentionsOnLoaded<S> || HasOnLoaded<S>,
                 "synod::State: on_loaded() must have the signature `void on_loaded(Local&) const`");
-  return check_versions<S>() && check_disk_state<S>();
+  return check_versions<S>() && check_disk_state<S>() && check_time_and_waiting<S>();
 }
 
 // --- Typed commands ------------------------------------------------------------------------------
@@ -488,3 +574,5 @@ concept ConvertsToEntry =
     !Appendable<std::remove_cvref_t<R>, S> && std::convertible_to<R, EntryOf<S>>;
 
 }  // namespace synod
+
+SYNOD_BINDABLE(synod::ApplyContext);

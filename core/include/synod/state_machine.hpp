@@ -24,8 +24,9 @@ namespace compat {
 class Labeller;  // synod/compat/labeller.hpp
 }
 
-class StateStore;   // synod/detail/state_store.hpp
-class WatchedNode;  // synod/detail/whereabouts.hpp
+class StateStore;     // synod/detail/state_store.hpp
+class TopicListener;  // synod/detail/service/apply_link.hpp
+class WatchedNode;    // synod/detail/whereabouts.hpp
 
 struct ApplyResult {
   bool ejected = false;    // The state could not apply the entry and is of no use any more.
@@ -90,7 +91,8 @@ class StateMachine {
   [[nodiscard]] virtual std::optional<std::uint64_t> digest() const { return std::nullopt; }
   // Null if there is no state, or if it has no such component.
   [[nodiscard]] virtual const Component* component(ComponentTag /*tag*/) const { return nullptr; }
-  // The shortest time-out of the components' running countdowns; max() if there is none.
+  // The shortest time-out of the components' running countdowns, or of the state's clock; max() if
+  // there is none. A step of time takes a quarter of it.
   [[nodiscard]] virtual Duration shortest_timeout() const { return Duration::max(); }
 
   // The versions that this program supports.
@@ -136,6 +138,10 @@ class StateMachine {
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
   // Not for applications. Passes WatchOptions::trial_bytes_max on, before the start.
   virtual void set_trial_bytes_max(std::uint64_t /*bytes*/) {}
+  // Not for applications. Whether entries get the replicated time, which must then be recent.
+  [[nodiscard]] virtual bool reads_time() const { return false; }
+  // Not for applications. From now on, tell the listener what the state notifies; null: nobody.
+  virtual void set_topic_listener(TopicListener* /*listener*/) {}
 };
 
 SYNOD_PRINTS_NAMES(SkipReason);

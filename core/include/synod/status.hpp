@@ -26,4 +26,10 @@ namespace synod {
 // Extracts the error from the status of a failed append. Empty for any other status.
 [[nodiscard]] std::optional<AppendError> append_error(const absl::Status& status);
 
+// Not for applications. The error of a query for which the state has not become ready in time. Its
+// kind is kDeadline.
+[[nodiscard]] absl::Status not_ready_status();
+// Not for applications. Tells that error from a time-out that is the node's fault.
+[[nodiscard]] bool is_not_ready(const AppendError& error);
+
 }  // namespace synod

@@ -1,4 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp admin/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp admin/*.cpp waiting/*.cpp)
 synod_add_library(client
   SOURCES ${sources}
   DEPENDS synod::requests synod::host

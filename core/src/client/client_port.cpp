@@ -24,6 +24,7 @@
 #include "client/query_announcer.hpp"
 #include "client/shares.hpp"
 #include "client/unsent_answers.hpp"
+#include "client/waiting/waiting_room.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "requests/serve.hpp"
@@ -102,12 +103,14 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     // Counts a request in progress, and returns what takes its result.
     auto begin(const Request& request, std::size_t bytes);
     void route(const Request& request, std::size_t bytes);
+    void wait(const Request& request, std::size_t bytes);
     void answer(std::uint64_t number, absl::StatusOr<Payload> result,
                 const ClientRouter::Postscript* postscript = nullptr);
     void go_on();
     [[nodiscard]] QueryObserverPtr observer_of(const Request& request,
                                                std::uint64_t part = 0) const {
-      if (announcer == nullptr || request.query() == nullptr) return nullptr;
+      if (request.query() == nullptr) return nullptr;
+      if (announcer == nullptr) return observer_without_waiting();
       return announcer->observe(request.number, part);
     }
     [[nodiscard]] bool is_full() const {
@@ -149,6 +152,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   std::optional<Timer> patience_;   // Closes the oldest of them if it is late and another waits.
   std::size_t busy_bytes_ = 0;      // Also of connections that have ended.
   Shares shares_{options_.busy_bytes_max};
+  WaitingRoom waiting_room_{options_.busy_bytes_max};
   UnsentAnswers unsent_{options_.unsent_bytes_max};
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
@@ -191,6 +195,8 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& from,
   ++busy;
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
+  } else if (request.waits()) {
+    wait(request, body.size());
   } else if (body.size() > kSmallBytes && port->busy_bytes_ > port->options_.busy_bytes_max) {
     answer(request.number, refusal_when_busy(request, "ClientPortOptions::busy_bytes_max"));
   } else if (port->router_ != nullptr) {
@@ -230,6 +236,24 @@ void ClientPort::Implementation::Connection::route(const Request& request, std::
     return port->gate_.why_no_administrator(tls != nullptr ? tls->peer().user : "");
   };
   port->router_->route(request, check, std::move(reply), observer_of(request, part));
+}
+
+// A query that waits is not in progress, so it takes nothing from the limits of other requests.
+void ClientPort::Implementation::Connection::wait(const Request& request, std::size_t bytes) {
+  const QueryObserverPtr seat = port->waiting_room_.admit(weak_from_this(), weight_of(bytes));
+  if (seat == nullptr) return answer(request.number, WaitingRoom::refusal());
+  --busy;
+  auto reply = [weak = weak_from_this(), number = request.number](
+                   absl::StatusOr<Payload> result,
+                   const ClientRouter::Postscript* postscript = nullptr) {
+    const auto asked = weak.lock();
+    if (asked == nullptr) return;
+    ++asked->busy;
+    asked->answer(number, std::move(result), postscript);
+  };
+  if (port->router_ == nullptr) return client_detail::serve(*port->service_, request, reply, seat);
+  const auto check = [] { return std::string("a query that waits administers nothing"); };
+  port->router_->route(request, check, reply, seat);
 }
 
 bool ClientPort::Implementation::Connection::on_long_frame(ClientLink& /*from*/,

@@ -24,6 +24,7 @@ std::string in_words(const AskRequest& ask) {
 std::string in_words(const AskWithRound& ask) {
   return in_words(static_cast<const AskRequest&>(ask)) + ", with its round";
 }
+std::string in_words(const WaitRequest&) { return "wait until the state is ready for the query"; }
 std::string in_words(const FollowRequest& follow) {
   return "follow the log after round " + to_string(follow.after);
 }

@@ -15,6 +15,7 @@ class QueryAnnouncer::Observer final : public QueryObserver {
 
   bool on_enter() override { return announcer_->enter(number_); }
   void on_return() override { announcer_->leave(number_); }
+  [[nodiscard]] QueryWait waiting() const override { return QueryWait::kNever; }
 
  private:
   std::shared_ptr<QueryAnnouncer> announcer_;

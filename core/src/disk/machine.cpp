@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
+#include <synod/detail/service/apply_link.hpp>
 #include <synod/probe.hpp>
 #include <synod/status.hpp>
 
@@ -244,6 +245,8 @@ void Machine::set_committed(std::optional<RoundNum> round) {
   round.has_value() ? health_.on_commit() : health_.on_drop();
   readers_.set_committed(round);
   exports_.set_committed(round);
+  const bool is_replaced = !std::exchange(has_commit_, round.has_value()) && round.has_value();
+  if (is_replaced && listener_ != nullptr) listener_->on_notified(QueryTopic::all());
 }
 
 void Machine::show_fields() {
@@ -264,6 +267,8 @@ const Answers& Machine::take_answers(RoundNum round) {
   applied_ = round;
   last_ = std::move(answers_.front());
   answers_.pop_front();
+  if (listener_ == nullptr) return *last_;
+  for (const QueryTopic topic : last_->topics) listener_->on_notified(topic);
   return *last_;
 }
 

@@ -58,6 +58,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
     return mirror_.component(tag);
   }
   [[nodiscard]] Duration shortest_timeout() const override { return mirror_.shortest_timeout(); }
+  [[nodiscard]] bool reads_time() const override { return mirror_.reads_time(); }
+  void set_topic_listener(TopicListener* listener) override { listener_ = listener; }
   [[nodiscard]] VersionRange versions() const override { return mirror_.versions(); }
   void set_version(StateVersion version) override { mirror_.set_version(version); }
   [[nodiscard]] StateVersion version() const override { return mirror_.version(); }
@@ -138,6 +140,8 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   RoundNum cramped_round_;  // The last round whose entry has lacked space or memory.
   Timestamp cramped_since_;
   WatchedNode* watched_ = nullptr;
+  TopicListener* listener_ = nullptr;
+  bool has_commit_ = false;  // Reads find a state in the database.
 
   RoundNum applied_;
   RoundNum prepared_to_;

@@ -43,8 +43,11 @@ std::optional<ApplyResult> take_step(StateMachine& state, Database& database,
     if (entry.kind == EntryKind::kNoop && entry.tag == kStampTag) {
       database.apply_stamp(entry.payload.bytes());
     }
+    // The state's on_time() may write, so it has the rules of an entry.
+    const bool may_write = step.skipped == SkipReason::kTime && state.reads_time();
+    if (may_write) database.begin_entry(step.round, /*is_migration=*/false);
     state.skip(step.round, entry, *step.skipped);
-    return ApplyResult();
+    return !may_write || database.end_entry() ? std::optional(ApplyResult()) : std::nullopt;
   }
   database.begin_entry(step.round, entry.tag != 0 && version_of(entry).state > state.version());
   ApplyResult result = state.apply(step.round, entry);

@@ -12,6 +12,7 @@
 
 #include <synod/database.hpp>
 #include <synod/detail/state_store.hpp>
+#include <synod/query_topic.hpp>
 
 namespace synod::disk {
 
@@ -92,6 +93,7 @@ struct Answers {
   std::shared_ptr<const Cluster> cluster = {};
   std::uint64_t concurrency = 0;
   std::optional<std::uint64_t> digest = {};
+  std::vector<QueryTopic> topics = {};  // Those that the state has notified.
 };
 
 struct Reached {

@@ -10,6 +10,25 @@
 #include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
+namespace {
+
+// Collects what a state notifies while this object lives.
+class NotifiedTopics final : public TopicListener {
+ public:
+  explicit NotifiedTopics(StateMachine& state) : state_(state) { state_.set_topic_listener(this); }
+  ~NotifiedTopics() override { state_.set_topic_listener(nullptr); }
+  NotifiedTopics(const NotifiedTopics&) = delete;
+  NotifiedTopics& operator=(const NotifiedTopics&) = delete;
+
+  void on_notified(QueryTopic topic) override { topics_.push_back(topic); }
+  [[nodiscard]] std::vector<QueryTopic> take() { return std::move(topics_); }
+
+ private:
+  StateMachine& state_;
+  std::vector<QueryTopic> topics_;
+};
+
+}  // namespace
 
 absl::StatusOr<std::vector<HeadRow>> Writer::open() {
   absl::StatusOr<std::vector<HeadRow>> rows = database_.open();
@@ -236,9 +255,10 @@ absl::Status Writer::on(const Apply& apply, Job& job) {
 
 std::optional<Answers> Writer::answer(const StoreStep& step) {
   const ThreadMark mark(watched_, StallPlace::kApply, step.round.value(), Whereabouts::kWriter);
+  NotifiedTopics notified(*state_);
   std::optional<ApplyResult> result = take_step(*state_, database_, step);
   if (!result.has_value()) return std::nullopt;
-  Answers answers{.result = *std::move(result)};
+  Answers answers{.result = *std::move(result), .topics = notified.take()};
   Bytes outcome;
   if (!step.skipped.has_value() && !answers.result.ejected && state_->save_outcome(outcome)) {
     answers.outcome = Payload::of(std::move(outcome));

@@ -194,6 +194,7 @@ void HostedNode::stopped(absl::Status status) {
   watch_.end_probes();  // The executor may run out of work now.
   if (upgrades_.has_value()) upgrades_->stop();
   if (backups_.has_value()) backups_->end_schedule();
+  if (waiters_ != nullptr) waiters_->stop(to_status(why_not_running()));
   if (!stop_reason_.ok() && runner_ != nullptr) save_last_recording();
   for (auto& [successor, waiter] : std::exchange(transfer_waiters_, {})) {
     waiter(absl::UnknownError("this node has stopped during the transfer"));
@@ -275,6 +276,8 @@ void HostedNode::drop() {
   sessions_.reset();
   upgrades_.reset();
   backups_.reset();
+  state_->set_topic_listener(nullptr);
+  waiters_.reset();
   runner_.reset();
   inbox_.clear();
   completed_.clear();

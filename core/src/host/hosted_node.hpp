@@ -25,6 +25,7 @@
 #include "host/shared/context_member.hpp"
 #include "host/shared/quick_strand.hpp"
 #include "host/shared/turn_shares.hpp"
+#include "host/shared/waiters.hpp"
 #include "host/watch/node_watch.hpp"
 #include "node/runner.hpp"
 #include "node/sessions.hpp"
@@ -61,6 +62,7 @@ class HostedNode final : public NodeCore,
 
   // --- On the strand ---
   void read(ReadOptions options, Done<absl::Status> done) override;
+  void read_when_ready(ReadOptions options, WaitingQueryPtr query) override;
   void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) override;
   void end_session(SessionId session, Done<absl::Status> done) override;
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
@@ -166,6 +168,7 @@ class HostedNode final : public NodeCore,
   std::optional<Upgrades> upgrades_;    // Likewise.
   std::optional<Streams> streams_;      // Likewise.
   std::optional<NodeBackups> backups_;  // Likewise.
+  std::shared_ptr<Waiters> waiters_;    // From the first query that may wait on.
   RecordingFiles recordings_{options_, runtime_};
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;

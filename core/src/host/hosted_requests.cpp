@@ -48,6 +48,20 @@ void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   runner_->read(std::move(request));
 }
 
+void HostedNode::read_when_ready(ReadOptions options, WaitingQueryPtr query) {
+  if (options.timeout <= Duration::zero()) options.timeout = options_.tuning.append_timeout;
+  read(options, [this, query = std::move(query),
+                 deadline = deadline_after(options.timeout)](absl::Status status) mutable {
+    if (status.ok() && reported_) status = to_status(why_not_running());
+    if (!status.ok()) return query->end(std::move(status));
+    if (waiters_ == nullptr) {
+      waiters_ = std::make_shared<Waiters>(strand());
+      state_->set_topic_listener(waiters_.get());
+    }
+    waiters_->add(std::move(query), deadline);
+  });
+}
+
 void HostedNode::take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) {
   if (!runs()) return done(does_not_run());
   runner_->take_snapshot(std::move(done));

@@ -12,6 +12,8 @@ namespace synod {
 namespace {
 
 constexpr const char* kPayloadName = "synod/append_error";
+// Older clients cannot decode a new kind of error, but they can decode an id that no query has.
+const EntryId kNotReadyId{.origin = {}, .number = 1};
 
 absl::StatusCode code_of(AppendErrorKind kind) {
   switch (kind) {
@@ -83,6 +85,17 @@ absl::Status cancelled_status(Fate fate, const EntryId& id) {
   absl::Status status = absl::CancelledError(std::string(effect_of(fate)) + ": " + error.detail);
   status.SetPayload(kPayloadName, absl::Cord(encoded(error)));
   return status;
+}
+
+absl::Status not_ready_status() {
+  return to_status({.id = kNotReadyId,
+                    .kind = AppendErrorKind::kDeadline,
+                    .fate = Fate::kDidNotHappen,
+                    .detail = "the state is not ready for the query"});
+}
+
+bool is_not_ready(const AppendError& error) {
+  return error.kind == AppendErrorKind::kDeadline && error.id == kNotReadyId;
 }
 
 std::optional<AppendError> append_error(const absl::Status& status) {

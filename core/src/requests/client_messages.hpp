@@ -46,6 +46,12 @@ struct FollowRequest {
 };
 struct AskWithRound : AskRequest {};
 struct OpenOrderedRequest : OpenRequest {};
+// Asks the node to say when to repeat a query for which its state was not ready. An older node
+// would close the connection, so only a node that has given that error gets this request.
+struct WaitRequest {
+  Payload query;
+  static auto fields(auto& m) { return std::tie(m.query); }
+};
 
 // The number of a request can carry the version of the state that its entry or query needs: a
 // marker, the version, and 32 bits of the count. A node of Synod 0.2 only repeats the number, but
@@ -69,7 +75,7 @@ struct Request {
   Duration within = Duration::zero();  // How long the node is to try.
   // New kinds go at the end: the place in this list is the kind's number.
   std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound,
-               OpenOrderedRequest>
+               OpenOrderedRequest, WaitRequest>
       what;
 
   // Null unless it opens a session of either kind.
@@ -82,8 +88,9 @@ struct Request {
     const auto* const with_round = std::get_if<AskWithRound>(&what);
     return with_round != nullptr ? with_round : std::get_if<AskRequest>(&what);
   }
+  [[nodiscard]] bool waits() const { return std::holds_alternative<WaitRequest>(what); }
   [[nodiscard]] bool only_reads() const {
-    return query() != nullptr || std::holds_alternative<FollowRequest>(what);
+    return query() != nullptr || waits() || std::holds_alternative<FollowRequest>(what);
   }
 };
 

@@ -77,6 +77,45 @@ void ClientRequests::on(Timestamp now, std::uint64_t sent_number, QueryNews news
   }
 }
 
+// The client alternates between the query and a WaitRequest. So the node's answer() runs only for
+// an ordinary query, which finds out, by its read, whether the node has been cut off.
+void ClientRequests::on_not_ready(Operation& query, const AppendError& error) {
+  query.last_reason = error.detail;
+  if (query.stage == Stage::kWaiting) {
+    query.attempts = 0;
+    return make_ready(query);
+  }
+  if (query.stage == Stage::kSent) --sent_;
+  query.stage = Stage::kNotReady;
+  query.entered_at.clear();
+  not_ready_.push_back(query.number);
+  if (std::exchange(query.is_suspect, false)) admit_suspect();
+}
+
+const Request* ClientRequests::next_wait(Timestamp now) {
+  constexpr int kPatiencesOfWait = 5;
+  while (!not_ready_.empty()) {
+    const auto found = operations_.find(not_ready_.front());
+    not_ready_.pop_front();
+    if (found == operations_.end() || found->second.stage != Stage::kNotReady) continue;
+    Operation& query = found->second;
+    // It may outlast the query: a wait that ended with it would be followed by many short ones.
+    const Duration longest = kPatiencesOfWait * doubled(options_.patience, 0);
+    const Duration within =
+        std::min(longest, std::max(query.deadline.since(now), options_.patience));
+    query.stage = Stage::kWaiting;
+    query.answer_by = now.after(within).after(options_.patience);
+    wait_ = {query.request.number, query.request.name, cluster_, within,
+             WaitRequest{query.request.query()->query}};
+    return &wait_;
+  }
+  return nullptr;
+}
+
+bool ClientRequests::has_waiter() const {
+  return std::ranges::any_of(operations_, [](const auto& each) { return each.second.waits(); });
+}
+
 // One loss may be chance. If the query is deadly, it had better end the same node again.
 void ClientRequests::suspect(Timestamp now, Operation& query) {
   constexpr Duration kRestartWait = std::chrono::seconds(3);

@@ -237,7 +237,7 @@ ClientRequests::Operation* ClientRequests::take_next_in_order() {
 
 const Request* ClientRequests::next_to_send(Timestamp now) {
   Operation* const next = take_next();
-  if (next == nullptr) return nullptr;
+  if (next == nullptr) return next_wait(now);
   const bool is_late = now >= next->deadline;
   if (auto* const append = std::get_if<AppendMessage>(&next->request.what)) {
     if (append->entry.session.is_nil()) name(*append);
@@ -271,6 +271,8 @@ void ClientRequests::on(Timestamp now, Answer answer) {
   Operation& operation = *found;
   const bool is_of_the_log = !answer.error || answer.error->kind == AppendErrorKind::kRangeFull;
   if (cluster_ == ClusterId() && is_of_the_log) cluster_ = answer.cluster;
+  if (answer.error.has_value() && is_not_ready(*answer.error) && operation.request.query())
+    return on_not_ready(operation, *answer.error);
   if (answer.error.has_value() && operation.is_in_answer()) {
     if (answer.error->kind == AppendErrorKind::kShutDown) return suspect(now, operation);
     return give_up(operation, AppendErrorKind::kInvalid);
@@ -293,6 +295,7 @@ void ClientRequests::on(Timestamp now, Answer answer) {
 
 void ClientRequests::turned_away(std::uint64_t sent_number) {
   Operation* const found = find_sent(sent_number);
+  if (found != nullptr && found->waits()) return make_ready(*found);
   if (found == nullptr || found->stage != Stage::kSent) return;
   Operation& operation = *found;
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
@@ -445,7 +448,8 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   sent_ = 0;
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kInAnswer) operation.stage = Stage::kInAnswerElsewhere;
-    if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
+    if (operation.stage == Stage::kSent || operation.stage == Stage::kReady || operation.waits())
+      make_ready(operation);
   }
   count_nodes_lacking(ends_name);
   begins_name_ = ends_name;
@@ -462,8 +466,8 @@ void ClientRequests::tick(Timestamp now) {
       late.push_back(number);
     } else if (operation.stage == Stage::kNeedsSession) {
       needs_session = true;
-    } else if (operation.stage == Stage::kSent && now >= operation.answer_by &&
-               now >= heard_at_.after(kGrace)) {
+    } else if ((operation.stage == Stage::kSent || operation.stage == Stage::kWaiting) &&
+               now >= operation.answer_by && now >= heard_at_.after(kGrace)) {
       complaint_ = "no answer";
     } else if (operation.stage == Stage::kPausing && now >= operation.again_at) {
       make_ready(operation);

@@ -83,7 +83,9 @@ class ClientRequests {
   void set_node_count(std::size_t count) { node_count_ = count; }
   // The requests that the current node has yet to answer.
   [[nodiscard]] std::size_t in_flight() const { return sent_; }
-  // Whether those requests exist, and all follow the log. The node may then be silent for long.
+  // Whether a query waits at the current node. It does not count as in flight.
+  [[nodiscard]] bool has_waiter() const;
+  // Whether requests are in flight, and all follow the log. The node may then be silent for long.
   [[nodiscard]] bool awaits_only_entries() const;
   // As AnswerTimes::take_suspicion(), for the current node.
   [[nodiscard]] bool take_suspicion() { return answer_times_.take_suspicion(); }
@@ -103,6 +105,8 @@ class ClientRequests {
     kInAnswerElsewhere,  // A node that the client has left has announced this query.
     kAwaitsNode,         // This suspect waits for the return of the node that was lost.
     kAwaitsTurn,         // This suspect goes to the current node once no other suspect is there.
+    kNotReady,           // The current node's state is not ready, and is to get a WaitRequest.
+    kWaiting,            // The current node has that request.
   };
   // One request, across all its attempts.
   struct Operation {
@@ -134,6 +138,9 @@ class ClientRequests {
 
     [[nodiscard]] bool follows() const {
       return std::holds_alternative<FollowRequest>(request.what);
+    }
+    [[nodiscard]] bool waits() const {
+      return stage == Stage::kNotReady || stage == Stage::kWaiting;
     }
     [[nodiscard]] bool is_in_answer() const {
       return stage == Stage::kInAnswer || stage == Stage::kInAnswerElsewhere;
@@ -171,6 +178,8 @@ class ClientRequests {
     return !operation.request.only_reads() && operation.may_have_happened ? Fate::kUnknown
                                                                           : Fate::kDidNotHappen;
   }
+  void on_not_ready(Operation& query, const AppendError& error);
+  [[nodiscard]] const Request* next_wait(Timestamp now);
   void suspect(Timestamp now, Operation& query);
   void admit_suspect();
   [[nodiscard]] static std::string why_not_repeated(const Operation& query, AppendErrorKind kind);
@@ -192,6 +201,8 @@ class ClientRequests {
   std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
   std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
   std::set<std::uint64_t> unsent_;  // Instead, if ordered: the appends not in flight.
+  std::deque<std::uint64_t> not_ready_;
+  Request wait_;  // The last result of next_wait().
   CallOrder<Payload> order_;
   std::size_t sent_ = 0;  // Requests in flight.
   Timestamp heard_at_;

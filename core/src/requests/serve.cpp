@@ -48,6 +48,9 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     service.ask_observed(ask->query, options_of(request, *ask),
                          std::holds_alternative<AskWithRound>(request.what), observer,
                          std::move(done));
+  } else if (const auto* const wait = std::get_if<WaitRequest>(&request.what)) {
+    service.ask_observed(wait->query, options_of(request, AskRequest{true, {}}), false, observer,
+                         std::move(done));
   } else if (const auto* const follow = std::get_if<FollowRequest>(&request.what)) {
     service.follow(follow->after, {follow->wait, follow->bytes_max, request.within},
                    std::move(done));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/service/apply_link.hpp>
 #include <synod/fields.hpp>
 
 namespace synod {
@@ -79,8 +80,9 @@ Duration ComponentSet::shortest_timeout() const {
   return shortest;
 }
 
-Bytes ComponentSet::save() const {
+Bytes ComponentSet::save(const StateClock* clock) const {
   std::vector<SavedComponent> used;
+  if (clock != nullptr && clock->runs()) used.push_back({StateClock::kTag, clock->save()});
   for (const Component* component : components_) {
     Payload bytes = component->save();
     if (bytes.size() > 0) used.push_back({component->tag(), std::move(bytes)});
@@ -92,14 +94,17 @@ Bytes ComponentSet::save() const {
   return bytes;
 }
 
-std::string ComponentSet::load(ByteReader& in) {
+std::string ComponentSet::load(ByteReader& in, StateClock* clock) {
   std::vector<SavedComponent> used;
   FieldReader(in).get(used);
   if (!in.ok()) return "its list of components is damaged";
   for (const SavedComponent& saved : used) {
     Component* const component = find(saved.tag);
-    if (component == nullptr) return lacks_component(saved.tag);
-    if (!component->load(saved.bytes)) return component_cannot_read(saved.tag);
+    const bool is_clock = clock != nullptr && saved.tag == StateClock::kTag;
+    if (component == nullptr && !is_clock) return lacks_component(saved.tag);
+    const bool loads =
+        component != nullptr ? component->load(saved.bytes) : clock->load(saved.bytes);
+    if (!loads) return component_cannot_read(saved.tag);
   }
   return {};
 }

@@ -4,6 +4,7 @@
 // applications: they use synod/client_port.hpp.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <utility>
@@ -20,7 +21,15 @@
 
 namespace synod {
 
-// Learns when the state's answer() runs for one query. Both calls come on the thread of answer().
+// What a node does with a query for which its state may not be ready.
+enum class QueryWait : std::uint8_t {
+  kForAnswer,     // It answers when the state is ready, or fails at the time-out.
+  kNever,         // It answers now, or fails with not_ready_status().
+  kForReadiness,  // It fails with not_ready_status() when the state is ready, or at the time-out.
+};
+
+// Learns when the state's waits_for() and answer() run for one query, which may be several times.
+// on_enter() and on_return() come on the thread of these functions, or on the node's strand.
 class QueryObserver {
  public:
   virtual ~QueryObserver() = default;
@@ -28,6 +37,13 @@ class QueryObserver {
   [[nodiscard]] virtual bool on_enter() = 0;
   // The answer is serialised, or an exception has ended the attempt.
   virtual void on_return() = 0;
+  // The node asks once a second while the query waits, and frees it if the client has gone.
+  [[nodiscard]] virtual bool has_client() {
+    if (!on_enter()) return false;
+    on_return();
+    return true;
+  }
+  [[nodiscard]] virtual QueryWait waiting() const { return QueryWait::kForAnswer; }
 };
 using QueryObserverPtr = std::shared_ptr<QueryObserver>;
 

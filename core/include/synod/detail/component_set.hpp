@@ -16,6 +16,8 @@
 
 namespace synod {
 
+class StateClock;  // synod/detail/service/apply_link.hpp
+
 // Refers to the components; their state must outlive it.
 class ComponentSet {
  public:
@@ -46,10 +48,11 @@ class ComponentSet {
   [[nodiscard]] bool may_change_members() const;
   [[nodiscard]] Duration shortest_timeout() const;
 
-  // The components that were used, by ascending tag. Empty if there is none.
-  [[nodiscard]] Bytes save() const;
+  // The components that were used, by ascending tag. Empty if there is none. The state's clock
+  // counts as one.
+  [[nodiscard]] Bytes save(const StateClock* clock = nullptr) const;
   // Returns why the bytes do not fit these components; empty if they do.
-  [[nodiscard]] std::string load(ByteReader& in);
+  [[nodiscard]] std::string load(ByteReader& in, StateClock* clock = nullptr);
 
   template <class... Cs>
   static consteval int count_of(ComponentTag tag) {

@@ -24,6 +24,7 @@
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/detail/pending_appends.hpp>
+#include <synod/detail/service/waiting_query.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/node_options.hpp>
@@ -131,6 +132,10 @@ class NodeCore {
   [[nodiscard]] virtual ReplicaView view() const = 0;
   [[nodiscard]] virtual ClusterId cluster_id() const { return view().cluster_id; }
   [[nodiscard]] virtual Leader leader() const { return view().leader; }
+  // Checks the query after a read, and again until it has a result or `options.timeout` is over.
+  virtual void read_when_ready(ReadOptions /*options*/, WaitingQueryPtr query) {
+    query->end(absl::UnimplementedError("no query can wait at this node"));
+  }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;
 

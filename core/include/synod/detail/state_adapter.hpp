@@ -82,6 +82,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
         adapter::let_components_tell(*state_);
       }));
     }
+    if (reason == SkipReason::kTime && usable()) {
+      const ApplyContext context{round, {}, version_, ApplyLink(host_)};
+      poison(adapter::caught("wake_at() or on_time()", [&] {
+        adapter::pass_time(*state_, *local_, context, host_.clock, entry);
+      }));
+    }
     skip_in_state(round);
     tell_watchers();
   }
@@ -126,7 +132,13 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   const Component* component(ComponentTag tag) const override {
     return state() != nullptr ? components_.find(tag) : nullptr;
   }
-  Duration shortest_timeout() const override { return components_.shortest_timeout(); }
+  Duration shortest_timeout() const override {
+    const Duration shortest = components_.shortest_timeout();
+    if (!(HasWakeAt<S> || reads_time()) || !usable()) return shortest;
+    return std::min(shortest, adapter::timeout_of_clock(*state_, host_.clock));
+  }
+  bool reads_time() const override { return host_.clock.runs(); }
+  void set_topic_listener(TopicListener* listener) override { host_.listener = listener; }
   std::string_view fault() const override { return poisoned_; }
   bool save(Bytes& out) const override {
     if (!usable()) {
@@ -139,7 +151,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     const ThreadMark mark(watched_, StallPlace::kSave);
     const std::size_t before = out.size();
     snapshot_failure_ = adapter::caught("serialising the state", [&] {
-      const Bytes components = components_.save();
+      const Bytes components = components_.save(&host_.clock);
       ByteWriter writer(out);
       if (ids_.is_used()) {
         writer.u8(compat::kFormatWithIds);
@@ -196,6 +208,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     snapshot_failure_ += undecoded;
     if (snapshot_failure_.empty()) adopt(std::move(fresh));
     tell_watchers();
+    host_.notify(QueryTopic::all());
     return state_ != nullptr;
   }
   std::string_view snapshot_failure() const override { return snapshot_failure_; }
@@ -203,6 +216,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     adopt(nullptr);
     loading_.reset();
     ids_.clear();
+    host_.clock = {};
     poisoned_.clear();
   }
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
@@ -249,7 +263,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       if (!usable() || avoids(StallPlace::kDigest)) return digest;
       const ThreadMark mark(watched_, StallPlace::kDigest);
       (void)adapter::caught("digest()", [&] {
-        const Bytes components = components_.save();
+        const Bytes components = components_.save(&host_.clock);
         digest = digest_of_state() ^ (components.empty() ? 0 : fingerprint(components));
       });
     }
@@ -310,9 +324,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   [[nodiscard]] std::string take_over(StateAdapter<Previous>& previous) {
     std::string failure;
     const std::string thrown = adapter::caught("import()", [&] {
-      const Bytes components = previous.components_.save();
+      const Bytes components = previous.components_.save(&previous.host_.clock);
       ByteReader reader(components);
-      if (!components.empty()) failure = components_.load(reader);
+      if (!components.empty()) failure = components_.load(reader, &host_.clock);
       if (failure.empty()) state_->import(*previous.state(), **local_);
     });
     if (previous.ids_.is_used())
@@ -399,7 +413,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
     if (format != kFormat && format != kFormatWithComponents)
       return "its format version is not supported";
-    std::string failure = format == kFormat ? "" : adapter::components_of(&state).load(reader);
+    std::string failure =
+        format == kFormat ? "" : adapter::components_of(&state).load(reader, &host_.clock);
     if (!failure.empty()) return failure;
     if constexpr (Serializable<S>) return decode_value(reader.raw(reader.left()), state, version_);
     return reader.left() == 0 ? "" : "it has fields, but the state has no serialize()";
@@ -421,6 +436,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   void upgrade(StateVersion to) {
     while (version_ < to && usable()) {
       ++version_;
+      host_.notify(QueryTopic::all());
       if constexpr (HasVersion<S> && HasUpgrade<S>) {
         poison(adapter::caught("upgrade()", [&] { state_->upgrade(version_); }));
       }
@@ -503,7 +519,8 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
-    ApplyContext shown = context;
+    ApplyContext shown{context.round, context.id, context.version, ApplyLink(host_)};
+    host_.clock.on_entry();
     if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);
@@ -539,8 +556,9 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (context.round < failed_in_) return (void)last_.emplace(std::move(outcome));
     is_last_own_ = is_own;
     for (const Observer& observer : observers_) {
-      // An exception from an observer does not invalidate the state.
-      (void)adapter::caught("an observer", [&] { observer({context, entry, outcome, *state_}); });
+      // An observer must not start the clock, and its exception does not invalidate the state.
+      const ApplyContext seen{context.round, context.id, context.version, host_.clock.time()};
+      (void)adapter::caught("an observer", [&] { observer({seen, entry, outcome, *state_}); });
     }
     if (is_own) {
       outcomes_.emplace_back(context.round, std::move(outcome));
@@ -557,6 +575,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   std::optional<typename LocalOf<S>::Type> local_{std::in_place};  // Empty in a spare adapter.
   std::unique_ptr<S> state_;                                       // Null after an ejection.
   ComponentSet components_;                                        // Of state_.
+  ApplyHost host_;
   StateVersion version_ = versions_of<S>().oldest.state;
   bool may_change_members_ = HasCluster<S> || follows_cluster_at();
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.

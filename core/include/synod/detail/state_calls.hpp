@@ -58,6 +58,39 @@ void let_components_tell([[maybe_unused]] S& state) {
   }
 }
 
+// As StateMachine::shortest_timeout(), for the state's clock alone. If wake_at() throws, a step is
+// due, in which it throws at all nodes alike.
+template <class S>
+[[nodiscard]] Duration timeout_of_clock([[maybe_unused]] const S& state, const StateClock& clock) {
+  if constexpr (HasWakeAt<S>) {
+    std::optional<LogTime> wish = LogTime();
+    (void)caught("wake_at()", [&] { wish = state.wake_at(); });
+    if (wish.has_value()) return clock.shortest_timeout(*wish);
+  }
+  return clock.shortest_timeout();
+}
+
+// Gives a step of time to the state's clock, and calls the state if its time has come. A wish
+// starts a clock that does not run yet; that step calls nothing.
+template <class S>
+void pass_time([[maybe_unused]] S& state, [[maybe_unused]] typename LocalOf<S>::Type& local,
+               [[maybe_unused]] const ApplyContext& context, StateClock& clock, const Entry& step) {
+  clock.pass(step);
+  if constexpr (HasWakeAt<S>) {
+    const std::optional<LogTime> wish = std::as_const(state).wake_at();
+    if (!wish.has_value()) return;
+    if (!clock.runs()) return clock.start();
+    if (*wish > clock.time()) return;
+    if constexpr (!HasOnTimeWithLocal<S>) {
+      state.on_time(context);
+    } else if constexpr (OnDisk<S>) {
+      state.on_time(context, *local);
+    } else {
+      state.on_time(context, local);
+    }
+  }
+}
+
 // The result is empty if the piece decodes.
 template <class S>
 [[nodiscard]] std::string why_piece_does_not_decode(StateVersion version,

@@ -46,7 +46,8 @@ void GroupLane::leave_if_failed(Timestamp now) {
   if (!requests_.complaint().empty()) {
     insists_until_ = now.after(kInsistence);  // The next member might name this one as the leader.
     leave(at_->address() + ": " + requests_.complaint());
-  } else if (at_->is_suspect() || (at_->losses() != losses_ && requests_.in_flight() > 0)) {
+  } else if (at_->is_suspect() ||
+             (at_->losses() != losses_ && (requests_.in_flight() > 0 || requests_.has_waiter()))) {
     leave(at_->trouble());
   } else {
     return;

@@ -33,7 +33,7 @@ void MachineLink::send(client_detail::Request request, const GroupTarget& target
   request.number =
       client_detail::request_number(++count_, client_detail::version_in(request.number));
   request.name = name_of(target, options_.cluster);
-  tickets_.emplace(request.number, std::move(ticket));
+  (request.waits() ? waits_ : tickets_).emplace(request.number, std::move(ticket));
   dialler_.send(request, options_.trace ? " for " + request.name : "");
 }
 
@@ -83,6 +83,7 @@ void MachineLink::lose(const std::string& trouble) {
   trouble_ = trouble;
   std::erase_if(tickets_,
                 [this](const auto& each) { return !dialler_.waits_aside_for(each.first); });
+  waits_.clear();
   greeting_ = 0;
   is_receiving_ = is_resting_ = false;
 }
@@ -110,7 +111,8 @@ void MachineLink::on_answer(client_detail::Answer answer) {
   }
   if (std::exchange(is_suspect_, false)) client_.on_link_changed();
   if (answer.number == greeting_) return on_greeted(answer);
-  const auto found = tickets_.extract(answer.number);
+  auto found = tickets_.extract(answer.number);
+  if (found.empty()) found = waits_.extract(answer.number);
   if (found.empty()) return;
   silences_ = 0;
   client_.on_answer(found.mapped(), std::move(answer));

@@ -87,6 +87,7 @@ class MachineLink final : public std::enable_shared_from_this<MachineLink>,
   Client& client_;
   client_detail::ClientDialler dialler_;
   std::map<std::uint64_t, LaneTicket> tickets_;  // By the number on this link.
+  std::map<std::uint64_t, LaneTicket> waits_;    // The same for waits, which take no share of it.
   std::uint64_t count_ = 0;
   std::uint64_t greeting_ = 0;  // Its number, until it is answered.
   Timestamp greeted_at_;

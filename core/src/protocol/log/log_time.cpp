@@ -15,6 +15,12 @@ void Timekeeper::follow(RoundNum step) {
   since_ = shared_.now;
   rests_until_ = ask_at_ = Timestamp();
   answers_.clear();
+  holds_until_.reset();
+}
+
+Duration Timekeeper::hold_proposals() {
+  if (!holds_until_.has_value()) holds_until_ = shared_.now.after(kClockTick);
+  return timeout_for_step(kClockTick);
 }
 
 void Timekeeper::on(NodeId from, const TimeQuery& query) {
@@ -55,6 +61,7 @@ std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration s
     SYNOD_MARK("timekeeper.time-goes-on");
     // Should the entry get lost, another follows.
     rests_until_ = shared_.now.after(std::max(step, shared_.options.campaign_timeout));
+    holds_until_ = shared_.now;
     return TimeStep{*step_, reached};
   }
   const Duration pause = shared_.options.retransmit_after;

@@ -35,6 +35,18 @@ class Timekeeper {
   // When to call due() again.
   [[nodiscard]] Timestamp deadline(Duration shortest_timeout) const;
 
+  // Whether the state's entries get the time, as far as this node knew when it last led.
+  [[nodiscard]] bool is_read() const { return is_read_; }
+  void set_read(bool is_read) { is_read_ = is_read; }
+  // Whether an entry would get an old time now, and no short step is on its way.
+  [[nodiscard]] bool is_stale(Duration shortest_timeout) const {
+    return is_read_ && shortest_timeout > timeout_for_step(kClockTick) && passed() >= kClockTick;
+  }
+  // The leader proposes nothing until due() has returned a step. A majority may not answer, so it
+  // waits for a tick at most, and only once for each step. Returns the time-out to give to due().
+  [[nodiscard]] Duration hold_proposals();
+  [[nodiscard]] bool holds_proposals() const { return holds_until_ > shared_.now; }
+
  private:
   struct Answer {
     NodeId node;
@@ -51,8 +63,11 @@ class Timekeeper {
   Timestamp ask_at_;
   Duration shortest_timeout_ = Duration::max();  // From which these two pauses were computed.
   std::vector<Answer> answers_;                  // At most one a node.
+  bool is_read_ = false;
+  std::optional<Timestamp> holds_until_;
 
-  SYNOD_RECORDED(step_, since_, rests_until_, ask_at_, shortest_timeout_, answers_);
+  SYNOD_RECORDED(step_, since_, rests_until_, ask_at_, shortest_timeout_, answers_, is_read_,
+                 holds_until_);
 };
 
 }  // namespace synod::protocol

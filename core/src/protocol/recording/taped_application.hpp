@@ -37,6 +37,7 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
   std::string_view fault() const override { return text_of(&StateMachine::fault); }
   std::optional<std::uint64_t> digest() const override { return ask(&StateMachine::digest); }
   Duration shortest_timeout() const override { return ask(&StateMachine::shortest_timeout); }
+  bool reads_time() const override { return ask(&StateMachine::reads_time); }
   VersionRange versions() const override { return ask(&StateMachine::versions); }
   void set_version(StateVersion version) override {
     if (state_ != nullptr) state_->set_version(version);

@@ -211,12 +211,12 @@ void Replica::Implementation::settle() {
   if (violations_.any()) return;
   if (!rest_.is_awake()) wake_for_work();
   if (!stays_calm()) review_roles();
-  if (may_be_due()) pass_time();
+  if (may_be_due() || timekeeper_.is_read()) pass_time();
   if (!calm_.has_value()) campaign_if_due();
   if (!reads_.empty()) read_server_.settle(leader());
   repair_.settle();
   if (!calm_.has_value()) resign_if_unfit();
-  propose();
+  if (!timekeeper_.holds_proposals()) propose();
   settle_requests_.ask(leader());
   if (!calm_.has_value() && !shared_.is_shut_down) snapshots_.settle();
   fetch_what_is_missing();

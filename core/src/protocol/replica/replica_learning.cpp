@@ -203,7 +203,11 @@ void Replica::Implementation::on(From from, const TimeAnswer& answer) {
 void Replica::Implementation::pass_time() {
   timekeeper_.follow(learner_.time_step());
   if (!proposer_.leads() || !learner_.has_state()) return;
-  const Duration shortest = learner_.shortest_timeout();
+  timekeeper_.set_read(state_.reads_time());
+  Duration shortest = learner_.shortest_timeout();
+  // While appends wait, the proposer's deadline brings the turns that ask again or end the hold.
+  if (timekeeper_.is_stale(shortest) && proposer_.is_under_way(EntryKind::kState))
+    shortest = timekeeper_.hold_proposals();
   if (shortest == Duration::max()) return;
   const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
   if (electorate == nullptr) return;

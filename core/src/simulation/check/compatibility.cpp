@@ -39,7 +39,7 @@ std::string apply_to_both(StateMachine& older, StateMachine& newer, RoundNum rou
 }  // namespace
 
 std::string compare(MakeState make_old, MakeState make_new, const MakeEntry& make_entry,
-                    std::uint64_t count) {
+                    std::uint64_t count, const CompareAnswers& answers) {
   const auto older = make_old();
   const auto newer = make_new();
   const auto loader = make_new();
@@ -51,6 +51,7 @@ std::string compare(MakeState make_old, MakeState make_new, const MakeEntry& mak
   if (const std::string found = difference(*older, *newer, *loader); !found.empty())
     return "at the start, " + found;
   Prng prng(1);
+  Prng of_queries(2);
   RoundNum round;
   for (std::string text; count > 0; --count) {
     const Entry entry = make_entry(prng, text);
@@ -58,6 +59,7 @@ std::string compare(MakeState make_old, MakeState make_new, const MakeEntry& mak
     round = round.next();
     std::string found = apply_to_both(*older, *newer, round, entry);
     if (found.empty()) found = difference(*older, *newer, *loader);
+    if (found.empty() && answers) found = answers(*older, *newer, of_queries);
     if (!found.empty()) return "in round " + to_string(round) + " (" + text + "), " + found;
   }
   return round == RoundNum() ? "the old version allows none of the entries, so nothing was compared"

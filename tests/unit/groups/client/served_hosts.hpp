@@ -13,6 +13,7 @@
 #include <synod/log.hpp>
 
 #include "integration/accounts.hpp"
+#include "support/counters.hpp"
 
 namespace synod::groups::test {
 
@@ -106,6 +107,7 @@ class ServedHosts : public ::testing::Test {
     machine.port->offer<MovingAccount>("movable");
     machine.port->offer<Rope>("rope");
     machine.port->offer<Rope>("mistaken");
+    machine.port->offer<synod::test::Counters>("counters");
     ASSERT_EQ(machine.port->listen(address(id)), absl::OkStatus());
     ASSERT_EQ(machine.host->async_start(asio::use_future).get(), absl::OkStatus());
   }
@@ -191,6 +193,11 @@ class ServedHosts : public ::testing::Test {
     }
     host.define("movable", [](NodeParts parts) {
       Node<MovingAccount> made = parts.make<MovingAccount>();
+      decorate_recommended(made);
+      return made;
+    });
+    host.define("counters", [](NodeParts parts) {
+      auto made = parts.make<synod::test::Counters>();
       decorate_recommended(made);
       return made;
     });

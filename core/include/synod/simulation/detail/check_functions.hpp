@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/service/versioned_answer.hpp>
 #include <synod/prng.hpp>
 #include <synod/simulation/detail/value_text.hpp>
 #include <synod/state.hpp>
@@ -217,6 +218,16 @@ class StateReading<S> {
   }
 
   std::function<std::string(const S&, View&, Prng&)> reading_;
+};
+
+// The type of CheckOptions::queries.
+template <class S>
+struct QuerySourceOf {
+  using Type = std::nullptr_t;
+};
+template <AnswersBytesFromMemory S>
+requires(!OnDisk<S>) struct QuerySourceOf<S> {
+  using Type = std::function<typename S::Query(Prng&)>;
 };
 
 // The type of CheckOptions::database.

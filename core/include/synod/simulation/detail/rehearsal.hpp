@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/service/versioned_answer.hpp>
 #include <synod/hash.hpp>
 #include <synod/simulation/check_options.hpp>
 #include <synod/simulation/detail/applying.hpp>
@@ -288,6 +289,10 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     };
     const S& state = *probe.state->adapter().state();
     if (options_.invariant) follow("the invariant", [&] { return options_.invariant(state); });
+    if constexpr (AnswersBytesFromMemory<S>) {
+      const StateVersion version = probe.state->version();
+      if (options_.queries) follow("a query", [&] { return judge_answer(state, version, round); });
+    }
     if (!options_.across_nodes) return;
     std::vector<NodeState<S>> states;
     for (const auto& [node, each] : probes_) {
@@ -295,6 +300,19 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
       if (there != nullptr && each.knows_applied) states.push_back({node, each.applied, *there});
     }
     follow("the rule across nodes", [&] { return options_.across_nodes(states); });
+  }
+
+  [[nodiscard]] Complaint judge_answer(const S& state, StateVersion version, RoundNum round) const {
+    Prng prng(round.value());
+    const typename S::Query query = options_.queries(prng);
+    if (version_needed_by_query<S>(query) > version) return std::nullopt;
+    if constexpr (LetsQueriesWait<S>) {
+      if (state.waits_for(query).has_value()) return std::nullopt;
+    }
+    const auto& answer = call_or_silence([&]() -> decltype(auto) { return state.answer(query); });
+    Bytes bytes;
+    const std::string refusal = encode_answer<S>(answer, version, bytes);
+    return refusal.empty() ? Complaint() : Complaint(refusal);
   }
 
   void check_order();

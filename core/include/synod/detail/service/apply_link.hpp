@@ -1,0 +1,94 @@
+// File: apply_link.hpp
+//
+// What a state reaches through its ApplyContext: its clock, and the queries that wait. Not for
+// applications.
+#pragma once
+
+#include <string>
+
+#include <synod/bytes.hpp>
+#include <synod/entry.hpp>
+#include <synod/log_time.hpp>
+#include <synod/query_topic.hpp>
+
+namespace synod {
+
+// Adds up the log's steps of time for one state (docs/protocol/time.md). It is replicated, and is
+// saved like a component. Until the state uses it, it stands at zero and is in no snapshot.
+//
+// Invariant: after an entry, the time advances by at most kTimeResolution more than the clocks of
+// a majority do.
+class StateClock {
+ public:
+  static constexpr ComponentTag kTag = 253;
+
+  [[nodiscard]] bool runs() const { return runs_; }
+  [[nodiscard]] LogTime time() const { return time_; }
+  void start() { runs_ = true; }
+  void on_entry() { has_entry_ = true; }
+  // The entry is a step of time that took effect.
+  void pass(const Entry& entry);
+
+  // These two are as Component::shortest_timeout(). The state wants to be called at `wish`.
+  [[nodiscard]] Duration shortest_timeout() const {
+    return runs_ && has_entry_ ? finest_timeout() : Duration::max();
+  }
+  [[nodiscard]] Duration shortest_timeout(LogTime wish) const;
+
+  // These two are as in a Component.
+  [[nodiscard]] Payload save() const;
+  [[nodiscard]] bool load(const Payload& saved);
+
+ private:
+  [[nodiscard]] static Duration finest_timeout();
+
+  LogTime time_;
+  bool runs_ = false;
+  bool has_entry_ = false;  // The state has applied an entry since the last step.
+};
+
+// Hears which topics a state notifies. It must not call the state.
+class TopicListener {
+ public:
+  virtual ~TopicListener() = default;
+  virtual void on_notified(QueryTopic topic) = 0;
+};
+
+// Each StateAdapter has one.
+struct ApplyHost {
+  void notify(QueryTopic topic) const {
+    if (listener != nullptr) listener->on_notified(topic);
+  }
+
+  StateClock clock;
+  TopicListener* listener = nullptr;
+};
+
+// Leads from an ApplyContext to its host. Without one, the time is fixed and nobody is notified.
+class ApplyLink {
+ public:
+  ApplyLink() = default;
+  ApplyLink(LogTime fixed) : fixed_(fixed) {}  // NOLINT: meant to convert.
+  explicit ApplyLink(ApplyHost& host) : host_(&host) {}
+
+  [[nodiscard]] LogTime now() const {
+    if (host_ == nullptr) return fixed_;
+    host_->clock.start();
+    return host_->clock.time();
+  }
+  void notify(QueryTopic topic) const {
+    if (host_ != nullptr) host_->notify(topic);
+  }
+  // The time, for a person. It does not start the clock.
+  [[nodiscard]] std::string text() const {
+    return std::to_string((host_ != nullptr ? host_->clock.time() : fixed_).since_start.count()) +
+           "us";
+  }
+
+ private:
+  ApplyHost* host_ = nullptr;
+  LogTime fixed_;
+};
+SYNOD_PRINTS_TEXT(ApplyLink);
+
+}  // namespace synod

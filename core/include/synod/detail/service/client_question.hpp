@@ -1,0 +1,53 @@
+// File: client_question.hpp
+//
+// Puts a client's query to a typed state. Not for applications: they use synod/client_port.hpp.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <variant>
+
+#include <absl/cleanup/cleanup.h>
+
+#include <synod/detail/client_service.hpp>
+#include <synod/detail/service/typed_query.hpp>
+#include <synod/detail/service/versioned_answer.hpp>
+#include <synod/fields.hpp>
+
+namespace synod {
+
+// A Question, as synod/detail/service/typed_query.hpp describes it.
+template <class S>
+struct ClientQuestion {
+  using Result = absl::StatusOr<Payload>;
+
+  [[nodiscard]] bool has_caller() const { return observer == nullptr || observer->has_client(); }
+  [[nodiscard]] std::variant<QueryTopic, Result> put(StateVersion version, const S& state,
+                                                     auto&... view) const {
+    if (observer != nullptr && !observer->on_enter())
+      return Result(append_request::invalid("the client has gone"));
+    const absl::Cleanup at_return = [this] {
+      if (observer != nullptr) observer->on_return();
+    };
+    const QueryWait waiting = observer != nullptr ? observer->waiting() : QueryWait::kForAnswer;
+    const std::optional<QueryTopic> topic = query_detail::topic_of(state, query, view...);
+    if (topic.has_value() && waiting != QueryWait::kNever) return *topic;
+    if (topic.has_value() || waiting == QueryWait::kForReadiness) return Result(not_ready_status());
+
+    const auto answer = [&]() -> decltype(auto) { return state.answer(query, view...); };
+    Bytes bytes;
+    const std::string refusal = encode_answer<S>(call_or_silence(answer), version, bytes);
+    if (!refusal.empty()) return Result(append_request::invalid(refusal));
+    const Payload payload = Payload::copy_of(bytes);
+    return Result(with_round ? to_payload(WithRound<Payload>{round(view...), payload}) : payload);
+  }
+  [[nodiscard]] RoundNum round() const { return core->view().applied; }
+  [[nodiscard]] static RoundNum round(const auto& view) { return view.round(); }
+
+  typename S::Query query;
+  bool with_round = false;
+  QueryObserverPtr observer;  // May be null.
+  const NodeCore* core;       // It calls put(), so it lives.
+};
+
+}  // namespace synod

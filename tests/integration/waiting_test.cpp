@@ -1,0 +1,235 @@
+// Queries that wait for the state, at real nodes.
+#include <gmock/gmock.h>
+#include <asio/bind_cancellation_slot.hpp>
+#include <asio/cancellation_signal.hpp>
+
+#include <synod/client.hpp>
+#include <synod/client_port.hpp>
+
+#include "integration/accounts.hpp"
+#include "support/counters.hpp"
+
+namespace synod::test::waiting {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+using Answer = std::future<absl::StatusOr<std::int64_t>>;
+
+constexpr Duration kLong = 200s;
+
+bool comes_to_hold(const std::function<bool()>& condition) {
+  const auto end = std::chrono::steady_clock::now() + kLong;
+  while (!condition()) {
+    if (std::chrono::steady_clock::now() > end) return false;
+    std::this_thread::yield();
+  }
+  return true;
+}
+
+ReadOptions within(Duration timeout) {
+  ReadOptions options;
+  options.timeout = timeout;
+  return options;
+}
+
+class WaitingQueries : public ::testing::Test {
+ protected:
+  void TearDown() override {
+    if (client_.has_value()) client_->async_close(asio::use_future).wait();
+    for (const auto& node : nodes_) node->async_shut_down(asio::use_future).wait();
+  }
+
+  void found(std::size_t count, const ClientPortOptions& port = {}) {
+    Counters::checks = 0;
+    const std::vector<Member> members = members_on_free_ports(count);
+    for (const Member& member : members) {
+      NodeOptions options = options_of(member.id, members);
+      options.log = [](const LogRecord& /*record*/) {};
+      options.tuning.append_timeout = kLong;
+      auto& node = *nodes_.emplace_back(std::make_unique<Node<Counters>>(
+          threads_.io, std::move(options), tcp(member.address), memory()));
+      decorate_recommended(node);
+      ports_.push_back(std::make_unique<ClientPort>(node, port));
+      ASSERT_EQ(ports_.back()->listen("127.0.0.1:0"), absl::OkStatus());
+      ASSERT_EQ(node.async_start(asio::use_future).get(), absl::OkStatus());
+    }
+    for (std::size_t i = 0; i < count; ++i) add(i, {-1});
+  }
+  Client<Counters>& connect(Duration patience = 1min, bool trust_queries = false) {
+    ClientOptions options{.timeout = kLong, .patience = patience, .trust_queries = trust_queries};
+    for (const auto& port : ports_) options.nodes.push_back(port->address());
+    options.trace = [this](const std::string& line) {
+      if (line.find("wait until") != std::string::npos) ++waits_;
+    };
+    return client_.emplace(threads_.io, options);
+  }
+  void add(std::size_t i, Count count) {
+    ASSERT_EQ(nodes_.at(i)->async_append(count, asio::use_future).get(), absl::OkStatus());
+  }
+  Answer ask_at(std::size_t i, const Reaches& query, Duration timeout = kLong) {
+    return nodes_.at(i)->async_ask(query, within(timeout), asio::use_future);
+  }
+  // As a port asks that leaves the waiting to the node.
+  std::future<absl::Status> ask_service(const Reaches& query, const QueryObserverPtr& observer) {
+    Bytes bytes;
+    write_value(query, bytes);
+    std::promise<absl::Status> promise;
+    std::future<absl::Status> result = promise.get_future();
+    nodes_[0]->core()->run([this, bytes, observer, promise = std::move(promise)]() mutable {
+      NodeService<Counters>(*nodes_[0])
+          .ask_observed(Payload::of(bytes), within(kLong), false, observer,
+                        [own = std::move(promise)](const absl::StatusOr<Payload>& answer) mutable {
+                          own.set_value(answer.status());
+                        });
+    });
+    return result;
+  }
+  static bool has_checked(std::int64_t times) {
+    return comes_to_hold([times] { return Counters::checks >= times; });
+  }
+
+  std::atomic<int> waits_ = 0;
+  Threads threads_;
+  std::vector<std::unique_ptr<Node<Counters>>> nodes_;
+  std::vector<std::unique_ptr<ClientPort>> ports_;
+  std::optional<Client<Counters>> client_;
+};
+
+TEST_F(WaitingQueries, AProgramAtTheNodeGetsItsAnswerOnceTheStateIsReady) {
+  found(1);
+  Answer answer = ask_at(0, {7, 2});
+  ASSERT_TRUE(has_checked(1));
+  add(0, {7});
+  ASSERT_TRUE(has_checked(2));
+  add(0, {7});
+  EXPECT_EQ(answer.get().value(), 2);
+  EXPECT_EQ(ask_at(0, {7, 1}).get().value(), 2);
+}
+
+TEST_F(WaitingQueries, TheyFailAtTheirTimeOutAndSayWhy) {
+  found(1);
+  ClientRequestOptions soon;
+  soon.timeout = 100ms;
+  EXPECT_EQ(kind_of_error(connect().async_ask(Reaches{7}, soon, asio::use_future).get().status()),
+            AppendErrorKind::kDeadline);
+  ReadOptions stale(kStale);
+  stale.timeout = soon.timeout;
+  const absl::Status late = nodes_[0]->async_ask({7}, stale, asio::use_future).get().status();
+  EXPECT_EQ(kind_of_error(late), AppendErrorKind::kDeadline);
+  EXPECT_THAT(std::string(late.message()), HasSubstr("the state is not ready"));
+}
+
+TEST_F(WaitingQueries, AClientWaitsForLongerThanItsPatience) {
+  found(1);
+  Answer answer = connect(50ms, /*trust_queries=*/true).async_ask(Reaches{7}, asio::use_future);
+  ASSERT_TRUE(comes_to_hold([this] { return waits_ >= 3; }));
+  add(0, {7});
+  EXPECT_EQ(answer.get().value(), 1);
+}
+
+TEST_F(WaitingQueries, AClientGoesOnWaitingAtAnotherNode) {
+  found(3);
+  Answer answer = connect().async_ask(Reaches{7}, asio::use_future);
+  ASSERT_TRUE(has_checked(2));
+  nodes_[0]->async_shut_down(asio::use_future).wait();
+  ASSERT_TRUE(has_checked(4));
+  add(2, {7});
+  EXPECT_EQ(answer.get().value(), 1);
+}
+
+// The entry notifies nobody, as if the node had never applied it.
+TEST_F(WaitingQueries, ASnapshotWakesThem) {
+  found(3);
+  Answer answer = ask_at(2, {7});
+  ASSERT_TRUE(has_checked(1));
+  add(2, {7, /*notifies=*/false});
+  EXPECT_EQ(Counters::checks, 1);
+  nodes_[2]->eject("for a snapshot");
+  EXPECT_EQ(answer.get().value(), 1);
+}
+
+TEST_F(WaitingQueries, TenThousandCostOtherAppendsNoCheckAndTakeNoneOfThePortsLimits) {
+  constexpr std::int64_t kWaiters = 10'000;
+  found(1, {.requests_max = 64});
+  std::vector<Answer> answers;
+  Client<Counters>& client = connect();
+  for (std::int64_t counter = 0; counter < kWaiters; ++counter)
+    answers.push_back(client.async_ask(Reaches{counter}, asio::use_future));
+  ASSERT_TRUE(has_checked(2 * kWaiters));  // For the query, and for the request to wait.
+
+  for (int i = 0; i < 100; ++i)
+    ASSERT_EQ(client.async_append(Count{kWaiters + i}, asio::use_future).get(), absl::OkStatus());
+  EXPECT_EQ(Counters::checks, 2 * kWaiters);
+  add(0, {1234});
+  EXPECT_EQ(answers[1234].get().value(), 1);
+  EXPECT_EQ(Counters::checks, 2 * kWaiters + 2);
+}
+
+TEST_F(WaitingQueries, OneEntryWakesAllThatWaitForItsTopic) {
+  found(1);
+  std::vector<Answer> answers;
+  for (int i = 0; i < 300; ++i) answers.push_back(ask_at(0, {7}));
+  ASSERT_TRUE(has_checked(300));
+  add(0, {7});
+  for (Answer& answer : answers) EXPECT_EQ(answer.get().value(), 1);
+}
+
+class Leaving final : public QueryObserver {
+ public:
+  bool on_enter() override { return is_there; }
+  void on_return() override {}
+  std::atomic<bool> is_there = true;
+};
+
+TEST_F(WaitingQueries, TheNodeFreesThoseWhoseCallersHaveGone) {
+  found(1);
+  const auto observer = std::make_shared<Leaving>();
+  std::future<absl::Status> abandoned = ask_service({7}, observer);
+  asio::cancellation_signal signal;
+  std::promise<absl::Status> cancelled;
+  nodes_[0]->async_ask(
+      {7}, within(1h),
+      asio::bind_cancellation_slot(signal.slot(), [&](const absl::StatusOr<std::int64_t>& answer) {
+        cancelled.set_value(answer.status());
+      }));
+  Answer closed = connect().async_ask(Reaches{7}, asio::use_future);
+  ASSERT_TRUE(has_checked(4));
+  EXPECT_GE(Reaches::alive(), 3);
+
+  const auto began = std::chrono::steady_clock::now();
+  observer->is_there = false;
+  signal.emit(asio::cancellation_type::terminal);
+  client_->async_close(asio::use_future).wait();
+  EXPECT_TRUE(absl::IsCancelled(cancelled.get_future().get()));
+  EXPECT_TRUE(absl::IsCancelled(abandoned.get()));
+  EXPECT_TRUE(comes_to_hold([] { return Reaches::alive() == 0; }));
+  EXPECT_LT(std::chrono::steady_clock::now() - began, 50s) << "the port's limit has ended the wait";
+}
+
+TEST_F(WaitingQueries, TheNodeBoundsTheirMemoryAndEndsThemWhenItStops) {
+  found(1);
+  const Reaches large{7, 1, std::string(9u << 20, 'x')};
+  std::vector<std::future<absl::Status>> waiting;
+  for (int i = 0; i < 3; ++i) waiting.push_back(ask_service(large, nullptr));
+  EXPECT_EQ(kind_of_error(ask_service(large, nullptr).get()), AppendErrorKind::kOverloaded);
+  EXPECT_EQ(ask_service({-1, 1, large.padding}, nullptr).get(), absl::OkStatus());
+  nodes_[0]->async_shut_down(asio::use_future).wait();
+  for (auto& each : waiting) EXPECT_EQ(kind_of_error(each.get()), AppendErrorKind::kShutDown);
+}
+
+TEST_F(WaitingQueries, AClientForWhichThePortHasNoRoomAsksAgain) {
+  found(1, {.busy_bytes_max = 256});
+  Client<Counters>& client = connect();
+  Answer first = client.async_ask(Reaches{7}, asio::use_future);
+  ASSERT_TRUE(has_checked(2));
+  Answer second = client.async_ask(Reaches{8}, asio::use_future);
+  ASSERT_TRUE(comes_to_hold([this] { return waits_ >= 4; }));
+  add(0, {8});
+  EXPECT_EQ(second.get().value(), 1);
+  add(0, {7});
+  EXPECT_EQ(first.get().value(), 1);
+}
+
+}  // namespace
+}  // namespace synod::test::waiting
