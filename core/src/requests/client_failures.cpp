@@ -177,7 +177,8 @@ void ClientRequests::left_node(const std::string& why, bool ends_name) {
   sent_ = 0;
   for (auto& [number, operation] : operations_) {
     if (operation.stage == Stage::kInAnswer) operation.stage = Stage::kInAnswerElsewhere;
-    if (operation.stage == Stage::kSent || operation.stage == Stage::kReady) make_ready(operation);
+    if (operation.stage == Stage::kSent || operation.stage == Stage::kReady || operation.waits())
+      make_ready(operation);
   }
   count_nodes_lacking(ends_name);
   begins_name_ = ends_name;
