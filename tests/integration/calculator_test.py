@@ -206,6 +206,7 @@ class Leadership(ClusterTest):
             for asked, successor in ((1, 2), (1, 3), (3, 1), (2, 2)):
                 load.wait_for(50)
                 self.assertEqual(self.cluster[asked].ask(f"leader transfer {successor}"), f"ok leader={successor}")
+                self.cluster[asked].wait_to_say(f"asks for a transfer of the lead to node {successor}")
         self.check_exactly_once(load)
         self.assertIn("node 9 is not a member", self.cluster[1].ask("leader transfer 9"))
         self.cluster[3].kill()

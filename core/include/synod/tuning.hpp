@@ -56,7 +56,10 @@ struct Tuning {
   // message.
   Duration idle_interval = std::chrono::milliseconds(1000);
   // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
-  // they do not hear it for about this long. The leader sends four beats in this time.
+  // they do not hear it for about this long. The leader sends four beats in this time. While this
+  // has its default, the nodes replace a busy leader sooner: after 0.3 s, plus three times the
+  // longest round trip or pause that it has lately measured. Any other value holds as it is, and so
+  // does each value in a configuration, with `rests`, and in groups.
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   // How long the node may delay writing records that no vote depends on, such as commits. The stub
   // of a state on disk waits three times as long. With `rests`, the commit of ordinary entries

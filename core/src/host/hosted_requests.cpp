@@ -4,6 +4,7 @@
 #include <synod/status.hpp>
 
 #include "host/hosted_node.hpp"
+#include "host/node_options.hpp"
 #include "host/shared/system_seed.hpp"
 
 namespace synod {
@@ -99,6 +100,10 @@ void HostedNode::eject(std::string reason) {
 
 void HostedNode::transfer_leadership(NodeId successor, Done<absl::Status> done) {
   if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  log_for(options_, {.source = "node " + to_string(options_.id),
+                     .text = "an operator or the program asks for a transfer of the lead to node " +
+                             to_string(successor),
+                     .fields = {{"node", options_.id.value()}, {"event", "notice"}}});
   transfer_waiters_.emplace(successor, std::move(done));
   runner_->transfer_leadership(successor);
 }

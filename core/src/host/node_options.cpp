@@ -7,6 +7,7 @@
 #include <synod/log.hpp>
 
 #include "host/shared/system_seed.hpp"
+#include "protocol/shared/trust_limit.hpp"
 
 #include <synod/tls.hpp>
 
@@ -133,6 +134,9 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.founding_delay = options.founding_delay;
   replica.doubt = options.doubt;
   replica.is_one_of_many = options.watch.group.has_value();
+  // The quick beats of many busy groups would overload their machine.
+  if (replica.quorum_timeout == Tuning().quorum_timeout && !replica.is_one_of_many)
+    replica.quorum_timeout = protocol::kUnsetQuorumTimeout;
   replica.seed = system_seed();
   replica.limits = options.limits;
   if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;

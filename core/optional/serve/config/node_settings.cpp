@@ -38,6 +38,23 @@ SettingValue write_path_setting(WritePath& path) {
   return {.read = read, .show = [&path] { return std::string(to_string(path)); }};
 }
 
+// A node shortens only the default time-out. A given one must hold even if it equals the default,
+// so that one is stored as a microsecond less.
+SettingValue quorum_timeout_setting(Duration& timeout) {
+  static constexpr Duration kDefault = Tuning().quorum_timeout;
+  static constexpr Duration kGivenDefault = kDefault - Duration(1);
+  const auto read = [&timeout](const std::string& text) {
+    std::string expected = time_setting(timeout, kShortestTime).read(text);
+    if (expected.empty() && timeout == kDefault) timeout = kGivenDefault;
+    return expected;
+  };
+  const auto show = [&timeout] {
+    Duration shown = timeout == kGivenDefault ? kDefault : timeout;
+    return time_setting(shown).show();
+  };
+  return {.read = read, .show = show};
+}
+
 void add_founding(Settings& settings, NodeOptions& node) {
   settings.add({"cluster_id", "--cluster-id", "ID", "Refuse every cluster with another identity"},
                cluster_id_setting(node.cluster_id));
@@ -91,7 +108,7 @@ void add_tuning(const SectionOf& add, Tuning& tuning) {
   add("back_off", time_setting(tuning.back_off, kShortestTime));
   add("commit_delay", time_setting(tuning.commit_delay));
   add("idle_interval", time_setting(tuning.idle_interval, kShortestTime));
-  add("quorum_timeout", time_setting(tuning.quorum_timeout, kShortestTime));
+  add("quorum_timeout", quorum_timeout_setting(tuning.quorum_timeout));
   add("lazy_after", time_setting(tuning.lazy_after));
   add("lease_max", time_setting(tuning.lease_max));
   add("acceptances_to_learners", switch_setting(tuning.acceptances_to_learners));

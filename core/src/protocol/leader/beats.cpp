@@ -25,7 +25,8 @@ void Beats::send(const PeerReport& report, bool leads) {
   const int sooner = SYNOD_BUGGIFY("replica.beats-early") ? 8 : 1;
   last_beat_ = shared_.now;
   has_news_ = false;
-  beat_at_ = shared_.now.after((is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner);
+  const Duration usual = (is_at_ease ? shared_.slow_beat() : shared_.beat()) / sooner;
+  beat_at_ = shared_.now.after(shared_.trust_limit.plan_beat(usual, shared_.now));
   shared_.outbox.send(std::move(members), std::move(beat));
 }
 

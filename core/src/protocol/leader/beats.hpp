@@ -40,6 +40,8 @@ class Beats {
   void send_soon();
   [[nodiscard]] bool has_news() const { return has_news_; }
   [[nodiscard]] Timestamp last() const { return last_beat_; }
+  // The last beat serves for a question that is due by then.
+  [[nodiscard]] Timestamp asked_until() const { return last_beat_.after(shared_.beat() / 32); }
   // With Tuning::rests, proposals and acceptances stand in for beats. Call the first when they end
   // a rest, and the second when a follower gets one. Neither delays news.
   void begin_pause();

@@ -43,6 +43,15 @@ void Leadership::gone(NodeId node) {
   until_ = Timestamp();
 }
 
+// 1. All nodes stand still, as on one overloaded host. 2. The followers wake first, and find that
+// the trust has ended. 3. They would elect another leader before this one has had a turn.
+void Leadership::excuse_own_pause(Timestamp asked_until) {
+  if (view_.hops != 1 || until_ <= shown_at_) return;
+  if (until_.after(-time_to_renew()) <= asked_until) return;
+  const Timestamp latest = shown_at_.after(shared_.options.quorum_timeout);
+  until_ = std::max(until_, std::min(shared_.now.after(time_to_renew()), latest));
+}
+
 void Leadership::presume() {
   if (view_.coord != trusted_ || shown_at_ == shared_.now) return;
   until_ = std::max(until_, shared_.now.after(shared_.options.quorum_timeout));

@@ -25,6 +25,9 @@ class Leadership {
   void heard_by(NodeId from, bool hears);
   // The process of `node` seems to have ended. If it has not, its next beat restores the trust.
   void gone(NodeId node);
+  // Prolongs a short trust if this node is late in asking for its renewal. `asked_until` is as in
+  // Beats.
+  void excuse_own_pause(Timestamp asked_until);
   // After a rest, the leader of view() gets one time-out to show itself, unless it just has.
   void presume();
   [[nodiscard]] bool is_presumed() const { return is_presumed_ && shared_.now < until_; }
@@ -52,11 +55,12 @@ class Leadership {
   // has shown its lead.
   [[nodiscard]] Timestamp renewal_at() const {
     if (view_.hops != 1 || is_presumed_ || shared_.now >= until_) return Timestamp::max();
-    return until_.after(-until_.since(shown_at_) / 4);
+    return until_.after(-time_to_renew());
   }
 
  private:
   [[nodiscard]] Leader route() const;
+  [[nodiscard]] Duration time_to_renew() const { return until_.since(shown_at_) / 4; }
 
   Shared& shared_;
   const Peers& peers_;

@@ -44,7 +44,8 @@ bool QuorumTimer::has_run_out(bool waits) const {
 // Beats wait for no sync, so the trust is at most one quorum_timeout, even on slow disks.
 Duration QuorumTimer::trust(bool waits) const {
   const Timestamp end = std::max(runs_out_at(waits), shared_.now);
-  return std::min(end.since(shared_.now), shared_.options.quorum_timeout);
+  const Duration longest = std::min(shared_.options.quorum_timeout, shared_.trust_limit.limit());
+  return std::min(end.since(shared_.now), longest);
 }
 
 }  // namespace synod::protocol

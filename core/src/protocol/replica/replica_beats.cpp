@@ -48,6 +48,7 @@ void Replica::Implementation::follow_leader() {
   // A node keeps its leader while it rests, so that it can forward an append at once.
   if (rest_.is_resting() && leader().is_another() && leadership_.trust() == Duration::zero())
     return;
+  if (shared_.trust_limit.is_on()) leadership_.excuse_own_pause(beats_.asked_until());
   const Leader before = leadership_.view();
   if (!leadership_.update(proposer_.ballot())) return;
   if (before.is_self() && !proposer_.leads()) proposer_.canvass().stand_back();
@@ -62,12 +63,12 @@ Timestamp Replica::Implementation::next_beat() const {
   if (renewal >= beats_.deadline()) return beats_.deadline();
   const bool needs_trust =
       shared_.options.rests ? rest_.is_awake() : electorates_.has_member(shared_.options.id);
-  const bool has_asked = renewal <= beats_.last().after(shared_.beat() / 32);
-  return needs_trust && !has_asked ? renewal : beats_.deadline();
+  return needs_trust && renewal > beats_.asked_until() ? renewal : beats_.deadline();
 }
 
 void Replica::Implementation::beat() {
   if (shared_.now < next_beat()) return;
+  shared_.trust_limit.review(proposer_.leads(), learner_.applied(), shared_.now);
   beats_.send(report(), proposer_.leads());
   peers_.note_beat(learner_.applied());
   if (shared_.options.rests) rest_.note_beat();
@@ -120,15 +121,16 @@ void Replica::Implementation::heed(From from, const Beat& beat) {
 }
 
 void Replica::Implementation::on(From from, const Echo& echo) {
+  const Timestamp asked_at(static_cast<std::int64_t>(echo.sent_at));
   if (peers_.on(from.first, echo, learner_.applied())) {
+    shared_.trust_limit.note_delay(asked_at, shared_.now);
     proposer_.on(from.first, from.second, echo);
     if (shared_.options.rests) rest_.on(from.first, from.second, echo);
   }
   take(from, echo.report);
   if (recency_.admit(from.first, echo)) leadership_.on(from.first, from.second, echo.report);
-  if (echo.report.applied > learner_.applied() && !peers_.has_transit(from.first)) {
-    fetcher_.echoed_by(from.first, Timestamp(static_cast<std::int64_t>(echo.sent_at)));
-  }
+  if (echo.report.applied > learner_.applied() && !peers_.has_transit(from.first))
+    fetcher_.echoed_by(from.first, asked_at);
   limit_rate();
   // No commit is on its way to a node that does not hear a leader, or has just started.
   const bool hears_commits = proposer_.leads() || leadership_.trust() > Duration::zero();

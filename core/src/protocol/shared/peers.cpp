@@ -7,6 +7,15 @@
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
+namespace {
+
+// A peer is distant if no echo has been quicker than this, or none for so many echoes. Under a
+// heavier load than so many rounds in a round trip, a slow echo may only have queued.
+constexpr Duration kDistant = std::chrono::milliseconds(5);
+constexpr std::uint64_t kSlowEchoesOfDistant = 40;
+constexpr std::uint64_t kLightLoadRoundsMax = 64;
+
+}  // namespace
 
 void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
   auto known = rows_.find(node);
@@ -63,8 +72,10 @@ bool Peers::on(NodeId node, const Echo& echo, RoundNum applied_here) {
   }
   row.reached_at = sent_at;
   row.round_trip = shared_.now.since(sent_at);
-  row.shortest_round_trip =
-      std::min(row.round_trip, row.shortest_round_trip.value_or(row.round_trip));
+  auto& [shortest, slow_echoes] = row.distance;
+  shortest = std::min(row.round_trip, shortest.value_or(row.round_trip));
+  if (applied_here.above(applied_then) <= kLightLoadRoundsMax) ++slow_echoes;
+  if (row.round_trip < kDistant) slow_echoes = 0;
   return true;
 }
 
@@ -214,7 +225,7 @@ bool Peers::is_large(std::uint64_t bytes) {
 
 Duration Peers::distance_to(NodeId node) const {
   const auto row = rows_.find(node);
-  return row == rows_.end() ? Duration() : row->second.shortest_round_trip.value_or(Duration());
+  return row == rows_.end() ? Duration() : row->second.distance.shortest.value_or(Duration());
 }
 
 Duration Peers::round_trip_to(NodeId node) const {
@@ -224,9 +235,11 @@ Duration Peers::round_trip_to(NodeId node) const {
 }
 
 void Peers::note_delegation(NodeId node) {
-  constexpr Duration kDistant = std::chrono::milliseconds(5);
-  if (distance_to(node) >= kDistant)
-    rows_.at(node).listens_until = shared_.now.after(10 * shared_.options.idle_interval);
+  const auto known = rows_.find(node);
+  if (known == rows_.end()) return;
+  Row& row = known->second;
+  if (row.distance.shortest >= kDistant || row.distance.slow_echoes >= kSlowEchoesOfDistant)
+    row.listens_until = shared_.now.after(10 * shared_.options.idle_interval);
 }
 
 std::vector<PeerStatus> Peers::status(Timestamp now) const {

@@ -13,6 +13,11 @@ namespace synod::protocol {
 
 class Peers {
  public:
+  struct Distance {
+    std::optional<Duration> shortest = {};  // Of all round trips.
+    // The echoes since the last quick one that were slow although the load was light.
+    std::uint64_t slow_echoes = 0;
+  };
   struct Row {
     Incarnation memory;  // With which the peer last spoke.
     Timestamp heard_at;
@@ -21,7 +26,7 @@ class Peers {
     // When the last beat that it echoed left this node; the link worked both ways then.
     std::optional<Timestamp> reached_at = {};
     Duration round_trip = Duration::zero();
-    std::optional<Duration> shortest_round_trip = {};
+    Distance distance = {};
     std::optional<RoundNum> applied = {};  // From the last message that said so.
     std::uint64_t last_beat = 0;           // Its `sent_at`, by the peer's clock.
     Timestamp loaded_at = {};              // When this node last sent it a large repeat or promise.
@@ -118,7 +123,7 @@ class Peers {
   [[nodiscard]] Timestamp written_by(NodeId node, Timestamp moved_at) const;
   // Whether messages of so many bytes are subject to that rule.
   [[nodiscard]] static bool is_large(std::uint64_t bytes);
-  // The round trip when the link is idle; zero if unknown.
+  // The shortest round trip so far; zero if unknown.
   [[nodiscard]] Duration distance_to(NodeId node) const;
   // The last round trip; zero if unknown. It is at most a quorum_timeout, because a longer one
   // shows a pause, and not a distance.

@@ -16,6 +16,7 @@
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/pace.hpp"
 #include "protocol/shared/spare.hpp"
+#include "protocol/shared/trust_limit.hpp"
 
 namespace synod::protocol {
 
@@ -279,9 +280,10 @@ struct Shared {
   bool state_hangs = false;  // It has worked on one batch for too long.
   SkipRecord skips;          // Only Voids changes it.
   Spares spares;
+  TrustLimit trust_limit{options};
 
   SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor,
-                 is_on_disk, state_hangs, skips, spares);
+                 is_on_disk, state_hangs, skips, spares, trust_limit);
 };
 
 }  // namespace synod::protocol
