@@ -64,7 +64,7 @@ endif()
 # Machines and links that are slow or far away.
 if(TARGET synod::delegation AND TARGET synod::ensure_leadership)
   synod_add_test(gray_test LABEL simulation
-    SOURCES distant_transfer_test.cpp fastest_leader_test.cpp
+    SOURCES distant_transfer_test.cpp fastest_leader_test.cpp gray_classes_test.cpp silent_leader_test.cpp
     DEPENDS synod::simulation synod::delegation synod::ensure_leadership)
 endif()
 

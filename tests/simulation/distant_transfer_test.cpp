@@ -50,5 +50,17 @@ TEST(DistantTransfer, ALeaderHandsOverAlthoughItNeverRunsForAWholeRoundTrip) {
   EXPECT_EQ(cluster.leader(), 2U);
 }
 
+TEST(DistantFollower, NeedsOneRoundTripForOverlappingAppendsAlsoIfItWasNearAtFirst) {
+  GrayCluster cluster({});
+  for (int client = 0; client < 8; ++client) {
+    cluster.add_client(3, 10ms);
+    cluster.run(3ms);
+  }
+  cluster.run(2s);
+  for (const std::uint64_t id : {1, 2}) cluster.set_links_of(id, 70ms);
+  cluster.run(15s);
+  EXPECT_GE(cluster.appends_in(9s), 8U * 100);
+}
+
 }  // namespace
 }  // namespace synod::simulation

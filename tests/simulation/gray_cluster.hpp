@@ -11,9 +11,16 @@
 #include <gtest/gtest.h>
 #include <synod/decorations/delegation.hpp>
 
+#include "protocol/shared/trust_limit.hpp"
 #include "simulation/scripted_cluster.hpp"
 
 namespace synod::simulation {
+
+// As a host runs its node if the user has set no quorum_timeout.
+inline SimulationOptions with_short_trust(SimulationOptions options = {}) {
+  options.replica.quorum_timeout = protocol::kUnsetQuorumTimeout;
+  return options;
+}
 
 // Node 1 leads at first. Each node has delegation, and whatever `more` makes for it.
 class GrayCluster : public ScriptedCluster {

@@ -28,8 +28,9 @@ APART: dict[Pair, str] = {
     ("clock-rates", "leases"): "master leases are safe only while the clocks keep their bound",
     ("leases", "suspend"): "the same",
 }
-# Each of these sets up a crossing of its own, and play_seeds.py plays them.
-AIMED = {"old-age", "rot-beside-bad-tail", "rollback-to-alone"}
+# Each of these sets up a crossing or a gray fault of its own, and play_seeds.py plays them.
+AIMED = {"old-age", "rot-beside-bad-tail", "rollback-to-alone",
+         "slow-links", "lossy-links", "blinking-links", "starved", "regions", "swallowing"}
 
 
 def all_classes(simulate: str) -> list[str]:

@@ -25,6 +25,8 @@ STRIKES_MIN = 100
 # passes. As: "701 of --nodes 3 --entries 500": "what is known of it".
 KNOWN: dict[str, str] = {}
 
+GRAY = "slow-links,lossy-links,blinking-links,starved,regions,swallowing"
+
 # Seeds, and how they are played.
 FIXED = (
     (960, ["--nodes", "3", "--entries", "500"]),
@@ -57,6 +59,10 @@ FIXED = (
     (42, ["--nodes", "5", "--entries", "200", "--exactly", "--faults", "rot-beside-bad-tail,loss"]),
     (75, ["--nodes", "1", "--entries", "300", "--exactly", "--faults", "rollback-to-alone,grow"]),
     (15, ["--nodes", "3", "--entries", "300", "--exactly", "--faults", "rollback-to-alone,shrink,grow"]),
+    # Gray faults alone, where the rate must return. A weak fault of another gray class can cost more than a tenth
+    # of the rate without moving the lead, so those play only beside others.
+    (30, ["--nodes", "3", "--entries", "20", "--exactly", "--decorations", "--faults", "regions,swallowing"]),
+    (150, ["--nodes", "3", "--entries", "40", "--exactly", "--faults", f"{GRAY},crash,loss,transfer,leases"]),
     # An entry that no node can apply.
     (90, ["--nodes", "3", "--entries", "30", "--exactly", "--faults", "poison,loss,partition,crash,unsynced"]),
     # Consumers of the feed, beside damage, snapshots from elsewhere and void rounds.

@@ -1,7 +1,7 @@
 add_subdirectory(disk)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp check/*.cpp checkers/*.cpp database/*.cpp faults/*.cpp feed/*.cpp
-     ledger/*.cpp minimize/*.cpp timeline/*.cpp)
+     gray/*.cpp ledger/*.cpp minimize/*.cpp timeline/*.cpp)
 synod_add_library(simulation
   SOURCES ${sources}
   DEPENDS

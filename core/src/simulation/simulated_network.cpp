@@ -61,6 +61,11 @@ class SimulatedNetwork::Endpoint final : public Communicator {
 
   void reach(const std::vector<Member>& /*members*/) override {}
 
+  void on_silence(NodeId node, Duration /*silence*/) override {
+    const NodeId there = place_of(node);
+    if (there.value() < network_.ports_.size()) network_.swallow(place_, there, false);
+  }
+
   void stop() override {
     if (receiver_ == nullptr) return;
     receiver_ = nullptr;
@@ -188,6 +193,12 @@ void SimulatedNetwork::clog(NodeId from, NodeId to, bool is_clogged) {
   for (Passage& passage : std::exchange(clogged.held, {})) {
     schedule(std::move(passage), conditions_.delay_min);
   }
+}
+
+void SimulatedNetwork::swallow(NodeId one, NodeId other, bool swallows) {
+  constexpr std::uint8_t kConnectionLayer = 6;
+  cut(one, other, swallows, kConnectionLayer);
+  cut(other, one, swallows, kConnectionLayer);
 }
 
 void SimulatedNetwork::heal(NodeId from, NodeId to) {

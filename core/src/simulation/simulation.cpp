@@ -7,6 +7,7 @@
 #include <synod/hash.hpp>
 #include <synod/status.hpp>
 
+#include "protocol/shared/trust_limit.hpp"
 #include "simulation/check/factory_observer.hpp"
 
 namespace synod::simulation {
@@ -63,7 +64,8 @@ enum class Stream : std::uint64_t {
   kBuggify,
   kLimits,
   kSiege,
-  kConsumers
+  kConsumers,
+  kSteadyRate
 };
 
 std::uint64_t stream(std::uint64_t seed, Stream kind, std::uint64_t index = 0) {
@@ -113,6 +115,9 @@ FaultPlan plan_of(SimulationOptions& options, Prng& prng) {
   // Such clocks break the assumption of master leases, so the operator allows none.
   if (plan.faults.has_any(Fault::kClockRates, Fault::kSuspend))
     options.replica.lease_max = Duration::zero();
+  if (plan.faults.has_any(Fault::kSlowLinks, Fault::kSwallowing) &&
+      options.replica.quorum_timeout == Tuning().quorum_timeout)
+    options.replica.quorum_timeout = protocol::kUnsetQuorumTimeout;
   return plan;
 }
 
@@ -246,6 +251,7 @@ Report Simulation::run() {
 void Simulation::play() {
   warm_up();
   if (world_.checker.ok() && plan_.faults.has(Fault::kOldAge)) grow_old();
+  if (world_.checker.ok()) demand_steady_rate(Prng(stream(options_.seed, Stream::kSteadyRate)));
   if (world_.checker.ok()) suffer();
   if (world_.checker.ok()) recover();
   if (world_.checker.ok()) read_back();

@@ -64,6 +64,9 @@ class Simulation {
   // old_age.cpp: the past of an old cluster.
   void grow_old();
 
+  // steady_rate.cpp: the rate of appends returns while a gray fault lasts.
+  void demand_steady_rate(Prng prng);
+
   // last_check.cpp: where the acknowledged entries are in the end.
   void read_back();
   // What `synod backup DIR stale` gives at the nodes that answer.

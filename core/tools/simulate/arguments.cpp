@@ -29,7 +29,7 @@ const char* const kUsage =
     "  --entries N         number of appends before the cluster is healed (500)\n"
     "  --concurrency N     rounds in progress at once (8)\n"
     "  --faults LIST       fault classes that may strike: a,b,c, all,no-a or none (all)\n"
-    "                      all leaves out old-age, rot-beside-bad-tail and rollback-to-alone\n"
+    "                      all leaves out old-age and the classes that follow it in the list\n"
     "  --exactly           turn on all of these classes; otherwise each seed draws some\n"
     "  --no-buggify        no unlikely behaviour (SYNOD_BUGGIFY), and the usual limits\n"
     "  --decorations       give every node all decorations that are built\n"

@@ -155,8 +155,18 @@ enum class Fault : std::uint8_t {
   kOldAge,            // The cluster skips 200 entries first. It counts each start after damage.
   kRotBesideBadTail,  // One node forgets an acknowledged entry, and one sets its files aside.
   kRollbackToAlone,   // A volume is rolled back to when its node was a quorum alone; needs kGrow.
+
+  // Gray faults, which "all" does not include either. With any of them the nodes measure how long
+  // to trust their leader, as real nodes do by default. If a run has no other classes, and has
+  // delegation and ensure_leadership, the rate of appends must return while one of them lasts.
+  kSlowLinks,      // All links of one node are slow.
+  kLossyLinks,     // They lose a share of the messages.
+  kBlinkingLinks,  // They hold everything back for a part of each second.
+  kStarved,        // A node runs only for a part of each period.
+  kRegions,        // One node is far away, and the others are near each other.
+  kSwallowing,     // The links of a node lose everything until they are dialled again.
 };
-inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kRollbackToAlone) + 1;
+inline constexpr std::size_t kFaultCount = static_cast<std::size_t>(Fault::kSwallowing) + 1;
 
 [[nodiscard]] std::string_view to_string(Fault fault);
 // Whether the fault comes and goes; the others are continuous.
@@ -181,7 +191,7 @@ class Faults {
   // Any of the classes from `first` to `last`, in the order of Fault.
   [[nodiscard]] bool has_any(Fault first, Fault last) const;
   void set(Fault fault, bool on = true) { on_[static_cast<std::size_t>(fault)] = on; }
-  // All classes but the aimed ones, from kOldAge on.
+  // All classes but the aimed and the gray ones, from kOldAge on.
   [[nodiscard]] static Faults everything();
   [[nodiscard]] static Faults none() { return {}; }
   // The names, with commas; "none" for none of them.

@@ -104,6 +104,9 @@ class SimulatedNetwork {
   void mend_all(std::uint8_t layer = 0);
   // A clogged link holds messages back, and delivers them all when it opens again.
   void clog(NodeId from, NodeId to, bool is_clogged = true);
+  // Both directions lose everything until one end dials again, after Communicator::on_silence().
+  // This uses layer 6 of cut().
+  void swallow(NodeId one, NodeId other, bool swallows = true);
   // Good conditions, no cut in any layer, no clog.
   void heal(NodeId from, NodeId to);
   [[nodiscard]] bool is_cut(NodeId from, NodeId to) const;

@@ -190,6 +190,7 @@ class FaultFamily {
 [[nodiscard]] std::unique_ptr<FaultFamily> make_eject_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_forgetting_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_founding_faults(FaultStage& stage);
+[[nodiscard]] std::unique_ptr<FaultFamily> make_gray_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_leadership_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_link_faults(FaultStage& stage);
 [[nodiscard]] std::unique_ptr<FaultFamily> make_membership_faults(FaultStage& stage);

@@ -43,7 +43,9 @@ constexpr std::array<std::string_view, kFaultCount> kFaultNames = {
     // Clients and their entries.
     "ordered-streams", "poison", "feed", "runs",
     // Aimed at crossings.
-    "old-age", "rot-beside-bad-tail", "rollback-to-alone"};
+    "old-age", "rot-beside-bad-tail", "rollback-to-alone",
+    // Gray.
+    "slow-links", "lossy-links", "blinking-links", "starved", "regions", "swallowing"};
 
 bool find(std::string_view name, Fault& fault) {
   for (std::size_t i = 0; i < kFaultCount; ++i) {

@@ -11,6 +11,8 @@ namespace synod::simulation {
 Nemesis::Nemesis(World& world, Workload::Nodes& nodes, Workload& workload, const FaultPlan& plan,
                  std::uint64_t seed)
     : stage_(world, nodes, workload, plan, seed), seed_(seed) {
+  // First, so that the links which it leaves behind are healed by the next family.
+  families_.push_back(make_gray_faults(stage_));
   families_.push_back(make_network_faults(stage_));
   families_.push_back(make_link_faults(stage_));
   families_.push_back(make_clock_faults(stage_));
