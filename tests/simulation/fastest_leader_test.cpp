@@ -70,6 +70,21 @@ TEST(FastestLeader, TheRateReturnsIfTheLeaderIsStarved) {
   }
 }
 
+TEST(FastestLeader, TheRateReturnsAfterADelayOfAFewMilliseconds) {
+  expect_the_rate_to_return([](GrayCluster& cluster) { cluster.set_links_of(1, 9ms); });
+}
+
+TEST(FastestLeader, AHeavyLoadDoesNotHideAStarvedLeader) {
+  Watched cluster;
+  for (int client = 0; client < 8; ++client) cluster.add_client(2, 0ms);
+  cluster.run(2s);
+  const std::uint64_t healthy = cluster.appends_in(1s);
+  cluster.starve(1, 60ms, 100ms);
+  cluster.run(13s);
+  EXPECT_GE(cluster.appends_in(1s), healthy * 9 / 10);
+  EXPECT_EQ(cluster.elections(), 1U);
+}
+
 // Below slow_write the leader stays, and the followers' votes must keep the rate up.
 TEST(FastestLeader, TheRateHoldsWhateverTheLeadersDiskTakes) {
   for (const Duration delay : {20ms, 100ms, 200ms, 400ms}) {
@@ -111,7 +126,7 @@ TEST(FastestLeader, APreferredLeaderStaysFarAwayButNotWhileItIsStarved) {
 
 TEST(FastestLeader, TheLeadStaysAmongEqualMembers) {
   for (const Duration round_trip : {0ms, 80ms}) {
-    Watched cluster;
+    Watched cluster(with_short_trust());
     for (const std::uint64_t id : {1, 2}) cluster.set_links_of(id, round_trip, 0.01);
     cluster.run(2min);
     EXPECT_EQ(cluster.elections(), 0U) << round_trip.count();
@@ -132,7 +147,8 @@ TEST(FastestLeader, TheLeadStaysAfterSinglePauses) {
 // The leader applies each entry first, so only its pauses fall between the followers' pauses.
 TEST(FastestLeader, TheLeadStaysIfApplyIsSlowEverywhere) {
   for (const Duration between_appends : {10ms, 300ms, 1000ms, 2000ms}) {
-    GrayCluster cluster({}, [](NodeId /*id*/) { return std::make_unique<EnsureLeadership>(); });
+    GrayCluster cluster(with_short_trust(),
+                        [](NodeId /*id*/) { return std::make_unique<EnsureLeadership>(); });
     for (const auto& node : cluster.nodes) node->slow_apply(200ms);
     cluster.add_client(1, between_appends);
     cluster.run(10min);

@@ -97,9 +97,10 @@ std::optional<Move> urgent_move(const Survey& survey, const Profile& holder, con
   return Move{rival.id, Cause::kDisk, own, at_worst, /*is_urgent=*/true};
 }
 
+// Each stall counts against the rival, because among equally lossy links one is always lucky.
 std::optional<Move> measured_move(const Survey& survey, const Profile& holder, const Profile& rival,
                                   const Thresholds& thresholds, int percent) {
-  const std::optional<Duration> there = measured_time(survey, rival.id, &Link::typical);
+  const std::optional<Duration> there = measured_time(survey, rival.id, &Link::overall);
   const std::optional<Duration> here = quorum_time(survey, holder.id, [&](const Profile& acceptor) {
     return std::optional(trip_at_best(survey, holder.id, acceptor.id, rival.longest_pause));
   });

@@ -1,9 +1,16 @@
 #include "link_gauge.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 namespace synod::lead_choice {
+namespace {
+
+// The replies that one stall delays can arrive on both sides of the end of a second.
+constexpr int kSecondsOfOneStall = 2;
+
+}  // namespace
 
 void LinkGauge::note_probe(Timestamp due) {
   if (!open_.empty() && due.since(open_.front()) > kStaleAfter) begin_anew();
@@ -43,7 +50,11 @@ std::optional<Link> LinkGauge::link() const {
     means.push_back(second.sum / second.replies);
   }
   std::ranges::sort(means);
-  return Link{usual_, shortest, means[(means.size() - 1) / 2]};
+  const auto mean_up_to = [&means](auto end) {
+    return std::accumulate(means.begin(), end, Duration::zero()) / (end - means.begin());
+  };
+  return Link{usual_, shortest, mean_up_to(means.end() - kSecondsOfOneStall),
+              mean_up_to(means.end())};
 }
 
 }  // namespace synod::lead_choice

@@ -15,8 +15,8 @@ inline constexpr std::size_t kSecondsKept = 7;
 // A probe without a reply, and a member's figures, count for nothing after this time.
 inline constexpr Duration kStaleAfter = std::chrono::seconds(3);
 
-// The typical round trip is the median of the means of the last seconds. The mean shows a link that
-// stalls for a part of each second, and the median ignores a single stall, however long.
+// The typical round trip is the mean of the last seconds, without the two worst. So it shows a link
+// that loses a message in every other second, and ignores a single stall, however long.
 class LinkGauge {
  public:
   // A probe leaves now that was due at `due`. Its time counts from then, so that a pause of this

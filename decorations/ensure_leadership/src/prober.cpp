@@ -13,6 +13,9 @@ constexpr Duration kProbeAfterEntryFor = std::chrono::seconds(30);
 // The load and the pauses excuse the leader. A member sees only some of its pauses, so they are
 // kept longer than the round trips that they must explain.
 constexpr std::size_t kSecondsOfExcuses = 2 * kSecondsKept;
+// A node counts as starved if it has had such a pause in so many of the last seconds.
+constexpr Duration kPauseOfStarved = std::chrono::milliseconds(20);
+constexpr int kStarvedSeconds = 5;
 // These keep the rule's sums far from overflowing, whatever a note or a snapshot brings.
 constexpr Duration kFigureMax = std::chrono::hours(1);
 constexpr std::uint64_t kRunEntriesMax = 1U << 20U;
@@ -21,8 +24,9 @@ constexpr std::size_t kLinksMax = 1024;
 bool is_plausible(const Probe& probe) {
   return probe.longest_pause <= kFigureMax && probe.links.size() <= kLinksMax &&
          std::ranges::all_of(probe.links, [](const MeasuredLink& each) {
-           const auto& [usual, shortest, typical] = each.link;
-           return usual <= shortest && shortest <= typical && typical <= kFigureMax;
+           const auto& [usual, shortest, typical, overall] = each.link;
+           return usual <= shortest && shortest <= typical && typical <= overall &&
+                  overall <= kFigureMax;
          });
 }
 
@@ -36,7 +40,7 @@ void add_links(Survey& survey, NodeId from, const Probe& probe) {
     if (to == from || survey.find(to) == nullptr) continue;
     Link& both = survey.links.try_emplace(ends_of(from, to), link).first->second;
     both = {std::min(both.usual, link.usual), std::max(both.shortest, link.shortest),
-            std::max(both.typical, link.typical)};
+            std::max(both.typical, link.typical), std::max(both.overall, link.overall)};
   }
 }
 
@@ -123,6 +127,20 @@ Prober::Second Prober::worst_second() const {
   return worst;
 }
 
+// A load that is too heavy delays the leader, but does not shrink. A starved leader has both signs.
+bool Prober::has_lost_capacity() const {
+  if (past_.size() <= kSecondsKept) return false;
+  const auto recent = past_.end() - kSecondsKept;
+  const auto entries = [](const Second& second) { return second.load.entries; };
+  const Second& peak = *std::ranges::max_element(past_.begin(), recent, {}, entries);
+  const auto is_starved = [&peak](const Second& second) {
+    const bool has_shrunk = 3 * second.load.entries < 2 * peak.load.entries &&
+                            3 * second.load.bytes <= 2 * peak.load.bytes;
+    return has_shrunk && second.longest_pause > 2 * peak.longest_pause + kPauseOfStarved;
+  };
+  return std::count_if(recent, past_.end(), is_starved) >= kStarvedSeconds;
+}
+
 Probe Prober::own_probe() const {
   Probe probe{static_cast<std::uint64_t>(due_.microseconds()), worst_second().longest_pause};
   for (const auto& [node, peer] : peers_) {
@@ -133,7 +151,7 @@ Probe Prober::own_probe() const {
 
 void Prober::complete(Survey& survey, NodeId self, Timestamp now) const {
   if (due_ == Timestamp::max()) return;
-  survey.load = worst_second().load;
+  survey.load = has_lost_capacity() ? Load() : worst_second().load;
   add_links(survey, self, own_probe());
   for (const auto& [node, peer] : peers_) {
     if (now.since(peer.probed_at) <= kStaleAfter) add_links(survey, node, peer.last_probe);

@@ -46,6 +46,8 @@ class Prober {
   void end_second(Timestamp now);
   // The highest of each figure in the last seconds.
   [[nodiscard]] Second worst_second() const;
+  // Whether this node lately carries far less load than before, and with far longer pauses.
+  [[nodiscard]] bool has_lost_capacity() const;
   [[nodiscard]] Probe own_probe() const;
 
   Timestamp due_ = Timestamp::max();  // Of the next probe.

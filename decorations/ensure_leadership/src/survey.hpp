@@ -15,14 +15,15 @@
 namespace synod::lead_choice {
 
 // The round trips between two members. They include the wait for the processors at both ends.
-// Invariant: usual <= shortest <= typical.
+// Invariant: usual <= shortest <= typical <= overall.
 struct Link {
   Duration usual = Duration::zero();     // The shortest since the link came up: its distance.
   Duration shortest = Duration::zero();  // Of the last seconds.
-  Duration typical = Duration::zero();   // The mean in most of the last seconds.
+  Duration typical = Duration::zero();   // The mean of the last seconds, without the worst.
+  Duration overall = Duration::zero();   // The same with them.
 
   friend bool operator==(const Link&, const Link&) = default;
-  static auto fields(auto& m) { return std::tie(m.usual, m.shortest, m.typical); }
+  static auto fields(auto& m) { return std::tie(m.usual, m.shortest, m.typical, m.overall); }
 };
 
 // The two members of a link, the lower id first.
@@ -53,7 +54,7 @@ struct Survey {
   NodeId leader;                           // 0: none.
   std::vector<Profile> members = {};
   std::map<Ends, Link> links = {};  // Only those that are measured.
-  Load load = {};                   // The highest of the last seconds.
+  Load load = {};                   // The highest of the last seconds, if it can explain a delay.
   // The delay on the links of the previous leader, if it has moved on with the lead.
   Duration inherited_delay = Duration::zero();
 

@@ -27,9 +27,14 @@ class LeadRuleTest : public ::testing::Test {
   Link& link(std::uint64_t one, std::uint64_t other) {
     return survey_.links[ends_of(NodeId(one), NodeId(other))];
   }
+  // No second of the link is worse than the others.
+  void set_link(std::uint64_t one, std::uint64_t other, Link figures) {
+    figures.overall = figures.typical;
+    link(one, other) = figures;
+  }
   void set_links_of(std::uint64_t id, const Link& figures) {
     for (std::uint64_t other = 1; other <= survey_.members.size(); ++other) {
-      if (other != id) link(id, other) = figures;
+      if (other != id) set_link(id, other, figures);
     }
   }
   void draw_figures(Prng& prng) {
@@ -37,6 +42,7 @@ class LeadRuleTest : public ::testing::Test {
       figures.usual = prng.between(0ms, prng.chance(0.5) ? 2ms : 100ms);
       figures.shortest = figures.usual + prng.between(0ms, prng.chance(0.8) ? 1ms : 200ms);
       figures.typical = figures.shortest + prng.between(0ms, prng.chance(0.8) ? 1ms : 200ms);
+      figures.overall = figures.typical + prng.between(0ms, 1ms);
     }
     for (Profile& each : survey_.members)
       each.write_time = prng.between(0ms, prng.chance(0.8) ? 5ms : 1000ms);
@@ -53,15 +59,24 @@ class LeadRuleTest : public ::testing::Test {
 };
 
 TEST_F(LeadRuleTest, TheGainMustExceedHalfOfTheRivalsTimePlusTheMargin) {
-  link(2, 3) = {20ms, 20ms, 20ms};
+  set_link(2, 3, {20ms, 20ms, 20ms});
   set_links_of(1, {40ms, 40ms, 40ms});
   EXPECT_EQ(successor(), 0U);
   set_links_of(1, {41ms, 41ms, 41ms});
   EXPECT_EQ(successor(), 2U);
 }
 
+TEST_F(LeadRuleTest, ASingleStallCountsAgainstARivalButNotAgainstTheLeader) {
+  link(1, 2).overall = link(1, 3).overall = 100ms;
+  EXPECT_EQ(successor(), 0U);
+  link(1, 2).typical = link(1, 3).typical = 30ms;
+  EXPECT_EQ(successor(), 2U);
+  link(2, 3).overall = 20ms;
+  EXPECT_EQ(successor(), 0U);
+}
+
 TEST_F(LeadRuleTest, OneSlowLinkCountsOnlyIfTheQuorumNeedsIt) {
-  link(1, 2) = {1ms, 200ms, 200ms};
+  set_link(1, 2, {1ms, 200ms, 200ms});
   EXPECT_EQ(successor(), 0U);
   cluster_->policy = {.phase1 = 1, .phase2 = 3};
   EXPECT_EQ(successor(), 3U);

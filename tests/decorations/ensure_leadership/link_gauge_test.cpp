@@ -27,14 +27,16 @@ class LinkGaugeTest : public ::testing::Test {
   Timestamp now_;
 };
 
-TEST_F(LinkGaugeTest, AStallCountsOnlyIfMostSecondsHaveOne) {
+TEST_F(LinkGaugeTest, StallsCountOnlyIfMoreThanTwoSecondsHaveOne) {
   measure(3);
   EXPECT_EQ(gauge_.link(), std::nullopt);
   measure(4);
-  measure(3, 151ms);
-  EXPECT_EQ(gauge_.link(), (Link{1ms, 1ms, 1ms}));
+  measure(2, 151ms);
+  EXPECT_EQ(gauge_.link(), (Link{1ms, 1ms, 1ms, Duration(67ms) / 7}));
   measure(1, 151ms);
-  EXPECT_EQ(gauge_.link(), (Link{1ms, 1ms, 31ms}));
+  EXPECT_EQ(gauge_.link(), (Link{1ms, 1ms, 7ms, Duration(97ms) / 7}));
+  measure(4, 151ms);
+  EXPECT_EQ(gauge_.link(), (Link{1ms, 1ms, 31ms, 31ms}));
 }
 
 TEST_F(LinkGaugeTest, ALostProbeTakesUntilTheNextReply) {
@@ -46,7 +48,7 @@ TEST_F(LinkGaugeTest, ALostProbeTakesUntilTheNextReply) {
     gauge_.note_reply(answered, answered.after(90ms));
     gauge_.end_second();
   }
-  EXPECT_EQ(gauge_.link(), (Link{2ms, 2ms, 102ms}));
+  EXPECT_EQ(gauge_.link(), (Link{2ms, 2ms, 102ms, 102ms}));
 }
 
 TEST_F(LinkGaugeTest, ASilenceEndsAllButTheUsualRoundTrip) {
@@ -58,7 +60,7 @@ TEST_F(LinkGaugeTest, ASilenceEndsAllButTheUsualRoundTrip) {
     gauge_.note_reply(due, due.after(80ms));
     gauge_.end_second();
   }
-  EXPECT_EQ(gauge_.link(), (Link{1ms, 80ms, 80ms}));
+  EXPECT_EQ(gauge_.link(), (Link{1ms, 80ms, 80ms, Duration(660ms) / 7}));
 }
 
 }  // namespace

@@ -45,7 +45,7 @@ class EnsureLeadership final : public Decoration {
     // The leader hands over if for three seconds it needs longer to commit than another member
     // would, by half of that member's time plus this margin. 0: the node sends no probes, and names
     // no slow member.
-    Duration margin = std::chrono::milliseconds(10);
+    Duration margin = std::chrono::milliseconds(4);
   };
 
   EnsureLeadership() = default;
