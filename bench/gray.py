@@ -46,7 +46,11 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("calculator", help="the path of synod-calculator")
     parser.add_argument("etcd", nargs="?", help="the path of etcd 3.4")
-    parser.add_argument("--rows", nargs="+", choices=ROWS, default=list(ROWS), metavar="ROW", help=", ".join(ROWS))
+    parser.add_argument("--rows", nargs="+", choices=ROWS, metavar="ROW",
+                        default=[name for name, row in ROWS.items() if row.runs_unasked],
+                        help=", ".join(ROWS) + ". The row calm takes 65 minutes, and runs only if it is named")
+    parser.add_argument("--points", nargs="+", type=float, metavar="POINT",
+                        help="strengths of the fault, or minutes of calm, instead of the row's own")
     parser.add_argument("--jobs", type=int, default=1, help="so many clusters run at once")
     options = parser.parse_args()
     os.environ["PATH"] += ":/usr/sbin:/sbin"
@@ -54,10 +58,12 @@ def main() -> None:
     print("| |", *(f"{system} |" for system in programs), "\n" + "|---" * (len(programs) + 1) + "|")
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         runs = {(name, system, point): pool.submit(measure, system, program, name, point)
-                for name in options.rows for system, program in programs.items() for point in ROWS[name].points}
+                for name in options.rows for system, program in programs.items()
+                for point in options.points or ROWS[name].points}
         for name in options.rows:
             row = ROWS[name]
-            cells = [worst_of(row, {point: runs[name, system, point].result() for point in row.points})
+            points = options.points or row.points
+            cells = [worst_of(row, {point: runs[name, system, point].result() for point in points})
                      for system in programs]
             print(f"| {row.title} |", *(f"{cell} |" for cell in cells), flush=True)
 

@@ -34,6 +34,8 @@ def wait_for(condition: Callable[[], Value | None], seconds: float) -> Value | N
 
 
 class Cluster(abc.ABC):
+    VICTORY: str  # What a node logs when it takes the lead.
+
     def __init__(self, program: str, folder: pathlib.Path, network: Network) -> None:
         self.program, self.folder, self.network = program, folder, network
         self._nodes: dict[int, subprocess.Popen[bytes]] = {}
@@ -67,6 +69,14 @@ class Cluster(abc.ABC):
                     time.sleep(seconds)
         threading.Thread(target=throttle, daemon=True).start()
 
+    def log_lines(self, pattern: str) -> list[str]:
+        """Each match in the logs of all nodes."""
+        return [found for node in NODES for found in re.findall(pattern, (self.folder / f"{node}.log").read_text())]
+
+    def elections(self) -> int:
+        """Since the start, with the first one and the hand-overs."""
+        return len(self.log_lines(self.VICTORY))
+
     @abc.abstractmethod
     def leads(self, node: int) -> bool: ...
 
@@ -91,6 +101,8 @@ class Cluster(abc.ABC):
 
 class Synod(Cluster):
     """The calculator. Its clients use synod::Client."""
+
+    VICTORY = "status=leading"
 
     def leads(self, node: int) -> bool:
         return " status=leading " in self._ask_admin(node, "status")
@@ -155,6 +167,7 @@ class EtcdClient:
 
 class Etcd(Cluster):
     KEY = "a2V5"  # In Base64.
+    VICTORY = "became leader at term"
 
     def leads(self, node: int) -> bool:
         status = EtcdClient(node).post("maintenance/status")

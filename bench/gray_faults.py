@@ -3,6 +3,7 @@ import contextlib
 import dataclasses
 import math
 import statistics
+import sys
 import threading
 import time
 from collections.abc import Callable, Iterable
@@ -95,6 +96,19 @@ def silent_leader(cluster: Cluster, _: float) -> float:
     return load.next_success()
 
 
+def calm(cluster: Cluster, minutes: float) -> float:
+    """Nothing fails. Returns the number of elections, with hand-overs, and prints the logs' lines about them."""
+    cluster.start()
+    load = settled_load(cluster)
+    before = cluster.elections() or sys.exit("the logs do not show the first election")
+    latencies = load.latencies(60 * minutes)
+    hand_overs = cluster.log_lines(r".*hands the lead.*")
+    print(*sorted(cluster.log_lines(r".*(?:leader=|became leader).*") + hand_overs),
+          f"{len(latencies)} appends, the longest in {max(latencies, default=math.inf):.2f} s; "
+          f"{len(hand_overs)} hand-overs", sep="\n", file=sys.stderr)
+    return cluster.elections() - before
+
+
 def slow_links(cluster: Cluster, delay_ms: float) -> float:
     return rate_after(cluster, lambda node: cluster.network.impair(
         Impairment(between([node], NODES), delay=delay_ms / 1000)))
@@ -177,6 +191,7 @@ class Row:
     points: tuple[float, ...] = (0,)
     unit_of_points: str = ""
     is_more_better: bool = False
+    runs_unasked: bool = True
 
 
 ROWS = {
@@ -184,10 +199,12 @@ ROWS = {
     "nat": Row("pause after a NAT forgets the connections", "s", lost_connections(Treatment.FORGOTTEN)),
     "outage": Row("pause after the network has returned", "s", outage, (3, 7, 15), "s of outage"),
     "silence": Row("pause after the leader falls silent", "s", silent_leader),
-    "delay": Row("rate with slow links at the leader", "%", slow_links, (5, 15, 30, 100), "ms", True),
-    "loss": Row("rate with lossy links at the leader", "%", lossy_links, (1, 5, 20), "% loss", True),
-    "blink": Row("rate with blinking links at the leader", "%", blinking_links, (100, 300, 700), "ms a second", True),
-    "starved": Row("rate with a starved leader", "%", starved_leader, (5, 20, 50), "% of a core", True),
+    "calm": Row("elections and hand-overs without a fault", "in all", calm, (65,), "minutes", runs_unasked=False),
+    "delay": Row("rate with slow links at the leader", "%", slow_links, (2, 5, 10, 15, 30, 100), "ms", True),
+    "loss": Row("rate with lossy links at the leader", "%", lossy_links, (1, 2, 5, 10, 20), "% loss", True),
+    "blink": Row("rate with blinking links at the leader", "%", blinking_links, (100, 200, 300, 700), "ms a second",
+                 True),
+    "starved": Row("rate with a starved leader", "%", starved_leader, (5, 20, 50, 70), "% of a core", True),
     "far-leader": Row("time until the lead leaves the far region", "s", far_leader),
     "client": Row("time until a client leaves a slow node", "s", slow_node_of_client, (50, 200), "ms"),
     "transfers": Row("transfers of the lead between regions that arrive", "of 20", transfers, is_more_better=True),
