@@ -15,6 +15,12 @@
 
 namespace synod::simulation {
 
+// As a host runs its node if the user has set no quorum_timeout.
+inline SimulationOptions with_short_trust(SimulationOptions options = {}) {
+  options.replica.fails_over_early = true;
+  return options;
+}
+
 // Node 1 leads at first. Each node has delegation, and whatever `more` makes for it.
 class GrayCluster : public ScriptedCluster {
  public:

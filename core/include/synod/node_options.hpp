@@ -166,6 +166,10 @@ struct NodeOptions {
   // The fastest path to the disk that synod::journal() may take. See docs/how-to/disks.md.
   WritePath write_path = WritePath::kIoUring;
   WatchOptions watch = {};  // For hangs and crashes of the program's own code.
+  // Whether the nodes replace a busy leader that falls silent after 0.3 s, plus three times the
+  // longest round trip or pause that it has lately measured. It has no effect if you change
+  // Tuning::quorum_timeout or give it in a configuration, with Tuning::rests, and in groups.
+  bool fails_over_early = true;
 };
 SYNOD_OLD_NAMES_END
 

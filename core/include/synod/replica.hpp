@@ -85,6 +85,7 @@ struct ReplicaOptions : Tuning {
   // Whether no earlier process has applied more than the records and `applied_before` show. If not,
   // a skip needs the operator's word for this node until the input CaughtUp.
   bool knows_all_applied = false;
+  bool fails_over_early = false;  // As in NodeOptions, but with any quorum_timeout.
 };
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.

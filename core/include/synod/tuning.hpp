@@ -58,7 +58,8 @@ struct Tuning {
   // message.
   Duration idle_interval = std::chrono::milliseconds(1000);
   // A leader resigns if no quorum answers it for this long, and the other nodes elect a new one if
-  // they do not hear it for about this long. The leader sends four beats in this time.
+  // they do not hear it for about this long. The leader sends four beats in this time. While this
+  // has its default, they may do so sooner: see NodeOptions::fails_over_early.
   Duration quorum_timeout = std::chrono::milliseconds(1000);
   // How long the node may delay writing records that no vote depends on, such as commits. The stub
   // of a state on disk waits three times as long. With `rests`, the commit of ordinary entries

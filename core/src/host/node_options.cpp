@@ -133,6 +133,9 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.founding_delay = options.founding_delay;
   replica.doubt = options.doubt;
   replica.is_one_of_many = options.watch.group.has_value();
+  // The quick beats of many busy groups would overload their machine.
+  replica.fails_over_early = options.fails_over_early && !replica.is_one_of_many &&
+                             replica.quorum_timeout == Tuning().quorum_timeout;
   replica.seed = system_seed();
   replica.limits = options.limits;
   if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;

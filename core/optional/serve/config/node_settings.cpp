@@ -78,6 +78,16 @@ void add_http_settings(Settings& settings, HttpOptions& http) {
   add("request_timeout", time_setting(http.request_timeout, kShortestTime));
 }
 
+// A given time-out holds as it is, even if it equals the default.
+SettingValue quorum_timeout_setting(NodeOptions& node) {
+  SettingValue value = time_setting(node.tuning.quorum_timeout, kShortestTime);
+  value.read = [&node, read_time = value.read](const std::string& text) {
+    node.fails_over_early = false;
+    return read_time(text);
+  };
+  return value;
+}
+
 void add_founding(Settings& settings, NodeOptions& node) {
   settings.add({"cluster_id", "--cluster-id", "ID", "Refuse every cluster with another identity"},
                cluster_id_setting(node.cluster_id));
@@ -121,7 +131,8 @@ void add_files(Settings& settings, NodeOptions& node) {
   settings.add({"watch.trial_bytes_max"}, bytes_setting(node.watch.trial_bytes_max));
 }
 
-void add_tuning(const SectionOf& add, Tuning& tuning) {
+void add_tuning(const SectionOf& add, NodeOptions& node) {
+  Tuning& tuning = node.tuning;
   add("append_timeout", time_setting(tuning.append_timeout, kShortestTime));
   add("snapshot_every_bytes", bytes_setting(tuning.snapshot_every_bytes));
   add("storage_retry", time_setting(tuning.storage_retry, kShortestTime));
@@ -131,7 +142,7 @@ void add_tuning(const SectionOf& add, Tuning& tuning) {
   add("back_off", time_setting(tuning.back_off, kShortestTime));
   add("commit_delay", time_setting(tuning.commit_delay));
   add("idle_interval", time_setting(tuning.idle_interval, kShortestTime));
-  add("quorum_timeout", time_setting(tuning.quorum_timeout, kShortestTime));
+  add("quorum_timeout", quorum_timeout_setting(node));
   add("lazy_after", time_setting(tuning.lazy_after));
   add("lease_max", time_setting(tuning.lease_max));
   add("acceptances_to_learners", switch_setting(tuning.acceptances_to_learners));
@@ -179,7 +190,7 @@ void add_limits(const SectionOf& add, Limits& limits) {
 void add_node_settings(Settings& settings, NodeOptions& node) {
   add_founding(settings, node);
   add_files(settings, node);
-  add_tuning({settings, "tuning"}, node.tuning);
+  add_tuning({settings, "tuning"}, node);
   add_limits({settings, "limits"}, node.limits);
 }
 
