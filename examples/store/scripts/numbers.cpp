@@ -5,36 +5,15 @@
 #include <cstdio>
 #include <cstring>
 
+#include <synod/quad_math.hpp>
+
 #include "store/scripts/internals.hpp"
 #include "store/scripts/library.hpp"
 
 namespace store::scripts {
-
-// The C library chooses its code for `double` by the processor's features, and the results differ
-// in the last bit. It computes with 128 bits in software, the same everywhere.
-#ifdef __x86_64__
-using Quad = __float128;
-#else
-using Quad = long double;
-#endif
-Quad quad_acos(Quad) asm("acosf128");
-Quad quad_asin(Quad) asm("asinf128");
-Quad quad_atan(Quad) asm("atanf128");
-Quad quad_atan2(Quad, Quad) asm("atan2f128");
-Quad quad_cos(Quad) asm("cosf128");
-Quad quad_cosh(Quad) asm("coshf128");
-Quad quad_exp(Quad) asm("expf128");
-Quad quad_log(Quad) asm("logf128");
-Quad quad_log10(Quad) asm("log10f128");
-Quad quad_pow(Quad, Quad) asm("powf128");
-Quad quad_sin(Quad) asm("sinf128");
-Quad quad_sinh(Quad) asm("sinhf128");
-Quad quad_tan(Quad) asm("tanf128");
-Quad quad_tanh(Quad) asm("tanhf128");
-
 namespace {
 
-double rounded(Quad result) {
+double rounded(synod::Quad result) {
   spend(3000);
   return static_cast<double>(result);
 }
@@ -71,24 +50,24 @@ NumberText::NumberText(double number, int digits) {
 // NOLINTBEGIN(readability-identifier-naming)
 extern "C" {
 
-double __wrap_acos(double x) { return rounded(quad_acos(x)); }
-double __wrap_asin(double x) { return rounded(quad_asin(x)); }
-double __wrap_atan(double x) { return rounded(quad_atan(x)); }
-double __wrap_atan2(double y, double x) { return rounded(quad_atan2(y, x)); }
-double __wrap_cos(double x) { return rounded(quad_cos(x)); }
-double __wrap_cosh(double x) { return rounded(quad_cosh(x)); }
-double __wrap_exp(double x) { return rounded(quad_exp(x)); }
-double __wrap_log(double x) { return rounded(quad_log(x)); }
-double __wrap_log10(double x) { return rounded(quad_log10(x)); }
-double __wrap_sin(double x) { return rounded(quad_sin(x)); }
-double __wrap_sinh(double x) { return rounded(quad_sinh(x)); }
-double __wrap_tan(double x) { return rounded(quad_tan(x)); }
-double __wrap_tanh(double x) { return rounded(quad_tanh(x)); }
+double __wrap_acos(double x) { return rounded(synod::quad_acos(x)); }
+double __wrap_asin(double x) { return rounded(synod::quad_asin(x)); }
+double __wrap_atan(double x) { return rounded(synod::quad_atan(x)); }
+double __wrap_atan2(double y, double x) { return rounded(synod::quad_atan2(y, x)); }
+double __wrap_cos(double x) { return rounded(synod::quad_cos(x)); }
+double __wrap_cosh(double x) { return rounded(synod::quad_cosh(x)); }
+double __wrap_exp(double x) { return rounded(synod::quad_exp(x)); }
+double __wrap_log(double x) { return rounded(synod::quad_log(x)); }
+double __wrap_log10(double x) { return rounded(synod::quad_log10(x)); }
+double __wrap_sin(double x) { return rounded(synod::quad_sin(x)); }
+double __wrap_sinh(double x) { return rounded(synod::quad_sinh(x)); }
+double __wrap_tan(double x) { return rounded(synod::quad_tan(x)); }
+double __wrap_tanh(double x) { return rounded(synod::quad_tanh(x)); }
 
 double __wrap_pow(double x, double y) {
   if (y == 2) return x * x;
   if (x == 2 && std::abs(y) < 1000 && y == std::floor(y)) return std::ldexp(1, static_cast<int>(y));
-  return rounded(quad_pow(x, y));
+  return rounded(synod::quad_pow(x, y));
 }
 
 // It is exact, but takes a step for each bit of the quotient.
