@@ -187,7 +187,7 @@ step_asan_programs() {
 asan_tests() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
-  local longest='LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|diagram_test'
+  local longest='LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|LongSqlite|diagram_test'
   test_folders asan "$1" -E "$repeats|$longest|$long_store_cases"
 }
 

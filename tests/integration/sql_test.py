@@ -151,11 +151,38 @@ class Moving(SqlCase):
         self.assertEqual(status, 0, said)
         warnings = re.findall("warning: (.*)", said)
         wanted = ["'now' to datetime.* in: notes$", "version.* in: builds$", "last_insert_rowid.* in: items$",
-                  "same processor.* in: by_sine$", "at random.* in: last$", "on events .*foreign key mismatch",
+                  "at random.* in: last$", "on events .*foreign key mismatch",
                   "on points .*twice", "on orphans .*foreign key mismatch", "on doubled .*twice"]
         self.assertEqual(len(warnings), len(wanted), warnings)
         for warning, pattern in zip(warnings, wanted):
             self.assertRegex(warning, pattern)
+
+    def test_a_founding_names_the_tables_with_rows_that_no_query_can_read(self):
+        wide = ", ".join(f"c{number}" for number in range(1500))
+        self.make_file(f"CREATE TABLE small (a, b AS (zeroblob(7e7))); CREATE TABLE halves ({wide});"
+                       "INSERT INTO small VALUES (1);"
+                       "INSERT INTO halves (c0, c1499) VALUES (zeroblob(34e6), printf('%.*c', 17000000, 'é'))")
+        status, said = tool("found", self.file, "--into", self.folder / "new", "--name", "sql", "--cluster", "1=a:1")
+        self.assertEqual(status, 0, said)
+        self.assertRegex(said, "warning: .*more than 67108864 bytes.* in: halves\n")
+
+    def test_indexes_on_inexact_functions_stay_sound_from_the_founding_to_the_export(self):
+        self.make_file("""
+            CREATE TABLE t (x, stored AS (log10(x)) STORED UNIQUE, a); CREATE INDEX by_log ON t (log10(x + 1));
+            WITH RECURSIVE n(x) AS (VALUES (901) UNION ALL SELECT x + 1 FROM n WHERE x < 1000)
+            INSERT INTO t (x) SELECT x FROM n""")
+        self.assertNotIn("warning", self.found())
+        check = "UPDATE t SET a = 1; SELECT x FROM t WHERE log10(x + 1) = 3 OR stored = 3 ORDER BY x; PRAGMA integrity_check"
+        self.assertEqual(self.sql(check, nodes=self.nodes[:1]), (0, "999\n1000\nok\n", ""))
+        file, plain = self.nodes[0].directory / "sql.db", self.folder / "plain.db"
+        self.nodes[0].process.stop()
+        self.assertEqual(tool("rewrite", file), (0, ""))
+        self.nodes[0].start()
+        self.assertEqual(self.sql(check, nodes=self.nodes[:1]), (0, "999\n1000\nok\n", ""))
+        self.assertEqual(tool("export", file, plain), (0, ""))
+        with contextlib.closing(sqlite3.connect(plain)) as database:
+            database.execute("UPDATE t SET a = 2")
+            self.assertEqual(database.execute("PRAGMA integrity_check").fetchall(), [("ok",)])
 
     def test_a_founding_leaves_no_file_beside_its_source_and_reads_its_log(self):
         self.file = self.folder / "source" / "100% #1?.db"

@@ -61,9 +61,15 @@ inline constexpr std::uint64_t kSqlStepsMax = 100'000'000;
 // the tables, or reads or makes a larger value or row, unless the entry has run
 // `PRAGMA synod_bytes_max = N`. create(), import() and upgrade() have no such budget.
 //
-// The budget counts the sizes of inserted values, and the growth of updated rows. It does not count
-// indexes, or the temporary files of a sort, because their sizes differ between nodes. For the
-// count, CREATE TABLE AS runs its query twice, and a DELETE without WHERE takes steps for each row.
+// The budget counts the sizes of inserted values, and the growth of updated rows, but not their
+// indexes. For the count, CREATE TABLE AS runs its query twice, and a DELETE without WHERE takes
+// steps for each row.
+//
+// Each sort, also that of CREATE INDEX, and each table or index that SQLite makes for one statement
+// may take the budget plus 512 MiB; beyond that, the statement fails with SQLITE_INTERRUPT. With a
+// lower limit, a node's cache would decide. Stay far below, because builds of SQLite, and its soft
+// heap limit, change the count a little. This limit does not hold for handle(), or if
+// SqliteOptions::configure sets `PRAGMA threads` or keeps temporary files in memory.
 inline constexpr std::uint64_t kSqlBytesMax = 64 << 20;
 
 // Bounds for View::table(), for a query that the program did not write. They stop mistakes, not
@@ -106,9 +112,12 @@ struct SqlTable {
 //   trigger, and whatever hides an object of the same name.
 // - An insert fails if its table has the row id 2^63 - 1, unless it names an id below 2^24, because
 //   SQLite would choose an id at random.
-// - exp(), sin() and their like round a result of 128 bits, so that all processors agree. Views do
-//   so in every format. The last bit can differ from that of plain SQLite. So a function that an
-//   index or a generated column uses keeps SQLite's results, and needs alike processors.
+// - exp(), sin() and their like, and bm25() of FTS5, round a result of 128 bits, so that all
+//   processors agree. The last bit can differ from that of plain SQLite. So the first entry
+//   computes the indexes and generated columns that use such a function anew, and `synod-sqlite
+//   export` does so for plain SQLite. Another program that reads a node's file may miss rows in
+//   these indexes. If the new results violate a constraint, entries cannot call these functions
+//   until one has dropped that index or column.
 // - The library uses SQLite's pre-update hook, so the session extension cannot be used.
 class Sqlite final : public Database, public SqlQueries {
  public:

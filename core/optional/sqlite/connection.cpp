@@ -60,7 +60,8 @@ void SqlConnection::set_up(const SqliteOptions& options) {
   if (role_ != Role::kCheckpointer) {
     const SqlEntryPointer* const writer = role_ == Role::kWriter ? &entry_ : nullptr;
     check(replace_formatting_functions(handle(), writer));
-    check(replace_inexact_functions(*this, writer));
+    check(replace_ranking_function(handle(), writer));
+    check(replace_inexact_functions(*this));
     if (options.configure) options.configure(handle());
   }
   // NORMAL syncs only around checkpoints, and that keeps each commit whole through a power cut.
@@ -148,7 +149,9 @@ void SqlConnection::commit() {
 void SqlConnection::roll_back() {
   // If this fails, so does the next begin().
   if (sqlite3_get_autocommit(handle()) == 0) force("ROLLBACK");
-  if (!std::exchange(is_in_transaction_, false) || entry_ == nullptr) return;
+  if (!std::exchange(is_in_transaction_, false)) return;
+  rounding_.forget();
+  if (entry_ == nullptr) return;
   set_committed_pages(handle(), UINT32_MAX);
   if (versions() != nullptr) versions()->on_roll_back();
   entry_->after_roll_back();

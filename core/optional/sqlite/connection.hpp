@@ -21,6 +21,7 @@
 #include "database/damage.hpp"
 #include "sqlite/checks/page_versions.hpp"
 #include "sqlite/entry/commands.hpp"
+#include "sqlite/functions/rounding.hpp"
 #include "sqlite/guard.hpp"
 
 namespace synod::detail {
@@ -110,6 +111,9 @@ class SqlConnection {
   [[nodiscard]] database::Damage& damage() const { return *file_.damage; }
   // Null in a simulation, and if the file's pages have no trailers.
   [[nodiscard]] PageVersions* versions() const;
+  // Those of the state's statements.
+  [[nodiscard]] SqlRules rules() const;
+  [[nodiscard]] SqlRounding& rounding() { return rounding_; }
   // Only a writer has one.
   [[nodiscard]] SqlEntry& entry() const { return *entry_; }
 
@@ -118,8 +122,6 @@ class SqlConnection {
 
   void set_up(const SqliteOptions& options);
   void set_up_writer(const SqliteOptions& options);
-  // Those of the state's statements.
-  [[nodiscard]] SqlRules rules() const;
   [[nodiscard]] int authorize(int code, const char* first, const char* second, const char* schema);
   // Removes the first statement from `sql`. Null if there are only comments.
   [[nodiscard]] Statement prepare_next(std::string_view& sql);
@@ -141,6 +143,7 @@ class SqlConnection {
   Role role_;
   std::unique_ptr<sqlite3, int (*)(sqlite3*)> handle_{nullptr, sqlite3_close_v2};
   std::unique_ptr<SqlEntry> entry_;
+  SqlRounding rounding_{*this};
   // Two caches, because SQLite asks the authorizer only while it prepares.
   Cache statements_;
   Cache own_statements_;

@@ -27,8 +27,13 @@ constexpr const char* kNoStatistics = "with the statistics of ANALYZE, plans dif
 constexpr const char* kNoPragma =
     "only pragmas that describe the schema may run: see SqliteOptions::configure";
 constexpr const char* kNoPragmaInView =
-    "a query can run only pragmas that read: run this one in an entry, or set it in "
-    "SqliteOptions::configure";
+    "a query cannot run this pragma: run it in an entry, as between BEGIN and COMMIT";
+constexpr const char* kPragmaOfNode =
+    "this pragma concerns one node's file or connection: set it in SqliteOptions::configure, "
+    "leave it out if it changes no result, or read it with `sqlite3 -readonly FILE`";
+constexpr const char* kPragmaOfQuery =
+    "this pragma reads one node's file or connection: send it as a query, outside of any "
+    "transaction";
 
 constexpr const char* kChecksOneFile =
     "this pragma checks one node's file: run it with `sqlite3 -readonly FILE`";
@@ -90,6 +95,13 @@ bool may_run_pragma(const SqlAction& action, SqlRules rules) {
   return action.second.empty() && is_among(action.first, {"page_size", "data_version"});
 }
 
+// It must not advise an entry that would be refused too.
+const char* refusal_of_pragma_in_view(const SqlAction& action) {
+  const bool runs_in_entry =
+      may_run_pragma(action, SqlRules::kEntry) || is_of_command(action, SqlRules::kEntry);
+  return runs_in_entry ? kNoPragmaInView : kPragmaOfNode;
+}
+
 std::string_view table_of(const SqlAction& action) {
   switch (action.code) {
     case SQLITE_READ:
@@ -130,9 +142,8 @@ const char* advice_for(const SqlAction& action, const char* refusal, SqlRules ru
            "virtual tables, load it with sqlite3, and give that file to `synod-sqlite found`";
   }
   if (action.code == SQLITE_PRAGMA) {
-    return "this pragma concerns one node's file or connection: set it in "
-           "SqliteOptions::configure, leave it out if it changes no result, or read it with "
-           "`sqlite3 -readonly FILE`";
+    return rules == SqlRules::kEntry && may_run_pragma_in_view(action) ? kPragmaOfQuery
+                                                                       : kPragmaOfNode;
   }
   if (action.code == SQLITE_ATTACH || action.code == SQLITE_DETACH) {
     return "an attached database would not be replicated: move its tables into this one";
@@ -152,7 +163,7 @@ const char* plain_refusal(const SqlAction& action, SqlRules rules) {
     return "an attached database would not be replicated";
   }
   if (action.code == SQLITE_PRAGMA && !may_run_pragma(action, rules)) {
-    return rules == SqlRules::kView ? kNoPragmaInView : kNoPragma;
+    return rules == SqlRules::kView ? refusal_of_pragma_in_view(action) : kNoPragma;
   }
   if (!is_of_entry(rules) && makes_statistics(action)) return kNoStatistics;
   // With bound parameters, it works even though it is switched off.

@@ -41,15 +41,21 @@ void Sqlite::execute_script(std::string_view sql) { connection().run_script(sql)
 SqlTable Sqlite::table(std::string_view sql, std::span<const SqlValue> parameters,
                        std::size_t bytes_max) {
   absl::Cleanup on_error = [this] { connection().note_failure(); };
+  const detail::SqlConnection::Statement statement = connection().prepare(sql);
   try {
-    SqlTable table = detail::collect_sql_table(connection(), connection().prepare(sql).get(),
-                                               parameters, bytes_max);
+    SqlTable table =
+        detail::collect_sql_table(connection(), statement.get(), parameters, bytes_max);
     std::move(on_error).Cancel();
     return table;
   } catch (const detail::SqlResultTooLarge& error) {
     if (!connection().entry().has_limits()) throw;
+    const char* const advice =
+        sqlite3_stmt_readonly(statement.get()) != 0
+            ? "read it as a query, or in several entries with LIMIT or substr()"
+            : "leave out RETURNING and read the rows with a query, or change fewer rows in one "
+              "entry";
     throw SqlError(error.code(), std::string(error.what()) +
-                                     ": read it as a query, or in parts with LIMIT or substr()");
+                                     ", which is what the entry's results have left: " + advice);
   }
 }
 

@@ -6,6 +6,7 @@
 
 #include <absl/cleanup/cleanup.h>
 
+#include "sqlite/checks/temporary_file.hpp"
 #include "sqlite/connection.hpp"
 #include "sqlite/entry/entry.hpp"
 #include "sqlite/stand_ins.hpp"
@@ -215,9 +216,12 @@ void SqlConnection::count_rows_to_store(const SqlCommand& command,
 }
 
 int SqlConnection::step(sqlite3_stmt* statement) {
+  const bool is_watched = !is_own_ && entry_ != nullptr;
+  const TemporaryFileLimit limit(is_watched ? entry_->temporary_bytes_max() : 0);
   const int code = sqlite3_step(statement);
+  if (limit.has_refused()) entry_->note_full_temporary_file();
   // After an objection, the statement has ended with any code, and check() throws the objection.
-  return !is_own_ && entry_ != nullptr && entry_->rows().has_objection() ? SQLITE_TOOBIG : code;
+  return is_watched && entry_->rows().has_objection() ? SQLITE_TOOBIG : code;
 }
 
 void SqlConnection::step_to_end(sqlite3_stmt* statement, const SqlSource& source, Visit visit) {

@@ -18,7 +18,8 @@ if(TARGET synod::sqlite)
   synod_add_test(sqlite_test LABEL unit
                  SOURCES closing_test.cpp contract_test.cpp damage_test.cpp entry_test.cpp files_test.cpp
                          format_9_test.cpp guard_test.cpp habits_test.cpp limits_test.cpp log_test.cpp
-                         lost_write_test.cpp open_files_test.cpp queries_test.cpp file_calls.cpp
+                         lost_write_test.cpp open_files_test.cpp queries_test.cpp rounding_test.cpp
+                         temporary_file_test.cpp file_calls.cpp
                  DEPENDS synod::sqlite SQLite::SQLite3)
   target_link_options(sqlite_test PRIVATE LINKER:--wrap=rename,--wrap=unlink,--wrap=fsync)
 endif()

@@ -113,8 +113,7 @@ TEST(SqliteHabits, PragmasThatOnlyTuneAreAcceptedAndChangeNothing) {
   EXPECT_EQ(own.run("PRAGMA synchronous = OFF; INSERT INTO t VALUES(1); PRAGMA cache_size = 9"),
             "");
   EXPECT_EQ(own.value("SELECT count(*) FROM t"), "1");
-  for (const char* pragma :
-       {"PRAGMA secure_delete = ON", "PRAGMA case_sensitive_like = ON", "PRAGMA cache_size"}) {
+  for (const char* pragma : {"PRAGMA secure_delete = ON", "PRAGMA case_sensitive_like = ON"}) {
     EXPECT_THAT(own.run(pragma), HasSubstr("SqliteOptions::configure"));
   }
 }
@@ -162,6 +161,23 @@ TEST(SqliteHabits, AMigrationThatRenamesATableAwayGetsAdviceThatHelps) {
       "DROP TABLE old; COMMIT";
   EXPECT_THAT(own.run(migration), HasSubstr("PRAGMA legacy_alter_table = ON"));
   EXPECT_EQ(own.run("PRAGMA legacy_alter_table = ON;" + migration), "");
+}
+
+TEST(SqliteHabits, TheAdviceForARefusedPragmaLeadsToNoFurtherRefusal) {
+  EntryDriver own("");
+  for (const std::string pragma :
+       {"PRAGMA wal_checkpoint(TRUNCATE)", "PRAGMA trusted_schema = OFF", "PRAGMA foreign_keys",
+        "PRAGMA user_version = 3", "PRAGMA cache_size", "SELECT * FROM pragma_table_list"}) {
+    const std::string of_entry = own.run(pragma);
+    std::string of_query;
+    try {
+      std::ignore = own.sql_view()->table(pragma);
+    } catch (const SqlError& error) {
+      of_query = error.what();
+    }
+    EXPECT_EQ(of_query.find("in an entry") != std::string::npos, of_entry.empty()) << pragma;
+    EXPECT_EQ(of_entry.find("as a query") != std::string::npos, of_query.empty()) << pragma;
+  }
 }
 
 }  // namespace

@@ -164,20 +164,25 @@ TEST(SqliteLimits, ALongLiteralFailsAlsoIfItsStatementHasRunBefore) {
   EXPECT_THAT(own.value_after({"PRAGMA synod_bytes_max = 1048576", sql}), HasSubstr("too big"));
 }
 
-// SQLite's own log10() misses the nearest double for many of these numbers.
-TEST(SqliteLimits, AnIndexOnAnInexactFunctionFindsItsRowsAfterTheUpgrade) {
+TEST(SqliteLimits, NoInsertGetsARandomRowIdIfColumnsHaveTheNamesOfTheRowId) {
   EntryDriver own(
-      "CREATE TABLE t(x); CREATE INDEX i ON t(log10(x));"
-      "WITH RECURSIVE n(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM n WHERE x < 100) "
-      "INSERT INTO t SELECT x FROM n",
-      {.simulated = true}, 9);
-  const std::string found = "SELECT count(*) FROM t a JOIN t b ON log10(b.x) = log10(a.x + 0)";
-  EXPECT_EQ(own.sql_view()->first<int>(found), 100);
-  own.upgrade_to(10);
-  EXPECT_EQ(own.value(found), "100");
-  EXPECT_EQ(own.run("DELETE FROM t WHERE x > 1; CREATE INDEX j ON t(log2(x + 2))"), "");
-  own.next_transaction();
-  EXPECT_EQ(own.sql_view()->first<std::string>("PRAGMA integrity_check"), "ok");
+      "CREATE TABLE t(_rowid_, a); CREATE TABLE u(id INTEGER PRIMARY KEY, _rowid_, rowid, oid, a);"
+      "INSERT INTO t(rowid) VALUES(" +
+      kLargestId + "); INSERT INTO u(id) VALUES(" + kLargestId + ")");
+  EXPECT_THAT(own.run("INSERT INTO t(a) VALUES(1)"), HasSubstr("lower that id"));
+  EXPECT_THAT(own.run("INSERT INTO u(a) VALUES(1)"), HasSubstr("lower that id"));
+  EXPECT_EQ(own.run("UPDATE t SET _rowid_ = rowid, rowid = 1 << 40; INSERT INTO t(a) VALUES(1)"),
+            "");
+}
+
+TEST(SqliteLimits, AResultThatIsTooLargeSaysWhatToWriteInstead) {
+  EntryDriver own("CREATE TABLE t(a)");
+  const auto error_of = [&own](const std::string& sql) {
+    return own.apply([sql](Sqlite& db) { return db.table(sql).columns.front(); });
+  };
+  EXPECT_THAT(error_of("SELECT zeroblob(2e6)"), HasSubstr("read it as a query"));
+  EXPECT_THAT(error_of("INSERT INTO t VALUES(zeroblob(2e6)) RETURNING a"),
+              HasSubstr("leave out RETURNING"));
 }
 
 // The numbers are the doubles that are nearest to the true values, computed with 60 digits. For

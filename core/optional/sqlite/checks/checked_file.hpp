@@ -14,6 +14,7 @@
 #include "sqlite/checks/gathered_frames.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/checks/page_versions.hpp"
+#include "sqlite/checks/temporary_file.hpp"
 
 namespace synod::detail {
 
@@ -23,6 +24,7 @@ struct CheckedFile {
   const char* name = nullptr;       // SQLite keeps it until the file is closed.
   CheckedFile* database = nullptr;  // Itself, or that of this log. Null for other files.
   Bytes* buffer = nullptr;          // For a page, or for the name of a temporary file.
+  TemporaryFileSize temporary_size = TemporaryFileSize();
 
   // Of a database.
   std::size_t page_bytes = 0;  // Zero: no trailers.

@@ -101,11 +101,16 @@ sqlite3_io_methods checking_methods() {
   methods.xClose = close_checked;
   methods.xRead = [](sqlite3_file* file, void* bytes, int size, sqlite3_int64 offset) {
     const std::span span(static_cast<std::byte*>(bytes), std::size_t(size));
+    checked(file).temporary_size.count_read();
     return without_exceptions(checked(file),
                               [&] { return read_checked(checked(file), span, offset); });
   };
   methods.xWrite = [](sqlite3_file* file, const void* bytes, int size, sqlite3_int64 offset) {
     const std::span span(static_cast<const std::byte*>(bytes), std::size_t(size));
+    // With this code, SQLite ends the statement as it does beyond the budget of steps.
+    if (!TemporaryFileLimit::admits(checked(file).temporary_size.count_write(span, offset))) {
+      return SQLITE_INTERRUPT;
+    }
     return without_exceptions(checked(file),
                               [&] { return write_checked(checked(file), span, offset); });
   };
@@ -183,6 +188,7 @@ int open_named(CheckedFile& file, int flags, int* granted) {
 int open_checked(CheckedFile& file, int flags, int* granted) {
   file.buffer = new Bytes();
   if (file.name == nullptr) {
+    file.temporary_size = TemporaryFileSize(flags);
     const int code = default_vfs()->xOpen(default_vfs(), nullptr, file.real(), flags, granted);
     return code == SQLITE_OK ? code : open_beside_a_database(file, flags, granted);
   }

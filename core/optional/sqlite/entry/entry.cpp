@@ -3,6 +3,7 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 
+#include "sqlite/checks/temporary_file.hpp"
 #include "sqlite/checks/vfs.hpp"
 #include "sqlite/errors.hpp"
 #include "sqlite/tables.hpp"
@@ -34,6 +35,7 @@ std::uint64_t steps_max_in(const std::string& text) {
 SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
     : writer_(writer), is_simulated_(is_simulated) {
   has_size_limit_ = first_number(writer_, "PRAGMA max_page_count") < kDefaultPagesMaxMin;
+  sorts_in_threads_ = sqlite3_limit(writer_.handle(), SQLITE_LIMIT_WORKER_THREADS, -1) > 0;
   for (const std::string_view name : kSqlSwitches) {
     const std::string pragma = "PRAGMA " + std::string(name);
     absl::StrAppend(&switches_as_configured_, pragma, " = ",
@@ -64,6 +66,7 @@ void SqlEntry::begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts) {
   }
   guarded([&] {
     load_stamp();
+    if (has_limits()) writer_.rounding().convert();
     counters_.begin(/*requires_insert=*/has_limits());
     if (has_limits()) rows_.begin(is_migration ? 0 : kSqlBytesMax);
     if (now_.ban) writer_.run_own("PRAGMA query_only = ON");
@@ -122,6 +125,7 @@ void SqlEntry::finish() {
     writer_.run_own("RELEASE synod");
   }
   keys_.end_entry(schema_->has_deferred_keys);
+  if (now_.has_changed_schema && has_limits()) writer_.rounding().unblock();
   if (now_.has_changed_schema) reload_schema();
 }
 
@@ -282,6 +286,14 @@ bool SqlEntry::has_spent_budget() {
   return now_.is_over_budget;
 }
 
+// A smaller limit would depend on whether a node's cache holds the sort. With further threads, a
+// sort divides its rows among several files by chance.
+std::uint64_t SqlEntry::temporary_bytes_max() const {
+  const std::uint64_t bytes_max = rows_.bytes_max();
+  if (bytes_max == 0 || bytes_max > UINT64_MAX - kSortMemoryMax || sorts_in_threads_) return 0;
+  return bytes_max + kSortMemoryMax;
+}
+
 bool SqlEntry::is_of_the_data(int code) const {
   if (code == SQLITE_TOOBIG) return has_limits();
   // AUTOINCREMENT has run out of numbers.
@@ -313,13 +325,29 @@ void SqlEntry::judge(int code, const std::string& message, const SqlSource& sour
   throw SqlError(code, verdict.message);
 }
 
+// It names both budgets, because a node's cache can decide which one a statement reaches first.
+std::string SqlEntry::explanation_of_budget() const {
+  const std::string of_steps =
+      absl::StrCat("the statement took more than ", now_.steps_max, " steps");
+  const std::uint64_t bytes_max = temporary_bytes_max();
+  const std::string of_file =
+      absl::StrCat("more than ", bytes_max, " bytes for a sort or a temporary index");
+  std::string cause = of_steps + ": if it does end, run PRAGMA synod_steps_max = N";
+  if (bytes_max != 0 && now_.steps_max == 0) {
+    cause = "the statement took " + of_file +
+            ": if all disks have room, run PRAGMA synod_bytes_max = N";
+  } else if (bytes_max != 0) {
+    cause =
+        absl::StrCat(of_steps, ", or ", of_file,
+                     ": if it does end, and all disks have room, run PRAGMA synod_steps_max = N "
+                     "or PRAGMA synod_bytes_max = N");
+  }
+  return cause + " before it in the same entry";
+}
+
 // Requires: the error has cut its statement short.
 std::string SqlEntry::explanation_of(int code, const std::string& message) const {
-  if (code == SQLITE_INTERRUPT) {
-    return absl::StrCat("the statement took more than ", now_.steps_max,
-                        " steps: if it does end, run PRAGMA synod_steps_max = N before it in the "
-                        "same entry");
-  }
+  if (code == SQLITE_INTERRUPT) return explanation_of_budget();
   if (code == SQLITE_FULL)
     return "no row id is left for AUTOINCREMENT: lower it in sqlite_sequence";
   if (code != SQLITE_TOOBIG) {

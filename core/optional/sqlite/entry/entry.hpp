@@ -65,6 +65,10 @@ class SqlEntry {
   void end_write(const SqlCommand& command, std::uint64_t statement, std::string_view sql);
   // After a trial of the statement's query, which does not count towards its steps.
   void forget_steps() { now_.steps = 0; }
+  // For each temporary file of the state's statement; 0: no limit.
+  [[nodiscard]] std::uint64_t temporary_bytes_max() const;
+  // Such a file has interrupted the statement.
+  void note_full_temporary_file() { now_.is_over_budget = true; }
   // Throws if the error is one that every node has, but that SQLite does not treat as such.
   void judge(int code, const std::string& message, const SqlSource& source);
   // From the authorizer, and so for any statement. It does not throw.
@@ -126,6 +130,7 @@ class SqlEntry {
   [[nodiscard]] std::optional<SqlVerdict> verdict_at_end();
   void finish();
   [[nodiscard]] std::string explanation_of(int code, const std::string& message) const;
+  [[nodiscard]] std::string explanation_of_budget() const;
   void tidy_statistics();
   void reload_schema();
   void leave();
@@ -134,6 +139,7 @@ class SqlEntry {
   const bool is_simulated_;
   std::uint8_t format_ = 0;
   bool has_size_limit_ = false;
+  bool sorts_in_threads_ = false;
   std::string switches_as_configured_;  // Pragmas.
   SqlSavepoints savepoints_{writer_};
   SqlForeignKeys keys_{writer_};

@@ -35,6 +35,23 @@ std::uint64_t stored_size_of(sqlite3_value* value) {
   }
 }
 
+// A column may have taken any of the row id's three names.
+std::string name_of_row_id(SqlConnection& writer, const char* schema, const char* table) {
+  for (const char* name : {"_rowid_", "rowid", "oid"}) {
+    const char* type = nullptr;
+    int is_key = 0;
+    writer.check(sqlite3_table_column_metadata(writer.handle(), schema, table, name, &type, nullptr,
+                                               nullptr, &is_key, nullptr));
+    if (is_key != 0 && sqlite3_stricmp(type, "INTEGER") == 0) return name;
+  }
+  std::string key = "rowid";
+  writer.scan_own(
+      "SELECT name FROM pragma_table_info(?, ?) WHERE pk = 1",
+      {SqlParameter(std::string_view(table)), SqlParameter(std::string_view(schema))},
+      [&](const SqlRow& row) { return key = quoted_name(row.as<std::string>()), false; });
+  return key;
+}
+
 }  // namespace
 
 SqlRowWatch::SqlRowWatch(SqlConnection& writer)
@@ -149,8 +166,9 @@ bool SqlRowWatch::is_index_of_module(std::string_view table) const {
 bool SqlRowWatch::has_largest_row_id(const char* schema, const char* table) {
   const auto [known, is_new] = has_largest_row_id_.try_emplace(absl::StrCat(schema, ".", table));
   if (!is_new) return known->second;
-  const std::string search = absl::StrCat("SELECT 1 FROM ", schema, ".", quoted_name(table),
-                                          " WHERE _rowid_ = ", INT64_MAX);
+  const std::string search =
+      absl::StrCat("SELECT 1 FROM ", schema, ".", quoted_name(table), " WHERE ",
+                   name_of_row_id(writer_, schema, table), " = ", INT64_MAX);
   return known->second = first_number(writer_, search).has_value();
 }
 

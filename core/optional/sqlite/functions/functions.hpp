@@ -36,9 +36,11 @@ inline constexpr std::array<const char*, 7> kDateFunctions = {
 // Replaces printf() and format(). Beyond SQLITE_LIMIT_LENGTH, SQLite's own give NULL instead of an
 // error, and go on repeating a character.
 [[nodiscard]] int replace_formatting_functions(sqlite3* handle, const SqlEntryPointer* writer);
-// Replaces exp(), sin() and the others for which IEEE 754 does not fix the last bit.
-[[nodiscard]] int replace_inexact_functions(SqlConnection& connection,
-                                            const SqlEntryPointer* writer);
+// Replaces bm25() of FTS5, which also gives the column `rank`.
+[[nodiscard]] int replace_ranking_function(sqlite3* handle, const SqlEntryPointer* writer);
+// Replaces exp(), sin() and the others for which IEEE 754 does not fix the last bit. The
+// connection's SqlRounding decides on their results.
+[[nodiscard]] int replace_inexact_functions(SqlConnection& connection);
 // Their names.
 [[nodiscard]] std::vector<std::string_view> inexact_functions();
 

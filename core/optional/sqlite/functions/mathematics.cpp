@@ -1,51 +1,24 @@
-// The C library chooses its code for `double` by the processor's features, and the results differ
-// in the last bit. With 128 bits it computes in software, and so alike everywhere.
+// Replaces the functions whose last bit depends on the processor by those of 128 bits.
 #include <array>
-#include <cstdint>
-#include <optional>
+#include <functional>
+#include <string>
+
+#include <synod/quad_math.hpp>
 
 #include "sqlite/connection.hpp"
-#include "sqlite/entry/entry.hpp"
 #include "sqlite/functions/functions.hpp"
 #include "sqlite/functions/original.hpp"
-#include "sqlite/tables.hpp"
 
 namespace synod::detail {
-
-#ifdef __x86_64__
-using SqlQuad = __float128;
-#else
-using SqlQuad = long double;
-#endif
-// The C library declares these only for some compilers.
-SqlQuad quad_acos(SqlQuad) asm("acosf128");
-SqlQuad quad_acosh(SqlQuad) asm("acoshf128");
-SqlQuad quad_asin(SqlQuad) asm("asinf128");
-SqlQuad quad_asinh(SqlQuad) asm("asinhf128");
-SqlQuad quad_atan(SqlQuad) asm("atanf128");
-SqlQuad quad_atan2(SqlQuad, SqlQuad) asm("atan2f128");
-SqlQuad quad_atanh(SqlQuad) asm("atanhf128");
-SqlQuad quad_cos(SqlQuad) asm("cosf128");
-SqlQuad quad_cosh(SqlQuad) asm("coshf128");
-SqlQuad quad_exp(SqlQuad) asm("expf128");
-SqlQuad quad_log(SqlQuad) asm("logf128");
-SqlQuad quad_log10(SqlQuad) asm("log10f128");
-SqlQuad quad_log2(SqlQuad) asm("log2f128");
-SqlQuad quad_pow(SqlQuad, SqlQuad) asm("powf128");
-SqlQuad quad_sin(SqlQuad) asm("sinf128");
-SqlQuad quad_sinh(SqlQuad) asm("sinhf128");
-SqlQuad quad_tan(SqlQuad) asm("tanf128");
-SqlQuad quad_tanh(SqlQuad) asm("tanhf128");
-
 namespace {
 
-SqlQuad quad_log_to_base(SqlQuad base, SqlQuad number) { return quad_log(number) / quad_log(base); }
+Quad quad_log_to_base(Quad base, Quad number) { return quad_log(number) / quad_log(base); }
 
 // It has exactly one of the two pointers.
 struct InexactFunction {
   const char* name;
-  SqlQuad (*of_one)(SqlQuad) = nullptr;
-  SqlQuad (*of_two)(SqlQuad, SqlQuad) = nullptr;
+  Quad (*of_one)(Quad) = nullptr;
+  Quad (*of_two)(Quad, Quad) = nullptr;
 };
 
 constexpr std::array<InexactFunction, 21> kInexactFunctions = {{
@@ -73,53 +46,48 @@ constexpr std::array<InexactFunction, 21> kInexactFunctions = {{
 }};
 
 double rounded_result(const InexactFunction& function, SqlArguments arguments) {
-  const SqlQuad first = sqlite3_value_double(arguments[0]);
+  const Quad first = sqlite3_value_double(arguments[0]);
   if (function.of_one != nullptr) return static_cast<double>(function.of_one(first));
   return static_cast<double>(function.of_two(first, sqlite3_value_double(arguments[1])));
 }
 
-// A function that an index or a generated column uses keeps the original's results. The database
-// may hold these from an older format or from plain SQLite, and would no longer find its rows.
-class AlikeFunction {
- public:
-  AlikeFunction(InexactFunction function, SqlConnection& connection, const SqlEntryPointer* writer)
-      : function_(function), connection_(&connection), writer_(writer) {}
+void refuse_blocked_function(sqlite3_context* context, const std::string& name,
+                             const std::string& obstacle) {
+  const std::string text =
+      name +
+      "() would differ between processors, because an index or a generated column cannot take "
+      "correctly rounded results (" +
+      obstacle + "): drop that, correct the rows, and create it again";
+  sqlite3_result_error(context, text.c_str(), -1);
+  sqlite3_result_error_code(context, SQLITE_AUTH);
+}
 
-  // The original decides which arguments give NULL.
-  void operator()(OriginalFunction& original, sqlite3_context* context, SqlArguments arguments) {
-    if (original.call(context, arguments) != SQLITE_FLOAT || !has_newest_rules(writer_)) return;
-    try {
-      if (!is_stored()) sqlite3_result_double(context, rounded_result(function_, arguments));
-    } catch (const SqlError& error) {
-      sqlite3_result_error_code(context, error.code());
+// The original decides which arguments give NULL.
+void call_inexact_function(const InexactFunction& function, SqlConnection& connection,
+                           OriginalFunction& original, sqlite3_context* context,
+                           SqlArguments arguments) {
+  if (original.call(context, arguments) != SQLITE_FLOAT) return;
+  try {
+    const SqlRounding::Kind kind = connection.rounding().kind();
+    if (kind == SqlRounding::Kind::kAlike) {
+      sqlite3_result_double(context, rounded_result(function, arguments));
+    } else if (kind == SqlRounding::Kind::kBlocked && connection.rules() == SqlRules::kEntry &&
+               !connection.is_own()) {
+      refuse_blocked_function(context, function.name, connection.rounding().obstacle());
     }
+  } catch (const SqlError& error) {
+    sqlite3_result_error_code(context, error.code());
   }
-
- private:
-  bool is_stored() {
-    if (writer_ != nullptr) return (*writer_)->is_used_by_schema(function_.name);
-    const std::optional<std::int64_t> version = first_number(*connection_, "PRAGMA schema_version");
-    if (version != schema_version_) is_stored_ = schema_derives_with(*connection_, function_.name);
-    schema_version_ = version;
-    return is_stored_;
-  }
-
-  InexactFunction function_;
-  SqlConnection* connection_;
-  const SqlEntryPointer* writer_;
-  // What a reader has last found. It sees only commits, so a version stands for one schema.
-  std::optional<std::int64_t> schema_version_;
-  bool is_stored_ = false;
-};
+}
 
 }  // namespace
 
-int replace_inexact_functions(SqlConnection& connection, const SqlEntryPointer* writer) {
+int replace_inexact_functions(SqlConnection& connection) {
   if (sqlite3_compileoption_used("ENABLE_MATH_FUNCTIONS") == 0) return SQLITE_OK;
   for (const InexactFunction& function : kInexactFunctions) {
     const int code =
         replace_function(connection.handle(), {function.name, function.of_one != nullptr ? 1 : 2},
-                         AlikeFunction(function, connection, writer));
+                         std::bind_front(call_inexact_function, function, std::ref(connection)));
     if (code != SQLITE_OK) return code;
   }
   return SQLITE_OK;

@@ -40,6 +40,7 @@ class PlainConnection {
   // trailers, until write_trailers(). Returns false if the copy keeps this file's layout, because
   // only the program that owns the data could build its indexes anew.
   bool copy_to(const std::string& target, bool is_for_node);
+  [[nodiscard]] sqlite3* handle() const { return handle_.get(); }
 
  private:
   void check(int code) const;

@@ -2,10 +2,13 @@
 #include <array>
 #include <optional>
 
+#include <absl/strings/str_cat.h>
+
 #include <synod/detail/snapshot_loader.hpp>
 #include <synod/detail/state_store.hpp>
 
 #include "sqlite/checks/page_trailer.hpp"
+#include "sqlite/functions/rounding.hpp"
 #include "sqlite/pages.hpp"
 #include "sqlite/tools/copies.hpp"
 #include "sqlite/tools/verbs.hpp"
@@ -44,9 +47,27 @@ journal_format::Completeness unpack_backup(const std::string& path, const std::s
   return backup->completeness;
 }
 
+// The exported file must hold the results of plain SQLite's functions. Returns a warning if that
+// fails, as it does for a collation of the program: the data matter more.
+std::string recompute_for_plain_sqlite(PlainConnection& copy) {
+  copy.run("PRAGMA ignore_check_constraints = ON; BEGIN");
+  try {
+    detail::recompute_inexact_values(copy.handle(),
+                                     [&copy](const std::string& sql) { return copy.rows(sql); });
+  } catch (const database::Failure& failure) {
+    if (sqlite3_get_autocommit(copy.handle()) != 0) throw;
+    copy.run("ROLLBACK");
+    return absl::StrCat("cannot rebuild what uses exp(), sin() or their like (", failure.what(),
+                        "). Create these indexes and generated columns again with your program, "
+                        "or plain SQLite may miss rows");
+  }
+  copy.run("COMMIT");
+  return {};
+}
+
 }  // namespace
 
-journal_format::Completeness export_plain(const std::string& source, const std::string& target) {
+Exported export_plain(const std::string& source, const std::string& target) {
   for (const char* suffix : {"", "-wal", "-journal"}) {
     if (database::exists(target + suffix)) {
       database::refuse_call(target + suffix + " exists: name a new file");
@@ -59,26 +80,28 @@ journal_format::Completeness export_plain(const std::string& source, const std::
   const ScratchFile unpacked(target + "-unpacked");
   const ScratchFile plain(target + "-unfinished");
   const bool is_backup = !is_sqlite_file(source);
-  const journal_format::Completeness completeness =
-      is_backup ? unpack_backup(source, unpacked.path()) : journal_format::Completeness::kUnknown;
+  Exported exported{is_backup ? unpack_backup(source, unpacked.path())
+                              : journal_format::Completeness::kUnknown};
   PlainConnection(is_backup ? unpacked.path() : source, PlainConnection::Use::kReadChecked)
       .copy_to(plain.path(), /*is_for_node=*/false);
   {
     PlainConnection copy(plain.path(), PlainConnection::Use::kWrite);
     const bool is_of_node =
         !copy.first("SELECT 1 FROM sqlite_schema WHERE name = 'synod_head'").empty();
-    const auto has_row = [&](std::uint64_t key) {
+    const auto has_row = [&](std::int64_t key) {
       return !copy.first("SELECT 1 FROM synod_head WHERE key = " + std::to_string(key)).empty();
     };
     if (!is_of_node || !has_row(kFieldsRow) || has_row(kDistrustRow)) {
       database::refuse_call(source + " holds no state that a node trusts: use another node's");
     }
-    copy.run("PRAGMA secure_delete = ON; DROP TABLE synod_head");
+    copy.run("PRAGMA secure_delete = ON");
+    if (has_row(detail::kRoundingRow)) exported.warning = recompute_for_plain_sqlite(copy);
+    copy.run("DROP TABLE synod_head");
   }
   write_trailers(plain.path(), /*has_checksums=*/false);
   database::rename_file(plain.path(), target);
   database::sync_path(database::parent_of(database::resolved(target)));
-  return completeness;
+  return exported;
 }
 
 }  // namespace synod::sqlite_tool

@@ -104,9 +104,12 @@ bool run_verb(const tools::Words& words, const Arguments& given, tools::Output& 
   if (words.size() == 2 && words[0] == "found" && parts == 3 && !given.trusts) {
     report_founding(found(words[1], given.into, founding, given.extension), given, output);
   } else if (words.size() == 3 && words[0] == "export" && parts == 0 && !given.trusts) {
-    const journal_format::Completeness source = export_plain(words[1], words[2]);
-    if (source == journal_format::Completeness::kKnownStale) {
-      output.print_line(words[1] + " is " + explain_completeness(source));
+    const Exported exported = export_plain(words[1], words[2]);
+    if (exported.completeness == journal_format::Completeness::kKnownStale) {
+      output.print_line(words[1] + " is " + explain_completeness(exported.completeness));
+    }
+    if (!exported.warning.empty()) {
+      output.remark("synod-sqlite: warning: %s\n", printable_text(exported.warning).c_str());
     }
   } else if (words.size() == 2 && words[0] == "rewrite" && parts == 0) {
     rewrite(words[1], given.trusts, given.extension);

@@ -74,12 +74,6 @@ bool asks_for_build(const SchemaObject& object) {
   return std::ranges::any_of(functions, [&](const char* name) { return calls(object, name); });
 }
 
-bool derives_inexactly(const SchemaObject& object) {
-  return std::ranges::any_of(detail::inexact_functions(), [&](std::string_view function) {
-    return detail::derives_with(object.sql, function);
-  });
-}
-
 // The statement that a trigger waits for, such as "INSERT".
 std::string_view event_of(const SchemaObject& trigger) {
   for (std::string_view rest = trigger.sql; !rest.empty();) {
@@ -126,6 +120,26 @@ bool has_largest_row_id(PlainConnection& file, const SchemaObject& object) {
   return file.complaint_about(search).empty() && !file.first(search).empty();
 }
 
+// The search reads the whole table, so a small file is spared it.
+bool has_oversized_row(PlainConnection& file, const SchemaObject& object) {
+  // SQLite limits the depth of an expression, so the sum has parts of so many columns.
+  constexpr std::size_t kColumnsPerPart = 100;
+  const std::uint64_t file_bytes =
+      std::stoull(file.first("PRAGMA page_count")) * std::stoull(file.first("PRAGMA page_size"));
+  if (object.type != "table" || object.is_virtual || file_bytes <= kSqlBytesMax) return false;
+  const std::string name = detail::quoted_name(object.name);
+  std::string search = "SELECT 1 FROM " + name + " WHERE (0";
+  std::size_t count = 0;
+  for (const std::vector<std::string>& column : file.rows("PRAGMA table_xinfo(" + name + ")")) {
+    const bool is_stored = column[6] != "2";
+    if (!is_stored) continue;
+    absl::StrAppend(&search, ++count % kColumnsPerPart == 0 ? ") + (" : " + ",
+                    "ifnull(length(CAST(", detail::quoted_name(column[1]), " AS BLOB)), 0)");
+  }
+  absl::StrAppend(&search, ") > ", kSqlBytesMax, " LIMIT 1");
+  return file.complaint_about(search).empty() && !file.first(search).empty();
+}
+
 }  // namespace
 
 std::vector<std::string> warnings_about_schema(PlainConnection& file) {
@@ -160,10 +174,10 @@ std::vector<std::string> warnings_about_schema(PlainConnection& file) {
       [](const auto& object) {
         return object.type == "table" && calls(object, "last_insert_rowid");
       });
-  warn(
-      "exp(), sin() and their like can differ between processors once the schema stores their "
-      "results. Give all nodes the same processor and C library, or remove the calls",
-      derives_inexactly);
+  warn(absl::StrCat("a value or a row has more than ", kSqlBytesMax,
+                    " bytes, so queries cannot read it, and entries only after PRAGMA "
+                    "synod_bytes_max = N. Split it"),
+       [&](const SchemaObject& object) { return has_oversized_row(file, object); });
   warn(
       absl::StrCat(
           "an insert without an id fails, because SQLite would choose one at random. Lower the id ",

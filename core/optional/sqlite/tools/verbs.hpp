@@ -27,9 +27,12 @@ struct Founded {
 // extension with the collations and functions that the file's indexes need.
 [[nodiscard]] Founded found(const std::string& file, const std::string& directory,
                             const Founding& founding, const std::string& extension);
-// `source` is a backup, or a node's database. `target` must not exist. Returns the source's
-// completeness, which is unknown for a database.
-journal_format::Completeness export_plain(const std::string& source, const std::string& target);
+struct Exported {
+  journal_format::Completeness completeness;  // Of the source; unknown for a database.
+  std::string warning = {};                   // Empty if there is none.
+};
+// `source` is a backup, or a node's database. `target` must not exist.
+Exported export_plain(const std::string& source, const std::string& target);
 // Replaces a stopped node's database by a compact copy with checksums. With `trusts`, it ignores
 // the checksums that the database has, and the node's mark of damage.
 void rewrite(const std::string& file, bool trusts, const std::string& extension);
