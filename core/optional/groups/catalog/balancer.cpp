@@ -150,7 +150,8 @@ void Balancer::begin_move(GroupId group, NodeId from, NodeId to) {
   take_turns(group, record, {from, to});
   begun_.insert(group);
   if (to == NodeId()) {
-    changes_.emplace_back(Reduction{group, from});
+    changes_.push_back(has_surplus(record) ? CatalogChange(Reduction{group, from})
+                                           : Eviction{group, from, record.moves});
     return;
   }
   shares_.at(to).coming_units += units_of(group);

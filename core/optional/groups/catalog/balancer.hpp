@@ -91,8 +91,14 @@ class Balancer {
   [[nodiscard]] bool needs_repair(GroupId group, const GroupRecord& record) const;
   [[nodiscard]] static bool has_surplus(const GroupRecord& record);
   [[nodiscard]] bool has_certain_quorums(GroupId group, const GroupRecord& record) const;
-  // The group's next step, whether or not it has a turn. Empty if there is none.
-  [[nodiscard]] std::optional<Move> repair_of(GroupId group, const GroupRecord& record) const;
+  // The group's next step, whether or not it has a turn. Empty if there is none. `flawed` is
+  // the result of flawed_copies().
+  [[nodiscard]] std::optional<Move> repair_of(GroupId group, const GroupRecord& record,
+                                              std::vector<NodeId> flawed) const;
+  // Whether the copy has failed, and its machine could take a new one once it has erased that.
+  [[nodiscard]] bool can_rebuild_in_place(NodeId machine, GroupId group,
+                                          const GroupRecord& record) const;
+  [[nodiscard]] bool can_spare(NodeId machine, GroupId group, const GroupRecord& record) const;
   // The worst comes first.
   [[nodiscard]] std::vector<NodeId> flawed_copies(GroupId group, const GroupRecord& record) const;
   // The worst copy without which the group can commit. 0: none.

@@ -94,9 +94,9 @@ void Balancer::mend(GroupId group, const GroupRecord& record) {
     return replacements_ >= options_.replacements_max && is_replaced(from, group, record);
   };
   // Most groups wait, and the search for a target is what costs time.
-  const std::vector<NodeId> flawed = flawed_copies(group, record);
+  std::vector<NodeId> flawed = flawed_copies(group, record);
   if (!has_surplus(record) && !flawed.empty() && must_wait(flawed.front())) return;
-  const std::optional<Move> move = repair_of(group, record);
+  const std::optional<Move> move = repair_of(group, record, std::move(flawed));
   if (!move.has_value() || (move->to != NodeId() && must_wait(move->from))) return;
   begin_move(group, move->from, move->to);
 }
@@ -118,16 +118,42 @@ bool Balancer::has_certain_quorums(GroupId group, const GroupRecord& record) con
   return can_commit(present, working_copies(group, present, machines_), machines_);
 }
 
-std::optional<Move> Balancer::repair_of(GroupId group, const GroupRecord& record) const {
+// A rebuild in place comes last, because the failed copy may still vote, and the group lacks that
+// vote until the machine can run a new copy.
+std::optional<Move> Balancer::repair_of(GroupId group, const GroupRecord& record,
+                                        std::vector<NodeId> flawed) const {
   if (has_surplus(record)) {
     if (const NodeId from = surplus_copy(group, record); from != NodeId()) return Move{from, {}};
   }
-  std::vector<NodeId> sources = flawed_copies(group, record);
-  if (record.members.size() < record.copies_wanted()) sources.emplace_back();
-  for (const NodeId from : sources) {
+  if (record.members.size() < record.copies_wanted()) flawed.emplace_back();
+  for (const NodeId from : flawed) {
     if (const NodeId to = target_for(group, record, from); to != NodeId()) return Move{from, to};
   }
+  for (const NodeId from : flawed) {
+    if (can_rebuild_in_place(from, group, record)) return Move{from, {}};
+  }
   return std::nullopt;
+}
+
+// The quorums of a plan that has its own fit only one number of copies.
+bool Balancer::can_rebuild_in_place(NodeId machine, GroupId group,
+                                    const GroupRecord& record) const {
+  if (!machines_.may_evict || record.plan.policy != QuorumPolicy()) return false;
+  if (!machines_.broken.contains({group, machine}) || !machines_.has_failed_copy(machine, group)) {
+    return false;
+  }
+  const Share& share = shares_.at(machine);
+  return share.takes_copies && std::cmp_less_equal(share.copies, groups_max_) &&
+         machines_.has_space(machine, units_of(group)) && !is_cut_off(machine, group, record) &&
+         can_spare(machine, group, record);
+}
+
+// The copies that stay need not all work, or a group could never give up the first of two dead
+// ones.
+bool Balancer::can_spare(NodeId machine, GroupId group, const GroupRecord& record) const {
+  const Cluster rest = record.after({machine, NodeId()});
+  return refusal(rest, rest.members.size()).empty() &&
+         can_commit(rest, working_copies(group, rest, machines_), machines_);
 }
 
 std::vector<NodeId> Balancer::flawed_copies(GroupId group, const GroupRecord& record) const {
@@ -140,14 +166,10 @@ std::vector<NodeId> Balancer::flawed_copies(GroupId group, const GroupRecord& re
   return flawed;
 }
 
-// The copies that stay need not all work, or a group could never give up the first of two dead
-// ones.
 NodeId Balancer::surplus_copy(GroupId group, const GroupRecord& record) const {
   NodeId worst;
   for (const Member& member : record.members) {
-    const Cluster rest = record.after({member.id, NodeId()});
-    if (!refusal(rest, rest.members.size()).empty()) continue;
-    if (!can_commit(rest, working_copies(group, rest, machines_), machines_)) continue;
+    if (!can_spare(member.id, group, record)) continue;
     if (worst == NodeId() ||
         badness_of(member.id, group, record) > badness_of(worst, group, record)) {
       worst = member.id;
@@ -177,8 +199,9 @@ Balancer::Badness Balancer::badness_of(NodeId machine, GroupId group,
 const char* Balancer::why_repair_waits(GroupId group) const {
   const GroupRecord& record = *catalog_.find(group);
   if (!needs_repair(group, record)) return nullptr;
-  return repair_of(group, record).has_value() ? "waits for its turn to move"
-                                              : lack_of_target(group, record);
+  return repair_of(group, record, flawed_copies(group, record)).has_value()
+             ? "waits for its turn to move"
+             : lack_of_target(group, record);
 }
 
 }  // namespace synod::groups

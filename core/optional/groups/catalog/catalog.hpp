@@ -112,6 +112,7 @@ class Catalog {
   absl::Status on(const Suspension& suspension);
   absl::Status on(const Resizing& resizing);
   absl::Status on(const Reduction& reduction);
+  absl::Status on(const Eviction& eviction);
   absl::Status on(const Refounding& refounding);
   absl::Status on(const Clearance& clearance);
   absl::Status on(const LaterFoundation& later);

@@ -89,6 +89,20 @@ absl::Status Catalog::on(const Reduction& reduction) {
   return absl::OkStatus();
 }
 
+absl::Status Catalog::on(const Eviction& eviction) {
+  const GroupRecord* const known = find(eviction.group);
+  if (known == nullptr || why_members_are_fixed(*known) != nullptr) return absl::OkStatus();
+  const bool is_current = known->moves == eviction.last_move && !known->move.has_value();
+  if (!is_current || !known->has_member(eviction.from) || known->members.size() < 2) {
+    return absl::OkStatus();
+  }
+  edit(eviction.group, [&](GroupRecord& record) {
+    ++record.moves;
+    record.move = Move{eviction.from, NodeId()};
+  });
+  return absl::OkStatus();
+}
+
 absl::Status Catalog::on(const Abandonment& abandonment) {
   const GroupRecord* const known = find(abandonment.group);
   if (known != nullptr && known->move.has_value() && known->moves == abandonment.move) {

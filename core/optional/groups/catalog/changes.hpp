@@ -212,6 +212,19 @@ struct Deferral {
   static auto fields(auto& m) { return std::tie(m.group); }
 };
 
+// --- The kind below needs this format at group 0 ---
+inline constexpr std::uint8_t kEvictionFormat = 10;
+
+// Begins a move without a target, so that a machine erases its failed copy. The group then lacks a
+// copy, and grows again.
+struct Eviction {
+  GroupId group;
+  NodeId from;
+  std::uint32_t last_move = 0;  // It has no effect if the group has begun another move since.
+
+  static auto fields(auto& m) { return std::tie(m.group, m.from, m.last_move); }
+};
+
 // FieldReader's limit. No machine could apply an entry with a longer name.
 inline constexpr std::size_t kClusterBytesMax = 256;
 
@@ -219,7 +232,7 @@ inline constexpr std::size_t kClusterBytesMax = 256;
 using CatalogChange =
     std::variant<Removal, Creation, Foundation, Adoption, Restoration, Departure, Abandonment,
                  Arrival, Appointment, Drain, Siting, Suspension, Resizing, Reduction, Refounding,
-                 Clearance, LaterFoundation, Recovery, Deferral>;
+                 Clearance, LaterFoundation, Recovery, Deferral, Eviction>;
 using CatalogChanges = std::vector<CatalogChange>;
 
 // Each change takes effect by itself. The entry's outcome is the first refusal.

@@ -56,6 +56,7 @@ struct Machines {
   std::set<NodeId> shunned = {};              // A move to them was given up lately.
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
   bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
+  bool may_evict = false;                     // Group 0 has kEvictionFormat.
   // Pairs of machines that run, and miss each other. Each is listed in both orders.
   std::set<std::pair<NodeId, NodeId>> cuts = {};
   // These three are this machine's own.

@@ -103,6 +103,7 @@ void MachineShared::look_at_machines() {
   const Timestamp moment = now();
   const Machines before = std::exchange(machines_, {.heard = {options.id}});
   machines_.is_upgraded = status.version.format >= kPlacementFormat;
+  machines_.may_evict = status.version.format >= kEvictionFormat;
   machines_.cluster = options.cluster;
   machines_.disk_kinds = environment.disk_kinds();
   machines_.disk_groups_max = options.disk_groups_max;

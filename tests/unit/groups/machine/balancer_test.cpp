@@ -48,6 +48,7 @@ class GeneratedSite {
 
   std::uint64_t moves = 0;
   std::uint64_t abandonments = 0;
+  std::uint64_t evictions = 0;
   std::uint64_t waiting = 0;  // Incomplete groups with a quorum, at the end.
   std::uint64_t stopped = 0;  // Those without one.
 
@@ -62,7 +63,7 @@ class GeneratedSite {
     return static_cast<int>(record.annex.copies != 0 ? record.annex.copies : record.plan.copies);
   }
   [[nodiscard]] bool can_become_complete(GroupId group) const {
-    return site_.can_become_complete(site_.copies_of(group), wanted_of(group));
+    return site_.can_become_complete(group, wanted_of(group));
   }
 
   void strike() {
@@ -101,6 +102,9 @@ class GeneratedSite {
         check_move(move->group, move->from, move->to);
       } else if (const auto* const reduction = std::get_if<Reduction>(&change)) {
         check_move(reduction->group, reduction->from, NodeId());
+      } else if (const auto* const eviction = std::get_if<Eviction>(&change)) {
+        ++evictions;
+        check_move(eviction->group, eviction->from, NodeId());
       }
       abandonments += std::holds_alternative<Abandonment>(change) ? 1 : 0;
       site_.apply(change);
@@ -119,13 +123,13 @@ class GeneratedSite {
 };
 
 void play_generated_sites(std::uint64_t count, bool tangles) {
-  std::array<std::uint64_t, 4> sums = {};
+  std::array<std::uint64_t, 5> sums = {};
   for (std::uint64_t seed = 1; seed <= count && !::testing::Test::HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     GeneratedSite site(seed, tangles);
     site.play();
     sums = {sums[0] + site.moves, sums[1] + site.abandonments, sums[2] + site.waiting,
-            sums[3] + site.stopped};
+            sums[3] + site.stopped, sums[4] + site.evictions};
   }
   EXPECT_THAT(sums, ::testing::Each(::testing::Gt(count / 10))) << "the sites are too tame";
 }
@@ -136,6 +140,22 @@ TEST(Balancer, it_completes_each_group_that_can_be_completed_and_endangers_none)
 
 TEST(Balancer, among_tangled_dead_links_it_comes_to_rest_and_endangers_no_group) {
   play_generated_sites(500, /*tangles=*/true);
+}
+
+TEST(Balancer, an_eviction_that_comes_after_the_rebuild_has_no_effect) {
+  const GroupId group(1);
+  PaperSite site(3);
+  site.create(group, 3, site.machines);
+  site.broken[group] = bit_of(NodeId(3));
+  const CatalogChanges late = site.next_changes(site.view());
+  ASSERT_TRUE(std::holds_alternative<Eviction>(late.at(0)));
+  for (const int copies : {2, 3}) {
+    site.apply(site.next_changes(site.view()).at(0));
+    ASSERT_TRUE(site.try_to_end_move(group));
+    ASSERT_EQ(site.copies_of(group).size(), copies);
+  }
+  site.apply(late.at(0));
+  EXPECT_THAT(site.catalog.moving(), ::testing::IsEmpty());
 }
 
 // Machine 6 is dead, and one copy is replaced at a time.

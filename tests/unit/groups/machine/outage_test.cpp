@@ -36,6 +36,13 @@ class OutageTest : public FleetTest {
     site.network.cut(NodeId(one), NodeId(other), true);
     site.network.cut(NodeId(other), NodeId(one), true);
   }
+  // The machine restarts, and cannot start its copies until `troubles` is cleared.
+  void fail_copies_on(std::uint64_t id) {
+    troubles[id] = absl::DataLossError("the files are of no use");
+    at(id).kill();
+    start(id);
+    run(seconds(2));
+  }
   // As `synod members remove`. The answer comes later.
   void begin_removal(std::uint64_t id, std::uint64_t at_id) {
     at(at_id).member_control().on_command({{"member", "remove", std::to_string(id)},
@@ -105,6 +112,35 @@ TEST_F(OutageTest, a_copy_that_stays_failed_is_replaced_unless_its_plan_names_th
   ASSERT_TRUE(becomes([&] { return groups_on({sick}) == Ids({2}); }));
   EXPECT_EQ(add(1), 2u);
   EXPECT_THAT(lack(), HasSubstr("it moves only on command"));
+}
+
+TEST_F(OutageTest, without_a_spare_machine_a_failed_copy_is_rebuilt_in_place_from_format_10_on) {
+  site.format = 9;
+  found(3);
+  populate(1, 1, copies(3));
+  fail_copies_on(3);
+  troubles.clear();
+  ASSERT_EQ(add(1), 2u);
+  run(seconds(30));
+  EXPECT_EQ(record(1).moves, 0u);
+  EXPECT_THAT(lack(), HasSubstr("has failed on machine 3"));
+  site.format = 10;
+  ASSERT_TRUE(becomes([this] { return record(1).moves == 2 && lack().empty(); }));
+  EXPECT_EQ(members(1), Ids({1, 2, 3}));
+  at(2).crash();
+  EXPECT_EQ(add(1), 3u);
+}
+
+TEST_F(OutageTest, a_rebuild_that_keeps_failing_leaves_the_group_working_and_ends_with_its_cause) {
+  found(3);
+  populate(1, 1, copies(3));
+  fail_copies_on(3);
+  run(seconds(40));
+  EXPECT_EQ(members(1), Ids({1, 2}));
+  EXPECT_THAT(lack(), HasSubstr("has 2 of its 3 copies"));
+  EXPECT_EQ(add(1), 2u);
+  troubles.clear();
+  EXPECT_TRUE(becomes([this] { return members(1) == Ids({1, 2, 3}) && lack().empty(); }));
 }
 
 TEST_F(OutageTest, a_long_suspension_costs_no_copy_its_place) {

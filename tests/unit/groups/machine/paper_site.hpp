@@ -100,14 +100,17 @@ class PaperSite {
                     (cut_from.at(id.value()) & copies.members) != 0;
            });
   }
+  // Of the broken copies, those of odd groups have failed. The others only do not vote.
+  [[nodiscard]] static bool has_failures(GroupId group) { return group.value() % 2 == 1; }
   // Tries all sequences of moves.
-  [[nodiscard]] bool can_become_complete(PaperCopies first, int wanted) const {
+  [[nodiscard]] bool can_become_complete(GroupId group, int wanted) const {
+    const PaperCopies first = copies_of(group);
     std::set<PaperCopies> seen = {first};
     for (std::vector<PaperCopies> open = {first}; !open.empty();) {
       const PaperCopies copies = open.back();
       open.pop_back();
       if (is_complete(copies, wanted)) return true;
-      for (const auto& [from, to] : moves_of(copies, wanted)) {
+      for (const auto& [from, to] : moves_of(copies, wanted, has_failures(group))) {
         const PaperCopies next = copies.after(from, to);
         if (can_move(copies, from, to) && seen.insert(next).second) open.push_back(next);
       }
@@ -131,7 +134,7 @@ class PaperSite {
 
   // --- The balancer ---
   [[nodiscard]] Machines view() const {
-    Machines view{.is_upgraded = true, .replaces = true};
+    Machines view{.is_upgraded = true, .may_evict = true, .replaces = true};
     for (const NodeId id : machines) {
       if ((removed & bit_of(id)) != 0) continue;
       view.members.insert(id);
@@ -148,18 +151,18 @@ class PaperSite {
  private:
   static constexpr std::uint64_t kGroupsMax = 1000;
 
-  [[nodiscard]] std::vector<std::pair<NodeId, NodeId>> moves_of(PaperCopies copies,
-                                                                int wanted) const {
+  [[nodiscard]] std::vector<std::pair<NodeId, NodeId>> moves_of(PaperCopies copies, int wanted,
+                                                                bool have_failed) const {
     std::vector<std::pair<NodeId, NodeId>> moves;
     for (const NodeId id : machines) {
       if (copies.size() < wanted) moves.emplace_back(NodeId(), id);
       if ((copies.members & bit_of(id)) == 0) continue;
-      if (copies.size() > wanted) moves.emplace_back(id, NodeId());
+      const bool has_failed = have_failed && (copies.broken & ~dead & ~full & bit_of(id)) != 0;
+      if (copies.size() > wanted || has_failed) moves.emplace_back(id, NodeId());
       for (const NodeId to : machines) moves.emplace_back(id, to);
     }
     return moves;
   }
-  // Of the broken copies, those of odd groups have failed. The others only do not vote.
   void add_running(NodeId id, Machines& view) const {
     view.heard.insert(id);
     Bulletin& bulletin = view.bulletins[id];
@@ -167,7 +170,7 @@ class PaperSite {
     for (const auto& [group, mask] : broken) {
       if ((copies_of(group).broken & bit_of(id)) == 0) continue;
       bulletin.idle.push_back(group);
-      if (group.value() % 2 == 1) bulletin.failed.push_back(group);
+      if (has_failures(group)) bulletin.failed.push_back(group);
       view.broken.emplace(group, id);
     }
     for (const NodeId other : machines) {

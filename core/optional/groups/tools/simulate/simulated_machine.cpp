@@ -271,7 +271,10 @@ void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
   SYNOD_CHECK(from_bytes(entry.bytes(), changes), "each machine can read the entry");
   const bool is_allowed =
       site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format);
-  SYNOD_CHECK(is_allowed, "the format of group 0 allows the entry");
+  const bool evicts = std::ranges::any_of(
+      changes, [](const CatalogChange& each) { return std::holds_alternative<Eviction>(each); });
+  SYNOD_CHECK(is_allowed && (site_.format >= kEvictionFormat || !evicts),
+              "the format of group 0 allows the entry");
   Bytes bytes;
   SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
   auto done = [this,
