@@ -37,6 +37,7 @@ const char* const kUsage =
     "  --rest              idle nodes rest, and must do so once the faults have ended\n"
     "  --groups N          machines with N groups at first, shared disks and links (--entries 60)\n"
     "  --recover           with --groups: an operator recovers groups while faults strike\n"
+    "  --outages           with --groups: machines stay dead, and the groups must become whole\n"
     "  --mutant NAME       remove this guard; needs a build with mutants, --mutants lists them\n"
     "  --strikes LIST      only these strikes happen: their numbers as 3,7, or none\n"
     "  --until TIME        end after this much virtual time: 2s, 1500ms, 90us\n"
@@ -185,6 +186,7 @@ std::vector<tools::Flag> flags_of(Arguments& arguments, bool& no_buggify, bool& 
       flags.end(),
       {switch_flag("--exactly", arguments.options.exactly),
        switch_flag("--recover", arguments.options.recovers),
+       switch_flag("--outages", arguments.options.has_outages),
        switch_flag("--roles", arguments.options.replica.found_by_quorum),
        switch_flag("--rest", arguments.options.replica.rests),
        switch_flag("--on-disk", arguments.options.on_disk), switch_flag("--no-buggify", no_buggify),
@@ -227,6 +229,8 @@ std::optional<std::string> contradiction(const Arguments& arguments) {
   if (arguments.from != Timestamp() && arguments.html.empty()) return "--from is for --html";
   if (arguments.options.recovers && arguments.options.groups == 0)
     return "--recover is for --groups";
+  if (arguments.options.has_outages && arguments.options.groups == 0)
+    return "--outages is for --groups";
   return arguments.options.groups > 0 ? refusal_of_groups(arguments) : std::nullopt;
 }
 

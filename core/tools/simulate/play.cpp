@@ -13,7 +13,8 @@ bool plays_groups() { return true; }
 
 static Report play_world(const RunOptions& options) {
   if (options.groups == 0) return simulate(options);
-  Report report = groups::simulated::simulate_groups(options, options.groups, options.recovers);
+  Report report = groups::simulated::simulate_groups(
+      options, options.groups, {.recovers = options.recovers, .has_outages = options.has_outages});
   report.replay = command_of(options);
   return report;
 }
@@ -35,7 +36,7 @@ std::string command_of(const RunOptions& options) {
   std::string line = replay_line(options);
   if (options.groups == 0) return line;
   return line + " --groups " + std::to_string(options.groups) +
-         (options.recovers ? " --recover" : "");
+         (options.recovers ? " --recover" : "") + (options.has_outages ? " --outages" : "");
 }
 
 }  // namespace synod::simulation::tool

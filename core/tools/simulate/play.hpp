@@ -13,6 +13,7 @@ namespace synod::simulation::tool {
 struct RunOptions : SimulationOptions {
   std::uint64_t groups = 0;  // At first; 0: one cluster, without a host.
   bool recovers = false;     // An operator recovers some of the groups.
+  bool has_outages = false;  // Machines with groups die, and stay dead.
   bool takes_digest = false;
   // Gets a line for each output of each replica, if the run takes a digest; may be null.
   std::function<void(std::string_view)> print_output = nullptr;

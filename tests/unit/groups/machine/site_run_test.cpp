@@ -66,9 +66,27 @@ TEST(SiteRun, recoveries_keep_the_acknowledged_entries_of_the_copies_that_they_r
     options.on_disk = seed % 2 == 0;
     options.exactly = true;
     EXPECT_TRUE(options.faults.parse("loss,duplication,torn,unsynced"));
-    const simulation::Report report = simulated::simulate_groups(options, 2, /*recovers=*/true);
+    const simulation::Report report = simulated::simulate_groups(options, 2, {.recovers = true});
     EXPECT_TRUE(report.ok()) << report.text();
   }
+}
+
+TEST(SiteRun, groups_become_whole_while_machines_stay_dead_and_a_disk_is_lost) {
+  std::uint64_t deaths = 0;
+  std::uint64_t lost_disks = 0;
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    simulation::SimulationOptions options;
+    options.seed = seed;
+    options.entries = 20;
+    options.trace = [&](std::string_view line) {
+      deaths += line.ends_with("stays dead") ? 1 : 0;
+      lost_disks += line.ends_with("beside a dead machine") ? 1 : 0;
+    };
+    const simulation::Report report = simulated::simulate_groups(options, 4, {.has_outages = true});
+    EXPECT_TRUE(report.ok()) << report.text();
+  }
+  EXPECT_EQ(deaths, 6u);
+  EXPECT_GT(lost_disks, 0u);
 }
 
 TEST(SiteRun, one_seed_is_one_history) {

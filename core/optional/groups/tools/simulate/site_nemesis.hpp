@@ -31,6 +31,8 @@ class SiteNemesis {
   void strike_soon();
   // The machine loses its power, and stays down for so long.
   void keep_down(SimulatedMachine& machine, Duration time);
+  // The machine loses the disk of its groups, and starts again soon. False: that would lose data.
+  [[nodiscard]] bool wipe(SimulatedMachine& victim);
   // Ends all faults, until the next begin().
   void heal();
   // Starts and resumes the machines whose time has come. Call it outside the scheduler's work.
@@ -62,7 +64,6 @@ class SiteNemesis {
   // --- site_losses.cpp ---
   // What the machines have yet to make up for. A rollback is safe only beside no other loss.
   enum class Loss : std::uint8_t { kNone, kJournals, kRollback };
-  [[nodiscard]] bool wipe(SimulatedMachine& victim);
   [[nodiscard]] bool rot(SimulatedMachine& victim, JournalOf journal);
   [[nodiscard]] bool roll_back(SimulatedMachine& victim);
   [[nodiscard]] bool may_lose(SimulatedMachine& victim, JournalOf journal) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include "groups/tools/simulate/calm.hpp"
 #include "groups/tools/simulate/recovery_audit.hpp"
 #include "groups/tools/simulate/site_workload.hpp"
+#include "groups/tools/simulate/wholeness.hpp"
 #include "simulation/database/list_on_disk.hpp"
 
 namespace synod::groups::simulated {
@@ -27,6 +29,7 @@ constexpr Duration kCalmWithin = seconds(300);
 constexpr Duration kServesWithin = seconds(30);
 constexpr Duration kTimePerAppend = milliseconds(50);
 constexpr std::size_t kRecoveriesUnderFaults = 3;
+constexpr int kLastingDeaths = 2;
 
 simulation::ListState::MakeComponents components_of(const std::string& kind) {
   return [can_move = kind != kFixedKind] {
@@ -38,10 +41,10 @@ simulation::ListState::MakeComponents components_of(const std::string& kind) {
 
 class SiteRun {
  public:
-  SiteRun(const simulation::SimulationOptions& options, std::uint64_t groups, bool recovers)
+  SiteRun(const simulation::SimulationOptions& options, std::uint64_t groups, SitePhases phases)
       : options_(options),
         groups_(groups),
-        recovers_(recovers),
+        phases_(phases),
         prng_(mix(options.seed + 1)),
         probes_(prng_.next(), options.buggify),
         plan_(draw_site_plan(prng_, options)),
@@ -66,8 +69,8 @@ class SiteRun {
     const ProbeScope scope(probes_);
     for (const auto phase :
          {&SiteRun::found, &SiteRun::suffer, &SiteRun::calm_down, &SiteRun::recover_groups,
-          &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states, &SiteRun::restart,
-          &SiteRun::calm_down, &SiteRun::compare_states}) {
+          &SiteRun::outlast_outages, &SiteRun::serve, &SiteRun::calm_down, &SiteRun::compare_states,
+          &SiteRun::restart, &SiteRun::calm_down, &SiteRun::compare_states}) {
       if (goes_on()) (this->*phase)();
     }
     if (goes_on()) recovery_audit_.check();
@@ -82,7 +85,7 @@ class SiteRun {
 
   [[nodiscard]] bool loses_memories() const {
     return plan_.faults.has(Fault::kWipe) || plan_.faults.has(Fault::kRot) ||
-           plan_.faults.has(Fault::kVolumeRollback);
+           plan_.faults.has(Fault::kVolumeRollback) || phases_.has_outages;
   }
   // This site leaves segments nearly empty on purpose.
   [[nodiscard]] bool wastes_segments() const {
@@ -106,7 +109,9 @@ class SiteRun {
     site_.placement.patience = prng_.between(seconds(1), seconds(4));
     site_.placement.moves_max = static_cast<std::uint32_t>(1 + prng_.below(4));
     site_.placement.starts_max = static_cast<std::uint32_t>(1 + prng_.below(8));
-    if (prng_.chance(0.5)) site_.placement.replace_after = prng_.between(seconds(3), seconds(6));
+    if (prng_.chance(0.5) || phases_.has_outages) {
+      site_.placement.replace_after = prng_.between(seconds(3), seconds(6));
+    }
     if (prng_.chance(0.2)) site_.format = kPlacementFormat - 1;
     site_.placement.spreads_leaders = choose_decorations({.with = "delegation"}).ok();
     site_.decorations = recommended_decorations;
@@ -119,7 +124,7 @@ class SiteRun {
     site_.network.on_delivery([this](NodeId from, NodeId to, const Received& /*received*/,
                                      std::span<const std::byte> frame) {
       site_.stamp(frame.size() + (to.value() << 40) + (from.value() << 50));
-      if (recovers_) recovery_audit_.on_delivery(from, to);
+      if (phases_.recovers) recovery_audit_.on_delivery(from, to);
     });
     site_.on_recovery_file = std::bind_front(&RecoveryAudit::on_file, &recovery_audit_);
   }
@@ -247,7 +252,7 @@ class SiteRun {
 
   // Faults may defeat each attempt, so one more recovery must succeed once they have ended.
   void recover_groups() {
-    if (!recovers_ || audit_->live_groups().empty()) return;
+    if (!phases_.recovers || audit_->live_groups().empty()) return;
     const std::vector<GroupId> live = audit_->live_groups();
     const auto any_group = [&] { return live[prng_.below(live.size())]; };
     site_.format = kNewestFormat;
@@ -305,6 +310,40 @@ class SiteRun {
   void recover(SimulatedMachine& machine, GroupId group, const SiteWorkload::Done& done) {
     workload_.recover(machine, group, std::bind_front(&RecoveryAudit::on_report, &recovery_audit_),
                       done);
+  }
+
+  // A group that the losses leave without a quorum owes nothing until the machines return, but it
+  // must not hold up the others.
+  void outlast_outages() {
+    if (!phases_.has_outages) return;
+    site_.format = kNewestFormat;
+    std::vector<GroupId> groups = audit_->live_groups();
+    std::set<NodeId> dead;
+    while (goes_on() && std::ssize(dead) < kLastingDeaths) {
+      SimulatedMachine& victim = draw_living(dead);
+      site_.tell(victim.id(), GroupId(0), "dies, and stays dead");
+      nemesis_.keep_down(victim, (kLastingDeaths + 1) * kCalmWithin);
+      dead.insert(victim.id());
+      std::set<NodeId> out = dead;
+      SimulatedMachine& other = draw_living(dead);
+      if (dead.size() == 1 && prng_.chance(0.7) && nemesis_.wipe(other)) {
+        site_.tell(other.id(), GroupId(0), "loses its disk beside a dead machine");
+        out.insert(other.id());
+      }
+      groups = groups_that_survive(site_, std::move(groups), out);
+      for (const GroupId group : groups) workload_.keep_busy(group, seconds(8), 4);
+      demand(kCalmWithin, [&] { return what_is_not_whole(site_, machines_, groups, dead); });
+    }
+    nemesis_.heal();
+    calm_down();
+  }
+
+  [[nodiscard]] SimulatedMachine& draw_living(const std::set<NodeId>& dead) {
+    std::vector<SimulatedMachine*> living;
+    for (const auto& machine : machines_) {
+      if (!dead.contains(machine->id())) living.push_back(machine.get());
+    }
+    return *living[prng_.below(living.size())];
   }
 
   void serve() {
@@ -370,7 +409,7 @@ class SiteRun {
 
   const simulation::SimulationOptions& options_;
   std::uint64_t groups_;
-  bool recovers_;
+  SitePhases phases_;
   Prng prng_;
   Probes probes_;
   simulation::FaultPlan plan_;
@@ -387,11 +426,13 @@ class SiteRun {
 }  // namespace
 
 simulation::Report simulate_groups(const simulation::SimulationOptions& options,
-                                   std::uint64_t groups, bool recovers) {
+                                   std::uint64_t groups, SitePhases phases) {
   simulation::SimulationOptions allowed = options;
   // A copy from before a recovery stops, and waits for an operator.
-  if (recovers) allowed.faults.set(Fault::kVolumeRollback, false);
-  return SiteRun(allowed, groups, recovers).run();
+  if (phases.recovers) allowed.faults.set(Fault::kVolumeRollback, false);
+  // Group 0 must keep its quorum, and three voters.
+  if (phases.has_outages && allowed.nodes < 3 + kLastingDeaths) allowed.nodes = 3 + kLastingDeaths;
+  return SiteRun(allowed, groups, phases).run();
 }
 
 }  // namespace synod::groups::simulated
