@@ -15,7 +15,7 @@ namespace {
 #if defined(__SANITIZE_ADDRESS__) || defined(SYNOD_SANITIZES_ADDRESSES)
 constexpr std::size_t kPoolBytesMax = 0;
 #else
-constexpr std::size_t kPoolBytesMax = 256u << 10;
+constexpr std::size_t kPoolBytesMax = 1u << 20;
 #endif
 
 constinit thread_local bool was_opened = false;

@@ -344,7 +344,7 @@ void Runner::send_all() {
   }
   communicator_.send(leaving_);
   silences_.sent(leaving_, now_);
-  replica_->take_back(std::move(leaving_.back()));
+  for (Outgoing& sent : leaving_) replica_->take_back(std::move(sent));
   if (options_.replica.rests) release_unless_busy(leaving_);
   leaving_.clear();
 }

@@ -6,6 +6,8 @@
 
 #include <synod/wire.hpp>
 
+#include "base/thread_buffers.hpp"
+
 namespace synod::groups::shared_format {
 namespace {
 
@@ -39,7 +41,8 @@ Item make_item(const ItemLabel& label, std::span<const std::byte> body) {
 
 // The second room is where make_item() writes the label first.
 EncodedWrite::EncodedWrite(const WriteBatch& batch)
-    : has_identity(!batch.records.empty() &&
+    : bytes(take_buffer<std::byte>()),
+      has_identity(!batch.records.empty() &&
                    std::get_if<IdentityRecord>(&batch.records.front()) != nullptr),
       checkpoint(batch.checkpoint ? std::optional(batch.checkpoint_round) : std::nullopt) {
   std::size_t size = 2 * kLabelBytesMax;
@@ -53,7 +56,6 @@ EncodedWrite::EncodedWrite(const WriteBatch& batch)
 
 // The label moves in front of the records, so that a large write is not copied.
 Item make_item(const ItemLabel& label, EncodedWrite write) {
-  constexpr std::size_t kCopiedBytesMax = 1024;
   Bytes& bytes = write.bytes;
   const std::size_t end = bytes.size();
   ByteWriter out(bytes);
@@ -62,10 +64,12 @@ Item make_item(const ItemLabel& label, EncodedWrite write) {
   const std::size_t first = kLabelBytesMax - body_at;
   std::memcpy(bytes.data() + first, bytes.data() + end, body_at);
   const std::size_t size = end - first;
-  return {label,
-          size <= kCopiedBytesMax ? Payload::copy_of(std::span(bytes).subspan(first, size))
-                                  : Payload::of(std::move(bytes)).slice(first, size),
-          body_at};
+  // A used buffer may be far longer than a short write, and the item may stay in memory for long.
+  if (size > thread_buffers::kBufferBytesMax)
+    return {label, Payload::of(std::move(bytes)).slice(first, size), body_at};
+  Item item{label, Payload::copy_of(std::span(bytes).subspan(first, size)), body_at};
+  give_buffer(bytes);
+  return item;
 }
 
 Item make_item(std::uint64_t number, const JournalHeader& header) {

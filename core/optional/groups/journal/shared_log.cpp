@@ -73,14 +73,17 @@ void SharedLog::refuse_requests() {
 }
 
 void SharedLog::take_requests(Batch& batch, bool only_freeing) {
-  std::vector<Request> passed;
   batch.requests.reserve(queue_.size());
-  for (; !queue_.empty() && batch.request_bytes < kRequestBytesMax; queue_.pop_front()) {
-    const bool is_taken = !only_freeing || queue_.front().frees_space;
-    if (is_taken) batch.request_bytes += queue_.front().item.cost();
-    (is_taken ? batch.requests : passed).push_back(std::move(queue_.front()));
+  std::size_t kept = 0;
+  for (Request& request : queue_) {
+    if (batch.request_bytes < kRequestBytesMax && (!only_freeing || request.frees_space)) {
+      batch.request_bytes += request.item.cost();
+      batch.requests.push_back(std::move(request));
+    } else if (Request& place = queue_[kept++]; &place != &request) {
+      place = std::move(request);
+    }
   }
-  std::move(passed.rbegin(), passed.rend(), std::front_inserter(queue_));
+  queue_.resize(kept);
 }
 
 void SharedLog::write(Batch batch, bool copies) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -164,7 +163,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   JournalHeader header_;
   bool is_header_due_ = true;
 
-  std::deque<Request> queue_;
+  std::vector<Request> queue_;
   std::optional<Batch> batch_;  // Under way.
   bool is_scheduled_ = false;
   std::uint64_t marked_ = 0;  // The last batch for which mark_durable() was called.

@@ -6,10 +6,12 @@
 
 #include <synod/detail/check.hpp>
 
+#include "base/thread_buffers.hpp"
+
 namespace synod::groups {
 namespace {
 
-constexpr std::size_t kSparesMax = 512;
+constexpr std::size_t kSparesMax = 1024;
 constexpr std::size_t kSmallLaneFrames = 8;
 
 // Wraps around, unlike Number::next().
@@ -55,7 +57,7 @@ QueuedFrame FairQueue::pop() {
 }
 
 std::vector<QueuedFrame> FairQueue::take(GroupId group, std::uint64_t bytes_wanted) {
-  std::vector<QueuedFrame> taken;
+  std::vector<QueuedFrame> taken = take_buffer<QueuedFrame>();
   const auto lane = lanes_.find(group);
   std::size_t left = lane != lanes_.end() ? lane->second.frames.size() : 0;
   taken.reserve(std::min(left, kSmallLaneFrames));

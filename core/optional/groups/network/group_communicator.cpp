@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "base/thread_buffers.hpp"
+
 namespace synod::groups {
 namespace {
 
@@ -19,12 +21,17 @@ GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId
       limits_(limits),
       on_identity_(std::move(on_identity)) {}
 
+GroupCommunicator::~GroupCommunicator() {
+  stop();
+  *self_ = nullptr;
+}
+
 void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
   receiver_ = &receiver;
-  board_->plug(group_, [this, &runtime = runtime_, alive = std::weak_ptr(alive_)] {
-    runtime.post([this, alive] {
-      if (!alive.expired() && receiver_ != nullptr) deliver();
+  board_->plug(group_, [&runtime = runtime_, shared = self_] {
+    runtime.post([self = shared] {
+      if (*self != nullptr && (*self)->receiver_ != nullptr) (*self)->deliver();
     });
   });
 }
@@ -36,19 +43,21 @@ void GroupCommunicator::belong(ClusterId cluster) {
 
 void GroupCommunicator::send(std::span<const Outgoing> turn) {
   if (receiver_ == nullptr) return;
-  std::vector<QueuedFrame> frames;
-  frames.reserve(2 * turn.size());
-  Bytes bytes;
+  std::vector<QueuedFrame> frames = take_buffer<QueuedFrame>();
+  Bytes bytes = take_buffer<std::byte>();
   for (const Outgoing& outgoing : turn) {
     bytes.clear();
     bytes.reserve(kSmallFrameBytes);
     encode_frame(envelope_, outgoing.message, bytes);
     // The queues count only the size, so a buffer with much room to spare stays here.
-    const bool is_snug = bytes.capacity() - bytes.size() < bytes.size() / 8;
+    const bool is_snug =
+        bytes.size() >= kSmallFrameBytes && bytes.capacity() - bytes.size() < bytes.size() / 8;
     const Payload frame = is_snug ? Payload::of(std::exchange(bytes, {})) : Payload::copy_of(bytes);
     for (const NodeId machine : outgoing.to) frames.push_back({group_, machine, frame});
   }
-  board_->send(std::move(frames));
+  board_->send(frames);
+  give_buffer(frames);
+  give_buffer(bytes);
 }
 
 // The node has dropped the reports about machines that were no members then.
@@ -71,8 +80,10 @@ void GroupCommunicator::deliver() {
   for (const auto& [machine, presence] : delivery.sights) {
     if (receiver_ != nullptr) receiver_->sees(machine, presence);
   }
-  std::vector<Received> received = decode_all(std::move(delivery.frames));
+  std::vector<Received> received = decode_all(delivery.frames);
+  give_buffer(delivery.frames);
   if (receiver_ != nullptr && !received.empty()) receiver_->receive(received);
+  give_buffer(received);
   for (const NodeId machine : delivery.gone) {
     if (receiver_ != nullptr) receiver_->gone(machine);
   }
@@ -80,8 +91,8 @@ void GroupCommunicator::deliver() {
 
 // The connection vouches for the machine, perhaps by a certificate. So a frame must not name
 // another sender.
-std::vector<Received> GroupCommunicator::decode_all(std::vector<QueuedFrame> frames) const {
-  std::vector<Received> received;
+std::vector<Received> GroupCommunicator::decode_all(std::span<QueuedFrame> frames) const {
+  std::vector<Received> received = take_buffer<Received>();
   received.reserve(frames.size());
   for (QueuedFrame& frame : frames) {
     const Payload encoded = std::move(frame.bytes);  // So that each frame is released at once.

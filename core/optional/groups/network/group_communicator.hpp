@@ -23,7 +23,7 @@ class GroupCommunicator final : public Communicator {
   // gets the argument of belong(); it may be null.
   GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId group, Runtime& runtime,
                     const Limits& limits, std::function<void(ClusterId)> on_identity = nullptr);
-  ~GroupCommunicator() override { stop(); }
+  ~GroupCommunicator() override;
 
   void start(const LocalIdentity& self, Receiver& receiver) override;
   void belong(ClusterId cluster) override;
@@ -36,7 +36,7 @@ class GroupCommunicator final : public Communicator {
 
  private:
   void deliver();
-  [[nodiscard]] std::vector<Received> decode_all(std::vector<QueuedFrame> frames) const;
+  [[nodiscard]] std::vector<Received> decode_all(std::span<QueuedFrame> frames) const;
 
   std::shared_ptr<Switchboard> board_;
   GroupId group_;
@@ -45,7 +45,8 @@ class GroupCommunicator final : public Communicator {
   std::function<void(ClusterId)> on_identity_;
   Envelope envelope_;
   Receiver* receiver_ = nullptr;  // Null before start() and after stop().
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  // Null after the destruction. A task that holds nothing else needs no allocation.
+  std::shared_ptr<GroupCommunicator*> self_ = std::make_shared<GroupCommunicator*>(this);
 };
 
 }  // namespace synod::groups

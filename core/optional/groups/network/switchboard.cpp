@@ -60,7 +60,7 @@ void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers
   if (has_news) plug.sleeper.wake();
 }
 
-void Switchboard::send(std::vector<QueuedFrame> frames) {
+void Switchboard::send(std::span<QueuedFrame> frames) {
   const std::lock_guard lock(mutex_);
   for (QueuedFrame& frame : frames) {
     Link* const link = find_link(frame.machine);

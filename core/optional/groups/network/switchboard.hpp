@@ -8,6 +8,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -51,8 +52,8 @@ class Switchboard {
   void unplug(GroupId group);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
   void repeat_reports(GroupId group, const std::vector<NodeId>& peers);
-  // Skips frames for unknown machines.
-  void send(std::vector<QueuedFrame> frames);
+  // Moves the frames into the queues, except those for unknown machines.
+  void send(std::span<QueuedFrame> frames);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
   [[nodiscard]] Delivery take_delivery(GroupId group);
 

@@ -58,7 +58,10 @@ QueuedBatch& WriteQueue::open_batch() {
 }
 
 void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
-  if (batch.batch.records.capacity() == 0) batch.batch.records.reserve(records.size());
+  if (batch.batch.records.capacity() == 0) {
+    batch.batch.records = take_buffer<Record>();
+    batch.batch.records.reserve(records.size());
+  }
   for (Record& record : records) {
     const std::size_t size = size_of(record);
     batch.bytes += size;

@@ -41,7 +41,7 @@ void add_acceptance(Acceptance&& acceptance, std::vector<Acceptance>& accepted) 
   }
   // Accepting would raise the promise, which the lease forbids.
   if (is_barred(ballot)) return result;
-  result.accepted = shared_.spares.acceptances.take();
+  result.accepted = take_buffer<Acceptance>();
   Hearing hearing{{first, ballot, entries}, first.plus(bound), first, result};
   RoundNum round = first;
   for (std::size_t left = entries.size(); left > 0;) {
@@ -200,10 +200,10 @@ void AcceptorRole::answer(const Propose& propose, Accepting&& answer,
     // A repeated proposal writes nothing, so a held vote would wait for ever.
     if (listens && shared_.outbox.has_records()) hold(acceptance);
     shared_.outbox.send_after_records(
-        recipients_of(propose, shared_.options, shared_.spares.recipients.take()),
+        recipients_of(propose, shared_.options, take_buffer<NodeId>()),
         std::move(acceptance));
   }
-  shared_.take_back(answer.accepted);
+  give_buffer(answer.accepted);
   const NodeId leader = propose.coord.proposer;
   for (Rejection& rejection : answer.rejected) shared_.outbox.send(leader, std::move(rejection));
   if (answer.conflict.has_value()) shared_.outbox.send(leader, std::move(*answer.conflict));

@@ -29,9 +29,9 @@ void CommitSender::add(const OwnProposal& proposal) {
 
   const bool joins =
       !by_id_.empty() && by_id_.back().first.plus(by_id_.back().ids.size()) == run.first;
-  if (by_id_.empty()) by_id_ = shared_.spares.commits.take();
+  if (by_id_.empty()) by_id_ = take_buffer<CommitRun>();
   if (!joins) {
-    by_id_.push_back({run.first, run.coord, shared_.spares.committed_ids.take()});
+    by_id_.push_back({run.first, run.coord, take_buffer<EntryId>()});
     by_id_.back().ids.reserve(run.entries.size());
   }
   for (const Entry& entry : run.entries) by_id_.back().ids.push_back(entry.id);

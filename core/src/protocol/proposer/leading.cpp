@@ -162,7 +162,7 @@ void Leading::let_origins_listen(Batch& batch, Peers& peers) {
   if (!batch.listeners.empty()) listened_end_ = batch.first.plus(batch.entries.size());
   Propose propose{ballot(), batch.first, std::move(batch.entries),  {},
                   trust(),  batch.bound, std::move(batch.listeners)};
-  std::vector<NodeId> to = shared_.spares.recipients.take();
+  std::vector<NodeId> to = take_buffer<NodeId>();
   to = shared_.options.acceptances_to_learners ? electorate.members() : electorate.acceptors();
   std::erase(to, shared_.options.id);
   commits_.ride_on(propose, batch.electorate, to);

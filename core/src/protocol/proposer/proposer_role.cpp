@@ -90,7 +90,7 @@ std::optional<Ballot> ProposerRole::vote_on_own(Batch& batch) {
     if (!batch.listeners.empty()) shared_.outbox.send_after_records(batch.listeners, acceptance);
     acceptor_.hold(std::move(acceptance));
   }
-  shared_.take_back(vote.accepted);
+  give_buffer(vote.accepted);
   return std::nullopt;
 }
 

@@ -65,7 +65,13 @@ bool Replica::take_votes(Output& output) {
   return true;
 }
 bool Replica::may_have_output() const { return implementation_->may_have_output(); }
-void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
+void Replica::take_back(Outgoing&& sent) {
+  give_buffer(sent.to);
+  auto* const propose = std::get_if<Propose>(&sent.message);
+  if (propose == nullptr || propose->commits.empty()) return;
+  give_buffer(propose->commits.front().ids);
+  give_buffer(propose->commits);
+}
 // A replay compares all events, and this is no input.
 void Replica::set_listeners(bool exist) { implementation_->set_listeners(exist || recorder_); }
 std::vector<Payload> Replica::recording() {

@@ -83,7 +83,6 @@ class Replica::Implementation {
 
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
-  void take_back(Outgoing& sent) { shared_.take_back(sent); }
   void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
   // Replica::take_votes() does the second if the first holds.

@@ -13,9 +13,9 @@
 #include <synod/probe.hpp>
 #include <synod/replica.hpp>
 
+#include "base/thread_buffers.hpp"
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/pace.hpp"
-#include "protocol/shared/spare.hpp"
 
 namespace synod::protocol {
 
@@ -44,7 +44,11 @@ class Outbox {
   void send(std::vector<NodeId> to, Message&& message) {
     if (!to.empty()) with_room(output_.messages).emplace_back(std::move(to), std::move(message));
   }
-  void send(NodeId to, Message&& message) { send(std::vector<NodeId>{to}, std::move(message)); }
+  void send(NodeId to, Message&& message) {
+    std::vector<NodeId> list = take_buffer<NodeId>();
+    list.push_back(to);
+    send(std::move(list), std::move(message));
+  }
   // Asks for a sign of life: a node that votes answers any ReadQuery.
   void call(std::vector<NodeId> nodes) { send(std::move(nodes), ReadQuery{0}); }
   // Leaves when every record so far is durable.
@@ -56,8 +60,8 @@ class Outbox {
   }
   template <class Kind>
   void record(Kind&& record) {
-    output_.records.emplace_back(std::in_place_type<std::decay_t<Kind>>,
-                                 std::forward<Kind>(record));
+    with_room(output_.records)
+        .emplace_back(std::in_place_type<std::decay_t<Kind>>, std::forward<Kind>(record));
   }
   template <class Kind>
   void lazy_record(Kind record, Timestamp by) {
@@ -99,7 +103,8 @@ class Outbox {
     const RoundNum round = detail.round;
     if (!is_alike || applied_.back().concurrency != concurrency ||
         applied_.back().events_before != output_.events.size()) {
-      applied_.push_back({run, round, round, skipped, concurrency, {}, output_.events.size()});
+      with_room(applied_).push_back(
+          {run, round, round, skipped, concurrency, {}, output_.events.size()});
     }
     applied_.back().end = round.next();
     if (!detail.is_empty()) applied_.back().details.push_back(std::move(detail));
@@ -157,7 +162,11 @@ class Outbox {
       make_room(items);
     return items;
   }
-  [[gnu::noinline]] static void make_room(auto& items) { items.reserve(4); }
+  template <class Item>
+  [[gnu::noinline]] static void make_room(std::vector<Item>& items) {
+    items = take_buffer<Item>();
+    items.reserve(4);
+  }
   // A node has emptied its output before.
   [[gnu::noinline]] static void discard(auto& items) { items.clear(); }
   // Both vectors keep their capacity.
@@ -173,15 +182,6 @@ class Outbox {
   bool has_listeners_ = true;
 
   SYNOD_RECORDED(output_, applied_, taken_, has_listeners_);
-};
-
-// For the lists that each proposal needs. They stay empty at a node that may rest, because
-// thousands of those share a machine.
-struct Spares {
-  Spare<NodeId> recipients;
-  Spare<CommitRun> commits;
-  Spare<EntryId> committed_ids;
-  Spare<Acceptance> acceptances;
 };
 
 struct Shared {
@@ -247,19 +247,6 @@ struct Shared {
     return first;
   }
 
-  // Keeps the buffers of what has served its purpose.
-  void take_back(Outgoing& sent) {
-    if (options.rests) return;
-    spares.recipients.keep(sent.to);
-    auto* const propose = std::get_if<Propose>(&sent.message);
-    if (propose == nullptr || propose->commits.empty()) return;
-    spares.committed_ids.keep(propose->commits.front().ids);
-    spares.commits.keep(propose->commits);
-  }
-  void take_back(std::vector<Acceptance>& answered) {
-    if (!options.rests) spares.acceptances.keep(answered);
-  }
-
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
     outbox.frequent_event([&] { return Directive{kind, coord.proposer, round, coord, now}; });
@@ -278,10 +265,9 @@ struct Shared {
   bool is_on_disk = false;   // The state has a StateStore.
   bool state_hangs = false;  // It has worked on one batch for too long.
   SkipRecord skips;          // Only Voids changes it.
-  Spares spares;
 
   SYNOD_RECORDED(options, versions, now, prng, outbox, pace, assurances, is_shut_down, floor,
-                 is_on_disk, state_hangs, skips, spares);
+                 is_on_disk, state_hangs, skips);
 };
 
 }  // namespace synod::protocol
