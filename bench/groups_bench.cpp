@@ -295,7 +295,13 @@ double rate_between(const Sample& first, const Sample& last) {
          static_cast<double>(last.at - first.at);
 }
 
-double busy_rate(const Process& leader, std::uint32_t outstanding, double seconds) {
+struct BusyWindow {
+  double rate = 0;
+  double processor_seconds = 0;  // For each append, on all machines.
+};
+
+BusyWindow run_busy_window(const Machines& machines, const Process& leader,
+                           std::uint32_t outstanding, double seconds) {
   const auto load = [&leader](std::uint32_t appends) {
     leader.load(appends);
     return leader.answer();
@@ -303,24 +309,33 @@ double busy_rate(const Process& leader, std::uint32_t outstanding, double second
   load(outstanding);
   pause_for(seconds / 4);
   const Sample first = load(outstanding);
+  const double used_before = processor_seconds(machines);
   pause_for(seconds);
   const Sample last = load(outstanding);
+  const double used = processor_seconds(machines) - used_before;
   load(0);
-  return rate_between(first, last);
+  return {rate_between(first, last), used / static_cast<double>(last.completed - first.completed)};
 }
 
 // Returns the rate of the group.
-double measure_busy_group(const Process& hosted, const Process& alone, std::uint32_t outstanding,
+double measure_busy_group(const Machines& hosts, const Machines& nodes, std::uint32_t outstanding,
                           double seconds) {
+  const Process& hosted = hosts[settle(hosts)[0].leader - 1];
+  const Process& alone = nodes[settle(nodes)[0].leader - 1];
+  std::vector<double> costs;
   std::vector<double> rates;
   std::vector<double> ratios;
   for (int repeat = 0; repeat < kRepeats; ++repeat) {
-    rates.push_back(busy_rate(hosted, outstanding, seconds / 2));
-    ratios.push_back(rates.back() / busy_rate(alone, outstanding, seconds / 2));
+    const BusyWindow group = run_busy_window(hosts, hosted, outstanding, seconds / 2);
+    const BusyWindow node = run_busy_window(nodes, alone, outstanding, seconds / 2);
+    rates.push_back(group.rate);
+    ratios.push_back(group.rate / node.rate);
+    costs.push_back(group.processor_seconds / node.processor_seconds);
   }
   print_row("one busy group against a node alone, " + std::to_string(outstanding) + " outstanding",
             median_of(ratios), "times");
   print_row("  appends", median_of(rates), "a second");
+  print_row("  processor time for each, against a node alone", median_of(costs), "times");
   return median_of(rates);
 }
 
@@ -362,11 +377,9 @@ void measure_spread_load(const Machines& hosts, double lone_rate, double seconds
 void measure_loads(const std::string& directory, const Machines& hosts, const Parts& parts,
                    double seconds) {
   const Machines nodes(directory, true);
-  const Process& alone = nodes[settle(nodes)[0].leader - 1];
-  const auto hosted = [&hosts]() -> const Process& { return hosts[settle(hosts)[0].leader - 1]; };
-  const double lone_rate = measure_busy_group(hosted(), alone, 1, seconds);
+  const double lone_rate = measure_busy_group(hosts, nodes, 1, seconds);
   if (parts.contains("spread")) measure_spread_load(hosts, lone_rate, seconds);
-  if (parts.contains("busy")) measure_busy_group(hosted(), alone, 512, seconds);
+  if (parts.contains("busy")) measure_busy_group(hosts, nodes, 512, seconds);
 }
 
 void measure_groups(const std::string& directory, std::uint32_t groups, const Parts& parts,

@@ -34,8 +34,8 @@ TEST(Rest, WorkCompletesAtOnceAndKeepsTheLeader) {
     const std::uint64_t before = cluster.sent();
     EXPECT_LT(cluster.time_of_append(id), 30ms) << "at node " << id;
     EXPECT_TRUE(cluster.falls_silent());
-    // Each follower gets the proposal, the commit, the leader's vote and the roll, and accepts. The
-    // first append of a node opens its row, and a follower forwards both.
+    // Each follower gets the proposal, the leader's vote and the roll with the commit, and accepts.
+    // The first append of a node opens its row, and a follower forwards both.
     EXPECT_LE(cluster.sent() - before, 24u);
     EXPECT_LT(cluster.time_of_read(id), 30ms) << "at node " << id;
     EXPECT_TRUE(cluster.falls_silent());
@@ -45,7 +45,7 @@ TEST(Rest, WorkCompletesAtOnceAndKeepsTheLeader) {
   cluster.world.watcher = nullptr;
 }
 
-TEST(Rest, ALoneAppendCostsFiveMessagesForEachFollower) {
+TEST(Rest, ALoneAppendCostsFourMessagesForEachFollower) {
   for (const std::uint64_t size : {3, 5}) {
     RestingCluster cluster(size);
     ASSERT_TRUE(cluster.count_at(1));
@@ -53,7 +53,7 @@ TEST(Rest, ALoneAppendCostsFiveMessagesForEachFollower) {
     const std::uint64_t before = cluster.sent();
     ASSERT_TRUE(cluster.count_at(1));
     EXPECT_TRUE(cluster.falls_silent());
-    EXPECT_EQ(cluster.sent() - before, 5 * (size - 1));
+    EXPECT_EQ(cluster.sent() - before, 4 * (size - 1));
   }
 }
 
@@ -67,7 +67,45 @@ TEST(Rest, ComparingTheOutcomesOfALoneAppendCostsOneNoteOnEachLink) {
   const std::uint64_t before = cluster.sent();
   ASSERT_TRUE(cluster.count_at(1));
   EXPECT_TRUE(cluster.falls_silent());
-  EXPECT_EQ(cluster.sent() - before, 10u + 6u);
+  EXPECT_EQ(cluster.sent() - before, 8u + 6u);
+}
+
+// The delays stand for the queues of a machine with many busy groups.
+TEST(Rest, AppendsThatFollowEachOtherInLongQueuesCostTwoMessagesForEachFollower) {
+  RestingCluster cluster;
+  cluster.world.network.set_conditions({.delay_min = 10ms, .delay_mean = 0ms});
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(5ms);
+  cluster.count_kinds();
+  const std::uint64_t before = cluster.sent();
+  for (int append = 0; append < 100; ++append) {
+    ASSERT_TRUE(cluster.count_at(1));
+    cluster.run(5ms);
+  }
+  EXPECT_EQ(cluster.kinds["propose"], 200u);
+  EXPECT_EQ(cluster.kinds["commit"], 0u);
+  EXPECT_GT(cluster.kinds["vote-report"], 0u) << "no follower could notice the leader's rollback";
+  EXPECT_LE(cluster.sent() - before, 500u);
+  EXPECT_TRUE(cluster.falls_silent());
+  EXPECT_EQ(cluster.node(3).applied(), cluster.node(1).applied());
+}
+
+TEST(Rest, ACommitWaitsAtMostFiftyTimesTheUsualDelay) {
+  RestingCluster cluster;
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.world.network.set_conditions({.delay_min = 40ms, .delay_mean = 0ms});
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.run(40ms + 51 * cluster.options.replica.commit_delay);
+  EXPECT_EQ(cluster.node(2).applied(), cluster.node(1).applied());
+}
+
+TEST(Rest, AFollowersReadEndsTheWaitOfACommit) {
+  RestingCluster cluster;
+  ASSERT_TRUE(cluster.count_at(1));
+  cluster.world.network.set_conditions({.delay_min = 20ms, .delay_mean = 0ms});
+  cluster.count_later(1, [](bool /*ok*/) {});
+  cluster.run(30ms);
+  EXPECT_LT(cluster.time_of_read(2), 45ms);  // One round trip.
 }
 
 TEST(Rest, FollowersAskIfTheRollIsLost) {
@@ -112,7 +150,7 @@ TEST(Rest, ALeaderOnASlowNetworkSoonSendsNoCopyAndNoBeat) {
     for (const std::uint64_t id : {2, 3}) cluster.world.network.clog(NodeId(id), NodeId(1), false);
     cluster.run(5s);
   }
-  EXPECT_EQ(cluster.sent() - before, 10u);
+  EXPECT_EQ(cluster.sent() - before, 8u);
 }
 
 TEST(Rest, TimeOutsGrowWithTheQueuesAndShrinkAfterwards) {

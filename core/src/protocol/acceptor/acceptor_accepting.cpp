@@ -200,8 +200,7 @@ void AcceptorRole::answer(const Propose& propose, Accepting&& answer,
     // A repeated proposal writes nothing, so a held vote would wait for ever.
     if (listens && shared_.outbox.has_records()) hold(acceptance);
     shared_.outbox.send_after_records(
-        recipients_of(propose, shared_.options, take_buffer<NodeId>()),
-        std::move(acceptance));
+        recipients_of(propose, shared_.options, take_buffer<NodeId>()), std::move(acceptance));
   }
   give_buffer(answer.accepted);
   const NodeId leader = propose.coord.proposer;

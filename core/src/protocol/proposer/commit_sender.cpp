@@ -44,7 +44,23 @@ void CommitSender::add(const OwnProposal& proposal) {
   }
   const NodeId origin = notes.provenance.tell_at_once;
   if (origin != NodeId(0) && origin != options.id) add_once(origins_, origin);
-  flush_at_ = std::min(flush_at_, shared_.now.after(options.commit_delay));
+  flush_at_ = std::min(flush_at_, shared_.now.after(delay_for(notes.sent_at)));
+}
+
+// Among many groups, the next append and the last acceptance wait in the same queues as the
+// proposal did. With a fixed delay, a commit would leave alone just when the machine is busiest.
+Duration CommitSender::delay_for(Timestamp proposed_at) const {
+  constexpr int kTimesAsLongMax = 50;
+  const Duration usual = shared_.options.commit_delay;
+  if (!shared_.options.rests || proposed_at <= hurried_at_) return usual;
+  const Duration took = shared_.now.since(proposed_at);
+  return took / kTimesAsLongMax >= usual ? usual * kTimesAsLongMax : std::max(took, usual);
+}
+
+void CommitSender::hurry() {
+  hurried_at_ = shared_.now;
+  if (flush_at_ != Timestamp::max())
+    flush_at_ = std::min(flush_at_, shared_.now.after(shared_.options.commit_delay));
 }
 
 void CommitSender::ride_on(Propose& propose, const ElectoratePtr& electorate,

@@ -26,6 +26,8 @@ class CommitSender {
   void tell_origins() {
     if (!origins_.empty()) send_to_origins();
   }
+  // A member reads, and may need the commits of all that is proposed so far.
+  void hurry();
   // Sends all commits that wait.
   void flush();
   // When they must be flushed; Timestamp::max() if none waits.
@@ -33,6 +35,7 @@ class CommitSender {
 
  private:
   void send_to_origins();
+  [[nodiscard]] Duration delay_for(Timestamp proposed_at) const;
 
   Shared& shared_;
   ElectoratePtr electorate_;
@@ -41,8 +44,9 @@ class CommitSender {
   std::uint64_t whole_bytes_ = 0;
   std::vector<NodeId> origins_;
   Timestamp flush_at_ = Timestamp::max();
+  Timestamp hurried_at_;
 
-  SYNOD_RECORDED(electorate_, by_id_, whole_, whole_bytes_, origins_, flush_at_);
+  SYNOD_RECORDED(electorate_, by_id_, whole_, whole_bytes_, origins_, flush_at_, hurried_at_);
 };
 
 }  // namespace synod::protocol

@@ -170,6 +170,16 @@ void Leading::let_origins_listen(Batch& batch, Peers& peers) {
   retransmitter_.sent();
 }
 
+// The roll is a proposal without entries, whose listeners are the level members. It carries the
+// commits if it goes to all members.
+void Leading::call_roll(std::vector<NodeId> level) {
+  const ElectoratePtr& electorate = electorates_.newest();
+  Propose roll{ballot(), learner_.applied().next(), {}, {}, trust(), 0, level};
+  if (level.size() + 1 == electorate->members().size()) commits_.ride_on(roll, electorate, level);
+  commits_.flush();
+  shared_.outbox.send(std::move(level), std::move(roll));
+}
+
 // --- The answers to proposals.
 
 [[gnu::flatten]] const std::vector<PlacedRun>& Leading::on(NodeId from, Incarnation incarnation,

@@ -78,6 +78,9 @@ class Leading {
   void settled(const PlacedRun& run);
   void forget_applied() { phase2_.forget_below(learner_.applied().next()); }
   void tell_origins() { commits_.tell_origins(); }
+  void hurry_commits() { commits_.hurry(); }
+  // Sends the waiting commits, and tells the `level` members that they may rest (ADR 64).
+  void call_roll(std::vector<NodeId> level);
   // Gives back the memory that earlier batches needed.
   void trim() { batcher_.trim(); }
 
@@ -107,10 +110,10 @@ class Leading {
   [[nodiscard]] std::uint32_t renewals() const { return renewals_; }
 
   // --- For the other parts of the node.
-  // Whether no proposal is open, no commit waits, and neither promises nor a renewal are wanted.
-  [[nodiscard]] bool has_finished() const {
-    return !waits() && commits_.deadline() == Timestamp::max() && !wants_renewal();
-  }
+  // Whether no proposal is open, and neither promises nor a renewal are wanted.
+  [[nodiscard]] bool has_finished() const { return !waits() && !wants_renewal(); }
+  // Timestamp::max() if no commit waits.
+  [[nodiscard]] Timestamp commits_due_at() const { return commits_.deadline(); }
   // The proposals that are not applied yet.
   [[nodiscard]] const OwnProposals& proposals() const { return phase2_; }
   [[nodiscard]] std::uint64_t open_bytes() const { return batcher_.open_bytes(); }

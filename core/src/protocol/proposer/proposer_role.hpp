@@ -87,6 +87,12 @@ class ProposerRole {
   void tell_origins() {
     if (leads()) leading_->tell_origins();
   }
+  // A member reads, so the commits must not wait longer than Tuning::commit_delay.
+  void hurry_commits() {
+    if (leads()) leading_->hurry_commits();
+  }
+  // Requires: leads().
+  void call_roll(std::vector<NodeId> level) { leading_->call_roll(std::move(level)); }
   // Gives back the memory that earlier batches needed.
   void trim() {
     if (leads()) leading_->trim();

@@ -354,6 +354,7 @@ void Replica::Implementation::on(const Tick& /*tick*/) {}
 // proposer's that is due at once.
 void Replica::Implementation::tick() {
   if (may_be_due()) founding_.tick();
+  rest_.announce_rest_if_due();
   if (proposer_.tick(may_be_due())) beats_.send_soon();
   if (!may_be_due()) return;
   // The other nodes may be waiting for this one to elect a leader.

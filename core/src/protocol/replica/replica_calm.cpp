@@ -109,11 +109,13 @@ bool Replica::Implementation::has_votes_before_work() const {
          shared_.outbox.may_take_records();
 }
 
-// A database and a rest depend on what is durable, and on more than inputs.
+// A database depends on what is durable, and on more than inputs. Any vote may be the last that a
+// node needs to rest, unless a round is still open.
 void Replica::Implementation::become_still() {
-  if (!calm_.has_value() || shared_.is_on_disk || shared_.options.rests) return;
-  calm_->deadline = deadline_awake();
-  calm_->is_still = true;
+  if (!calm_.has_value() || shared_.is_on_disk) return;
+  calm_->is_still = !shared_.options.rests ||
+                    (rest_.is_awake() && acceptor_.accepted_end() > learner_.applied().next());
+  calm_->deadline = calm_->is_still ? deadline_awake() : Timestamp();
 }
 
 void Replica::Implementation::stir() {

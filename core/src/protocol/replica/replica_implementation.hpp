@@ -208,7 +208,7 @@ class Replica::Implementation {
 
   // replica_reading.cpp: reads and master leases.
   void on(const Read& read);
-  void on(From from, const ReadQuery& query) { read_server_.serve(from.first, query); }
+  void on(From from, const ReadQuery& query);
   void on(From from, const ReadAnswer& answer);
   void on(From from, const LeaseRequest& request);
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }

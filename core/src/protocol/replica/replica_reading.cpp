@@ -7,6 +7,11 @@ void Replica::Implementation::on(const Read& read) {
   read_server_.begin(read, snapshots_.is_loading(), ejected_);
 }
 
+void Replica::Implementation::on(From from, const ReadQuery& query) {
+  proposer_.hurry_commits();
+  read_server_.serve(from.first, query);
+}
+
 void Replica::Implementation::on(From from, const ReadAnswer& answer) {
   fetcher_.settled_elsewhere(from.first, answer.settled_to);
   reads_.on(from.first, from.second, answer);

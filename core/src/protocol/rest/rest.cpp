@@ -101,7 +101,7 @@ void Rest::wake() {
   SYNOD_CHECK(is_resting(), "only a node that rests wakes");
   state_ = State::kAwake;
   peers_.end_rest();
-  alarm_.end_rest();
+  if (!holds_commits()) alarm_.end_rest();
   fetcher_.heard();
   // The last pause was planned with time-outs that may shrink before it ends.
   beats_.plan(std::min(beats_.deadline(), shared_.now.after(shared_.beat())));
@@ -144,22 +144,15 @@ void Rest::begin_rest() {
   slowdown_.note_rest();
   proposer_.canvass().begin_rest();
   peers_.begin_rest(beats_.last());
-  alarm_.begin_rest(proposer_.leads(), awaited_sequence_ == 0 && !shared_.outbox.has_records());
-  if (proposer_.leads()) call_the_roll();
+  if (!holds_commits()) announce_rest();
 }
 
 // Only the leader sees the acceptances. Without its roll, each follower would have to ask all
-// members. The roll is a proposal without entries, whose listeners are the level members.
-void Rest::call_the_roll() {
-  const RoundNum applied = learner_.applied();
-  std::vector<NodeId> level = roll_call_.take_roll(electorates_.newest()->members(), applied);
-  Propose roll{.coord = proposer_.ballot(),
-               .first = applied.next(),
-               .entries = {},
-               .commits = {},
-               .trust = proposer_.leading()->trust(),
-               .listeners = level};
-  shared_.outbox.send(std::move(level), std::move(roll));
+// members. While commits wait, all this waits with them, because the next proposal replaces it.
+void Rest::announce_rest() {
+  alarm_.begin_rest(proposer_.leads(), awaited_sequence_ == 0 && !shared_.outbox.has_records());
+  if (!proposer_.leads()) return;
+  proposer_.call_roll(roll_call_.take_roll(electorates_.newest()->members(), learner_.applied()));
 }
 
 // What a busy node has most often comes first.
@@ -195,7 +188,7 @@ Timestamp Rest::next_step_of_time() const {
 
 Timestamp Rest::deadline() const {
   return std::min({next_step_of_time(), acceptor_.lessor().deadline(), roll_call_.deadline(),
-                   last_summary_at_});
+                   last_summary_at_, commits_due_at()});
 }
 
 }  // namespace synod::protocol

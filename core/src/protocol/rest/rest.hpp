@@ -89,6 +89,10 @@ class Rest {
   void wake_for_work();
   // Requires: it is awake or starting, and has no work.
   void begin_rest();
+  // Call it in each turn, before the proposer sends the commits that are due.
+  void announce_rest_if_due() {
+    if (is_resting() && commits_due_at() <= shared_.now) announce_rest();
+  }
   void note_beat();
   // The node's timer should fire then.
   void expect_turn(Timestamp due) { slowdown_.expect_turn(due); }
@@ -127,7 +131,11 @@ class Rest {
   };
 
   void wake();
-  void call_the_roll();
+  void announce_rest();
+  [[nodiscard]] bool holds_commits() const { return commits_due_at() != Timestamp::max(); }
+  [[nodiscard]] Timestamp commits_due_at() const {
+    return proposer_.leads() ? proposer_.leading()->commits_due_at() : Timestamp::max();
+  }
   [[nodiscard]] bool seems_to_lead(const Leader& leader) const;
   [[nodiscard]] bool has_callers() const {
     return has_demand_ || !proposer_.waiting().appends().empty() ||
