@@ -36,7 +36,7 @@ HEADERS = {
         " protocol_values: message wire: wire node: storage protocol_values: record snapshot node: file_system"
         " write_status protocol_values: voter state: typed_voter state_source base: silence node: decoration"
         " protocol_values: component node: component_access cancellation host: node_link protocol_values: entry"
-        " replica_view fields base: bytes checksum: checksum base: prng",
+        " replica_view fields base: bytes checksum: checksum base: prng node: machine_judge",
     "Test your own parts":
         "node: testing/communicator_contract testing/storage_contract testing/database_contract"
         " testing/database_fixture testing/voter_contract testing/decoration_contract testing/decoration_life"

@@ -55,7 +55,7 @@ PUBLIC = {
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
-            " write_status",
+            " write_status machine_judge",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",

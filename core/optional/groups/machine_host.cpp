@@ -129,6 +129,8 @@ void MachineHost::decorate(std::unique_ptr<Decoration> decoration) {
   SYNOD_CHECK(!was_started_, "Call decorate(), and make a GroupPort, before the host starts.");
   if (auto* const control = dynamic_cast<MemberControl*>(decoration.get()))
     member_control_ = control;
+  if (auto* const judge = dynamic_cast<MachineJudge*>(decoration.get()))
+    judge->judge_machines(std::bind_front(&Switchboard::traffic, board_));
   machines()->add(std::move(decoration));
 }
 

@@ -1,6 +1,7 @@
 #include <synod/decorations/ensure_leadership.hpp>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "inheritance.hpp"
@@ -8,6 +9,7 @@
 #include "prober.hpp"
 #include "slow_watch.hpp"
 #include "suspicion.hpp"
+#include "traffic_meter.hpp"
 
 namespace synod {
 namespace {
@@ -40,12 +42,15 @@ struct EnsureLeadership::Measuring {
   lead_choice::SlowWatch slow_watch;
   lead_choice::Inheritance inheritance;
   lead_choice::Suspicion suspicion{kConfirmAfter};  // That another member should lead.
+  std::optional<lead_choice::TrafficMeter> meter;   // Only if it judges machines.
 };
 
 // Behind a shared address, either many nodes would measure the same machine, or each probe would
 // go to all members.
 void EnsureLeadership::on_start(DecorationContext& context) {
   measuring_ = context.shares_addresses() ? nullptr : std::make_shared<Measuring>();
+  if (measuring_ != nullptr && traffic_ != nullptr)
+    measuring_->meter.emplace(traffic_, context.now());
 }
 
 void EnsureLeadership::on_event(DecorationContext& context, const Event& event) {
@@ -99,12 +104,23 @@ void EnsureLeadership::on_message(DecorationContext& context, NodeId from,
 }
 
 Timestamp EnsureLeadership::deadline() const {
-  return measuring_ == nullptr ? due_ : std::min(due_, measuring_->prober.deadline());
+  if (measuring_ == nullptr) return due_;
+  const Timestamp due = std::min(due_, measuring_->prober.deadline());
+  return measuring_->meter.has_value() ? std::min(due, measuring_->meter->deadline()) : due;
 }
 
 void EnsureLeadership::on_deadline(DecorationContext& context) {
+  if (measuring_ != nullptr && measuring_->meter.has_value()) read_traffic(context);
   if (measuring_ != nullptr && measuring_->prober.deadline() <= context.now()) measure(context);
   if (due_ <= context.now()) review_lead(context);
+}
+
+// A slow machine may have lost all its work, and must still be found fast again.
+void EnsureLeadership::read_traffic(DecorationContext& context) {
+  if (context.now() < measuring_->meter->deadline()) return;
+  const lead_choice::Load load = measuring_->meter->read(context.now());
+  if (load.entries > 0 || !context.replica().slow.empty())
+    measuring_->prober.note_work(load, context.now());
 }
 
 void EnsureLeadership::measure(DecorationContext& context) {
@@ -118,7 +134,10 @@ void EnsureLeadership::measure(DecorationContext& context) {
   }
   const std::vector<PeerStatus> peers = context.peers();
   measuring_->prober.probe(context, peers);
-  measuring_->slow_watch.look(context, survey(own, peers, context.now()));
+  Survey present = survey(own, peers, context.now());
+  // What came with the lead of group 0 excuses no machine towards its other groups.
+  if (measuring_->meter.has_value()) present.inherited_delay = Duration::zero();
+  measuring_->slow_watch.look(context, present);
 }
 
 // The links still show how the last leader has fared.
@@ -154,6 +173,7 @@ Survey EnsureLeadership::survey(const ReplicaView& own, const std::vector<PeerSt
   }
   if (measuring_ == nullptr) return survey;
   measuring_->prober.complete(survey, own.id, now);
+  if (measuring_->meter.has_value()) survey.margin_of_machines = options_.margin;
   if (own.leader.is_self()) survey.inherited_delay = measuring_->inheritance.delay();
   return survey;
 }
@@ -170,6 +190,12 @@ void EnsureLeadership::review_lead(DecorationContext& context) {
     return;
   }
   if (own.cluster == nullptr || !own.leader.is_self()) return;
+  if (measuring_ == nullptr && options_.priorities.empty() &&
+      own.write_time < options_.slow_write) {
+    // Only a slow write could move the lead, and none can have become slow before the next look.
+    due_ = now.after(std::clamp(options_.slow_write - own.write_time, kLookEvery, kBusyFor));
+    return;
+  }
   const Survey present = survey(own, context.peers(), now);
   const std::optional<Move> move = faster_member(present, {options_.slow_write, options_.margin});
   bool is_confirmed = false;

@@ -32,7 +32,7 @@ Duration trip_at_best(const Survey& survey, NodeId one, NodeId other, Duration c
   if (link == nullptr) return Duration::zero();
   Duration waits = common_pause;
   Duration queue = Duration::zero();
-  if (one == survey.leader || other == survey.leader) {
+  if (one == survey.leader || other == survey.leader || survey.margin_of_machines.has_value()) {
     waits += kExcusedForEntry * static_cast<std::int64_t>(survey.load.entries);
     queue = Duration(static_cast<std::int64_t>(survey.load.bytes / kBytesPerExcusedMicrosecond)) +
             2 * survey.inherited_delay;
@@ -118,8 +118,9 @@ std::optional<Move> measured_move(const Survey& survey, const Profile& holder, c
   return Move{rival.id, Cause::kLinks, present, expected};
 }
 
-// The delay of the disk, or of the best link. One slow link does not show which end is at fault.
-Slowness delay_of(const Survey& survey, const Profile& member) {
+// The delay of the best link, if any is measured. One slow link does not show which end is at
+// fault.
+std::optional<Duration> delay_of_links(const Survey& survey, const Profile& member) {
   std::optional<Duration> best;
   for (const Profile& other : survey.members) {
     const Link* const link = link_between(survey, member.id, other.id);
@@ -128,8 +129,26 @@ Slowness delay_of(const Survey& survey, const Profile& member) {
         trip_at_best(survey, member.id, other.id, other.longest_pause) - link->usual;
     best = std::min(delay, best.value_or(delay));
   }
-  if (best > member.write_time) return {Cause::kLinks, *best};
+  return best;
+}
+
+// The delay of the disk, or of the links.
+Slowness delay_of(const Survey& survey, const Profile& member) {
+  const std::optional<Duration> links = delay_of_links(survey, member);
+  if (links > member.write_time) return {Cause::kLinks, *links};
   return {Cause::kDisk, member.write_time};
+}
+
+// A slow machine loses its leads, so the margin for a move decides. The disk of group 0 says little
+// about that of the other groups, whose leaders watch it themselves.
+std::optional<Slowness> slowness_of_machine(const Survey& survey, const Profile& machine) {
+  const std::optional<Duration> own = delay_of_links(survey, machine);
+  if (own < survey.margin_of_machines) return std::nullopt;
+  const bool is_slow = std::ranges::any_of(survey.members, [&](const Profile& other) {
+    const std::optional<Duration> delay = delay_of_links(survey, other);
+    return delay.has_value() && *own >= *survey.margin_of_machines + kTimesAsFast * *delay;
+  });
+  return is_slow ? std::optional(Slowness{Cause::kLinks, *own}) : std::nullopt;
 }
 
 }  // namespace
@@ -170,6 +189,7 @@ Duration delay_of_quorum(const Survey& survey, NodeId node) {
 }
 
 std::optional<Slowness> slowness_of(const Survey& survey, const Profile& member) {
+  if (survey.margin_of_machines.has_value()) return slowness_of_machine(survey, member);
   const Slowness own = delay_of(survey, member);
   if (own.delay < kSlowFrom) return std::nullopt;
   const bool is_slow = std::ranges::any_of(survey.members, [&](const Profile& other) {

@@ -46,13 +46,17 @@ void add_links(Survey& survey, NodeId from, const Probe& probe) {
 void Prober::note_applied(const PlacedEntry& placed, Timestamp now) {
   const std::uint64_t entries =
       applied_ == RoundNum(0) ? 1 : std::min(placed.round.above(applied_), kRunEntriesMax);
-  present_.load.entries += entries;
-  present_.load.bytes += entries * placed.entry.payload.size();
   applied_ = placed.round;
   // The time of a turn is that of its beginning, so this timer is late by as long as apply() takes.
   if (std::exchange(may_check_pause_, false))
     pause_check_ = std::min(pause_check_, now.after(std::chrono::milliseconds(1)));
-  applied_at_ = now;
+  note_work({entries, entries * placed.entry.payload.size()}, now);
+}
+
+void Prober::note_work(const Load& load, Timestamp now) {
+  present_.load.entries += load.entries;
+  present_.load.bytes += load.bytes;
+  worked_at_ = now;
   if (due_ != Timestamp::max()) return;
   due_ = now.after(kProbeEvery);
   present_since_ = now;
@@ -66,7 +70,7 @@ bool Prober::wake(Timestamp now) {
 
 void Prober::probe(DecorationContext& context, const std::vector<PeerStatus>& peers) {
   const Timestamp now = context.now();
-  if (now.since(applied_at_) > kProbeAfterEntryFor) return stop();
+  if (now.since(worked_at_) > kProbeAfterEntryFor) return stop();
   may_check_pause_ = true;
   if (now.since(present_since_) >= std::chrono::seconds(1)) end_second(now);
 

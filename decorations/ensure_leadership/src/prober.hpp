@@ -20,6 +20,8 @@ class Prober {
  public:
   // Call it for the last entry of each run, at least.
   void note_applied(const PlacedEntry& placed, Timestamp now);
+  // For work that is not in this node's log.
+  void note_work(const Load& load, Timestamp now);
   [[nodiscard]] Timestamp deadline() const { return std::min(due_, pause_check_); }
   // Call it at the deadline. If it returns true, call probe() or stop().
   [[nodiscard]] bool wake(Timestamp now);
@@ -52,7 +54,7 @@ class Prober {
   Timestamp pause_check_ = Timestamp::max();
   bool may_check_pause_ = false;  // Once after each probe, so that load causes no more turns.
   RoundNum applied_;
-  Timestamp applied_at_;
+  Timestamp worked_at_;
   std::map<NodeId, Peer> peers_;  // The members whose link is up.
   Second present_;
   Timestamp present_since_;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -56,6 +57,9 @@ struct Survey {
   Load load = {};                   // The highest of the last seconds.
   // The delay on the links of the previous leader, if it has moved on with the lead.
   Duration inherited_delay = Duration::zero();
+  // Set if the members stand for machines, which all lead groups:
+  // EnsureLeadership::Options::margin.
+  std::optional<Duration> margin_of_machines = {};
 
   // Null if `id` is no member.
   [[nodiscard]] const Profile* find(NodeId id) const {

@@ -15,7 +15,8 @@ Agent::Agent(std::shared_ptr<AgentLink> link, News known, std::function<void(con
 }
 
 void Agent::take(Order order, Duration spread) {
-  if (order.should_lead != order_.should_lead || order.heirs != order_.heirs) {
+  if (order.should_lead != order_.should_lead || order.heirs != order_.heirs ||
+      order.spares_rest != order_.spares_rest) {
     seeker_.begin_anew(spread);
   }
   order_ = std::move(order);
@@ -33,9 +34,11 @@ void Agent::on_event(DecorationContext& context, const Event& event) {
   link_->has_stirred.store(true, std::memory_order_relaxed);
   const auto* const ended = std::get_if<TransferEnded>(&event);
   if (ended != nullptr) seeker_.on(*ended);
+  const bool is_first_work =
+      order_.spares_rest && std::holds_alternative<Applied>(event) && seeker_.note_work();
   const bool matters =
-      ended != nullptr || news_.identity == ClusterId() || may_change<Membership>(event) ||
-      std::holds_alternative<LeaderChanged>(event) ||
+      ended != nullptr || is_first_work || news_.identity == ClusterId() ||
+      may_change<Membership>(event) || std::holds_alternative<LeaderChanged>(event) ||
       std::holds_alternative<ClusterChanged>(event) ||
       std::holds_alternative<ParticipationChanged>(event) ||
       std::holds_alternative<StandingChanged>(event) ||

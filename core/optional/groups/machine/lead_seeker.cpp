@@ -15,12 +15,14 @@ constexpr Duration kLastingLead = std::chrono::minutes(1);
 void LeadSeeker::begin_anew(Duration spread) {
   spread_ = spread;
   failures_ = 0;
+  has_worked_ = false;
   due_ = Timestamp::max();
 }
 
 void LeadSeeker::on(const TransferEnded& ended) {
   if (ended.successor != successor_) return;
   successor_ = NodeId();
+  has_worked_ = false;
   if (!ended.failure.empty()) ++failures_;
 }
 
@@ -37,7 +39,7 @@ Timestamp LeadSeeker::look(DecorationContext& context, const ReplicaView& view,
                            const Order& order) {
   const bool leads = view.leader.is_self();
   note_lead(leads, context.now());
-  const bool gives = leads && !order.heirs.empty();
+  const bool gives = leads && !order.heirs.empty() && (has_worked_ || !order.spares_rest);
   const bool takes =
       order.should_lead && view.leader.is_another() && view.participation == Participation::kActive;
   if ((!gives && !takes) || successor_ != NodeId()) return due_ = Timestamp::max();

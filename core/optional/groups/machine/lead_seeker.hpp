@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <utility>
 
 #include <synod/decoration.hpp>
 
@@ -16,6 +17,8 @@ class LeadSeeker {
   // The order has changed. The groups of a machine ask at random times in a span of `spread`.
   void begin_anew(Duration spread);
   void on(const TransferEnded& ended);
+  // The node has applied an entry. Returns whether that is news.
+  [[nodiscard]] bool note_work() { return !std::exchange(has_worked_, true); }
   // Returns when it must look again, even without an event.
   [[nodiscard]] Timestamp look(DecorationContext& context, const ReplicaView& view,
                                const Order& order);
@@ -25,7 +28,8 @@ class LeadSeeker {
 
   Duration spread_ = Duration::zero();
   std::uint32_t failures_ = 0;
-  NodeId successor_;  // While it waits for TransferEnded.
+  bool has_worked_ = false;  // Since the order changed, or a transfer ended.
+  NodeId successor_;         // While it waits for TransferEnded.
   Timestamp due_ = Timestamp::max();
   Timestamp leads_since_ = Timestamp::max();
 };

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/hash.hpp>
+
 namespace synod::groups {
 namespace {
 
@@ -187,12 +189,26 @@ Order LocalGroup::order_of(const Catalog& catalog, const GroupRecord& record) co
     order.next = record.after(*record.move);
     order.is_abandoned = record.move->is_abandoned;
   }
-  if (is_open(catalog, shared_.machines(), self)) {
-    order.should_lead = record.leader == self && shared_.options.placement.spreads_leaders;
-  } else {
+  if (!is_open(catalog, shared_.machines(), self)) {
     order.heirs = heirs_of(self, record, catalog, shared_.machines());
+  } else if (shared_.is_on_probation()) {
+    order.heirs = fit_heirs_of(catalog, record);
+    order.spares_rest = true;
+  } else {
+    order.should_lead = record.leader == self && shared_.options.placement.spreads_leaders;
   }
   return order;
+}
+
+// The catalog still names this machine as the leader, so the groups spread over the heirs by their
+// ids. The hash keeps that from following the pattern in which the catalog has dealt the leads.
+std::vector<NodeId> LocalGroup::fit_heirs_of(const Catalog& catalog,
+                                             const GroupRecord& record) const {
+  std::vector<NodeId> heirs = heirs_of(shared_.options.id, record, catalog, shared_.machines());
+  std::erase_if(heirs, [this](NodeId heir) { return !shared_.is_fit(heir); });
+  if (!heirs.empty() && heirs.front() != record.leader)
+    std::swap(heirs.front(), heirs[mix(group_.value()) % heirs.size()]);
+  return heirs;
 }
 
 Duration LocalGroup::spread_of(const Catalog& catalog) const {

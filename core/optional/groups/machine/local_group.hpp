@@ -6,6 +6,7 @@
 #include <list>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include <synod/groups/host_status.hpp>
 
@@ -96,6 +97,8 @@ class LocalGroup final : public std::enable_shared_from_this<LocalGroup> {
   void follow_suspension(bool is_suspended);
   [[nodiscard]] NodeRecipe recipe_of(const GroupRecord& record) const;
   [[nodiscard]] Order order_of(const Catalog& catalog, const GroupRecord& record) const;
+  [[nodiscard]] std::vector<NodeId> fit_heirs_of(const Catalog& catalog,
+                                                 const GroupRecord& record) const;
   [[nodiscard]] Duration spread_of(const Catalog& catalog) const;
   void give_order(const Catalog& catalog, const GroupRecord& record);
   void tell_catalog(const GroupRecord& record);

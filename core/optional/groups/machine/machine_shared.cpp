@@ -121,6 +121,7 @@ void MachineShared::look_at_machines() {
   std::erase_if(heard_at_, [this](auto& each) { return !machines_.members.contains(each.first); });
   std::erase_if(shunned_until_, [moment](const auto& each) { return each.second <= moment; });
   for (const auto& [machine, until] : shunned_until_) machines_.shunned.insert(machine);
+  judge_speed(status.slow, moment);
   judge_silences(moment);
   for (const NodeId machine : machines_.dead) {
     if (before.dead.contains(machine)) continue;
@@ -129,6 +130,21 @@ void MachineShared::look_at_machines() {
                      "`copies` leave it, if they have a quorum and there is room: see `synod "
                      "groups`. Start it, or remove it");
   }
+}
+
+void MachineShared::judge_speed(const std::vector<NodeId>& slow, Timestamp moment) {
+  const bool is_on_probation = probation_.look(std::ranges::count(slow, options.id) > 0, moment);
+  if (std::exchange(slow_, slow) != slow && is_on_probation) have_changed_ = true;
+  if (std::exchange(is_on_probation_, is_on_probation) == is_on_probation) return;
+  have_changed_ = true;
+  environment.warn(is_on_probation
+                       ? "this machine is slow, so each group that it leads hands the lead over "
+                         "after its next entry. Check its links and its processor"
+                       : "this machine is fast again, and may lead groups");
+}
+
+bool MachineShared::is_fit(NodeId machine) const {
+  return machines_.heard.contains(machine) && std::ranges::count(slow_, machine) == 0;
 }
 
 void MachineShared::judge_silences(Timestamp moment) {

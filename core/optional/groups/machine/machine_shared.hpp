@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <synod/limits.hpp>
 #include <synod/runtime.hpp>
@@ -15,6 +16,7 @@
 #include "groups/machine/environment.hpp"
 #include "groups/machine/herald.hpp"
 #include "groups/machine/outages.hpp"
+#include "groups/machine/probation.hpp"
 
 namespace synod::groups {
 
@@ -56,13 +58,17 @@ class MachineShared {
   // Appends it with others, and repeats that until it is recorded.
   void tell(CatalogChange change);
 
-  // Asks the node of group 0 for the next four.
+  // Asks the node of group 0 for the next six.
   void look_at_machines();
   [[nodiscard]] const Machines& machines() const { return machines_; }
-  // Whether the members, or those that are heard, have changed since the last call, if only
+  // Whether the members, or those that are heard or slow, have changed since the last call, if only
   // briefly.
   [[nodiscard]] bool take_change_of_machines() { return std::exchange(have_changed_, false); }
   [[nodiscard]] bool leads_machines() const { return leads_machines_; }
+  // Whether this machine is slow, or has been so lately.
+  [[nodiscard]] bool is_on_probation() const { return is_on_probation_; }
+  // Whether that machine is heard, and not slow.
+  [[nodiscard]] bool is_fit(NodeId machine) const;
   // Whether each machine is heard, or has had time for that.
   [[nodiscard]] bool knows_who_runs() const;
 
@@ -82,6 +88,7 @@ class MachineShared {
  private:
   void wake();
   void append_told();
+  void judge_speed(const std::vector<NodeId>& slow, Timestamp moment);
   void judge_silences(Timestamp moment);
   void read_bulletins(Timestamp moment);
 
@@ -99,6 +106,9 @@ class MachineShared {
   Timestamp newest_since_;  // When this machine learned of the newest member.
   std::map<NodeId, Timestamp> heard_at_;
   std::map<NodeId, Timestamp> shunned_until_;
+  std::vector<NodeId> slow_;
+  Probation probation_;
+  bool is_on_probation_ = false;
   Timestamp looked_at_;
   Outages outages_{options.placement};
   std::shared_ptr<BulletinBoard> board_ = std::make_shared<BulletinBoard>();

@@ -18,6 +18,7 @@ struct Order {
   bool is_abandoned = false;
   bool should_lead = false;
   std::vector<NodeId> heirs = {};  // Not empty: the node should give the lead to one of them.
+  bool spares_rest = false;        // It gives the lead only after an entry.
 
   friend bool operator==(const Order&, const Order&) = default;
 };

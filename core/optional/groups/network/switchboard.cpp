@@ -21,6 +21,16 @@ LinkStatus Switchboard::status() const {
   return status;
 }
 
+MachineJudge::Traffic Switchboard::traffic() const {
+  const std::lock_guard lock(mutex_);
+  return traffic_;
+}
+
+void Switchboard::count(const Payload& frame) {
+  ++traffic_.messages;
+  traffic_.bytes += frame.size();
+}
+
 void Switchboard::count_malformed() {
   const std::lock_guard lock(mutex_);
   ++counts_.malformed;
@@ -69,6 +79,7 @@ void Switchboard::send(std::span<QueuedFrame> frames) {
       ++counts_.too_long;
       continue;
     }
+    count(frame.bytes);
     counts_.dropped += link->queue().push(std::move(frame));
     if (link->has_bundle()) carrier_.wake();
   }
@@ -137,6 +148,7 @@ void Switchboard::receive(NodeId machine, Bundle bundle) {
       counts_.last_unknown_group = carried.group;
       continue;
     }
+    count(carried.frame);
     counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
     plug->second->sleeper.wake();
   }

@@ -16,6 +16,7 @@
 
 #include <synod/cluster.hpp>
 #include <synod/groups/link_options.hpp>
+#include <synod/machine_judge.hpp>
 
 #include "groups/network/fair_queue.hpp"
 #include "groups/network/link.hpp"
@@ -37,6 +38,7 @@ class Switchboard {
   // That of the machine's communicator.
   [[nodiscard]] std::uint32_t frame_bytes_max() const { return frame_bytes_max_; }
   [[nodiscard]] LinkStatus status() const;
+  [[nodiscard]] MachineJudge::Traffic traffic() const;
   void count_malformed();
 
   // --- For a group ---
@@ -99,6 +101,7 @@ class Switchboard {
   };
 
   [[nodiscard]] Link* find_link(NodeId machine);
+  void count(const Payload& frame);
   void tell_groups(NodeId machine, Presence presence);
 
   const LinkOptions options_;
@@ -113,6 +116,7 @@ class Switchboard {
   std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;
+  MachineJudge::Traffic traffic_;
 };
 
 }  // namespace synod::groups

@@ -75,6 +75,8 @@ void SimulatedMachine::make_zero() {
       site_.decorations()};
   for (const auto& each : parts.decorations) {
     if (auto* const found = dynamic_cast<MemberControl*>(each.get())) life_->member_control = found;
+    if (auto* const judge = dynamic_cast<MachineJudge*>(each.get()))
+      judge->judge_machines(std::bind_front(&Switchboard::traffic, life_->board));
   }
   if (life_->member_control != nullptr) life_->machine->steer(*life_->member_control);
   parts.decorations.push_back(life_->machine->make_herald());

@@ -4,12 +4,14 @@
 // that are slow. The core elects a leader without this decoration.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/machine_judge.hpp>
 
 namespace synod {
 
@@ -28,7 +30,11 @@ struct Survey;
 //
 // Nodes that rest (Tuning::rests) or share an address, as those of groups and of multicast do,
 // send no probes. They move the lead only for `priorities` and `slow_write`.
-class EnsureLeadership final : public Decoration {
+//
+// In group 0 of a groups::Host, it judges the machines for all their groups. It then also probes
+// while any group works, or a machine is slow. A machine is slow if the answers on all its links
+// are late by `margin` plus four times as much as another machine's.
+class EnsureLeadership final : public Decoration, public MachineJudge {
  public:
   struct Options {
     // The leader hands over to a member with a higher priority than its own. A node that is not
@@ -63,6 +69,8 @@ class EnsureLeadership final : public Decoration {
                   std::span<const std::byte> bytes) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
+  // Not for applications.
+  void judge_machines(std::function<Traffic()> traffic) override { traffic_ = std::move(traffic); }
 
  private:
   struct Failures {
@@ -76,6 +84,7 @@ class EnsureLeadership final : public Decoration {
   [[nodiscard]] lead_choice::Survey survey(const ReplicaView& own,
                                            const std::vector<PeerStatus>& peers,
                                            Timestamp now) const;
+  void read_traffic(DecorationContext& context);
   void measure(DecorationContext& context);
   void inherit(DecorationContext& context);
   void review_lead(DecorationContext& context);
@@ -96,6 +105,7 @@ class EnsureLeadership final : public Decoration {
   bool is_paused_ = false;  // The leader has rested, and has not been busy for long since.
   Timestamp busy_since_;
   Timestamp last_event_;
+  std::function<Traffic()> traffic_;  // Null unless it judges machines.
 };
 
 }  // namespace synod
