@@ -21,6 +21,16 @@ LinkStatus Switchboard::status() const {
   return status;
 }
 
+MachineJudge::Traffic Switchboard::traffic() const {
+  const std::lock_guard lock(mutex_);
+  return traffic_;
+}
+
+void Switchboard::count(const Payload& frame) {
+  ++traffic_.messages;
+  traffic_.bytes += frame.size();
+}
+
 void Switchboard::count_malformed() {
   const std::lock_guard lock(mutex_);
   ++counts_.malformed;
@@ -60,7 +70,7 @@ void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers
   if (has_news) plug.sleeper.wake();
 }
 
-void Switchboard::send(std::vector<QueuedFrame> frames) {
+void Switchboard::send(std::span<QueuedFrame> frames) {
   const std::lock_guard lock(mutex_);
   for (QueuedFrame& frame : frames) {
     Link* const link = find_link(frame.machine);
@@ -69,6 +79,7 @@ void Switchboard::send(std::vector<QueuedFrame> frames) {
       ++counts_.too_long;
       continue;
     }
+    count(frame.bytes);
     counts_.dropped += link->queue().push(std::move(frame));
     if (link->has_bundle()) carrier_.wake();
   }
@@ -137,6 +148,7 @@ void Switchboard::receive(NodeId machine, Bundle bundle) {
       counts_.last_unknown_group = carried.group;
       continue;
     }
+    count(carried.frame);
     counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
     plug->second->sleeper.wake();
   }

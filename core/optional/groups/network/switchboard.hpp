@@ -8,6 +8,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -15,6 +16,7 @@
 
 #include <synod/cluster.hpp>
 #include <synod/groups/link_options.hpp>
+#include <synod/machine_judge.hpp>
 
 #include "groups/network/fair_queue.hpp"
 #include "groups/network/link.hpp"
@@ -36,6 +38,7 @@ class Switchboard {
   // That of the machine's communicator.
   [[nodiscard]] std::uint32_t frame_bytes_max() const { return frame_bytes_max_; }
   [[nodiscard]] LinkStatus status() const;
+  [[nodiscard]] MachineJudge::Traffic traffic() const;
   void count_malformed();
 
   // --- For a group ---
@@ -51,8 +54,8 @@ class Switchboard {
   void unplug(GroupId group);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
   void repeat_reports(GroupId group, const std::vector<NodeId>& peers);
-  // Skips frames for unknown machines.
-  void send(std::vector<QueuedFrame> frames);
+  // Moves the frames into the queues, except those for unknown machines.
+  void send(std::span<QueuedFrame> frames);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
   [[nodiscard]] Delivery take_delivery(GroupId group);
 
@@ -98,6 +101,7 @@ class Switchboard {
   };
 
   [[nodiscard]] Link* find_link(NodeId machine);
+  void count(const Payload& frame);
   void tell_groups(NodeId machine, Presence presence);
 
   const LinkOptions options_;
@@ -112,6 +116,7 @@ class Switchboard {
   std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;
+  MachineJudge::Traffic traffic_;
 };
 
 }  // namespace synod::groups

@@ -162,12 +162,22 @@ void Leading::let_origins_listen(Batch& batch, Peers& peers) {
   if (!batch.listeners.empty()) listened_end_ = batch.first.plus(batch.entries.size());
   Propose propose{ballot(), batch.first, std::move(batch.entries),  {},
                   trust(),  batch.bound, std::move(batch.listeners)};
-  std::vector<NodeId> to = shared_.spares.recipients.take();
+  std::vector<NodeId> to = take_buffer<NodeId>();
   to = shared_.options.acceptances_to_learners ? electorate.members() : electorate.acceptors();
   std::erase(to, shared_.options.id);
   commits_.ride_on(propose, batch.electorate, to);
   shared_.outbox.send(std::move(to), Message(std::in_place_type<Propose>, std::move(propose)));
   retransmitter_.sent();
+}
+
+// The roll is a proposal without entries, whose listeners are the level members. It carries the
+// commits if it goes to all members.
+void Leading::call_roll(std::vector<NodeId> level) {
+  const ElectoratePtr& electorate = electorates_.newest();
+  Propose roll{ballot(), learner_.applied().next(), {}, {}, trust(), 0, level};
+  if (level.size() + 1 == electorate->members().size()) commits_.ride_on(roll, electorate, level);
+  commits_.flush();
+  shared_.outbox.send(std::move(level), std::move(roll));
 }
 
 // --- The answers to proposals.

@@ -65,7 +65,13 @@ bool Replica::take_votes(Output& output) {
   return true;
 }
 bool Replica::may_have_output() const { return implementation_->may_have_output(); }
-void Replica::take_back(Outgoing&& sent) { implementation_->take_back(sent); }
+void Replica::take_back(Outgoing&& sent) {
+  give_buffer(sent.to);
+  auto* const propose = std::get_if<Propose>(&sent.message);
+  if (propose == nullptr || propose->commits.empty()) return;
+  give_buffer(propose->commits.front().ids);
+  give_buffer(propose->commits);
+}
 // A replay compares all events, and this is no input.
 void Replica::set_listeners(bool exist) { implementation_->set_listeners(exist || recorder_); }
 std::vector<Payload> Replica::recording() {
@@ -348,6 +354,7 @@ void Replica::Implementation::on(const Tick& /*tick*/) {}
 // proposer's that is due at once.
 void Replica::Implementation::tick() {
   if (may_be_due()) founding_.tick();
+  rest_.announce_rest_if_due();
   if (proposer_.tick(may_be_due())) beats_.send_soon();
   if (!may_be_due()) return;
   // The other nodes may be waiting for this one to elect a leader.

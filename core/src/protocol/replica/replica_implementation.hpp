@@ -83,7 +83,6 @@ class Replica::Implementation {
 
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
-  void take_back(Outgoing& sent) { shared_.take_back(sent); }
   void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
   // Replica::take_votes() does the second if the first holds.
@@ -209,7 +208,7 @@ class Replica::Implementation {
 
   // replica_reading.cpp: reads and master leases.
   void on(const Read& read);
-  void on(From from, const ReadQuery& query) { read_server_.serve(from.first, query); }
+  void on(From from, const ReadQuery& query);
   void on(From from, const ReadAnswer& answer);
   void on(From from, const LeaseRequest& request);
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
