@@ -172,7 +172,8 @@ class Moving(SqlCase):
             WITH RECURSIVE n(x) AS (VALUES (901) UNION ALL SELECT x + 1 FROM n WHERE x < 1000)
             INSERT INTO t (x) SELECT x FROM n""")
         self.assertNotIn("warning", self.found())
-        check = "UPDATE t SET a = 1; SELECT x FROM t WHERE log10(x + 1) = 3 OR stored = 3 ORDER BY x; PRAGMA integrity_check"
+        check = ("UPDATE t SET a = 1; SELECT x FROM t WHERE log10(x + 1) = 3 OR stored = 3 ORDER BY x;"
+                 "PRAGMA integrity_check")
         self.assertEqual(self.sql(check, nodes=self.nodes[:1]), (0, "999\n1000\nok\n", ""))
         file, plain = self.nodes[0].directory / "sql.db", self.folder / "plain.db"
         self.nodes[0].process.stop()

@@ -78,6 +78,8 @@ TEST(SiteRun, groups_become_whole_while_machines_stay_dead_and_a_disk_is_lost) {
     simulation::SimulationOptions options;
     options.seed = seed;
     options.entries = 20;
+    options.exactly = true;
+    EXPECT_TRUE(options.faults.parse("loss,crash,join"));
     options.trace = [&](std::string_view line) {
       deaths += line.ends_with("stays dead") ? 1 : 0;
       lost_disks += line.ends_with("beside a dead machine") ? 1 : 0;
