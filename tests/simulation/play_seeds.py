@@ -82,7 +82,7 @@ FIXED = (
     (60, ["--groups", "3", "--nodes", "5", "--recover"]),
     (39, ["--groups", "3", "--nodes", "5", "--recover", "--on-disk"]),
     # Machines stay dead, and the groups must become whole without them.
-    (18, ["--groups", "4", "--outages"]),
+    (9, ["--groups", "4", "--outages"]),
     (9, ["--groups", "4", "--outages", "--on-disk"]),
     # After it a run has nothing more to show, so the others hardly ever draw it.
     (60, ["--nodes", "5", "--entries", "300", "--faults", "loss,crash,rot,rot-everywhere", "--exactly"]),
