@@ -237,6 +237,8 @@ void ClientRequests::on(Timestamp now, Answer answer) {
     return give_up(operation, AppendErrorKind::kInvalid);
   }
   if (answer.error.has_value()) return failed(now, operation, *std::move(answer.error));
+  // A ClientService that ignores observers answers a WaitRequest, and does so with a stale read.
+  if (operation.stage == Stage::kWaiting) return make_ready(operation);
   wrong_nodes_ = 0;
   overloaded_since_.reset();
   if (!operation.follows()) answer_times_.add(now, now.since(operation.sent_at));

@@ -57,5 +57,15 @@ TEST_F(ClientWaitingTest, ItLeavesASilentNodeAndBeginsWithTheQueryAtTheNext) {
   EXPECT_EQ(requests_.in_flight(), 1u);
 }
 
+// The node makes no linearizable read for a request to wait.
+TEST_F(ClientWaitingTest, ItTakesNoValueFromTheAnswerToAWait) {
+  requests_.on(now_, {1, ClusterId(5), std::nullopt, {}});
+  EXPECT_FALSE(result_.has_value());
+  EXPECT_EQ(sent(), "query");
+  requests_.on(now_, {1, ClusterId(5), std::nullopt, {}});
+  ASSERT_TRUE(result_.has_value());
+  EXPECT_TRUE(result_->ok());
+}
+
 }  // namespace
 }  // namespace synod::client_detail
