@@ -6,6 +6,7 @@
 
 #include <absl/strings/str_join.h>
 
+#include <synod/communicator.hpp>
 #include <synod/config.hpp>
 #include <synod/tls.hpp>
 
