@@ -54,10 +54,10 @@ TEST(RestingStart, TheLeaderTakesANewNumberWithoutABeat) {
   cluster.restart(1);
   EXPECT_TRUE(cluster.run_until(200ms, [&] { return cluster.node(1).view().mandate > mandate; }));
   EXPECT_TRUE(cluster.falls_silent());
-  const Counts expected = {{"beat", 2},        {"echo", 2},       {"prepare", 2},
-                           {"promise", 2},     {"vote-query", 2}, {"vote-reminder", 2},
-                           {"propose", 4},     {"acceptance", 2}, {"commit", 2},
-                           {"vote-report", 2}, {"membership", 4}};
+  const Counts expected = {{"beat", 2},      {"echo", 2},       {"prepare", 2},
+                           {"promise", 2},   {"vote-query", 2}, {"vote-reminder", 2},
+                           {"propose", 4},   {"acceptance", 2}, {"vote-report", 2},
+                           {"membership", 4}};
   EXPECT_EQ(cluster.kinds, expected);
   EXPECT_EQ(cluster.node(2).view().leader.coord, cluster.node(1).view().mandate);
 }
@@ -140,6 +140,8 @@ TEST(RestingStart, ANodeThatDiesBeforeItWritesWhatItMissedCatchesUpAgain) {
   ASSERT_TRUE(cluster.restart_and_catch_up(3));
   cluster.run(2500ms);
   cluster.stop(3);
+  // The links keep the order. After an echo that overtakes the entries, the node would fetch them.
+  cluster.world.network.set_conditions({.delay_mean = 0ms});
   cluster.count_kinds();
   ASSERT_TRUE(cluster.restart_and_catch_up(3));
   EXPECT_EQ(cluster.kinds["entries"], 2u);

@@ -119,7 +119,7 @@ void EnsureLeadership::on_deadline(DecorationContext& context) {
 void EnsureLeadership::read_traffic(DecorationContext& context) {
   if (context.now() < measuring_->meter->deadline()) return;
   const lead_choice::Load load = measuring_->meter->read(context.now());
-  if (load.entries > 0 || !context.replica().slow.empty())
+  if (load.bytes > 0 || measuring_->slow_watch.names_any())
     measuring_->prober.note_work(load, context.now());
 }
 

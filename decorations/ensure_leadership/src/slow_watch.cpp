@@ -27,6 +27,10 @@ std::string in_milliseconds(Duration time) {
   return std::to_string(std::chrono::ceil<std::chrono::milliseconds>(time).count()) + " ms";
 }
 
+bool SlowWatch::names_any() const {
+  return std::ranges::any_of(members_, [](const auto& each) { return each.second.is_named; });
+}
+
 void SlowWatch::look(DecorationContext& context, const Survey& survey) {
   std::erase_if(members_, [&](const auto& each) { return survey.find(each.first) == nullptr; });
   for (const Profile& member : survey.members) {

@@ -18,6 +18,7 @@ namespace synod::lead_choice {
 class SlowWatch {
  public:
   void look(DecorationContext& context, const Survey& survey);
+  [[nodiscard]] bool names_any() const;
 
  private:
   struct Watched {

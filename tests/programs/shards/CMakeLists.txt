@@ -6,7 +6,7 @@ add_custom_target(shards_programs ALL DEPENDS synod-shards $<TARGET_NAME_IF_EXIS
 set(programs SYNOD_SHARDS=$<TARGET_FILE_DIR:synod-shards-server> SYNOD_COMMAND=$<TARGET_FILE:synod-command>)
 synod_add_integration_tests(shards_test CASES Server ENVIRONMENT ${programs})
 synod_add_integration_tests(shards_rollback_test CASES LongOnceAlone SLOW LongOnceAlone ENVIRONMENT ${programs})
-synod_add_integration_tests(shards_links_test CASES LongWedgedProxy LongSlowProxy SLOW LongWedgedProxy LongSlowProxy
+synod_add_integration_tests(shards_links_test CASES LongWedgedProxy LongStarvedMachine SLOW LongWedgedProxy LongStarvedMachine
   ENVIRONMENT ${programs})
 if(TARGET synod::monitor)
   synod_add_integration_tests(shards_test CASES LongScript SLOW LongScript ENVIRONMENT ${programs})

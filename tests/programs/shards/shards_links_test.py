@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Machines with many groups behind proxies that are stuck or slow."""
+"""Machines with many groups behind proxies that are stuck, and a machine that lacks processor time."""
+import contextlib
+import signal
+import threading
 import unittest
 
 from shards_cluster import Cluster
@@ -10,7 +13,7 @@ from support.processes import ProcessCase, free_ports, wait_until
 GROUPS = 30
 
 
-class Proxied(ProcessCase):
+class LongWedgedProxy(ProcessCase):
     """The machines are listed at proxies, as in a service mesh."""
 
     def setUp(self):
@@ -39,8 +42,6 @@ class Proxied(ProcessCase):
         logs = "".join(each.process.output() for each in self.cluster.machines)
         self.assertRegex(logs, r"has not answered for \d+ ms, so this node dials it again")
 
-
-class LongWedgedProxy(Proxied):
     def test_busy_groups_go_on_and_lose_nothing(self):
         worker = self.spawn(*self.cluster.client("work", f"1-{GROUPS}"), log=self.folder / "worker")
 
@@ -61,16 +62,41 @@ class LongWedgedProxy(Proxied):
         self.check_redials()
 
 
-class LongSlowProxy(Proxied):
-    def test_a_slow_machine_is_named_and_leads_no_busy_group_until_it_is_fast_again(self):
-        first, _, third = self.cluster.machines
-        self.spawn(*self.cluster.client("work", f"1-{GROUPS}"), log=self.folder / "worker")
-        wait_until(lambda: third.insist("status")["groups_leading"] == str(GROUPS // 3), "machine 3 leads its share")
-        self.proxies[2].delay = 0.1
-        wait_until(lambda: first.insist("status").get("slow") == "3", "machine 3 is named")
-        wait_until(lambda: third.insist("status")["groups_leading"] == "0", "machine 3 leads nothing")
-        self.proxies[2].delay = 0
-        wait_until(lambda: third.insist("status")["groups_leading"] == str(GROUPS // 3), "its leads return")
+@contextlib.contextmanager
+def starving(process):
+    """The process runs for only a quarter of the time."""
+    has_ended = threading.Event()
+
+    def starve():
+        while not has_ended.wait(0.05):
+            process.send_signal(signal.SIGSTOP)
+            has_ended.wait(0.15)
+            process.send_signal(signal.SIGCONT)
+    thread = threading.Thread(target=starve)
+    thread.start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        thread.join()
+
+
+class LongStarvedMachine(ProcessCase):
+    def test_it_is_named_and_leads_no_busy_group_until_it_is_fast_again(self):
+        cluster = Cluster(self, 3)
+        cluster.start()
+        first, _, third = cluster.machines
+        first.insist(f"groups create 1..{GROUPS} counter copies 3")
+
+        def leads():
+            return int(third.insist("status")["groups_leading"])
+        self.assertEqual(cluster.run("add", f"1-{GROUPS}")[0], 0)
+        wait_until(lambda: leads() == GROUPS // 3, "machine 3 leads its share")
+        with starving(third.process):
+            wait_until(lambda: cluster.run("add", f"1-{GROUPS}")[0] == 0 and leads() == 0, "machine 3 leads nothing",
+                       pause=1)  # A heavy load would excuse the delays.
+            wait_until(lambda: first.insist("status").get("slow") == "3", "machine 3 is named")
+        wait_until(lambda: leads() == GROUPS // 3, "its leads return")
         self.assertRegex(third.process.output(), r"(?s)this machine is slow.*this machine is fast again")
 
 
