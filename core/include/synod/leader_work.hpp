@@ -30,6 +30,7 @@ namespace synod {
 // Gives each run of a work a Node of its own, which refers to the program's node. Not for
 // applications.
 struct NodeHandles {
+  // Returns a function that makes such a Node.
   template <class S>
   static auto maker_for(const Node<S>& node) {
     return [adapter = node.adapter_, core = std::weak_ptr(node.core())] {

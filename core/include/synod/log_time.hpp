@@ -15,7 +15,7 @@ namespace synod {
 // A moment of replicated time. It is no date: each cluster, and each group, counts from the entry
 // in which its state first used the time. It is serialised as 64 bits of microseconds.
 struct LogTime {
-  Duration since_start = Duration::zero();
+  Duration since_start = Duration::zero();  // Since that entry.
 
   friend constexpr auto operator<=>(const LogTime&, const LogTime&) = default;
   // The sum stops at the first or last moment instead of overflowing.

@@ -26,7 +26,7 @@ struct QueryTopic {
   [[nodiscard]] static constexpr QueryTopic all() { return 0x9e3779b97f4a7c15; }
   friend constexpr bool operator==(const QueryTopic&, const QueryTopic&) = default;
 
-  std::uint64_t hash;
+  std::uint64_t hash;  // Of the text, or the number itself.
   SYNOD_PRINTED(hash);
 };
 

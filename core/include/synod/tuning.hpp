@@ -50,8 +50,8 @@ struct Tuning {
   Duration campaign_timeout = std::chrono::milliseconds(600);
   // After a lost campaign the next one waits a random time up to this, doubling up to three times.
   Duration back_off = std::chrono::milliseconds(50);
-  // A commit waits this long for a Propose that can carry it. The last commit of a burst may wait 4
-  // ms.
+  // A commit waits this long for a Propose that can carry it. The last commit of a burst may wait
+  // 4 ms. With `rests`, a commit waits as long as its proposal took, up to 50 times this.
   Duration commit_delay = std::chrono::milliseconds(1);
   // How often a node asks for admission, and contacts listed nodes that are not members. It sends
   // beats at least this often, and reports a voter as silent after five intervals without a
