@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/origin.hpp>
+
 #include "http/keyed_append.hpp"
 
 namespace synod::http_detail {
@@ -61,15 +63,16 @@ void Call::append(ClientService& service, Duration within) {
     return service.append(*entry, options, std::move(on_outcome));
   }
   const KeyNumbers numbers = numbers_of(user_, route_.key, entry->bytes());
-  std::make_shared<KeyedAppend>(
-      codec_->keep(service), site_->loads,
-      KeyedAppend::Order{numbers, *std::move(entry), site_->options.key_lifetime, within},
-      [this,
-       on_outcome = std::move(on_outcome)](std::variant<absl::StatusOr<Payload>, Problem> result) {
-        auto* const problem = std::get_if<Problem>(&result);
-        problem != nullptr ? refuse(std::move(*problem))
-                           : on_outcome(std::get<0>(std::move(result)));
-      })
+  const auto lifetime = std::chrono::ceil<std::chrono::seconds>(
+      std::clamp(site_->options.key_lifetime, kSessionTimeoutMin, kSessionTimeoutMax));
+  std::make_shared<KeyedAppend>(codec_->keep(service), site_->loads,
+                                KeyedAppend::Order{numbers, *std::move(entry), lifetime, within},
+                                [this, on_outcome = std::move(on_outcome)](
+                                    std::variant<absl::StatusOr<Payload>, Problem> result) {
+                                  auto* const problem = std::get_if<Problem>(&result);
+                                  problem != nullptr ? refuse(std::move(*problem))
+                                                     : on_outcome(std::get<0>(std::move(result)));
+                                })
       ->start();
 }
 

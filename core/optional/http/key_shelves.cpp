@@ -5,8 +5,15 @@
 
 #include <openssl/sha.h>
 
+#include <synod/origin.hpp>
+
 namespace synod::http_detail {
 namespace {
+
+constexpr std::uint64_t kFirstOfLabel = (std::uint64_t{1} << 63) + 1;  // Above all keys.
+constexpr unsigned kLabelBits = 25;
+constexpr std::chrono::seconds kBlankLabel((1 << kLabelBits) - 1);
+static_assert(kBlankLabel > kSessionTimeoutMax);
 
 using Digest = std::array<unsigned char, SHA256_DIGEST_LENGTH>;
 
@@ -42,6 +49,23 @@ KeyNumbers numbers_of(std::string_view user, std::string_view key,
 std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot) {
   constexpr std::uint64_t kFirstNonce = 0x4854'5450'4b45'0000;  // It spells HTTPKE.
   return kFirstNonce + (std::uint64_t{bucket} << 8) + slot;
+}
+
+std::vector<std::uint64_t> label_of(std::chrono::seconds lifetime) {
+  std::vector<std::uint64_t> numbers;
+  for (unsigned bit = 0; bit < kLabelBits; ++bit) {
+    if ((lifetime.count() >> bit & 1) == 0) numbers.push_back(kFirstOfLabel + bit);
+  }
+  return numbers;
+}
+
+std::optional<std::chrono::seconds> lifetime_in_label(
+    absl::FunctionRef<bool(std::uint64_t number)> is_closed) {
+  std::chrono::seconds lifetime = kBlankLabel;
+  for (unsigned bit = 0; bit < kLabelBits; ++bit) {
+    if (is_closed(kFirstOfLabel + bit)) lifetime -= std::chrono::seconds(1 << bit);
+  }
+  return lifetime != kBlankLabel ? std::optional(lifetime) : std::nullopt;
 }
 
 std::size_t ShelfLoads::of(const SessionId& shelf, std::uint32_t bucket) const {

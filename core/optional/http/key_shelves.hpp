@@ -6,13 +6,18 @@
 // cluster ends them by its own time. Sessions that follow the time of day would trust every clock.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <utility>
+#include <vector>
+
+#include <absl/functional/function_ref.h>
 
 #include <synod/types.hpp>
 
@@ -31,6 +36,14 @@ struct KeyNumbers {
 [[nodiscard]] KeyNumbers numbers_of(std::string_view user, std::string_view key,
                                     std::span<const std::byte> entry);
 [[nodiscard]] std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot);
+
+// A session keeps the time-out with which it was opened, and the table does not tell it. So the
+// first request on a shelf closes a label there: one number for each zero bit of its lifetime. If
+// two labels race, the result is at most the shorter lifetime.
+[[nodiscard]] std::vector<std::uint64_t> label_of(std::chrono::seconds lifetime);
+// Empty if the shelf has no label yet.
+[[nodiscard]] std::optional<std::chrono::seconds> lifetime_in_label(
+    absl::FunctionRef<bool(std::uint64_t number)> is_closed);
 
 // How many bytes this process has put on the newest shelf of each bucket. The table does not tell
 // how full a session is, so each node keeps to its share. Any thread may use it.

@@ -68,6 +68,10 @@ void KeyedAppend::step() {
     loads_->add(newest, order_.numbers.bucket, kOutcomeOverhead);
   if (fate_on(newest, order_.numbers.mark) == EntryFate::kOpen)
     closing.ids.push_back({newest.origin, order_.numbers.mark});
+  if (!bucket.lifetime.has_value()) {
+    for (const std::uint64_t each : label_of(order_.key_lifetime))
+      closing.ids.push_back({newest.origin, each});
+  }
   if (closing.ids.empty()) return append(newest);
   node_.close_entries(closing, time_left(), then_step());
 }
@@ -84,6 +88,10 @@ KeyedAppend::Bucket KeyedAppend::look_up() const {
     }
   }
   std::ranges::sort(bucket.shelves, {}, [](const SessionId& shelf) { return shelf.origin.round; });
+  if (bucket.shelves.empty()) return bucket;
+  bucket.lifetime = lifetime_in_label([this, &bucket](std::uint64_t number) {
+    return fate_on(bucket.shelves.back(), number) != EntryFate::kOpen;
+  });
   return bucket;
 }
 
@@ -93,7 +101,8 @@ EntryFate KeyedAppend::fate_on(const SessionId& shelf, std::uint64_t number) con
 
 // The share of one more member is left for the outcomes of keys that are under way.
 bool KeyedAppend::makes_room(const Bucket& bucket) {
-  bool is_full = bucket.shelves.empty();
+  const bool ends_too_soon = bucket.lifetime.value_or(order_.key_lifetime) < order_.key_lifetime;
+  bool is_full = bucket.shelves.empty() || ends_too_soon;
   bool should_turn = is_full;
   if (!is_full && chosen_ != bucket.shelves.back()) {
     const std::size_t load = loads_->of(bucket.shelves.back(), order_.numbers.bucket);

@@ -32,7 +32,7 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
   struct Order {
     KeyNumbers numbers;
     Payload entry;
-    Duration key_lifetime;
+    std::chrono::seconds key_lifetime;
     Duration within;
   };
 
@@ -43,8 +43,9 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
  private:
   // The shelves of the key's bucket, as far as this node has applied the log.
   struct Bucket {
-    std::vector<SessionId> shelves;           // The oldest first.
-    std::optional<std::uint64_t> free_nonce;  // For a further one.
+    std::vector<SessionId> shelves;                // The oldest first.
+    std::optional<std::uint64_t> free_nonce;       // For a further one.
+    std::optional<std::chrono::seconds> lifetime;  // Of the newest, if it has a label.
   };
 
   // Returns a handler that goes on with the next step, unless it gets an error.

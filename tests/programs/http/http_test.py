@@ -274,6 +274,18 @@ class Keys(HttpCase):
         wait_until(lambda: node.append(b"a", "k").value == b"2:a", "the key has expired")
         self.assertGreaterEqual(time.monotonic() - began, 1)
 
+    def test_a_longer_lifetime_holds_from_the_next_key_on(self):
+        node, = self.start("notes", settings=["http.key_lifetime=5s"])
+        old, new = keys_of_one_bucket(2)
+        node.append(b"a", old)
+        node.process.close()
+        node.command[node.command.index("http.key_lifetime=5s")] = "http.key_lifetime=1h"
+        node.start()
+        node.wait()
+        self.assertEqual(node.append(b"b", new).value, b"2:b")
+        wait_until(lambda: node.append(b"a", old).value == b"3:a", "the old key has expired")
+        self.assertEqual(node.append(b"b", new).value, b"2:b")
+
 
 class Examples(HttpCase):
     def test_the_calculator_answers_the_line_of_the_readme(self):
