@@ -23,7 +23,7 @@ absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) 
 
 }  // namespace
 
-Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, std::string body,
+Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
            bool is_first)
     : site_(std::move(site)),
       route_(std::move(route)),
@@ -52,7 +52,8 @@ void Call::run(ClientService& service, Duration within, ClientService::Done done
 
 // An append without a key belongs to the node's own row, and needs no session.
 void Call::append(ClientService& service, Duration within) {
-  std::optional<Payload> entry = read_body(codec_->entry);
+  const Payload body = std::exchange(body_, {});
+  std::optional<Payload> entry = read_body(body, codec_->entry);
   if (!entry.has_value()) return;
   auto on_outcome = [self = shared_from_this()](absl::StatusOr<Payload> outcome) {
     self->answer(self->codec_->outcome, std::move(outcome));
@@ -65,24 +66,26 @@ void Call::append(ClientService& service, Duration within) {
   const KeyNumbers numbers = numbers_of(user_, route_.key, entry->bytes());
   const auto lifetime = std::chrono::ceil<std::chrono::seconds>(
       std::clamp(site_->options.key_lifetime, kSessionTimeoutMin, kSessionTimeoutMax));
-  std::make_shared<KeyedAppend>(codec_->keep(service), site_->loads,
-                                KeyedAppend::Order{numbers, *std::move(entry), lifetime, within},
-                                [this, on_outcome = std::move(on_outcome)](
-                                    std::variant<absl::StatusOr<Payload>, Problem> result) {
-                                  auto* const problem = std::get_if<Problem>(&result);
-                                  problem != nullptr ? refuse(std::move(*problem))
-                                                     : on_outcome(std::get<0>(std::move(result)));
-                                })
+  std::make_shared<KeyedAppend>(
+      codec_->keep(service), site_->loads,
+      KeyedAppend::Order{numbers, numbers_of(user_, route_.key, body.bytes()).mark,
+                         *std::move(entry), lifetime, within},
+      [this,
+       on_outcome = std::move(on_outcome)](std::variant<absl::StatusOr<Payload>, Problem> result) {
+        auto* const problem = std::get_if<Problem>(&result);
+        problem != nullptr ? refuse(std::move(*problem))
+                           : on_outcome(std::get<0>(std::move(result)));
+      })
       ->start();
 }
 
 void Call::ask(ClientService& service, Duration within) {
   if (!codec_->answers_queries) return refuse({Code::kNotFound, "this state answers no queries"});
-  if (body_.empty()) {
+  if (body_.size() == 0) {
     route_.media = codec_->query != nullptr ? Media::kJson : Media::kBytes;
-    if (codec_->query != nullptr) body_ = "{}";
+    if (codec_->query != nullptr) body_ = Payload::copy_of("{}");
   }
-  const std::optional<Payload> query = read_body(codec_->query);
+  const std::optional<Payload> query = read_body(body_, codec_->query);
   if (!query.has_value()) return;
   ReadOptions options(route_.is_stale ? kStale : kLinearizable);
   options.timeout = within;
@@ -111,17 +114,16 @@ void Call::follow(ClientService& service, Duration within) {
       });
 }
 
-std::optional<Payload> Call::read_body(FromJson from_json) {
-  const std::string body = std::exchange(body_, {});
+std::optional<Payload> Call::read_body(const Payload& body, FromJson from_json) {
   if ((route_.media == Media::kJson) != (from_json != nullptr)) {
     refuse({Code::kUnsupportedMediaType,
             "this body must be " + std::string(from_json != nullptr ? kJsonType : kBytesType)});
     return std::nullopt;
   }
-  if (from_json == nullptr) return Payload::copy_of(body);
+  if (from_json == nullptr) return body;
   Bytes bytes;
   const std::optional<json::Mistake> mistake =
-      json::read_text(body, [&](json::Reader& reader) { from_json(reader, bytes); });
+      json::read_text(body.text(), [&](json::Reader& reader) { from_json(reader, bytes); });
   if (!mistake.has_value()) return Payload::copy_of(bytes);
   refuse({Code::kBadRequest, mistake->sentence(), Fate::kDidNotHappen, AppendErrorKind::kInvalid,
           mistake->path});

@@ -38,7 +38,7 @@ class Call final : public client_detail::Errand,
   };
 
   // A call for the feed waits for an entry unless it `is_first`.
-  Call(std::shared_ptr<const Site> site, Route route, std::string user, std::string body,
+  Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
        bool is_first);
 
   void run(ClientService& service, Duration within, ClientService::Done done) override;
@@ -55,7 +55,7 @@ class Call final : public client_detail::Errand,
   void ask(ClientService& service, Duration within);
   void follow(ClientService& service, Duration within);
   // Returns the bytes of the body's value. If it returns none, it has refused the request.
-  [[nodiscard]] std::optional<Payload> read_body(FromJson from_json);
+  [[nodiscard]] std::optional<Payload> read_body(const Payload& body, FromJson from_json);
   void answer(ToJson to_json, absl::StatusOr<Payload> value);
   void answer_with_events(const FeedPage<Payload>& page);
   void refuse(Problem problem);
@@ -63,7 +63,7 @@ class Call final : public client_detail::Errand,
   std::shared_ptr<const Site> site_;
   Route route_;
   std::string user_;
-  std::string body_;
+  Payload body_;
   bool is_first_;
   const Codec* codec_ = nullptr;
   ClientService::Done done_;

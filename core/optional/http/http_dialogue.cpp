@@ -79,7 +79,7 @@ void HttpDialogue::serve(HttpRequest request) {
   if (const auto refusal = refusal_of_caller(request)) return refuse(*refusal);
   std::variant<Route, Problem> route = route_of(request, seat_.serves_groups());
   if (const auto* const problem = std::get_if<Problem>(&route)) return refuse(*problem);
-  submit(std::get<Route>(std::move(route)), std::move(request.body));
+  submit(std::get<Route>(std::move(route)), Payload::copy_of(request.body));
 }
 
 // A proxy may send the requests of several users over one connection, so each has its password.
@@ -93,7 +93,7 @@ std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& reques
   return Problem{Code::kUnauthorized, "the user name or the password is wrong"};
 }
 
-void HttpDialogue::submit(Route route, std::string body) {
+void HttpDialogue::submit(Route route, Payload body) {
   client_detail::Request request;
   if (route.group != 0) request.name = seat_.cluster_name() + '/' + std::to_string(route.group);
   request.within = route.timeout;

@@ -41,7 +41,7 @@ class HttpDialogue final : public client_detail::Dialogue,
   void read();
   void serve(HttpRequest request);
   [[nodiscard]] std::optional<Problem> refusal_of_caller(const HttpRequest& request);
-  void submit(Route route, std::string body);
+  void submit(Route route, Payload body);
   void answer(const Call& call, const Payload& body);
   void refuse(const Problem& problem);
   void respond(Bytes response);

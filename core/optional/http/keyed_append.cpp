@@ -66,8 +66,9 @@ void KeyedAppend::step() {
   // A key counts from here on, so the numbers on a shelf stay few even if no entry takes effect.
   if (std::exchange(chosen_, newest) != newest)
     loads_->add(newest, order_.numbers.bucket, kOutcomeOverhead);
-  if (fate_on(newest, order_.numbers.mark) == EntryFate::kOpen)
-    closing.ids.push_back({newest.origin, order_.numbers.mark});
+  for (const std::uint64_t mark : {order_.numbers.mark, order_.mark_of_body}) {
+    if (fate_on(newest, mark) == EntryFate::kOpen) closing.ids.push_back({newest.origin, mark});
+  }
   if (!bucket.lifetime.has_value()) {
     for (const std::uint64_t each : label_of(order_.key_lifetime))
       closing.ids.push_back({newest.origin, each});
@@ -129,7 +130,8 @@ bool KeyedAppend::makes_room(const Bucket& bucket) {
 
 // The mark also keeps a key from getting the outcome of another one that has the same number.
 void KeyedAppend::repeat(const SessionId& shelf) {
-  if (fate_on(shelf, order_.numbers.mark) != EntryFate::kClosed)
+  if (fate_on(shelf, order_.numbers.mark) != EntryFate::kClosed &&
+      fate_on(shelf, order_.mark_of_body) != EntryFate::kClosed)
     return done_(Problem{Code::kUnprocessable, "this Idempotency-Key was used with another entry"});
   if (std::optional<Payload> outcome =
           node_.replica()->outcome_of({shelf.origin, order_.numbers.entry}))

@@ -31,6 +31,9 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
   using Done = absl::AnyInvocable<void(std::variant<absl::StatusOr<Payload>, Problem>)>;
   struct Order {
     KeyNumbers numbers;
+    // A second mark, from the request's body. Another release of the program, or a hash table in
+    // another process, may give the same body other bytes.
+    std::uint64_t mark_of_body;
     Payload entry;
     std::chrono::seconds key_lifetime;
     Duration within;

@@ -226,6 +226,12 @@ class Keys(HttpCase):
             node.wait()
         self.assertEqual([(node.append(b"a", "k").value, node.ask().value) for node in nodes], [(b"1:a", 4)] * 3)
 
+    def test_a_repeat_is_known_by_its_body_or_by_its_entry(self):
+        nodes = self.start("stock", 3)
+        self.assertEqual([node.append({"amount": 5}, "k").value for node in nodes], [5, 5, 5])
+        self.assertEqual(nodes[0].append({"amount": "5"}, "k").value, 5)
+        self.expect_problem(nodes[1].append({"amount": 6}, "k"), 422)
+
     def test_racing_requests_take_effect_once_while_the_sessions_fill_up(self):
         nodes = self.start("notes", 3)
         # All keys fall into one bucket, and their outcomes fill several of its sessions.
