@@ -24,14 +24,15 @@ absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) 
 }  // namespace
 
 Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
-           bool is_first)
+           bool waits)
     : site_(std::move(site)),
       route_(std::move(route)),
       user_(std::move(user)),
       body_(std::move(body)),
-      is_first_(is_first) {}
+      waits_(waits) {}
 
-void Call::run(ClientService& service, Duration within, ClientService::Done done) {
+void Call::run(ClientService& service, Duration within, const QueryObserverPtr& observer,
+               ClientService::Done done) {
   done_ = std::move(done);
   const auto found = std::ranges::find_if(site_->codecs, [&service](const Codec& codec) {
     return *codec.service_type == typeid(service);
@@ -44,7 +45,7 @@ void Call::run(ClientService& service, Duration within, ClientService::Done done
     case Action::kAppend:
       return append(service, within);
     case Action::kQuery:
-      return ask(service, within);
+      return ask(service, within, observer);
     case Action::kFeed:
       return follow(service, within);
   }
@@ -79,7 +80,7 @@ void Call::append(ClientService& service, Duration within) {
       ->start();
 }
 
-void Call::ask(ClientService& service, Duration within) {
+void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& observer) {
   if (!codec_->answers_queries) return refuse({Code::kNotFound, "this state answers no queries"});
   if (body_.size() == 0) {
     route_.media = codec_->query != nullptr ? Media::kJson : Media::kBytes;
@@ -87,8 +88,9 @@ void Call::ask(ClientService& service, Duration within) {
   }
   const std::optional<Payload> query = read_body(body_, codec_->query);
   if (!query.has_value()) return;
-  ReadOptions options(route_.is_stale ? kStale : kLinearizable);
+  ReadOptions options(route_.is_stale || waits_ ? kStale : kLinearizable);
   options.timeout = within;
+  if (waits_) return service.ask_observed(*query, options, false, observer, std::move(done_));
   report_.position.cluster = service.cluster();
   service.ask_observed(*query, options, true, shared_from_this(),
                        [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
@@ -105,7 +107,7 @@ void Call::follow(ClientService& service, Duration within) {
   report_.position = {route_.after.round, own != ClusterId() ? own : route_.after.cluster};
   service.follow(
       route_.after.round,
-      {is_first_ ? Duration::zero() : kEventsPause, kEventsBytes, within, route_.after.cluster},
+      {waits_ ? kEventsPause : Duration::zero(), kEventsBytes, within, route_.after.cluster},
       [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
         FeedPage<Payload> page;
         if (!bytes.ok()) return self->done_(std::move(bytes));

@@ -37,22 +37,26 @@ class Call final : public client_detail::Errand,
     FeedPosition position;  // Of the answer to a query, or at the end of the events.
   };
 
-  // A call for the feed waits for an entry unless it `is_first`.
-  Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
-       bool is_first);
+  // A call for the feed that `waits` does so for an entry. One for a query waits until the state is
+  // ready, and brings no answer, as a WaitRequest does.
+  Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body, bool waits);
 
-  void run(ClientService& service, Duration within, ClientService::Done done) override;
+  void run(ClientService& service, Duration within, const QueryObserverPtr& observer,
+           ClientService::Done done) override;
   // The client has gone. Any thread may call this.
   void abandon() { is_abandoned_ = true; }
   [[nodiscard]] const Route& route() const { return route_; }
+  [[nodiscard]] const Payload& body() const { return body_; }  // Of a query.
+  [[nodiscard]] bool waits() const { return waits_; }
   [[nodiscard]] const Report& report() const { return report_; }
 
   [[nodiscard]] bool on_enter() override { return !is_abandoned_; }
   void on_return() override {}
+  [[nodiscard]] QueryWait waiting() const override { return QueryWait::kNever; }
 
  private:
   void append(ClientService& service, Duration within);
-  void ask(ClientService& service, Duration within);
+  void ask(ClientService& service, Duration within, const QueryObserverPtr& observer);
   void follow(ClientService& service, Duration within);
   // Returns the bytes of the body's value. If it returns none, it has refused the request.
   [[nodiscard]] std::optional<Payload> read_body(const Payload& body, FromJson from_json);
@@ -64,7 +68,7 @@ class Call final : public client_detail::Errand,
   Route route_;
   std::string user_;
   Payload body_;
-  bool is_first_;
+  bool waits_;
   const Codec* codec_ = nullptr;
   ClientService::Done done_;
   Report report_;

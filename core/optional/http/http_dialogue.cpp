@@ -79,7 +79,8 @@ void HttpDialogue::serve(HttpRequest request) {
   if (const auto refusal = refusal_of_caller(request)) return refuse(*refusal);
   std::variant<Route, Problem> route = route_of(request, seat_.serves_groups());
   if (const auto* const problem = std::get_if<Problem>(&route)) return refuse(*problem);
-  submit(std::get<Route>(std::move(route)), Payload::copy_of(request.body));
+  deadline_ = std::chrono::steady_clock::now() + std::get<Route>(route).timeout;
+  submit(std::get<Route>(std::move(route)), Payload::copy_of(request.body), false);
 }
 
 // A proxy may send the requests of several users over one connection, so each has its password.
@@ -93,21 +94,33 @@ std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& reques
   return Problem{Code::kUnauthorized, "the user name or the password is wrong"};
 }
 
-void HttpDialogue::submit(Route route, Payload body) {
+void HttpDialogue::submit(Route route, Payload body, bool waits) {
   client_detail::Request request;
   if (route.group != 0) request.name = seat_.cluster_name() + '/' + std::to_string(route.group);
   request.within = route.timeout;
   if (route.action == Action::kAppend) {
     request.what.emplace<client_detail::AppendMessage>().entry.is_first = true;
+  } else if (route.action == Action::kQuery && waits) {
+    request.what = client_detail::WaitRequest();
   } else {
     request.what = client_detail::AskRequest();
   }
   const std::size_t bytes = std::max<std::size_t>(body.size(), 1);
-  call_ = std::make_shared<Call>(site_, std::move(route), seat_.user_name(), std::move(body),
-                                 !feed_.has_value());
+  call_ =
+      std::make_shared<Call>(site_, std::move(route), seat_.user_name(), std::move(body), waits);
   request.errand = call_;
   phase_ = Phase::kCalling;
   seat_.submit(std::move(request), bytes);
+}
+
+// A query that the state is not ready for waits and asks in turn, as that of a native client does.
+// So it holds nothing of the port's limits while it waits, and its answer is subject to them.
+bool HttpDialogue::pursue(const Call& query) {
+  Route route = query.route();
+  route.timeout = std::chrono::ceil<Duration>(deadline_ - std::chrono::steady_clock::now());
+  if (route.timeout < std::chrono::milliseconds(1)) return false;
+  submit(std::move(route), query.body(), !query.waits());
+  return true;
 }
 
 // --- Responses -----------------------------------------------------------------------------------
@@ -118,6 +131,7 @@ void HttpDialogue::on_answer(absl::StatusOr<Payload> result,
   if (result.ok()) return answer(*call, *result);
   if (call->report().problem.has_value()) return refuse(*call->report().problem);
   Problem problem = problem_of(result.status());
+  if (problem.lacks_readiness && pursue(*call)) return;
   if (postscript != nullptr) add_hint(postscript->hint, problem);
   // An earlier request with the same key may have taken effect.
   if (!call->route().key.empty() && problem.fate == Fate::kDidNotHappen)
@@ -159,7 +173,7 @@ void HttpDialogue::respond(Bytes response) {
 // To close a socket with unread bytes resets the connection, which can destroy the response. So an
 // ending connection discards them, until the client hangs up or the time is over.
 void HttpDialogue::on_drained() {
-  if (phase_ == Phase::kStreaming) return submit(*feed_, {});
+  if (phase_ == Phase::kStreaming) return submit(*feed_, {}, true);
   if (phase_ == Phase::kEnding) {
     link_.finish_writing();
     start_timer();

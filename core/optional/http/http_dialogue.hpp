@@ -1,6 +1,7 @@
 // One connection that speaks HTTP.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -41,7 +42,9 @@ class HttpDialogue final : public client_detail::Dialogue,
   void read();
   void serve(HttpRequest request);
   [[nodiscard]] std::optional<Problem> refusal_of_caller(const HttpRequest& request);
-  void submit(Route route, Payload body);
+  void submit(Route route, Payload body, bool waits);
+  // Returns false if the time of the query is over.
+  [[nodiscard]] bool pursue(const Call& query);
   void answer(const Call& call, const Payload& body);
   void refuse(const Problem& problem);
   void respond(Bytes response);
@@ -53,9 +56,10 @@ class HttpDialogue final : public client_detail::Dialogue,
   client_detail::ClientLink& link_;
   std::optional<RequestReader> reader_;  // Empty once the connection takes no more requests.
   Phase phase_ = Phase::kReading;
-  Envelope envelope_;           // For the current request.
-  std::shared_ptr<Call> call_;  // While the node works on it.
-  std::optional<Route> feed_;   // For the next call, once events have begun.
+  Envelope envelope_;                               // For the current request.
+  std::shared_ptr<Call> call_;                      // While the node works on it.
+  std::chrono::steady_clock::time_point deadline_;  // Of the current request.
+  std::optional<Route> feed_;                       // For the next call, once events have begun.
   std::optional<client_detail::Timer> timer_;
   bool has_continued_ = false;  // The current request has got "100 Continue".
 };

@@ -119,7 +119,11 @@ std::string_view phrase_of(Code code) {
 Problem problem_of(const absl::Status& status) {
   const std::optional<AppendError> error = append_error(status);
   if (!error.has_value()) return {code_of(status.code()), std::string(status.message())};
-  return {code_of(error->kind), reason_of(*error), error->fate, error->kind};
+  return {.code = code_of(error->kind),
+          .detail = reason_of(*error),
+          .fate = error->fate,
+          .kind = error->kind,
+          .lacks_readiness = is_not_ready(*error)};
 }
 
 std::string json_of(const Problem& problem) {
@@ -132,6 +136,11 @@ std::string json_of(const Problem& problem) {
   put_text(out, "fate", to_string(problem.fate));
   if (problem.kind.has_value()) put_text(out, "kind", to_string(*problem.kind));
   if (problem.path.has_value()) put_text(out, "path", *problem.path);
+  if (problem.lacks_readiness) {
+    out.enter("ready");
+    out.boolean(false);
+    out.leave();
+  }
   if (!problem.machines.empty()) {
     out.enter("machines");
     out.begin(json::Shape::kArray);

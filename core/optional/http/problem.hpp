@@ -46,6 +46,7 @@ struct Problem {
   std::optional<AppendErrorKind> kind = std::nullopt;
   std::optional<std::string> path = std::nullopt;  // Of a wrong field.
   std::vector<NodeId> machines = {};               // That run the group.
+  bool lacks_readiness = false;  // The node works, but its state is not ready for the query.
 };
 
 // Requires: `status` is an error.

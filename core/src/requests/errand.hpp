@@ -11,7 +11,9 @@ class Errand {
  public:
   virtual ~Errand() = default;
   // Runs on the node's strand, and calls `done` there. `service` lives only during this call.
-  virtual void run(ClientService& service, Duration within, ClientService::Done done) = 0;
+  // `observer` is the port's for this kind of request, and may be null.
+  virtual void run(ClientService& service, Duration within, const QueryObserverPtr& observer,
+                   ClientService::Done done) = 0;
 };
 
 }  // namespace synod::client_detail

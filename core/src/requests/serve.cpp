@@ -36,7 +36,7 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     return done(to_status(*refusal));
   }
   if (request.errand != nullptr) {
-    request.errand->run(service, request.within, std::move(done));
+    request.errand->run(service, request.within, observer, std::move(done));
   } else if (const OpenRequest* const open = request.opening()) {
     service.open_session(
         {.timeout = open->timeout,

@@ -103,6 +103,33 @@ class Routes(HttpCase):
         self.assertEqual(node.process.stop(), 0)
 
 
+class Waiting(HttpCase):
+    def waiter(self, node, wanted, size=0):
+        body = str(wanted).encode().ljust(size)
+        return node.send(b"POST /query?timeout=60s HTTP/1.1\r\nContent-Type: application/json\r\n"
+                         b"Content-Length: %d\r\n\r\n%b" % (len(body), body))
+
+    def probe(self, node):
+        """The reply to a query that would have to wait."""
+        return node.call("POST", "/query?stale&timeout=200ms", 1000)
+
+    def test_a_query_is_answered_when_the_state_is_ready_or_says_that_it_is_not(self):
+        nodes = self.start("stock", 3)
+        waiters = [self.waiter(node, 5) for node in nodes]
+        self.expect_problem(self.probe(nodes[0]), 504, kind="deadline", ready=False)
+        for amount in 4, 3:
+            nodes[0].append({"amount": amount})
+        self.assertEqual([reply_on(waiter).value for waiter in waiters], [7, 7, 7])
+
+    def test_queries_that_wait_have_a_limit_of_their_own_and_go_with_their_clients(self):
+        node, = self.start("stock", settings=["client_port.busy_bytes_max=2KiB"])
+        waiter = self.waiter(node, 1000, size=3000)
+        wait_until(lambda: self.probe(node).status == 429, "the query takes all room for waiting")
+        self.assertEqual(node.append(b'{"amount": 1}'.ljust(1000), Content_Type="application/json").value, 1)
+        waiter.close()
+        wait_until(lambda: self.probe(node).status == 504, "the room is free")
+
+
 class Refusals(HttpCase):
     def test_nothing_invalid_reaches_the_log(self):
         node, = self.start("ledger")
