@@ -173,7 +173,10 @@ void HttpDialogue::respond(Bytes response) {
 // To close a socket with unread bytes resets the connection, which can destroy the response. So an
 // ending connection discards them, until the client hangs up or the time is over.
 void HttpDialogue::on_drained() {
-  if (phase_ == Phase::kStreaming) return submit(*feed_, {}, true);
+  if (phase_ == Phase::kStreaming) {
+    seat_.end_request();  // A full port closes the connection whose last request is the oldest.
+    return submit(*feed_, {}, true);
+  }
   if (phase_ == Phase::kEnding) {
     link_.finish_writing();
     start_timer();

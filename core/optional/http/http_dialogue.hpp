@@ -26,6 +26,7 @@ class HttpDialogue final : public client_detail::Dialogue,
 
   void on_bytes(std::span<const std::byte> bytes) override;
   [[nodiscard]] bool wants_bytes() override;
+  [[nodiscard]] bool only_waits() const override { return call_ != nullptr && call_->waits(); }
   void on_answer(absl::StatusOr<Payload> result,
                  const client_detail::ClientRouter::Postscript* postscript) override;
   void on_drained() override;

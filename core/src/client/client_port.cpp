@@ -471,8 +471,10 @@ void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
 }
 
 void ClientPort::Implementation::make_room() {
-  const auto idle = std::ranges::find(connections_, std::size_t{0},
-                                      [](const auto& connection) { return connection->busy; });
+  const auto idle = std::ranges::find_if(connections_, [](const auto& connection) {
+    return connection->busy == 0 ||
+           (connection->dialogue != nullptr && connection->dialogue->only_waits());
+  });
   if (idle != connections_.end()) drop(**idle);
 }
 

@@ -48,6 +48,8 @@ class Dialogue {
   virtual void on_bytes(std::span<const std::byte> bytes) = 0;
   // After false, the link reads nothing until it is woken.
   [[nodiscard]] virtual bool wants_bytes() = 0;
+  // Whether its request only waits for news, so that the client loses nothing if it must ask again.
+  [[nodiscard]] virtual bool only_waits() const = 0;
   // The postscript may be null.
   virtual void on_answer(absl::StatusOr<Payload> result,
                          const ClientRouter::Postscript* postscript) = 0;

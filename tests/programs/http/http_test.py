@@ -102,6 +102,12 @@ class Routes(HttpCase):
         self.assertEqual(notes_in(take(waiting, 1)), [b"a"])
         self.assertEqual(node.process.stop(), 0)
 
+    def test_feeds_do_not_lock_other_clients_out(self):
+        node, = self.start("notes", settings=["client_port.clients_max=2"])
+        older, newer = node.follow(), node.follow()
+        self.assertEqual(node.append(b"a").value, b"1:a")
+        self.assertEqual((notes_in(older), notes_in(take(newer, 1))), ([], [b"a"]))
+
 
 class Waiting(HttpCase):
     def waiter(self, node, wanted, size=0):
