@@ -22,6 +22,11 @@ void add_hint(const Payload& bytes, Problem& problem) {
   for (const client_detail::MemberPort& each : hint.machines) problem.machines.push_back(each.id);
 }
 
+bool is_passing(Code code) {
+  return code == Code::kTooManyRequests || code == Code::kUnavailable ||
+         code == Code::kGatewayTimeout || code == Code::kInsufficientStorage;
+}
+
 }  // namespace
 
 // A response to HEAD must have no body, so none may follow it on the connection.
@@ -136,15 +141,15 @@ void HttpDialogue::on_answer(absl::StatusOr<Payload> result,
   // An earlier request with the same key may have taken effect.
   if (!call->route().key.empty() && problem.fate == Fate::kDidNotHappen)
     problem.fate = Fate::kUnknown;
+  // A browser gives a feed up for good after any status but 200, and reconnects after its end.
+  if (call->route().resumes && is_passing(problem.code)) begin_events(call->route());
   refuse(problem);
 }
 
 void HttpDialogue::answer(const Call& call, const Payload& body) {
   const Call::Report& report = call.report();
   if (call.route().action == Action::kFeed) {
-    if (!feed_.has_value()) link_.send(envelope_.for_events());
-    reader_.reset();
-    feed_ = call.route();
+    begin_events(call.route());
     feed_->after = report.position;
     phase_ = Phase::kStreaming;
     return link_.send(bytes_of(body.text()));
@@ -153,6 +158,13 @@ void HttpDialogue::answer(const Call& call, const Payload& body) {
   respond(envelope_.with(Code::kOk, report.media == Media::kJson ? kJsonType : kBytesType,
                          body.text(),
                          is_query ? "Synod-Position: " + to_string(report.position) + "\r\n" : ""));
+}
+
+void HttpDialogue::begin_events(const Route& route) {
+  if (feed_.has_value()) return;
+  link_.send(envelope_.for_events());
+  reader_.reset();
+  feed_ = route;
 }
 
 void HttpDialogue::refuse(const Problem& problem) {

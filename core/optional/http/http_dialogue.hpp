@@ -47,6 +47,8 @@ class HttpDialogue final : public client_detail::Dialogue,
   // Returns false if the time of the query is over.
   [[nodiscard]] bool pursue(const Call& query);
   void answer(const Call& call, const Payload& body);
+  // It does nothing if they have begun.
+  void begin_events(const Route& route);
   void refuse(const Problem& problem);
   void respond(Bytes response);
   void start_timer();

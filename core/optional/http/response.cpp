@@ -60,8 +60,10 @@ Bytes Envelope::for_preflight() const {
                   "Last-Event-ID\r\nAccess-Control-Max-Age: 600\r\n\r\n");
 }
 
+// Without the second header, nginx holds events back until its buffer is full.
 Bytes Envelope::for_events() const {
-  return bytes_of(head_of(Code::kOk, {false, origin}) + "Content-Type: text/event-stream\r\n\r\n");
+  return bytes_of(head_of(Code::kOk, {false, origin}) +
+                  "Content-Type: text/event-stream\r\nX-Accel-Buffering: no\r\n\r\n");
 }
 
 }  // namespace synod::http_detail

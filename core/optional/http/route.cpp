@@ -132,8 +132,8 @@ std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_gr
   std::optional<Problem> problem = read_media(request, route);
   if (!problem && route.action == Action::kAppend && request.idempotency_key.has_value())
     problem = read_key(*request.idempotency_key, route);
-  if (!problem && route.action == Action::kFeed && !request.last_event_id.value_or("").empty())
-    problem = read_position(*request.last_event_id, route);
+  route.resumes = route.action == Action::kFeed && !request.last_event_id.value_or("").empty();
+  if (!problem && route.resumes) problem = read_position(*request.last_event_id, route);
   if (problem.has_value()) return *std::move(problem);
   return route;
 }

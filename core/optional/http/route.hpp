@@ -30,6 +30,7 @@ struct Route {
   Duration timeout = std::chrono::seconds(10);
   bool is_stale = false;
   FeedPosition after = {};
+  bool resumes = false;  // `after` is from Last-Event-ID.
   std::string key = {};  // The Idempotency-Key of an append; empty if it has none.
 };
 

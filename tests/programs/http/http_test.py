@@ -76,6 +76,16 @@ class Routes(HttpCase):
         self.expect_problem(first.call("POST", "/query?timeout=500ms"), 504, kind="deadline")
         self.expect_problem(first.call("POST", "/append?timeout=100ms", b"b", Idempotency_Key="k"), 504, fate="unknown")
 
+    def test_a_passing_fault_does_not_stop_a_browser_from_resuming_the_feed(self):
+        first, *others = self.start("notes", 3)
+        first.append(b"a")
+        position = next(first.follow())["id"]
+        for node in others:
+            node.process.close()
+        self.expect_problem(first.call("GET", f"/feed?timeout=200ms&after={position}"), 504)
+        last, = first.follow("/feed?timeout=200ms", Last_Event_ID=position)
+        self.assertEqual((last["event"], last["data"]["status"]), ("problem", 504))
+
     def test_one_connection_takes_pipelined_chunked_and_announced_requests(self):
         node, = self.start("notes")
         large = b"x" * 10_000
