@@ -53,6 +53,8 @@ class RequestReader::Parser final : public http::basic_parser<true> {
         return &request.authorization;
       case http::field::content_type:
         return &request.content_type;
+      case http::field::content_encoding:
+        return &request.content_encoding;
       case http::field::content_length:
       case http::field::transfer_encoding:
         return &framing_;

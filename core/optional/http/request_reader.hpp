@@ -23,6 +23,7 @@ struct HttpRequest {
   std::optional<std::string> origin;
   std::optional<std::string> authorization;
   std::optional<std::string> content_type;
+  std::optional<std::string> content_encoding;
   std::optional<std::string> idempotency_key;
   std::optional<std::string> last_event_id;
   bool keeps_alive = false;

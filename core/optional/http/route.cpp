@@ -90,6 +90,8 @@ std::optional<Problem> read_parameter(std::string_view name, const std::string& 
 
 // A page may send a form or plain text to any site without asking, but not these two types.
 std::optional<Problem> read_media(const HttpRequest& request, Route& route) {
+  if (!equals_in_any_case(request.content_encoding.value_or("identity"), "identity"))
+    return Problem{Code::kUnsupportedMediaType, "send the body without a Content-Encoding"};
   std::string_view header =
       request.content_type.has_value() ? *request.content_type : std::string_view();
   const std::string_view type = trim_blanks(take_until(header, ';'));

@@ -2,6 +2,7 @@
 """Real servers, called over HTTP with Python's standard library and with curl."""
 import base64
 import concurrent.futures
+import gzip
 import hashlib
 import http.client
 import itertools
@@ -175,6 +176,11 @@ class Refusals(HttpCase):
         self.expect_problem(node.append(b"a" * 1_000_000), 413)
         self.expect_problem(node.ask(b"throw"), 500)
         self.assertEqual(node.ask().value, 0)
+
+    def test_a_compressed_body_is_not_taken_for_the_entry(self):
+        node, = self.start("notes")
+        self.expect_problem(node.append(gzip.compress(b"a"), Content_Encoding="gzip"), 415, fate="did-not-happen")
+        self.assertEqual(node.append(b"a", Content_Encoding="identity").value, b"1:a")
 
     def test_large_requests_take_turns(self):
         node, = self.start("notes", settings=["client_port.large_requests_max=1", "http.request_timeout=1h",
