@@ -25,10 +25,9 @@ Digest sha256_of(std::string_view text) {
 }
 
 // From 1 to 2^63.
-std::uint64_t entry_number_in(const Digest& digest) {
+std::uint64_t entry_number_in(std::span<const unsigned char> digest) {
   std::uint64_t number = 0;
-  for (const unsigned char byte : std::span(digest).first(sizeof(number)))
-    number = number << 8 | byte;
+  for (const unsigned char byte : digest.first(sizeof(number))) number = number << 8 | byte;
   return (number >> 1) + 1;
 }
 
@@ -43,7 +42,8 @@ KeyNumbers numbers_of(std::string_view user, std::string_view key,
   std::string text = with_length(user) + with_length(key);
   const Digest of_key = sha256_of(text);
   text += with_length({reinterpret_cast<const char*>(entry.data()), entry.size()});
-  return {of_key.back() % kBuckets, entry_number_in(of_key), entry_number_in(sha256_of(text))};
+  return {of_key.back() % kBuckets, entry_number_in(of_key), entry_number_in(sha256_of(text)),
+          entry_number_in(std::span(of_key).subspan(sizeof(std::uint64_t)))};
 }
 
 std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot) {

@@ -32,6 +32,8 @@ struct KeyNumbers {
   std::uint64_t entry = 0;  // From the user and the key.
   // Also from the bytes of the entry. It is closed on the shelf before the entry is appended.
   std::uint64_t mark = 0;
+  // From the user and the key. It is closed with a mark, so other entries see that there is one.
+  std::uint64_t claim = 0;
 };
 [[nodiscard]] KeyNumbers numbers_of(std::string_view user, std::string_view key,
                                     std::span<const std::byte> entry);

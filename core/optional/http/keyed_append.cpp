@@ -16,6 +16,10 @@ constexpr std::size_t kLightLoadBytes = 8u << 10;
 // Sessions are half of the table's rows, and keys take a quarter of these.
 constexpr std::uint64_t kRowsForEachShelf = 8;
 
+Problem misuse_of_key() {
+  return {Code::kUnprocessable, "this Idempotency-Key was used with another entry"};
+}
+
 }  // namespace
 
 KeyedAppend::KeyedAppend(KeptService kept, std::shared_ptr<ShelfLoads> loads, Order order,
@@ -63,11 +67,15 @@ void KeyedAppend::step() {
   }
   if (makes_room(bucket)) return;
   const SessionId& newest = bucket.shelves.back();
+  // The other entry may have failed, but its mark stays. Its repeat would get this one's outcome.
+  if (fate_on(newest, order_.numbers.claim) == EntryFate::kClosed && !has_mark_on(newest))
+    return done_(misuse_of_key());
   // A key counts from here on, so the numbers on a shelf stay few even if no entry takes effect.
   if (std::exchange(chosen_, newest) != newest)
     loads_->add(newest, order_.numbers.bucket, kOutcomeOverhead);
-  for (const std::uint64_t mark : {order_.numbers.mark, order_.mark_of_body}) {
-    if (fate_on(newest, mark) == EntryFate::kOpen) closing.ids.push_back({newest.origin, mark});
+  for (const std::uint64_t each :
+       {order_.numbers.claim, order_.numbers.mark, order_.mark_of_body}) {
+    if (fate_on(newest, each) == EntryFate::kOpen) closing.ids.push_back({newest.origin, each});
   }
   if (!bucket.lifetime.has_value()) {
     for (const std::uint64_t each : label_of(order_.key_lifetime))
@@ -100,6 +108,11 @@ EntryFate KeyedAppend::fate_on(const SessionId& shelf, std::uint64_t number) con
   return node_.replica()->fate_of({shelf.origin, number});
 }
 
+bool KeyedAppend::has_mark_on(const SessionId& shelf) const {
+  return fate_on(shelf, order_.numbers.mark) == EntryFate::kClosed ||
+         fate_on(shelf, order_.mark_of_body) == EntryFate::kClosed;
+}
+
 // The share of one more member is left for the outcomes of keys that are under way.
 bool KeyedAppend::makes_room(const Bucket& bucket) {
   const bool ends_too_soon = bucket.lifetime.value_or(order_.key_lifetime) < order_.key_lifetime;
@@ -130,9 +143,7 @@ bool KeyedAppend::makes_room(const Bucket& bucket) {
 
 // The mark also keeps a key from getting the outcome of another one that has the same number.
 void KeyedAppend::repeat(const SessionId& shelf) {
-  if (fate_on(shelf, order_.numbers.mark) != EntryFate::kClosed &&
-      fate_on(shelf, order_.mark_of_body) != EntryFate::kClosed)
-    return done_(Problem{Code::kUnprocessable, "this Idempotency-Key was used with another entry"});
+  if (!has_mark_on(shelf)) return done_(misuse_of_key());
   if (std::optional<Payload> outcome =
           node_.replica()->outcome_of({shelf.origin, order_.numbers.entry}))
     return done_(absl::StatusOr<Payload>(*std::move(outcome)));

@@ -57,6 +57,7 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
   void step();
   [[nodiscard]] Bucket look_up() const;
   [[nodiscard]] EntryFate fate_on(const SessionId& shelf, std::uint64_t number) const;
+  [[nodiscard]] bool has_mark_on(const SessionId& shelf) const;
   // Returns whether it has found no room on the newest shelf, and has acted on that.
   [[nodiscard]] bool makes_room(const Bucket& bucket);
   void repeat(const SessionId& shelf);

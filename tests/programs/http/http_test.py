@@ -281,6 +281,12 @@ class Keys(HttpCase):
         self.assertEqual(nodes[0].append({"amount": "5"}, "k").value, 5)
         self.expect_problem(nodes[1].append({"amount": 6}, "k"), 422)
 
+    def test_an_entry_that_failed_never_gets_the_outcome_of_another(self):
+        node, = self.start("notes")
+        large = b"a" * 1_500_000
+        self.assertEqual([node.append(note, "k").status for note in (large, b"b", large)], [413, 422, 413])
+        self.assertEqual(node.ask().value, 0)
+
     def test_racing_requests_take_effect_once_while_the_sessions_fill_up(self):
         nodes = self.start("notes", 3)
         # All keys fall into one bucket, and their outcomes fill several of its sessions.
