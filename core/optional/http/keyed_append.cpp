@@ -43,7 +43,8 @@ auto KeyedAppend::then_step() {
 void KeyedAppend::start() {
   ReadOptions options(kLinearizable);
   options.timeout = time_left();
-  node_.read(options, then_step());
+  // A read gets its turn of the node only if it comes through the inbox.
+  kept_.core->post(&NodeCore::read, options, then_step());
 }
 
 void KeyedAppend::step() {

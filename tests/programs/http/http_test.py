@@ -287,6 +287,15 @@ class Keys(HttpCase):
         self.assertEqual([node.append(note, "k").status for note in (large, b"b", large)], [413, 422, 413])
         self.assertEqual(node.ask().value, 0)
 
+    def test_a_key_wakes_a_group_that_has_nothing_else_to_do(self):
+        node, = self.start("shards")
+        synod("--admin", node.admin, "groups", "create", 1, "counter", "copies", 1)
+        wait_until(lambda: node.call("POST", "/groups/1/append", 0).status == 200, "the group answers")
+        # The group's own timers wake it too, but they die down while it only gets repeats.
+        for _ in range(10):
+            wait_until(lambda: "groups_resting=1" in node.tell("status"), "the group rests")
+            self.assertEqual(node.call("POST", "/groups/1/append", 1, Idempotency_Key="k").value, 1)
+
     def test_racing_requests_take_effect_once_while_the_sessions_fill_up(self):
         nodes = self.start("notes", 3)
         # All keys fall into one bucket, and their outcomes fill several of its sessions.
