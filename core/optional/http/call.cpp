@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/origin.hpp>
+
 #include "http/keyed_append.hpp"
 
 namespace synod::http_detail {
@@ -21,15 +23,16 @@ absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) 
 
 }  // namespace
 
-Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, std::string body,
-           bool is_first)
+Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
+           bool waits)
     : site_(std::move(site)),
       route_(std::move(route)),
       user_(std::move(user)),
       body_(std::move(body)),
-      is_first_(is_first) {}
+      waits_(waits) {}
 
-void Call::run(ClientService& service, Duration within, ClientService::Done done) {
+void Call::run(ClientService& service, Duration within, const QueryObserverPtr& observer,
+               ClientService::Done done) {
   done_ = std::move(done);
   const auto found = std::ranges::find_if(site_->codecs, [&service](const Codec& codec) {
     return *codec.service_type == typeid(service);
@@ -42,7 +45,7 @@ void Call::run(ClientService& service, Duration within, ClientService::Done done
     case Action::kAppend:
       return append(service, within);
     case Action::kQuery:
-      return ask(service, within);
+      return ask(service, within, observer);
     case Action::kFeed:
       return follow(service, within);
   }
@@ -50,7 +53,8 @@ void Call::run(ClientService& service, Duration within, ClientService::Done done
 
 // An append without a key belongs to the node's own row, and needs no session.
 void Call::append(ClientService& service, Duration within) {
-  std::optional<Payload> entry = read_body(codec_->entry);
+  const Payload body = std::exchange(body_, {});
+  std::optional<Payload> entry = read_body(body, codec_->entry);
   if (!entry.has_value()) return;
   auto on_outcome = [self = shared_from_this()](absl::StatusOr<Payload> outcome) {
     self->answer(self->codec_->outcome, std::move(outcome));
@@ -61,9 +65,12 @@ void Call::append(ClientService& service, Duration within) {
     return service.append(*entry, options, std::move(on_outcome));
   }
   const KeyNumbers numbers = numbers_of(user_, route_.key, entry->bytes());
+  const auto lifetime = std::chrono::ceil<std::chrono::seconds>(
+      std::clamp(site_->options.key_lifetime, kSessionTimeoutMin, kSessionTimeoutMax));
   std::make_shared<KeyedAppend>(
       codec_->keep(service), site_->loads,
-      KeyedAppend::Order{numbers, *std::move(entry), site_->options.key_lifetime, within},
+      KeyedAppend::Order{numbers, numbers_of(user_, route_.key, body.bytes()).mark,
+                         *std::move(entry), lifetime, within},
       [this,
        on_outcome = std::move(on_outcome)](std::variant<absl::StatusOr<Payload>, Problem> result) {
         auto* const problem = std::get_if<Problem>(&result);
@@ -73,16 +80,17 @@ void Call::append(ClientService& service, Duration within) {
       ->start();
 }
 
-void Call::ask(ClientService& service, Duration within) {
+void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& observer) {
   if (!codec_->answers_queries) return refuse({Code::kNotFound, "this state answers no queries"});
-  if (body_.empty()) {
+  if (body_.size() == 0) {
     route_.media = codec_->query != nullptr ? Media::kJson : Media::kBytes;
-    if (codec_->query != nullptr) body_ = "{}";
+    if (codec_->query != nullptr) body_ = Payload::copy_of("{}");
   }
-  const std::optional<Payload> query = read_body(codec_->query);
+  const std::optional<Payload> query = read_body(body_, codec_->query);
   if (!query.has_value()) return;
-  ReadOptions options(route_.is_stale ? kStale : kLinearizable);
+  ReadOptions options(route_.is_stale || waits_ ? kStale : kLinearizable);
   options.timeout = within;
+  if (waits_) return service.ask_observed(*query, options, false, observer, std::move(done_));
   report_.position.cluster = service.cluster();
   service.ask_observed(*query, options, true, shared_from_this(),
                        [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
@@ -99,7 +107,7 @@ void Call::follow(ClientService& service, Duration within) {
   report_.position = {route_.after.round, own != ClusterId() ? own : route_.after.cluster};
   service.follow(
       route_.after.round,
-      {is_first_ ? Duration::zero() : kEventsPause, kEventsBytes, within, route_.after.cluster},
+      {waits_ ? kEventsPause : Duration::zero(), kEventsBytes, within, route_.after.cluster},
       [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
         FeedPage<Payload> page;
         if (!bytes.ok()) return self->done_(std::move(bytes));
@@ -108,17 +116,16 @@ void Call::follow(ClientService& service, Duration within) {
       });
 }
 
-std::optional<Payload> Call::read_body(FromJson from_json) {
-  const std::string body = std::exchange(body_, {});
+std::optional<Payload> Call::read_body(const Payload& body, FromJson from_json) {
   if ((route_.media == Media::kJson) != (from_json != nullptr)) {
     refuse({Code::kUnsupportedMediaType,
             "this body must be " + std::string(from_json != nullptr ? kJsonType : kBytesType)});
     return std::nullopt;
   }
-  if (from_json == nullptr) return Payload::copy_of(body);
+  if (from_json == nullptr) return body;
   Bytes bytes;
   const std::optional<json::Mistake> mistake =
-      json::read_text(body, [&](json::Reader& reader) { from_json(reader, bytes); });
+      json::read_text(body.text(), [&](json::Reader& reader) { from_json(reader, bytes); });
   if (!mistake.has_value()) return Payload::copy_of(bytes);
   refuse({Code::kBadRequest, mistake->sentence(), Fate::kDidNotHappen, AppendErrorKind::kInvalid,
           mistake->path});

@@ -1,6 +1,7 @@
 // One connection that speaks HTTP.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -25,6 +26,7 @@ class HttpDialogue final : public client_detail::Dialogue,
 
   void on_bytes(std::span<const std::byte> bytes) override;
   [[nodiscard]] bool wants_bytes() override;
+  [[nodiscard]] bool only_waits() const override { return call_ != nullptr && call_->waits(); }
   void on_answer(absl::StatusOr<Payload> result,
                  const client_detail::ClientRouter::Postscript* postscript) override;
   void on_drained() override;
@@ -41,8 +43,12 @@ class HttpDialogue final : public client_detail::Dialogue,
   void read();
   void serve(HttpRequest request);
   [[nodiscard]] std::optional<Problem> refusal_of_caller(const HttpRequest& request);
-  void submit(Route route, std::string body);
+  void submit(Route route, Payload body, bool waits);
+  // Returns false if the time of the query is over.
+  [[nodiscard]] bool pursue(const Call& query);
   void answer(const Call& call, const Payload& body);
+  // It does nothing if they have begun.
+  void begin_events(const Route& route);
   void refuse(const Problem& problem);
   void respond(Bytes response);
   void start_timer();
@@ -53,9 +59,10 @@ class HttpDialogue final : public client_detail::Dialogue,
   client_detail::ClientLink& link_;
   std::optional<RequestReader> reader_;  // Empty once the connection takes no more requests.
   Phase phase_ = Phase::kReading;
-  Envelope envelope_;           // For the current request.
-  std::shared_ptr<Call> call_;  // While the node works on it.
-  std::optional<Route> feed_;   // For the next call, once events have begun.
+  Envelope envelope_;                               // For the current request.
+  std::shared_ptr<Call> call_;                      // While the node works on it.
+  std::chrono::steady_clock::time_point deadline_;  // Of the current request.
+  std::optional<Route> feed_;                       // For the next call, once events have begun.
   std::optional<client_detail::Timer> timer_;
   bool has_continued_ = false;  // The current request has got "100 Continue".
 };

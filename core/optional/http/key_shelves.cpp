@@ -5,8 +5,15 @@
 
 #include <openssl/sha.h>
 
+#include <synod/origin.hpp>
+
 namespace synod::http_detail {
 namespace {
+
+constexpr std::uint64_t kFirstOfLabel = (std::uint64_t{1} << 63) + 1;  // Above all keys.
+constexpr unsigned kLabelBits = 25;
+constexpr std::chrono::seconds kBlankLabel((1 << kLabelBits) - 1);
+static_assert(kBlankLabel > kSessionTimeoutMax);
 
 using Digest = std::array<unsigned char, SHA256_DIGEST_LENGTH>;
 
@@ -18,10 +25,9 @@ Digest sha256_of(std::string_view text) {
 }
 
 // From 1 to 2^63.
-std::uint64_t entry_number_in(const Digest& digest) {
+std::uint64_t entry_number_in(std::span<const unsigned char> digest) {
   std::uint64_t number = 0;
-  for (const unsigned char byte : std::span(digest).first(sizeof(number)))
-    number = number << 8 | byte;
+  for (const unsigned char byte : digest.first(sizeof(number))) number = number << 8 | byte;
   return (number >> 1) + 1;
 }
 
@@ -36,12 +42,30 @@ KeyNumbers numbers_of(std::string_view user, std::string_view key,
   std::string text = with_length(user) + with_length(key);
   const Digest of_key = sha256_of(text);
   text += with_length({reinterpret_cast<const char*>(entry.data()), entry.size()});
-  return {of_key.back() % kBuckets, entry_number_in(of_key), entry_number_in(sha256_of(text))};
+  return {of_key.back() % kBuckets, entry_number_in(of_key), entry_number_in(sha256_of(text)),
+          entry_number_in(std::span(of_key).subspan(sizeof(std::uint64_t)))};
 }
 
 std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot) {
   constexpr std::uint64_t kFirstNonce = 0x4854'5450'4b45'0000;  // It spells HTTPKE.
   return kFirstNonce + (std::uint64_t{bucket} << 8) + slot;
+}
+
+std::vector<std::uint64_t> label_of(std::chrono::seconds lifetime) {
+  std::vector<std::uint64_t> numbers;
+  for (unsigned bit = 0; bit < kLabelBits; ++bit) {
+    if ((lifetime.count() >> bit & 1) == 0) numbers.push_back(kFirstOfLabel + bit);
+  }
+  return numbers;
+}
+
+std::optional<std::chrono::seconds> lifetime_in_label(
+    absl::FunctionRef<bool(std::uint64_t number)> is_closed) {
+  std::chrono::seconds lifetime = kBlankLabel;
+  for (unsigned bit = 0; bit < kLabelBits; ++bit) {
+    if (is_closed(kFirstOfLabel + bit)) lifetime -= std::chrono::seconds(1 << bit);
+  }
+  return lifetime != kBlankLabel ? std::optional(lifetime) : std::nullopt;
 }
 
 std::size_t ShelfLoads::of(const SessionId& shelf, std::uint32_t bucket) const {

@@ -31,8 +31,11 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
   using Done = absl::AnyInvocable<void(std::variant<absl::StatusOr<Payload>, Problem>)>;
   struct Order {
     KeyNumbers numbers;
+    // A second mark, from the request's body. Another release of the program, or a hash table in
+    // another process, may give the same body other bytes.
+    std::uint64_t mark_of_body;
     Payload entry;
-    Duration key_lifetime;
+    std::chrono::seconds key_lifetime;
     Duration within;
   };
 
@@ -43,8 +46,9 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
  private:
   // The shelves of the key's bucket, as far as this node has applied the log.
   struct Bucket {
-    std::vector<SessionId> shelves;           // The oldest first.
-    std::optional<std::uint64_t> free_nonce;  // For a further one.
+    std::vector<SessionId> shelves;                // The oldest first.
+    std::optional<std::uint64_t> free_nonce;       // For a further one.
+    std::optional<std::chrono::seconds> lifetime;  // Of the newest, if it has a label.
   };
 
   // Returns a handler that goes on with the next step, unless it gets an error.
@@ -53,6 +57,7 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
   void step();
   [[nodiscard]] Bucket look_up() const;
   [[nodiscard]] EntryFate fate_on(const SessionId& shelf, std::uint64_t number) const;
+  [[nodiscard]] bool has_mark_on(const SessionId& shelf) const;
   // Returns whether it has found no room on the newest shelf, and has acted on that.
   [[nodiscard]] bool makes_room(const Bucket& bucket);
   void repeat(const SessionId& shelf);

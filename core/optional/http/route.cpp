@@ -90,6 +90,8 @@ std::optional<Problem> read_parameter(std::string_view name, const std::string& 
 
 // A page may send a form or plain text to any site without asking, but not these two types.
 std::optional<Problem> read_media(const HttpRequest& request, Route& route) {
+  if (!equals_in_any_case(request.content_encoding.value_or("identity"), "identity"))
+    return Problem{Code::kUnsupportedMediaType, "send the body without a Content-Encoding"};
   std::string_view header =
       request.content_type.has_value() ? *request.content_type : std::string_view();
   const std::string_view type = trim_blanks(take_until(header, ';'));
@@ -132,8 +134,8 @@ std::variant<Route, Problem> route_of(const HttpRequest& request, bool serves_gr
   std::optional<Problem> problem = read_media(request, route);
   if (!problem && route.action == Action::kAppend && request.idempotency_key.has_value())
     problem = read_key(*request.idempotency_key, route);
-  if (!problem && route.action == Action::kFeed && !request.last_event_id.value_or("").empty())
-    problem = read_position(*request.last_event_id, route);
+  route.resumes = route.action == Action::kFeed && !request.last_event_id.value_or("").empty();
+  if (!problem && route.resumes) problem = read_position(*request.last_event_id, route);
   if (problem.has_value()) return *std::move(problem);
   return route;
 }

@@ -2,6 +2,7 @@
 """Real servers, called over HTTP with Python's standard library and with curl."""
 import base64
 import concurrent.futures
+import gzip
 import hashlib
 import http.client
 import itertools
@@ -76,6 +77,16 @@ class Routes(HttpCase):
         self.expect_problem(first.call("POST", "/query?timeout=500ms"), 504, kind="deadline")
         self.expect_problem(first.call("POST", "/append?timeout=100ms", b"b", Idempotency_Key="k"), 504, fate="unknown")
 
+    def test_a_passing_fault_does_not_stop_a_browser_from_resuming_the_feed(self):
+        first, *others = self.start("notes", 3)
+        first.append(b"a")
+        position = next(first.follow())["id"]
+        for node in others:
+            node.process.close()
+        self.expect_problem(first.call("GET", f"/feed?timeout=200ms&after={position}"), 504)
+        last, = first.follow("/feed?timeout=200ms", Last_Event_ID=position)
+        self.assertEqual((last["event"], last["data"]["status"]), ("problem", 504))
+
     def test_one_connection_takes_pipelined_chunked_and_announced_requests(self):
         node, = self.start("notes")
         large = b"x" * 10_000
@@ -101,6 +112,39 @@ class Routes(HttpCase):
         node.append(b"a")
         self.assertEqual(notes_in(take(waiting, 1)), [b"a"])
         self.assertEqual(node.process.stop(), 0)
+
+    def test_feeds_do_not_lock_other_clients_out(self):
+        node, = self.start("notes", settings=["client_port.clients_max=2"])
+        older, newer = node.follow(), node.follow()
+        self.assertEqual(node.append(b"a").value, b"1:a")
+        self.assertEqual((notes_in(older), notes_in(take(newer, 1))), ([], [b"a"]))
+
+
+class Waiting(HttpCase):
+    def waiter(self, node, wanted, size=0):
+        body = str(wanted).encode().ljust(size)
+        return node.send(b"POST /query?timeout=60s HTTP/1.1\r\nContent-Type: application/json\r\n"
+                         b"Content-Length: %d\r\n\r\n%b" % (len(body), body))
+
+    def probe(self, node):
+        """The reply to a query that would have to wait."""
+        return node.call("POST", "/query?stale&timeout=200ms", 1000)
+
+    def test_a_query_is_answered_when_the_state_is_ready_or_says_that_it_is_not(self):
+        nodes = self.start("stock", 3)
+        waiters = [self.waiter(node, 5) for node in nodes]
+        self.expect_problem(self.probe(nodes[0]), 504, kind="deadline", ready=False)
+        for amount in 4, 3:
+            nodes[0].append({"amount": amount})
+        self.assertEqual([reply_on(waiter).value for waiter in waiters], [7, 7, 7])
+
+    def test_queries_that_wait_have_a_limit_of_their_own_and_go_with_their_clients(self):
+        node, = self.start("stock", settings=["client_port.busy_bytes_max=2KiB"])
+        waiter = self.waiter(node, 1000, size=3000)
+        wait_until(lambda: self.probe(node).status == 429, "the query takes all room for waiting")
+        self.assertEqual(node.append(b'{"amount": 1}'.ljust(1000), Content_Type="application/json").value, 1)
+        waiter.close()
+        wait_until(lambda: self.probe(node).status == 504, "the room is free")
 
 
 class Refusals(HttpCase):
@@ -132,6 +176,11 @@ class Refusals(HttpCase):
         self.expect_problem(node.append(b"a" * 1_000_000), 413)
         self.expect_problem(node.ask(b"throw"), 500)
         self.assertEqual(node.ask().value, 0)
+
+    def test_a_compressed_body_is_not_taken_for_the_entry(self):
+        node, = self.start("notes")
+        self.expect_problem(node.append(gzip.compress(b"a"), Content_Encoding="gzip"), 415, fate="did-not-happen")
+        self.assertEqual(node.append(b"a", Content_Encoding="identity").value, b"1:a")
 
     def test_large_requests_take_turns(self):
         node, = self.start("notes", settings=["client_port.large_requests_max=1", "http.request_timeout=1h",
@@ -226,6 +275,27 @@ class Keys(HttpCase):
             node.wait()
         self.assertEqual([(node.append(b"a", "k").value, node.ask().value) for node in nodes], [(b"1:a", 4)] * 3)
 
+    def test_a_repeat_is_known_by_its_body_or_by_its_entry(self):
+        nodes = self.start("stock", 3)
+        self.assertEqual([node.append({"amount": 5}, "k").value for node in nodes], [5, 5, 5])
+        self.assertEqual(nodes[0].append({"amount": "5"}, "k").value, 5)
+        self.expect_problem(nodes[1].append({"amount": 6}, "k"), 422)
+
+    def test_an_entry_that_failed_never_gets_the_outcome_of_another(self):
+        node, = self.start("notes")
+        large = b"a" * 1_500_000
+        self.assertEqual([node.append(note, "k").status for note in (large, b"b", large)], [413, 422, 413])
+        self.assertEqual(node.ask().value, 0)
+
+    def test_a_key_wakes_a_group_that_has_nothing_else_to_do(self):
+        node, = self.start("shards")
+        synod("--admin", node.admin, "groups", "create", 1, "counter", "copies", 1)
+        wait_until(lambda: node.call("POST", "/groups/1/append", 0).status == 200, "the group answers")
+        # The group's own timers wake it too, but they die down while it only gets repeats.
+        for _ in range(10):
+            wait_until(lambda: "groups_resting=1" in node.tell("status"), "the group rests")
+            self.assertEqual(node.call("POST", "/groups/1/append", 1, Idempotency_Key="k").value, 1)
+
     def test_racing_requests_take_effect_once_while_the_sessions_fill_up(self):
         nodes = self.start("notes", 3)
         # All keys fall into one bucket, and their outcomes fill several of its sessions.
@@ -273,6 +343,18 @@ class Keys(HttpCase):
         node.append(b"a", "k")
         wait_until(lambda: node.append(b"a", "k").value == b"2:a", "the key has expired")
         self.assertGreaterEqual(time.monotonic() - began, 1)
+
+    def test_a_longer_lifetime_holds_from_the_next_key_on(self):
+        node, = self.start("notes", settings=["http.key_lifetime=5s"])
+        old, new = keys_of_one_bucket(2)
+        node.append(b"a", old)
+        node.process.close()
+        node.command[node.command.index("http.key_lifetime=5s")] = "http.key_lifetime=1h"
+        node.start()
+        node.wait()
+        self.assertEqual(node.append(b"b", new).value, b"2:b")
+        wait_until(lambda: node.append(b"a", old).value == b"3:a", "the old key has expired")
+        self.assertEqual(node.append(b"b", new).value, b"2:b")
 
 
 class Examples(HttpCase):
