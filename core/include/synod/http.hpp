@@ -25,7 +25,8 @@
 //
 // An error is application/problem+json (RFC 9457). Beside `title`, `status` and `detail`, it has
 // the `fate` of the entry: "did-not-happen", "unknown" or "happened". It may have the `kind` of an
-// AppendError, and the `path` of a wrong field as a JSON Pointer. These are the statuses:
+// AppendError, and the `path` of a wrong field as a JSON Pointer. It has `ready`, which is false,
+// if a query has waited for the state until its time-out. These are the statuses:
 //
 // - 400: the request is invalid. 404, 405, 413, 415 and 431 mean what they always do.
 // - 401: the password is missing or wrong. 403: the user, the site or the entry is refused.
@@ -33,7 +34,7 @@
 // - 409: the entry took effect, but its outcome is not kept; or its key was refused for good.
 // - 410: the feed no longer has the entries, or the position is of another cluster.
 // - 421: this node does not serve the request. For a group, `machines` lists those that do.
-// - 422: the Idempotency-Key has taken effect with another entry.
+// - 422: the Idempotency-Key has been used with another entry.
 // - 429, 503, 504 and 507: a limit is reached, the node cannot serve, the time-out has passed, or
 //   the disk is full. Try again, at any node, with the same Idempotency-Key.
 // - 500: the state's answer() has thrown.
@@ -43,7 +44,8 @@
 // with small outcomes for each node of three; further keys get 429 until older ones expire. An
 // outcome of more than 64 KiB may not be kept. If the cluster has the maximum of sessions, a key
 // may hold for only a minute. If two different entries race with one key, only one takes effect,
-// but both requests may get its outcome.
+// but both requests may get its outcome. All users share this room, so a user who may write can
+// fill it, or end the sessions that hold it.
 #pragma once
 
 #include <utility>
