@@ -1,6 +1,7 @@
 #include "prober.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include <synod/fields.hpp>
@@ -10,6 +11,9 @@ namespace {
 
 constexpr Duration kProbeEvery = std::chrono::milliseconds(200);
 constexpr Duration kProbeAfterEntryFor = std::chrono::seconds(30);
+// A short outage must not turn a member's delay into its usual distance. After a long one, the
+// member may have moved.
+constexpr Duration kForgetDistanceAfter = std::chrono::minutes(1);
 // The load and the pauses excuse the leader. A member sees only some of its pauses, so they are
 // kept longer than the round trips that they must explain.
 constexpr std::size_t kSecondsOfExcuses = 2 * kSecondsKept;
@@ -82,8 +86,12 @@ void Prober::probe(DecorationContext& context, const std::vector<PeerStatus>& pe
   for (const PeerStatus& peer : peers) {
     if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
   }
-  std::erase_if(peers_,
-                [&](const auto& each) { return std::ranges::count(reached, each.first) == 0; });
+  for (auto each = peers_.begin(); each != peers_.end();) {
+    const bool is_down = std::ranges::count(reached, each->first) == 0;
+    if (is_down) each->second.gauge.begin_anew();
+    const bool is_gone = is_down && now.since(each->second.probed_at) > kForgetDistanceAfter;
+    each = is_gone ? peers_.erase(each) : std::next(each);
+  }
   for (const NodeId node : reached) peers_[node].gauge.note_probe(due_);
   context.send(reached, to_payload(Note(own_probe())).bytes());
   due_ = now.after(context.prng().between(kProbeEvery / 2, kProbeEvery * 3 / 2));
