@@ -27,7 +27,7 @@ class ClientWaitingTest : public ::testing::Test {
   void say_not_ready() {
     requests_.on(now_, {1, ClusterId(5), append_error(not_ready_status()), {}});
   }
-  void pass(int seconds) { requests_.tick(now_ = now_.after(std::chrono::seconds(seconds))); }
+  void pass(int count) { requests_.tick(now_ = now_.after(std::chrono::seconds(count))); }
 
   Timestamp now_{1};
   ClientRequests requests_{{.nodes = {"a:1", "b:1"}}, 7};

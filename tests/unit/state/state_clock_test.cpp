@@ -99,7 +99,7 @@ TEST(StateClock, AWishStartsItWithoutAnEntry) {
   metronome.pass(1s);
   EXPECT_EQ(metronome.adapter.state()->wake_at(), LogTime(61s));
   metronome.pass(Duration::max());
-  EXPECT_THAT(std::string(metronome.adapter.fault()), testing::HasSubstr("on_time()"));
+  EXPECT_THAT(std::string(metronome.adapter.fault()), ::testing::HasSubstr("on_time()"));
 }
 
 TEST(StateClock, ATestCanFixTheTimeAndNoSumOverflows) {
