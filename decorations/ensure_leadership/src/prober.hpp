@@ -57,7 +57,7 @@ class Prober {
   bool may_check_pause_ = false;  // Once after each probe, so that load causes no more turns.
   RoundNum applied_;
   Timestamp worked_at_;
-  std::map<NodeId, Peer> peers_;  // The members whose link is up.
+  std::map<NodeId, Peer> peers_;  // The members whose link is up, or was until lately.
   Second present_;
   Timestamp present_since_;
   std::vector<Second> past_;  // The oldest first.

@@ -18,7 +18,7 @@ namespace synod::lead_choice {
 // The round trips between two members. They include the wait for the processors at both ends.
 // Invariant: usual <= shortest <= typical <= overall.
 struct Link {
-  Duration usual = Duration::zero();     // The shortest since the link came up: its distance.
+  Duration usual = Duration::zero();     // The shortest since its last long outage: its distance.
   Duration shortest = Duration::zero();  // Of the last seconds.
   Duration typical = Duration::zero();   // The mean of the last seconds, without the worst.
   Duration overall = Duration::zero();   // The same with them.

@@ -98,6 +98,18 @@ TEST_F(SlowMachineTest, it_loses_the_leads_that_work_until_its_links_are_fast_ag
   EXPECT_EQ(messages_of_idle_groups(), idle_messages);
 }
 
+TEST_F(SlowMachineTest, a_short_outage_does_not_turn_its_delay_into_a_distance) {
+  delay_links(3, milliseconds(50));
+  work(seconds(20));
+  ASSERT_THAT(slow_at(1), ElementsAre(NodeId(3)));
+  at(3).pause();
+  run(seconds(6));
+  at(3).resume();
+  work(seconds(40));
+  EXPECT_THAT(slow_at(1), ElementsAre(NodeId(3)));
+  EXPECT_EQ(busy_leads(3), 0u);
+}
+
 TEST_F(SlowMachineTest, a_group_at_rest_leaves_it_after_its_next_entry) {
   delay_links(3, milliseconds(50));
   work(seconds(20));
