@@ -49,6 +49,7 @@
 #pragma once
 
 #include <utility>
+#include <vector>
 
 #include <synod/client_port.hpp>
 #include <synod/http/detail/http_codec.hpp>
@@ -61,7 +62,8 @@ namespace synod {
 template <class... S>
 [[nodiscard]] HttpOptions http_for(HttpOptions options = {}) {
   static_assert(sizeof...(S) > 0, "synod: name the state, as in http_for<Chat>()");
-  return http_detail::with_codecs(std::move(options), {http_detail::codec_of<S>()...});
+  std::vector<http_detail::Codec> codecs = {http_detail::codec_of<S>()...};
+  return http_detail::with_codecs(std::move(options), std::move(codecs));
 }
 
 }  // namespace synod

@@ -21,6 +21,13 @@ absl::StatusOr<std::string> json_of_value(ToJson to_json, const Payload& value) 
   });
 }
 
+template <class Value>
+Value written_by_service(const Payload& bytes) {
+  Value value;
+  SYNOD_CHECK(from_bytes(bytes.bytes(), value), "The service wrote it.");
+  return value;
+}
+
 }  // namespace
 
 Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
@@ -94,9 +101,8 @@ void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& 
   report_.position.cluster = service.cluster();
   service.ask_observed(*query, options, true, shared_from_this(),
                        [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
-                         WithRound<Payload> answer;
                          if (!bytes.ok()) return self->done_(std::move(bytes));
-                         SYNOD_CHECK(from_bytes(bytes->bytes(), answer), "The service wrote it.");
+                         auto answer = written_by_service<WithRound<Payload>>(*bytes);
                          self->report_.position.round = answer.round;
                          self->answer(self->codec_->answer, std::move(answer.value));
                        });
@@ -109,10 +115,8 @@ void Call::follow(ClientService& service, Duration within) {
       route_.after.round,
       {waits_ ? kEventsPause : Duration::zero(), kEventsBytes, within, route_.after.cluster},
       [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
-        FeedPage<Payload> page;
         if (!bytes.ok()) return self->done_(std::move(bytes));
-        SYNOD_CHECK(from_bytes(bytes->bytes(), page), "The service wrote it.");
-        self->answer_with_events(page);
+        self->answer_with_events(written_by_service<FeedPage<Payload>>(*bytes));
       });
 }
 

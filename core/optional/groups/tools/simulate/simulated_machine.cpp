@@ -275,8 +275,9 @@ void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
       site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format);
   const bool evicts = std::ranges::any_of(
       changes, [](const CatalogChange& each) { return std::holds_alternative<Eviction>(each); });
-  SYNOD_CHECK(is_allowed && (site_.format >= kEvictionFormat || !evicts),
-              "the format of group 0 allows the entry");
+  const bool may_evict = site_.format >= kEvictionFormat;
+  SYNOD_CHECK(is_allowed, "the format of group 0 allows the entry");
+  if (evicts) SYNOD_CHECK(may_evict, "the format of group 0 allows an eviction");
   Bytes bytes;
   SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
   auto done = [this,
