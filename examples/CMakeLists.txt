@@ -1,4 +1,4 @@
-foreach(example common calculator checked console chat broadcast store ledger sql shards boost_asio)
+foreach(example common calculator checked console chat broadcast store ledger sql shards jobs boost_asio)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${example}/CMakeLists.txt)
     add_subdirectory(${example})
   endif()

@@ -31,6 +31,7 @@ nav:
       - Contents: README.md
       - how-to/install.md
       - tutorial.md
+      - tutorial-jobs.md
       - concepts.md
       - faq.md
       - guarantees.md
@@ -57,6 +58,7 @@ nav:
           - how-to/decoration.md
       - Examples:
           - top/examples/calculator/README.md
+          - top/examples/jobs/README.md
           - top/examples/embedding/README.md
           - top/examples/ledger/README.md
           - top/examples/sql/README.md

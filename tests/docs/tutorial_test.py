@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Plays docs/tutorial.md as printed, against an installed library: tutorial_test.py PREFIX [UNITTEST ARGUMENT…]
+"""Plays both tutorials as printed, against an installed library: tutorial_test.py PREFIX [UNITTEST ARGUMENT…]
 
 A `cpp` or `cmake` block is the file that its first line names; with ", at its end" it is appended to that file.
+A block that begins with "From" and a file of the repository is a quotation, which must be in that file.
 In a `console` block, a command begins with "$ " and continues in indented lines. It must succeed, and print the lines
 that follow it, in which "…" stands for any text. Only the ports differ from the page.
 """
@@ -9,6 +10,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import sys
 import unittest
 
@@ -17,12 +19,18 @@ sys.path.append(str(ROOT / "tests"))
 from support.processes import ProcessCase, free_ports  # noqa: E402
 
 PAGE = (ROOT / "docs/tutorial.md").read_text()
+JOBS_PAGE = (ROOT / "docs/tutorial-jobs.md").read_text()
+QUOTATION = re.compile(r"(?://|#) From (\S+)\n")
 BLOCK = re.compile(r"^```(\w*)\n(.*?)^```", re.M | re.S)
 FILE = re.compile(r"(?://|#) ([\w.]+)(, at its end)?\n")
 COMMAND = re.compile(r"\$ (.*\n(?:  .*\n)*)((?:(?!\$ ).*\n)*)")
-PORT = re.compile(r"\b7[12]0[123]\b")
-KILLED = re.compile(r"^play: line \d+: +\d+ Killed .*\n", re.M)  # Bash reports it during some later command.
+PORT = re.compile(r"\b(?:[78][12]0[123]|8300)\b")
+KILLED = re.compile(r"^\w+: line \d+: +\d+ Killed .*\n", re.M)  # Bash reports it during some later command.
 PLAY_SECONDS_MAX = 1800
+
+
+def unindented(text):
+    return "\n" + re.sub(r"(?m)^ +", "", text)
 
 
 def script_of(page):
@@ -33,6 +41,9 @@ def script_of(page):
             for command, printed in COMMAND.findall(text):
                 script += f"{{ {command}}} >../{len(commands)}.out 2>&1 || exit\n"
                 commands.append((command, printed))
+        elif source := QUOTATION.match(text):
+            if unindented(text[source.end():]) not in unindented((ROOT / source[1]).read_text()):
+                raise AssertionError(f"{source[1]} does not have these lines:\n{text}")
         elif language in ("cpp", "cmake") and (file := FILE.match(text)):
             script += f"printf %s {shlex.quote(text)} {'>>' if file[2] else '>'}{file[1]}\n"
         else:
@@ -57,9 +68,19 @@ class Tutorial(ProcessCase):
     prefix = None
 
     def test_plays_as_printed(self):
-        script, commands = script_of(with_free_ports(PAGE))
         work = self.folder / "counter"
         work.mkdir()
+        self.play(PAGE, work)
+
+    def test_the_scheduler_plays_as_printed(self):
+        self.play(JOBS_PAGE, shutil.copytree(ROOT / "examples/jobs", self.folder / "jobs"))
+
+    def test_a_wrong_quotation_is_noticed(self):
+        with self.assertRaisesRegex(AssertionError, "does not have"):
+            script_of(JOBS_PAGE.replace("++job.attempt", "--job.attempt"))
+
+    def play(self, page, work):
+        script, commands = script_of(with_free_ports(page))
         environment = {"CMAKE_PREFIX_PATH": self.prefix, "PATH": f"{self.prefix}/bin:{os.environ['PATH']}"}
         bash = self.spawn("bash", "-c", script, "play", cwd=work, environment=environment, group=True,
                           log=self.folder / "bash.log")
