@@ -53,19 +53,20 @@ STEPS = {
     **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
         "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
         "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3,
-        "http": 0.9}.items()},
+        "http": 0.9, "jobs": 1}.items()},
     # The long tests.
     "build-long": build(4, "build-tests build-examples"),
     "long-core": Step(8, "build-long"),
     "build-paxos": build(0.5, "build-library"),
     "paxos": Step(1.5, "build-paxos"),
-    "tutorial": Step(0.8, "build-examples"),
+    "tutorial": Step(1.3, "build-examples"),
     "build-long-examples": build(1.5, "build-examples"),
     "long-examples": Step(6, "build-long-examples"),
     "build-bench": build(4, "build-examples"),
     "bench": Step(2, "build-bench"),
     "kills": Step(0.5, "build-tests build-examples"),
     "judge": Step(4, "build-examples"),
+    "judge-http": Step(1.5, "build-examples"),
     "mixed": Step(9, "build-examples"),
     "seeds": Step(16.5, "build-library"),
     "pairs": Step(4, "build-library"),
@@ -114,6 +115,7 @@ PARTS = [
     Group("short-http", "core/optional/http core/src/client/client_gate.?pp core/src/client/client_port.cpp"
                         f" {headers('http json*')} core/include/synod/http"
                         " tests/unit/http tests/programs/http docs/formats/client.md"),
+    Group("short-jobs", f"examples/jobs tests/programs/jobs {headers('leader_work in_process_cluster')}"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
                            f" {headers('rocksdb database')}"),
     Group("short-groups", "core/optional/groups core/include/synod/groups examples/shards tests/programs/shards"),
@@ -133,11 +135,13 @@ PIECES = {
     "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
                                                 " tests/toolchains"),
     "guest": Group("guest", f"tests/guest core/src/host core/src/client {headers('detail/bound_handler')}"),
-    "long-core": Group("long-core tutorial", "docs/tutorial.md tests/docs tests/integration/*.py tests/support"),
+    "long-core": Group("long-core tutorial",
+                       "docs/tutorial*.md examples/jobs tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
                            "bench tests/programs examples/store/tests/programs examples/common/*.sh"),
-    "judge": Group("judge kills", "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
-                                  " core/optional/sqlite core/optional/groups/recovery"),
+    "judge": Group("judge judge-http kills",
+                   "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
+                   " core/optional/sqlite core/optional/groups/recovery core/optional/http/key*"),
     "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
                             " core/optional/sqlite/entry core/optional/sqlite/functions core/optional/sqlite/guard.cpp"
                             f" {headers('message version')} tests/released/mixed_*.py"),

@@ -53,6 +53,7 @@ step_short_rocksdb() { short_tests tests/unit/rocksdb; }
 step_short_groups() { short_tests tests/programs/shards; }
 step_short_entries() { short_tests tests/unit/entries; }
 step_short_http() { short_tests tests/{unit,programs}/http; }
+step_short_jobs() { short_tests tests/programs/jobs; }
 step_short_chat() { short_tests tests/{unit,programs}/chat; }
 step_short_console() { short_tests tests/programs/console; }
 step_short_broadcast() { short_tests tests/{unit,programs}/broadcast; }
@@ -76,7 +77,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 # All that `./tests/run --slow` runs, but for the examples and the step paxos. The code in the documents compiles.
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets; }
 step_long_core() {
-  local examples='^(integration\.)?(store|shards|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
+  local examples='^(integration\.)?(store|shards|jobs|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
   examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
@@ -95,6 +96,16 @@ step_kills() { run_ctest build/dev -R '(ledger|shards)_crash_test.LongStrikes'; 
 
 # Five minutes of paired faults for each set-up. A system without network namespaces skips it, with status 77.
 step_judge() { tests/judge/run --prefix build/released-prefix --minutes 5 || [ $? -eq 77 ]; }
+
+# Appends over HTTP are retried under kills and partitions. Without their keys, the judge must find one doubled.
+step_judge_http() {
+  local judge=(tests/judge/run --prefix build/released-prefix) folder report
+  "${judge[@]}" --http --minutes 1.3 || { [ $? -eq 77 ] && return 0 || return 1; }
+  folder=$(mktemp -d) && report=$(TMPDIR=$folder "${judge[@]}" --http without-keys --minutes 0.1)
+  rm -rf "$folder"
+  echo "$report"
+  grep -q 'FAILED.*has taken effect twice' <<<"$report"
+}
 
 # Nodes of a release and of today in one cluster. It builds the releases.
 step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test mixed_sql_test; }

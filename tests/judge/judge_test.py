@@ -11,10 +11,35 @@ import unittest
 from client import crc32c
 from gray_failure import demand_rate
 from history import History
+from keys import Call, check_effects, check_repeats
 from middlebox import Middlebox, Treatment
 from story import Guilty, Verdict
 from table import Harm, is_survived, may_need_recovery
 from volume import BLOCK, Volume, writes_between
+
+
+class Keys(unittest.TestCase):
+    QUEUED, CLAIMED = {"id": 1, "attempt": 0, "text": "a"}, {"id": 1, "attempt": 1, "text": "a"}
+
+    def verdict(self, submitted=(QUEUED, QUEUED), claimed=(CLAIMED, None), finished=CLAIMED):
+        calls = [Call("s", "Submit", {"text": "a"}, list(submitted)), Call("f", "Finish", self.CLAIMED, [finished]),
+                 *(Call("c", "Claim", {}, [job]) for job in claimed)]
+        try:
+            check_effects(calls)
+            check_repeats(calls)
+        except Guilty as guilt:
+            return guilt.verdict
+        return None
+
+    def test_each_verdict(self):
+        second = self.CLAIMED | {"id": 2}
+        self.assertIsNone(self.verdict())
+        self.assertEqual(self.verdict(claimed=[self.CLAIMED, second]), Verdict.TWICE)
+        self.assertEqual(self.verdict(claimed=[None]), Verdict.LOST)
+        self.assertEqual(self.verdict(claimed=[second]), Verdict.SECOND_HISTORY)
+        self.assertEqual(self.verdict(claimed=[self.CLAIMED, second | {"text": "b"}]), Verdict.UNWANTED)
+        self.assertEqual(self.verdict(submitted=[self.QUEUED, self.QUEUED | {"id": 2}]), Verdict.OTHER_OUTCOME)
+        self.assertEqual(self.verdict(finished=None), Verdict.OTHER_OUTCOME)
 
 
 class Verdicts(unittest.TestCase):

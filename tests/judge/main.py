@@ -29,6 +29,8 @@ def parse_arguments() -> argparse.Namespace:
     words = [word for each in traps.WORDS for word in each]
     parser.add_argument("--callbacks", nargs="+", choices=["all", *words], default=[], metavar="WORD",
                         help=f"draw only failing callbacks: `all`, or those that fit some of {', '.join(words)}")
+    parser.add_argument("--http", nargs="?", const="with-keys", choices=["with-keys", "without-keys"],
+                        help="instead of the set-ups, judge examples/jobs over HTTP; without keys, it must fail")
     parser.add_argument("--prefix", type=lambda text: pathlib.Path(text).resolve(),
                         help="the installed package to judge; default: this tree, built in build/judge")
     parser.add_argument("--keep", action="store_true", help="also keep the folders of the set-ups that pass")
@@ -50,18 +52,26 @@ def in_namespace() -> list[str]:
     return words
 
 
+def trial_of(setup: str, arguments: argparse.Namespace, prefix: pathlib.Path, folder: str) -> list[object]:
+    """The program that plays a set-up, and its arguments."""
+    seconds = 60 * arguments.minutes
+    if arguments.http:
+        return [package.HERE / "over_http.py", arguments.seed, seconds, prefix, folder, arguments.http]
+    return [package.HERE / "trial.py", setup, arguments.seed, seconds, arguments.skips, prefix, folder,
+            *arguments.callbacks]
+
+
 def main() -> int:
     arguments = parse_arguments()
     os.environ["PATH"] += ":/usr/sbin:/sbin"
-    judged = package.prepare(arguments.prefix)
+    judged = package.prepare(arguments.prefix, over_http=bool(arguments.http))
     if arguments.build_only:
         return 0
     launcher, trials = in_namespace(), {}
-    for setup in dict.fromkeys(arguments.setups):
+    for setup in ["http"] if arguments.http else dict.fromkeys(arguments.setups):
         folder = tempfile.mkdtemp(prefix=f"judge-{setup}-")
         print(f"{setup}, seed {arguments.seed}: runs in {folder}", flush=True)
-        words = [*launcher, sys.executable, "-B", package.HERE / "trial.py", setup, arguments.seed,
-                 60 * arguments.minutes, arguments.skips, judged.prefix, folder, *arguments.callbacks]
+        words = [*launcher, sys.executable, "-B", *trial_of(setup, arguments, judged.prefix, folder)]
         trials[setup] = folder, subprocess.Popen([str(word) for word in words], stdout=subprocess.PIPE, text=True)
     failed = 0
     only = f" --callbacks {' '.join(arguments.callbacks)}" if arguments.callbacks else ""
@@ -73,8 +83,9 @@ def main() -> int:
                 shutil.rmtree(folder)
         else:
             failed += 1
+            which = f"--http {arguments.http}" if arguments.http else f"--setups {setup}"
             print(f"{setup}, seed {arguments.seed}: the story\n{report}\nIts files are in {folder}. To play it again: "
-                  f"tests/judge/run --seed {arguments.seed} --setups {setup} --minutes {arguments.minutes:g} "
+                  f"tests/judge/run --seed {arguments.seed} {which} --minutes {arguments.minutes:g} "
                   f"--skips {arguments.skips} --prefix {judged.prefix}{only}", flush=True)
     print(f"{len(trials) - failed} passed, {failed} failed")
     return int(failed > 0)

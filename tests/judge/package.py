@@ -10,6 +10,7 @@ import sys
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 BUILD = TOP / "build/judge"
+JOBS = TOP / "examples/jobs"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,8 +25,12 @@ class Package:
     def service(self) -> pathlib.Path:
         return BUILD / f"service-{hashlib.sha256(bytes(self.prefix)).hexdigest()[:8]}" / "lists"
 
+    @property
+    def jobs(self) -> pathlib.Path:
+        return BUILD / f"jobs-{hashlib.sha256(bytes(self.prefix)).hexdigest()[:8]}" / "synod-jobs"
 
-def prepare(prefix: pathlib.Path | None) -> Package:
+
+def prepare(prefix: pathlib.Path | None, over_http: bool = False) -> Package:
     """Builds what is missing or outdated. Without a prefix, it builds and installs this tree."""
     BUILD.mkdir(parents=True, exist_ok=True)
     with open(BUILD / "lock", "w", encoding="utf-8") as lock:
@@ -33,7 +38,8 @@ def prepare(prefix: pathlib.Path | None) -> Package:
         package = Package(prefix or _install_this_tree())
         if not package.command.exists():
             sys.exit(f"{package.prefix} holds no installed Synod: {package.command} is missing")
-        _build(HERE / "service", package.service.parent, "lists", f"-DCMAKE_PREFIX_PATH={package.prefix}")
+        source, program = (JOBS, package.jobs) if over_http else (HERE / "service", package.service)
+        _build(source, program.parent, program.name, f"-DCMAKE_PREFIX_PATH={package.prefix}")
     return package
 
 

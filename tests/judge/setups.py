@@ -35,3 +35,4 @@ class Setup:
 SETUPS = {setup.name: setup for setup in (Setup(state, is_production) for state in ("memory", "sqlite", "groups")
                                           for is_production in (False, True))}
 SETUPS["groups-outages"] = Setup("groups", is_production=False, heals=True)
+OVER_HTTP = Setup("jobs", is_production=False)  # It runs examples/jobs, and over_http.py plays it.

@@ -9,6 +9,7 @@ class Verdict(enum.Enum):
     LOST = "an entry that had taken effect is missing"
     TWICE = "an entry has taken effect twice"
     UNWANTED = "an entry has taken effect that was never sent, or was said to have failed"
+    OTHER_OUTCOME = "a request with a key has not got the first outcome"
     SECOND_HISTORY = "there is a second history"
     INCOMPLETE_BACKUP = "a backup that said ok is incomplete"
     NO_SERVICE = "service has not returned"
