@@ -15,7 +15,8 @@ using asio::ip::tcp;
 using jobs::Scheduler;
 
 // Sends one line, and waits for the receiver's "ok". It throws if that does not come.
-asio::awaitable<void> send(tcp::endpoint receiver, std::uint64_t token, jobs::Job job) {
+asio::awaitable<void> send(const tcp::endpoint& receiver, std::uint64_t token,
+                           const jobs::Job& job) {
   std::string line = std::to_string(token) + " " + synod::to_json(job).value() + "\n";
   tcp::socket socket(co_await asio::this_coro::executor);
   co_await socket.async_connect(receiver, use_awaitable);
@@ -25,7 +26,7 @@ asio::awaitable<void> send(tcp::endpoint receiver, std::uint64_t token, jobs::Jo
 }
 
 asio::awaitable<absl::Status> send_outbox(synod::Node<Scheduler>& node, synod::LeaderTerm term,
-                                          tcp::endpoint receiver) {
+                                          const tcp::endpoint& receiver) {
   const Scheduler::Query query{jobs::Stage::kOutbox};
   while (true) {
     const auto job = co_await node.async_ask(query, synod::kLinearizable, use_awaitable);
