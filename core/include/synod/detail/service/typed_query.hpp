@@ -82,7 +82,7 @@ class Waiter final : public WaitingQuery,
     done_(status.ok() ? *std::move(result_) : Result(std::move(status)));
   }
   bool has_caller() override { return question_->has_caller(); }
-  std::size_t bytes() const override { return bytes_; }
+  [[nodiscard]] std::size_t bytes() const override { return bytes_; }
 
  private:
   using Result = typename Question::Result;
