@@ -34,7 +34,7 @@ def etcd_status(port: int) -> dict[str, Any]:
 
 
 def start_etcd(servers: Servers, program: str) -> int:
-    """Returns the leader's port for clients. All settings but the addresses have their defaults."""
+    """Returns the leader's client port. All settings but the addresses have their defaults."""
     ports = free_ports(6)
     peers = {f"etcd-{number}": f"http://127.0.0.1:{port}" for number, port in enumerate(ports[3:])}
     for port, (name, peer) in zip(ports, peers.items()):

@@ -132,7 +132,7 @@ class LongRemoteAdmin(unittest.TestCase):
         self.assert_refused(self.synod("status", files="foreign/user-ann"), "does not trust this side's authority")
         self.assert_refused(self.synod("status", files="certs/user-carl"), "cannot read certs/user-carl/tls.crt")
         self.assert_refused(self.synod("status", files="certs/node-1"), "files of a user", 2)
-        self.assert_refused(self.synod("status", port=self.cluster[2].peer_port), "port for clients")
+        self.assert_refused(self.synod("status", port=self.cluster[2].peer_port), "client port")
         self.assert_refused(self.synod("status", "--admin", "1.sock"), "name the node once", 2)
         with socket.socket() as silent:
             silent.bind(("127.0.0.1", 0))

@@ -161,7 +161,7 @@ namespace client_detail {
 class PortProtocol;
 }
 
-// How a port for clients answers HTTP. synod::http_for() in synod/http.hpp makes these options.
+// How a client port answers HTTP. synod::http_for() in synod/http.hpp makes these options.
 struct HttpOptions {
   // The "host:port" for HTTP. Empty: the port does not answer it.
   std::string address = {};

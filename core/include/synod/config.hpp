@@ -27,7 +27,7 @@ struct ServerParts {
   // The node's id, the cluster's name and members, the addresses and the directory. A program that
   // leaves them out sets them in a check of its own.
   bool membership = true;
-  // The limits of Synod's port for clients, and the rule that its users need TLS.
+  // The limits of Synod's client port, and the rule that its users need TLS.
   bool client_port = true;
 };
 

@@ -1,6 +1,6 @@
 // File: http.hpp
 //
-// Lets a port for clients also answer HTTP with JSON (synod/json.hpp). Link synod::http.
+// Lets a client port also answer HTTP with JSON (synod/json.hpp). Link synod::http.
 //
 //   return synod::serve<Chat>(count, words, {.node = {.cluster = "chat"},
 //                                            .client_port = {.http = synod::http_for<Chat>()}});

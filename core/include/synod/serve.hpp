@@ -1,7 +1,7 @@
 // File: serve.hpp
 //
 // One call turns a state into a server: a node with its journal, the recommended decorations, a
-// port for clients (synod/client.hpp) and logging. It runs until SIGINT or SIGTERM.
+// client port (synod/client.hpp) and logging. It runs until SIGINT or SIGTERM.
 //
 //   int main() {
 //     return synod::serve<Chat>({.node = {.id = synod::NodeId(1), .cluster = "chat",
@@ -46,7 +46,7 @@ struct ServeOptions {
   std::string directory = {};
   // Not empty: the path of an admin port (synod/admin_port.hpp).
   std::string admin = {};
-  // Not null: the default communicator and the port for clients use TLS (synod/tls.hpp). To exempt
+  // Not null: the default communicator and the client port use TLS (synod/tls.hpp). To exempt
   // the clients, set `client_port.allow_plain`.
   std::shared_ptr<Tls> tls = nullptr;
 
@@ -93,7 +93,7 @@ struct ServeHooks {
   // After the node has stopped, even if the start failed. Cancel and destroy here what you began on
   // the node's executor: serve() waits until the executor has no work left, and then destroys it.
   std::function<void()> after_stop = nullptr;
-  // For a server with its own protocol. It replaces Synod's port for clients, and closes in
+  // For a server with its own protocol. It replaces Synod's client port, and closes in
   // `after_stop`.
   OpenPort open_port = nullptr;
   // When the executor has no work left, and the node still exists. Destroy here what pending

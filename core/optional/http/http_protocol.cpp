@@ -1,4 +1,4 @@
-// HTTP as a protocol of the port for clients.
+// HTTP as a protocol of the client port.
 #include <utility>
 
 #include "client/port_protocol.hpp"

@@ -45,7 +45,7 @@ constexpr KnownFailure kKnownFailures[] = {
      "it finds this side's certificate unfit, for instance by its key or its uses",
      "its log has the reason"},
     {SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED, RefusalReason::kByPeer, "it demands a certificate",
-     "a password works only at the port for clients"},
+     "a password works only at the client port"},
     {SSL_R_TLSV1_ALERT_PROTOCOL_VERSION, RefusalReason::kStranger, "it refuses TLS 1.3",
      "check the address, and any proxy before it"},
     {SSL_R_UNSUPPORTED_PROTOCOL, RefusalReason::kStranger, "it offers only versions before TLS 1.3",
@@ -161,7 +161,7 @@ Verified OpenSslSession::verify_peer(X509* certificate, Chain* intermediates) co
                                                    ": correct the address or the certificate"};
   } else if (peer.name.user.empty() == (role_ == TlsRole::kAcceptsUser)) {
     peer.refusal = {RefusalReason::kWrongName,
-                    found + ": users must call the port for clients, and nodes the port for nodes"};
+                    found + ": users must call the client port, and nodes the port for nodes"};
   }
   return peer;
 }

@@ -57,7 +57,7 @@ std::string ClientGate::mistake() const {
     return "ClientPortOptions::users needs TLS for the clients: set ClientPortOptions::tls, and "
            "not allow_plain";
   if (options_.allow_plain || !service_.uses_tls()) return {};
-  return "the node uses TLS, but its port for clients does not: set ClientPortOptions::tls, or "
+  return "the node uses TLS, but its client port does not: set ClientPortOptions::tls, or "
          "ClientPortOptions::allow_plain";
 }
 

@@ -385,7 +385,7 @@ void ClientPort::Implementation::belong_to(const NodeCorePtr& node) {
 absl::Status ClientPort::Implementation::advertise(const std::string& address) {
   const std::string& own = options_.advertise.empty() ? address : options_.advertise;
   if (const std::string why = refusal_to_advertise(own); !why.empty())
-    return absl::InvalidArgumentError("cannot advertise the port for clients: " + why);
+    return absl::InvalidArgumentError("cannot advertise the client port: " + why);
   if (directory_.has_value() && !own.empty()) directory_->advertise(own);
   return absl::OkStatus();
 }

@@ -158,7 +158,7 @@ const std::vector<Section> kSections = {
     {"Options",
      {{"--admin SOCKET", "The node's admin port (default: $SYNOD_ADMIN)."},
       {"--connect HOST:PORT", "A remote node (default: $SYNOD_CONNECT).",
-       "Name its port for clients, which must use TLS. The node must list you as a user with the "
+       "Name its client port, which must use TLS. The node must list you as a user with the "
        "right `admin`. All commands for a running node work, except `backup`."},
       {"--tls DIR", "Your certificate (default: $SYNOD_TLS_DIR).",
        "For --connect. `synod cert user` makes the directory."},

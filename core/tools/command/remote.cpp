@@ -1,4 +1,4 @@
-// Reaches a node on another machine: at its port for clients, over mutual TLS (ADR 54).
+// Reaches a node on another machine: at its client port, over mutual TLS (ADR 54).
 //
 // The node speaks first, because in TLS 1.3 the caller's handshake ends before its certificate is
 // checked. The node refuses a remote `backup`, because that could write to any path of its account.
@@ -55,10 +55,10 @@ class RemoteNode {
     stream_->secure(tls.begin(TlsRole::kDialsAdmin), kTlsBufferBytes, on_done());
     if (std::string trouble = wait(); !trouble.empty()) {
       if (stream_->refusal().has_value()) return trouble;
-      return "the TLS handshake failed (" + trouble + "): name a port for clients that uses TLS";
+      return "the TLS handshake failed (" + trouble + "): name a client port that uses TLS";
     }
     if (stream_->tls()->is_for_admin()) return {};
-    return "it offers no administration there: name its port for clients, or upgrade it";
+    return "it offers no administration there: name its client port, or upgrade it";
   }
 
   std::string send(const std::string& line) {

@@ -62,7 +62,7 @@ TEST_F(TlsCommunicatorTest, RefusesAnAddressWithTheCertificateOfAnotherNode) {
 TEST_F(TlsCommunicatorTest, RefusesAUser) {
   TcpEnd two(io_, 2, {.tls = authority_.user("2")});
   two.reach({&one_});
-  expect_refusal(one_, RefusalReason::kWrongName, "port for clients");
+  expect_refusal(one_, RefusalReason::kWrongName, "client port");
   expect_refusal(two, RefusalReason::kByPeer, "refuses the name");
 }
 

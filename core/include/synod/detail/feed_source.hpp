@@ -1,6 +1,6 @@
 // File: feed_source.hpp
 //
-// What a node and its port for clients know of a Feed, so that they need not link it. Not for
+// What a node and its client port know of a Feed, so that they need not link it. Not for
 // applications: they use synod/feed.hpp.
 #pragma once
 

@@ -1,7 +1,7 @@
 // File: serve.hpp
 //
 // One call turns states into a server of many groups: a host with its shared journal, a pool of
-// threads, one port for clients, and logging. Link synod::groups_serve.
+// threads, one client port, and logging. Link synod::groups_serve.
 //
 //   int main() {
 //     return groups::serve({.kinds = {groups::kind<Counter>("counter")},
@@ -91,7 +91,7 @@ inline constexpr std::uint32_t kThreadsMax = 1024;
 struct GroupServeHooks {
   // Before the host starts. An error ends the server with kServerCannotStart.
   std::function<absl::Status(Host& host)> before_start = nullptr;
-  // When the host has started. For your own protocol: it replaces Synod's port for clients.
+  // When the host has started. For your own protocol: it replaces Synod's client port.
   OpenPort open_port = nullptr;
   // Once, before the host is shut down. `why` is the error, if one ends the server.
   std::function<void(const absl::Status& why)> before_stop = nullptr;

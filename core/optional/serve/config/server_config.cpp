@@ -273,7 +273,7 @@ absl::Status ServerConfig::open_monitor_with(const MonitorOpener& opener) {
 
 void config_detail::refuse_users(Settings& settings) {
   settings.add_check([&settings]() -> std::string {
-    return settings.is_given("users") ? "this program's port for clients has no list of users" : "";
+    return settings.is_given("users") ? "this program's client port has no list of users" : "";
   });
 }
 

@@ -93,7 +93,7 @@ std::string describe_other_protocol(std::span<const std::byte, kHelloBytes> byte
   if (text.starts_with("\x16\x03"))
     return "it uses TLS, and this node does not: use TLS on all nodes or on none";
   if (text.substr(1).starts_with("synod"))
-    return "it is a client: give it the address of the port for clients";
+    return "it is a client: give it the address of the client port";
   return {};
 }
 
