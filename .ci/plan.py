@@ -97,7 +97,7 @@ STEPS = {
     # Before a release.
     **{name: Step(0, "build-library") for name in (
         "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "neighbour", "store-upgrade")},
-    **{name: Step(0) for name in ("long-fuzz", "newest", "libcxx", "sources", "ports", "packaging-lto")},
+    **{name: Step(0) for name in ("long-fuzz", "newest", "libcxx", "sources", "ports", "packaging-lto", "containers")},
 }
 
 # The default run also has the steps of the PARTS that have changed.
@@ -163,7 +163,7 @@ PIECES = {
 
 # What `release` runs after the default run and all pieces.
 RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest libcxx aarch64 sources ports applications neighbour"
-           " store-upgrade packaging-lto")
+           " store-upgrade packaging-lto containers")
 
 
 def with_needs(names: list[str]) -> list[str]:

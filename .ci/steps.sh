@@ -327,6 +327,9 @@ step_store_upgrade() {
 # The Conan recipe and the vcpkg port. It needs both tools in PATH, and VCPKG_ROOT.
 step_ports() { ./tests/packaging/ports; }
 
+# The stages of the Dockerfile, and the Compose file. It needs root.
+step_containers() { ./tests/packaging/containers; }
+
 # Each source of the library includes what it needs.
 step_sources() {
   cmake -S . -B build/sources -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_UNITY_BUILD=OFF -DSYNOD_WERROR=ON \

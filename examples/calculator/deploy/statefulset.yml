@@ -1,5 +1,5 @@
-# docs/how-to/deploy.md says how far this file is tested. It needs Kubernetes 1.28, and your own image with the
-# packages synod-calculator and synod-tools. It uses no TLS, so restrict the ports with a NetworkPolicy.
+# docs/how-to/deploy.md says how far this file is tested. It needs Kubernetes 1.28, and the stage `run` of the
+# Dockerfile as its image. It uses no TLS, so restrict the ports with a NetworkPolicy.
 apiVersion: v1
 kind: Service
 metadata: {name: sums}
