@@ -32,7 +32,7 @@ class JobsCase(HttpCase):
     def setUp(self):
         super().setUp()
         [self.receiver_port] = free_ports(1)
-        self.nodes = self.start("jobs", 3, flags=["--receiver", f"127.0.0.1:{self.receiver_port}"])
+        self.nodes = self.start("scheduler", 3, flags=["--receiver", f"127.0.0.1:{self.receiver_port}"])
 
     def start_receiver(self):
         receiver = self.spawn(sys.executable, "-B", EXAMPLE / "receiver.py", f"127.0.0.1:{self.receiver_port}",
