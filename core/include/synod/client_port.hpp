@@ -31,6 +31,7 @@
 #include <synod/detail/client_service.hpp>
 #include <synod/detail/feed_source.hpp>
 #include <synod/detail/service/client_question.hpp>
+#include <synod/detail/service/node_handles.hpp>
 #include <synod/fields.hpp>
 #include <synod/node.hpp>
 #include <synod/status.hpp>
@@ -44,7 +45,8 @@ class NodeService final : public ClientService {
 
  public:
   // May outlive the node: then every call fails.
-  explicit NodeService(const Node<S>& node) : adapter_(node.adapter_), core_(node.core()) {}
+  explicit NodeService(const Node<S>& node)
+      : adapter_(NodeHandles::adapter_of(node)), core_(node.core()) {}
 
   // Not for applications.
   [[nodiscard]] const NodeCorePtr& core() const { return core_; }

@@ -22,22 +22,11 @@
 #include <asio/co_spawn.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include <synod/detail/service/node_handles.hpp>
 #include <synod/leader_term.hpp>
 #include <synod/node.hpp>
 
 namespace synod {
-
-// Gives each run of a work a Node of its own, which refers to the program's node. Not for
-// applications.
-struct NodeHandles {
-  // Returns a function that makes such a Node.
-  template <class S>
-  static auto maker_for(const Node<S>& node) {
-    return [adapter = node.adapter_, core = std::weak_ptr(node.core())] {
-      return std::make_unique<Node<S>>(Node<S>(adapter, NodeCorePtr(core)));
-    };
-  }
-};
 
 // The type of the coroutine that a work returns.
 template <class Work, class S>

@@ -53,8 +53,7 @@ concept HasOptions = !compat::IgnoresOptions<T> && requires {
   typename T::Options;
 };
 
-template <class S>
-class NodeService;
+class NodeHandles;
 
 // The destructor never blocks: the node shuts down in the background, and pending calls fail with
 // kShutDown (see append_error(status)). The execution context must outlive the node. Run it until
@@ -486,9 +485,7 @@ class Node {
   [[nodiscard]] const NodeCorePtr& core() const { return owner_.core(); }
 
  private:
-  template <class>
-  friend class NodeService;   // synod/client_port.hpp
-  friend struct NodeHandles;  // synod/leader_work.hpp
+  friend class NodeHandles;
   struct Made {};
 
   template <class... Values>
