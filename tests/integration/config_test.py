@@ -110,7 +110,7 @@ class Calculator(Case):
                     "WindowControl::Options": "decorations.window", "HttpOptions": "http" in keys and "http"}
         # These are code, or have other names.
         others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
-                          "recording_directory recording_bytes watch",
+                          "recording_directory recording_bytes watch fails_over_early",
                   "watch": "notes_directory group on_stall",
                   "client_port": "tls users allow_plain current_users http", "http": "protocol",
                   "decorations.heartbeats": "make_entry"}

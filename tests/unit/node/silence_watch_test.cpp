@@ -64,6 +64,7 @@ TEST_F(SilenceWatchTest, OnlyABeatThatWantsAnEchoBeginsASilence) {
 
 TEST_F(SilenceWatchTest, ANodeWithoutAClusterReportsTheFoundersThatDoNotAnswer) {
   protocol::GenesisNote note;
+  note.answer_wanted = false;
   send_at(0, note, {NodeId(2)});
   note.answer_wanted = true;
   for (const std::int64_t time : {500, 1000, 1500}) send_at(time, note, {NodeId(2)});
