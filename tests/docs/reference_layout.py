@@ -3,12 +3,13 @@
 # For each section of headers.md, its headers without ".hpp". A word with a colon names the target of those after it.
 HEADERS = {
     "Write a state":
-        "state: state value_format state_arguments log_time query_topic node: database sqlite: sqlite sql sql_state rocksdb: rocksdb"
+        "state: state value_format state_arguments log_time query_topic node: database"
+        " sqlite: sqlite sql sql_state rocksdb: rocksdb"
         " base: head_row state: guarded_archive protocol_values: cluster version base: types hash",
     "Run a node":
-        "serve: serve config: config settings: settings host: node node_options leader_work leader_term base: release limits tuning node:"
-        " duration request_options retry protocol_values: append node: status protocol_values: event leader doubt"
-        " journal: backup",
+        "serve: serve config: config settings: settings host: node node_options leader_work leader_term"
+        " base: release limits tuning node: duration request_options retry protocol_values: append node: status"
+        " protocol_values: event leader doubt journal: backup",
     "Run many groups":
         "groups_serve: groups/serve groups_config: groups/config groups: groups/host groups/host_options"
         " groups/host_status groups/group_plan groups/link_options groups/node_parts groups/group_storages"
