@@ -16,7 +16,7 @@ ENVIRONMENT = os.environ | {"PATH": f"{os.path.dirname(COMMAND)}:{os.path.dirnam
 
 
 def blocks_of(page):
-    """The shell commands of a how-to page."""
+    """The commands of a how-to page, from the blocks marked `sh`. Those marked `bash` need other programs."""
     return re.findall(r"^```sh\n(.*?)^```", (DOCUMENTS / page).read_text(), re.S | re.M)
 
 
