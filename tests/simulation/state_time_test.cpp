@@ -165,6 +165,20 @@ TEST(StateTime, AClaimOutlivesItsLeaderAndASnapshot) {
   EXPECT_EQ(cluster.state(2).seen, cluster.state(3).seen);
 }
 
+TEST(StateTime, ARollingRestartDelaysALongClaimByHalfAMinuteAtMost) {
+  ClaimCluster cluster;
+  ASSERT_TRUE(cluster.put(200));
+  cluster.run(85s);
+  for (const std::uint64_t id : {3U, 2U, 1U}) {
+    cluster.node(id).crash();
+    cluster.node(id).start();
+    ASSERT_TRUE(cluster.run_until(10s, [&] { return cluster.node(id).ready(); }));
+  }
+  cluster.run(5min);
+  EXPECT_THAT(cluster.lifetimes.delays(),
+              testing::ElementsAre(testing::AllOf(testing::Ge(0s), testing::Le(30s + 2500ms))));
+}
+
 TEST(StateTime, ARestingGroupWakesForItsWishAndRestsAgain) {
   ClaimCluster cluster({}, /*rests=*/true);
   const auto all_rest = [&cluster] {

@@ -1,6 +1,7 @@
 #include <synod/detail/service/apply_link.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <tuple>
 #include <utility>
 
@@ -10,6 +11,9 @@
 
 namespace synod {
 namespace {
+
+// The most that a restart of a majority adds to a deadline, beside the time without a quorum.
+constexpr Duration kLongestStepToAWish = std::chrono::seconds(30);
 
 struct SavedClock {
   std::uint64_t microseconds = 0;
@@ -33,7 +37,7 @@ Duration StateClock::finest_timeout() { return timeout_for_step(kClockTick); }
 // A node that restarts forgets what it has measured, so a step covers only half of the way.
 Duration StateClock::shortest_timeout(LogTime wish) const {
   if (!runs_ || has_entry_) return finest_timeout();
-  return timeout_for_step(std::clamp((wish - time_) / 2, kClockTick, kLongestStep));
+  return timeout_for_step(std::clamp((wish - time_) / 2, kClockTick, kLongestStepToAWish));
 }
 
 Payload StateClock::save() const {
