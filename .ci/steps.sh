@@ -122,7 +122,10 @@ build_release() {
   build_in build/bench release "$@"
 }
 
-step_build_bench() { build_release bench/all synod-calculator synod-abcast synod-store; }
+step_build_bench() (
+  . examples/common/build.sh
+  build_release bench/all synod-calculator synod-abcast synod-store && synod_build calculator synod-calculator demo
+)
 
 # The scripts of the broadcast and the calculator, as their pages say.
 scripts_work() {
