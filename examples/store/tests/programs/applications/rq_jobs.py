@@ -1,6 +1,7 @@
 """Adds jobs to RQ at the leader while that dies. Each job that was acknowledged must run once.
 
-The worker prefers another node: RQ pops a job before it records that, so it can lose one with its connection.
+The worker stays at another node: RQ pops a job before it records that, so it can lose one with its connection. It
+asks for that node only once, because a Sentinel may still name the dead leader to the process that RQ forks for a job.
 """
 import multiprocessing
 import select
@@ -16,18 +17,20 @@ def note(number):
     return 2 * number
 
 
-def connect(ports):
-    return redis.Sentinel([("127.0.0.1", int(port)) for port in ports]).master_for("mymaster")
+def sentinels(ports):
+    return redis.Sentinel([("127.0.0.1", int(port)) for port in ports])
 
 
 def work():
-    rq.Worker(["default"], connection=connect(sys.argv[:0:-1])).work()
+    host, port = sentinels(sys.argv[:0:-1]).discover_master("mymaster")
+    rq.Worker(["default"], connection=redis.Redis(host, port)).work()
 
 
 def main():
     worker = multiprocessing.Process(target=work, daemon=True)
     worker.start()
-    queue, jobs, numbers = rq.Queue(connection=connect(sys.argv[1:])), {}, iter(range(10**6))
+    queue = rq.Queue(connection=sentinels(sys.argv[1:]).master_for("mymaster"))
+    jobs, numbers = {}, iter(range(10**6))
 
     def add_jobs(count):
         goal = len(jobs) + count
