@@ -168,8 +168,8 @@ TEST_F(WaitingQueries, TenThousandCostOtherAppendsNoCheckAndTakeNoneOfThePortsLi
 
 TEST_F(WaitingQueries, OneEntryWakesAllThatWaitForItsTopic) {
   found(1);
-  std::vector<Answer> answers;
-  for (int i = 0; i < 300; ++i) answers.push_back(ask_at(0, {7}));
+  std::vector<Answer> answers(300);
+  for (Answer& answer : answers) answer = ask_at(0, {7});
   ASSERT_TRUE(has_checked(300));
   add(0, {7});
   for (Answer& answer : answers) EXPECT_EQ(answer.get().value(), 1);
@@ -210,8 +210,8 @@ TEST_F(WaitingQueries, TheNodeFreesThoseWhoseCallersHaveGone) {
 TEST_F(WaitingQueries, TheNodeBoundsTheirMemoryAndEndsThemWhenItStops) {
   found(1);
   const Reaches large{7, 1, std::string(9u << 20, 'x')};
-  std::vector<std::future<absl::Status>> waiting;
-  for (int i = 0; i < 3; ++i) waiting.push_back(ask_service(large, nullptr));
+  std::vector<std::future<absl::Status>> waiting(3);
+  for (auto& each : waiting) each = ask_service(large, nullptr);
   EXPECT_EQ(kind_of_error(ask_service(large, nullptr).get()), AppendErrorKind::kOverloaded);
   EXPECT_EQ(ask_service({-1, 1, large.padding}, nullptr).get(), absl::OkStatus());
   nodes_[0]->async_shut_down(asio::use_future).wait();

@@ -73,7 +73,7 @@ void HttpDialogue::read() {
     link_.send(bytes_of("HTTP/1.1 100 Continue\r\n\r\n"));
 }
 
-void HttpDialogue::serve(HttpRequest request) {
+void HttpDialogue::serve(const HttpRequest& request) {
   seat_.end_request();
   timer_.reset();
   has_continued_ = false;

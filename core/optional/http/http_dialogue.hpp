@@ -41,7 +41,7 @@ class HttpDialogue final : public client_detail::Dialogue,
   };
 
   void read();
-  void serve(HttpRequest request);
+  void serve(const HttpRequest& request);
   [[nodiscard]] std::optional<Problem> refusal_of_caller(const HttpRequest& request);
   void submit(Route route, Payload body, bool waits);
   // Returns false if the time of the query is over.

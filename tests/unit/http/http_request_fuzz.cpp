@@ -36,18 +36,20 @@ void check_json_of(const Problem& problem) {
   SYNOD_CHECK(!json::read_text(json_of(problem), read_all).has_value(), "a problem is JSON");
 }
 
+void check_request(const HttpRequest& request, bool serves_groups) {
+  const std::variant<Route, Problem> route = route_of(request, serves_groups);
+  if (const auto* const problem = std::get_if<Problem>(&route)) check_json_of(*problem);
+  if (const auto problem = refusal_of_origin(request, {})) check_json_of(*problem);
+  if (const auto problem = refusal_of_host(request, {})) check_json_of(*problem);
+  (void)login_of(request);
+  SYNOD_CHECK(request.origin.value_or("").find_first_of("\r\n") == std::string::npos,
+              "a header is one line");
+}
+
 void fuzz_requests(std::string_view text) {
   const std::vector<HttpRequest> requests = requests_in(text, text.size());
   SYNOD_CHECK(requests == requests_in(text, 1 + text.size() % 7), "splitting changes no request");
-  for (const HttpRequest& request : requests) {
-    const std::variant<Route, Problem> route = route_of(request, text.size() % 2 == 0);
-    if (const auto* const problem = std::get_if<Problem>(&route)) check_json_of(*problem);
-    if (const auto problem = refusal_of_origin(request, {})) check_json_of(*problem);
-    if (const auto problem = refusal_of_host(request, {})) check_json_of(*problem);
-    (void)login_of(request);
-    SYNOD_CHECK(request.origin.value_or("").find_first_of("\r\n") == std::string::npos,
-                "a header is one line");
-  }
+  for (const HttpRequest& request : requests) check_request(request, text.size() % 2 == 0);
 }
 
 void fuzz_json(std::string_view text) {

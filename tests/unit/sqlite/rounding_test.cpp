@@ -1,6 +1,8 @@
 // From format 10 on, no result of an entry depends on the processor, even in an index.
 #include <cmath>
 
+#include <absl/strings/str_cat.h>
+
 #include <synod/quad_math.hpp>
 
 #include "unit/sqlite/entry_driver.hpp"
@@ -106,8 +108,8 @@ TEST(SqliteRounding, RanksAreSqlitesOwnBeforeTheUpgradeAndAsGoodAfterIt) {
   plain.run(kSearchedTable.c_str());
   for (const std::string search : {"all", "w1", "w30 OR w2", "w2*", "b:\"w3 w4\" all"}) {
     for (const std::string rank : {"rank", "bm25(f, 2.5)", "bm25(f, 0, 7, 9)"}) {
-      const std::string ranks =
-          " FROM (SELECT " + rank + " AS r FROM f WHERE f MATCH '" + search + "' LIMIT 999)";
+      const std::string ranks = absl::StrCat(" FROM (SELECT ", rank, " AS r FROM f WHERE f MATCH '",
+                                             search, "' LIMIT 999)");
       const std::string exact = "SELECT group_concat(quote(r))" + ranks;
       EXPECT_EQ(before.value(exact), plain.run(exact.c_str())) << exact;
       const std::string rounded = "SELECT group_concat(printf('%.9e', r))" + ranks;

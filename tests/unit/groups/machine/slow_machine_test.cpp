@@ -39,9 +39,10 @@ class SlowMachineTest : public FleetTest {
   // Machine 1 appends to each busy group twice a second. Meanwhile machine 3 is paused for
   // `starved` of each 100 ms.
   void work(Duration time, Duration starved = Duration::zero()) {
+    const auto ignore = [](const auto& /*receipt*/) {};
     for (std::int64_t step = 0; step < time / milliseconds(100); ++step) {
       for (std::uint64_t group = 1 + step % 5; group <= kBusyGroups; group += 5) {
-        begin_add(*at(1).node(GroupId(group)), [](const auto& /*receipt*/) {});
+        begin_add(*at(1).node(GroupId(group)), ignore);
       }
       if (starved > Duration::zero()) at(3).pause();
       run(starved);
