@@ -93,8 +93,7 @@ std::vector<HeadRow> SqliteFiles::open() {
 }
 
 std::vector<HeadRow> SqliteFiles::open_live_file() {
-  const bool is_replacement = database::exists(path_ + "-ready");
-  if (is_replacement) finish_promotion();
+  if (database::exists(path_ + "-ready")) finish_promotion();
   if (!database::exists(path_)) remove_notes();
   remove_unreadable_index(path_ + "-shm");
   // A killed process may have renamed the file without a sync. A new log must not outlast that.
@@ -103,7 +102,7 @@ std::vector<HeadRow> SqliteFiles::open_live_file() {
   file.damage->read_mark();
   try {
     database::require(file.damage->status());
-    return open_sound_file(file, is_replacement);
+    return open_sound_file(file);
   } catch (const SqlError& error) {
     if (error.code() == SQLITE_NOTADB && has_trailers(path_)) {
       file.damage->note(path_ + " has a damaged header", database::Damage::Kind::kLasts);
@@ -119,7 +118,7 @@ std::vector<HeadRow> SqliteFiles::open_live_file() {
   return {};
 }
 
-std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file, bool is_replacement) {
+std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   // SQLite takes a file of one byte for an empty database.
   if (database::exists(path_) && std::filesystem::file_size(path_) == 1) {
     throw SqlError(SQLITE_NOTADB, "one byte");
@@ -139,7 +138,7 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file, bool is_r
   remove_with_logs(path_ + "-empty");
   remove_with_logs(path_ + "-incoming");
   // This comes first, because make_live() begins new versions even if it then fails.
-  if (versions != nullptr && !versions->has_file() && !rows.empty() && !is_replacement) {
+  if (versions != nullptr && !versions->has_file() && !rows.empty() && !awaits_versions()) {
     warn(warning_of_lost_versions(path_));
   }
   live_ = make_live(std::move(writer));
@@ -165,8 +164,10 @@ void SqliteFiles::remove_notes() const {
 }
 
 std::shared_ptr<SqliteLiveFile> SqliteFiles::make_live(std::unique_ptr<SqlConnection> writer) {
-  return std::make_shared<SqliteLiveFile>(std::move(writer), options_,
-                                          [this](std::string text) { warn(std::move(text)); });
+  auto live = std::make_shared<SqliteLiveFile>(std::move(writer), options_,
+                                               [this](std::string text) { warn(std::move(text)); });
+  end_promotion();
+  return live;
 }
 
 std::unique_ptr<SqlConnection> SqliteFiles::connect_writer(SqlFile file) const {

@@ -24,7 +24,8 @@ namespace synod::detail {
 // clear(), end_restore() and switch_to_staged() never touch the live file. They move the
 // transaction to a successor, PATH-empty or PATH-incoming. The commit syncs that and renames it to
 // PATH-ready, which decides: from then on this object, or the next open(), removes the old log and
-// renames PATH-ready to PATH.
+// renames PATH-ready to PATH. The empty file PATH-replaced exists from just before that until the
+// new file has its versions, so that a crash in between does not look like their loss.
 //
 // If open() finds the file damaged, there is no live file until the first such commit.
 //
@@ -92,7 +93,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
 
   [[nodiscard]] std::vector<HeadRow> open_live_file();
   // A file that has just replaced the database is not expected to have versions.
-  [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file, bool is_replacement);
+  [[nodiscard]] std::vector<HeadRow> open_sound_file(const SqlFile& file);
   [[nodiscard]] SqlFile live_file() const;
   [[nodiscard]] SqlFile file_at(std::string path) const;
   // Removes the mark of damage and the versions, which concern a file that is gone.
@@ -121,6 +122,9 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   // The caller holds the mutex. `versions` knows the pages that the successor's commit wrote.
   void replace_live_file(const std::string& path, const std::shared_ptr<PageVersions>& versions);
   void finish_promotion() const;
+  [[nodiscard]] bool awaits_versions() const;
+  // Requires: the live file has begun its versions, if it keeps any.
+  void end_promotion() const;
   void sync_directory() const;
   static void remove_logs_of(const std::string& path);
   static void remove_with_logs(const std::string& path);

@@ -182,9 +182,18 @@ void SqliteFiles::finish_promotion() const {
   sync_directory();
   remove_logs_of(path_);
   remove_notes();
+  database::create_file(path_ + "-replaced");
   sync_directory();
   database::rename_file(path_ + "-ready", path_);
   sync_directory();
+}
+
+bool SqliteFiles::awaits_versions() const { return database::exists(path_ + "-replaced"); }
+
+void SqliteFiles::end_promotion() const {
+  if (!awaits_versions()) return;
+  sync_directory();  // For the name of the versions.
+  database::remove_file(path_ + "-replaced");
 }
 
 void SqliteFiles::sync_directory() const {

@@ -125,7 +125,8 @@ TEST(SqliteFiles, EachStepOfAReplacementIsSyncedBeforeTheNext) {
       calls, ::testing::ElementsAre("unlink state.db-empty-wal", "unlink state.db-empty-shm",
                                     "fsync state.db-empty", "rename state.db-empty",
                                     "fsync directory", "unlink state.db-wal", "unlink state.db-shm",
-                                    "fsync directory", "rename state.db-ready", "fsync directory"));
+                                    "fsync directory", "rename state.db-ready", "fsync directory",
+                                    "fsync directory", "unlink state.db-replaced"));
 }
 
 TEST(SqliteFiles, AfterAFailedReplacementOnlyANewOpenGoesOn) {

@@ -281,6 +281,30 @@ TEST(SqliteLostWrite, ANewOrInstalledFileIsNotReportedForLackingVersions) {
   EXPECT_EQ(cents_in(own), 100);
 }
 
+TEST(SqliteLostWrite, ACrashAtAnyStepOfAReplacementIsNotReportedForLackingVersions) {
+  Accounts source;
+  Accounts own;
+  std::vector<std::pair<std::string, std::unique_ptr<DatabaseFolder>>> images;
+  {
+    const FileCallWatch watch([&](const std::string& call) {
+      images.emplace_back(call, own.folder().copy());
+      return 0;
+    });
+    own.load(source.pieces(), Accounts::rows_of(2));
+  }
+  ASSERT_FALSE(images.empty());
+  for (auto& [call, image] : images) {
+    SqliteDriver killed({}, std::move(image));
+    killed.open();
+    EXPECT_EQ(killed->take_warning(), "") << "before " << call;
+  }
+  // The replacement excuses no later loss.
+  own.close();
+  std::filesystem::remove(own.path() + "-versions");
+  own.open();
+  EXPECT_THAT(own->take_warning(), ::testing::HasSubstr("begins it anew"));
+}
+
 TEST(SqliteLostWrite, AnotherProgramsCheckpointIsNone) {
   Accounts own;
   own.commit_and_checkpoint("SELECT 1");
