@@ -186,9 +186,9 @@ def distant_nodes(cluster: Cluster, window: float) -> float:
     """All nodes are 70 ms apart, and the client is at the leader."""
     assert isinstance(cluster, Synod)
     cluster.flags = ("--window", f"{window:.0f}", "--set", f"client_port.requests_max={max(window, 4096):.0f}")
-    leader = cluster.start()[0]
+    # Before the nodes connect: TCP would take a later rise of the delay for congestion.
     cluster.network.impair(Impairment(between(NODES, NODES), delay=0.035))
-    return cluster.pipelined_rate(leader)
+    return cluster.pipelined_rate(cluster.start()[0])
 
 
 def latency_in_region(place: int, is_read: bool) -> Callable[[Cluster, float], float]:
