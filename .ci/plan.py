@@ -62,7 +62,7 @@ STEPS = {
     "tutorial": Step(1.3, "build-examples"),
     "build-long-examples": build(1.5, "build-examples"),
     "long-examples": Step(6, "build-long-examples"),
-    "build-bench": build(4, "build-examples"),
+    "build-bench": build(9, "build-examples"),
     "bench": Step(2, "build-bench"),
     "kills": Step(0.5, "build-tests build-examples"),
     "judge": Step(4, "build-examples"),
