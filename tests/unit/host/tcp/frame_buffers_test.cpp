@@ -111,8 +111,11 @@ TEST(GatheredFrameTest, LargeEntriesReachTheSocketWithoutACopy) {
   ranges.resize(queue.gather(ranges).parts);
   for (const Entry& entry : proposal.entries) {
     const auto* next = entry.payload.bytes().data();
-    for (const iovec& range : ranges) next += range.iov_base == next ? range.iov_len : 0;
-    EXPECT_EQ(next, std::to_address(entry.payload.bytes().end()));
+    // The next entry may begin exactly there.
+    const auto* const end = std::to_address(entry.payload.bytes().end());
+    for (const iovec& range : ranges)
+      next += range.iov_base == next && next != end ? range.iov_len : 0;
+    EXPECT_EQ(next, end);
   }
   EXPECT_LT(frame->capacity(), 200U);
 }
