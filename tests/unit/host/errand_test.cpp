@@ -1,6 +1,7 @@
 #include "host/posix/errand.hpp"
 
 #include <chrono>
+#include <functional>
 #include <future>
 #include <memory>
 
@@ -19,6 +20,17 @@ class ErrandTest : public ::testing::Test {
  protected:
   ErrandTest() { await_errands({}); }
 
+  // Work that hangs until the test ends.
+  [[nodiscard]] std::function<void()> hanging_work() const {
+    return [has_begun = has_begun_, released = released_] {
+      has_begun->set_value();
+      released.wait();
+    };
+  }
+  // To LeakSanitizer, a thread that is still starting at the end of the process looks like a leak.
+  void await_hang() const { has_begun_->get_future().wait(); }
+
+  std::shared_ptr<std::promise<void>> has_begun_ = std::make_shared<std::promise<void>>();
   std::promise<void> release_;
   std::shared_future<void> released_ = release_.get_future();
 };
@@ -31,14 +43,15 @@ TEST_F(ErrandTest, AWaitEndsWithTheWork) {
 }
 
 TEST_F(ErrandTest, OneThatHangsIsAwaitedOnlyOnce) {
-  ASSERT_TRUE(start_errand([released = released_] { released.wait(); }).ok());
+  ASSERT_TRUE(start_errand(hanging_work()).ok());
   EXPECT_FALSE(await_errands({}));
   EXPECT_TRUE(await_errands({}));
+  await_hang();
 }
 
 TEST_F(ErrandTest, AnUnwrittenRecordIsOne) {
-  const auto write = [released = released_](const LogRecord& record) {
-    if (record.text == "hangs") released.wait();
+  const auto write = [hang = hanging_work()](const LogRecord& record) {
+    if (record.text == "hangs") hang();
     return true;
   };
   const auto queue = std::make_shared<LogQueue>(write, 1u << 20);
@@ -46,17 +59,16 @@ TEST_F(ErrandTest, AnUnwrittenRecordIsOne) {
   EXPECT_TRUE(await_errands(std::chrono::minutes(1)));
   queue->put({.text = "hangs"});
   EXPECT_FALSE(await_errands({}));
+  await_hang();
 }
 
 TEST_F(ErrandTest, AJobThatOutlivesItsSideThreadIsOne) {
-  const auto has_begun = std::make_shared<std::promise<void>>();
   auto side = std::make_unique<SideThread>();
-  ASSERT_TRUE(side->add([has_begun, released = released_] {
-    has_begun->set_value();
-    released.wait();
+  ASSERT_TRUE(side->add([hang = hanging_work()] {
+    hang();
     return [] {};
   }));
-  has_begun->get_future().wait();
+  await_hang();
   side.reset();
   EXPECT_FALSE(await_errands({}));
 }

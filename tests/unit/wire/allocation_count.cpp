@@ -10,10 +10,14 @@ std::size_t bytes_so_far = 0;
 
 }  // namespace
 
-void* operator new(std::size_t size) {
+// AddressSanitizer has its own version of this form, whose memory must not reach free().
+void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept {
   ++allocations_so_far;
   bytes_so_far += size;
-  void* const memory = std::malloc(size != 0 ? size : 1);
+  return std::malloc(size != 0 ? size : 1);
+}
+void* operator new(std::size_t size) {
+  void* const memory = operator new(size, std::nothrow);
   if (memory == nullptr) throw std::bad_alloc();
   return memory;
 }
