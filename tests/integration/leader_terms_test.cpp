@@ -17,6 +17,11 @@ class LeaderTermsTest : public ::testing::Test {
       run.slot.assign([done = run.done](asio::cancellation_type_t) { done(nullptr, {}); });
     });
   }
+  // A run keeps the works alive until it is cancelled.
+  ~LeaderTermsTest() override {
+    works_->on(Leader());
+    settle();
+  }
   static CoordNum own(std::uint64_t counter) { return {counter, NodeId(1), Incarnation(1)}; }
   void lead_with(std::uint64_t counter) {
     works_->on({.coord = own(counter), .since = {}, .via = NodeId(1)});
