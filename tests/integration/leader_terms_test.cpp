@@ -1,4 +1,5 @@
 // Which no-ops open a term. The test plays the node.
+#include <utility>
 #include <vector>
 
 #include <gmock/gmock.h>
@@ -14,7 +15,9 @@ class LeaderTermsTest : public ::testing::Test {
   LeaderTermsTest() {
     works_->add([this](leader_work_detail::WorkLaunch run) {
       tokens_.push_back(run.term.token);
-      run.slot.assign([done = run.done](asio::cancellation_type_t) { done(nullptr, {}); });
+      run.slot.assign([done = run.done](asio::cancellation_type_t) mutable {
+        std::exchange(done, nullptr)(nullptr, {});
+      });
     });
   }
   // A run keeps the works alive until it is cancelled.
