@@ -21,7 +21,7 @@ class LeaderTermsTest : public ::testing::Test {
     });
   }
   // A run keeps the works alive until it is cancelled.
-  ~LeaderTermsTest() override {
+  void TearDown() override {
     works_->on(Leader());
     settle();
   }
