@@ -25,8 +25,10 @@ endforeach()
 set(core ${PROJECT_SOURCE_DIR}/core/src)
 set(optional ${PROJECT_SOURCE_DIR}/core/optional)
 set(components synod::state synod::leases synod::membership synod::window)
-set(admin_commands_fuzz_links ${components} synod::verification synod::host absl::strings absl::time)
-set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp)
+set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
+set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp
+                                ${core}/host/watch/stall_text.cpp ${core}/host/asio_runtime.cpp
+                                ${core}/host/node_core.cpp)
 set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
 set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls/openssl.cpp
                                  ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)

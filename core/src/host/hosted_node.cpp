@@ -77,8 +77,6 @@ void HostedNode::add(std::unique_ptr<Decoration> decoration) {
   decorations_.push_back(std::move(decoration));
 }
 
-Decoration* NodeCore::find_or_add(std::unique_ptr<Decoration> /*decoration*/) { return nullptr; }
-
 Decoration* HostedNode::find_or_add(std::unique_ptr<Decoration> decoration) {
   const auto found = std::ranges::find(added_, decoration->name(), &Decoration::name);
   if (found != added_.end()) return *found;
