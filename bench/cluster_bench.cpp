@@ -16,10 +16,9 @@
 
 #include <absl/strings/str_split.h>
 
-#include <synod/heap.hpp>
-
 #include "cluster/report.hpp"
 #include "cluster/systems.hpp"
+#include "cluster/warm_heap.hpp"
 
 namespace synod::bench {
 namespace {
@@ -324,7 +323,7 @@ int run_stopped_follower(const Options& options) {
 }  // namespace synod::bench
 
 int main(int count, char** words) {
-  synod::keep_heap_warm();
+  synod::bench::warm_heap();
   const auto options = synod::bench::parse({words + 1, words + count});
   if (options.sustained > 0) return synod::bench::run_sustained(options);
   return options.stopped_follower > 0 ? synod::bench::run_stopped_follower(options)

@@ -1,19 +1,23 @@
 #!/usr/bin/env python3
-"""Compares two builds of synod-bench-cluster.
+"""Compares two builds of synod-bench-cluster, or of synod-bench-groups.
 
 compare.py OLD NEW [PAIRS [OUTSTANDING [STORAGES [FLAGS]]]]      for example: compare.py OLD NEW 50 1,512 journal '--bytes 4096'
+compare.py OLD NEW groups PAIRS GROUPS [SECONDS [PART...]]       for example: compare.py OLD NEW groups 15 1000 1 spread
 
-Runs the two programs in turns, for a short time each, so that both meet the same state of the machine. For each figure it
-prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%. Lower is better.
+Runs the two programs in pairs of random order, for a short time each, so that both meet the same state of the machine. For
+each figure it prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%.
+For the cluster, lower is better.
 """
 import collections
 import math
+import random
 import re
 import statistics
 import subprocess
 import sys
 
 ROW = re.compile(r"^((?:memory|journal)(?:, TLS)?(?:, pinned)?(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
+GROUPS_ROW = re.compile(r"^(.{60}) +([\d.]+) (.*)$", re.MULTILINE)
 FIGURES = ("time per entry", "median latency", "99th percentile", "processor time")
 
 
@@ -42,10 +46,10 @@ def summary(ratios):
 
 def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal", flags=""):
     ratios = collections.defaultdict(list)
-    for pair in range(int(pairs)):
+    for _ in range(int(pairs)):
         for storage in storages.split(","):
             for outstanding in map(int, loads.split(",")):
-                order = 1 if pair % 2 == 0 else -1
+                order = random.choice((1, -1))
                 before, after = [measure(program, storage, outstanding, flags) for program in (old, new)[::order]][::order]
                 for system, figures in after.items():
                     ratios[system, outstanding].append([a / b for a, b in zip(figures, before[system])])
@@ -54,6 +58,28 @@ def main(old, new, pairs="50", loads="1,8,64,512", storages="memory,journal", fl
         print(f"| {system} | {outstanding} | " + " | ".join(map(summary, zip(*rows))) + " |")
 
 
-if not 3 <= len(sys.argv) <= 7:
+def measure_groups(program: str, arguments: list[str]) -> list[tuple[str, float]]:
+    """The name and the figure of each row."""
+    table = subprocess.run([program, *arguments], stdout=subprocess.PIPE, text=True, check=True).stdout
+    return [(", ".join(filter(None, (name.strip(), unit))), float(figure))
+            for name, figure, unit in GROUPS_ROW.findall(table)]
+
+
+def compare_groups(old: str, new: str, pairs: int, arguments: list[str]) -> None:
+    runs: dict[str, list[list[tuple[str, float]]]] = {"old": [], "new": []}
+    for _ in range(pairs):
+        for side, program in random.sample([("old", old), ("new", new)], 2):
+            runs[side].append(measure_groups(program, arguments))
+    print("| figure | old | new | new / old |\n|---|---|---|---|")
+    for place, (name, _figure) in enumerate(runs["new"][0]):
+        before, after = ([run[place][1] for run in runs[side]] for side in ("old", "new"))
+        ratio = summary([a / b for a, b in zip(after, before)]) if all(before) else ""
+        print(f"| {name} | {statistics.median(before):g} | {statistics.median(after):g} | {ratio} |")
+
+
+if sys.argv[3:4] == ["groups"] and len(sys.argv) >= 6:
+    compare_groups(sys.argv[1], sys.argv[2], int(sys.argv[4]), sys.argv[5:])
+elif 3 <= len(sys.argv) <= 7 and sys.argv[3:4] != ["groups"]:
+    main(*sys.argv[1:])
+else:
     sys.exit(__doc__)
-main(*sys.argv[1:])

@@ -31,12 +31,14 @@
 #include <string>
 #include <string_view>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include <absl/strings/numbers.h>
 
-#include <synod/heap.hpp>
+#include <synod/prng.hpp>
 
+#include "cluster/warm_heap.hpp"
 #include "groups/machines.hpp"
 
 namespace synod::bench {
@@ -44,7 +46,9 @@ namespace {
 
 constexpr std::uint32_t kFewGroups = 10;
 constexpr std::uint32_t kSpreadOutstanding = 1000;
-constexpr int kRepeats = 3;
+constexpr std::size_t kPairs = 15;
+// More of their ratios lie below the true median with a probability of over 95%, and so above it.
+constexpr std::size_t kPairsOutside = 3;
 constexpr std::size_t kVictim = 2;  // The place of the process that is killed.
 // The last timers of a group run five seconds after its work: it writes its commit mark, and
 // compares its outcomes.
@@ -317,23 +321,35 @@ BusyWindow run_busy_window(const Machines& machines, const Process& leader,
   return {rate_between(first, last), used / static_cast<double>(last.completed - first.completed)};
 }
 
-// Returns the rate of the group.
+// Returns the rate of the group. Both sides first run until they reuse their memory and their
+// segments. Then they take short turns in random order, because the disk's speed drifts.
 double measure_busy_group(const Machines& hosts, const Machines& nodes, std::uint32_t outstanding,
                           double seconds) {
   const Process& hosted = hosts[settle(hosts)[0].leader - 1];
   const Process& alone = nodes[settle(nodes)[0].leader - 1];
+  const auto run_pair = [&](bool is_group_first, double window) {
+    BusyWindow group;
+    if (is_group_first) group = run_busy_window(hosts, hosted, outstanding, window);
+    const BusyWindow node = run_busy_window(nodes, alone, outstanding, window);
+    if (!is_group_first) group = run_busy_window(hosts, hosted, outstanding, window);
+    return std::pair(group, node);
+  };
+  if (outstanding > 1) run_pair(true, 2 * seconds);
+  Prng prng(static_cast<std::uint64_t>(monotonic_now()));
   std::vector<double> costs;
   std::vector<double> rates;
   std::vector<double> ratios;
-  for (int repeat = 0; repeat < kRepeats; ++repeat) {
-    const BusyWindow group = run_busy_window(hosts, hosted, outstanding, seconds / 2);
-    const BusyWindow node = run_busy_window(nodes, alone, outstanding, seconds / 2);
+  for (std::size_t pair = 0; pair < kPairs; ++pair) {
+    const auto [group, node] = run_pair(prng.next() % 2 == 0, seconds / (outstanding > 1 ? 4 : 20));
     rates.push_back(group.rate);
     ratios.push_back(group.rate / node.rate);
     costs.push_back(group.processor_seconds / node.processor_seconds);
   }
   print_row("one busy group against a node alone, " + std::to_string(outstanding) + " outstanding",
             median_of(ratios), "times");
+  std::ranges::sort(ratios);
+  print_row("  at least, with a probability of 95%", ratios[kPairsOutside], "times");
+  print_row("  at most, likewise", ratios[kPairs - 1 - kPairsOutside], "times");
   print_row("  appends", median_of(rates), "a second");
   print_row("  processor time for each, against a node alone", median_of(costs), "times");
   return median_of(rates);
@@ -404,7 +420,7 @@ bool is_part(const std::string& word) { return std::ranges::count(kParts, word) 
 }  // namespace synod::bench
 
 int main(int argc, char** argv) {
-  synod::keep_heap_warm();
+  synod::bench::warm_heap();
   const std::vector<std::string> words(argv + 1, argv + argc);
   std::uint32_t groups = 0;
   double seconds = 1;
