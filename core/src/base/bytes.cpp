@@ -4,6 +4,7 @@
 #include <array>
 #include <bit>
 
+#include "base/blank_payload.hpp"
 #include "base/thread_blocks.hpp"
 
 namespace synod {
@@ -44,6 +45,12 @@ struct PayloadAllocator {
   std::byte** payload;  // Gets the room. Only allocate() may use it.
 };
 
+// Returns the owner of `size` bytes, which begin at `room`.
+[[gnu::always_inline]] inline std::shared_ptr<char> allocate_payload(std::size_t size,
+                                                                     std::byte*& room) {
+  return std::allocate_shared<char>(PayloadAllocator<char>(size, &room));
+}
+
 }  // namespace
 
 [[gnu::flatten]] Payload Payload::copy_of(std::span<const std::byte> bytes) {
@@ -58,9 +65,15 @@ struct PayloadAllocator {
     return Payload(std::move(copy), view);
   }
   std::byte* room = nullptr;
-  auto owner = std::allocate_shared<char>(PayloadAllocator<char>(bytes.size(), &room));
+  auto owner = allocate_payload(bytes.size(), room);
   std::memcpy(room, bytes.data(), bytes.size());
   return {std::move(owner), {room, bytes.size()}};
+}
+
+BlankPayload blank_payload(std::size_t size) {
+  std::byte* room = nullptr;
+  auto owner = allocate_payload(size, room);
+  return {Payload(std::move(owner), {room, size}), {room, size}};
 }
 
 Payload Payload::of(Bytes bytes) {

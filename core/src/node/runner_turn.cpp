@@ -313,6 +313,7 @@ void Runner::take_output() {
   const auto show_it = [this](const auto& each) { show(each); };
   visit_in_order(std::as_const(output_.events), applied_, show_it, show_it);
   appends_.after_events();
+  for (protocol::AppliedRun& run : applied_) give_buffer(run.details);
   if (options_.replica.rests) {
     release_unless_busy(output_.events);
     release_unless_busy(applied_);

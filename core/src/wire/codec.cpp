@@ -2,16 +2,38 @@
 
 #include <synod/wire.hpp>
 
+#include "base/thread_buffers.hpp"
 #include "wire/sinks.hpp"
 
 namespace synod {
+namespace {
+
+constexpr std::size_t kProposeKind =
+    place_in<protocol::Propose>(static_cast<const Message*>(nullptr));
+
+auto writer_of(const Message& message) {
+  return [&message](auto& sink) {
+    std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, message);
+  };
+}
+
+auto writer_of(std::span<const Record> records) {
+  return [records](auto& sink) {
+    for (const Record& record : records) {
+      sink.u8(static_cast<std::uint8_t>(record.index()));
+      std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, record);
+    }
+  };
+}
+
+}  // namespace
 
 void wire::write_body(const Message& message, std::size_t start, Bytes& out) {
-  std::visit(
-      [&](const auto& each) {
-        write_measured(out, start, [&each](auto& sink) { FieldWriter(sink).put(each); });
-      },
-      message);
+  write_measured(out, start, writer_of(message));
+}
+
+BlankPayload wire::body_after(std::size_t start, const Message& message) {
+  return measured_payload(start, writer_of(message));
 }
 
 bool wire::is_known_kind(std::uint8_t kind) { return kind < Message::kKinds; }
@@ -19,19 +41,25 @@ bool wire::is_known_kind(std::uint8_t kind) { return kind < Message::kKinds; }
 bool wire::decode_body(std::uint8_t kind, std::span<const std::byte> body, PayloadSource payloads,
                        const Limits& limits, Message& message) {
   ByteReader in(body);
-  FieldReader(in, std::move(payloads),
-              {.founders = limits.members_max, .vote_bytes = limits.vote_bytes_max})
-      .get(kind, message);
+  FieldReader reader(in, std::move(payloads),
+                     {.founders = limits.members_max, .vote_bytes = limits.vote_bytes_max});
+  if (kind != kProposeKind) {
+    reader.get(kind, message);
+    return in.done();
+  }
+  // Most proposals carry commits, whose list a replica among many gives back to its thread.
+  protocol::Propose& propose = message.emplace<protocol::Propose>();
+  propose.commits = take_buffer<protocol::CommitRun>();
+  reader.get(propose);
   return in.done();
 }
 
 void wire::write_records(std::span<const Record> records, std::size_t start, Bytes& out) {
-  write_measured(out, start, [records](auto& sink) {
-    for (const Record& record : records) {
-      sink.u8(static_cast<std::uint8_t>(record.index()));
-      std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, record);
-    }
-  });
+  write_measured(out, start, writer_of(records));
+}
+
+BlankPayload wire::records_after(std::size_t start, std::span<const Record> records) {
+  return measured_payload(start, writer_of(records));
 }
 
 void encode_record(const Record& record, ByteWriter& out) {

@@ -96,6 +96,13 @@ void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) 
   wire::write_header(envelope, message, body.size(), crc32c(body), out.data() + start);
 }
 
+Payload wire::frame_of(const Envelope& envelope, const Message& message) {
+  BlankPayload frame = body_after(kFrameHeaderBytes, message);
+  const std::span<const std::byte> body = frame.bytes.subspan(kFrameHeaderBytes);
+  write_header(envelope, message, body.size(), crc32c(body), frame.bytes.data());
+  return std::move(frame.payload);
+}
+
 void wire::write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,
                         std::uint32_t body_checksum, std::byte* at) {
   SYNOD_CHECK(body_bytes <= std::numeric_limits<std::uint32_t>::max() - kFrameHeaderBytes,

@@ -25,6 +25,9 @@ struct Header {
 void write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,
                   std::uint32_t body_checksum, std::byte* at);
 
+// The bytes of encode_frame(), in a payload of exactly their size.
+[[nodiscard]] Payload frame_of(const Envelope& envelope, const Message& message);
+
 // Looks only at the header in `bytes`. It is valid after kReady and kTooLong.
 [[nodiscard]] FrameStatus peek_header(std::span<const std::byte> bytes, const Limits& limits,
                                       Header& header);

@@ -10,6 +10,8 @@
 #include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
 
+#include "base/blank_payload.hpp"
+
 namespace synod::wire {
 
 class Fill {
@@ -61,6 +63,19 @@ void write_measured(Bytes& out, std::size_t start, const Write& write) {
   Fill fill(out.data() + start);
   write(fill);
   SYNOD_CHECK(fill.at() == out.data() + out.size(), "what is written is what was measured");
+}
+
+// The same in a new payload, whose first `start` bytes stay undefined.
+template <class Write>
+[[nodiscard]] BlankPayload measured_payload(std::size_t start, const Write& write) {
+  Measure measure;
+  write(measure);
+  BlankPayload out = blank_payload(start + measure.size());
+  Fill fill(out.bytes.data() + start);
+  write(fill);
+  SYNOD_CHECK(fill.at() == out.bytes.data() + out.bytes.size(),
+              "what is written is what was measured");
+  return out;
 }
 
 }  // namespace synod::wire

@@ -2,6 +2,7 @@
 
 #include "unit/wire/allocation_count.hpp"
 #include "unit/wire/samples.hpp"
+#include "wire/frame.hpp"
 
 namespace synod {
 namespace {
@@ -20,6 +21,15 @@ TEST(RoundTrip, EveryKindOfMessageComesBackEqual) {
     EXPECT_EQ(decoded->first, envelope);
     EXPECT_EQ(decoded->second.index(), message.index());
     EXPECT_TRUE(decoded->second == message) << kind_of(message);
+  }
+}
+
+TEST(RoundTrip, AFrameInAPayloadOfItsOwnHasTheSameBytes) {
+  Prng prng(4);
+  for (const Message& message : testing::sample_messages(kManyOfEachKind)) {
+    const Envelope envelope = testing::random_envelope(prng);
+    EXPECT_EQ(wire::frame_of(envelope, message), Payload::of(testing::frame_of(envelope, message)))
+        << kind_of(message);
   }
 }
 

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <iterator>
+#include <memory>
 #include <utility>
 #include <variant>
 
 #include <absl/strings/str_cat.h>
 
 #include <synod/detail/check.hpp>
+
+#include "base/thread_blocks.hpp"
 
 namespace synod::groups::shared_format {
 namespace {
@@ -20,6 +23,13 @@ std::uint64_t bytes_of_writes(const StoredGroup& group) {
 std::uint64_t after_votes(std::uint64_t bytes) {
   constexpr std::uint64_t kElectionBytes = 512;
   return 2 * bytes + kElectionBytes;
+}
+
+// A WriteDone holds two pointers by itself, and would allocate for a larger callback.
+template <class Callback>
+WriteDone in_thread_block(Callback callback) {
+  return [kept = std::allocate_shared<Callback>(BlockAllocator<Callback>(), std::move(callback))](
+             const absl::Status& status) { (*kept)(status); };
 }
 
 }  // namespace
@@ -161,11 +171,11 @@ WriteDone GroupStorage::begin_operation(WriteDone done) {
     last_batch_ = log_->batches();
     done(status);
   });
-  return [log = log_.get(), &group = group_,
-          answer = std::move(answer)](const absl::Status& status) mutable {
+  return in_thread_block([log = log_.get(), &group = group_,
+                          answer = std::move(answer)](const absl::Status& status) mutable {
     log->end_operation(group);
     answer(status);
-  };
+  });
 }
 
 // --- Snapshots -----------------------------------------------------------------------------------

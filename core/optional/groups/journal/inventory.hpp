@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <absl/container/btree_set.h>
+
 #include <synod/file_system.hpp>
 #include <synod/storage.hpp>
 
@@ -63,7 +65,7 @@ class Inventory : public std::enable_shared_from_this<Inventory> {
   const std::uint64_t slack_bytes_;
   std::set<std::uint64_t> existing_;  // The numbers of the files.
   std::uint64_t last_file_ = 0;
-  std::set<std::uint64_t> changed_;
+  absl::btree_set<std::uint64_t> changed_;
   Extent queued_;  // Of the file that takes the next block.
   Extent durable_;
   std::uint64_t first_block_bytes_ = 0;

@@ -1,12 +1,12 @@
 #include "groups/journal/item.hpp"
 
-#include <cstring>
 #include <utility>
 #include <variant>
 
 #include <synod/wire.hpp>
 
-#include "base/thread_buffers.hpp"
+#include "wire/codec.hpp"
+#include "wire/sinks.hpp"
 
 namespace synod::groups::shared_format {
 namespace {
@@ -14,7 +14,8 @@ namespace {
 constexpr std::uint8_t kSharedVersion = 1;
 constexpr std::size_t kLabelBytesMax = 1 + 4 * 10;
 
-void put_label(const ItemLabel& label, ByteWriter& out) {
+template <class Sink>
+void put_label(const ItemLabel& label, Sink& out) {
   out.u8(static_cast<std::uint8_t>(label.kind));
   for (const auto field : {label.group, label.number, label.index, label.round.value()}) {
     out.varint(field);
@@ -39,37 +40,23 @@ Item make_item(const ItemLabel& label, std::span<const std::byte> body) {
   return build_item(label, [body](ByteWriter& out) { out.raw(body); });
 }
 
-// The second room is where make_item() writes the label first.
 EncodedWrite::EncodedWrite(const WriteBatch& batch)
-    : bytes(take_buffer<std::byte>()),
+    : bytes(wire::records_after(kLabelBytesMax, batch.records)),
       has_identity(!batch.records.empty() &&
                    std::get_if<IdentityRecord>(&batch.records.front()) != nullptr),
       checkpoint(batch.checkpoint ? std::optional(batch.checkpoint_round) : std::nullopt) {
-  std::size_t size = 2 * kLabelBytesMax;
-  for (const Record& record : batch.records) size += size_of(record);
-  bytes.reserve(size);
-  bytes.resize(kLabelBytesMax);
-  ByteWriter out(bytes);
-  for (const Record& record : batch.records) encode_record(record, out);
   facts.add(batch.records, checkpoint);
 }
 
-// The label moves in front of the records, so that a large write is not copied.
+// The label goes in front of the records, so that they are not copied.
 Item make_item(const ItemLabel& label, EncodedWrite write) {
-  Bytes& bytes = write.bytes;
-  const std::size_t end = bytes.size();
-  ByteWriter out(bytes);
-  put_label(label, out);
-  const std::size_t body_at = bytes.size() - end;
-  const std::size_t first = kLabelBytesMax - body_at;
-  std::memcpy(bytes.data() + first, bytes.data() + end, body_at);
-  const std::size_t size = end - first;
-  // A used buffer may be far longer than a short write, and the item may stay in memory for long.
-  if (size > thread_buffers::kBufferBytesMax)
-    return {label, Payload::of(std::move(bytes)).slice(first, size), body_at};
-  Item item{label, Payload::copy_of(std::span(bytes).subspan(first, size)), body_at};
-  give_buffer(bytes);
-  return item;
+  Measure measure;
+  put_label(label, measure);
+  const std::size_t first = kLabelBytesMax - measure.size();
+  wire::Fill fill(write.bytes.bytes.data() + first);
+  put_label(label, fill);
+  const Payload& whole = write.bytes.payload;
+  return {label, whole.slice(first, whole.size() - first), measure.size()};
 }
 
 Item make_item(std::uint64_t number, const JournalHeader& header) {

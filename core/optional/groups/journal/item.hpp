@@ -12,6 +12,7 @@
 #include <synod/storage.hpp>
 #include <synod/types.hpp>
 
+#include "base/blank_payload.hpp"
 #include "groups/journal/group_facts.hpp"
 
 namespace synod::groups::shared_format {
@@ -64,12 +65,13 @@ struct JournalHeader {
   friend bool operator==(const JournalHeader&, const JournalHeader&) = default;
 };
 
-// A group's write before it has a label. Any thread can make it.
+// A group's write before it has a label. Any thread can make it. Its copies share the bytes, so
+// only one of them may become an item.
 struct EncodedWrite {
   EncodedWrite() = default;
   explicit EncodedWrite(const WriteBatch& batch);
 
-  Bytes bytes;  // Room for the longest label, then the records.
+  BlankPayload bytes;  // Room for the longest label, then the records.
   bool has_identity = false;
   std::optional<RoundNum> checkpoint;
   GroupFacts facts;

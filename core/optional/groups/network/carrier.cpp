@@ -8,6 +8,8 @@
 
 #include <synod/fields.hpp>
 
+#include "wire/sinks.hpp"
+
 namespace synod::groups {
 namespace {
 
@@ -20,13 +22,8 @@ const protocol::Note* bundle_note_in(const Received& received) {
 }
 
 protocol::Note note_of(const Bundle& bundle) {
-  Measure measure;
-  FieldWriter(measure).put(bundle);
-  Bytes bytes;
-  bytes.reserve(measure.size());
-  ByteWriter out(bytes);
-  encode(bundle, out);
-  return {std::string(kBundleNote), Payload::of(std::move(bytes))};
+  const auto write = [&bundle](auto& sink) { FieldWriter(sink).put(bundle); };
+  return {std::string(kBundleNote), wire::measured_payload(0, write).payload};
 }
 
 }  // namespace

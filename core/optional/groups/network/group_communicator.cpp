@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/thread_buffers.hpp"
+#include "wire/frame.hpp"
 
 namespace synod::groups {
 namespace {
@@ -44,20 +45,12 @@ void GroupCommunicator::belong(ClusterId cluster) {
 void GroupCommunicator::send(std::span<const Outgoing> turn) {
   if (receiver_ == nullptr) return;
   std::vector<QueuedFrame> frames = take_buffer<QueuedFrame>();
-  Bytes bytes = take_buffer<std::byte>();
   for (const Outgoing& outgoing : turn) {
-    bytes.clear();
-    bytes.reserve(kSmallFrameBytes);
-    encode_frame(envelope_, outgoing.message, bytes);
-    // The queues count only the size, so a buffer with much room to spare stays here.
-    const bool is_snug =
-        bytes.size() >= kSmallFrameBytes && bytes.capacity() - bytes.size() < bytes.size() / 8;
-    const Payload frame = is_snug ? Payload::of(std::exchange(bytes, {})) : Payload::copy_of(bytes);
+    const Payload frame = wire::frame_of(envelope_, outgoing.message);
     for (const NodeId machine : outgoing.to) frames.push_back({group_, machine, frame});
   }
   board_->send(frames);
   give_buffer(frames);
-  give_buffer(bytes);
 }
 
 // The node has dropped the reports about machines that were no members then.

@@ -12,6 +12,7 @@ namespace synod {
 namespace {
 
 constexpr std::uint64_t kBatchBytesMax = 4u << 20;
+constexpr std::size_t kUsualRecords = 2;  // A commit mark and an acceptance.
 
 // A small record or entry takes much more memory than space on the disk.
 std::uint64_t overhead_of(const Record& record) {
@@ -60,7 +61,7 @@ QueuedBatch& WriteQueue::open_batch() {
 void WriteQueue::add(QueuedBatch& batch, std::vector<Record>& records) {
   if (batch.batch.records.capacity() == 0) {
     batch.batch.records = take_buffer<Record>();
-    batch.batch.records.reserve(records.size());
+    batch.batch.records.reserve(std::max(records.size(), kUsualRecords));
   }
   for (Record& record : records) {
     const std::size_t size = size_of(record);
@@ -132,6 +133,7 @@ std::shared_ptr<const QueuedBatch> WriteQueue::begin(Timestamp now) {
 void WriteQueue::written(std::vector<Outgoing>& leaving) {
   SYNOD_CHECK(in_flight_ != nullptr, "Only a write that was begun can end.");
   while (!held_.empty() && held_.front().ordinal <= in_flight_->ordinal) {
+    if (leaving.capacity() == 0) leaving = take_buffer<Outgoing>();
     leaving.push_back(std::move(held_.front().outgoing));
     held_.pop_front();
   }

@@ -141,15 +141,16 @@ Duration Learner::shortest_timeout() const {
 }
 
 [[gnu::noinline]] std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
-  Bytes bytes;
+  Bytes bytes = take_buffer<std::byte>();
   if (!state_.save_outcome(bytes)) return std::nullopt;
   Payload outcome = Payload::copy_of(bytes);
+  give_buffer(bytes);
   origins_.keep_outcome(id, outcome);
   return outcome;
 }
 
 [[gnu::noinline]] void Learner::hash_outcome(Step& step) {
-  Bytes bytes;
+  Bytes bytes = take_buffer<std::byte>();
   const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
   // An outcome that cannot be saved costs its budget, too.
   const std::span<const std::byte> outcome =
@@ -157,6 +158,7 @@ Duration Learner::shortest_timeout() const {
   const std::uint32_t hash = sampler_.hash(outcome);
   // No session keeps a longer outcome, so a state may cut it differently at each node.
   if (is_saved && outcome.size() < kOutcomeBytesMax) step.outcome_hash = hash;
+  give_buffer(bytes);
 }
 
 // The table of origins hears of the entry only afterwards: the round may fail, and become void.

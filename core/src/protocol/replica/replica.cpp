@@ -270,7 +270,7 @@ void Replica::Implementation::on(const MemoryLimits& lower) {
   proposer_.trim();
 }
 
-void Replica::Implementation::on(const Deliver& deliver) {
+void Replica::Implementation::on(Deliver&& deliver) {
   if (deliver.from == shared_.options.id || deliver.from == NodeId(0)) return;
   const bool founding = std::visit(
       [](const auto& message) { return kConcernsFounding<std::decay_t<decltype(message)>>; },
@@ -297,6 +297,8 @@ void Replica::Implementation::on(const Deliver& deliver) {
   if (!rest_.is_starting() || !rest_.is_answer_to_start(deliver.message))
     alarm_.ask(from.first, deliver.message);
   std::visit([&](const auto& message) { on(from, message); }, deliver.message);
+  auto* const propose = shared_.options.rests ? std::get_if<Propose>(&deliver.message) : nullptr;
+  if (propose != nullptr) give_buffer(propose->commits);
 }
 
 void Replica::Implementation::on(const FetchRange& range) {

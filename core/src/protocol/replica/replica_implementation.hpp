@@ -111,7 +111,7 @@ class Replica::Implementation {
  private:
   // replica.cpp: inputs.
   void start();
-  void on(const Deliver& deliver);
+  void on(Deliver&& deliver);
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);

@@ -108,7 +108,7 @@ class Outbox {
           {run, round, round, skipped, concurrency, {}, output_.events.size()});
     }
     applied_.back().end = round.next();
-    if (!detail.is_empty()) applied_.back().details.push_back(std::move(detail));
+    if (!detail.is_empty()) with_room(applied_.back().details).push_back(std::move(detail));
   }
 
   // The records of this turn are durable once Written reaches this number.
