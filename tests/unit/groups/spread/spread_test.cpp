@@ -94,7 +94,7 @@ TEST_F(SpreadTest, an_append_to_one_of_many_busy_groups_carries_the_last_commit)
   EXPECT_LE(cost.messages, 5);
   EXPECT_LE(cost.turns, 8);
   EXPECT_LE(cost.writes, 3.2);
-  EXPECT_TRUE(cost.allocations <= 45 || !are_blocks_kept());
+  EXPECT_TRUE(cost.allocations <= 29 || !are_blocks_kept());
 }
 
 TEST_F(SpreadTest, a_group_that_rests_between_its_appends_sends_each_commit_with_the_roll) {
@@ -102,7 +102,7 @@ TEST_F(SpreadTest, a_group_that_rests_between_its_appends_sends_each_commit_with
   EXPECT_LE(cost.messages, 9);
   EXPECT_LE(cost.turns, 11.5);
   EXPECT_LE(cost.writes, 3.2);
-  EXPECT_TRUE(cost.allocations <= 63 || !are_blocks_kept());
+  EXPECT_TRUE(cost.allocations <= 46 || !are_blocks_kept());
 }
 
 TEST_F(SpreadTest, a_busy_group_causes_no_turn_of_an_idle_one) {
