@@ -70,6 +70,8 @@ def compare_groups(old: str, new: str, pairs: int, arguments: list[str]) -> None
     for _ in range(pairs):
         for side, program in random.sample([("old", old), ("new", new)], 2):
             runs[side].append(measure_groups(program, arguments))
+        if [name for name, _figure in runs["old"][-1]] != [name for name, _figure in runs["new"][-1]]:
+            sys.exit("the two programs print different rows: build both from the same benchmark, as bench/against does")
     print("| figure | old | new | new / old |\n|---|---|---|---|")
     for place, (name, _figure) in enumerate(runs["new"][0]):
         before, after = ([run[place][1] for run in runs[side]] for side in ("old", "new"))
