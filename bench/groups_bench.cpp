@@ -13,7 +13,8 @@
 // blackout  the restart after a SIGKILL of all three
 // burst     each process appends to all groups that it leads at once; changes of leader show
 //           expired time-outs
-// busy      the rate of one group among the resting ones, divided by that of three ordinary nodes
+// busy      the rate of one group among the resting ones, divided by that of three ordinary nodes:
+//           the median of fifteen pairs
 // spread    each process keeps 333 appends outstanding, one group after the other. The costs
 //           include all work until the groups rest again
 // move      other groups, empty and with two copies, each move one copy to the third machine
