@@ -2,8 +2,8 @@
 
 Most of the time goes into third-party headers, so sources that the build compiles as one are checked as one.
 A missing include can then pass; `.ci/run sources` finds it.
-The plugin own_code.cpp keeps the checks out of those headers. A clean run is not repeated while nothing that it
-depends on changes.
+The largest of those headers are precompiled, and the plugin own_code.cpp keeps the checks out of all of them. A clean
+run is not repeated while nothing that it depends on changes.
 """
 import json
 import os
@@ -15,10 +15,12 @@ import subprocess
 import tempfile
 
 import cache
+import precompiled
 
 BUILD = "build/lint"
 CONFIGURE = ["cmake", "--preset", "clang", "-B", BUILD, "-Wno-dev", "-DCMAKE_UNITY_BUILD=ON", "-DSYNOD_BENCH=ON"]
 PLUGIN = "tests/lint/own_code.cpp"
+OWN_FILES = [".clang-tidy", __file__, precompiled.__file__, PLUGIN]  # Every result depends on these.
 PLUGIN_FLAGS = ["-std=c++20", "-isystem/usr/lib/llvm-16/include"]
 DIAGNOSTIC = re.compile(r"(?m)^(?=\S[^\n]*:\d+:\d+: (?:warning|error): )")
 INCLUDED = re.compile(r"(?m)^\.+ (.*)$")  # What the compiler's -H prints.
@@ -127,7 +129,7 @@ def cache_entry(paths, flags, headers, files):
     def in_any_clone(word):
         return f"{word}/".replace(f"{os.getcwd()}/", "./")
 
-    contents = [(in_any_clone(name), cache.digest_of(name)) for name in [".clang-tidy", __file__, PLUGIN, *files]]
+    contents = [(in_any_clone(name), cache.digest_of(name)) for name in [*OWN_FILES, *files]]
     checked = sorted(set(map(relative, files)).intersection(headers))
     return cache.entry(tool_version(), paths, checked, list(map(in_any_clone, flags)), contents)
 
@@ -140,7 +142,7 @@ def cached_tidy(paths, flags, headers):
     entry = cache_entry(paths, flags, headers, files)
     if entry.exists():
         return {path: [] for path in json.loads(entry.read_bytes())}
-    found = tidy(paths, flags, headers)
+    found = tidy(paths, [*flags, *precompiled.flags_for(files, flags, plugin())], headers)
     # A file may have been edited during the run.
     if not any(found.values()) and entry == cache_entry(paths, flags, headers, files):
         cache.store(entry, json.dumps(list(found)).encode())

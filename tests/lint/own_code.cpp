@@ -1,8 +1,10 @@
 // A plugin for clang-tidy 16 that keeps its checks out of the system's headers. What they find
-// there is never shown, but the search takes most of the time.
+// there is never shown, but the search takes most of the time. Most of the rest goes into the
+// bodies of those headers' functions, so the parser skips each body that no type or constant needs.
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/ASTContext.h>
 #include <clang/AST/DeclCXX.h>
+#include <clang/Frontend/CompilerInstance.h>
 #include <clang/Frontend/FrontendPluginRegistry.h>
 
 #include <memory>
@@ -34,7 +36,7 @@ bool is_own(const clang::Decl* declaration) {
 // The names of the project's classes that are declared, but neither defined nor used.
 std::set<llvm::StringRef> stray_names(const clang::TranslationUnitDecl& unit) {
   Classes classes;
-  for (const auto* declaration : unit.decls()) {
+  for (const auto* declaration : unit.noload_decls()) {
     if (is_own(declaration)) add_classes(declaration, classes);
   }
   std::set<llvm::StringRef> names;
@@ -53,11 +55,14 @@ bool has_namesake(const clang::Decl* declaration, const std::set<llvm::StringRef
 
 class Narrowing : public clang::ASTConsumer {
  public:
+  bool shouldSkipFunctionBody(clang::Decl* function) override { return !is_own(function); }
+
   void HandleTranslationUnit(clang::ASTContext& context) override {
     const auto& unit = *context.getTranslationUnitDecl();
     const auto names = stray_names(unit);
     std::vector<clang::Decl*> scope;
-    for (auto* declaration : unit.decls()) {
+    // To load the declarations of the precompiled headers is slow, and only namesakes need it.
+    for (auto* declaration : names.empty() ? unit.noload_decls() : unit.decls()) {
       if (is_own(declaration) || has_namesake(declaration, names)) scope.push_back(declaration);
     }
     context.setTraversalScope(scope);
@@ -66,8 +71,9 @@ class Narrowing : public clang::ASTConsumer {
 
 class OwnCode : public clang::PluginASTAction {
  public:
-  std::unique_ptr<clang::ASTConsumer> CreateASTConsumer(clang::CompilerInstance& /*compiler*/,
+  std::unique_ptr<clang::ASTConsumer> CreateASTConsumer(clang::CompilerInstance& compiler,
                                                         llvm::StringRef /*file*/) override {
+    compiler.getFrontendOpts().SkipFunctionBodies = true;
     return std::make_unique<Narrowing>();
   }
   bool ParseArgs(const clang::CompilerInstance& /*compiler*/,
