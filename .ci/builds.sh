@@ -23,7 +23,7 @@ build_in() (
     settings "$1" >"$1/configured"
   fi
   export -f synod_compile synod_show_progress
-  without_aslr bash -c 'synod_compile "$@"' - "$1" "${@:3}" && synod_refuse_warnings "$1"
+  with_huge_pages without_aslr bash -c 'synod_compile "$@"' - "$1" "${@:3}" && synod_refuse_warnings "$1"
 )
 
 # test_folders PRESET FOLDERS [ARGUMENT…]: runs the tests of each folder of that list, also after a failure.
@@ -37,6 +37,9 @@ test_folders() {
 run_ctest() {
   without_aslr ctest --test-dir "$1" --parallel "$jobs" --output-on-failure --no-tests=error "${@:2}"
 }
+
+# On a virtual machine, clang and clang-tidy run about a tenth faster if their heap has huge pages.
+with_huge_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 "$@"; }
 
 # ThreadSanitizer of this age cannot start where the kernel spreads addresses widely.
 without_aslr() {

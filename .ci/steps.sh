@@ -41,7 +41,7 @@ step_released() {
 }
 
 # main.py lists the files.
-step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/changed; }
+step_lint_changed() { with_huge_pages xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/changed; }
 
 # --- The short tests of the optional parts ---------------------------------------------------------
 
@@ -114,7 +114,7 @@ step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 
 # The linters and the type checker, on the files that the release 0.2 did not have. First, that they find planted faults.
-step_lint() { tests/lint/lint_test.py && tests/lint/run; }
+step_lint() { tests/lint/lint_test.py && with_huge_pages tests/lint/run; }
 
 # build_release TARGET…: without link-time optimisation, so it shares the library with the preset dev.
 build_release() {
@@ -204,6 +204,7 @@ asan_tests() {
   # The simulator runs a third faster with these options. Run a test without them to get a longer report.
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local longest='LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|LongSqlite|diagram_test'
+  longest+='|TenReservesAreMadeUp|UsesTheLinksOfAllPeers|AMillionReads|ANodeThatAnswersWithoutAsking'
   test_folders asan "$1" -E "$repeats|$longest|$long_store_cases"
 }
 

@@ -136,11 +136,14 @@ class Case(ProcessCase):
         commit = release.commit
         if given := os.environ.get(f"SYNOD_BUILD_{commit}"):
             return pathlib.Path(given).resolve()
-        source, build = WORK / commit / "source", WORK / commit / "build"
+        # Without optimisation, clang takes two thirds of the time of g++.
+        compiler = "clang++-16" if shutil.which("clang++-16") else "c++"
+        source, build = WORK / commit / "source", WORK / commit / compiler
         if not source.exists():
             status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", commit)
             self.assertEqual(status, 0, f"this clone lacks the commit {commit}: run `git fetch --unshallow`\n{errors}")
             shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
             source.with_suffix(".new").rename(source)
-        self.build(source, build, "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF", *release.options, targets=targets)
+        self.build(source, build, f"-DCMAKE_CXX_COMPILER={compiler}", "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF",
+                   *release.options, targets=targets)
         return build
