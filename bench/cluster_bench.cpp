@@ -47,7 +47,8 @@ struct Options {
                "         [--warm 0.5] [--directory DIR] [--only NAME,...] [--no-pinned]\n"
                "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256] [--per-call 1]\n"
                "         [--sustained SECONDS] [--rates 1000,10000]\n"
-               "NAME: echo, fan-out, syncs, bare-log, memory, journal, or tls (with memory)\n"
+               "NAME: echo, fan-out, kept-log, syncs, bare-log, memory, journal,\n"
+               "      or tls (with memory)\n"
                "With more --bytes, echo and syncs do not run. With --rates, only nodes do.\n");
   std::exit(2);
 }
@@ -160,7 +161,12 @@ std::vector<Contender> make_contenders(const Options& options,
   const std::size_t bytes = options.load.entry_bytes;
   const int any = Process::kAnyCpu;
   if (wanted("echo")) contenders.push_back({make_echo(any, ""), options.outstanding});
-  if (wanted("fan-out")) contenders.push_back({make_fan_out(any, bytes, ""), options.outstanding});
+  if (wanted("fan-out"))
+    contenders.push_back({make_fan_out(any, "fan-out", {.bytes = bytes}), options.outstanding});
+  if (wanted("kept-log")) {
+    contenders.push_back(
+        {make_fan_out(any, "kept log", {.bytes = bytes, .keeps = true}), options.outstanding});
+  }
   if (wanted("memory") || wanted("tls"))
     contenders.push_back({make_cluster(any, options.load, "", ""), options.outstanding});
   if (wanted("tls"))
@@ -169,7 +175,7 @@ std::vector<Contender> make_contenders(const Options& options,
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
   if (wanted("bare-log")) {
     contenders.push_back(
-        {make_fan_out(any, bytes, "", directory.part("log")), options.outstanding});
+        {make_fan_out(any, "bare log", {.bytes = bytes, .log = directory.part("log")}), options.outstanding});
   }
   if (wanted("journal")) {
     contenders.push_back(
@@ -178,7 +184,7 @@ std::vector<Contender> make_contenders(const Options& options,
   if (!options.pinned || !options.rates.empty()) return contenders;
   const std::string pinned = ", pinned";
   if (wanted("echo")) contenders.push_back({make_echo(0, pinned), {1}});
-  if (wanted("fan-out")) contenders.push_back({make_fan_out(0, bytes, pinned), {1}});
+  if (wanted("fan-out")) contenders.push_back({make_fan_out(0, "fan-out" + pinned, {.bytes = bytes}), {1}});
   if (wanted("memory")) contenders.push_back({make_cluster(0, options.load, "", pinned), {1}});
   if (wanted("journal")) {
     contenders.push_back({make_cluster(0, options.load, directory.part("pinned"), pinned), {1}});

@@ -14,9 +14,12 @@
 #include <cstdlib>
 #include <deque>
 #include <memory>
+#include <optional>
+#include <span>
 #include <vector>
 
 #include "cluster/closed_loop.hpp"
+#include "cluster/kept_log.hpp"
 
 namespace synod::bench {
 namespace {
@@ -74,11 +77,12 @@ class BareLog {
 // The leader of the fan-out. Messages are alike, so that what is unsent is a number of bytes.
 class Leader {
  public:
-  Leader(Control& control, std::size_t bytes, int first, int second, const std::string& log)
+  Leader(Control& control, const FanOut& plan, int first, int second)
       : control_(control),
-        bytes_(bytes),
-        log_(log),
+        bytes_(plan.bytes),
+        log_(plan.log),
         poll_(must(epoll_create1(EPOLL_CLOEXEC), "epoll_create1")) {
+    if (plan.keeps) kept_.emplace(bytes_);
     followers_[0].socket = first;
     followers_[1].socket = second;
     watch(control.descriptor(), EPOLLIN, EPOLL_CTL_ADD);
@@ -119,6 +123,10 @@ class Leader {
     if (count == 0 || behind > kBehindMax || behind * bytes_ > kBehindBytesMax) return;
     began_.insert(began_.end(), count, monotonic_now());
     loop_.begin(count);
+    for (std::uint64_t number = sent_; kept_.has_value() && number < sent_ + count; ++number) {
+      kept_->write(number);
+      kept_->check(number);
+    }
     sent_ += count;
     for (Follower& follower : followers_) {
       follower.unsent += count * bytes_;
@@ -129,8 +137,10 @@ class Leader {
 
   void flush(Follower& follower) {
     while (follower.unsent > 0) {
-      const std::size_t part = std::min<std::size_t>(follower.unsent, messages_.size());
-      const ssize_t written = ::send(follower.socket, messages_.data(), part, MSG_NOSIGNAL);
+      const std::span<const std::byte> source =
+          kept_.has_value() ? kept_->from(sent_ * bytes_ - follower.unsent) : messages_;
+      const std::size_t part = std::min<std::size_t>(follower.unsent, source.size());
+      const ssize_t written = ::send(follower.socket, source.data(), part, MSG_NOSIGNAL);
       if (written < 0 && errno != EAGAIN) _exit(0);
       if (written < 0) break;
       follower.unsent -= static_cast<std::uint64_t>(written);
@@ -156,6 +166,7 @@ class Leader {
     if (follower.received / kAnswerBytes <= settled_) return;
     const std::int64_t now = monotonic_now();
     for (; settled_ < follower.received / kAnswerBytes; ++settled_) {
+      if (kept_.has_value()) kept_->read(settled_);
       loop_.end(began_.front(), now, true);
       began_.pop_front();
     }
@@ -171,13 +182,14 @@ class Leader {
   Control& control_;
   std::size_t bytes_;  // Of a message.
   BareLog log_;
+  std::optional<KeptLog> kept_;
   int poll_;
   std::array<Follower, 2> followers_;
   ClosedLoop loop_;
   std::uint64_t sent_ = 0;
   std::uint64_t settled_ = 0;
   std::deque<std::int64_t> began_;
-  std::vector<char> messages_ = std::vector<char>(1u << 20, 'm');
+  std::vector<std::byte> messages_ = std::vector<std::byte>(1u << 20, std::byte{'m'});
   std::vector<char> answers_ = std::vector<char>(kReadBytes);
 };
 
@@ -203,29 +215,33 @@ Connection::Connection() {
   }
 }
 
-void run_fan_out_leader(Control& control, std::size_t bytes, int first, int second,
-                        const std::string& log) {
-  Leader leader(control, bytes, first, second, log);
+void run_fan_out_leader(Control& control, const FanOut& plan, int first, int second) {
+  Leader leader(control, plan, first, second);
   control.answer({});
   leader.run();
 }
 
-void run_fan_out_follower(Control& control, std::size_t bytes, int socket, const std::string& log) {
-  BareLog file(log);
+void run_fan_out_follower(Control& control, const FanOut& plan, int socket) {
+  BareLog file(plan.log);
+  std::optional<KeptLog> kept;
+  if (plan.keeps) kept.emplace(plan.bytes);
   // One write takes all that has arrived.
-  std::vector<char> received(log.empty() && bytes == kMessageBytes ? kReadBytes : 1u << 20);
-  const std::vector<char> answers(received.size() / kMessageBytes * kAnswerBytes + kAnswerBytes);
-  std::size_t part = 0;  // Bytes of a message that has not come as a whole.
+  std::vector<std::byte> buffer(plan.log.empty() && plan.bytes == kMessageBytes ? kReadBytes
+                                                                                : 1u << 20);
+  const std::vector<char> answers(buffer.size() / kMessageBytes * kAnswerBytes + kAnswerBytes);
   control.answer({});
-  for (;;) {
-    const ssize_t got = recv(socket, received.data(), received.size(), 0);
+  for (std::uint64_t received = 0;;) {
+    const std::span<std::byte> room = kept.has_value() ? kept->from(received) : buffer;
+    const ssize_t got = recv(socket, room.data(), std::min(room.size(), buffer.size()), 0);
     if (got <= 0) _exit(0);
-    part += static_cast<std::size_t>(got);
-    const std::size_t whole = part / bytes;
-    part %= bytes;
-    file.write(whole * bytes);
+    const std::uint64_t first = received / plan.bytes;
+    received += static_cast<std::uint64_t>(got);
+    const std::uint64_t whole = received / plan.bytes - first;
+    for (std::uint64_t i = 0; kept.has_value() && i < whole; ++i) kept->check(first + i);
+    file.write(whole * plan.bytes);
     if (whole > 0 && ::send(socket, answers.data(), whole * kAnswerBytes, MSG_NOSIGNAL) < 0)
       _exit(0);
+    for (std::uint64_t i = 0; kept.has_value() && i < whole; ++i) kept->read(first + i);
   }
 }
 

@@ -21,12 +21,17 @@ struct Connection {
 void run_echo_client(Control& control, int socket);
 void run_echo_server(Control& control, int socket);
 
-// Bare sockets: the leader sends each message of so many `bytes` to both followers and waits for
-// the first answer, which is eight bytes for each message. If `log` names a file, the leader also
-// writes the messages there, and a follower does so before it answers.
-void run_fan_out_leader(Control& control, std::size_t bytes, int first, int second,
-                        const std::string& log);
-void run_fan_out_follower(Control& control, std::size_t bytes, int socket, const std::string& log);
+struct FanOut {
+  std::size_t bytes = kMessageBytes;  // Of a message.
+  // If this names a file, the process writes the messages there. A follower then answers.
+  std::string log = {};
+  bool keeps = false;  // The messages go through a KeptLog.
+};
+
+// Bare sockets: the leader sends each message to both followers and waits for the first answer,
+// which is eight bytes for each message.
+void run_fan_out_leader(Control& control, const FanOut& plan, int first, int second);
+void run_fan_out_follower(Control& control, const FanOut& plan, int socket);
 
 // Writes messages one after the other into a file that was written before, each with an fdatasync.
 void run_syncs(Control& control, const std::string& path);

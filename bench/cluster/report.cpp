@@ -72,6 +72,7 @@ void Report::print_ratios() const {
   for (const auto& [key, windows] : windows_) {
     const auto& [name, outstanding] = key;
     if (name == "memory") print_ratio(name, outstanding, "entries/s", rate_of, {"fan-out"});
+    if (name == "memory") print_ratio(name, outstanding, "entries/s", rate_of, {"kept log"});
     if (name == "journal") print_ratio(name, outstanding, "entries/s", rate_of, {"bare log"});
     if (name == "memory, TLS") print_ratio(name, outstanding, "entries/s", rate_of, {"memory"});
   }

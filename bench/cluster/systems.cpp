@@ -13,7 +13,6 @@
 
 #include <synod/authority.hpp>
 
-#include "cluster/bare.hpp"
 #include "cluster/nodes.hpp"
 
 namespace synod::bench {
@@ -147,20 +146,21 @@ System make_echo(int cpu, const std::string& suffix) {
   return {std::move(processes), {{"echo" + suffix, {0}}}, 0};
 }
 
-System make_fan_out(int cpu, std::size_t bytes, const std::string& suffix,
-                    const std::string& directory) {
-  const auto log = [&](const char* name) { return directory.empty() ? "" : directory + name; };
+System make_fan_out(int cpu, const std::string& name, const FanOut& plan) {
+  const auto plan_of = [&plan](const char* file) {
+    return FanOut{plan.bytes, plan.log.empty() ? "" : plan.log + file, plan.keeps};
+  };
   const Connection first;
   const Connection second;
   std::vector<Process> processes;
   processes.emplace_back(
-      cpu, [&](Control& c) { run_fan_out_leader(c, bytes, first.near, second.near, log("/1")); });
+      cpu, [&](Control& c) { run_fan_out_leader(c, plan_of("/1"), first.near, second.near); });
   processes.emplace_back(cpu,
-                         [&](Control& c) { run_fan_out_follower(c, bytes, first.far, log("/2")); });
-  processes.emplace_back(
-      cpu, [&](Control& c) { run_fan_out_follower(c, bytes, second.far, log("/3")); });
+                         [&](Control& c) { run_fan_out_follower(c, plan_of("/2"), first.far); });
+  processes.emplace_back(cpu,
+                         [&](Control& c) { run_fan_out_follower(c, plan_of("/3"), second.far); });
   require_ready(processes);
-  return {std::move(processes), {{(directory.empty() ? "fan-out" : "bare log") + suffix, {0}}}, 0};
+  return {std::move(processes), {{name, {0}}}, 0};
 }
 
 System make_syncs(const std::string& directory, const std::string& suffix) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/bare.hpp"
 #include "cluster/process.hpp"
 
 namespace synod::bench {
@@ -67,9 +68,8 @@ class System {
 // Each forks its processes, on `cpu` alone where it is not Process::kAnyCpu, and waits until they
 // are ready; ends the program where they are not. Names get `suffix`.
 [[nodiscard]] System make_echo(int cpu, const std::string& suffix);
-// Each message has so many `bytes`. With a `directory`, each process keeps a log there.
-[[nodiscard]] System make_fan_out(int cpu, std::size_t bytes, const std::string& suffix,
-                                  const std::string& directory = {});
+// Here, the plan's `log` names a directory, where each process has a file.
+[[nodiscard]] System make_fan_out(int cpu, const std::string& name, const FanOut& plan);
 // Three processes that sync at once, in `directory`.
 [[nodiscard]] System make_syncs(const std::string& directory, const std::string& suffix);
 // Three nodes and a client; node 1 leads. With a journal where `directory` is not empty.
