@@ -4,6 +4,8 @@
 #include <cstring>
 #include <utility>
 
+#include "host/tcp/tcp_parts.hpp"
+
 namespace synod::tcp_detail {
 namespace {
 
@@ -11,6 +13,12 @@ std::span<const std::byte> take_front(std::span<const std::byte>& bytes, std::si
   const std::span<const std::byte> front = bytes.first(std::min(bytes.size(), size_max));
   bytes = bytes.subspan(front.size());
   return front;
+}
+
+// With this much room behind a body, one read can bring all of it, the heads of its parts, and the
+// start of the next frame.
+std::size_t slack_behind(std::size_t body_bytes) {
+  return (body_bytes / kPartBytes + 3) * kPartHeadBytes + 2 * kFrameHeaderBytes;
 }
 
 }  // namespace
@@ -36,12 +44,17 @@ void JoinedFrame::add_to_body(std::span<const std::byte> bytes) {
   if (bytes.empty()) return;
   if (const std::size_t needed = body_bytes_ + bytes.size(); needed > capacity_) {
     capacity_ = std::min<std::size_t>(header_.body_bytes, 2 * std::max(needed, largest_body_));
-    std::shared_ptr<std::byte[]> larger = std::make_shared_for_overwrite<std::byte[]>(capacity_);
+    auto larger = std::make_shared_for_overwrite<std::byte[]>(capacity_ + slack_behind(capacity_));
     if (body_bytes_ > 0) std::memcpy(larger.get(), body_.get(), body_bytes_);
     body_ = std::move(larger);
   }
-  std::memcpy(body_.get() + body_bytes_, bytes.data(), bytes.size());
+  std::memmove(body_.get() + body_bytes_, bytes.data(), bytes.size());
   body_bytes_ += bytes.size();
+}
+
+JoinedFrame::Room JoinedFrame::room() const {
+  if (body_ == nullptr) return {};
+  return {body_, std::span(body_.get(), capacity_ + slack_behind(capacity_)).subspan(body_bytes_)};
 }
 
 std::shared_ptr<const std::byte[]> JoinedFrame::take_body() {

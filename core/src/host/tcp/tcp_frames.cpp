@@ -35,6 +35,18 @@ TcpFrames::TcpFrames(const Limits& limits, std::size_t read_bytes)
     : limits_(limits), read_bytes_(std::max(read_bytes, kFrameHeaderBytes)) {}
 
 std::span<std::byte> TcpFrames::room() {
+  if (start_ < end_ || !is_in_large_frame()) {
+    const std::span<std::byte> room = room_in_buffer();
+    return expects_large_frame_ ? room.first(std::min(room.size(), glance_bytes())) : room;
+  }
+  JoinedFrame::Room room = joined_.room();
+  borrowed_ = std::move(room.owner);
+  stream_ = room.bytes.data();
+  start_ = end_ = 0;
+  return room.bytes;
+}
+
+std::span<std::byte> TcpFrames::room_in_buffer() {
   const std::size_t left = end_ - start_;
   if (std::exchange(wants_more_, false) && capacity_ < kKeptReads * read_bytes_) {
     move_into(std::min(2 * capacity_, kKeptReads * read_bytes_));
@@ -55,15 +67,23 @@ void TcpFrames::move_into(std::size_t capacity) {
   std::unique_ptr<std::byte[]> larger;
   if (capacity != capacity_) larger = std::make_unique_for_overwrite<std::byte[]>(capacity);
   std::byte* const to = larger ? larger.get() : buffer_.get();
-  if (end_ > start_) std::memmove(to, buffer_.get() + start_, end_ - start_);
+  if (end_ > start_) std::memmove(to, stream_ + start_, end_ - start_);
   end_ -= start_;
   start_ = 0;
   if (larger) buffer_ = std::move(larger);
+  stream_ = to;
   capacity_ = capacity;
+}
+
+// What is left is the start of one frame or part.
+void TcpFrames::return_to_buffer() {
+  move_into(std::max(capacity_, end_ - start_));
+  borrowed_.reset();
 }
 
 [[gnu::flatten]] TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
   Taken taken;
+  if (was_glance_full_) expects_large_frame_ = false;
   while (start_ < end_ && taken.fault == StreamFault::kNone) {
     if (part_left_ > 0) {
       join_part(from, received, taken);
@@ -72,6 +92,7 @@ void TcpFrames::move_into(std::size_t capacity) {
     const bool is_part = skip_ == 0 && starts_as_part(unread());
     if (!(is_part ? begin_part(taken) : take_frame(from, received, taken))) break;
   }
+  if (borrowed_ != nullptr) return_to_buffer();
   // Each read costs a turn, and an answer. Notes may even feed thousands of nodes, whose timers
   // would run while their messages, and this node's beats, wait in the socket.
   wants_more_ = was_too_small_ && !received.empty();
@@ -117,6 +138,7 @@ void TcpFrames::join_part(NodeId from, std::vector<Received>& received, Taken& t
   start_ += before - bytes.size();
   part_left_ -= before - bytes.size();
   if (!joined_.head().empty()) taken.arriving = cargo_of_frame(joined_.head());
+  if (is_in_large_frame()) expects_large_frame_ = true;
   taken.fault = fault_of(status);
   if (status == FrameStatus::kTooLong) ++taken.too_long;
   if (status != FrameStatus::kReady) return;
