@@ -12,16 +12,14 @@ constexpr std::size_t kProposeKind =
     place_in<protocol::Propose>(static_cast<const Message*>(nullptr));
 
 auto writer_of(const Message& message) {
-  return [&message](auto& sink) {
-    std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, message);
-  };
+  return [&message](auto& sink) { wire::put_fields_of(message, sink); };
 }
 
 auto writer_of(std::span<const Record> records) {
   return [records](auto& sink) {
     for (const Record& record : records) {
       sink.u8(static_cast<std::uint8_t>(record.index()));
-      std::visit([&sink](const auto& each) { FieldWriter(sink).put(each); }, record);
+      wire::put_fields_of(record, sink);
     }
   };
 }

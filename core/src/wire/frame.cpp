@@ -69,6 +69,12 @@ absl::Status refused(FrameStatus status, const Header& header) {
   return {code, std::string("A frame was refused: ") + why + std::to_string(kind)};
 }
 
+// Writes the header of a frame whose body is complete.
+void seal_frame(const Envelope& envelope, const Message& message, std::span<std::byte> frame) {
+  const std::span<const std::byte> body = frame.subspan(kFrameHeaderBytes);
+  wire::write_header(envelope, message, body.size(), crc32c(body), frame.data());
+}
+
 }  // namespace
 
 std::string_view to_string(FrameStatus status) {
@@ -92,14 +98,12 @@ std::string_view to_string(FrameStatus status) {
 void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) {
   const std::size_t start = out.size();
   wire::write_body(message, start + kFrameHeaderBytes, out);
-  const std::span<const std::byte> body = std::span(out).subspan(start + kFrameHeaderBytes);
-  wire::write_header(envelope, message, body.size(), crc32c(body), out.data() + start);
+  seal_frame(envelope, message, std::span(out).subspan(start));
 }
 
 Payload wire::frame_of(const Envelope& envelope, const Message& message) {
   BlankPayload frame = body_after(kFrameHeaderBytes, message);
-  const std::span<const std::byte> body = frame.bytes.subspan(kFrameHeaderBytes);
-  write_header(envelope, message, body.size(), crc32c(body), frame.bytes.data());
+  seal_frame(envelope, message, frame.bytes);
   return std::move(frame.payload);
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
-#include <variant>
 
 #include <synod/checksum.hpp>
 #include <synod/detail/check.hpp>
@@ -24,11 +23,6 @@ class FillAroundLoans : public Fill {
     if (bytes.size() < GatheredFrame::kLoanBytesMin) Fill::raw(bytes);
   }
 };
-
-template <class Sink>
-void put_message(const Message& message, Sink& sink) {
-  std::visit([&sink](const auto& each) { FieldWriter<Sink>(sink).put(each); }, message);
-}
 
 }  // namespace
 
@@ -60,7 +54,7 @@ void GatheredFrame::assign(const Envelope& envelope, const Message& message) {
   // A large field that is no payload has another address in the copy.
   if (lender_ != nullptr) lay_out(*lender_);
   FillAroundLoans fill(own_.data() + kFrameHeaderBytes);
-  put_message(message, fill);
+  put_fields_of(message, fill);
   SYNOD_CHECK(fill.at() == own_.data() + own_.size(), "what is written is what was measured");
   std::uint32_t checksum = 0;
   for (std::size_t offset = kFrameHeaderBytes; offset < size_;) {
@@ -74,7 +68,7 @@ void GatheredFrame::assign(const Envelope& envelope, const Message& message) {
 void GatheredFrame::lay_out(const Message& message) {
   loans_.clear();
   LoanFinder finder(loans_);
-  put_message(message, finder);
+  put_fields_of(message, finder);
   own_.resize(kFrameHeaderBytes + finder.size());
   size_ = own_.size() + finder.borrowed();
 }

@@ -5,6 +5,7 @@
 #include <bit>
 #include <cstring>
 #include <span>
+#include <variant>
 
 #include <synod/bytes.hpp>
 #include <synod/detail/check.hpp>
@@ -53,29 +54,42 @@ class Fill {
   std::byte* at_;
 };
 
+// Measures the output of `write(sink)`, and writes it to the room that `make_room(size)` returns.
+template <class Write, class MakeRoom>
+void write_into_room(const Write& write, const MakeRoom& make_room) {
+  Measure measure;
+  write(measure);
+  std::byte* const room = make_room(measure.size());
+  Fill fill(room);
+  write(fill);
+  SYNOD_CHECK(fill.at() == room + measure.size(), "what is written is what was measured");
+}
+
 // Replaces the bytes of `out` from `start` on by the output of `write(sink)`. Only what `out` gains
 // is zeroed first.
 template <class Write>
 void write_measured(Bytes& out, std::size_t start, const Write& write) {
-  Measure measure;
-  write(measure);
-  out.resize(start + measure.size());
-  Fill fill(out.data() + start);
-  write(fill);
-  SYNOD_CHECK(fill.at() == out.data() + out.size(), "what is written is what was measured");
+  write_into_room(write, [&](std::size_t size) {
+    out.resize(start + size);
+    return out.data() + start;
+  });
 }
 
 // The same in a new payload, whose first `start` bytes stay undefined.
 template <class Write>
 [[nodiscard]] BlankPayload measured_payload(std::size_t start, const Write& write) {
-  Measure measure;
-  write(measure);
-  BlankPayload out = blank_payload(start + measure.size());
-  Fill fill(out.bytes.data() + start);
-  write(fill);
-  SYNOD_CHECK(fill.at() == out.bytes.data() + out.bytes.size(),
-              "what is written is what was measured");
+  BlankPayload out;
+  write_into_room(write, [&](std::size_t size) {
+    out = blank_payload(start + size);
+    return out.bytes.data() + start;
+  });
   return out;
+}
+
+// Writes the fields of the kind that a message or a record holds.
+template <class Variant, class Sink>
+void put_fields_of(const Variant& held, Sink& sink) {
+  std::visit([&sink](const auto& each) { FieldWriter<Sink>(sink).put(each); }, held);
 }
 
 }  // namespace synod::wire
