@@ -65,11 +65,13 @@ struct JournalHeader {
   friend bool operator==(const JournalHeader&, const JournalHeader&) = default;
 };
 
-// A group's write before it has a label. Any thread can make it. Its copies share the bytes, so
-// only one of them may become an item.
+// A group's write before it has a label. Any thread can make it. It has no copies, because
+// make_item() writes the label into its bytes.
 struct EncodedWrite {
   EncodedWrite() = default;
   explicit EncodedWrite(const WriteBatch& batch);
+  EncodedWrite(EncodedWrite&&) noexcept = default;
+  EncodedWrite& operator=(EncodedWrite&&) noexcept = default;
 
   BlankPayload bytes;  // Room for the longest label, then the records.
   bool has_identity = false;

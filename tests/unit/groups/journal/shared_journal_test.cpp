@@ -115,8 +115,8 @@ TEST(GroupTable, LeftOverWritesDoNotPassForAWholeHistory) {
 TEST(SharedJournalFormat, ItemsHaveTheDocumentedBytes) {
   using namespace std::string_view_literals;
   namespace format = groups::shared_format;
-  const format::EncodedWrite mark(batch_of({CommitMarkRecord{RoundNum(2)}}));
-  EXPECT_EQ(format::make_item({format::ItemKind::kWrite, 7, 300, 4}, mark).bytes.text(),
+  format::EncodedWrite mark(batch_of({CommitMarkRecord{RoundNum(2)}}));
+  EXPECT_EQ(format::make_item({format::ItemKind::kWrite, 7, 300, 4}, std::move(mark)).bytes.text(),
             "\x03\x07\xac\x02\x04\x00\x05\x02"sv);
   EXPECT_EQ(format::make_item(9, format::JournalHeader{3, 2, 0, 8, true}).bytes.text(),
             "\x00\x00\x09\x00\x00\x01\x03\x02\x00\x08\x01"sv);
