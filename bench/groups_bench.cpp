@@ -19,9 +19,10 @@
 //           include all work until the groups rest again
 // move      other groups, empty and with two copies, each move one copy to the third machine
 //
-// Most of a spread append's time goes into cache misses, because each turn reaches another node.
-// To prefetch a whole node costs as much as it saves, since a turn reads only a part of it. To wake
-// a few groups at a time keeps them in the cache, but needs twice as many syncs.
+// A spread append's time is spread over all layers, and each turn misses the cache, because it
+// reaches another node. To prefetch a whole node costs as much as it saves, since a turn reads only
+// a part of it. To wake a few groups at a time keeps them in the cache, but needs twice as many
+// syncs.
 #include <unistd.h>
 
 #include <algorithm>
@@ -326,10 +327,11 @@ BusyWindow run_busy_window(const Machines& machines, const Process& leader,
   return {rate_between(first, last), used / static_cast<double>(last.completed - first.completed)};
 }
 
-// Returns the rate of the group. Both sides first run until they reuse their memory and their
-// segments. Then they take short turns in random order, because the disk's speed drifts.
+// Returns the rate of the group. Both sides first run for `warm` seconds, until they reuse their
+// memory and their segments. Then they take short turns in random order, because the disk's speed
+// drifts.
 double measure_busy_group(const Machines& hosts, const Machines& nodes, std::uint32_t outstanding,
-                          double seconds) {
+                          double warm, double turn) {
   const Process& hosted = hosts[settle(hosts)[0].leader - 1];
   const Process& alone = nodes[settle(nodes)[0].leader - 1];
   const auto run_pair = [&](bool is_group_first, double window) {
@@ -339,13 +341,13 @@ double measure_busy_group(const Machines& hosts, const Machines& nodes, std::uin
     if (!is_group_first) group = run_busy_window(hosts, hosted, outstanding, window);
     return std::pair(group, node);
   };
-  if (outstanding > 1) run_pair(true, 2 * seconds);
+  if (warm > 0) run_pair(true, warm);
   Prng prng(static_cast<std::uint64_t>(monotonic_now()));
   std::vector<double> costs;
   std::vector<double> rates;
   std::vector<double> ratios;
   for (std::size_t pair = 0; pair < kPairs; ++pair) {
-    const auto [group, node] = run_pair(prng.next() % 2 == 0, seconds / (outstanding > 1 ? 4 : 20));
+    const auto [group, node] = run_pair(prng.next() % 2 == 0, turn);
     rates.push_back(group.rate);
     ratios.push_back(group.rate / node.rate);
     costs.push_back(group.processor_seconds / node.processor_seconds);
@@ -398,9 +400,9 @@ void measure_spread_load(const Machines& hosts, double lone_rate, double seconds
 void measure_loads(const std::string& directory, const Machines& hosts, const Parts& parts,
                    double seconds) {
   const Machines nodes(directory, true);
-  const double lone_rate = measure_busy_group(hosts, nodes, 1, seconds);
+  const double lone_rate = measure_busy_group(hosts, nodes, 1, 0, seconds / 20);
   if (parts.contains("spread")) measure_spread_load(hosts, lone_rate, seconds);
-  if (parts.contains("busy")) measure_busy_group(hosts, nodes, 512, seconds);
+  if (parts.contains("busy")) measure_busy_group(hosts, nodes, 512, 2 * seconds, seconds / 4);
 }
 
 void measure_groups(const std::string& directory, std::uint32_t groups, const Parts& parts,
