@@ -175,7 +175,8 @@ std::vector<Contender> make_contenders(const Options& options,
   if (wanted("syncs")) contenders.push_back({make_syncs(directory.part("syncs"), ""), {1}});
   if (wanted("bare-log")) {
     contenders.push_back(
-        {make_fan_out(any, "bare log", {.bytes = bytes, .log = directory.part("log")}), options.outstanding});
+        {make_fan_out(any, "bare log", {.bytes = bytes, .log = directory.part("log")}),
+         options.outstanding});
   }
   if (wanted("journal")) {
     contenders.push_back(
@@ -184,7 +185,8 @@ std::vector<Contender> make_contenders(const Options& options,
   if (!options.pinned || !options.rates.empty()) return contenders;
   const std::string pinned = ", pinned";
   if (wanted("echo")) contenders.push_back({make_echo(0, pinned), {1}});
-  if (wanted("fan-out")) contenders.push_back({make_fan_out(0, "fan-out" + pinned, {.bytes = bytes}), {1}});
+  if (wanted("fan-out"))
+    contenders.push_back({make_fan_out(0, "fan-out" + pinned, {.bytes = bytes}), {1}});
   if (wanted("memory")) contenders.push_back({make_cluster(0, options.load, "", pinned), {1}});
   if (wanted("journal")) {
     contenders.push_back({make_cluster(0, options.load, directory.part("pinned"), pinned), {1}});
