@@ -205,6 +205,7 @@ asan_tests() {
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local longest='LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|LongSqlite|diagram_test'
   longest+='|TenReservesAreMadeUp|UsesTheLinksOfAllPeers|AMillionReads|ANodeThatAnswersWithoutAsking'
+  longest+='|Components.StayAlike|AStateThatChangesItsMembers'
   test_folders asan "$1" -E "$repeats|$longest|$long_store_cases"
 }
 
