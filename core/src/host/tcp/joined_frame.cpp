@@ -4,8 +4,6 @@
 #include <cstring>
 #include <utility>
 
-#include "host/tcp/tcp_parts.hpp"
-
 namespace synod::tcp_detail {
 namespace {
 
@@ -15,11 +13,9 @@ std::span<const std::byte> take_front(std::span<const std::byte>& bytes, std::si
   return front;
 }
 
-// With this much room behind a body, one read can bring all of it, the heads of its parts, and the
-// start of the next frame.
-std::size_t slack_behind(std::size_t body_bytes) {
-  return (body_bytes / kPartBytes + 3) * kPartHeadBytes + 2 * kFrameHeaderBytes;
-}
+// With this much room behind a large body, one read can bring all of it, the heads of its parts, a
+// few small frames, and the start of the next large one.
+std::size_t slack_behind(std::size_t body_bytes) { return body_bytes / 256; }
 
 }  // namespace
 

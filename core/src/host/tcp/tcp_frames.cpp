@@ -35,15 +35,16 @@ TcpFrames::TcpFrames(const Limits& limits, std::size_t read_bytes)
     : limits_(limits), read_bytes_(std::max(read_bytes, kFrameHeaderBytes)) {}
 
 std::span<std::byte> TcpFrames::room() {
-  if (start_ < end_ || !is_in_large_frame()) {
-    const std::span<std::byte> room = room_in_buffer();
-    return expects_large_frame_ ? room.first(std::min(room.size(), glance_bytes())) : room;
+  if (start_ == end_ && is_in_large_frame()) {
+    if (JoinedFrame::Room room = joined_.room(); room.bytes.size() >= glance_bytes()) {
+      borrowed_ = std::move(room.owner);
+      stream_ = room.bytes.data();
+      start_ = end_ = 0;
+      return room.bytes;
+    }
   }
-  JoinedFrame::Room room = joined_.room();
-  borrowed_ = std::move(room.owner);
-  stream_ = room.bytes.data();
-  start_ = end_ = 0;
-  return room.bytes;
+  const std::span<std::byte> room = room_in_buffer();
+  return expects_large_frame_ ? room.first(std::min(room.size(), glance_bytes())) : room;
 }
 
 std::span<std::byte> TcpFrames::room_in_buffer() {
@@ -83,7 +84,6 @@ void TcpFrames::return_to_buffer() {
 
 [[gnu::flatten]] TcpFrames::Taken TcpFrames::take(NodeId from, std::vector<Received>& received) {
   Taken taken;
-  if (was_glance_full_) expects_large_frame_ = false;
   while (start_ < end_ && taken.fault == StreamFault::kNone) {
     if (part_left_ > 0) {
       join_part(from, received, taken);

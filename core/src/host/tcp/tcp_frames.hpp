@@ -32,7 +32,7 @@ class TcpFrames {
   void filled(std::size_t bytes) {
     end_ += bytes;
     was_too_small_ = borrowed_ == nullptr && end_ == capacity_ && bytes >= capacity_ / 2;
-    was_glance_full_ = borrowed_ == nullptr && bytes >= glance_bytes();
+    if (borrowed_ == nullptr && bytes >= glance_bytes()) expects_large_frame_ = false;
     short_reads_ = bytes < read_bytes_ / 2 ? short_reads_ + 1 : 0;
   }
   // Whether the last read has shown that a backlog is over, so that its memory may go.
@@ -53,8 +53,10 @@ class TcpFrames {
  private:
   static constexpr std::uint64_t kCalmReads = 16;
 
-  // To copy a smaller frame costs less than a read of its own.
-  [[nodiscard]] bool is_in_large_frame() const { return joined_.claimed_bytes() >= read_bytes_; }
+  // A large frame takes a read of its own. Smaller ones cost less if one read brings several.
+  [[nodiscard]] bool is_in_large_frame() const {
+    return joined_.claimed_bytes() >= 4 * read_bytes_;
+  }
   // After a large frame, a read into the buffer takes only this much, to see what comes next.
   [[nodiscard]] std::size_t glance_bytes() const { return read_bytes_ / 16; }
   [[nodiscard]] std::span<std::byte> room_in_buffer();
@@ -86,7 +88,6 @@ class TcpFrames {
   std::size_t end_ = 0;         // Their end.
   bool was_too_small_ = false;  // For the last read.
   bool wants_more_ = false;
-  bool was_glance_full_ = false;  // By the last read.
   bool expects_large_frame_ = false;
   std::uint64_t short_reads_ = 0;  // In a row, up to the last.
   // The bytes of all parts form a second stream of frames.

@@ -83,14 +83,17 @@ class LargeFramesTest : public ::testing::Test {
 
 TEST_F(LargeFramesTest, EachFrameOfABacklogTakesOneReadIntoItsOwnMemory) {
   constexpr std::size_t kSize = 400'000;
-  for (int i = 0; i < 10; ++i) send_in_parts(kSize);
-  while (received.empty()) read();
+  for (int i = 0; i < 10; ++i) {
+    send_whole(100);
+    send_in_parts(kSize);
+  }
+  while (received.size() < 4) read();
   while (has_more()) {
-    const std::size_t before = received.size();
+    const std::size_t place = received.size();
     const std::span<std::byte> room = read();
-    ASSERT_EQ(received.size(), before + 1);
-    const std::byte* const last =
-        &std::get<protocol::Note>(received.back().message).bytes.bytes().back();
+    const Payload& large = std::get<protocol::Note>(received.at(place).message).bytes;
+    ASSERT_EQ(large.size(), kSize);
+    const std::byte* const last = &large.bytes().back();
     EXPECT_TRUE(std::less_equal<>()(&room.front(), last) &&
                 std::less_equal<>()(last, &room.back()));
   }
@@ -105,13 +108,19 @@ TEST_F(LargeFramesTest, SmallFramesAfterALargeOneAreReadManyAtOnce) {
   expect_all_arrived();
 }
 
+TEST_F(LargeFramesTest, ABacklogOfMiddlingFramesIsReadManyAtOnce) {
+  for (int i = 0; i < 100; ++i) send_in_parts(2 * kOneRead);
+  EXPECT_LT(read_all(), 25U);
+  expect_all_arrived();
+}
+
 TEST_F(LargeFramesTest, ReadsMayEndAnywhereAmongPartsAndWholeFrames) {
   std::mt19937 random(1);
   const auto any_of = [&random](std::vector<std::size_t> sizes) {
     return sizes[random() % sizes.size()] + random() % 100;
   };
-  for (int i = 0; i < 150; ++i) {
-    send_in_parts(any_of({kPartBytes - 50, kOneRead - 90, 3 * kPartBytes - 90, 300'000}),
+  for (int i = 0; i < 100; ++i) {
+    send_in_parts(any_of({kPartBytes - 50, 4 * kOneRead - 90, 9 * kPartBytes - 90, 400'000}),
                   random() % 2 == 0 ? 0 : any_of({1, 5000, 2 * kOneRead}));
   }
   while (has_more()) read(any_of({1, 1, 4000, kPartBytes - 50, 200'000, 1'000'000}));
