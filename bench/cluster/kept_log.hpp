@@ -17,15 +17,15 @@
 
 namespace synod::bench {
 
-// The least work that a node's promises ask for. Each message has a checksum. The application
-// writes it once, and reads it once on each node. And each node retains the newest messages for
-// peers that lag, as many bytes as a node does by default. The sockets use the log's own memory.
+// The work that no node can avoid for a large entry of this benchmark. Each message has a checksum.
+// Its serialize() writes it once, and reads it once on each node. And each node retains the newest
+// messages for peers that lag, within the default limits. The sockets use the log's own memory.
 class KeptLog {
  public:
   explicit KeptLog(std::size_t message_bytes)
       : own_(message_bytes, std::byte{'m'}),
-        size_(std::max<std::size_t>(Limits().retained_bytes_max / message_bytes, 1) *
-              message_bytes) {
+        size_(message_bytes * std::clamp<std::size_t>(Limits().retained_bytes_max / message_bytes,
+                                                      1, Limits().retained_entries_max)) {
     const std::size_t pages_bytes = (size_ / kHugePageBytes + 1) * kHugePageBytes;
     ring_.reset(static_cast<std::byte*>(std::aligned_alloc(kHugePageBytes, pages_bytes)));
     if (ring_ == nullptr) std::abort();
