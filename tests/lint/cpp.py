@@ -142,7 +142,7 @@ def cached_tidy(paths, flags, headers):
     entry = cache_entry(paths, flags, headers, files)
     if entry.exists():
         return {path: [] for path in json.loads(entry.read_bytes())}
-    found = tidy(paths, [*flags, *precompiled.flags_for(files, flags, plugin())], headers)
+    found = tidy(paths, [*flags, *precompiled.flags_for(files, flags)], headers)
     # A file may have been edited during the run.
     if not any(found.values()) and entry == cache_entry(paths, flags, headers, files):
         cache.store(entry, json.dumps(list(found)).encode())

@@ -88,6 +88,10 @@ NEW = {
     "core/src/joined.cpp": "int joined() { return 1; }\n",  # It is checked in one run with fresh.cpp.
     "core/src/aliased.cpp": "namespace first {}\n",
     "core/src/declared.cpp": "#include <exception>\nnamespace own {}\n",
+    # It reads precompiled headers, and only a function of these instantiates its template.
+    "tests/boxed.cpp": "#include <absl/status/statusor.h>\n#include <memory>\n#include <string>\n"
+                       "template <class T>\nstruct Box {\n  explicit Box(T given) : one(std::move(given)) {}\n"
+                       "  T one, other;\n};\nauto box() { return std::make_shared<Box<std::string>>(\"\"); }\n",
     "core/src/shared.hpp": "inline int shared() { return 1; }\n",
     "core/src/lonely.hpp": "inline int lonely() { return 1; }\n",  # Only an old source includes it.
     "tests/of_no_target.cpp": "#include <synod/door.hpp>\nint loose() { return 1; }\n",
@@ -105,6 +109,8 @@ FAULTS = [
     ("clang-tidy core/src/joined.cpp", "joined()", "joined(int unused)", "'unused' is unused"),
     ("clang-tidy core/src/aliased.cpp", "{}", "{}\nnamespace second = first;", "'second' is unused"),
     ("clang-tidy core/src/declared.cpp", "{}", "{\nclass exception;\n}", "in another namespace 'std'"),
+    ("clang-tidy tests/boxed.cpp", ": one(std::move(given)) {}", "{ one = std::move(given); other = given; }",
+     "used after it was moved"),
     ("clang-tidy core/src/shared.hpp", "return 1", "int* none = 0; return !none", "use nullptr"),
     ("clang-tidy core/src/lonely.hpp", "return 1", "int One = 1; return One", "variable 'One'"),
     ("clang-tidy tests/of_no_target.cpp", "return 1", "return missing", "undeclared identifier"),

@@ -1,10 +1,8 @@
 // A plugin for clang-tidy 16 that keeps its checks out of the system's headers. What they find
-// there is never shown, but the search takes most of the time. Most of the rest goes into the
-// bodies of those headers' functions, so the parser skips each body that no type or constant needs.
+// there is never shown, but the search takes most of the time.
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/ASTContext.h>
 #include <clang/AST/DeclCXX.h>
-#include <clang/Frontend/CompilerInstance.h>
 #include <clang/Frontend/FrontendPluginRegistry.h>
 
 #include <memory>
@@ -55,8 +53,6 @@ bool has_namesake(const clang::Decl* declaration, const std::set<llvm::StringRef
 
 class Narrowing : public clang::ASTConsumer {
  public:
-  bool shouldSkipFunctionBody(clang::Decl* function) override { return !is_own(function); }
-
   void HandleTranslationUnit(clang::ASTContext& context) override {
     const auto& unit = *context.getTranslationUnitDecl();
     const auto names = stray_names(unit);
@@ -71,9 +67,8 @@ class Narrowing : public clang::ASTConsumer {
 
 class OwnCode : public clang::PluginASTAction {
  public:
-  std::unique_ptr<clang::ASTConsumer> CreateASTConsumer(clang::CompilerInstance& compiler,
+  std::unique_ptr<clang::ASTConsumer> CreateASTConsumer(clang::CompilerInstance& /*compiler*/,
                                                         llvm::StringRef /*file*/) override {
-    compiler.getFrontendOpts().SkipFunctionBodies = true;
     return std::make_unique<Narrowing>();
   }
   bool ParseArgs(const clang::CompilerInstance& /*compiler*/,

@@ -20,19 +20,19 @@ LOCK = threading.Lock()
 
 
 @functools.cache
-def precompile(names, flags, plugin):
+def precompile(names, flags):
     source = pathlib.Path(FOLDER.name, hashlib.sha256(repr((names, flags)).encode()).hexdigest())
     source.write_text("".join(f"#include <{name}>\n" for name in names), encoding="utf-8")
-    subprocess.run(["clang++-16", "-xc++-header", *flags, f"-fplugin={plugin}", "-fpch-instantiate-templates", source,
-                    "-o", f"{source}.pch"], check=True)
+    subprocess.run(["clang++-16", "-xc++-header", *flags, "-fpch-instantiate-templates", source, "-o", f"{source}.pch"],
+                   check=True)
     return f"{source}.pch"
 
 
-def flags_for(files, flags, plugin):
+def flags_for(files, flags):
     """The additional flags for a run that has these flags and reads these files."""
     names = " ".join(names for sign, names in HEADERS.items() if any(name.endswith(sign) for name in files)).split()
     if not names:
         return []
     with LOCK:
-        path = precompile(tuple(names), tuple(flag for flag in flags if flag.startswith(FLAGS_THAT_MATTER)), plugin)
+        path = precompile(tuple(names), tuple(flag for flag in flags if flag.startswith(FLAGS_THAT_MATTER)))
     return ["-include-pch", path]
