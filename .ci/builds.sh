@@ -6,6 +6,8 @@
 jobs=${SYNOD_JOBS:-$(nproc)}
 options=()  # For CMake, beside those of the preset.
 export UBSAN_OPTIONS=print_stacktrace=1
+# Neither ccache nor the loader takes a path with a space or a colon here.
+[[ $PWD == *[\ :]* ]] || export CCACHE_PREFIX=$PWD/.ci/with-huge-pages
 
 # build PRESET [TARGET…]: presets that compile the library with the same flags share it through ccache.
 build() { build_in "build/$1" "$@"; }
@@ -23,7 +25,7 @@ build_in() (
     settings "$1" >"$1/configured"
   fi
   export -f synod_compile synod_show_progress
-  with_huge_pages without_aslr bash -c 'synod_compile "$@"' - "$1" "${@:3}" && synod_refuse_warnings "$1"
+  without_aslr bash -c 'synod_compile "$@"' - "$1" "${@:3}" && synod_refuse_warnings "$1"
 )
 
 # test_folders PRESET FOLDERS [ARGUMENT…]: runs the tests of each folder of that list, also after a failure.
@@ -37,9 +39,6 @@ test_folders() {
 run_ctest() {
   without_aslr ctest --test-dir "$1" --parallel "$jobs" --output-on-failure --no-tests=error "${@:2}"
 }
-
-# On a virtual machine, clang and clang-tidy run about a tenth faster if their heap has huge pages.
-with_huge_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 "$@"; }
 
 # ThreadSanitizer of this age cannot start where the kernel spreads addresses widely.
 without_aslr() {

@@ -41,7 +41,7 @@ step_released() {
 }
 
 # main.py lists the files.
-step_lint_changed() { with_huge_pages xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/changed; }
+step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/changed; }
 
 # --- The short tests of the optional parts ---------------------------------------------------------
 
@@ -114,7 +114,7 @@ step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }
 
 # The linters and the type checker, on the files that the release 0.2 did not have. First, that they find planted faults.
-step_lint() { tests/lint/lint_test.py && with_huge_pages tests/lint/run; }
+step_lint() { tests/lint/lint_test.py && ${CCACHE_PREFIX:-} tests/lint/run; }
 
 # build_release TARGET…: without link-time optimisation, so it shares the library with the preset dev.
 build_release() {
@@ -205,7 +205,7 @@ asan_tests() {
   export ASAN_OPTIONS=detect_stack_use_after_return=0:malloc_context_size=2:quarantine_size_mb=16
   local longest='LinkGraphs.FiveNodes|MinimizeTest.KeepsOnly|tool_test.Minimize|FaultPair|LongSqlite|diagram_test'
   longest+='|TenReservesAreMadeUp|UsesTheLinksOfAllPeers|AMillionReads|ANodeThatAnswersWithoutAsking'
-  longest+='|Components.StayAlike|AStateThatChangesItsMembers'
+  longest+='|AStateThatChangesItsMembers'
   test_folders asan "$1" -E "$repeats|$longest|$long_store_cases"
 }
 
@@ -251,7 +251,7 @@ step_guest() (
 )
 
 # Each public header compiles by itself.
-step_headers() { build_in build/headers dev synod_headers; }
+step_headers() { tests/tidy/headers.py build/dev; }
 
 # The newest g++, Asio, Abseil and OpenSSL accept the sources of a node and a client. Skipped without micromamba.
 step_syntax() { tests/toolchains/run syntax; }

@@ -5,7 +5,7 @@ add_test(NAME tidy.tree COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_D
 add_test(NAME tidy.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/tidy_test.py)
 set_tests_properties(tidy.tree tidy.self_test PROPERTIES LABELS tidy)
 
-# One translation unit per header. It takes minutes, so only the step `headers` of CI builds it.
+# One translation unit per header. To build it takes many minutes, so CI runs its commands through headers.py.
 get_property(libraries GLOBAL PROPERTY SYNOD_LIBRARIES)
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/include/synod/*.hpp)
 get_property(decorations GLOBAL PROPERTY SYNOD_DECORATIONS)

@@ -168,8 +168,8 @@ def read(*parts):
     return path.read_text(encoding="utf-8") if path.exists() else ""
 
 
-# A pattern finds the fuzz targets, and tests/lint/run compiles its plugin.
-NOT_LISTED = ("_fuzz.cpp", "tests/lint/own_code.cpp")
+# A pattern finds the fuzz targets. Scripts compile the other two.
+NOT_LISTED = ("_fuzz.cpp", "tests/lint/own_code.cpp", ".ci/huge_pages.cpp")
 
 
 def is_listed(root, path):
