@@ -48,8 +48,11 @@ class Headers:
 
     def check(self, unit):
         reached = self.reached_from(INCLUDE.search(unit.read_text(encoding="utf-8"))[1])
-        first = [f"-include{self.wrapper_of(hub)}" for hub in HUBS if hub in reached][:1]
-        return self.complaints_of("-fsyntax-only", "-Winvalid-pch", *first, unit)
+        hub = next((hub for hub in HUBS if hub in reached), None)
+        if hub and not self.complaints_of("-fsyntax-only", f"-include{self.wrapper_of(hub)}", unit):
+            return ""
+        # A complaint counts only without a hub, because g++ 12 forgets which warnings a precompiled header turns off.
+        return self.complaints_of("-fsyntax-only", unit)
 
 
 def main(build):
