@@ -180,7 +180,7 @@ class Lint(unittest.TestCase):
         write({**NEW, "build/ignored.py": "import os\n"})
         git("add", "core")  # The others stay untracked.
         self.assertEqual(self.lint(), {})
-        self.assertEqual(self.output, "17 passed, 0 failed\n")
+        self.assertEqual(self.output, "18 passed, 0 failed\n")
         for check, old, fault, _ in FAULTS:
             replace(check.split()[1], old, fault)
         failed = self.lint()
