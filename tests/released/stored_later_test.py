@@ -129,7 +129,7 @@ class GroupsInRacks(Opening, Serving):
         for number in self.service.numbers:
             self.service.start_node(number)
         self.service.wait_until_suspended(expected["group"])
-        self.service.admin("groups", "resume", expected["group"])
+        self.service.admin("groups", "resume", expected["group"], number=4)  # The others may still be starting.
         self.service.settle()
         self.compare(expected["contents"])
 

@@ -157,6 +157,16 @@ class Racks(Tally):
     def members_of(self, group):
         return next(each["members"] for each in self.admin("groups", "list")["list"] if each["id"] == group)
 
+    def skip(self, group, *words):
+        """After a restore, replicas move from machine 1 to the other machine of its rack, and so members change."""
+        def is_balanced():
+            census = self.admin("groups")
+            first, second = (each["copies"] for each in census["machines"][:2])
+            return not census["moves"] and abs(first - second) <= 1
+
+        self.case.wait("no replica has to move", is_balanced, *self.nodes.values())
+        return super().skip(group, *words)
+
     def wait_until_suspended(self, group):
         """At machine 4, which has a replica of every group, because it is alone in its zone."""
         def is_suspended():
