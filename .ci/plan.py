@@ -128,6 +128,8 @@ PARTS = [
     Group("short-boost", "examples/boost_asio"),
 ]
 
+ASAN_FLAGS = "CMakePresets.json tests/toolchains/ubsan-ignorelist.txt"
+
 # The pieces of `due`.
 PIECES = {
     "package": Group("packaging", "CMakeLists.txt core/cmake core/include/synod/release.hpp tests/packaging"
@@ -150,10 +152,10 @@ PIECES = {
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
     "pairs": Group("pairs", "tests/simulation/play_pairs.py core/src/simulation/faults"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
-    "asan-unit": Group("asan-unit", "core/src/wire core/src/journal CMakePresets.json"),
-    "asan-simulation": Group("asan-simulation", "CMakePresets.json"),
+    "asan-unit": Group("asan-unit", f"core/src/wire core/src/journal {ASAN_FLAGS}"),
+    "asan-simulation": Group("asan-simulation", ASAN_FLAGS),
     "mutants": Group("mutants", "tests/mutants tests/paxos core/src/protocol/paxos"),
-    "asan-programs": Group("asan-programs", "core/src/host core/src/client CMakePresets.json"),
+    "asan-programs": Group("asan-programs", f"core/src/host core/src/client {ASAN_FLAGS}"),
     "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
                           " examples/store/resp core/optional/http"),
