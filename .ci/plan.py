@@ -55,7 +55,7 @@ STEPS = {
         "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3,
         "http": 0.9, "jobs": 1}.items()},
     # The long tests.
-    "build-long": build(1.5, "build-tests build-examples"),
+    "build-long": build(5, "build-examples"),
     "long-core": Step(6.5, "build-long"),
     "build-paxos": build(0.5, "build-library"),
     "paxos": Step(1.5, "build-paxos"),
@@ -64,7 +64,7 @@ STEPS = {
     "long-examples": Step(10, "build-long-examples"),
     "build-bench": build(10, "build-examples"),
     "bench": Step(2.5, "build-bench"),
-    "kills": Step(0.5, "build-tests build-examples"),
+    "kills": Step(0.5, "build-examples"),
     "judge": Step(6, "build-examples"),
     "judge-http": Step(1, "build-examples"),
     "mixed": Step(14.1, "build-examples"),
