@@ -62,6 +62,11 @@ TEST(LogQueueTest, GoesOnAfterWritesThatFailOrThrow) {
   EXPECT_EQ(queue->dropped(), 2u);
 }
 
+TEST(LogRecordTest, ALineNamesTheLevelOfAnError) {
+  EXPECT_EQ(describe(LogRecord{.level = LogLevel::kError, .source = "node 1", .text = "no space"}),
+            "node 1: error: no space");
+}
+
 TEST(LogRecordTest, TheEndOfAProblemIsNoWarning) {
   const Event bad = Warning{"this node's storage is damaged"};
   const Event good = Warning{"this node has repaired its storage"};

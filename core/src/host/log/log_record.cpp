@@ -114,7 +114,9 @@ LogRecord log_record(NodeId node, const Event& event) {
 
 std::string describe(const LogRecord& record) {
   std::string line = record.source.empty() ? "" : record.source + ": ";
-  line += (record.level == LogLevel::kWarning ? "warning: " : "") + record.text;
+  if (record.level == LogLevel::kWarning) line += "warning: ";
+  if (record.level == LogLevel::kError) line += "error: ";
+  line += record.text;
   return printable_text(line, ' ');
 }
 
