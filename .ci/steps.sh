@@ -106,7 +106,7 @@ step_judge_http() {
   "${judge[@]}" --http --minutes 1.3 || { [ $? -eq 77 ] && return 0 || return 1; }
   folder=$(mktemp -d) && report=$(TMPDIR=$folder "${judge[@]}" --http without-keys --minutes 0.1)
   rm -rf "$folder"
-  echo "$report"
+  sed '$d' <<<"$report"  # Its last line would count the wanted failure as one of this step.
   grep -q 'FAILED.*has taken effect twice' <<<"$report"
 }
 
