@@ -1,10 +1,13 @@
 """What CI runs, and when. steps.sh has the commands: the step `a-b` is its function `step_a_b`.
 
-Budgets are processor minutes from an empty cache, on two virtual cores of a Xeon at 2.8 GHz.
+Budgets are processor minutes from an empty cache, on two virtual cores. Those of `due` come from one run of all pieces
+on an AMD EPYC, where a step finds in ccache what an earlier one has compiled. The others come from a Xeon at 2.8 GHz,
+which takes about a quarter longer.
 """
 import dataclasses
 
 DEFAULT_MINUTES = 55  # For the default run: half an hour on two cores.
+DUE_MINUTES = 240  # For all pieces of `due`, with their builds: two hours on two cores.
 PIECE_MINUTES = 50  # For each piece of `due`, with its builds.
 # Without a record, the default run looks back only as far as the changes fit into these two.
 PARTS_MINUTES = 4  # The share of the optional parts in DEFAULT_MINUTES.
@@ -39,9 +42,9 @@ def cases(names: str) -> str:
 
 STEPS = {
     # The preset dev.
-    "build-library": build(11.2),
+    "build-library": build(11.6),
     "build-tests": build(10.7, "build-library"),
-    "build-examples": build(2.5, "build-library"),
+    "build-examples": build(2.6, "build-library"),
     "build-released": build(7, "build-examples"),
     "format": Step(0.2),
     "site": Step(0.3),
@@ -55,45 +58,45 @@ STEPS = {
         "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3,
         "http": 0.9, "jobs": 1}.items()},
     # The long tests.
-    "build-long": build(5, "build-examples"),
-    "long-core": Step(6.5, "build-long"),
+    "build-long": build(2.3, "build-examples"),
+    "long-core": Step(5.5, "build-long"),
     "build-paxos": build(0.5, "build-library"),
-    "paxos": Step(1.5, "build-paxos"),
-    "tutorial": Step(1.3, "build-examples"),
-    "build-long-examples": build(2, "build-examples"),
-    "long-examples": Step(10, "build-long-examples"),
-    "build-bench": build(10, "build-examples"),
-    "bench": Step(2.5, "build-bench"),
-    "kills": Step(0.5, "build-examples"),
-    "judge": Step(6, "build-examples"),
-    "judge-http": Step(1, "build-examples"),
-    "mixed": Step(14.1, "build-examples"),
-    "seeds": Step(17, "build-library"),
-    "pairs": Step(2, "build-library"),
-    "lint": build(22),
+    "paxos": Step(0.4, "build-paxos"),
+    "tutorial": Step(0.9, "build-examples"),
+    "build-long-examples": build(1.1, "build-examples"),
+    "long-examples": Step(7.8, "build-long-examples"),
+    "build-bench": build(6.8, "build-examples"),
+    "bench": Step(2.1, "build-bench"),
+    "kills": Step(0.2, "build-examples"),
+    "judge": Step(3.6, "build-examples"),
+    "judge-http": Step(0.9, "build-examples"),
+    "mixed": Step(12.8, "build-examples"),
+    "seeds": Step(14.5, "build-library"),
+    "pairs": Step(1.7, "build-library"),
+    "lint": build(18.5),
     # The sanitizers.
-    "build-asan-library": build(12.2),
-    "build-asan-unit": build(11, "build-asan-library"),
-    "asan-unit": Step(7.1, "build-asan-unit"),
-    "build-asan-simulation": build(2.9, "build-asan-library"),
-    "asan-simulation": Step(18.3, "build-asan-simulation"),
-    "build-asan-paxos": build(0.5, "build-asan-library"),
-    "mutants": Step(6, "build-asan-simulation build-asan-paxos"),
-    "histories": Step(1, "build-library build-asan-library"),
-    "build-asan-programs": build(7.5, "build-asan-library"),
-    "asan-programs": Step(9, "build-asan-programs"),
-    "build-fuzz": build(3.5, "build-asan-library"),
-    "fuzz": Step(5.5, "build-fuzz"),
-    "build-gcc-asan": build(5.5, "build-library"),
-    "gcc-asan": Step(0.7, "build-gcc-asan"),
-    "build-tsan": build(15.6),
-    "tsan": Step(7, "build-tsan"),
+    "build-asan-library": build(11.2),
+    "build-asan-unit": build(9.9, "build-asan-library"),
+    "asan-unit": Step(5.3, "build-asan-unit"),
+    "build-asan-simulation": build(2.5, "build-asan-library"),
+    "asan-simulation": Step(14.2, "build-asan-simulation"),
+    "build-asan-paxos": build(0.3, "build-asan-library"),
+    "mutants": Step(2.8, "build-asan-simulation build-asan-paxos"),
+    "histories": Step(0.8, "build-library build-asan-library"),
+    "build-asan-programs": build(5.2, "build-asan-library"),
+    "asan-programs": Step(6.7, "build-asan-programs"),
+    "build-fuzz": build(3, "build-asan-library"),
+    "fuzz": Step(3.9, "build-fuzz"),
+    "build-gcc-asan": build(4.1, "build-library"),
+    "gcc-asan": Step(0.6, "build-gcc-asan"),
+    "build-tsan": build(11.7),
+    "tsan": Step(5.9, "build-tsan"),
     # Packages, and other ways to build.
-    "packaging": Step(12, "build-library"),
-    "guest": Step(0.7, "build-examples"),
-    "headers": build(4.5, "build-library"),
-    "syntax": build(3.5),
-    "subsets": Step(6, "build-library"),
+    "packaging": Step(8.3, "build-library"),
+    "guest": Step(0.2, "build-examples"),
+    "headers": build(3.5, "build-library"),
+    "syntax": build(2.7),
+    "subsets": Step(10.3, "build-library"),
     # Before a release.
     **{name: Step(0, "build-library") for name in (
         "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "neighbour", "store-upgrade")},

@@ -22,6 +22,10 @@ class Plan(unittest.TestCase):
         for name, piece in plan.PIECES.items():
             self.assertLessEqual(minutes_with_builds(piece.steps), plan.PIECE_MINUTES, name)
 
+    def test_all_pieces_together_fit(self):
+        steps = " ".join(piece.steps for piece in plan.PIECES.values())
+        self.assertLessEqual(minutes_with_builds(steps), plan.DUE_MINUTES)
+
     def test_a_part_needs_no_more_than_the_default_run_builds(self):
         for part in plan.PARTS:
             added = set(plan.with_needs(part.steps.split())) - set(plan.with_needs(plan.DEFAULT.split()))
