@@ -55,8 +55,8 @@ STEPS = {
     # The short tests of the optional parts, with what they build.
     **{f"short-{name}": Step(minutes, "build-tests build-examples") for name, minutes in {
         "tls": 0.3, "monitor": 0.3, "serve": 0.1, "ledger": 0.3, "rocksdb": 0.8, "groups": 0.5, "entries": 0.6,
-        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "boost": 0.3,
-        "http": 0.9, "jobs": 1}.items()},
+        "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "http": 0.9, "jobs": 1}.items()},
+    "short-boost": Step(0.2, "build-library"),
     # The long tests.
     "build-long": build(2.3, "build-examples"),
     "long-core": Step(5.5, "build-long"),
