@@ -1,8 +1,7 @@
 """What CI runs, and when. steps.sh has the commands: the step `a-b` is its function `step_a_b`.
 
 Budgets are processor minutes from an empty cache, on two virtual cores. Those of `due` come from one run of all pieces
-on an AMD EPYC, where a step finds in ccache what an earlier one has compiled. The others come from a Xeon at 2.8 GHz,
-which takes about a quarter longer.
+on an AMD EPYC, where a step finds in ccache what an earlier one has compiled. The others come from a slower Xeon.
 """
 import dataclasses
 
