@@ -57,7 +57,7 @@ STEPS = {
         "store": 3.5, "chat": 0.6, "console": 0.3, "broadcast": 0.8, "models": 6, "http": 0.9, "jobs": 1}.items()},
     "short-boost": Step(0.2, "build-library"),
     # The long tests.
-    "build-long": build(2.3, "build-examples"),
+    "build-long": build(2.3, "build-tests build-examples"),
     "long-core": Step(5.5, "build-long"),
     "build-paxos": build(0.5, "build-library"),
     "paxos": Step(0.4, "build-paxos"),
@@ -66,7 +66,7 @@ STEPS = {
     "long-examples": Step(7.8, "build-long-examples"),
     "build-bench": build(6.8, "build-examples"),
     "bench": Step(2.1, "build-bench"),
-    "kills": Step(0.2, "build-examples"),
+    "kills": Step(0.2, "build-tests build-examples"),
     "judge": Step(3.6, "build-examples"),
     "judge-http": Step(0.9, "build-examples"),
     "mixed": Step(12.8, "build-examples"),

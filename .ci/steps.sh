@@ -75,10 +75,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 # --- The long tests --------------------------------------------------------------------------------
 
 # All that `./tests/run --slow` runs, but for the examples and the step paxos. The code in the documents compiles.
-step_build_long() {
-  build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets {integration,sql,ledger}_programs \
-    {simulation,partial_partition,sqlite,groups_recovery}_test broken-simulate
-}
+step_build_long() { build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|jobs|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
   examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
