@@ -75,7 +75,8 @@ void Upgrades::raise(VersionReport report, Done done) {
   if (const std::string obstacles = obstacles_to(wanted, report); !obstacles.empty()) {
     return done(absl::FailedPreconditionError(
         "the cluster stays at version " + to_string(report.cluster) + ": " + obstacles +
-        ". Run a program that supports " + to_string(wanted) + " at every member, and try again"));
+        ". Try again when every member runs, and has a program that supports " +
+        to_string(wanted)));
   }
   if (std::exchange(report.cluster, wanted) == wanted) return done(std::move(report));
   AppendRequest request;
