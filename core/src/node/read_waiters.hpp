@@ -35,6 +35,7 @@ class ReadWaiters {
   void end_all(const absl::Status& status) {
     while (!waiting_.empty()) end(first_ticket_, status);
   }
+  [[nodiscard]] bool has_completions() const { return !ended_.empty(); }
   void run_completions() {
     for (auto& [done, status] : std::exchange(ended_, {})) done(std::move(status));
   }

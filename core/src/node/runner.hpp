@@ -249,6 +249,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void take_output();
   void send_all();
   void run_completions();
+  [[nodiscard]] Timestamp deadline_without_hooks() const;
   void arm();
   void reach_members();
   // Tells the communicator the cluster's identity, once the node knows it.
@@ -311,6 +312,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Timestamp stepped_at_;
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();
+  // The decorations' earliest deadline, or 0 if it is unknown. To ask them all takes long, so the
+  // runner does so once in each pass, and after completions.
+  Timestamp hooks_due_;
   protocol::Output output_;
   std::vector<protocol::AppliedRun> applied_;
   std::vector<Outgoing> leaving_;

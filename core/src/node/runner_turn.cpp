@@ -107,6 +107,7 @@ void Runner::receive(std::span<Received> received) {
     silences_.heard(one.from);
     if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
       has_notes = true;
+      hooks_due_ = Timestamp();
       const bool ours = founded_ != ClusterId() && one.cluster == founded_;
       if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
     } else if (brings_entries(one.message) && storage_work_.is_behind()) {
@@ -133,10 +134,13 @@ void Runner::write_votes() {
   if (active()) send_all();
 }
 
+// Most writes only release a vote, which needs no pass.
 void Runner::run_end_of_write(absl::FunctionRef<void()> work) {
   begin_turn();
   work();
-  end_turn_if(!active() || !leaving_.empty() || !storage_work_.is_idle_until(armed_));
+  const bool is_idle = active() && !stepped_ && storage_work_.is_idle_until(armed_);
+  if (is_idle) send_all();
+  end_turn_if(!is_idle || !inputs_.empty());
 }
 
 void Runner::warn(std::string text) {
@@ -152,6 +156,7 @@ void Runner::run_turn_at(Timestamp now) {
   turn_promised_ = false;
   if (busy_ || phase_ == Phase::kLoading) return;
   begin_turn(now);
+  hooks_due_ = Timestamp();  // The caller may have changed a decoration.
   end_turn();
 }
 
@@ -227,7 +232,7 @@ void Runner::settle() {
 
 bool Runner::more_to_do() const {
   return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
-         !inputs_.empty() || hooks_.deadline() <= now_ || has_demand_changed();
+         !inputs_.empty() || hooks_due_ <= now_ || has_demand_changed();
 }
 
 // Fails the requests that arrive once the node no longer runs.
@@ -238,7 +243,7 @@ void Runner::refuse_requests() {
 }
 
 void Runner::run_pass() {
-  hooks_.run_deadlines(now_);
+  if (hooks_due_ <= now_) hooks_.run_deadlines(now_);
   hand_over_requests();
   if (stepped_) {
     take_output();
@@ -247,6 +252,7 @@ void Runner::run_pass() {
     storage_work_.start_write();
   }
   if (active()) rebuild_.settle();
+  hooks_due_ = hooks_.deadline();
 }
 
 void Runner::run_timers() {
@@ -350,9 +356,12 @@ void Runner::send_all() {
   leaving_.clear();
 }
 
+// A completion may be a decoration's.
 inline void Runner::run_completions() {
+  if (!appends_.has_completions() && !read_waiters_.has_completions()) return;
   appends_.run_completions();
   read_waiters_.run_completions();
+  hooks_due_ = hooks_.deadline();
 }
 
 void Runner::belong() {
@@ -376,16 +385,18 @@ void Runner::reach_members() {
 
 // --- Time ----------------------------------------------------------------------------------------
 
-[[gnu::flatten]] Timestamp Runner::deadline() const {
-  if (!active()) {
-    return Timestamp::max();
-  }
+Timestamp Runner::deadline() const {
+  return active() ? std::min(deadline_without_hooks(), hooks_.deadline()) : Timestamp::max();
+}
+
+[[gnu::flatten]] Timestamp Runner::deadline_without_hooks() const {
   return earliest_of(replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
-                     hooks_.deadline(), store_scrubber_.deadline(), rebuild_.deadline());
+                     store_scrubber_.deadline(), rebuild_.deadline());
 }
 
 void Runner::arm() {
-  const Timestamp wanted = deadline();
+  const Timestamp wanted =
+      active() ? std::min(deadline_without_hooks(), hooks_due_) : Timestamp::max();
   if (wanted != armed_) {
     armed_ = wanted;
     runtime_.wake_at(wanted);

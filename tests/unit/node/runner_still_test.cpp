@@ -1,6 +1,9 @@
-// The end of a write, while the replica has nothing to say about it.
+// Turns that leave out work: most are for the end of a write, about which the replica says nothing.
 #include <chrono>
+#include <memory>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "unit/node/runner_fixture.hpp"
@@ -10,9 +13,27 @@ namespace {
 
 using std::chrono::milliseconds;
 
+struct Alarm final : Decoration {
+  [[nodiscard]] std::string_view name() const override { return "alarm"; }
+  [[nodiscard]] Timestamp deadline() const override {
+    ++questions;
+    return rings_at;
+  }
+  void on_deadline(DecorationContext& /*context*/) override {
+    ++rings;
+    rings_at = Timestamp::max();
+  }
+
+  Timestamp rings_at = Timestamp::max();
+  mutable int questions = 0;
+  int rings = 0;
+};
+
 class StillRunnerTest : public RunnerFixture {
  protected:
   void SetUp() override {
+    decorations.push_back(std::make_unique<Alarm>());
+    alarm = static_cast<Alarm*>(decorations.back().get());
     start();
     storage.mode = WorldStorage::Mode::kNever;
     script().on_step = [](const protocol::Input& input) {
@@ -31,6 +52,15 @@ class StillRunnerTest : public RunnerFixture {
     output.after_records = std::move(afterwards);
     say(std::move(output));
   }
+  void write_within(Duration time) {
+    protocol::Output output;
+    output.lazy_records.emplace_back(CommitMarkRecord{RoundNum(1)});
+    output.sequence = ++sequence_;
+    output.write_lazy_by = runtime.now().after(time);
+    say(std::move(output));
+  }
+
+  Alarm* alarm = nullptr;
 
  private:
   std::uint64_t sequence_ = 0;
@@ -48,6 +78,45 @@ TEST_F(StillRunnerTest, BeginsTheNextWrite) {
   write();
   ASSERT_TRUE(storage.complete());
   EXPECT_NE(storage.under_way(), nullptr);
+}
+
+TEST_F(StillRunnerTest, AsksNoDecorationWhenItReleasesAVote) {
+  write({note("vote")});
+  write_within(std::chrono::seconds(5));
+  alarm->questions = 0;
+  ASSERT_TRUE(storage.complete());
+  EXPECT_EQ(left(), std::vector<std::string>{"vote"});
+  EXPECT_EQ(alarm->questions, 0);
+}
+
+TEST_F(StillRunnerTest, WakesForRecordsThatMayWaitOnlyAWhile) {
+  write();
+  write_within(milliseconds(100));
+  ASSERT_TRUE(storage.complete());
+  run(milliseconds(99));
+  EXPECT_EQ(storage.under_way(), nullptr);
+  run(milliseconds(1));
+  EXPECT_NE(storage.under_way(), nullptr);
+}
+
+TEST_F(StillRunnerTest, TriesAgainAfterEachWriteThatFindsNoSpace) {
+  wake_in(std::chrono::minutes(1));
+  write();
+  for (int attempt = 0; attempt < 3; ++attempt) {
+    ASSERT_TRUE(storage.complete(absl::ResourceExhaustedError("the disk is full")));
+    run(options.replica.storage_retry);
+  }
+  EXPECT_NE(storage.under_way(), nullptr);
+}
+
+TEST_F(StillRunnerTest, WakesForADeadlineThatACompletionHasSet) {
+  runner->read({.done = [this](const absl::Status& /*status*/) {
+    alarm->rings_at = runtime.now().after(milliseconds(10));
+  }});
+  run();
+  say(ReadReady{script().last<protocol::Read>()->ticket});
+  run(milliseconds(10));
+  EXPECT_EQ(alarm->rings, 1);
 }
 
 TEST_F(StillRunnerTest, WakesToMarkTheWriteAsDurable) {

@@ -53,8 +53,9 @@ class AppendFates {
   // The append that asks the log about entries of unknown fate, if any. The caller must make it.
   [[nodiscard]] std::optional<AppendRequest> next_question();
 
+  [[nodiscard]] bool has_completions() const { return !completions_.empty(); }
   void run_completions() {
-    if (!completions_.empty()) tell_callers();
+    if (has_completions()) tell_callers();
   }
 
  private:

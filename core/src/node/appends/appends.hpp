@@ -80,6 +80,7 @@ class Appends {
   // Ends all waiting and queued appends, because the node stops.
   void end_all(const AppendError& refusal);
   // Tells the callers of the appends that have ended.
+  [[nodiscard]] bool has_completions() const { return fates_.has_completions(); }
   void run_completions() { fates_.run_completions(); }
 
  private:
