@@ -48,6 +48,7 @@ void GroupTable::apply(Item item) {
   if (group != nullptr && (creates || item.kind == ItemKind::kRemoval)) {
     bytes_ -= group->bytes;
     memory_ -= group->memory;
+    index_.erase(item.group);
     groups_.erase(item.group);
   } else if (group != nullptr) {
     return item.kind == ItemKind::kSnapshot ? add_snapshot(*group, std::move(item))
@@ -56,6 +57,7 @@ void GroupTable::apply(Item item) {
   // Other items without a group are left over from a removed one.
   if (!creates) return;
   StoredGroup& created = groups_[item.group];
+  index_[item.group] = &created;
   count(created, item);
   created.creation = std::move(item);
 }
@@ -167,8 +169,8 @@ std::optional<CopyCursor> GroupTable::collect(CopyCursor from, std::uint64_t epo
 }
 
 StoredGroup* GroupTable::find(std::uint64_t group) {
-  const auto found = groups_.find(group);
-  return found == groups_.end() ? nullptr : &found->second;
+  const auto found = index_.find(group);
+  return found == index_.end() ? nullptr : found->second;
 }
 
 }  // namespace synod::groups::shared_format

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <unordered_map>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -97,6 +98,8 @@ class GroupTable {
   void discount(StoredGroup& group, const Item& item);
 
   std::map<std::uint64_t, StoredGroup> groups_;
+  // The same groups. A search in the tree would miss the processor's cache at most of its steps.
+  std::unordered_map<std::uint64_t, StoredGroup*> index_;
   std::uint64_t bytes_ = 0;
   std::uint64_t memory_ = 0;
 };
