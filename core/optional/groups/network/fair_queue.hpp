@@ -3,13 +3,17 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <functional>
+#include <list>
+#include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include <synod/bytes.hpp>
 #include <synod/groups/group_id.hpp>
 
 #include "base/fifo.hpp"
+#include "base/thread_blocks.hpp"
 
 namespace synod::groups {
 
@@ -31,6 +35,8 @@ class FairQueue {
   static constexpr std::uint64_t kTurnBytes = 16u << 10;
 
   explicit FairQueue(std::uint64_t bytes_max) : bytes_max_(bytes_max) {}
+  FairQueue(const FairQueue&) = delete;
+  FairQueue& operator=(const FairQueue&) = delete;
 
   // Both return the number of dropped frames.
   std::size_t push(QueuedFrame frame);
@@ -43,17 +49,18 @@ class FairQueue {
   [[nodiscard]] std::vector<QueuedFrame> take(GroupId group, std::uint64_t bytes_wanted);
 
   [[nodiscard]] bool empty() const { return lanes_.empty(); }
-  [[nodiscard]] bool has(GroupId group) const { return lanes_.contains(group); }
+  [[nodiscard]] bool has(GroupId group) const { return places_.contains(group.value()); }
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
 
  private:
   struct Lane {
+    GroupId group;
     Fifo<QueuedFrame> frames;  // Never empty.
     std::uint64_t bytes = 0;
     std::uint64_t credit = kTurnBytes;
     bool is_small = true;  // It has never had more than a few frames.
   };
-  using Lanes = std::map<GroupId, Lane>;
+  using Lanes = std::list<Lane>;
 
   [[nodiscard]] Lanes::iterator lane_in_turn();
   [[nodiscard]] Lane& lane_of(GroupId group);
@@ -62,9 +69,12 @@ class FairQueue {
 
   std::uint64_t bytes_max_;
   std::uint64_t bytes_ = 0;
-  Lanes lanes_;
-  std::vector<Lanes::node_type> spares_;  // Empty lanes, with their buffers.
-  GroupId turn_;                          // The first group from this one on has its turn.
+  Lanes lanes_;   // In the order of their turns.
+  Lanes spares_;  // Empty lanes, with their buffers.
+  // Of lanes_, by group. Most frames add and remove a place, so these come from the thread's pool.
+  std::unordered_map<std::uint64_t, Lanes::iterator, std::hash<std::uint64_t>, std::equal_to<>,
+                     BlockAllocator<std::pair<const std::uint64_t, Lanes::iterator>>>
+      places_;
 };
 
 }  // namespace synod::groups

@@ -17,7 +17,7 @@ GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId
                                      Runtime& runtime, const Limits& limits,
                                      std::function<void(ClusterId)> on_identity)
     : board_(std::move(board)),
-      group_(group),
+      plug_(group, [this] { deliver_later(); }),
       runtime_(runtime),
       limits_(limits),
       on_identity_(std::move(on_identity)) {}
@@ -30,11 +30,7 @@ GroupCommunicator::~GroupCommunicator() {
 void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
   receiver_ = &receiver;
-  board_->plug(group_, [&runtime = runtime_, shared = self_] {
-    runtime.post([self = shared] {
-      if (*self != nullptr && (*self)->receiver_ != nullptr) (*self)->deliver();
-    });
-  });
+  board_->plug(plug_);
 }
 
 void GroupCommunicator::belong(ClusterId cluster) {
@@ -47,7 +43,7 @@ void GroupCommunicator::send(std::span<const Outgoing> turn) {
   std::vector<QueuedFrame> frames = take_buffer<QueuedFrame>();
   for (const Outgoing& outgoing : turn) {
     const Payload frame = wire::frame_of(envelope_, outgoing.message);
-    for (const NodeId machine : outgoing.to) frames.push_back({group_, machine, frame});
+    for (const NodeId machine : outgoing.to) frames.push_back({plug_.group(), machine, frame});
   }
   board_->send(frames);
   give_buffer(frames);
@@ -61,15 +57,22 @@ void GroupCommunicator::reach(const std::vector<Member>& members) {
   for (const Member& member : members) {
     if (member.id != envelope_.from) peers.push_back(member.id);
   }
-  board_->repeat_reports(group_, peers);
+  board_->repeat_reports(plug_, peers);
 }
 
 void GroupCommunicator::stop() {
-  if (std::exchange(receiver_, nullptr) != nullptr) board_->unplug(group_);
+  if (std::exchange(receiver_, nullptr) != nullptr) board_->unplug(plug_);
+}
+
+// On any thread.
+void GroupCommunicator::deliver_later() {
+  runtime_.post([self = self_] {
+    if (*self != nullptr && (*self)->receiver_ != nullptr) (*self)->deliver();
+  });
 }
 
 void GroupCommunicator::deliver() {
-  Switchboard::Delivery delivery = board_->take_delivery(group_);
+  Switchboard::Delivery delivery = board_->take_delivery(plug_);
   for (const auto& [machine, presence] : delivery.sights) {
     if (receiver_ != nullptr) receiver_->sees(machine, presence);
   }
@@ -82,25 +85,33 @@ void GroupCommunicator::deliver() {
   }
 }
 
-// The connection vouches for the machine, perhaps by a certificate. So a frame must not name
-// another sender.
 std::vector<Received> GroupCommunicator::decode_all(std::span<QueuedFrame> frames) const {
   std::vector<Received> received = take_buffer<Received>();
   received.reserve(frames.size());
   for (QueuedFrame& frame : frames) {
-    const Payload encoded = std::move(frame.bytes);  // So that each frame is released at once.
-    const bool is_small = encoded.size() < kSmallFrameBytes;
-    auto owner = is_small ? nullptr : std::make_shared<const Payload>(encoded);
-    auto decoded = decode_frame(std::move(owner), encoded.bytes(), limits_);
-    if (!decoded.ok() || decoded->first.from != frame.machine) {
-      board_->count_malformed();
-      continue;
-    }
-    auto& [envelope, message] = *decoded;
-    received.push_back(
-        {envelope.from, envelope.incarnation, std::move(message), envelope.cluster, true});
+    if (decode(std::move(frame), received.emplace_back())) continue;
+    received.pop_back();
+    board_->count_malformed();
   }
   return received;
+}
+
+// The connection vouches for the machine, perhaps by a certificate. So a frame must not name
+// another sender.
+bool GroupCommunicator::decode(QueuedFrame frame, Received& received) const {
+  const std::span<const std::byte> bytes = frame.bytes.bytes();
+  wire::Header header;
+  if (wire::peek_header(bytes, limits_, header) != FrameStatus::kReady) return false;
+  if (header.envelope.from != frame.machine) return false;
+  received.from = header.envelope.from;
+  received.incarnation = header.envelope.incarnation;
+  received.cluster = header.envelope.cluster;
+  received.reached = true;
+  const bool is_small = bytes.size() < kSmallFrameBytes;
+  auto owner = is_small ? nullptr : std::make_shared<const Payload>(std::move(frame.bytes));
+  return wire::read_body(header, std::move(owner), bytes.subspan(kFrameHeaderBytes), limits_,
+                         received.message)
+      .ok();
 }
 
 }  // namespace synod::groups

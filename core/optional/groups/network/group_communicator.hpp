@@ -35,11 +35,13 @@ class GroupCommunicator final : public Communicator {
   void become(Incarnation incarnation) override { envelope_.incarnation = incarnation; }
 
  private:
+  void deliver_later();
   void deliver();
   [[nodiscard]] std::vector<Received> decode_all(std::span<QueuedFrame> frames) const;
+  [[nodiscard]] bool decode(QueuedFrame frame, Received& received) const;
 
   std::shared_ptr<Switchboard> board_;
-  GroupId group_;
+  Switchboard::Plug plug_;
   Runtime& runtime_;
   const Limits& limits_;
   std::function<void(ClusterId)> on_identity_;

@@ -43,22 +43,20 @@ Link* Switchboard::find_link(NodeId machine) {
 
 // --- For a group ---------------------------------------------------------------------------------
 
-void Switchboard::plug(GroupId group, Waker waker) {
+void Switchboard::plug(Plug& plug) {
   const std::lock_guard lock(mutex_);
-  const bool is_new =
-      plugs_.emplace(group, std::make_unique<Plug>(Plug{{std::move(waker)}})).second;
+  const bool is_new = plugs_.emplace(plug.group_, &plug).second;
   SYNOD_CHECK(is_new, "a machine runs each group once");
 }
 
-void Switchboard::unplug(GroupId group) {
+void Switchboard::unplug(const Plug& plug) {
   const std::lock_guard lock(mutex_);
-  plugs_.erase(group);
-  std::ignore = arrived_.take(group, UINT64_MAX);
+  plugs_.erase(plug.group_);
+  std::ignore = arrived_.take(plug.group_, UINT64_MAX);
 }
 
-void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers) {
+void Switchboard::repeat_reports(Plug& plug, const std::vector<NodeId>& peers) {
   const std::lock_guard lock(mutex_);
-  Plug& plug = *plugs_.at(group);
   for (const NodeId machine : unheard_) plug.see(machine, Presence::kUnheard);
   bool has_news = !unheard_.empty();
   for (const NodeId machine : peers) {
@@ -67,7 +65,7 @@ void Switchboard::repeat_reports(GroupId group, const std::vector<NodeId>& peers
     plug.see(machine, Presence::kUnheard);
     has_news = true;
   }
-  if (has_news) plug.sleeper.wake();
+  if (has_news) plug.sleeper_.wake();
 }
 
 void Switchboard::send(std::span<QueuedFrame> frames) {
@@ -85,16 +83,16 @@ void Switchboard::send(std::span<QueuedFrame> frames) {
   }
 }
 
-Switchboard::Delivery Switchboard::take_delivery(GroupId group) {
+Switchboard::Delivery Switchboard::take_delivery(Plug& plug) {
   const std::lock_guard lock(mutex_);
-  Plug& plug = *plugs_.at(group);
-  plug.sleeper.is_woken = false;
-  Delivery delivery{std::exchange(plug.sights, {}), arrived_.take(group, kDeliveryBytes), {}};
+  plug.sleeper_.is_woken = false;
+  Delivery delivery{
+      std::exchange(plug.sights_, {}), arrived_.take(plug.group_, kDeliveryBytes), {}};
   // A machine's last messages come before its end.
-  if (arrived_.has(group)) {
-    plug.sleeper.wake();
+  if (arrived_.has(plug.group_)) {
+    plug.sleeper_.wake();
   } else {
-    delivery.gone = std::exchange(plug.gone, {});
+    delivery.gone = std::exchange(plug.gone_, {});
   }
   return delivery;
 }
@@ -150,7 +148,7 @@ void Switchboard::receive(NodeId machine, Bundle bundle) {
     }
     count(carried.frame);
     counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
-    plug->second->sleeper.wake();
+    plug->second->sleeper_.wake();
   }
   if (link->has_bundle()) carrier_.wake();
 }
@@ -172,8 +170,8 @@ void Switchboard::report_gone(NodeId machine) {
   const std::lock_guard lock(mutex_);
   if (find_link(machine) == nullptr) return;
   for (auto& [group, plug] : plugs_) {
-    add_once(plug->gone, machine);
-    plug->sleeper.wake();
+    add_once(plug->gone_, machine);
+    plug->sleeper_.wake();
   }
 }
 
@@ -187,7 +185,7 @@ void Switchboard::report(NodeId machine, Presence presence) {
 void Switchboard::tell_groups(NodeId machine, Presence presence) {
   for (auto& [group, plug] : plugs_) {
     plug->see(machine, presence);
-    if (presence == Presence::kUnheard) plug->sleeper.wake();
+    if (presence == Presence::kUnheard) plug->sleeper_.wake();
   }
   if (presence != Presence::kUnheard) unreported_from_ = GroupId(0);
 }
@@ -197,17 +195,17 @@ void Switchboard::spread_reports() {
   if (!unreported_from_.has_value()) return;
   auto plug = plugs_.lower_bound(*unreported_from_);
   for (std::size_t woken = 0; plug != plugs_.end() && woken < kReportsAtOnce; ++plug) {
-    if (plug->second->sights.empty()) continue;
-    plug->second->sleeper.wake();
+    if (plug->second->sights_.empty()) continue;
+    plug->second->sleeper_.wake();
     ++woken;
   }
   unreported_from_ = plug != plugs_.end() ? std::optional(plug->first) : std::nullopt;
 }
 
 void Switchboard::Plug::see(NodeId machine, Presence presence) {
-  std::erase(sights, std::pair(machine, Presence::kHeard));
-  std::erase(sights, std::pair(machine, Presence::kUnheard));
-  add_once(sights, std::pair(machine, presence));
+  std::erase(sights_, std::pair(machine, Presence::kHeard));
+  std::erase(sights_, std::pair(machine, Presence::kUnheard));
+  add_once(sights_, std::pair(machine, presence));
 }
 
 }  // namespace synod::groups

@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -49,15 +48,16 @@ class Switchboard {
     std::vector<QueuedFrame> frames;
     std::vector<NodeId> gone;
   };
-  // Requires: the group is not plugged in. After unplug() has returned, the waker is not called.
-  void plug(GroupId group, Waker waker);
-  void unplug(GroupId group);
+  class Plug;
+  // Requires: the group is not plugged in. After unplug() has returned, the plug is not used.
+  void plug(Plug& plug);
+  void unplug(const Plug& plug);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
-  void repeat_reports(GroupId group, const std::vector<NodeId>& peers);
+  void repeat_reports(Plug& plug, const std::vector<NodeId>& peers);
   // Moves the frames into the queues, except those for unknown machines.
   void send(std::span<QueuedFrame> frames);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
-  [[nodiscard]] Delivery take_delivery(GroupId group);
+  [[nodiscard]] Delivery take_delivery(Plug& plug);
 
   // --- For the carrier ---
   void open(Waker waker);
@@ -92,13 +92,6 @@ class Switchboard {
       if (waker != nullptr && !std::exchange(is_woken, true)) waker();
     }
   };
-  struct Plug {
-    Sleeper sleeper;
-    std::vector<NodeId> gone = {};  // Each once.
-    Sights sights = {};
-
-    void see(NodeId machine, Presence presence);
-  };
 
   [[nodiscard]] Link* find_link(NodeId machine);
   void count(const Payload& frame);
@@ -112,11 +105,33 @@ class Switchboard {
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
   std::set<NodeId> unlinked_;  // Some group has heard that these are unheard.
-  absl::btree_map<GroupId, std::unique_ptr<Plug>> plugs_;  // Each frame needs two searches.
+  absl::btree_map<GroupId, Plug*> plugs_;
   std::optional<GroupId> unreported_from_;
   FairQueue arrived_;  // Only for groups that are plugged in.
   LinkStatus counts_;
   MachineJudge::Traffic traffic_;
+};
+
+// What the switchboard knows of one group. It lies in the group's own memory, so that the group
+// needs no search, and a frame for it reaches few lines of the processor's cache.
+class Switchboard::Plug {
+ public:
+  Plug(GroupId group, Waker waker) : group_(group), sleeper_{std::move(waker)} {}
+  Plug(const Plug&) = delete;
+  Plug& operator=(const Plug&) = delete;
+
+  [[nodiscard]] GroupId group() const { return group_; }
+
+ private:
+  friend Switchboard;
+
+  void see(NodeId machine, Presence presence);
+
+  const GroupId group_;
+  // Guarded by the switchboard's lock.
+  Sleeper sleeper_;
+  std::vector<NodeId> gone_;  // Each once.
+  Sights sights_;
 };
 
 }  // namespace synod::groups

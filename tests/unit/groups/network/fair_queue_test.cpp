@@ -1,5 +1,7 @@
 #include "groups/network/fair_queue.hpp"
 
+#include <map>
+
 #include <gtest/gtest.h>
 
 namespace synod::groups {
@@ -29,6 +31,21 @@ TEST(FairQueue, a_group_that_always_comes_back_does_not_keep_its_turn) {
   EXPECT_EQ(queue.pop().group, GroupId(1));
   queue.push(queued(1, 10));
   EXPECT_EQ(queue.pop().group, GroupId(2));
+}
+
+TEST(FairQueue, a_group_starts_anew_after_its_frames_were_taken_or_dropped) {
+  FairQueue queue(1u << 20);
+  for (const std::uint64_t group : {1, 2, 3}) queue.push(queued(group, 10));
+  EXPECT_EQ(queue.take(GroupId(2), UINT64_MAX).size(), 1u);
+  EXPECT_FALSE(queue.has(GroupId(2)));
+  EXPECT_TRUE(queue.take(GroupId(2), UINT64_MAX).empty());
+  queue.push(queued(4, 10));
+  for (const std::uint64_t group : {1, 3}) EXPECT_EQ(queue.pop().group, GroupId(group));
+  EXPECT_EQ(queue.clear(), 1u);
+  EXPECT_FALSE(queue.has(GroupId(4)));
+  queue.push(queued(4, 10, 7));
+  EXPECT_EQ(queue.pop().machine, NodeId(7));
+  EXPECT_TRUE(queue.empty());
 }
 
 TEST(FairQueue, the_longest_queue_loses_its_oldest_frames_and_keeps_its_order) {
