@@ -133,6 +133,7 @@ TEST_F(UpgradeTest, FailsIfOnlyASilentMemberHasTheNewProgram) {
   start<Second>({3});
   cluster.isolate(3);
   EXPECT_THAT(upgrade(1).ToString(), HasSubstr("node 3 does not answer"));
+  EXPECT_THAT(upgrade(1).ToString(), HasSubstr("Try again when every member runs"));
 }
 
 TEST_F(UpgradeTest, AnInitialStateOfALaterVersionDecidesNoRound) {

@@ -312,9 +312,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Timestamp stepped_at_;
   bool membership_may_have_changed_ = true;
   Timestamp armed_ = Timestamp::max();
-  // The decorations' earliest deadline, or 0 if it is unknown. To ask them all takes long, so the
-  // runner does so once in each pass, and after completions.
-  Timestamp hooks_due_;
+  // The decorations' earliest deadline, as they named it after the last pass or completion. It
+  // saves the next pass from asking them all again.
+  static constexpr Timestamp kMayBeDue = Timestamp();  // One of them may have changed since.
+  Timestamp hooks_due_ = kMayBeDue;
   protocol::Output output_;
   std::vector<protocol::AppliedRun> applied_;
   std::vector<Outgoing> leaving_;

@@ -7,6 +7,7 @@ namespace synod {
 
 void Runner::show(const Event& event) {
   hooks_.show(event);
+  hooks_due_ = kMayBeDue;
   obey(event);
   if (observer_) {
     observer_(event);
@@ -39,6 +40,7 @@ void Runner::show(const protocol::AppliedRun& applied) {
 void Runner::show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all) {
   const Event event(std::in_place_type<Applied>, applied.event_of(round));
   hooks_.show(event, is_for_all);
+  hooks_due_ = kMayBeDue;
   if (observer_ && observes_each_entry_) observer_(event);
 }
 

@@ -107,7 +107,7 @@ void Runner::receive(std::span<Received> received) {
     silences_.heard(one.from);
     if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
       has_notes = true;
-      hooks_due_ = Timestamp();
+      hooks_due_ = kMayBeDue;
       const bool ours = founded_ != ClusterId() && one.cluster == founded_;
       if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
     } else if (brings_entries(one.message) && storage_work_.is_behind()) {
@@ -134,7 +134,8 @@ void Runner::write_votes() {
   if (active()) send_all();
 }
 
-// Most writes only release a vote, which needs no pass.
+// Most writes only release a vote, which needs no pass. An input that the communicator queues
+// during the send has posted no turn, so it needs this one.
 void Runner::run_end_of_write(absl::FunctionRef<void()> work) {
   begin_turn();
   work();
@@ -156,7 +157,7 @@ void Runner::run_turn_at(Timestamp now) {
   turn_promised_ = false;
   if (busy_ || phase_ == Phase::kLoading) return;
   begin_turn(now);
-  hooks_due_ = Timestamp();  // The caller may have changed a decoration.
+  hooks_due_ = kMayBeDue;  // The caller may have changed a decoration.
   end_turn();
 }
 

@@ -21,12 +21,14 @@ struct Alarm final : Decoration {
   }
   void on_deadline(DecorationContext& /*context*/) override {
     ++rings;
+    reads_before = script().count<protocol::Read>();
     rings_at = Timestamp::max();
   }
 
   Timestamp rings_at = Timestamp::max();
   mutable int questions = 0;
   int rings = 0;
+  std::size_t reads_before = 0;  // The last ring.
 };
 
 class StillRunnerTest : public RunnerFixture {
@@ -117,6 +119,23 @@ TEST_F(StillRunnerTest, WakesForADeadlineThatACompletionHasSet) {
   say(ReadReady{script().last<protocol::Read>()->ticket});
   run(milliseconds(10));
   EXPECT_EQ(alarm->rings, 1);
+}
+
+TEST_F(StillRunnerTest, ServesADeadlineThatACallerHasSetBeforeItsRequests) {
+  alarm->rings_at = runtime.now();
+  runner->read({});
+  run();
+  EXPECT_EQ(alarm->rings, 1);
+  EXPECT_EQ(alarm->reads_before, 0u);
+  EXPECT_EQ(script().count<protocol::Read>(), 1u);
+}
+
+TEST_F(StillRunnerTest, StepsWhatTheCommunicatorReportsWhileItSendsAVote) {
+  write({note("vote")});
+  communicator.on_send = [](Receiver& receiver) { receiver.gone(NodeId(2)); };
+  ASSERT_TRUE(storage.complete());
+  run();
+  EXPECT_EQ(script().count<protocol::PeerGone>(), 1u);
 }
 
 TEST_F(StillRunnerTest, WakesToMarkTheWriteAsDurable) {

@@ -136,6 +136,7 @@ void WorldStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
 // --- Communicator --------------------------------------------------------------------------------
 
 void WorldCommunicator::send(std::span<const Outgoing> turn) {
+  if (on_send != nullptr) on_send(*receiver_);
   ++sends;
   sent.insert(sent.end(), turn.begin(), turn.end());
 }

@@ -121,6 +121,7 @@ class WorldCommunicator final : public Communicator {
 
   std::vector<Outgoing> sent;
   std::vector<Member> reached;
+  std::function<void(Receiver&)> on_send;
   std::size_t sends = 0;
   bool stopped = false;
 

@@ -28,7 +28,7 @@ struct QueuedFrame {
 
 // The frames of one group keep their order. The groups take turns by bytes (deficit round robin).
 // Past the budget, the groups with the most bytes lose their oldest frames. A group without frames
-// takes no memory.
+// has no lane.
 class FairQueue {
  public:
   // What a group may send in one turn. It saves up for a longer frame.

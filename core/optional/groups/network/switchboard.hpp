@@ -49,7 +49,8 @@ class Switchboard {
     std::vector<NodeId> gone;
   };
   class Plug;
-  // Requires: the group is not plugged in. After unplug() has returned, the plug is not used.
+  // Requires: the plug is new, and its group is not plugged in. After unplug() has returned, the
+  // switchboard no longer uses it.
   void plug(Plug& plug);
   void unplug(const Plug& plug);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.

@@ -79,8 +79,8 @@ class Appends {
 
   // Ends all waiting and queued appends, because the node stops.
   void end_all(const AppendError& refusal);
-  // Tells the callers of the appends that have ended.
   [[nodiscard]] bool has_completions() const { return fates_.has_completions(); }
+  // Tells the callers of the appends that have ended.
   void run_completions() { fates_.run_completions(); }
 
  private:

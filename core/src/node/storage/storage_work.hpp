@@ -71,7 +71,7 @@ class StorageWork {
   }
   // After a write: whether nothing is left to do before `time`.
   [[nodiscard]] bool is_idle_until(Timestamp time) const {
-    return writes_.may_wait_until(time) && !owes_snapshot() && mark_at_ >= time && is_disk_well();
+    return !writes_.is_wanted() && deadline() >= time && !owes_snapshot() && is_disk_well();
   }
   void expect_stubs() { schedule_.expect_stubs(); }
   void start_scrubbing() { scrubber_.start(); }

@@ -60,11 +60,8 @@ class WriteQueue {
 
   [[nodiscard]] const std::shared_ptr<QueuedBatch>& in_flight() const { return in_flight_; }
   [[nodiscard]] bool idle() const { return in_flight_ == nullptr && pending_.empty(); }
-  // Whether no batch is under way, and none needs to begin before `time`.
-  [[nodiscard]] bool may_wait_until(Timestamp time) const {
-    if (in_flight_ != nullptr) return false;
-    return pending_.empty() || (!pending_.front()->wanted && pending_.front()->write_by >= time);
-  }
+  // Whether the next batch must not wait for its deadline.
+  [[nodiscard]] bool is_wanted() const { return !pending_.empty() && pending_.front()->wanted; }
   // The approximate memory of the records that are not durable yet.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
   // The same without the bodies of the batch under way and of checkpoints: what piles up.

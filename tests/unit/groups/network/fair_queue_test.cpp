@@ -39,13 +39,21 @@ TEST(FairQueue, a_group_starts_anew_after_its_frames_were_taken_or_dropped) {
   EXPECT_EQ(queue.take(GroupId(2), UINT64_MAX).size(), 1u);
   EXPECT_FALSE(queue.has(GroupId(2)));
   EXPECT_TRUE(queue.take(GroupId(2), UINT64_MAX).empty());
-  queue.push(queued(4, 10));
-  for (const std::uint64_t group : {1, 3}) EXPECT_EQ(queue.pop().group, GroupId(group));
+  for (const std::uint64_t group : {2, 4}) queue.push(queued(group, 10));
+  for (const std::uint64_t group : {1, 3, 2}) EXPECT_EQ(queue.pop().group, GroupId(group));
   EXPECT_EQ(queue.clear(), 1u);
   EXPECT_FALSE(queue.has(GroupId(4)));
   queue.push(queued(4, 10, 7));
   EXPECT_EQ(queue.pop().machine, NodeId(7));
   EXPECT_TRUE(queue.empty());
+}
+
+TEST(FairQueue, a_group_does_not_inherit_the_spent_credit_of_another) {
+  FairQueue queue(1u << 20);
+  queue.push(queued(1, FairQueue::kTurnBytes - 200));
+  EXPECT_EQ(queue.pop().group, GroupId(1));
+  for (const std::uint64_t group : {2, 3}) queue.push(queued(group, 10));
+  EXPECT_EQ(queue.pop().group, GroupId(2));
 }
 
 TEST(FairQueue, the_longest_queue_loses_its_oldest_frames_and_keeps_its_order) {
