@@ -163,6 +163,12 @@ class DefaultRun(Case):
         self.assertRegex(output, r"(?s)x.cpp:1: error: no such name.*\ntests +NOT RUN.*\n9 passed, 4 failed\n$")
         self.assertRegex(output, r"\nreleased +FAILED +8 +2 +\d+:\d\d +\d+:\d\d +1:00\n")
 
+    def test_the_logs_of_nodes_do_not_hide_the_error_of_a_step(self):
+        logs = "yes '2027-01-04T21:19:06.408Z synod: node 1: error: on purpose' | head -40"
+        self.write({"build/tests": f"{logs}; echo 'x_test.cpp:1: Failure'; {logs}; false"})
+        summary = self.expect_steps(ALWAYS, status=1).partition("=== tests failed")[2]
+        self.assertIn("x_test.cpp:1: Failure", summary)
+
     def start_with_child(self, rest):
         """The run, and a path that exists while the child of a step lives."""
         os.mkfifo(self.tree / "build/never")
