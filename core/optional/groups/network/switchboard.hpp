@@ -124,7 +124,7 @@ class Switchboard::Plug {
   [[nodiscard]] GroupId group() const { return group_; }
 
  private:
-  friend Switchboard;
+  friend class Switchboard;
 
   void see(NodeId machine, Presence presence);
 
