@@ -33,9 +33,9 @@ def row(result: Result, minutes: float) -> str:
 
 def excerpt(result: Result) -> str:
     """The first errors and the end of a log. The summary repeats them, because a CI service may cut long output."""
-    # Tests make nodes fail on purpose, so their logs would crowd out the step's own errors.
-    own = re.sub(r"(?m)^\d{4}-\d\d-\d\dT\S+ synod: .*\n", "", result.log)
-    errors = re.findall(r"(?m)^.*(?:FAILED|Failure|Error|error:|: warning: ).*(?:\n.*){0,2}", own)[:8]
+    # Tests make nodes fail on purpose, and have failures in their names. Neither may crowd out the step's own errors.
+    own = re.sub(r"(?m)^(\d{4}-\d\d-\d\dT\S+ synod: | +Start +\d+: |.* Test +#\d+: .* Passed ).*\n", "", result.log)
+    errors = re.findall(r"(?m)^.*(?:FAILED|\*\*\*Failed|Failure|Error|error:|: warning: ).*(?:\n.*){0,2}", own)[:8]
     lines = "\n".join(errors).splitlines() + result.log.splitlines()[-8:]
     return "\n".join([f"=== {result.name} failed; see {log_of(result.name)} ===", *(line[:160] for line in lines)])
 

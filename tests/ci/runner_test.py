@@ -163,8 +163,10 @@ class DefaultRun(Case):
         self.assertRegex(output, r"(?s)x.cpp:1: error: no such name.*\ntests +NOT RUN.*\n9 passed, 4 failed\n$")
         self.assertRegex(output, r"\nreleased +FAILED +8 +2 +\d+:\d\d +\d+:\d\d +1:00\n")
 
-    def test_the_logs_of_nodes_do_not_hide_the_error_of_a_step(self):
-        logs = "yes '2027-01-04T21:19:06.408Z synod: node 1: error: on purpose' | head -40"
+    def test_the_logs_of_nodes_and_the_names_of_tests_do_not_hide_the_error_of_a_step(self):
+        noise = ("2027-01-04T21:19:06.408Z synod: node 1: error: on purpose", "      Start  7: Disk.AFailure",
+                 " 1/9 Test  #7: Disk.AFailure ......   Passed    0.01 sec")
+        logs = "; ".join(f"yes '{line}' | head -40" for line in noise)
         self.write({"build/tests": f"{logs}; echo 'x_test.cpp:1: Failure'; {logs}; false"})
         summary = self.expect_steps(ALWAYS, status=1).partition("=== tests failed")[2]
         self.assertIn("x_test.cpp:1: Failure", summary)
