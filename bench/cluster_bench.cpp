@@ -1,5 +1,17 @@
 // A cluster of three processes on this machine, beside what the machine can do by itself, in one
-// run and in turns. bench/README.md says how to run it and how to read what it prints.
+// run and in turns. bench/README.md says how to run it, and describes the systems.
+//
+// --only NAME,…          runs some systems; `--only tls` compares TLS with plain TCP
+// --rates 1000,100000    offers so many appends a second, and times each from its intended start
+// --sustained 60         prints the longest appends of a long run
+// --stopped-follower 60  shows that the leader's memory stays bounded while a follower is stopped
+//
+// ±%                half the range of the repetitions
+// cpu µs, msg/ent,  processor time, messages, their system calls, and page faults per entry, over
+// call/ent, flt/ent all processes
+// ent/sync          entries per written batch
+// alloc 1, alloc 2  allocations per entry in the leader, and in a follower
+// fail              failed appends; anything but 0 makes the line worthless
 #include <stdlib.h>
 
 #include <algorithm>

@@ -18,11 +18,6 @@
 // spread    each process keeps 333 appends outstanding, one group after the other. The costs
 //           include all work until the groups rest again
 // move      other groups, empty and with two copies, each move one copy to the third machine
-//
-// A spread append's time is spread over all layers, and each turn misses the cache, because it
-// reaches another node. To prefetch a whole node costs as much as it saves, since a turn reads only
-// a part of it. To wake a few groups at a time keeps them in the cache, but needs twice as many
-// syncs.
 #include <unistd.h>
 
 #include <algorithm>

@@ -528,5 +528,14 @@ TEST(Delegation, WarnsOnceIfTheLeaderAnswersNothing) {
   EXPECT_EQ(origin.context.warnings.size(), 1u);
 }
 
+// A node asks any other voter about each single entry.
+TEST(Delegation, LeavesTheDefaultVoterUnwrapped) {
+  auto given = std::make_unique<IndiscriminateVoter>();
+  const Voter* const address = given.get();
+  Delegation delegation;
+  const std::unique_ptr<Voter> wrapped = delegation.wrap_voter(std::move(given));
+  EXPECT_EQ(wrapped.get(), address);
+}
+
 }  // namespace
 }  // namespace synod::testing

@@ -50,7 +50,7 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded"
+    "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded cache/"
             " head_row log_time quad_math query_topic or_silence printing release silence stall stored text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",

@@ -12,6 +12,9 @@
 
 namespace synod {
 
+class Footprint;    // synod/detail/cache/footprint.hpp
+struct NodeStrand;  // Private to the library.
+
 // All work of one node runs on one strand. Nodes may share an io_context and its threads, but each
 // has a strand of its own.
 using Strand = asio::strand<asio::any_io_executor>;
@@ -40,6 +43,11 @@ class AsioRuntime final : public Runtime {
   void on_wake(absl::AnyInvocable<void()> waker) override;
   // Cancels the timer, which would otherwise keep the executor at work.
   void rest();
+
+  // Not for applications: the memory that a turn reaches.
+  void list_memory(Footprint& footprint) const;
+  // Not for applications: what other threads need to run work here.
+  [[nodiscard]] std::shared_ptr<NodeStrand> node_strand() const;
 
  private:
   struct Shared;

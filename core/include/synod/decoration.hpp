@@ -20,6 +20,7 @@
 
 #include <synod/append.hpp>
 #include <synod/compat/old_program.hpp>
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/hash.hpp>
@@ -213,6 +214,13 @@ class Decoration : public compat::OldAppendHook {
   // For one that wants each entry: whether it would ignore them now. The node asks before each run
   // of entries, and may then treat it as one that does not want them.
   [[nodiscard]] virtual bool ignores_entries(EntryStage /*stage*/) const { return false; }
+  // Return false if it ignores VoteReceived. Unless another listener wants that event, a leader
+  // then saves two turns for each lone append. The node asks once, before its start.
+  [[nodiscard]] virtual bool wants_votes() const { return true; }
+  // Not for applications: the memory that its hooks reach for each entry.
+  virtual void list_memory(Footprint& footprint) const {
+    footprint.add_range(AddressRange::of(this, 2 * AddressRange::kLineBytes));
+  }
   // Return true if it only watches: it sends no messages, and takes no commands. A node refuses to
   // start if it has any other decoration twice.
   [[nodiscard]] virtual bool may_repeat() const { return false; }

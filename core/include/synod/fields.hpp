@@ -225,6 +225,8 @@ class PayloadSource {
   PayloadSource(std::shared_ptr<const void> owner, std::span<const std::byte> body)
       : body_(body), shared_(owner != nullptr ? Payload(std::move(owner), body) : Payload()) {}
 
+  explicit PayloadSource(Payload body) : body_(body.bytes()), shared_(std::move(body)) {}
+
   // Gives each payload an allocation of its own.
   [[nodiscard]] static PayloadSource of_copies() { return PayloadSource(); }
 

@@ -133,6 +133,10 @@ class FileSystem {
       done(!file.ok() || file->has_other_name);
     });
   }
+  // A hint that many large calls of write_sectors() will take their bytes from `memory`, which
+  // begins and ends at multiples of kHugePageBytes. It may discard the content.
+  virtual void use_huge_pages(std::span<std::byte> /*memory*/) {}
+  static constexpr std::size_t kHugePageBytes = 2u << 20;
 
  private:
   bool reads_whole_ = false;  // read_part() is calling read().

@@ -72,6 +72,8 @@ class PosixFileSystem final : public FileSystem {
   [[nodiscard]] WriteStatus write_status() const override;
   void write_sectors(const std::string& name, std::uint64_t offset,
                      std::span<const std::byte> bytes, Done done) override;
+  // It asks for transparent huge pages, unless the system has them switched off.
+  void use_huge_pages(std::span<std::byte> memory) override;
   // It asks the kernel for a lease, which nobody gets for a file that is open elsewhere. On a file
   // system without leases, every file counts as held.
   void is_held_by_others(const std::string& name, HeldDone done) override;

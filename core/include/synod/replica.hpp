@@ -19,6 +19,7 @@
 #include <synod/append.hpp>
 #include <synod/cluster.hpp>
 #include <synod/detail/applied_run.hpp>
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/one_of.hpp>
 #include <synod/detail/snapshot_loader.hpp>
 #include <synod/doubt.hpp>
@@ -307,8 +308,8 @@ class Replica {
   // true. The disk then works while take_output() applies.
   [[nodiscard]] bool take_votes(Output& output);
   // Not for applications. Without listeners it may leave out the events that come with each batch:
-  // Committed, Directive and VoteReceived.
-  void set_listeners(bool exist);
+  // Committed, Directive and VoteReceived. Unless they `want_votes`, it may leave out the last.
+  void set_listeners(bool exist, bool want_votes = true);
   // The latest time at which the replica needs its next Tick.
   [[nodiscard]] Timestamp deadline() const;
   [[nodiscard]] ReplicaView view() const;
@@ -340,6 +341,8 @@ class Replica {
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
+  // Not for applications.
+  void list_memory(Footprint& footprint, FootprintScope scope) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.
   [[nodiscard]] std::vector<Payload> recording();
   // Aborts if an invariant of docs/protocol/invariants.md does not hold. For tests; costs time.

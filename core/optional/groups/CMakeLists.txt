@@ -6,7 +6,7 @@ if(NOT SYNOD_GROUPS)
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp backup/*.cpp catalog/*.cpp journal/*.cpp machine/*.cpp memory/*.cpp
-                                    network/*.cpp recovery/*.cpp)
+                                    network/*.cpp recovery/*.cpp station/*.cpp)
 foreach(source IN LISTS sources)
   get_filename_component(folder ${source} DIRECTORY)
   get_filename_component(name ${folder} NAME)

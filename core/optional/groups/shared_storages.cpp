@@ -7,10 +7,10 @@
 #include <synod/posix_file_system.hpp>
 
 #include "groups/backup/import_file.hpp"
-#include "groups/journal/remote_storage.hpp"
-#include "groups/journal/station.hpp"
+#include "groups/station/remote_storage.hpp"
+#include "groups/station/station.hpp"
 #include "host/shared/descriptor_watch.hpp"
-#include "host/shared/quick_strand.hpp"
+#include "host/shared/node_strand.hpp"
 #include "host/shared/system_seed.hpp"
 #include "journal/set_aside.hpp"
 
@@ -85,9 +85,9 @@ class SharedStorages final : public GroupStorages {
             " holds the journal of a single node, not a host of groups: name another "
             "directory, and import this one as docs/how-to/groups-backups.md says");
       }
-      post_ = poster_to(context.strand);
       station_ = std::make_shared<JournalStation>(
-          std::make_unique<AsioRuntime>(context.strand), files_in(of_groups_, context), post_,
+          std::make_unique<AsioRuntime>(context.strand), files_in(of_groups_, context),
+          poster_to(context.strand),
           SharedJournalOptions{
               .journal = {.cluster = context.cluster, .node = context.id, .copies = copies_},
               .incarnation = Incarnation(system_seed() | 1u)},
@@ -107,9 +107,11 @@ class SharedStorages final : public GroupStorages {
 
   // The application may keep a node, and so its factory, after the host has closed the journal.
   StorageFactory of(GroupId group, bool is_founded) override {
-    return [route = RemoteStorage::Route{station_, post_, group, is_founded}](
+    return [route = RemoteStorage::Route{station_, station_->inbox(), group, is_founded}](
                const HostContext& node) -> absl::StatusOr<std::unique_ptr<Storage>> {
-      return std::make_unique<RemoteStorage>(route, poster_to(node.strand));
+      std::shared_ptr<NodeStrand> strand = NodeStrand::of(node.runtime);
+      if (strand == nullptr) strand = std::make_shared<NodeStrand>(node.strand);
+      return std::make_unique<RemoteStorage>(route, NodeTask::Way{.strand = std::move(strand)});
     };
   }
 
@@ -133,7 +135,6 @@ class SharedStorages final : public GroupStorages {
   std::string of_imports_;
   Copies copies_;
   StorageHooks hooks_;
-  JournalStation::Post post_;
   std::shared_ptr<JournalStation> station_;
 };
 

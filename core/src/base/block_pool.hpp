@@ -6,6 +6,8 @@
 #include <new>
 #include <utility>
 
+#include <synod/detail/cache/prefetch.hpp>
+
 namespace synod {
 
 // A node frees the payloads of a whole batch at once, and then makes as many. The allocator's own
@@ -23,7 +25,8 @@ class BlockPool {
     held_ -= rounded(bytes);
     Block*& first = free_[class_of(bytes)];
     Block* const taken = std::exchange(first, first->next);
-    if (first != nullptr) prefetch(first, bytes);
+    // A node retains its entries for long, so their blocks have left the processor's caches.
+    if (first != nullptr) prefetch_bytes(first, bytes);
     return taken;
   }
   void give(void* block, std::size_t bytes) {
@@ -53,12 +56,6 @@ class BlockPool {
     return class_of(bytes) * 16 + 8;
   }
 
-  // A node retains its entries for long, so their blocks have left the processor's caches.
-  static void prefetch(const Block* block, std::size_t bytes) {
-    constexpr std::size_t kLineBytes = 64;
-    for (std::size_t at = kLineBytes; at < bytes; at += kLineBytes)
-      __builtin_prefetch(reinterpret_cast<const std::byte*>(block) + at, 1);
-  }
   void refuse(void* block, std::size_t bytes) {
     refused_class_ = class_of(bytes);
     ::operator delete(block);

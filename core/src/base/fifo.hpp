@@ -7,11 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/cache/footprint.hpp>
+
 namespace synod {
 
 // Unlike a std::deque, it allocates nothing once it has reached its largest size, and its iterators
 // are pointers. Any change invalidates them, and all references.
-template <class Item>
+template <class Item, class Items = std::vector<Item>>
 class Fifo {
  public:
   [[nodiscard]] Item* begin() { return items_.data() + head_; }
@@ -62,9 +64,12 @@ class Fifo {
   // Gives back the memory that earlier items needed, if there is room for more than `kept`.
   void trim(std::size_t kept) {
     if (items_.capacity() <= kept || size() >= items_.capacity() / 4) return;
-    items_ = std::vector<Item>(std::make_move_iterator(at(0)), std::make_move_iterator(at(size())));
+    items_ = Items(std::make_move_iterator(at(0)), std::make_move_iterator(at(size())));
     head_ = 0;
   }
+
+  // For a queue that is mostly short.
+  void list_memory(Footprint& footprint) const { footprint.add_buffers(items_); }
 
   // As SYNOD_RECORDED.
   template <class Tape>
@@ -77,7 +82,7 @@ class Fifo {
     return items_.begin() + static_cast<std::ptrdiff_t>(head_ + place);
   }
 
-  std::vector<Item> items_;
+  Items items_;
   std::size_t head_ = 0;  // The items before it have left, and are blank.
 };
 

@@ -28,6 +28,7 @@ class PortBook final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return "client-ports/1"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
   void on_start(DecorationContext& context) override { self_ = context.replica().id; }
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

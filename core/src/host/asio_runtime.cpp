@@ -11,7 +11,7 @@
 
 #include <synod/detail/check.hpp>
 
-#include "host/shared/quick_strand.hpp"
+#include "host/shared/node_strand.hpp"
 
 namespace synod {
 namespace {
@@ -31,8 +31,8 @@ constexpr Duration kTimerRest = std::chrono::milliseconds(4);
 }  // namespace
 
 // Shared with pending handlers, which may outlive the runtime.
-struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
-  explicit Shared(Strand on) : strand(std::move(on)) {}
+struct AsioRuntime::Shared : NodeStrand, std::enable_shared_from_this<Shared> {
+  using NodeStrand::NodeStrand;
 
   [[nodiscard]] Timestamp due() const { return std::max(deadline, rests_until); }
 
@@ -61,9 +61,7 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
     waker();
   }
 
-  // Constant after construction, and after on_wake().
-  QuickStrand strand;
-  absl::AnyInvocable<void()> waker;
+  absl::AnyInvocable<void()> waker;  // Constant after on_wake().
   // On the strand only.
   std::optional<Timer> timer;  // Made late, so that no constructor needs a descriptor.
   Timestamp deadline = Timestamp::max();
@@ -71,6 +69,11 @@ struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
   Timestamp rests_until;
   bool closed = false;
 };
+
+std::shared_ptr<NodeStrand> NodeStrand::of(Runtime& runtime) {
+  auto* const own = dynamic_cast<AsioRuntime*>(&runtime);
+  return own != nullptr ? own->node_strand() : nullptr;
+}
 
 AsioRuntime::AsioRuntime(const asio::any_io_executor& executor) : AsioRuntime(Strand(executor)) {}
 
@@ -80,6 +83,13 @@ AsioRuntime::~AsioRuntime() {
   shared_->closed = true;
   if (shared_->timer.has_value()) shared_->timer->cancel();
 }
+
+void AsioRuntime::list_memory(Footprint& footprint) const {
+  footprint.add(*this);
+  footprint.add_from_to(shared_->waker, shared_->closed);
+}
+
+std::shared_ptr<NodeStrand> AsioRuntime::node_strand() const { return shared_; }
 
 const Strand& AsioRuntime::strand() const { return shared_->strand.strand(); }
 

@@ -76,7 +76,10 @@ void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 void HostedNode::put(Inbox::Item&& item) {
   watch_.on_call(strand());
   if (!inbox_.put(std::move(item))) return;
-  quick_strand_.post([self = shared_from_this()] { self->drain(); });
+  quick_strand_.post([self = shared_from_this(), &prefetcher = shared_strand_->prefetcher] {
+    const Prefetcher::Turn turn(&prefetcher, Prefetcher::Cause::kCall);
+    self->drain();
+  });
 }
 
 void HostedNode::drain() {
@@ -117,6 +120,7 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const auto calls =
       std::allocate_shared<Calls>(BlockAllocator<Calls>(), *this, std::move(appends), taken_at());
   PendingAppends& all = *calls->appends;
+  last_appends_ = &all;
   if (count == 0) return complete(*calls, 0, {AppendReceipt()});
   if (takes_requests() && all.invalid.empty()) all.finish_entry();
   label_entries(all);

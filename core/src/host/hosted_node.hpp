@@ -24,7 +24,7 @@
 #include "host/node_backups.hpp"
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
-#include "host/shared/quick_strand.hpp"
+#include "host/shared/node_strand.hpp"
 #include "host/shared/turn_shares.hpp"
 #include "host/shared/waiters.hpp"
 #include "host/watch/node_watch.hpp"
@@ -39,7 +39,8 @@ class LeaderWorks;
 
 class HostedNode final : public NodeCore,
                          public std::enable_shared_from_this<HostedNode>,
-                         public ContextMember {
+                         public ContextMember,
+                         private Prefetcher::Source {
  public:
   HostedNode(const asio::any_io_executor& executor, NodeOptions options,
              CommunicatorFactory communicator, StorageFactory storage,
@@ -128,6 +129,10 @@ class HostedNode final : public NodeCore,
   void deliver();
   void call_handlers();
 
+  // For the Prefetcher.
+  void list_memory(Footprint& footprint, FootprintScope scope) const override;
+  [[nodiscard]] bool awaits_only_votes() const override;
+
   // hosted_requests.cpp
   void on(const TransferEnded& ended);
   void on(const FoundingEnded& ended);
@@ -169,8 +174,9 @@ class HostedNode final : public NodeCore,
 
   // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
-  const QuickStrand quick_strand_{runtime_.strand()};  // Any thread may post to it.
-  watch::NodeWatch watch_{options_};                   // Any thread may use it.
+  const std::shared_ptr<NodeStrand> shared_strand_ = runtime_.node_strand();
+  const QuickStrand& quick_strand_ = shared_strand_->strand;  // Any thread may post to it.
+  watch::NodeWatch watch_{options_};                          // Any thread may use it.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;
@@ -192,8 +198,9 @@ class HostedNode final : public NodeCore,
   absl::Status stop_reason_;
   ActivityRecord record_;
   std::vector<Completed> completed_;
-  std::size_t delivered_ = 0;  // Of completed_.
-  std::size_t waiting_ = 0;    // Appends that have not ended.
+  std::size_t delivered_ = 0;           // Of completed_.
+  std::size_t waiting_ = 0;             // Appends that have not ended.
+  const void* last_appends_ = nullptr;  // Only for the footprint: they may be gone.
   std::optional<Timestamp> taken_at_;
   TurnShares turns_;                          // Of the appends of this drain.
   std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.

@@ -17,6 +17,7 @@
 
 #include "journal/format.hpp"
 #include "journal/reading/summary.hpp"
+#include "journal/reuse/sector_buffer.hpp"
 #include "journal/reuse/sectors.hpp"
 #include "journal/reuse/spares.hpp"
 
@@ -61,6 +62,9 @@ class BatchBuffer {
     std::uint64_t offset = 0;
     Tail after;
   };
+
+  // `files` is as for a SectorBuffer.
+  explicit BatchBuffer(FileSystem* files = nullptr) : sectors_(files) {}
 
   // InvalidArgument if the records take 4 GiB or more.
   absl::Status encode(std::span<const Record> records);

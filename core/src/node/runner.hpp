@@ -7,7 +7,8 @@
 // It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
 // Hooks.
 // runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
-// runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
+// runner_reads.cpp the reads, runner_store.cpp what a state on disk needs, runner_footprint.cpp the
+// memory that its turns reach.
 #pragma once
 
 #include <memory>
@@ -21,6 +22,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
@@ -117,7 +119,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // Whether that observer wants the events Applied, and those of each batch. It does by default.
   void observe_each_entry(bool wants) {
     observes_each_entry_ = wants;
-    if (replica_ != nullptr) replica_->set_listeners(wants || hooks_.size() > 0);
+    if (replica_ == nullptr) return;
+    replica_->set_listeners(wants || hooks_.size() > 0, wants || hooks_.want_votes());
   }
 
   // Refuses new work, ends everything that waits with kShutDown, finishes the write that is under
@@ -160,6 +163,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] bool writes_take_time() const { return storage_work_.writes_take_time(); }
+  void list_memory(Footprint& footprint, FootprintScope scope) const;
   // Waits until the node has applied all that its earlier processes had, and tells the replica so.
   // Requires: the node runs.
   void catch_up(absl::AnyInvocable<void(bool has_succeeded)> done);

@@ -153,15 +153,15 @@ absl::StatusOr<std::pair<Envelope, Message>> decode_frame(std::shared_ptr<const 
   if (status != FrameStatus::kReady) return refused(status, header);
 
   std::pair<Envelope, Message> decoded(header.envelope, Message());
-  absl::Status read = wire::read_body(header, std::move(owner), frame.subspan(kFrameHeaderBytes),
-                                      limits, decoded.second);
+  const std::span<const std::byte> body = frame.subspan(kFrameHeaderBytes);
+  absl::Status read =
+      wire::read_body(header, body, {std::move(owner), body}, limits, decoded.second);
   if (!read.ok()) return read;
   return decoded;
 }
 
-absl::Status wire::read_body(const Header& header, std::shared_ptr<const void> owner,
-                             std::span<const std::byte> body, const Limits& limits,
-                             Message& message) {
+absl::Status wire::read_body(const Header& header, std::span<const std::byte> body,
+                             PayloadSource payloads, const Limits& limits, Message& message) {
   if (body.size() != header.body_bytes) {
     return absl::InvalidArgumentError(
         "A frame was refused: its length differs from the one in its header");
@@ -172,7 +172,7 @@ absl::Status wire::read_body(const Header& header, std::shared_ptr<const void> o
   if (!wire::is_known_kind(header.kind)) {
     return refused(absl::StatusCode::kUnimplemented, "unknown kind ", header.kind);
   }
-  if (!decode_body(header.kind, body, PayloadSource(std::move(owner), body), limits, message)) {
+  if (!decode_body(header.kind, body, std::move(payloads), limits, message)) {
     return refused(absl::StatusCode::kInvalidArgument, "malformed body of kind ", header.kind);
   }
   return absl::OkStatus();

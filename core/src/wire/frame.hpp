@@ -3,11 +3,11 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <span>
 
 #include <absl/status/status.h>
 
+#include <synod/fields.hpp>
 #include <synod/wire.hpp>
 
 namespace synod::wire {
@@ -32,9 +32,9 @@ void write_header(const Envelope& envelope, const Message& message, std::size_t 
 [[nodiscard]] FrameStatus peek_header(std::span<const std::byte> bytes, const Limits& limits,
                                       Header& header);
 
-// The rest of decode_frame(), with its errors.
-[[nodiscard]] absl::Status read_body(const Header& header, std::shared_ptr<const void> owner,
-                                     std::span<const std::byte> body, const Limits& limits,
+// The rest of decode_frame(), with its errors. `payloads` must cover `body`.
+[[nodiscard]] absl::Status read_body(const Header& header, std::span<const std::byte> body,
+                                     PayloadSource payloads, const Limits& limits,
                                      Message& message);
 
 }  // namespace synod::wire

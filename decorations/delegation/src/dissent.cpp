@@ -32,6 +32,11 @@ bool may_lead(const ReplicaView& view) {
 }  // namespace
 
 std::unique_ptr<Voter> Dissent::share(std::unique_ptr<Voter> voter) {
+  // The node asks any other voter about each single entry.
+  if (dynamic_cast<const IndiscriminateVoter*>(voter.get()) != nullptr) {
+    voter_ = std::make_shared<IndiscriminateVoter>();
+    return voter;
+  }
   voter_ = std::move(voter);
   return std::make_unique<SharedVoter>(voter_);
 }

@@ -27,7 +27,7 @@
 
 #include "host/posix/posix_operations.hpp"
 #include "host/posix/write_ring.hpp"
-#include "journal/reuse/sectors.hpp"
+#include "journal/reuse/sector_buffer.hpp"
 #include "unit/journal/posix_support.hpp"
 
 namespace synod::testing {

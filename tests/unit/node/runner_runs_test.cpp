@@ -21,6 +21,7 @@ class RunJudge final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return wants_each_ ? "each" : "few"; }
   [[nodiscard]] bool wants_each_entry() const override { return wants_each_; }
+  [[nodiscard]] bool wants_votes() const override { return wants_each_; }
   [[nodiscard]] bool ignores_entries(EntryStage stage) const override { return ignored == stage; }
   void on_start(DecorationContext& given) override { context = &given; }
   void on_event(DecorationContext& /*context*/, const Event& event) override {
@@ -282,6 +283,17 @@ TEST_F(RunnerRunsTest, AnyDecorationListens) {
   start();
   runner->observe_each_entry(false);
   EXPECT_TRUE(script().has_listeners);
+  EXPECT_FALSE(script().listeners_want_votes);
+  runner->observe_each_entry(true);
+  EXPECT_TRUE(script().listeners_want_votes);
+}
+
+TEST_F(RunnerRunsTest, OneDecorationThatWantsVotesIsEnough) {
+  (void)judge(true);
+  (void)judge(false);
+  start();
+  runner->observe_each_entry(false);
+  EXPECT_TRUE(script().listeners_want_votes);
 }
 
 }  // namespace

@@ -80,7 +80,11 @@ bool Replica::take_votes(Output& output) {
 
 bool Replica::may_have_output() const { return testing::script().may_have_output; }
 void Replica::take_back(Outgoing&& /*sent*/) {}
-void Replica::set_listeners(bool exist) { testing::script().has_listeners = exist; }
+void Replica::set_listeners(bool exist, bool want_votes) {
+  testing::script().has_listeners = exist;
+  testing::script().listeners_want_votes = want_votes;
+}
+void Replica::list_memory(Footprint& /*footprint*/, FootprintScope /*scope*/) const {}
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }

@@ -33,6 +33,7 @@ struct Script {
   protocol::Recovered recovered;
   std::size_t outputs_taken = 0;
   bool has_listeners = true;
+  bool listeners_want_votes = true;
   bool may_have_output = true;
   // The table of origins: what became of entries (open, where nothing is said), and the rows.
   std::map<EntryId, EntryFate> fates;

@@ -18,6 +18,7 @@
 #include <synod/compat/labeller.hpp>
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/own_ids.hpp>
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/component_set.hpp>
 #include <synod/detail/snapshot_trial.hpp>
 #include <synod/detail/state_calls.hpp>
@@ -30,15 +31,6 @@
 namespace synod {
 
 class DiskMachine;  // synod/detail/disk_machine.hpp
-
-// The argument of on_applied() observers.
-template <class S>
-struct AppliedEffect {
-  ApplyContext context;
-  const DecodedEntryOf<S>& entry;
-  const OutcomeValue<S>& outcome;
-  const S& state;
-};
 
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
 // may have stopped half-way, so it is not saved, and the node drops it.
@@ -136,6 +128,13 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     const Duration shortest = components_.shortest_timeout();
     if (!(HasWakeAt<S> || reads_time()) || !usable()) return shortest;
     return std::min(shortest, adapter::timeout_of_clock(*state_, host_.clock));
+  }
+  void list_memory(Footprint& footprint) const override {
+    footprint.add(static_cast<const StateMachine&>(*this), watched_);
+    footprint.add_from_to(local_, watchers_);
+    footprint.add(applied_, failed_in_);
+    footprint.add_range(
+        AddressRange::of(state_.get(), sizeof(S)).first(4 * AddressRange::kLineBytes));
   }
   bool reads_time() const override { return host_.clock.runs(); }
   void set_topic_listener(TopicListener* listener) override { host_.listener = listener; }

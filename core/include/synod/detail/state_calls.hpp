@@ -15,6 +15,19 @@
 #include <synod/state.hpp>
 #include <synod/state_machine.hpp>
 
+namespace synod {
+
+// The argument of on_applied() observers.
+template <class S>
+struct AppliedEffect {
+  ApplyContext context;
+  const DecodedEntryOf<S>& entry;
+  const OutcomeValue<S>& outcome;
+  const S& state;
+};
+
+}  // namespace synod
+
 namespace synod::adapter {
 
 // The exception that is being handled, as a sentence.

@@ -10,8 +10,6 @@
 
 #include <synod/detail/check.hpp>
 
-#include "base/thread_blocks.hpp"
-
 namespace synod::groups::shared_format {
 namespace {
 
@@ -23,13 +21,6 @@ std::uint64_t bytes_of_writes(const StoredGroup& group) {
 std::uint64_t after_votes(std::uint64_t bytes) {
   constexpr std::uint64_t kElectionBytes = 512;
   return 2 * bytes + kElectionBytes;
-}
-
-// A WriteDone holds two pointers by itself, and would allocate for a larger callback.
-template <class Callback>
-WriteDone in_thread_block(Callback callback) {
-  return [kept = std::allocate_shared<Callback>(BlockAllocator<Callback>(), std::move(callback))](
-             const absl::Status& status) { (*kept)(status); };
 }
 
 }  // namespace
@@ -44,6 +35,7 @@ GroupStorage::GroupStorage(std::shared_ptr<SharedLog> log, StoredGroup& group)
 // The next load of the group, and its removal, wait behind this work.
 GroupStorage::~GroupStorage() {
   group_.is_open = false;
+  group_.written = nullptr;
   group_.space_wanted = 0;
   if (group_.files == nullptr) return;
   log_->when_settled(group_, [&group = group_] {
@@ -141,7 +133,8 @@ WriteStart GroupStorage::write(const WriteBatch& batch, WriteDone done) {
   return WriteStart::kPending;
 }
 
-void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
+void GroupStorage::write(EncodedWrite encoded, WriteDone done, AddressRange memory) {
+  SYNOD_CHECK(group_.written == nullptr, "a storage takes one write at a time");
   const bool is_checkpoint = encoded.checkpoint.has_value();
   const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || is_checkpoint);
   const bool is_in_order = encoded.has_identity || !needs_identity;
@@ -162,20 +155,23 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
   if (is_checkpoint) bytes_after_votes_ = after_votes(item.cost());
   const bool frees_space = is_checkpoint || group_.saved_round() > group_.checkpoint_round ||
                            bytes_of_writes(group_) + item.cost() <= bytes_after_votes_;
-  log_->submit(std::move(item), begin_operation(std::move(done)), frees_space, std::move(facts));
+  ++group_.under_way;
+  group_.written = std::move(done);
+  const auto end = [log = log_.get(), &group = group_](const absl::Status& status) {
+    log->end_operation(group);
+    if (group.written != nullptr) std::exchange(group.written, nullptr)(status);
+  };
+  log_->submit(
+      {std::move(item), end, frees_space, std::move(facts), &group_, {memory, own_memory()}});
 }
 
-WriteDone GroupStorage::begin_operation(WriteDone done) {
+WriteDone GroupStorage::begin_save(WriteDone done) {
   ++group_.under_way;
-  auto answer = while_open([this, done = std::move(done)](const absl::Status& status) mutable {
-    last_batch_ = log_->batches();
-    done(status);
-  });
-  return in_thread_block([log = log_.get(), &group = group_,
-                          answer = std::move(answer)](const absl::Status& status) mutable {
+  return [log = log_.get(), &group = group_,
+          answer = while_open(std::move(done))](const absl::Status& status) mutable {
     log->end_operation(group);
     answer(status);
-  });
+  };
 }
 
 // --- Snapshots -----------------------------------------------------------------------------------
@@ -214,12 +210,12 @@ void GroupStorage::save_small(RoundNum round, WriteDone done) {
     if (status.ok()) SharedLog::remove_old_files(group_);
     done(status);
   };
-  log_->submit(item, begin_operation(std::move(saved)), /*frees_space=*/true);
+  log_->submit({.item = item, .done = begin_save(std::move(saved)), .frees_space = true});
 }
 
 void GroupStorage::save_large(const SnapshotPart& part, WriteDone done) {
   auto saved = [log = log_.get(), &group = group_, part,
-                end = begin_operation(std::move(done))](const absl::Status& status) mutable {
+                end = begin_save(std::move(done))](const absl::Status& status) mutable {
     if (!status.ok() && !absl::IsResourceExhausted(status)) log->fail(status);
     if (status.ok() && part.is_last) {
       log->note_saved(group, {part.round, part.offset + part.bytes.size()});

@@ -29,7 +29,13 @@ class GroupStorage final : public Storage {
   void read_records(RecordPartDone done) override;
   [[nodiscard]] bool rewind_records() override { return true; }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  void write(EncodedWrite encoded, WriteDone done);
+  // `done` reaches `memory`.
+  void write(EncodedWrite encoded, WriteDone done, AddressRange memory = {});
+  // What a write reaches of this object, and behind it.
+  [[nodiscard]] AddressRange own_memory() const {
+    return AddressRange::from_to(*this, bytes_after_votes_);
+  }
+  [[nodiscard]] AddressRange group_memory() const { return AddressRange::from_to(group_, group_); }
   void save(const SnapshotPart& part, WriteDone done) override;
   using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
@@ -38,7 +44,7 @@ class GroupStorage final : public Storage {
   [[nodiscard]] std::optional<std::uint64_t> space_left() override;
   void keep_free(std::uint64_t bytes) override { log_->keep_free(group_, bytes); }
   [[nodiscard]] bool is_nearly_full() const override { return log_->is_nearly_full(); }
-  void mark_durable() override { log_->mark_durable(last_batch_); }
+  void mark_durable() override { log_->mark_durable(group_.last_batch); }
   void keep_violation(const std::string& text) override;
   [[nodiscard]] WriteStatus write_status() const override;
 
@@ -56,8 +62,8 @@ class GroupStorage final : public Storage {
   void save_large(const SnapshotPart& part, WriteDone done);
   [[nodiscard]] absl::StatusOr<Payload> read_small(const SnapshotRange& range) const;
   void answer_reads();
-  // Counts a write or a save as under way until the result is called, even if the group is closed.
-  [[nodiscard]] WriteDone begin_operation(WriteDone done);
+  // Counts a save as under way until the result is called, even if the group is closed.
+  [[nodiscard]] WriteDone begin_save(WriteDone done);
   [[nodiscard]] std::string name() const;
 
   // A callback that does nothing once the group is closed.
@@ -74,7 +80,6 @@ class GroupStorage final : public Storage {
   // Of the writes that the group had when it opened, or of its last checkpoint.
   std::uint64_t bytes_after_votes_;
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
-  std::uint64_t last_batch_ = 0;
   std::list<RecordPart> unread_;  // After a load that has reported a loss.
   Bytes unfinished_;              // The first parts of a snapshot that may stay small.
   bool is_saving_large_ = false;

@@ -11,6 +11,7 @@
 #include <absl/functional/any_invocable.h>
 
 #include <synod/snapshot.hpp>
+#include <synod/storage.hpp>
 
 #include "groups/journal/item.hpp"
 
@@ -41,6 +42,8 @@ struct StoredGroup {
   std::uint64_t space_wanted = 0;  // For its next snapshot.
   std::uint32_t under_way = 0;     // Writes and saves.
   std::vector<absl::AnyInvocable<void()>> waiting;  // For these to end.
+  WriteDone written;             // Of the write under way, unless its storage has closed.
+  std::uint64_t last_batch = 0;  // That has ended an operation, as SharedLog::batches() counts.
 
   [[nodiscard]] GroupFacts present_facts() const { return facts.has_value() ? *facts : sum_up(); }
   // Adds the facts of the writes after the index `known_to`.
@@ -68,6 +71,8 @@ class GroupTable {
  public:
   // Requires: the item is durable, and no header.
   void apply(Item item);
+  // The same for a write whose group is at hand.
+  void add_write(StoredGroup& group, Item item);
   // A large snapshot is durable.
   void apply(StoredGroup& group, const SavedSnapshot& large);
 
@@ -89,7 +94,6 @@ class GroupTable {
   [[nodiscard]] std::vector<std::uint64_t> choose_for_snapshots(std::uint64_t bytes);
 
  private:
-  void add_write(StoredGroup& group, Item item);
   void add_snapshot(StoredGroup& group, Item item);
   void drop_small_snapshot(StoredGroup& group);
   void drop_replaced_writes(StoredGroup& group);

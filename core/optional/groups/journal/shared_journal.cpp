@@ -36,7 +36,7 @@ void submit_removal(SharedLog& log, StoredGroup& group, SharedJournal::Done done
     done(status);
   };
   const ItemLabel label{ItemKind::kRemoval, group.creation.group, log.take_number()};
-  log.submit(make_item(label), std::move(removed), /*frees_space=*/true);
+  log.submit({.item = make_item(label), .done = std::move(removed), .frees_space = true});
 }
 
 }  // namespace
@@ -69,11 +69,12 @@ void SharedJournal::create(std::uint64_t group, GroupPast past, Done done) {
   const bool replaces = past == GroupPast::kUnknown && log_->header().has_lost_groups;
   const shared_format::ItemLabel label{replaces ? ItemKind::kReplacement : ItemKind::kCreation,
                                        group, log_->take_number()};
-  log_->submit(shared_format::make_item(label), [log = log_.get(), group, done = std::move(done)](
-                                                    const absl::Status& status) mutable {
+  auto created = [log = log_.get(), group,
+                  done = std::move(done)](const absl::Status& status) mutable {
     log->being_created().erase(group);
     done(status);
-  });
+  };
+  log_->submit({shared_format::make_item(label), std::move(created)});
 }
 
 // The records come first: without their snapshot no node votes with them.

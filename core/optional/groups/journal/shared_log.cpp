@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <span>
 
 #include <synod/detail/check.hpp>
 
@@ -22,12 +23,22 @@ Record record_of(std::vector<Payload> items) {
   return AcceptedRecord{{RoundNum(1), CoordNum{}, std::move(entries)}};
 }
 
+// Each step reads only what the step before has fetched, four requests earlier.
+void prefetch_ahead(std::span<const SharedLog::Request> left) {
+  if (left.size() > 12) prefetch_object(&left[12]);
+  if (left.size() > 8) prefetch_object(left[8].group);
+  if (left.size() <= 4 || left[4].group == nullptr) return;
+  const std::vector<Item>& writes = left[4].group->writes;
+  prefetch_object(writes.data() + writes.size());
+  for (const AddressRange& memory : left[4].memory_of_done) memory.prefetch();
+}
+
 }  // namespace
 
 // --- Batches -------------------------------------------------------------------------------------
 
-void SharedLog::submit(Item item, WriteDone done, bool frees_space, GroupFacts facts) {
-  queue_.push_back({std::move(item), std::move(done), frees_space, std::move(facts)});
+void SharedLog::submit(Request&& request) {
+  queue_.push_back(std::move(request));
   is_stalled_ = false;
   schedule();
 }
@@ -156,19 +167,24 @@ void SharedLog::on_durable(Batch& batch) {
   is_stalled_ = false;
   is_short_ = is_short_ && batch.uses_reserve;
   bool needs_mark = false;
-  for (Request& request : batch.requests) {
+  for (std::size_t place = 0; place < batch.requests.size(); ++place) {
+    prefetch_ahead(std::span(batch.requests).subspan(place));
+    Request& request = batch.requests[place];
     needs_mark = needs_mark || request.item.kind == ItemKind::kRemoval || request.item.index == 1;
-    request.item.epoch = header_.epoch;
-    const std::uint64_t id = request.item.group;
-    table_.apply(std::move(request.item));
-    StoredGroup* const group = table_.find(id);
-    if (group != nullptr && group->facts.has_value()) group->facts->add(request.facts);
-    inventory_->note_change(id);
+    apply(request);
   }
   link_ = journal_.last_link();
   // Without a mark, damage to this batch would look like a torn write. A removed group would be
   // back, and one that has its first write here would seem never to have had a memory.
   if (needs_mark) journal_.mark_durable();
+}
+
+void SharedLog::apply(Request& request) {
+  request.item.epoch = header_.epoch;
+  inventory_->note_change(request.item.group);
+  if (request.group == nullptr) return table_.apply(std::move(request.item));
+  table_.add_write(*request.group, std::move(request.item));
+  if (request.group->facts.has_value()) request.group->facts->add(request.facts);
 }
 
 void SharedLog::on_no_space(Batch& batch) {
@@ -300,6 +316,7 @@ void SharedLog::when_settled(StoredGroup& group, Work work) {
 }
 
 void SharedLog::end_operation(StoredGroup& group) {
+  group.last_batch = batches();
   if (--group.under_way > 0) return;
   for (Work& work : std::exchange(group.waiting, {})) post(std::move(work));
 }

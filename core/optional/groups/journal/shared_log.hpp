@@ -1,6 +1,7 @@
 // The state of a shared journal. start.cpp loads it, and shared_log.cpp writes its batches.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -11,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/cache/prefetch.hpp>
 #include <synod/groups/shared_journal.hpp>
 #include <synod/journal.hpp>
 
@@ -40,6 +42,16 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
  public:
   using Work = absl::AnyInvocable<void()>;
 
+  struct Request {
+    Item item;
+    WriteDone done;
+    bool frees_space = false;  // It helps a compaction to free some, so it may use the reserve.
+    // These three are for a write.
+    GroupFacts facts = {};
+    StoredGroup* group = nullptr;                     // It is not removed during a write.
+    std::array<AddressRange, 2> memory_of_done = {};  // What `done` reaches.
+  };
+
   // Called inside the log's own work, so it must not close the journal.
   class Watcher {
    public:
@@ -59,9 +71,8 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   void load(LoadDone done);
   [[nodiscard]] std::uint64_t take_number() { return ++last_number_; }
   void watch(Watcher* watcher) { watcher_ = watcher; }
-  // Writes the item with the next batch, and applies it to the table. `frees_space`: it helps a
-  // compaction to free some, so it may use the reserve. `facts` are those of a write.
-  void submit(Item item, WriteDone done, bool frees_space = false, GroupFacts facts = {});
+  // Writes the item with the next batch, and applies it to the table.
+  void submit(Request&& request);
   // A snapshot has its file. That may make a compaction due.
   void note_saved(StoredGroup& group, const SavedSnapshot& large);
   void mark_durable();
@@ -102,12 +113,6 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   }
 
  private:
-  struct Request {
-    Item item;
-    WriteDone done;
-    bool frees_space = false;
-    GroupFacts facts;
-  };
   // One batch, and what holds once it is durable.
   struct Batch {
     WriteBatch records;
@@ -134,6 +139,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   void write(Batch batch, bool copies);
   void on_written(const absl::Status& status);
   void on_durable(Batch& batch);
+  void apply(Request& request);
   void on_no_space(Batch& batch);
   void seal();
   void update_inventory();

@@ -245,7 +245,7 @@ void SharedLog::mend_groups(Loaded loaded, LoadDone done) {
     end_load();
     mending->done(std::move(mending->loaded));
   };
-  for (Item& item : items) submit(std::move(item), count, /*frees_space=*/true);
+  for (Item& item : items) submit({.item = std::move(item), .done = count, .frees_space = true});
   count(absl::OkStatus());
 }
 

@@ -40,11 +40,15 @@ class Agent final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return "group_agent"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }
   void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& context) override;
+  void list_memory(Footprint& footprint) const override {
+    footprint.add(link_, *link_, order_.spares_rest, news_.identity, look_at_);
+  }
 
  private:
   std::shared_ptr<AgentLink> link_;

@@ -40,6 +40,11 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   [[nodiscard]] bool ignores_entries(EntryStage stage) const override {
     return stage == EntryStage::kApplied;
   }
+  [[nodiscard]] bool wants_votes() const override { return false; }
+  void list_memory(Footprint& footprint) const override {
+    footprint.add(budget_);
+    footprint.add_from_to(context_, is_releasing_);
+  }
 
  private:
   void ask_to_release() override { post(&BudgetShare::release); }

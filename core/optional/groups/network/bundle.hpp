@@ -3,12 +3,16 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string_view>
 #include <tuple>
 #include <vector>
 
 #include <synod/bytes.hpp>
 #include <synod/groups/group_id.hpp>
+
+#include "base/blank_payload.hpp"
 
 namespace synod::groups {
 
@@ -31,6 +35,31 @@ struct Bundle {
   std::vector<CarriedFrame> frames = {};
 
   static auto fields(auto& m) { return std::tie(m.mark, m.echo, m.frames); }
+};
+
+// Empty if the note is malformed. Each frame has memory of its own, unless it is large and nearly
+// the whole note. So neither a queue nor a log that keeps it holds much more than it counts.
+[[nodiscard]] std::optional<Bundle> read_bundle(const Payload& note);
+
+// Writes the bytes of a Bundle whose frames come one at a time, and are known before its head.
+class BundleWriter {
+ public:
+  [[nodiscard]] bool empty() const { return frames_ == 0; }
+  void add(GroupId group, std::span<const std::byte> frame);
+  // Returns the bundle, and begins the next one.
+  [[nodiscard]] Payload finish(std::uint64_t mark, std::uint64_t echo);
+
+ private:
+  void reserve(std::size_t bytes);
+
+  // A head has three var-ints. It ends where the frames begin.
+  static constexpr std::size_t kHeadBytesMax = 30;
+  static constexpr std::size_t kExpectedBytesMax = 48u << 10;
+
+  BlankPayload buffer_;
+  std::size_t end_ = kHeadBytesMax;
+  std::uint64_t frames_ = 0;
+  std::size_t last_end_ = 0;  // The next bundle will probably be as long.
 };
 
 }  // namespace synod::groups

@@ -6,10 +6,6 @@
 #include <utility>
 #include <variant>
 
-#include <synod/fields.hpp>
-
-#include "wire/sinks.hpp"
-
 namespace synod::groups {
 namespace {
 
@@ -19,11 +15,6 @@ constexpr Duration kSpreadPause = std::chrono::milliseconds(200);
 const protocol::Note* bundle_note_in(const Received& received) {
   const auto* const note = std::get_if<protocol::Note>(&received.message);
   return note != nullptr && note->name == kBundleNote ? note : nullptr;
-}
-
-protocol::Note note_of(const Bundle& bundle) {
-  const auto write = [&bundle](auto& sink) { FieldWriter(sink).put(bundle); };
-  return {std::string(kBundleNote), wire::measured_payload(0, write).payload};
 }
 
 }  // namespace
@@ -102,8 +93,8 @@ void Carrier::stop() {
 void Carrier::send_bundles() {
   if (!is_running()) return;
   std::vector<Outgoing> turn;
-  for (const auto& [machine, bundle] : board_->take_bundles()) {
-    turn.push_back({{machine}, note_of(bundle)});
+  for (auto& [machine, bundle] : board_->take_bundles()) {
+    turn.push_back({{machine}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
   }
   if (!turn.empty()) CommunicatorWrapper::send(turn);
 }
@@ -126,20 +117,9 @@ void Carrier::receive(std::span<Received> received) {
   CommunicatorWrapper::receive(received.first(kept));
 }
 
-// A frame gets memory of its own, unless it is large and nearly the whole note. So a queue holds
-// little more than it counts.
 void Carrier::take_note(NodeId machine, const protocol::Note& note) {
-  Bundle bundle;
-  ByteReader in(note.bytes.bytes());
-  FieldReader(in, PayloadSource(std::make_shared<const Payload>(note.bytes), note.bytes.bytes()),
-              {})
-      .get(bundle);
-  if (!in.done()) return board_->count_malformed();
-  const std::size_t shared_from = std::max<std::size_t>(note.bytes.size() / 8 * 7, 16u << 10);
-  for (CarriedFrame& carried : bundle.frames) {
-    if (carried.frame.size() < shared_from) carried.frame = Payload::copy_of(carried.frame.bytes());
-  }
-  board_->receive(machine, std::move(bundle));
+  std::optional<Bundle> bundle = read_bundle(note.bytes);
+  bundle.has_value() ? board_->receive(machine, *std::move(bundle)) : board_->count_malformed();
 }
 
 void Carrier::gone(NodeId node) {

@@ -2,103 +2,76 @@
 
 #include <utility>
 
+#include "base/payload_hints.hpp"
 #include "base/thread_buffers.hpp"
+#include "host/shared/node_task.hpp"
 #include "wire/frame.hpp"
 
 namespace synod::groups {
-namespace {
 
-// Below this size, a copy costs less than to share a buffer.
-constexpr std::size_t kSmallFrameBytes = 1024;
+// Takes what has arrived for the group to its node. It may outlive the communicator, but then has
+// no receiver.
+class GroupCommunicator::Delivery final : public NodeTask {
+ public:
+  Delivery(Switchboard& board, GroupId group, Runtime& runtime, const Limits& limits)
+      : NodeTask(Way::to(runtime), Prefetcher::Cause::kMessage),
+        plug(group, [this] { schedule(); }),
+        board_(board),
+        limits_(limits) {}
 
-}  // namespace
+  [[nodiscard]] AddressRange memory_of_arrival() const { return memory_up_to(plug); }
 
-GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId group,
-                                     Runtime& runtime, const Limits& limits,
-                                     std::function<void(ClusterId)> on_identity)
-    : board_(std::move(board)),
-      plug_(group, [this] { deliver_later(); }),
-      runtime_(runtime),
-      limits_(limits),
-      on_identity_(std::move(on_identity)) {}
+  Switchboard::Plug plug;
+  Receiver* receiver = nullptr;  // Null before start() and after stop().
 
-GroupCommunicator::~GroupCommunicator() {
-  stop();
-  *self_ = nullptr;
-}
+ private:
+  // The processor finds the rest of a longer frame by itself.
+  static constexpr std::size_t kFetchedBytesMax = 512;
 
-void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
-  envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
-  receiver_ = &receiver;
-  board_->plug(plug_);
-}
+  void run() override;
+  [[nodiscard]] std::vector<Received> decode_all(std::span<const QueuedFrame> frames) const;
+  [[nodiscard]] bool decode(const QueuedFrame& frame, Received& received) const;
 
-void GroupCommunicator::belong(ClusterId cluster) {
-  envelope_.cluster = cluster;
-  if (on_identity_ != nullptr) on_identity_(cluster);
-}
+  Switchboard& board_;
+  const Limits& limits_;
+};
 
-void GroupCommunicator::send(std::span<const Outgoing> turn) {
-  if (receiver_ == nullptr) return;
-  std::vector<QueuedFrame> frames = take_buffer<QueuedFrame>();
-  for (const Outgoing& outgoing : turn) {
-    const Payload frame = wire::frame_of(envelope_, outgoing.message);
-    for (const NodeId machine : outgoing.to) frames.push_back({plug_.group(), machine, frame});
+void GroupCommunicator::Delivery::run() {
+  if (receiver == nullptr) return;
+  Switchboard::Delivery delivery = board_.take_delivery(plug);
+  for (const QueuedFrame& frame : delivery.frames) {
+    const std::span<const std::byte> bytes = frame.bytes.bytes();
+    prefetch_counts(frame.bytes);
+    AddressRange::of(bytes.data(), bytes.size()).first(kFetchedBytesMax).prefetch();
   }
-  board_->send(frames);
-  give_buffer(frames);
-}
-
-// The node has dropped the reports about machines that were no members then.
-void GroupCommunicator::reach(const std::vector<Member>& members) {
-  if (receiver_ == nullptr) return;
-  std::vector<NodeId> peers;
-  peers.reserve(members.size());
-  for (const Member& member : members) {
-    if (member.id != envelope_.from) peers.push_back(member.id);
-  }
-  board_->repeat_reports(plug_, peers);
-}
-
-void GroupCommunicator::stop() {
-  if (std::exchange(receiver_, nullptr) != nullptr) board_->unplug(plug_);
-}
-
-// On any thread.
-void GroupCommunicator::deliver_later() {
-  runtime_.post([self = self_] {
-    if (*self != nullptr && (*self)->receiver_ != nullptr) (*self)->deliver();
-  });
-}
-
-void GroupCommunicator::deliver() {
-  Switchboard::Delivery delivery = board_->take_delivery(plug_);
+  const Prefetcher::Turn turn = begin_turn();
   for (const auto& [machine, presence] : delivery.sights) {
-    if (receiver_ != nullptr) receiver_->sees(machine, presence);
+    if (receiver != nullptr) receiver->sees(machine, presence);
   }
   std::vector<Received> received = decode_all(delivery.frames);
   give_buffer(delivery.frames);
-  if (receiver_ != nullptr && !received.empty()) receiver_->receive(received);
+  if (receiver != nullptr && !received.empty()) receiver->receive(received);
   give_buffer(received);
   for (const NodeId machine : delivery.gone) {
-    if (receiver_ != nullptr) receiver_->gone(machine);
+    if (receiver != nullptr) receiver->gone(machine);
   }
 }
 
-std::vector<Received> GroupCommunicator::decode_all(std::span<QueuedFrame> frames) const {
+std::vector<Received> GroupCommunicator::Delivery::decode_all(
+    std::span<const QueuedFrame> frames) const {
   std::vector<Received> received = take_buffer<Received>();
   received.reserve(frames.size());
-  for (QueuedFrame& frame : frames) {
-    if (decode(std::move(frame), received.emplace_back())) continue;
+  for (const QueuedFrame& frame : frames) {
+    if (decode(frame, received.emplace_back())) continue;
     received.pop_back();
-    board_->count_malformed();
+    board_.count_malformed();
   }
   return received;
 }
 
 // The connection vouches for the machine, perhaps by a certificate. So a frame must not name
 // another sender.
-bool GroupCommunicator::decode(QueuedFrame frame, Received& received) const {
+bool GroupCommunicator::Delivery::decode(const QueuedFrame& frame, Received& received) const {
   const std::span<const std::byte> bytes = frame.bytes.bytes();
   wire::Header header;
   if (wire::peek_header(bytes, limits_, header) != FrameStatus::kReady) return false;
@@ -107,11 +80,49 @@ bool GroupCommunicator::decode(QueuedFrame frame, Received& received) const {
   received.incarnation = header.envelope.incarnation;
   received.cluster = header.envelope.cluster;
   received.reached = true;
-  const bool is_small = bytes.size() < kSmallFrameBytes;
-  auto owner = is_small ? nullptr : std::make_shared<const Payload>(std::move(frame.bytes));
-  return wire::read_body(header, std::move(owner), bytes.subspan(kFrameHeaderBytes), limits_,
-                         received.message)
+  return wire::read_body(header, bytes.subspan(kFrameHeaderBytes), PayloadSource(frame.bytes),
+                         limits_, received.message)
       .ok();
 }
+
+GroupCommunicator::GroupCommunicator(std::shared_ptr<Switchboard> board, GroupId group,
+                                     Runtime& runtime, const Limits& limits)
+    : board_(std::move(board)),
+      group_(group),
+      delivery_(std::make_shared<Delivery>(*board_, group, runtime, limits)) {}
+
+GroupCommunicator::~GroupCommunicator() { stop(); }
+
+void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
+  envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
+  is_running_ = true;
+  delivery_->receiver = &receiver;
+  board_->plug(delivery_->plug, delivery_->memory_of_arrival());
+}
+
+void GroupCommunicator::send(std::span<const Outgoing> turn) {
+  if (!is_running_) return;
+  for (const Outgoing& outgoing : turn)
+    board_->send(group_, outgoing.to, wire::frame_of(envelope_, outgoing.message));
+}
+
+// The node has dropped the reports about machines that were no members then.
+void GroupCommunicator::reach(const std::vector<Member>& members) {
+  if (!is_running_) return;
+  std::vector<NodeId> peers;
+  peers.reserve(members.size());
+  for (const Member& member : members) {
+    if (member.id != envelope_.from) peers.push_back(member.id);
+  }
+  board_->repeat_reports(delivery_->plug, peers);
+}
+
+void GroupCommunicator::stop() {
+  if (!std::exchange(is_running_, false)) return;
+  delivery_->receiver = nullptr;
+  board_->unplug(delivery_->plug);
+}
+
+void GroupCommunicator::list_memory(Footprint& footprint) const { footprint.add(*this); }
 
 }  // namespace synod::groups

@@ -1,7 +1,9 @@
 // What the groups of this machine send to one other machine.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <vector>
 
 #include <synod/groups/link_options.hpp>
 
@@ -10,9 +12,10 @@
 
 namespace synod::groups {
 
-// Frames wait here, where the groups take turns, and not in the communicator, where they would not.
-// So only a window of bytes may be on its way. An echo of a mark says that the bytes before the
-// mark have arrived or are lost; the link repeats no frame.
+// Only a window of bytes may be on its way, and a frame within it goes straight into a bundle. The
+// others wait here, where the groups take turns, and not in the communicator, where they would not.
+// An echo of a mark says that the bytes before the mark have arrived or are lost; the link repeats
+// no frame.
 //
 // Invariant: if the window is full, a mark has left whose echo opens it. If either is lost, nudge()
 // repeats the mark.
@@ -27,26 +30,33 @@ class Link {
   explicit Link(const LinkOptions& options)
       : window_bytes_(options.window_bytes), queue_(options.queue_bytes_max) {}
 
-  [[nodiscard]] FairQueue& queue() { return queue_; }
-  [[nodiscard]] const FairQueue& queue() const { return queue_; }
+  // Both return the number of dropped frames.
+  std::size_t add(GroupId group, const Payload& frame);
+  // Drops the frames beyond the window.
+  std::size_t discard() { return queue_.clear(); }
+  [[nodiscard]] std::uint64_t queued_bytes() const { return queue_.bytes(); }
 
   // A bundle has come from the other machine.
   void hear(const Bundle& bundle);
   void nudge() { repeats_mark_ = is_full(); }
 
-  [[nodiscard]] bool has_bundle() const;
-  // Requires: has_bundle().
-  [[nodiscard]] Bundle take_bundle();
+  [[nodiscard]] bool has_bundles() const;
+  [[nodiscard]] std::vector<Payload> take_bundles();
 
  private:
   [[nodiscard]] bool is_full() const { return sent_ - echoed_ >= window_bytes_; }
   [[nodiscard]] bool may_send() const { return !queue_.empty() && !is_full(); }
+  void pack(GroupId group, const Payload& frame);
+  void finish_bundle();
 
   std::uint64_t window_bytes_;
   FairQueue queue_;
-  std::uint64_t sent_ = 0;
-  std::uint64_t marked_ = 0;  // At most sent_.
-  std::uint64_t echoed_ = 0;  // Likewise.
+  std::vector<Payload> finished_;
+  BundleWriter open_;
+  std::uint64_t open_from_ = 0;  // sent_, when the open bundle began.
+  std::uint64_t sent_ = 0;       // With the bundles that are still here.
+  std::uint64_t marked_ = 0;     // At most sent_.
+  std::uint64_t echoed_ = 0;     // Likewise.
   std::uint64_t owed_echo_ = 0;
   bool repeats_mark_ = false;
 };

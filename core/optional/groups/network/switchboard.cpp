@@ -5,6 +5,7 @@
 #include <synod/detail/check.hpp>
 
 #include "base/add_once.hpp"
+#include "base/thread_buffers.hpp"
 
 namespace synod::groups {
 namespace {
@@ -16,8 +17,8 @@ constexpr std::uint64_t kDeliveryBytes = 256u << 10;
 LinkStatus Switchboard::status() const {
   const std::lock_guard lock(mutex_);
   LinkStatus status = counts_;
-  status.queued_bytes = arrived_.bytes();
-  for (const auto& [machine, link] : links_) status.queued_bytes += link.queue().bytes();
+  status.queued_bytes = arrived_bytes_;
+  for (const auto& [machine, link] : links_) status.queued_bytes += link.queued_bytes();
   return status;
 }
 
@@ -43,16 +44,16 @@ Link* Switchboard::find_link(NodeId machine) {
 
 // --- For a group ---------------------------------------------------------------------------------
 
-void Switchboard::plug(Plug& plug) {
+void Switchboard::plug(Plug& plug, AddressRange memory) {
   const std::lock_guard lock(mutex_);
-  const bool is_new = plugs_.emplace(plug.group_, &plug).second;
+  const bool is_new = plugs_.emplace(plug.group(), Socket{&plug, memory}).second;
   SYNOD_CHECK(is_new, "a machine runs each group once");
 }
 
-void Switchboard::unplug(const Plug& plug) {
+void Switchboard::unplug(Plug& plug) {
   const std::lock_guard lock(mutex_);
-  plugs_.erase(plug.group_);
-  std::ignore = arrived_.take(plug.group_, UINT64_MAX);
+  plugs_.erase(plug.group());
+  while (!plug.arrived_.empty()) arrived_bytes_ -= plug.arrived_.pop().cost();
 }
 
 void Switchboard::repeat_reports(Plug& plug, const std::vector<NodeId>& peers) {
@@ -68,28 +69,31 @@ void Switchboard::repeat_reports(Plug& plug, const std::vector<NodeId>& peers) {
   if (has_news) plug.sleeper_.wake();
 }
 
-void Switchboard::send(std::span<QueuedFrame> frames) {
+void Switchboard::send(GroupId group, std::span<const NodeId> machines, const Payload& frame) {
   const std::lock_guard lock(mutex_);
-  for (QueuedFrame& frame : frames) {
-    Link* const link = find_link(frame.machine);
+  for (const NodeId machine : machines) {
+    Link* const link = find_link(machine);
     if (link == nullptr) continue;
-    if (frame.bytes.size() + kBundleOverheadBytes > frame_bytes_max_) {
+    if (frame.size() + kBundleOverheadBytes > frame_bytes_max_) {
       ++counts_.too_long;
       continue;
     }
-    count(frame.bytes);
-    counts_.dropped += link->queue().push(std::move(frame));
-    if (link->has_bundle()) carrier_.wake();
+    count(frame);
+    counts_.dropped += link->add(group, frame);
+    if (link->has_bundles()) carrier_.wake();
   }
 }
 
 Switchboard::Delivery Switchboard::take_delivery(Plug& plug) {
   const std::lock_guard lock(mutex_);
   plug.sleeper_.is_woken = false;
-  Delivery delivery{
-      std::exchange(plug.sights_, {}), arrived_.take(plug.group_, kDeliveryBytes), {}};
+  Delivery delivery{std::exchange(plug.sights_, {}), take_buffer<QueuedFrame>(), {}};
+  std::uint64_t bytes = 0;
+  while (!plug.arrived_.empty() && bytes < kDeliveryBytes)
+    bytes += delivery.frames.emplace_back(plug.arrived_.pop()).cost();
+  arrived_bytes_ -= bytes;
   // A machine's last messages come before its end.
-  if (arrived_.has(plug.group_)) {
+  if (!plug.arrived_.empty()) {
     plug.sleeper_.wake();
   } else {
     delivery.gone = std::exchange(plug.gone_, {});
@@ -124,33 +128,51 @@ void Switchboard::reach(const std::vector<NodeId>& machines) {
   for (const NodeId machine : unlinked_) links_.erase(machine);
 }
 
-std::vector<std::pair<NodeId, Bundle>> Switchboard::take_bundles() {
+std::vector<std::pair<NodeId, Payload>> Switchboard::take_bundles() {
   const std::lock_guard lock(mutex_);
   carrier_.is_woken = false;
-  std::vector<std::pair<NodeId, Bundle>> bundles;
+  std::vector<std::pair<NodeId, Payload>> bundles;
   for (auto& [machine, link] : links_) {
-    while (link.has_bundle()) bundles.emplace_back(machine, link.take_bundle());
+    for (Payload& bundle : link.take_bundles()) bundles.emplace_back(machine, std::move(bundle));
   }
   return bundles;
 }
 
+// It first finds all plugs, so that they come from memory together.
 void Switchboard::receive(NodeId machine, Bundle bundle) {
   const std::lock_guard lock(mutex_);
   Link* const link = find_link(machine);
   if (link == nullptr) return;
   link->hear(bundle);
-  for (CarriedFrame& carried : bundle.frames) {
-    const auto plug = plugs_.find(carried.group);
-    if (plug == plugs_.end()) {
+  std::vector<Plug*> receivers = take_buffer<Plug*>();
+  for (const CarriedFrame& carried : bundle.frames) {
+    const auto found = plugs_.find(carried.group);
+    if (found != plugs_.end()) found->second.memory.prefetch();
+    receivers.push_back(found != plugs_.end() ? found->second.plug : nullptr);
+  }
+  for (std::size_t place = 0; place < receivers.size(); ++place) {
+    auto& [group, frame] = bundle.frames[place];
+    Plug* const plug = receivers[place];
+    if (plug == nullptr) {
       ++counts_.for_unknown_groups;
-      counts_.last_unknown_group = carried.group;
+      counts_.last_unknown_group = group;
       continue;
     }
-    count(carried.frame);
-    counts_.dropped += arrived_.push({carried.group, machine, std::move(carried.frame)});
-    plug->second->sleeper_.wake();
+    count(frame);
+    arrived_bytes_ += cost_of_frame(frame.size());
+    plug->arrived_.push({machine, std::move(frame)});
+    plug->sleeper_.wake();
+    if (arrived_bytes_ > options_.queue_bytes_max) shed_arrivals();
   }
-  if (link->has_bundle()) carrier_.wake();
+  give_buffer(receivers);
+  if (link->has_bundles()) carrier_.wake();
+}
+
+void Switchboard::shed_arrivals() {
+  std::vector<Lane*> lanes;
+  lanes.reserve(plugs_.size());
+  for (const auto& [group, socket] : plugs_) lanes.push_back(&socket.plug->arrived_);
+  counts_.dropped += shed(lanes, options_.queue_bytes_max, arrived_bytes_);
 }
 
 void Switchboard::nudge(NodeId machine) {
@@ -158,20 +180,20 @@ void Switchboard::nudge(NodeId machine) {
   Link* const link = find_link(machine);
   if (link == nullptr) return;
   link->nudge();
-  if (link->has_bundle()) carrier_.wake();
+  if (link->has_bundles()) carrier_.wake();
 }
 
 void Switchboard::discard(NodeId machine) {
   const std::lock_guard lock(mutex_);
-  if (Link* const link = find_link(machine)) counts_.dropped += link->queue().clear();
+  if (Link* const link = find_link(machine)) counts_.dropped += link->discard();
 }
 
 void Switchboard::report_gone(NodeId machine) {
   const std::lock_guard lock(mutex_);
   if (find_link(machine) == nullptr) return;
-  for (auto& [group, plug] : plugs_) {
-    add_once(plug->gone_, machine);
-    plug->sleeper_.wake();
+  for (auto& [group, socket] : plugs_) {
+    add_once(socket.plug->gone_, machine);
+    socket.plug->sleeper_.wake();
   }
 }
 
@@ -183,9 +205,9 @@ void Switchboard::report(NodeId machine, Presence presence) {
 }
 
 void Switchboard::tell_groups(NodeId machine, Presence presence) {
-  for (auto& [group, plug] : plugs_) {
-    plug->see(machine, presence);
-    if (presence == Presence::kUnheard) plug->sleeper_.wake();
+  for (auto& [group, socket] : plugs_) {
+    socket.plug->see(machine, presence);
+    if (presence == Presence::kUnheard) socket.plug->sleeper_.wake();
   }
   if (presence != Presence::kUnheard) unreported_from_ = GroupId(0);
 }
@@ -193,13 +215,14 @@ void Switchboard::tell_groups(NodeId machine, Presence presence) {
 void Switchboard::spread_reports() {
   const std::lock_guard lock(mutex_);
   if (!unreported_from_.has_value()) return;
-  auto plug = plugs_.lower_bound(*unreported_from_);
-  for (std::size_t woken = 0; plug != plugs_.end() && woken < kReportsAtOnce; ++plug) {
-    if (plug->second->sights_.empty()) continue;
-    plug->second->sleeper_.wake();
+  auto next = plugs_.lower_bound(*unreported_from_);
+  for (std::size_t woken = 0; next != plugs_.end() && woken < kReportsAtOnce; ++next) {
+    Plug& plug = *next->second.plug;
+    if (plug.sights_.empty()) continue;
+    plug.sleeper_.wake();
     ++woken;
   }
-  unreported_from_ = plug != plugs_.end() ? std::optional(plug->first) : std::nullopt;
+  unreported_from_ = next != plugs_.end() ? std::optional(next->first) : std::nullopt;
 }
 
 void Switchboard::Plug::see(NodeId machine, Presence presence) {

@@ -14,10 +14,11 @@
 #include <absl/container/btree_map.h>
 
 #include <synod/cluster.hpp>
+#include <synod/detail/cache/prefetch.hpp>
 #include <synod/groups/link_options.hpp>
 #include <synod/machine_judge.hpp>
 
-#include "groups/network/fair_queue.hpp"
+#include "groups/network/lane.hpp"
 #include "groups/network/link.hpp"
 
 namespace synod::groups {
@@ -31,7 +32,7 @@ class Switchboard {
   using Waker = std::function<void()>;
 
   Switchboard(const LinkOptions& options, std::uint32_t frame_bytes_max)
-      : options_(options), frame_bytes_max_(frame_bytes_max), arrived_(options.queue_bytes_max) {}
+      : options_(options), frame_bytes_max_(frame_bytes_max) {}
 
   [[nodiscard]] const LinkOptions& options() const { return options_; }
   // That of the machine's communicator.
@@ -50,13 +51,13 @@ class Switchboard {
   };
   class Plug;
   // Requires: the plug is new, and its group is not plugged in. After unplug() has returned, the
-  // switchboard no longer uses it.
-  void plug(Plug& plug);
-  void unplug(const Plug& plug);
+  // switchboard no longer uses it. `memory` is what an arrival reaches, the waker included.
+  void plug(Plug& plug, AddressRange memory);
+  void unplug(Plug& plug);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
   void repeat_reports(Plug& plug, const std::vector<NodeId>& peers);
-  // Moves the frames into the queues, except those for unknown machines.
-  void send(std::span<QueuedFrame> frames);
+  // Leaves out unknown machines.
+  void send(GroupId group, std::span<const NodeId> machines, const Payload& frame);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
   [[nodiscard]] Delivery take_delivery(Plug& plug);
 
@@ -67,7 +68,7 @@ class Switchboard {
   // The groups hear that a machine which loses its link is unheard, and that it is new if it gets
   // one.
   void reach(const std::vector<NodeId>& machines);
-  [[nodiscard]] std::vector<std::pair<NodeId, Bundle>> take_bundles();
+  [[nodiscard]] std::vector<std::pair<NodeId, Payload>> take_bundles();
   // Ignores an unknown machine.
   void receive(NodeId machine, Bundle bundle);
   // Call it regularly for each machine: Link::nudge().
@@ -94,8 +95,14 @@ class Switchboard {
     }
   };
 
+  struct Socket {
+    Plug* plug;
+    AddressRange memory;
+  };
+
   [[nodiscard]] Link* find_link(NodeId machine);
   void count(const Payload& frame);
+  void shed_arrivals();
   void tell_groups(NodeId machine, Presence presence);
 
   const LinkOptions options_;
@@ -106,9 +113,9 @@ class Switchboard {
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
   std::set<NodeId> unlinked_;  // Some group has heard that these are unheard.
-  absl::btree_map<GroupId, Plug*> plugs_;
+  absl::btree_map<GroupId, Socket> plugs_;
   std::optional<GroupId> unreported_from_;
-  FairQueue arrived_;  // Only for groups that are plugged in.
+  std::uint64_t arrived_bytes_ = 0;  // In the lanes of all plugs.
   LinkStatus counts_;
   MachineJudge::Traffic traffic_;
 };
@@ -117,20 +124,20 @@ class Switchboard {
 // needs no search, and a frame for it reaches few lines of the processor's cache.
 class Switchboard::Plug {
  public:
-  Plug(GroupId group, Waker waker) : group_(group), sleeper_{std::move(waker)} {}
+  Plug(GroupId group, Waker waker) : sleeper_{std::move(waker)}, arrived_(group) {}
   Plug(const Plug&) = delete;
   Plug& operator=(const Plug&) = delete;
 
-  [[nodiscard]] GroupId group() const { return group_; }
+  [[nodiscard]] GroupId group() const { return arrived_.group(); }
 
  private:
   friend class Switchboard;
 
   void see(NodeId machine, Presence presence);
 
-  const GroupId group_;
   // Guarded by the switchboard's lock.
   Sleeper sleeper_;
+  Lane arrived_;
   std::vector<NodeId> gone_;  // Each once.
   Sights sights_;
 };

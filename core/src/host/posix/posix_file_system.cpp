@@ -1,5 +1,7 @@
 #include <synod/posix_file_system.hpp>
 
+#include <sys/mman.h>
+
 #include <algorithm>
 #include <condition_variable>
 #include <deque>
@@ -356,6 +358,12 @@ void PosixFileSystem::write_sectors(const std::string& name, std::uint64_t offse
                                     std::span<const std::byte> bytes, Done done) {
   implementation_->count(bytes.size());
   implementation_->write_sectors(name, {offset, bytes, std::move(done)});
+}
+
+// Memory from the heap may have small pages already, which only a new page fault replaces.
+void PosixFileSystem::use_huge_pages(std::span<std::byte> memory) {
+  if (madvise(memory.data(), memory.size(), MADV_HUGEPAGE) == 0)
+    (void)madvise(memory.data(), memory.size(), MADV_DONTNEED);
 }
 
 WriteStatus PosixFileSystem::write_status() const { return implementation_->status(); }

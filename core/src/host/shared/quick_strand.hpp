@@ -1,6 +1,9 @@
 // A cheaper way onto a strand, for what happens in every turn.
 #pragma once
 
+#include <array>
+#include <cstring>
+#include <exception>
 #include <optional>
 #include <type_traits>
 #include <typeindex>
@@ -18,6 +21,7 @@
 #include <asio/strand.hpp>
 
 #include <synod/asio_runtime.hpp>
+#include <synod/detail/cache/prefetch.hpp>
 
 #include "base/thread_blocks.hpp"
 
@@ -50,6 +54,17 @@ class QuickStrand {
   }
 
   [[nodiscard]] const Strand& strand() const { return strand_; }
+  // Null unless the strand has the plain executor of an io_context.
+  [[nodiscard]] asio::io_context* context() const {
+    return typed_.has_value() ? &typed_->get_inner_executor().context() : nullptr;
+  }
+  // Asio hides the address of a strand's queue, so this takes each word of the handle for it.
+  // Requires: there is a context().
+  void prefetch_queue() const {
+    std::array<const void*, sizeof(*typed_) / sizeof(void*)> words = {};
+    std::memcpy(words.data(), static_cast<const void*>(&*typed_), sizeof(words));
+    for (const void* const word : words) prefetch_bytes(word, AddressRange::kLineBytes);
+  }
 
   // Runs `work` on the strand, never inside this call.
   template <class Work>
@@ -63,6 +78,23 @@ class QuickStrand {
     Visit* const visit = Visit::current;
     const bool follows = visit != nullptr && visit->next == nullptr && typed_ == visit->strand;
     follows ? void(visit->next = std::move(work)) : post(std::move(work));
+  }
+  // Runs `work` as a handler of with_handler(): inside this call if the strand is free, and this
+  // thread runs the context. Asio would merge the exceptions of such calls into one, so each leaves
+  // the context's run() by a later handler. `work` may destroy this object. Requires: there is a
+  // context().
+  template <class Work>
+  void dispatch(Work work) const {
+    asio::strand<Plain>(*typed_).execute([visited = *typed_, own = std::move(work)]() mutable {
+      try {
+        Visit visit(visited);
+        std::move(own)();
+        if (visit.next != nullptr) std::exchange(visit.next, nullptr)();
+      } catch (...) {
+        asio::post(visited,
+                   [thrown = std::current_exception()] { std::rethrow_exception(thrown); });
+      }
+    });
   }
   // Inside a handler of with_handler(): runs now what post_soon() has left for its end.
   void catch_up() const {

@@ -153,8 +153,9 @@ StreamFault TcpFrames::take_one(const wire::Header& header, std::shared_ptr<cons
   one.from = header.envelope.from;
   one.incarnation = header.envelope.incarnation;
   one.cluster = header.envelope.cluster;
+  const std::span bytes(body, header.body_bytes);
   const absl::Status read =
-      wire::read_body(header, std::move(owner), {body, header.body_bytes}, limits_, one.message);
+      wire::read_body(header, bytes, {std::move(owner), bytes}, limits_, one.message);
   if (read.ok() && one.from == from) return StreamFault::kNone;
   received.pop_back();
   if (read.code() != absl::StatusCode::kUnimplemented) return StreamFault::kDamaged;

@@ -4,6 +4,8 @@
 #include <memory>
 #include <utility>
 
+#include "journal/reuse/sector_buffer.hpp"
+
 namespace synod::journal_format {
 namespace {
 
@@ -15,16 +17,23 @@ SectorPlace place_of_body(const BatchHeader& header) {
   return {header.segment, header.offset + kHeaderBytes, header.sector_bytes};
 }
 
+std::uint64_t stamp_of(std::uint64_t segment, std::uint64_t sector) {
+  return kStampTag | (sector & 0xffff) << 8 | segment << kStampSegmentShift;
+}
+
 void put_stamp(std::uint64_t stamp, std::span<std::byte> out) {
   for (std::size_t i = 0; i < kStampBytes; ++i) out[i] = static_cast<std::byte>(stamp >> 8 * i);
 }
 
+// If it knew that a sector is short, g++ would use a string instruction that is slower than this
+// call.
+[[gnu::noinline]] void copy_bytes(std::span<const std::byte> bytes, std::byte* to) {
+  std::copy_n(bytes.data(), bytes.size(), to);
+}
+
 }  // namespace
 
-std::uint64_t SectorPlace::stamp() const {
-  const std::uint64_t index = offset / sector_bytes & 0xffff;
-  return kStampTag | index << 8 | segment << kStampSegmentShift;
-}
+std::uint64_t SectorPlace::stamp() const { return stamp_of(segment, offset / sector_bytes); }
 
 std::uint64_t bytes_to_body_end(const BatchHeader& header) {
   const std::uint64_t bytes = kHeaderBytes + header.body_bytes;
@@ -43,17 +52,19 @@ std::uint64_t stored_bytes(const BatchHeader& header) {
 
 void spread_body(const BatchHeader& header, std::span<const std::byte> body,
                  std::span<std::byte> out) {
-  for (SectorPlace place = place_of_body(header); !body.empty();) {
-    if (place.begins_sector()) {
-      put_stamp(place.stamp(), out);
-      out = out.subspan(kStampBytes);
-      place.offset += kStampBytes;
-    }
-    const std::size_t size = std::min<std::uint64_t>(body.size(), place.rest_of_sector());
-    std::copy_n(body.data(), size, out.data());
+  SectorPlace place = place_of_body(header);
+  // Each sector but the first has the same room, so the loop needs no division.
+  std::size_t room = place.begins_sector() ? 0 : place.rest_of_sector();
+  place.offset += room;
+  for (std::uint64_t sector = place.offset / place.sector_bytes;; ++sector) {
+    const std::size_t size = std::min(body.size(), room);
+    copy_bytes(body.first(size), out.data());
     body = body.subspan(size);
     out = out.subspan(size);
-    place.offset += size;
+    if (body.empty()) break;
+    put_stamp(stamp_of(place.segment, sector), out);
+    out = out.subspan(kStampBytes);
+    room = place.sector_bytes - kStampBytes;
   }
   std::ranges::fill(out, std::byte{0});
 }
@@ -86,21 +97,6 @@ bool is_stale(const SectorPlace& place, std::span<const std::byte> sector) {
     if (stamp != written.stamp()) return false;
   }
   return written.segment < place.segment;
-}
-
-std::span<std::byte> SectorBuffer::resize(std::size_t size, std::size_t zeros) {
-  constexpr std::size_t kStep = FileSystem::kSectorAlignment;
-  const std::size_t all = size + zeros;
-  if (memory_.size() < all + kStep) {
-    memory_ = Bytes(all + all / 4 + kStep);
-    used_ = 0;
-  }
-  void* start = memory_.data();
-  std::size_t room = memory_.size();
-  auto* const first = static_cast<std::byte*>(std::align(kStep, all, start, room));
-  if (zeros > 0 && used_ > size) std::fill(first + size, first + used_, std::byte{0});
-  used_ = zeros > 0 ? size : std::max(used_, size);
-  return {first, all};
 }
 
 void erase_sectors(FileSystem& files, const std::string& name, std::uint64_t offset,

@@ -46,17 +46,6 @@ void spread_body(const BatchHeader& header, std::span<const std::byte> body,
 // Whether `sector` was written to this place when its file was an earlier segment.
 [[nodiscard]] bool is_stale(const SectorPlace& place, std::span<const std::byte> sector);
 
-// Memory for FileSystem::write_sectors().
-class SectorBuffer {
- public:
-  // `size` arbitrary bytes, and then zeros, which must stay so. Valid until the next call.
-  [[nodiscard]] std::span<std::byte> resize(std::size_t size, std::size_t zeros = 0);
-
- private:
-  Bytes memory_;          // It never shrinks, because growing would fill it again.
-  std::size_t used_ = 0;  // The later bytes are zeros.
-};
-
 // Writes zeros over whole sectors, durably.
 void erase_sectors(FileSystem& files, const std::string& name, std::uint64_t offset,
                    std::size_t size, FileSystem::Done done);

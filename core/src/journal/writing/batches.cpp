@@ -30,7 +30,7 @@ void Journal::Implementation::write(const WriteBatch& batch, WriteDone done) {
   done_ = std::move(done);
   if (custody_ != nullptr) custody_->on_write_begun();
   if (write_.use_count() != 1) {
-    write_ = std::make_shared<Write>();
+    write_ = std::make_shared<Write>(files_);
     write_->journal = weak_from_this();
   }
   if (const absl::Status encoded = write_->buffer.encode(batch.records); !encoded.ok()) {

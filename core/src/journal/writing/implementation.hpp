@@ -85,6 +85,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
  private:
   // All that the completion of a write needs. With one pointer to it, that allocates nothing.
   struct Write {
+    explicit Write(FileSystem& files) : buffer(&files) {}
+
     std::weak_ptr<Implementation> journal;
     journal_format::BatchBuffer buffer;
     journal_format::BatchBuffer::Sealed sealed;

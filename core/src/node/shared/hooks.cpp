@@ -13,6 +13,7 @@ void Hooks::add(std::unique_ptr<Decoration> decoration,
                 std::unique_ptr<DecorationContext> context) {
   const bool wants_each_entry = decoration->wants_each_entry();
   if (wants_each_entry) attentive_.push_back(hooks_.size());
+  want_votes_ = want_votes_ || decoration->wants_votes();
   hooks_.push_back({std::move(decoration), std::move(context), wants_each_entry});
 }
 

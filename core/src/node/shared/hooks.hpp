@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/whereabouts.hpp>
 
 #include "compat/api/node/old_decorations.hpp"
@@ -43,6 +44,8 @@ class Hooks {
     return !attentive_.empty() && one_heeds(stage);
   }
 
+  [[nodiscard]] bool want_votes() const { return want_votes_; }
+
   // Unless the event `is_for_all`, only the decorations that want each entry see it.
   void show(const Event& event, bool is_for_all = true) {
     old_.hides_labels() ? show_without_label(event, is_for_all) : show_as_it_is(event, is_for_all);
@@ -62,6 +65,13 @@ class Hooks {
 
   [[nodiscard]] Timestamp deadline() const;
   void run_deadlines(Timestamp now);
+  void list_memory(Footprint& footprint) const {
+    footprint.add_buffers(hooks_, attentive_);
+    for (const Hook& hook : hooks_) {
+      footprint.add(*hook.context, *hook.decoration);
+      hook.decoration->list_memory(footprint);
+    }
+  }
 
  private:
   struct Hook {
@@ -95,6 +105,7 @@ class Hooks {
   WatchedNode* watched_;
   std::vector<Hook> hooks_;
   std::vector<std::size_t> attentive_;  // The places of those that want each entry.
+  bool want_votes_ = false;
   bool are_running_ = false;
 };
 

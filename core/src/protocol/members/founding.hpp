@@ -64,6 +64,11 @@ class Founding {
   [[nodiscard]] std::string detail() const;
   // How a founder violated the protocol; empty if none did.
   [[nodiscard]] const std::string& violation() const { return violation_; }
+  void list_memory(Footprint& footprint) const {
+    footprint.add_start(*this);
+    vote_.list_memory(footprint);
+    footprint.add(command_);
+  }
 
  private:
   struct Founder {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
@@ -104,6 +105,7 @@ class AppendQueue {
   }
   // Erases all empty runs.
   void sweep();
+  void list_memory(Footprint& footprint) const { footprint.add_buffers(runs_); }
 
  private:
   [[nodiscard]] std::ptrdiff_t head() const { return static_cast<std::ptrdiff_t>(head_); }

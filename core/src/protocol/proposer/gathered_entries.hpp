@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 
@@ -39,6 +40,7 @@ class GatheredEntries {
     return run;
   }
   void shrink_to_fit() { copies_.shrink_to_fit(); }
+  void list_memory(Footprint& footprint) const { footprint.add_buffers(copies_); }
 
  private:
   [[gnu::noinline]] void copy_whole() {

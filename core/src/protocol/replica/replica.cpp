@@ -73,7 +73,12 @@ void Replica::take_back(Outgoing&& sent) {
   give_buffer(propose->commits);
 }
 // A replay compares all events, and this is no input.
-void Replica::set_listeners(bool exist) { implementation_->set_listeners(exist || recorder_); }
+void Replica::set_listeners(bool exist, bool want_votes) {
+  const Listeners listeners = !exist       ? Listeners::kNone
+                              : want_votes ? Listeners::kOfAll
+                                           : Listeners::kOfRounds;
+  implementation_->set_listeners(recorder_ ? Listeners::kOfAll : listeners);
+}
 std::vector<Payload> Replica::recording() {
   return recorder_ ? recorder_->parts() : std::vector<Payload>();
 }
@@ -240,7 +245,10 @@ void Replica::Implementation::settle() {
   if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
-  learner_.forget_old(snapshots_.needed_from());
+  // A leader has time to free a run while it waits for a quorum. But thousands of idle groups must
+  // not keep one each.
+  const bool frees_later = proposer_.leads() && !shared_.options.is_one_of_many;
+  learner_.forget_old(snapshots_.needed_from(), frees_later);
   become_still();
 }
 

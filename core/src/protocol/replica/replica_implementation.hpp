@@ -83,7 +83,7 @@ class Replica::Implementation {
 
   void replay(Timestamp now, const RecordPart& part);
   void step(Timestamp now, Input&& input);
-  void set_listeners(bool exist) { shared_.outbox.set_listeners(exist); }
+  void set_listeners(Listeners listeners) { shared_.outbox.set_listeners(listeners); }
   void take_output(Output& output, std::vector<AppliedRun>& applied);
   // Replica::take_votes() does the second if the first holds.
   [[nodiscard]] bool has_votes_before_work() const;
@@ -107,6 +107,7 @@ class Replica::Implementation {
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   void check_invariants() const;
+  void list_memory(Footprint& footprint, FootprintScope scope) const;  // In replica_footprint.cpp.
 
  private:
   // replica.cpp: inputs.

@@ -5,6 +5,7 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "base/payload_hints.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -35,10 +36,14 @@ bool Replica::Implementation::eject_if_faulty() {
 [[gnu::flatten]] void Replica::Implementation::apply(const PlacedRun& run, RoundNum first,
                                                      RoundNum end) {
   const Learner::Plan plan = learner_.plan(entries_in(run, first, end));
+  constexpr std::uint64_t kEntriesAhead = 3;
   const bool is_fixed = plan.end > first.next() && state_.has_fixed_window();
   std::uint64_t window = 0;
   for (RoundNum round = first; round < plan.end; round = round.next()) {
     const Entry& entry = run.at(round);
+    // The entries have waited for the disk, and may have left the processor's cache meanwhile.
+    if (const RoundNum later = round.plus(kEntriesAhead); later < plan.end)
+      prefetch_start(run.at(later).payload);
     Learner::Step step{{round}};
     if (ApplyResult result = learner_.apply(plan, entry, step); learner_.applied() < round) {
       if (is_fixed && round > first) extend_known_window(window);

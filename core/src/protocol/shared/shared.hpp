@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/prng.hpp>
 #include <synod/probe.hpp>
@@ -36,6 +37,9 @@ template <class Kind>
 inline constexpr bool kIsFrequent =
     std::is_same_v<Kind, Committed> || std::is_same_v<Kind, Directive> ||
     std::is_same_v<Kind, VoteReceived>;
+
+// Which of the frequent events somebody wants: none, all but VoteReceived, or all.
+enum class Listeners : std::uint8_t { kNone, kOfRounds, kOfAll };
 
 // Gathers the replica's output until take_output(). Numbers the records, so that their writer can
 // report when they are durable.
@@ -92,11 +96,12 @@ class Outbox {
   template <class Make>
   requires kIsFrequent<std::invoke_result_t<Make>>
   void frequent_event(Make make) {
-    if (has_listeners_)
-      with_room(output_.events)
-          .emplace_back(std::in_place_type<std::invoke_result_t<Make>>, make());
+    using Kind = std::invoke_result_t<Make>;
+    if (listeners_ >=
+        (std::is_same_v<Kind, VoteReceived> ? Listeners::kOfAll : Listeners::kOfRounds))
+      with_room(output_.events).emplace_back(std::in_place_type<Kind>, make());
   }
-  void set_listeners(bool exist) { has_listeners_ = exist; }
+  void set_listeners(Listeners listeners) { listeners_ = listeners; }
   // The event Applied for a round of `run`. If it is like the round before (Learner::Plan), it
   // joins that one, unless the window has changed or another event has come between them.
   void applied(const PlacedRun& run, bool is_alike, AppliedRun::Detail&& detail,
@@ -180,9 +185,9 @@ class Outbox {
   Output output_;
   std::vector<AppliedRun> applied_;
   std::uint64_t taken_ = 0;
-  bool has_listeners_ = true;
+  Listeners listeners_ = Listeners::kOfAll;
 
-  SYNOD_RECORDED(output_, applied_, taken_, has_listeners_);
+  SYNOD_RECORDED(output_, applied_, taken_, listeners_);
 };
 
 struct Shared {
@@ -251,6 +256,17 @@ struct Shared {
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
     outbox.frequent_event([&] { return Directive{kind, coord.proposer, round, coord, now}; });
+  }
+
+  void list_memory(Footprint& footprint, FootprintScope scope) const {
+    pace.list_memory(footprint, scope);
+    if (scope == FootprintScope::kRecent) return;
+    footprint.add(options.rests, options.id, options.incarnation);
+    footprint.add_from_to(now, outbox);
+    footprint.add_from_to(assurances, skips);
+    if (scope == FootprintScope::kVote) return;
+    footprint.add(static_cast<const Tuning&>(options), options.limits, options.hold,
+                  options.hashes_outcomes);
   }
 
   ReplicaOptions options;

@@ -88,6 +88,21 @@ TEST(Carrier, a_group_that_does_not_run_its_tasks_costs_bounded_memory_and_block
   EXPECT_EQ(late.received.size() + machines[2].board->status().dropped, 1000u);
 }
 
+TEST(Carrier, a_group_that_stops_gives_back_the_room_of_its_arrivals) {
+  Machines machines(kSmallLinks);
+  ManualRuntime stalled;
+  Collector late;
+  GroupCommunicator slow(machines[2].board, GroupId(1), stalled, machines.limits);
+  slow.start({ClusterId(1), NodeId(2), Incarnation(2)}, late);
+  flood(machines.group(1, 1), 2, 10);
+  machines.run();
+  EXPECT_GT(machines[2].board->status().queued_bytes, 0u);
+  slow.stop();
+  EXPECT_EQ(machines[2].board->status().queued_bytes, 0u);
+  stalled.run();
+  EXPECT_TRUE(late.received.empty());
+}
+
 TEST(Carrier, a_beat_opens_a_window_whose_marks_were_lost) {
   Machines machines(kSmallLinks);
   flood(machines.group(1, 1), 2, 100);

@@ -15,8 +15,8 @@
 #include <synod/simulation/simulated_disk.hpp>
 #include <synod/status.hpp>
 
-#include "groups/journal/station.hpp"
 #include "groups/memory/budget_share.hpp"
+#include "groups/station/station.hpp"
 #include "node/runner.hpp"
 #include "unit/node/small_world.hpp"
 

@@ -89,6 +89,14 @@ TEST_F(StillnessTest, AListenerSeesAVoteThatChoosesNothing) {
   EXPECT_EQ(all_of<VoteReceived>(vote(2).value().events).size(), 1u);
 }
 
+TEST_F(StillnessTest, AListenerThatWantsNoVotesSeesOnlyTheCommit) {
+  replica(1).set_listeners(true, /*want_votes=*/false);
+  EXPECT_FALSE(vote(2).has_value());
+  const Output chosen = vote(3).value();
+  EXPECT_EQ(all_of<Committed>(chosen.events).size(), 1u);
+  EXPECT_TRUE(all_of<VoteReceived>(chosen.events).empty());
+}
+
 // The next proposal has brought node 2 the commit of the last.
 class EarlyVoteTest : public StillnessTest {
  protected:

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "groups/backup/import_run.hpp"
-#include "groups/journal/station.hpp"
+#include "groups/station/station.hpp"
 #include "groups/tools/simulate/site.hpp"
 
 namespace synod::groups::simulated {

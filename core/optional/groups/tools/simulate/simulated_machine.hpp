@@ -11,11 +11,11 @@
 #include <synod/detail/state_adapter.hpp>
 #include <synod/simulation/simulated_disk.hpp>
 
-#include "groups/journal/station.hpp"
 #include "groups/machine/machine.hpp"
 #include "groups/machine/machine_life.hpp"
 #include "groups/memory/memory_budget.hpp"
 #include "groups/network/switchboard.hpp"
+#include "groups/station/station.hpp"
 #include "groups/tools/simulate/machine_databases.hpp"
 #include "groups/tools/simulate/runner_node.hpp"
 #include "groups/tools/simulate/simulated_imports.hpp"

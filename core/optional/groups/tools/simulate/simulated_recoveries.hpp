@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "groups/journal/station.hpp"
 #include "groups/recovery/recoveries.hpp"
+#include "groups/station/station.hpp"
 #include "groups/tools/simulate/site.hpp"
 
 namespace synod::groups::simulated {

@@ -20,8 +20,8 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
  public:
   CommunicatorAdapter(std::unique_ptr<Communicator> inner, const Limits& limits)
       : CommunicatorWrapper(std::move(inner)),
-        limits_(limits),
-        may_be_old_(!CommunicatorWrapper::can_become()) {}
+        may_be_old_(!CommunicatorWrapper::can_become()),
+        limits_(limits) {}
 
   void start(const LocalIdentity& self, Receiver& receiver) override {
     name_ = self.cluster;
@@ -95,14 +95,14 @@ class CommunicatorAdapter final : public CommunicatorWrapper {
     return true;
   }
 
-  Limits limits_;
   bool may_be_old_;  // Release 0.1 had no become(), and all communicators of the library have it.
+  bool uses_notes_ = false;
+  bool may_lack_reached_ = true;
   ClusterId name_;
   Envelope self_;
   std::vector<NodeId> listed_;
-  bool uses_notes_ = false;
-  bool may_lack_reached_ = true;
   int unreached_ = 0;  // Messages of listed nodes.
+  Limits limits_;
 };
 
 }  // namespace

@@ -33,6 +33,7 @@ class Autofill final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return "autofill"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;

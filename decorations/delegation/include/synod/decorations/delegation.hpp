@@ -85,6 +85,8 @@ class Delegation final : public Decoration {
   std::unique_ptr<Voter> wrap_voter(std::unique_ptr<Voter> voter) override;
   void on_shut_down(DecorationContext& context) override;
   [[nodiscard]] bool ignores_entries(EntryStage stage) const override;
+  [[nodiscard]] bool wants_votes() const override { return false; }
+  void list_memory(Footprint& footprint) const override;
 
  private:
   class Implementation;

@@ -28,6 +28,7 @@ class MasterLeases final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return "master_leases"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
   ReadVerdict on_read(DecorationContext& context, ReadRequest& request) override;
 
  private:

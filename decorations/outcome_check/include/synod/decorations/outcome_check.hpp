@@ -54,12 +54,14 @@ class OutcomeCheck final : public Decoration {
 
   [[nodiscard]] std::string_view name() const override { return "outcome_check"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
   [[nodiscard]] bool wants_outcomes() const override { return true; }
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,
                   std::span<const std::byte> bytes) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
+  void list_memory(Footprint& footprint) const override;
 
  private:
   struct Difference {

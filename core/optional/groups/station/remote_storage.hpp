@@ -9,24 +9,27 @@
 
 #include <synod/storage.hpp>
 
-#include "groups/journal/station.hpp"
+#include "groups/station/station.hpp"
+#include "groups/station/station_inbox.hpp"
+#include "host/shared/node_task.hpp"
 #include "node/storage/self_marking_storage.hpp"
 
 namespace synod::groups {
 
-// Passes each call to the station's strand, and its completion back, in order. Functions that
-// answer at once give the values as of the last completion. The station marks and scrubs by itself.
+// Passes each call to the station's strand, in order, and its completion back. The end of a write
+// may overtake other completions, or fall behind them. Functions that answer at once give the
+// values as of the last completion. The station marks and scrubs by itself.
 class RemoteStorage final : public SelfMarkingStorage {
  public:
   // Any thread may copy it, also after the station's end.
   struct Route {
     std::weak_ptr<JournalStation> station;
-    JournalStation::Post post_to_station;
+    std::shared_ptr<StationInbox> inbox;
     GroupId group;
     bool is_founded = true;  // As in GroupStorages::of().
   };
 
-  RemoteStorage(Route route, JournalStation::Post post_to_node);
+  RemoteStorage(Route route, NodeTask::Way to_node);
   ~RemoteStorage() override;
   RemoteStorage(const RemoteStorage&) = delete;
   RemoteStorage& operator=(const RemoteStorage&) = delete;
@@ -47,6 +50,7 @@ class RemoteStorage final : public SelfMarkingStorage {
   [[nodiscard]] std::optional<std::uint64_t> space_left() override { return gauges_.space_left; }
   [[nodiscard]] bool is_nearly_full() const override { return gauges_.is_nearly_full; }
   [[nodiscard]] WriteStatus write_status() const override { return gauges_.write_status; }
+  void list_memory(Footprint& footprint) const override;
 
  private:
   struct Gauges {
@@ -66,6 +70,8 @@ class RemoteStorage final : public SelfMarkingStorage {
   [[nodiscard]] auto reply_to(absl::AnyInvocable<void(Result)> done);
 
   std::shared_ptr<Channel> channel_;
+  std::shared_ptr<StationInbox> inbox_;
+  StationInbox::Memory far_memory_;  // What a write reaches on the station's strand.
   Gauges gauges_;
   WriteDone written_;
   std::uint64_t free_bytes_wanted_ = 0;

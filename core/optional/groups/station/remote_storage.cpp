@@ -1,14 +1,24 @@
-#include "groups/journal/remote_storage.hpp"
+#include "groups/station/remote_storage.hpp"
 
 #include <utility>
 
 namespace synod::groups {
 
-// What both strands share. The completions that the journal holds must not own it.
-struct RemoteStorage::Channel : std::enable_shared_from_this<Channel> {
-  Channel(Route to, JournalStation::Post back, RemoteStorage* near)
-      : route(std::move(to)), post_to_node(std::move(back)), owner(near) {}
+// What both strands share. The completions that the journal holds must not own it. As a task, it
+// takes the end of a write to the node.
+struct RemoteStorage::Channel final : NodeTask {
+  Channel(Route to, Way back, RemoteStorage* near)
+      : NodeTask(std::move(back), Prefetcher::Cause::kEndOfWrite),
+        owner(near),
+        route(std::move(to)) {}
 
+  [[nodiscard]] std::shared_ptr<Channel> shared() {
+    return std::static_pointer_cast<Channel>(shared_from_this());
+  }
+  [[nodiscard]] StationInbox::Memory memory_of_write() const {
+    if (storage == nullptr) return {};
+    return {memory_up_to(write), storage->own_memory(), storage->group_memory()};
+  }
   [[nodiscard]] Gauges measure() const {
     if (storage == nullptr) return {};
     return {storage->size(), station->space_left(), storage->is_nearly_full(),
@@ -18,17 +28,20 @@ struct RemoteStorage::Channel : std::enable_shared_from_this<Channel> {
     if (storage == nullptr)
       return end_write(absl::FailedPreconditionError("the group is not open"));
     storage->keep_free(write.free_bytes_wanted);
-    storage->write(std::move(write.encoded),
-                   [this](const absl::Status& status) { end_write(status); });
+    storage->write(
+        std::move(write.encoded), [this](const absl::Status& status) { end_write(status); },
+        memory_up_to(write.gauges));
   }
   void end_write(const absl::Status& status) {
     write.status = status;
     write.gauges = measure();
-    post_to_node([self = shared_from_this()] {
-      if (self->owner == nullptr) return;
-      self->owner->gauges_ = self->write.gauges;
-      std::exchange(self->owner->written_, nullptr)(self->write.status);
-    });
+    schedule();
+  }
+  void run() override {
+    if (owner == nullptr) return;
+    const Prefetcher::Turn turn = begin_turn();
+    owner->gauges_ = write.gauges;
+    std::exchange(owner->written_, nullptr)(write.status);
   }
   void close() {
     is_closed = true;
@@ -36,8 +49,6 @@ struct RemoteStorage::Channel : std::enable_shared_from_this<Channel> {
     station.reset();
   }
 
-  const Route route;
-  const JournalStation::Post post_to_node;
   RemoteStorage* owner;  // On the node's strand; null after its end.
   // On the station's strand.
   std::shared_ptr<JournalStation> station;
@@ -46,24 +57,26 @@ struct RemoteStorage::Channel : std::enable_shared_from_this<Channel> {
   // There is one write at a time, which belongs to the strand that was last posted to. So the posts
   // carry only a pointer.
   struct {
-    shared_format::EncodedWrite encoded;
-    std::uint64_t free_bytes_wanted = 0;
     absl::Status status;
     Gauges gauges;
+    std::uint64_t free_bytes_wanted = 0;
+    shared_format::EncodedWrite encoded;
   } write;
+  const Route route;
 };
 
-RemoteStorage::RemoteStorage(Route route, JournalStation::Post post_to_node)
-    : channel_(std::make_shared<Channel>(std::move(route), std::move(post_to_node), this)) {}
+RemoteStorage::RemoteStorage(Route route, NodeTask::Way to_node)
+    : channel_(std::make_shared<Channel>(std::move(route), std::move(to_node), this)),
+      inbox_(channel_->route.inbox) {}
 
 RemoteStorage::~RemoteStorage() {
   channel_->owner = nullptr;
-  channel_->route.post_to_station([channel = channel_] { channel->close(); });
+  inbox_->put([channel = channel_] { channel->close(); });
 }
 
 template <class Work>
 void RemoteStorage::tell(Work work) {
-  channel_->route.post_to_station([channel = channel_, work = std::move(work)]() mutable {
+  inbox_->put([channel = channel_, work = std::move(work)]() mutable {
     if (channel->storage != nullptr) work(*channel->storage);
   });
 }
@@ -71,10 +84,11 @@ void RemoteStorage::tell(Work work) {
 template <class Result>
 auto RemoteStorage::reply_to(absl::AnyInvocable<void(Result)> done) {
   return [far = channel_.get(), done = std::move(done)](Result result) mutable {
-    far->post_to_node([channel = far->shared_from_this(), gauges = far->measure(),
-                       done = std::move(done), kept = std::move(result)]() mutable {
+    far->post([channel = far->shared(), gauges = far->measure(), memory = far->memory_of_write(),
+               done = std::move(done), kept = std::move(result)]() mutable {
       if (channel->owner == nullptr) return;
       channel->owner->gauges_ = gauges;
+      channel->owner->far_memory_ = memory;
       done(std::move(kept));
     });
   };
@@ -91,7 +105,7 @@ void RemoteStorage::open_and(void (Storage::*load_by)(LoadDone), LoadDone done) 
         Storage& loading = *channel->storage;
         (loading.*load_by)(std::move(reply));
       };
-  channel_->route.post_to_station([channel = channel_, opened = std::move(opened)]() mutable {
+  inbox_->put([channel = channel_, opened = std::move(opened)]() mutable {
     const Route& route = channel->route;
     channel->station = route.station.lock();
     if (channel->station == nullptr) {
@@ -112,7 +126,7 @@ WriteStart RemoteStorage::write(const WriteBatch& batch, WriteDone done) {
   written_ = std::move(done);
   channel_->write.encoded = shared_format::EncodedWrite(batch);
   channel_->write.free_bytes_wanted = free_bytes_wanted_;
-  channel_->route.post_to_station([channel = channel_] { channel->begin_write(); });
+  inbox_->put([channel = channel_] { channel->begin_write(); }, far_memory_);
   return WriteStart::kPending;
 }
 
@@ -126,6 +140,11 @@ void RemoteStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
   tell([range, reply = reply_to(std::move(done))](Storage& storage) mutable {
     storage.read(range, std::move(reply));
   });
+}
+
+void RemoteStorage::list_memory(Footprint& footprint) const {
+  footprint.add(*this);
+  footprint.add_shared(channel_.get());
 }
 
 void RemoteStorage::hold(const std::set<RoundNum>& rounds) {

@@ -1,11 +1,11 @@
-#include "groups/journal/station.hpp"
+#include "groups/station/station.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <utility>
 
 #include "groups/journal/history.hpp"
-#include "groups/journal/remote_storage.hpp"
+#include "groups/station/remote_storage.hpp"
 #include "journal/migration_advice.hpp"
 
 namespace synod::groups {
@@ -15,6 +15,7 @@ JournalStation::JournalStation(std::unique_ptr<Runtime> runtime, std::unique_ptr
     : runtime_(std::move(runtime)),
       files_(std::move(files)),
       post_(std::move(post)),
+      inbox_(std::make_shared<StationInbox>(post_)),
       name_(std::move(name)),
       journal_(*files_, post_, options),
       log_(*journal_.log_) {}
@@ -73,7 +74,8 @@ StorageStatus JournalStation::status() const {
 std::unique_ptr<Storage> JournalStation::storage(GroupId group, bool is_founded,
                                                  Post post_to_node) {
   return std::make_unique<RemoteStorage>(
-      RemoteStorage::Route{weak_from_this(), post_, group, is_founded}, std::move(post_to_node));
+      RemoteStorage::Route{weak_from_this(), inbox_, group, is_founded},
+      NodeTask::Way{.post = std::move(post_to_node)});
 }
 
 void JournalStation::open(GroupId group, bool is_founded, OpenDone done) {

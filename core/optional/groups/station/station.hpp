@@ -17,6 +17,7 @@
 #include "groups/journal/shared_log.hpp"
 #include "groups/journal/shared_scrubber.hpp"
 #include "groups/journal/stored_records.hpp"
+#include "groups/station/station_inbox.hpp"
 
 namespace synod::groups {
 
@@ -53,6 +54,9 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   // For a node on the strand of `post_to_node`. Its load creates the group if there is none.
   [[nodiscard]] std::unique_ptr<Storage> storage(GroupId group, bool is_founded, Post post_to_node);
 
+  // The way to this strand for a RemoteStorage.
+  [[nodiscard]] const std::shared_ptr<StationInbox>& inbox() const { return inbox_; }
+
   // For RemoteStorage. It waits for an erase() of the group that is under way.
   void open(GroupId group, bool is_founded, OpenDone done);
   // As measured after a recent batch. Each measurement is a system call.
@@ -77,6 +81,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   std::unique_ptr<Runtime> runtime_;
   std::unique_ptr<FileSystem> files_;
   const Post post_;
+  const std::shared_ptr<StationInbox> inbox_;
   const std::string name_;
   StorageHooks hooks_;
   SharedJournal journal_;

@@ -1,0 +1,67 @@
+#include "groups/network/bundle.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include <synod/detail/cache/prefetch.hpp>
+#include <synod/fields.hpp>
+
+#include "wire/sinks.hpp"
+
+namespace synod::groups {
+
+std::optional<Bundle> read_bundle(const Payload& note) {
+  constexpr std::size_t kFrameBytesMin = 2;  // A group, and a length.
+  const std::size_t shared_from = std::max<std::size_t>(note.size() / 8 * 7, 16u << 10);
+  ByteReader in(note.bytes());
+  Bundle bundle{.mark = in.varint(), .echo = in.varint()};
+  const std::size_t count = in.count(in.left(), kFrameBytesMin);
+  bundle.frames.reserve(count);
+  while (bundle.frames.size() < count && in.ok()) {
+    const GroupId group(in.varint());
+    const std::span<const std::byte> frame = in.bytes(in.left());
+    const std::size_t offset = note.size() - in.left() - frame.size();
+    bundle.frames.push_back({group, frame.size() < shared_from ? Payload::copy_of(frame)
+                                                               : note.slice(offset, frame.size())});
+  }
+  return in.done() ? std::optional(std::move(bundle)) : std::nullopt;
+}
+
+void BundleWriter::add(GroupId group, std::span<const std::byte> frame) {
+  constexpr std::size_t kLabelBytesMax = 20;  // Two var-ints.
+  reserve(end_ + kLabelBytesMax + frame.size());
+  wire::Fill fill(&buffer_.bytes[end_]);
+  fill.varint(group.value());
+  fill.varint(frame.size());
+  fill.raw(frame);
+  end_ = static_cast<std::size_t>(fill.at() - buffer_.bytes.data());
+  ++frames_;
+  // The next frame is probably like this one.
+  AddressRange::of(fill.at(), frame.size() + AddressRange::kLineBytes).first(1024).prefetch();
+}
+
+Payload BundleWriter::finish(std::uint64_t mark, std::uint64_t echo) {
+  reserve(end_);
+  const auto put_head = [&](auto& sink) {
+    for (const std::uint64_t field : {mark, echo, frames_}) sink.varint(field);
+  };
+  std::size_t first = 0;
+  wire::write_into_room(put_head, [&](std::size_t size) {
+    first = kHeadBytesMax - size;
+    return &buffer_.bytes[first];
+  });
+  frames_ = 0;
+  last_end_ = std::exchange(end_, kHeadBytesMax);
+  return std::exchange(buffer_, {}).payload.slice(first, last_end_ - first);
+}
+
+void BundleWriter::reserve(std::size_t bytes) {
+  if (bytes <= buffer_.bytes.size()) return;
+  const std::size_t expected = std::min(last_end_ + last_end_ / 8, kExpectedBytesMax);
+  BlankPayload larger = blank_payload(std::max({bytes, 2 * buffer_.bytes.size(), expected}));
+  if (!empty()) std::memcpy(larger.bytes.data(), buffer_.bytes.data(), end_);
+  buffer_ = std::move(larger);
+}
+
+}  // namespace synod::groups

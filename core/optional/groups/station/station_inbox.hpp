@@ -1,0 +1,52 @@
+// The calls of all groups on their way to the strand of the shared journal.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <utility>
+#include <vector>
+
+#include <absl/functional/any_invocable.h>
+
+#include <synod/detail/cache/prefetch.hpp>
+
+namespace synod::groups {
+
+// One post serves all calls that wait, and runs them in their order. None runs later than if it had
+// been posted by itself. Make it with std::make_shared.
+class StationInbox : public std::enable_shared_from_this<StationInbox> {
+ public:
+  using Work = absl::AnyInvocable<void()>;
+  // The memory that a call reaches.
+  using Memory = std::array<AddressRange, 3>;
+
+  // `post` runs its work on the station's strand, never inside the call.
+  explicit StationInbox(std::function<void(Work)> post) : post_(std::move(post)) {}
+
+  // On any thread.
+  void put(Work work, const Memory& memory = {});
+
+ private:
+  struct Call {
+    Work work;
+    Memory memory;
+  };
+  // All that a post needs. With one pointer to it, the post allocates nothing.
+  struct Calls {
+    std::shared_ptr<StationInbox> inbox;
+    std::vector<Call> all;
+  };
+
+  void run(std::vector<Call>& calls);
+
+  const std::function<void(Work)> post_;
+  std::mutex mutex_;  // Guards the next two, and the calls until they run.
+  // Their post owns the calls, which own the station. So a context that ends frees them all.
+  std::weak_ptr<Calls> waiting_;
+  std::size_t last_count_ = 0;
+};
+
+}  // namespace synod::groups
