@@ -63,6 +63,14 @@ class Opening:
         self.serve(expected["contents"], expected["then"])
 
 
+class Skipping(Opening):
+    """The first new write is one that has to be skipped."""
+
+    def test_after_a_kill(self):
+        self.service.expect_no_notes()
+        super().test_after_a_kill()
+
+
 @for_each(*since(EC18C245))
 class PaddedJournal(Opening, Serving):
     kind = Calculator
@@ -98,22 +106,22 @@ class SqlWithTimeAndRandomNumbers(Opening, Serving):
 
 
 @for_each(*since(V0_3))
-class SkippedRounds(Opening, Serving):
+class SkippedRounds(Skipping, Serving):
     kind = Tally
 
 
 @for_each(*since(V0_3))
-class ManySkippedRounds(Opening, Serving):
+class ManySkippedRounds(Skipping, Serving):
     kind = OldTally
 
 
 @for_each(*since(V0_3))
-class SkippedRoundsInRocksDb(Opening, Serving):
+class SkippedRoundsInRocksDb(Skipping, Serving):
     kind = TallyInRocksDb
 
 
 @for_each(*since(V0_3))
-class GroupsInRacks(Opening, Serving):
+class GroupsInRacks(Skipping, Serving):
     kind = Racks
 
     def test_the_catalog_knows_the_rack_of_a_machine_that_is_down(self):

@@ -18,6 +18,12 @@ class Tally:
         case.enterContext(exclusive("stored-0.3"))
         self.clients, self.monitors = (dict(zip(self.numbers, free_ports(len(self.numbers)))) for _ in range(2))
         self.journals = [f"data/{number}" for number in self.numbers]
+        self.lacks_notes = False
+
+    def expect_no_notes(self):
+        """For files of killed nodes. The notes of what they had applied stayed on the machine where they ran."""
+        self.lacks_notes = True
+        self.options += ("--log-level", "debug")
 
     def flags_of(self, number):
         return ()
@@ -101,8 +107,16 @@ class Tally:
         self.case.wait("all members fail at one round", all_have_failed, *self.nodes.values())
         return rounds.pop()
 
+    def wait_until_caught_up(self, group):
+        """Until then, a node without notes cannot tell that an entry is new to it, so it refuses a skip."""
+        for number in self.members_of(group):
+            source = f"node {number} of group {group}" if group else f"node {number}"
+            self.nodes[number].wait_for(f"{source}: has caught up")
+
     def skip(self, group, *words):
         """Appends words that no node can apply, and skips them. Returns what their caller hears."""
+        if self.lacks_notes:
+            self.wait_until_caught_up(group)
         caller, skipped = self.append_in_background(group, *words), 0
         for _ in words:
             skipped = self.failed_round(group, after=skipped)
