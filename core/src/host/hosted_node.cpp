@@ -361,7 +361,7 @@ void HostedNode::on_client_refused(RefusalReason reason, std::string text) {
 }
 
 void HostedNode::throw_later(std::exception_ptr thrown) {
-  asio::post(strand(), [thrown = std::move(thrown)] { std::rethrow_exception(thrown); });
+  QuickStrand::throw_later(strand(), std::move(thrown));
 }
 
 // --- The memory that its turns reach -------------------------------------------------------------

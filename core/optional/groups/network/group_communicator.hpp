@@ -39,7 +39,7 @@ class GroupCommunicator final : public Communicator {
   std::shared_ptr<Switchboard> board_;
   const GroupId group_;
   Envelope envelope_;
-  bool is_running_ = false;
+  bool is_running_ = false;  // From start() to stop(). A send need not read `delivery_` for it.
   std::shared_ptr<Delivery> delivery_;
 };
 

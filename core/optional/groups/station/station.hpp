@@ -31,7 +31,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
                              private shared_format::SharedScrubber::Driver {
  public:
   // Runs the work on one strand, never inside the call. Any thread may call it, at any time.
-  using Post = std::function<void(absl::AnyInvocable<void()>)>;
+  using Post = StationInbox::Post;
   using ListDone = absl::AnyInvocable<void(absl::StatusOr<std::vector<GroupId>>)>;
   using OpenDone =
       absl::AnyInvocable<void(absl::StatusOr<std::unique_ptr<shared_format::GroupStorage>>)>;

@@ -1,5 +1,7 @@
 #include "groups/station/station_inbox.hpp"
 
+#include <exception>
+
 #include "base/thread_blocks.hpp"
 #include "base/thread_buffers.hpp"
 
@@ -33,7 +35,12 @@ void StationInbox::run(std::vector<Call>& calls) {
       if (later >= calls.size()) continue;
       for (const AddressRange& memory : calls[later].memory) memory.prefetch();
     }
-    std::exchange(calls[place].work, nullptr)();
+    try {
+      std::exchange(calls[place].work, nullptr)();
+    } catch (...) {
+      // The later calls are of other groups, which would wait for ever.
+      post_([thrown = std::current_exception()] { std::rethrow_exception(thrown); });
+    }
   }
   give_buffer(calls);
 }

@@ -22,9 +22,10 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
   using Work = absl::AnyInvocable<void()>;
   // The memory that a call reaches.
   using Memory = std::array<AddressRange, 3>;
+  // Runs its work on the station's strand, never inside the call.
+  using Post = std::function<void(Work)>;
 
-  // `post` runs its work on the station's strand, never inside the call.
-  explicit StationInbox(std::function<void(Work)> post) : post_(std::move(post)) {}
+  explicit StationInbox(Post post) : post_(std::move(post)) {}
 
   // On any thread.
   void put(Work work, const Memory& memory = {});
@@ -42,7 +43,7 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
 
   void run(std::vector<Call>& calls);
 
-  const std::function<void(Work)> post_;
+  const Post post_;
   std::mutex mutex_;  // Guards the next two, and the calls until they run.
   // Their post owns the calls, which own the station. So a context that ends frees them all.
   std::weak_ptr<Calls> waiting_;

@@ -53,6 +53,11 @@ class QuickStrand {
     asio::post(strand, std::move(work));
   }
 
+  // Lets `thrown` leave the context's run() from a handler of its own.
+  static void throw_later(const Strand& strand, std::exception_ptr thrown) {
+    asio::post(strand, [own = std::move(thrown)] { std::rethrow_exception(own); });
+  }
+
   [[nodiscard]] const Strand& strand() const { return strand_; }
   // Null unless the strand has the plain executor of an io_context.
   [[nodiscard]] asio::io_context* context() const {
@@ -91,8 +96,7 @@ class QuickStrand {
         std::move(own)();
         if (visit.next != nullptr) std::exchange(visit.next, nullptr)();
       } catch (...) {
-        asio::post(visited,
-                   [thrown = std::current_exception()] { std::rethrow_exception(thrown); });
+        throw_later(visited, std::current_exception());
       }
     });
   }

@@ -1,5 +1,6 @@
 #include <deque>
 #include <memory>
+#include <new>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -43,6 +44,16 @@ TEST_F(StationInboxTest, a_call_that_comes_while_others_run_gets_the_next_post) 
   ASSERT_EQ(posts_.size(), 1u);
   run_one_post();
   EXPECT_EQ(order_, "ab");
+}
+
+TEST_F(StationInboxTest, a_call_that_throws_does_not_drop_the_later_ones) {
+  inbox_->put([] { throw std::bad_alloc(); });
+  bool has_run = false;
+  inbox_->put([&] { has_run = true; });
+  run_one_post();
+  EXPECT_TRUE(has_run);
+  ASSERT_EQ(posts_.size(), 1u);
+  EXPECT_THROW(run_one_post(), std::bad_alloc);
 }
 
 TEST_F(StationInboxTest, a_dropped_post_frees_its_calls_even_if_they_own_the_inbox) {

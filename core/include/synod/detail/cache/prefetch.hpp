@@ -54,7 +54,7 @@ inline void prefetch_bytes(const void* first, std::size_t bytes) {
 }
 template <class Object>
 void prefetch_object(const Object* object) {
-  prefetch_bytes(object, sizeof(Object));
+  prefetch_bytes(object, sizeof(Object));  // NOLINT(bugprone-sizeof-expression): any type.
 }
 
 }  // namespace synod
