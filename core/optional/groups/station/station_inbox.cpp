@@ -35,14 +35,19 @@ void StationInbox::run(std::vector<Call>& calls) {
       if (later >= calls.size()) continue;
       for (const AddressRange& memory : calls[later].memory) memory.prefetch();
     }
-    try {
-      std::exchange(calls[place].work, nullptr)();
-    } catch (...) {
-      // The later calls are of other groups, which would wait for ever.
-      post_([thrown = std::current_exception()] { std::rethrow_exception(thrown); });
-    }
+    run_one(calls[place].work);
   }
   give_buffer(calls);
+}
+
+// An exception leaves by a post of its own. Otherwise the later calls, which are of other groups,
+// would never run.
+void StationInbox::run_one(Work& work) const {
+  try {
+    std::exchange(work, nullptr)();
+  } catch (...) {
+    post_([thrown = std::current_exception()] { std::rethrow_exception(thrown); });
+  }
 }
 
 }  // namespace synod::groups

@@ -42,6 +42,7 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
   };
 
   void run(std::vector<Call>& calls);
+  void run_one(Work& work) const;
 
   const Post post_;
   std::mutex mutex_;  // Guards the next two, and the calls until they run.
