@@ -189,23 +189,35 @@ class GuardedOutputArchive
 
 }  // namespace synod
 
-// This and its twin for input are cereal's own functions, with a branch for formats. A save() and a
-// load() for such types would instead collide with those that a program has written for them.
+// These two and their twins for input replace cereal's own functions, to add a branch for formats.
+// A save() and a load() for such types would instead collide with those that a program has written
+// for them. They also avoid cereal's pointer `self`, which the processor would have to load several
+// times for each field.
 template <>
 template <class T>
 inline void cereal::OutputArchive<synod::GuardedOutputArchive,
                                   cereal::AllowEmptyClassElision>::process(T&& head) {
-  prologue(*self, head);
+  auto& archive = static_cast<synod::GuardedOutputArchive&>(*this);
+  prologue(archive, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
     synod::Bytes bytes;
     synod::guarded::write_formatted(head, bytes);
-    self->bytes(bytes);
+    archive.bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    self->processImpl(head);
+    processImpl(head);
   }
-  epilogue(*self, head);
+  epilogue(archive, head);
+}
+
+template <>
+template <class T, class... Other>
+inline void cereal::OutputArchive<synod::GuardedOutputArchive,
+                                  cereal::AllowEmptyClassElision>::process(T&& head,
+                                                                           Other&&... tail) {
+  process(std::forward<T>(head));
+  (process(std::forward<Other>(tail)), ...);
 }
 
 // cereal's own function adds each type to a table of the whole process, which it locks only if
@@ -301,15 +313,25 @@ template <>
 template <class T>
 inline void cereal::InputArchive<synod::GuardedInputArchive,
                                  cereal::AllowEmptyClassElision>::process(T&& head) {
-  prologue(*self, head);
+  auto& archive = static_cast<synod::GuardedInputArchive&>(*this);
+  prologue(archive, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
-    synod::ValueFormat<std::remove_cvref_t<T>>::read(self->bytes(), head);
+    synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    self->processImpl(head);
+    processImpl(head);
   }
-  epilogue(*self, head);
+  epilogue(archive, head);
+}
+
+template <>
+template <class T, class... Other>
+inline void cereal::InputArchive<synod::GuardedInputArchive,
+                                 cereal::AllowEmptyClassElision>::process(T&& head,
+                                                                          Other&&... tail) {
+  process(std::forward<T>(head));
+  (process(std::forward<Other>(tail)), ...);
 }
 
 namespace synod {
