@@ -247,7 +247,6 @@ bool Learner::is_held() const {
 }
 
 void Learner::written(std::uint64_t sequence) {
-  if (!unfreed_.empty()) unfreed_ = {};
   durable_sequence_ = std::max(durable_sequence_, sequence);
   if (mark_sequence_ <= durable_sequence_) {
     durably_applied_ = std::max(durably_applied_, mark_in_flight_);
@@ -333,7 +332,7 @@ void Learner::refresh_gaps() {
   shared_.outbox.event(Gaps{gaps_});
 }
 
-void Learner::forget_old(RoundNum needed_from, bool frees_later) {
+void Learner::forget_old(RoundNum needed_from) {
   const Limits& limits = shared_.options.limits;
   const std::uint64_t entries_max =
       SYNOD_BUGGIFY("learner.forgets-early") ? 1 : limits.retained_entries_max;
@@ -342,12 +341,11 @@ void Learner::forget_old(RoundNum needed_from, bool frees_later) {
   while (retained_from_ < end) {
     const std::uint64_t later = applied_.above(retained_from_);
     if (later < entries_max && retained_bytes_ <= limits.retained_bytes_max) break;
-    forget_from_run(retained_from_.plus(later - std::min(later, entries_max) + 1), end,
-                    frees_later);
+    forget_from_run(retained_from_.plus(later - std::min(later, entries_max) + 1), end);
   }
 }
 
-[[gnu::noinline]] void Learner::forget_from_run(RoundNum least, RoundNum end, bool frees_later) {
+[[gnu::noinline]] void Learner::forget_from_run(RoundNum least, RoundNum end) {
   SYNOD_MARK("learner.forgets-applied-entries");
   const auto [run, run_end] = log_.from(retained_from_);
   end = std::min(end, run_end);
@@ -358,8 +356,6 @@ void Learner::forget_old(RoundNum needed_from, bool frees_later) {
       retained_bytes_ -= cost(run->at(retained_from_));
       retained_from_ = retained_from_.next();
     }
-    if (frees_later && retained_from_ == run_end && run->entries.size() > 1)
-      unfreed_ = run->entries;
   }
   log_.drop_below(retained_from_);
 }

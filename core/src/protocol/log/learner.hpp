@@ -170,13 +170,9 @@ class Learner {
   }
   void refresh_gaps();
   [[nodiscard]] const std::vector<GapRange>& gaps() const { return gaps_; }
-  // Keeps the entries from `needed_from` on, whatever the limits say. If it `frees_later`, it keeps
-  // the memory of the last forgotten run until written().
-  void forget_old(RoundNum needed_from, bool frees_later = false);
-  void trim() {
-    unfreed_ = {};
-    log_.trim();
-  }
+  // Keeps the entries from `needed_from` on, whatever the limits say.
+  void forget_old(RoundNum needed_from);
+  void trim() { log_.trim(); }
 
   [[nodiscard]] Version version() const { return version_; }
   // The last round in which this process saw the version rise; 0: none.
@@ -223,7 +219,7 @@ class Learner {
   void list_memory(Footprint& footprint, FootprintScope scope) const {
     if (scope == FootprintScope::kRecent) return log_.list_end(footprint);
     footprint.add(applied_, pending_);
-    footprint.add_from_to(unfreed_, durably_applied_);
+    footprint.add_from_to(durable_sequence_, durably_applied_);
     if (scope == FootprintScope::kVote) return;
     footprint.add(*this);
     origins_.list_memory(footprint);
@@ -241,7 +237,7 @@ class Learner {
   // The end of the new rounds from `from` on, up to `to`, for which the limits leave room.
   [[nodiscard]] RoundNum take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free);
   // Within the oldest run and below `end`, forgets up to `least`, and on while too many bytes stay.
-  void forget_from_run(RoundNum least, RoundNum end, bool frees_later);
+  void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
   [[nodiscard]] ApplyResult give_to_state(const Plan& plan, const Entry& entry, Step& step);
@@ -282,7 +278,6 @@ class Learner {
   std::vector<RoundNum> voids_;
   std::vector<RoundNum> voided_;
   OutcomeSampler sampler_;
-  EntryRun unfreed_;
 
   // Durability of what was applied.
   std::uint64_t durable_sequence_ = 0;
@@ -301,7 +296,7 @@ class Learner {
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
                  journaled_before_, unapplied_bytes_, replay_limit_, voids_, voided_, sampler_,
-                 attempts_, unfreed_);
+                 attempts_);
 };
 
 }  // namespace synod::protocol

@@ -245,10 +245,7 @@ void Replica::Implementation::settle() {
   if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
   calm_.has_value() ? check_calm() : calm_down();
   if (shared_.options.rests) review_rest();
-  // A leader has time to free a run while it waits for a quorum. But thousands of idle groups must
-  // not keep one each.
-  const bool frees_later = proposer_.leads() && !shared_.options.is_one_of_many;
-  learner_.forget_old(snapshots_.needed_from(), frees_later);
+  learner_.forget_old(snapshots_.needed_from());
   become_still();
 }
 

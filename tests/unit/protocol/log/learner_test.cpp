@@ -189,29 +189,6 @@ TEST_F(LearnerTest, KeepsOnlySoManyAppliedEntriesAndNoneAboveTheMarkGoes) {
   EXPECT_NE(learner_.settled(r(91)), nullptr);
 }
 
-TEST_F(LearnerTest, CanFreeAForgottenRunAfterTheNextWrite) {
-  parts_.shared.options.limits.retained_entries_max = 0;
-  for (const bool frees_later : {false, true}) {
-    const auto bytes = std::make_shared<const Bytes>(4);
-    const RoundNum first = learner_.applied().next();
-    {
-      Entry held = entry(1);
-      held.payload = Payload(bytes, *bytes);
-      const PlacedRun run(first, c(1), std::vector(20, held));
-      ASSERT_EQ(learner_.admit(run, first, first.plus(20), true).end, first.plus(20));
-      learner_.keep(run, 0);
-    }
-    ASSERT_EQ(apply_all(), 20);
-    learner_.emit_mark();
-    (void)parts_.take();
-    learner_.forget_old(first.plus(20), frees_later);
-    ASSERT_EQ(learner_.retained_from(), first.plus(20));
-    EXPECT_EQ(bytes.use_count() > 1, frees_later);
-    learner_.written(0);
-    EXPECT_EQ(bytes.use_count(), 1);
-  }
-}
-
 TEST_F(LearnerTest, ForgetsAPartOfARunByEitherLimit) {
   const PlacedRun run(r(1), c(1), std::vector(20, entry(1, "four")));
   ASSERT_EQ(learner_.admit(run, r(1), r(21), true).end, r(21));
