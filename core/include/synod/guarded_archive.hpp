@@ -189,35 +189,23 @@ class GuardedOutputArchive
 
 }  // namespace synod
 
-// These two and their twins for input replace cereal's own functions, to add a branch for formats.
-// A save() and a load() for such types would instead collide with those that a program has written
-// for them. They also avoid cereal's pointer `self`, which the processor would have to load several
-// times for each field.
+// This and its twin for input are cereal's own functions, with a branch for formats. A save() and a
+// load() for such types would instead collide with those that a program has written for them.
 template <>
 template <class T>
 inline void cereal::OutputArchive<synod::GuardedOutputArchive,
                                   cereal::AllowEmptyClassElision>::process(T&& head) {
-  auto& archive = static_cast<synod::GuardedOutputArchive&>(*this);
-  prologue(archive, head);
+  prologue(*self, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
     synod::Bytes bytes;
     synod::guarded::write_formatted(head, bytes);
-    archive.bytes(bytes);
+    self->bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    processImpl(head);
+    self->processImpl(head);
   }
-  epilogue(archive, head);
-}
-
-template <>
-template <class T, class... Other>
-inline void cereal::OutputArchive<synod::GuardedOutputArchive,
-                                  cereal::AllowEmptyClassElision>::process(T&& head,
-                                                                           Other&&... tail) {
-  process(std::forward<T>(head));
-  (process(std::forward<Other>(tail)), ...);
+  epilogue(*self, head);
 }
 
 // cereal's own function adds each type to a table of the whole process, which it locks only if
@@ -313,25 +301,15 @@ template <>
 template <class T>
 inline void cereal::InputArchive<synod::GuardedInputArchive,
                                  cereal::AllowEmptyClassElision>::process(T&& head) {
-  auto& archive = static_cast<synod::GuardedInputArchive&>(*this);
-  prologue(archive, head);
+  prologue(*self, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
-    synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
+    synod::ValueFormat<std::remove_cvref_t<T>>::read(self->bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    processImpl(head);
+    self->processImpl(head);
   }
-  epilogue(archive, head);
-}
-
-template <>
-template <class T, class... Other>
-inline void cereal::InputArchive<synod::GuardedInputArchive,
-                                 cereal::AllowEmptyClassElision>::process(T&& head,
-                                                                          Other&&... tail) {
-  process(std::forward<T>(head));
-  (process(std::forward<Other>(tail)), ...);
+  epilogue(*self, head);
 }
 
 namespace synod {
