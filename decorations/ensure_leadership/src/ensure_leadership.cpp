@@ -30,7 +30,7 @@ std::string reason_for(const Move& move) {
   return "this node hands the lead to node " + to_string(move.successor) +
          ", which would commit in " + in_milliseconds(move.expected) + ": " +
          (move.cause == lead_choice::Cause::kDisk
-              ? "this node's writes take " + present + ". Check its disk"
+              ? "this node's writes take " + present + ". Check its disk and its load"
               : "a quorum answers this node after " + present +
                     ". Unless it is that far away, check its links and its processor");
 }

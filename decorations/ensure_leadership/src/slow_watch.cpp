@@ -10,7 +10,7 @@ std::string warning_about(NodeId node, const Slowness& slowness) {
   const std::string delay = in_milliseconds(slowness.delay);
   return "node " + to_string(node) + " is slow: " +
          (slowness.cause == Cause::kDisk
-              ? "its writes take " + delay + ". Check its disk"
+              ? "its writes take " + delay + ". Check its disk and its load"
               : "its answers take " + delay +
                     " longer than usual. Check its links and its processor");
 }

@@ -208,7 +208,7 @@ void JournalStation::set_hang(bool hangs) {
   if (std::exchange(hangs_, hangs) == hangs) return;
   log(hangs ? LogLevel::kWarning : LogLevel::kInfo,
       hangs ? "a write to the shared journal has taken several seconds, so this machine is silent "
-              "until it ends: check the disk"
+              "until it ends: check the disk and the machine's load"
             : "the late write to the shared journal has ended");
   if (hooks_.on_hang != nullptr) hooks_.on_hang(hangs);
 }

@@ -181,7 +181,8 @@ void StorageWork::look_at_disk() {
   if (delay <= patience || trouble_ != Trouble::kNone) return;
   SYNOD_MARK("runner.disk-hangs");
   trouble_ = Trouble::kHangs;
-  shared_.step(protocol::StorageTrouble{true, "a write has taken several seconds: check the disk"});
+  shared_.step(protocol::StorageTrouble{
+      true, "a write has taken several seconds: check the disk and the machine's load"});
 }
 
 void StorageWork::on_trouble(std::string why) {
