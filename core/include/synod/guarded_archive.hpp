@@ -41,6 +41,7 @@
 #include <cereal/cereal.hpp>
 
 #include <synod/bytes.hpp>
+#include <synod/detail/guarded_types.hpp>
 #include <synod/types.hpp>
 #include <synod/value_format.hpp>
 #include <synod/version.hpp>
@@ -73,52 +74,12 @@ inline constexpr StateVersion kEveryVersion = 0xffff;
 
 }  // namespace guarded
 
-class GuardedInputArchive;
-class GuardedOutputArchive;
-
 // Whether a T is written by its ValueFormat. cereal's functions come first, so that a format never
 // changes the bytes of a type that has them.
 template <class T>
 concept UsesValueFormat =
     HasValueFormat<T> && !cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
     !cereal::traits::is_input_serializable<T, GuardedInputArchive>::value;
-
-namespace guarded {
-
-// Reads the bytes back, because no node could apply an entry that only its writer accepts.
-template <class T>
-void write_formatted(const T& value, Bytes& out) {
-  const std::size_t before = out.size();
-  ValueFormat<T>::write(value, out);
-  T copy{};
-  ValueFormat<T>::read(std::span<const std::byte>(out).subspan(before), copy);
-}
-
-// cereal needs no function for an empty class, or for its own wrappers of a base and a deferred
-// value.
-template <class T>
-concept NeedsNoFunction =
-    std::is_empty_v<T> || std::is_base_of_v<cereal::traits::detail::BaseCastBase, T> ||
-    std::is_base_of_v<cereal::detail::DeferredDataCore, T>;
-template <class T>
-concept CannotBeWritten =
-    !NeedsNoFunction<T> &&
-    cereal::traits::detail::count_output_serializers<T, GuardedOutputArchive>::value == 0;
-template <class T>
-concept CannotBeRead =
-    !NeedsNoFunction<T> &&
-    cereal::traits::detail::count_input_serializers<T, GuardedInputArchive>::value == 0;
-
-// One message for both archives, in place of cereal's.
-template <class T>
-void refuse_value() {
-  static_assert(sizeof(T) == 0,
-                "synod: this type cannot be serialised. For one of the standard's, include its "
-                "header of cereal, such as <cereal/types/string.hpp>; give one of your own a "
-                "serialize(). Shared and weak pointers and long double are not supported");
-}
-
-}  // namespace guarded
 
 // For serialize() of a state, its members and its pieces: the version of the snapshot that
 // `archive` writes or reads. Elsewhere it is the highest possible one, so no answer may rely on it.
@@ -189,23 +150,35 @@ class GuardedOutputArchive
 
 }  // namespace synod
 
-// This and its twin for input are cereal's own functions, with a branch for formats. A save() and a
-// load() for such types would instead collide with those that a program has written for them.
+// These two and their twins for input replace cereal's own functions, to add a branch for formats.
+// A save() and a load() for such types would instead collide with those that a program has written
+// for them. They also avoid cereal's pointer `self`, which the processor would have to load several
+// times for each field.
 template <>
 template <class T>
 inline void cereal::OutputArchive<synod::GuardedOutputArchive,
                                   cereal::AllowEmptyClassElision>::process(T&& head) {
-  prologue(*self, head);
+  auto& archive = static_cast<synod::GuardedOutputArchive&>(*this);
+  prologue(archive, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
     synod::Bytes bytes;
     synod::guarded::write_formatted(head, bytes);
-    self->bytes(bytes);
+    archive.bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    self->processImpl(head);
+    processImpl(head);
   }
-  epilogue(*self, head);
+  epilogue(archive, head);
+}
+
+template <>
+template <class T, class... Other>
+inline void cereal::OutputArchive<synod::GuardedOutputArchive,
+                                  cereal::AllowEmptyClassElision>::process(T&& head,
+                                                                           Other&&... tail) {
+  process(std::forward<T>(head));
+  (process(std::forward<Other>(tail)), ...);
 }
 
 // cereal's own function adds each type to a table of the whole process, which it locks only if
@@ -301,15 +274,25 @@ template <>
 template <class T>
 inline void cereal::InputArchive<synod::GuardedInputArchive,
                                  cereal::AllowEmptyClassElision>::process(T&& head) {
-  prologue(*self, head);
+  auto& archive = static_cast<synod::GuardedInputArchive&>(*this);
+  prologue(archive, head);
   if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
-    synod::ValueFormat<std::remove_cvref_t<T>>::read(self->bytes(), head);
+    synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
   } else {
-    self->processImpl(head);
+    processImpl(head);
   }
-  epilogue(*self, head);
+  epilogue(archive, head);
+}
+
+template <>
+template <class T, class... Other>
+inline void cereal::InputArchive<synod::GuardedInputArchive,
+                                 cereal::AllowEmptyClassElision>::process(T&& head,
+                                                                          Other&&... tail) {
+  process(std::forward<T>(head));
+  (process(std::forward<Other>(tail)), ...);
 }
 
 namespace synod {
