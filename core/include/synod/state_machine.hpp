@@ -36,6 +36,12 @@ struct ApplyResult {
   SYNOD_PRINTED(ejected, reason, is_undone);
 };
 
+// Not for applications. What StateMachine::apply_run() has done.
+struct RunApplied {
+  std::size_t count = 0;  // So many entries have taken effect.
+  ApplyResult result;     // If it is `ejected`, that is about the entry after them.
+};
+
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.
 struct Eject {
   std::string reason;
@@ -137,6 +143,14 @@ class StateMachine {
   // Return true if cluster() is always null, and no entry changes concurrency(), or causes a
   // fault() unless its apply() fails. The node then asks once for many entries.
   [[nodiscard]] virtual bool has_fixed_window() const { return false; }
+  // Not for applications. As apply() for the entries of consecutive rounds, until one fails.
+  virtual RunApplied apply_run(RoundNum first, std::span<const Entry> entries) {
+    for (std::size_t place = 0; place < entries.size(); ++place) {
+      if (ApplyResult result = apply(first.plus(place), entries[place]); result.ejected)
+        return {place, std::move(result)};
+    }
+    return {entries.size(), {}};
+  }
   // Not for applications. Null unless the state is on disk; the answer never changes.
   [[nodiscard]] virtual StateStore* state_store() { return nullptr; }
   // Not for applications. Passes WatchOptions::trial_bytes_max on, before the start.

@@ -87,9 +87,8 @@ ReplicaOptions options_of(std::uint64_t id, const Cluster& founders) {
 }
 
 ApplyResult apply_next_round(Learner& learner, Learner::Step& step) {
-  step.round = learner.next();
-  const Entry& next = learner.settled(step.round)->at(step.round);
-  return learner.apply(learner.plan({&next, 1}), next, step);
+  const Entry& next = learner.settled(learner.next())->at(learner.next());
+  return learner.apply(learner.plan({&next, 1}), {&next, 1}, step).result;
 }
 
 void Parts::apply_to(std::uint64_t round) {

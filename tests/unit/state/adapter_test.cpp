@@ -21,6 +21,21 @@ TEST(StateAdapter, AppliesEntriesInTheirRounds) {
   EXPECT_EQ(adapter.state()->skipped, (std::vector{RoundNum(2)}));
 }
 
+TEST(StateAdapter, AppliesARunUpToAnEntryThatFails) {
+  StateAdapter<Ledger> adapter(std::make_unique<Ledger>());
+  adapter.keep_outcomes_of({kOwn, 0});
+  std::vector<std::int64_t> totals;
+  adapter.watch([&](const Ledger& ledger) { totals.push_back(ledger.total); });
+  const std::vector<Entry> run = {payment(1, 5), payment(2, 3), payment(3, 1, "throw"),
+                                  payment(4, 1)};
+  const RunApplied applied = adapter.apply_run(RoundNum(7), run);
+  EXPECT_EQ(applied.count, 2u);
+  EXPECT_EQ(applied.result.reason, "apply() threw: no such account");
+  EXPECT_EQ(totals, (std::vector<std::int64_t>{0, 5, 8}));
+  EXPECT_EQ(adapter.take(RoundNum(8)), "8");
+  EXPECT_EQ(adapter.applied(), RoundNum(9));
+}
+
 TEST(StateAdapter, WhatAStateDoesNotSayHasADefault) {
   StateAdapter<Sum> adapter(std::make_unique<Sum>());
   adapter.skip(RoundNum(1), Entry{}, SkipReason::kRepeat);

@@ -9,6 +9,7 @@
 #include <optional>
 #include <span>
 
+#include <synod/compat/labeller.hpp>
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/old_program.hpp>
 #include <synod/compat/stored.hpp>
@@ -68,6 +69,17 @@ template <class E>
   if (!split.has_value() || !TakesLabels<E>) return std::nullopt;
   E whole{};
   return decode_value(bytes, whole).empty() ? std::nullopt : split;
+}
+
+// As Labeller::unlabelled(), for a state whose entries have the type E.
+template <class E>
+[[nodiscard]] std::optional<Unlabelled> unlabelled(const Entry& entry) {
+  if (entry.kind != EntryKind::kState) return unlabelled_for_component(entry);
+  const std::optional<Labelled> split = labelled<E>(entry.payload.bytes());
+  if (!split.has_value()) return std::nullopt;
+  Unlabelled plain{entry, split->label};
+  plain.entry.payload = entry.payload.slice(0, split->payload.size());
+  return plain;
 }
 
 }  // namespace synod::compat

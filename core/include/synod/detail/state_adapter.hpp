@@ -52,17 +52,21 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
 
   // --- StateMachine ---
   ApplyResult apply(RoundNum round, const Entry& entry) override {
-    const ThreadMark mark(watched_, StallPlace::kApply, round.value());
-    applied_ = round;
-    is_last_own_ = false;
-    if (entry.tag != 0) upgrade(version_of(entry).state);
-    ApplyResult result = try_to_apply({round, entry.id, version_}, entry);
-    if (result.ejected) {
-      poisoned_ = result.reason;
-      failed_in_ = std::max(failed_in_, round);
+    return apply_run(round, {&entry, 1}).result;
+  }
+  RunApplied apply_run(RoundNum first, std::span<const Entry> entries) override {
+    const ThreadMark mark(watched_, StallPlace::kApply, first.value());
+    for (std::size_t place = 0; place < entries.size(); ++place) {
+      const RoundNum round = first.plus(place);
+      if (place > 0) mark.move_to(StallPlace::kApply, round.value());
+      if (ApplyResult result = try_to_apply(round, entries[place]); result.ejected) {
+        poisoned_ = result.reason;
+        failed_in_ = std::max(failed_in_, round);
+        return {place, std::move(result)};
+      }
+      if (!watchers_.empty()) tell_watchers();
     }
-    tell_watchers();
-    return result;
+    return {entries.size(), {}};
   }
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
     const ThreadMark mark(watched_, StallPlace::kApply, round.value());
@@ -352,12 +356,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return label.last_round != RoundNum::max() && !ids_.has(label.id);
   }
   std::optional<compat::Unlabelled> unlabelled(const Entry& entry) const override {
-    if (entry.kind != EntryKind::kState) return compat::unlabelled_for_component(entry);
-    const auto split = compat::labelled<DecodedEntryOf<S>>(entry.payload.bytes());
-    if (!split.has_value()) return std::nullopt;
-    compat::Unlabelled plain{entry, split->label};
-    plain.entry.payload = entry.payload.slice(0, split->payload.size());
-    return plain;
+    return compat::unlabelled<DecodedEntryOf<S>>(entry);
   }
   [[nodiscard]] const compat::IdMemory& ids() const { return ids_; }
   [[nodiscard]] RoundNum applied() const { return applied_; }
@@ -463,7 +462,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
   }
 
-  [[gnu::always_inline]] ApplyResult try_to_apply(const ApplyContext& context, const Entry& entry) {
+  [[gnu::always_inline]] ApplyResult try_to_apply(RoundNum round, const Entry& entry) {
+    applied_ = round;
+    is_last_own_ = false;
+    if (entry.tag != 0) upgrade(version_of(entry).state);
+    const ApplyContext context{round, entry.id, version_};
     if (!usable()) return {true, state_ == nullptr ? "there is no state" : poisoned_};
     const bool is_for_component = entry.kind == EntryKind::kComponent;
     try {
@@ -486,7 +489,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   }
   [[gnu::always_inline]] ApplyResult apply_to_state(const ApplyContext& context,
                                                     const Entry& entry) {
-    DecodedEntryOf<S> typed{};
+    auto typed = adapter::blank_entry<DecodedEntryOf<S>>();
     std::string failure = decode_value(entry.payload.bytes(), typed);
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
     return run(context, typed, {});

@@ -4,6 +4,7 @@
 // caught().
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -114,6 +115,21 @@ template <class S>
     undecoded = decode_value(bytes, piece, version);
   });
   return thrown + undecoded;
+}
+
+// The value that an entry is decoded into. g++ would clear a flat one of a few hundred bytes with a
+// string instruction, whose start takes longer than to copy a blank one.
+template <class E>
+[[nodiscard, gnu::always_inline]] inline E blank_entry() {
+  constexpr std::size_t kCopiedBytesMax = 256;
+  if constexpr (std::is_trivially_copy_constructible_v<E> && sizeof(E) <= kCopiedBytesMax) {
+    static const E kBlank{};
+    const E* hidden = &kBlank;
+    asm("" : "+r"(hidden));  // Otherwise it would see that the copy only clears.
+    return *hidden;
+  } else {
+    return E{};
+  }
 }
 
 template <class S>

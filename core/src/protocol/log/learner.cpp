@@ -161,16 +161,49 @@ Duration Learner::shortest_timeout() const {
   give_buffer(bytes);
 }
 
-// The table of origins hears of the entry only afterwards: the round may fail, and become void.
-inline ApplyResult Learner::give_to_state(const Plan& plan, const Entry& entry, Step& step) {
-  const RoundNum round = step.round;
-  ApplyResult result = state_.apply(round, entry);
-  if (result.ejected) return result;
-  if (origins_.took_effect(plan.admission, round, entry)) step.outcome = keep_outcome(entry.id);
-  const bool may_hash =
-      shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState;
-  if (may_hash && sampler_.wants(round, shared_.now)) hash_outcome(step);
-  return result;
+inline bool Learner::wants_hash(RoundNum round, const Entry& entry) {
+  return shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState &&
+         sampler_.wants(round, shared_.now);
+}
+
+// The state has only its last outcome, and an entry with another tag may raise the version.
+inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const Entry> entries) {
+  if (entries.size() == 1 || plan.admission.is_of_session()) return 1;
+  std::size_t size = 1;
+  while (size < entries.size() && entries[size].tag == entries.front().tag &&
+         !wants_hash(applied_.plus(size), entries[size - 1]))
+    ++size;
+  return size;
+}
+
+// The table of origins hears of an entry only afterwards: its round may fail, and become void.
+inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry> entries,
+                                         Step& step) {
+  RunApplied run = state_.apply_run(step.round, entries);
+  bool keeps_outcome = false;
+  for (const Entry& entry : entries.first(run.count)) {
+    count_applied(entry);
+    keeps_outcome = origins_.took_effect(plan.admission, applied_, entry);
+  }
+  step.round = applied_;
+  if (run.count == entries.size()) {
+    if (keeps_outcome) step.outcome = keep_outcome(entries.back().id);
+    if (wants_hash(applied_, entries.back())) hash_outcome(step);
+  }
+  return run;
+}
+
+inline void Learner::count_applied(const Entry& entry) {
+  applied_ = applied_.next();
+  --pending_;
+  if (shared_.is_on_disk) {
+    unapplied_bytes_ -= cost(entry);
+    attempts_ += print_of_attempt(applied_, entry, version_.format);
+  }
+  gaps_stale_ = true;
+  retained_bytes_ += cost(entry);
+  applied_bytes_ += cost(entry);
+  digest_ = digest_after(digest_, applied_, entry);
 }
 
 [[gnu::noinline]] void Learner::pass_over(const Entry& entry, Step& step) {
@@ -196,34 +229,33 @@ Learner::Plan Learner::plan(std::span<const Entry> entries) {
   return {first.plus(std::max<std::size_t>(admission.count(), 1)), admission};
 }
 
-[[gnu::flatten]] ApplyResult Learner::apply(const Plan& plan, const Entry& entry, Step& step) {
-  const RoundNum round = step.round;
-  SYNOD_CHECK(round == applied_.next() && round < plan.end, "rounds are applied in order");
-  if (plan.admission.count() > 0) {
-    const bool upgrades = entry.tag != 0 && !version_.includes(version_of(entry));
-    const Version raised = upgrades ? version_.raised_to(version_of(entry)) : version_;
-    const bool is_supported = !upgrades || shared_.versions.contains(raised);
-    if (is_supported) {
-      if (ApplyResult result = give_to_state(plan, entry, step); result.ejected) return result;
-    }
-    version_ = raised;
-    if (upgrades) upgraded_in_ = round;
-    if (!is_supported) return {};
+[[gnu::flatten]] RunApplied Learner::apply(const Plan& plan, std::span<const Entry> entries,
+                                           Step& step) {
+  SYNOD_CHECK(applied_.plus(entries.size()) < plan.end, "rounds are applied as planned");
+  const Entry& first = entries.front();
+  step.round = applied_.next();
+  if (plan.admission.count() == 0) {
+    pass_over(first, step);
+    if (first.is_marker() && !replaying_) step.digest = state_.digest();
+    count_applied(first);
+    return {.count = 1, .result = {}};
+  }
+  if (first.tag != 0 && !version_.includes(version_of(first))) return upgrade(plan, first, step);
+  return give_to_state(plan, entries.first(size_of_stretch(plan, entries)), step);
+}
+
+// The round counts as one of the raised version, unless the state fails in it.
+[[gnu::noinline]] RunApplied Learner::upgrade(const Plan& plan, const Entry& entry, Step& step) {
+  const RoundNum round = applied_.next();
+  const Version before = std::exchange(version_, version_.raised_to(version_of(entry)));
+  RunApplied run;
+  if (shared_.versions.contains(version_)) run = give_to_state(plan, {&entry, 1}, step);
+  if (run.result.ejected) {
+    version_ = before;
   } else {
-    pass_over(entry, step);
+    upgraded_in_ = round;
   }
-  if (entry.is_marker() && !replaying_) step.digest = state_.digest();
-  applied_ = round;
-  --pending_;
-  if (shared_.is_on_disk) {
-    unapplied_bytes_ -= cost(entry);
-    attempts_ += print_of_attempt(round, entry, version_.format);
-  }
-  gaps_stale_ = true;
-  retained_bytes_ += cost(entry);
-  applied_bytes_ += cost(entry);
-  digest_ = digest_after(digest_, round, entry);
-  return {};
+  return run;
 }
 
 RoundNum Learner::held_round() const {

@@ -129,10 +129,12 @@ class Learner {
   struct Step : AppliedRun::Detail {
     std::optional<SkipReason> skipped = {};
   };
-  // Applies the entry of `step.round`, and fills in the rest of `step`. Requires: that round is
-  // next(). If the entry raises the version beyond this program's, the round stays unapplied, and
-  // the node must stop. If the state fails, it stays unapplied too, and has had no effect here.
-  [[nodiscard]] ApplyResult apply(const Plan& plan, const Entry& entry, Step& step);
+  // Applies a stretch of `entries`, from the first on. It ends with an outcome that is kept or
+  // hashed, and before an entry with another tag. `step` is about its last round. Requires: the
+  // entries are of the plan, from next() on.
+  // If an entry raises the version beyond this program's, its round stays unapplied, and the node
+  // must stop. If the state fails, that round stays unapplied too, and has had no effect here.
+  [[nodiscard]] RunApplied apply(const Plan& plan, std::span<const Entry> entries, Step& step);
   // The node must not apply a later round now: it has pledged that, ReplicaOptions::hold says so,
   // or a later record of the replay may void the round.
   [[nodiscard]] RoundNum last_allowed() const;
@@ -240,7 +242,13 @@ class Learner {
   void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
-  [[nodiscard]] ApplyResult give_to_state(const Plan& plan, const Entry& entry, Step& step);
+  [[nodiscard]] bool wants_hash(RoundNum round, const Entry& entry);
+  // How many of `entries` one step may apply. Requires: the first does not raise the version.
+  [[nodiscard]] std::size_t size_of_stretch(const Plan& plan, std::span<const Entry> entries);
+  [[nodiscard]] RunApplied give_to_state(const Plan& plan, std::span<const Entry> entries,
+                                         Step& step);
+  [[nodiscard]] RunApplied upgrade(const Plan& plan, const Entry& entry, Step& step);
+  void count_applied(const Entry& entry);
   void pass_over(const Entry& entry, Step& step);
   void hash_outcome(Step& step);
   // The next round that ReplicaOptions::hold names; max() if there is none.

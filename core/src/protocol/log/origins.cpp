@@ -214,6 +214,7 @@ Origins::Admission Origins::admission_of(std::span<const Entry> entries) {
   if (origin == nullptr ? !first.origin.is_nil() : origin->judge(first.number).has_value())
     return {};
   admission.count_ = 1;
+  admission.is_of_session_ = origin != nullptr && origin->is_session();
   // Otherwise a later number may have a fate already, or the first entry may end the row.
   const bool is_new = origin != nullptr && origin->runs.size() < kRunsOfRowMax &&
                       (origin->runs.empty() || origin->runs.back().last < first.number);
@@ -232,7 +233,7 @@ bool Origins::took_effect(const Admission& admission, RoundNum round, const Entr
   Row* const origin = admission.row_;
   if (origin == nullptr) return false;
   origin->add(entry.id.number, true);
-  return use(*origin, round, entry) && origin->is_session();
+  return use(*origin, round, entry) && admission.is_of_session_;
 }
 
 void Origins::refuse(RoundNum round, const Entry& entry) {

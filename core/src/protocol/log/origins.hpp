@@ -52,12 +52,14 @@ class Origins {
   class Admission {
    public:
     [[nodiscard]] std::size_t count() const { return count_; }
+    [[nodiscard]] bool is_of_session() const { return is_of_session_; }
 
    private:
     friend class Origins;
 
     Row* row_ = nullptr;  // Null for an entry without an origin.
     std::size_t count_ = 0;
+    bool is_of_session_ = false;
   };
   // Of the first of `entries`, and of those that follow it as the next numbers of its origin. It is
   // valid while only took_effect() and keep_outcome() change the table.

@@ -5,7 +5,6 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/payload_hints.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -36,28 +35,27 @@ bool Replica::Implementation::eject_if_faulty() {
 [[gnu::flatten]] void Replica::Implementation::apply(const PlacedRun& run, RoundNum first,
                                                      RoundNum end) {
   const Learner::Plan plan = learner_.plan(entries_in(run, first, end));
-  constexpr std::uint64_t kEntriesAhead = 3;
   const bool is_fixed = plan.end > first.next() && state_.has_fixed_window();
   std::uint64_t window = 0;
-  for (RoundNum round = first; round < plan.end; round = round.next()) {
-    const Entry& entry = run.at(round);
-    // The entries have waited for the disk, and may have left the processor's cache meanwhile.
-    if (const RoundNum later = round.plus(kEntriesAhead); later < plan.end)
-      prefetch_start(run.at(later).payload);
-    Learner::Step step{{round}};
-    if (ApplyResult result = learner_.apply(plan, entry, step); learner_.applied() < round) {
+  for (RoundNum round = first; round < plan.end; round = learner_.applied().next()) {
+    const bool asks = !is_fixed || round == first;
+    const std::span<const Entry> entries = entries_in(run, round, asks ? round.next() : plan.end);
+    Learner::Step step;
+    auto [count, result] = learner_.apply(plan, entries, step);
+    if (count > 0) {
+      if (failure_ != nullptr) leave_failure_behind();
+      if (learner_.upgraded_in() == round) note_upgrade();
+      if (entries[0].kind != EntryKind::kState) obey_members(entries[0], round);
+      if (asks) window = window_.concurrency();
+      const std::optional<SkipReason> skipped = step.skipped;
+      if (!learner_.is_replaying())
+        shared_.outbox.applied(run, round, round > first, std::move(step), skipped, window);
+    }
+    if (count == 0 || result.ejected) {
       if (is_fixed && round > first) extend_known_window(window);
       if (!result.ejected) return stop_if_too_old();
       return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
     }
-    if (failure_ != nullptr) leave_failure_behind();
-    if (learner_.upgraded_in() == round) note_upgrade();
-    if (entry.kind != EntryKind::kState) obey_members(entry, round);
-    const bool asks = !is_fixed || round == first;
-    if (asks) window = window_.concurrency();
-    const std::optional<SkipReason> skipped = step.skipped;
-    if (!learner_.is_replaying())
-      shared_.outbox.applied(run, round > first, std::move(step), skipped, window);
     if (asks && !extend_window(window)) return;
   }
   if (is_fixed) extend_known_window(window);

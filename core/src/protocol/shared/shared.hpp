@@ -102,17 +102,17 @@ class Outbox {
       with_room(output_.events).emplace_back(std::in_place_type<Kind>, make());
   }
   void set_listeners(Listeners listeners) { listeners_ = listeners; }
-  // The event Applied for a round of `run`. If it is like the round before (Learner::Plan), it
-  // joins that one, unless the window has changed or another event has come between them.
-  void applied(const PlacedRun& run, bool is_alike, AppliedRun::Detail&& detail,
+  // The events Applied for the rounds of `run` from `first` to that of `detail`. If they are like
+  // the round before (Learner::Plan), they join that one, unless the window has changed or another
+  // event has come between them.
+  void applied(const PlacedRun& run, RoundNum first, bool is_alike, AppliedRun::Detail&& detail,
                std::optional<SkipReason> skipped, std::uint64_t concurrency) {
-    const RoundNum round = detail.round;
     if (!is_alike || applied_.back().concurrency != concurrency ||
         applied_.back().events_before != output_.events.size()) {
       with_room(applied_).push_back(
-          {run, round, round, skipped, concurrency, {}, output_.events.size()});
+          {run, first, first, skipped, concurrency, {}, output_.events.size()});
     }
-    applied_.back().end = round.next();
+    applied_.back().end = detail.round.next();
     if (!detail.is_empty()) with_room(applied_.back().details).push_back(std::move(detail));
   }
 

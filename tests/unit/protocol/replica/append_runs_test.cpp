@@ -225,19 +225,44 @@ TEST(AppendRuns, MoveTheWindowByAllTheirRounds) {
 }
 
 TEST(AppendRuns, EndBeforeAnEntryThatFails) {
-  Nodes nodes(1);
-  const RoundNum before = append_run(nodes, {"a", "b", "eject", "c"});
-  std::string seen;
-  for (const Event& event : nodes.at(1).events) {
-    if (const auto* const one = std::get_if<Applied>(&event))
-      seen += one->placed.entry.payload.text();
-    if (std::holds_alternative<Ejected>(event)) seen += "!";
+  for (const bool is_fixed : {false, true}) {
+    SCOPED_TRACE(is_fixed);
+    Nodes nodes(1);
+    nodes.at(1).state.is_window_fixed = is_fixed;
+    const RoundNum before = append_run(nodes, {"a", "b", "c", "eject", "d"});
+    std::string seen;
+    for (const Event& event : nodes.at(1).events) {
+      if (const auto* const one = std::get_if<Applied>(&event))
+        seen += one->placed.entry.payload.text();
+      if (std::holds_alternative<Ejected>(event)) seen += "!";
+    }
+    EXPECT_EQ(seen, "abc!");
+    const OriginId row = nodes.at(1).replica->origin_of(77).value();
+    EXPECT_EQ(nodes.view(1).applied, before.plus(3));
+    EXPECT_EQ(nodes.at(1).replica->fate_of({row, 3}), EntryFate::kHappened);
+    EXPECT_EQ(nodes.at(1).replica->fate_of({row, 4}), EntryFate::kOpen);
   }
-  EXPECT_EQ(seen, "ab!");
-  const OriginId row = nodes.at(1).replica->origin_of(77).value();
-  EXPECT_EQ(nodes.view(1).applied, before.plus(2));
-  EXPECT_EQ(nodes.at(1).replica->fate_of({row, 2}), EntryFate::kHappened);
-  EXPECT_EQ(nodes.at(1).replica->fate_of({row, 3}), EntryFate::kOpen);
+}
+
+// The sampler wants the first thousand outcomes, and then ever fewer.
+TEST(AppendRuns, HaveTheSameOutcomesHashedWhetherAppliedOneByOneOrTogether) {
+  Nodes nodes(
+      2, [](ReplicaOptions& options) { options.hashes_outcomes = true; }, /*window=*/1024);
+  nodes.at(2).state.is_window_fixed = true;
+  nodes.at(1).state.has_outcomes = nodes.at(2).state.has_outcomes = true;
+  constexpr std::size_t kEntries = 4000;
+  (void)append_run(nodes, std::vector<std::string>(kEntries, "x"));
+  const auto hashes_at = [&](std::uint64_t id) {
+    std::vector<std::pair<RoundNum, std::uint32_t>> hashes;
+    for (const Applied& each : all_of<Applied>(nodes.at(id).events)) {
+      if (each.outcome_hash.has_value()) hashes.emplace_back(each.placed.round, *each.outcome_hash);
+    }
+    return hashes;
+  };
+  ASSERT_EQ(nodes.at(2).state.applied.size(), kEntries);
+  EXPECT_GT(hashes_at(1).size(), kEntries / 2);
+  EXPECT_LT(hashes_at(1).size(), kEntries * 3 / 4);
+  EXPECT_EQ(hashes_at(2), hashes_at(1));
 }
 
 }  // namespace
