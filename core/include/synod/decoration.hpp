@@ -217,6 +217,9 @@ class Decoration : public compat::OldAppendHook {
   // Return false if it ignores VoteReceived. Unless another listener wants that event, a leader
   // then saves two turns for each lone append. The node asks once, before its start.
   [[nodiscard]] virtual bool wants_votes() const { return true; }
+  // Not for applications. For one that wants each entry, even if it ignores them: the node is about
+  // to attempt appends with so many bytes.
+  virtual void before_appends(std::uint64_t /*bytes*/) {}
   // Not for applications: the memory that its hooks reach for each entry.
   virtual void list_memory(Footprint& footprint) const {
     footprint.add_range(AddressRange::of(this, 2 * AddressRange::kLineBytes));

@@ -249,7 +249,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] bool has_demand_changed() const {
     return options_.replica.rests && has_demand_ != appends_.has_any();
   }
-  void write_votes();
+  [[nodiscard]] bool write_votes();
   void take_output();
   void send_all();
   void run_completions();

@@ -23,6 +23,15 @@ bool brings_entries(const Message& message) {
          (commit != nullptr && !commit->entries.empty());
 }
 
+// It takes less time to apply fewer entries than to run another turn for them.
+constexpr std::size_t kManyCommits = 64;
+
+std::size_t commits_in(const protocol::Propose& propose) {
+  std::size_t commits = 0;
+  for (const protocol::CommitRun& run : propose.commits) commits += run.ids.size();
+  return commits;
+}
+
 }  // namespace
 
 // --- Requests from outside, which wait for a turn ------------------------------------------------
@@ -102,6 +111,7 @@ void Runner::receive(std::span<Received> received) {
   begin_turn();
   bool has_notes = false;
   bool has_proposals = false;
+  std::size_t commits = 0;
   for (Received& one : received) {
     ++stats_.messages_received;
     silences_.heard(one.from);
@@ -115,23 +125,34 @@ void Runner::receive(std::span<Received> received) {
     } else {
       if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
         past_.hear(one.from, *fetch);
-      has_proposals = has_proposals || std::holds_alternative<protocol::Propose>(one.message);
+      if (const auto* propose = std::get_if<protocol::Propose>(&one.message)) {
+        has_proposals = true;
+        commits += commits_in(*propose);
+      }
       shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
                    std::move(one.message), one.cluster, one.reached);
     }
   }
-  if (has_proposals) write_votes();
+  const bool writes = has_proposals && write_votes();
+  // A node that may rest is one of many groups, whose shared journal begins a write only after this
+  // turn. So that the write need not wait for the state, many commits get a turn of their own.
+  if (writes && options_.replica.rests && active() &&
+      (commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
+    busy_ = false;
+    return schedule_turn();
+  }
   end_turn_if(has_notes);
 }
 
 // A proposal brings the commit of an earlier one. The leader waits for the vote, but not for the
-// state.
-void Runner::write_votes() {
-  if (!active() || !storage_work_.may_write() || !replica_->take_votes(output_)) return;
+// state. Returns whether it has started a write.
+bool Runner::write_votes() {
+  if (!active() || !storage_work_.may_write() || !replica_->take_votes(output_)) return false;
   storage_work_.gather(output_);
   output_.clear();
   storage_work_.start_write();
   if (active()) send_all();
+  return true;
 }
 
 // Most writes only release a vote, which needs no pass. An input that the communicator queues

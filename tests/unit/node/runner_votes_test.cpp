@@ -46,6 +46,25 @@ TEST_F(RunnerVotesTest, AVoteThatIsDurableAtOnceLeavesFirst) {
   EXPECT_EQ(script().count<protocol::Written>(), 1u);
 }
 
+TEST_F(RunnerVotesTest, AmongManyGroupsManyEntriesAreAppliedAfterWhatTheWriteHasPosted) {
+  options.replica.rests = true;
+  start();
+  storage.mode = WorldStorage::Mode::kNever;
+  protocol::Output& votes = script().votes.emplace();
+  votes.records.emplace_back(PromiseRecord{});
+  votes.sequence = script().output.sequence += 1;
+  int outputs = 0;
+  script().on_take_output = [&] { ++outputs; };
+  protocol::Propose proposal;
+  proposal.commits.push_back({RoundNum(1), {}, std::vector<EntryId>(64)});
+  communicator.deliver({proposal});
+  EXPECT_NE(storage.under_way(), nullptr);
+  EXPECT_EQ(outputs, 0);
+  run();
+  EXPECT_EQ(outputs, 1);
+  script().on_take_output = nullptr;
+}
+
 TEST_F(RunnerVotesTest, BesideAWriteTheyStayWithTheRestOfTheOutput) {
   start();
   storage.mode = WorldStorage::Mode::kNever;

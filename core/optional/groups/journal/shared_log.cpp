@@ -58,6 +58,10 @@ void SharedLog::schedule() {
   });
 }
 
+void SharedLog::begin_batch() {
+  if (is_scheduled_) proceed();
+}
+
 void SharedLog::proceed() {
   if (batch_.has_value()) return;
   if (!failure_.ok()) return refuse_requests();

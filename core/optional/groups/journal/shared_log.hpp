@@ -73,6 +73,8 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
   void watch(Watcher* watcher) { watcher_ = watcher; }
   // Writes the item with the next batch, and applies it to the table.
   void submit(Request&& request);
+  // No further request is at hand, so those that wait need not wait for a post.
+  void begin_batch();
   // A snapshot has its file. That may make a compaction due.
   void note_saved(StoredGroup& group, const SavedSnapshot& large);
   void mark_durable();

@@ -58,11 +58,6 @@ void BudgetShare::end_trim() {
   look(0);
 }
 
-AppendVerdict BudgetShare::on_append(DecorationContext& /*context*/, const AppendRequest& request) {
-  look(request.entry.payload.size());
-  return AppendVerdict::kProceed;
-}
-
 // A busy node may hold the same amount all the time, and must not pass for an idle one.
 void BudgetShare::look(std::uint64_t coming) {
   if (context_ == nullptr || is_releasing_) return;

@@ -33,13 +33,11 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   [[nodiscard]] std::string_view name() const override { return "groups/memory"; }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
-  AppendVerdict on_append(DecorationContext& context, const AppendRequest& request) override;
+  void before_appends(std::uint64_t bytes) override { look(bytes); }
   [[nodiscard]] Timestamp deadline() const override { return trim_at_; }
   void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& /*context*/) override { leave(); }
-  [[nodiscard]] bool ignores_entries(EntryStage stage) const override {
-    return stage == EntryStage::kApplied;
-  }
+  [[nodiscard]] bool ignores_entries(EntryStage /*stage*/) const override { return true; }
   [[nodiscard]] bool wants_votes() const override { return false; }
   void list_memory(Footprint& footprint) const override {
     footprint.add(budget_);

@@ -15,10 +15,12 @@ JournalStation::JournalStation(std::unique_ptr<Runtime> runtime, std::unique_ptr
     : runtime_(std::move(runtime)),
       files_(std::move(files)),
       post_(std::move(post)),
-      inbox_(std::make_shared<StationInbox>(post_)),
       name_(std::move(name)),
       journal_(*files_, post_, options),
-      log_(*journal_.log_) {}
+      log_(*journal_.log_),
+      inbox_(std::make_shared<StationInbox>(post_, [weak = log_.weak_from_this()] {
+        if (const auto log = weak.lock()) log->begin_batch();
+      })) {}
 
 JournalStation::~JournalStation() { log_.watch(nullptr); }
 

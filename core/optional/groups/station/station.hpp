@@ -81,11 +81,11 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   std::unique_ptr<Runtime> runtime_;
   std::unique_ptr<FileSystem> files_;
   const Post post_;
-  const std::shared_ptr<StationInbox> inbox_;
   const std::string name_;
   StorageHooks hooks_;
   SharedJournal journal_;
   shared_format::SharedLog& log_;
+  const std::shared_ptr<StationInbox> inbox_;
   shared_format::SharedScrubber scrubber_{log_, hooks_, *runtime_, *this};
   bool is_loaded_ = false;
   std::map<GroupId, std::vector<absl::AnyInvocable<void()>>>

@@ -38,6 +38,7 @@ void StationInbox::run(std::vector<Call>& calls) {
     run_one(calls[place].work);
   }
   give_buffer(calls);
+  after_calls_();
 }
 
 // An exception leaves by a post of its own. Otherwise the later calls, which are of other groups,

@@ -25,7 +25,10 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
   // Runs its work on the station's strand, never inside the call.
   using Post = std::function<void(Work)>;
 
-  explicit StationInbox(Post post) : post_(std::move(post)) {}
+  // `after_calls` follows the calls of each post, on the same strand.
+  explicit StationInbox(
+      Post post, std::function<void()> after_calls = [] {})
+      : post_(std::move(post)), after_calls_(std::move(after_calls)) {}
 
   // On any thread.
   void put(Work work, const Memory& memory = {});
@@ -45,6 +48,7 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
   void run_one(Work& work) const;
 
   const Post post_;
+  const std::function<void()> after_calls_;
   std::mutex mutex_;  // Guards the next two, and the calls until they run.
   // Their post owns the calls, which own the station. So a context that ends frees them all.
   std::weak_ptr<Calls> waiting_;

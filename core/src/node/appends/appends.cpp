@@ -57,9 +57,10 @@ void Appends::attempt(AppendWaiter&& waiter) {
   }
   if (early_.has_one_before(id)) return hold_back(waiters_.add(std::move(waiter)));
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
-  const bool is_offered =
-      hooks_.want_each_entry(EntryStage::kAppended) && !is_too_large(waiter.entry());
-  is_offered ? offer(std::move(waiter)) : step_or_share(std::move(waiter));
+  if (is_too_large(waiter.entry())) return step_or_share(std::move(waiter));
+  hooks_.announce(waiter.entries());
+  hooks_.want_each_entry(EntryStage::kAppended) ? offer(std::move(waiter))
+                                                : step_or_share(std::move(waiter));
 }
 
 // The decorations judge each append. The run splits where their verdicts differ.

@@ -51,6 +51,16 @@ bool Hooks::one_heeds(EntryStage stage) const {
   });
 }
 
+void Hooks::announce_to_attentive(std::span<const Entry> appends) {
+  std::uint64_t bytes = 0;
+  for (const Entry& entry : appends) bytes += entry.payload.size();
+  const ThreadMark mark(watched_, StallPlace::kHook);
+  for (const std::size_t place : attentive_) {
+    mark.move_to(StallPlace::kHook, place);
+    hooks_[place].decoration->before_appends(bytes);
+  }
+}
+
 void Hooks::deliver(NodeId from, const protocol::Note& note) {
   for (std::size_t place = 0; place < hooks_.size(); ++place) {
     Hook& hook = hooks_[place];

@@ -36,6 +36,16 @@ TEST_F(StationInboxTest, one_post_runs_all_calls_in_their_order) {
   EXPECT_TRUE(posts_.empty());
 }
 
+TEST_F(StationInboxTest, the_station_hears_when_the_calls_of_a_post_have_run) {
+  inbox_ = std::make_shared<StationInbox>(
+      [this](StationInbox::Work work) { posts_.push_back(std::move(work)); },
+      [this] { order_ += '.'; });
+  put('a');
+  put('b');
+  run_one_post();
+  EXPECT_EQ(order_, "ab.");
+}
+
 TEST_F(StationInboxTest, a_call_that_comes_while_others_run_gets_the_next_post) {
   inbox_->put([this] { put('b'); });
   put('a');
