@@ -38,7 +38,8 @@ class KernelRing final : public WriteRing {
     if (request == nullptr) return false;
     ::io_uring_prep_write(request, file, bytes.data(), static_cast<unsigned>(bytes.size()), offset);
     request->rw_flags = RWF_DSYNC;
-    // Otherwise the kernel begins the write on this thread, and some file systems wait there.
+    // Otherwise the kernel begins the write on this thread, where it may wait: for room in the
+    // disk's queue, or for a file system that ignores the request not to wait.
     request->flags |= IOSQE_ASYNC;
     return ::io_uring_submit(&ring_) == 1;
   }
