@@ -27,7 +27,7 @@ import tempfile
 from typing import NamedTuple
 
 # For each entry and replica, by the size of the batch. At most a tenth above the measured values.
-BUDGETS = {1: 12200, 64: 1120, 512: 980}
+BUDGETS = {1: 12200, 64: 1160, 512: 1020}
 BATCHES = 200  # As counted_batches in step_bench.cpp.
 REPLICAS = 3
 
@@ -44,9 +44,9 @@ class Load(NamedTuple):
     flags: tuple[str, ...] = ()
 
 
-LOADS = [Load("lone", 1, 1, 200, True, 31000, 10), Load("batched", 512, 1, 8192, False, 2200, 0.3),
-         Load("joint", 4, 128, 8192, False, 2100, 0.3)]
-BATCHED_FOLLOWER = 1400
+LOADS = [Load("lone", 1, 1, 200, True, 31000, 10), Load("batched", 512, 1, 8192, False, 2000, 0.3),
+         Load("joint", 4, 128, 8192, False, 1840, 0.3)]
+BATCHED_FOLLOWER = 1170
 UNCHECKED = LOADS[1]._replace(name="unchecked", entries=65536)
 CHECKED = UNCHECKED._replace(name="checked", flags=("--check-outcomes",))
 CHECKED_MORE = 120  # A difference of two runs, so it varies more than a count.

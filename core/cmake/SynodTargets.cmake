@@ -26,8 +26,12 @@ function(synod_compile_options target)
     target_compile_options(${target} PRIVATE -O0)
   elseif(SYNOD_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${SYNOD_PRECOMPILED})
-    # With precompiled headers, g++ 12 reports a false overflow in `"text" + std::string`.
+    # With precompiled headers, g++ 12 reports a false overflow in `"text" + std::string`, under
+    # either of two names.
     target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>")
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+      target_compile_options(${target} PRIVATE -Wno-array-bounds)
+    endif()
   endif()
   if(CMAKE_UNITY_BUILD)
     # It names the sources by their full paths; in a __FILE__ these would keep ccache from finding

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/payload_owner.hpp>
 #include <synod/detail/printing.hpp>
 
 namespace synod {
@@ -21,7 +22,8 @@ namespace synod {
 using Bytes = std::vector<std::byte>;
 
 // Immutable bytes with shared ownership: one allocation, shared by log, message and write. A
-// payload may be a part of a larger buffer (a received frame), which it then keeps alive.
+// payload may be a part of a larger buffer (a received frame, or the leader's batch), which it then
+// keeps alive. To keep one for long, copy its bytes.
 class Payload {
  public:
   Payload() = default;
@@ -31,25 +33,34 @@ class Payload {
   // Takes ownership of `bytes`.
   [[nodiscard]] static Payload of(Bytes bytes);
   // Shares `owner`'s bytes. Requires: `owner` keeps `bytes` alive, and they never change.
-  Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
-      : first_(std::move(owner), bytes.data()), size_(bytes.size()) {}
-  Payload(const Payload&) = default;
+  Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes);
+  Payload(const Payload& other) noexcept
+      : first_(other.first_), size_(other.size_), owner_(other.owner_) {
+    if (owner_ != nullptr) owner_->hold();
+  }
   Payload(Payload&& other) noexcept
-      : first_(std::move(other.first_)), size_(std::exchange(other.size_, 0)) {}
+      : first_(std::exchange(other.first_, nullptr)),
+        size_(std::exchange(other.size_, 0)),
+        owner_(std::exchange(other.owner_, nullptr)) {}
   Payload& operator=(Payload other) noexcept {
-    first_.swap(other.first_);
+    first_ = other.first_;
     size_ = other.size_;
+    std::swap(owner_, other.owner_);
     return *this;
   }
+  ~Payload() {
+    if (owner_ != nullptr) owner_->release();
+  }
 
-  [[nodiscard]] std::span<const std::byte> bytes() const { return {first_.get(), size_}; }
+  [[nodiscard]] std::span<const std::byte> bytes() const { return {first_, size_}; }
   [[nodiscard]] std::string_view text() const {
-    return {reinterpret_cast<const char*>(first_.get()), size_};
+    return {reinterpret_cast<const char*>(first_), size_};
   }
   [[nodiscard]] std::size_t size() const { return size_; }
   // Shares `size` bytes from `offset` on. Requires: they exist.
   [[nodiscard]] Payload slice(std::size_t offset, std::size_t size) const {
-    return {first_, bytes().subspan(offset, size)};
+    if (owner_ != nullptr) owner_->hold();
+    return {bytes().subspan(offset, size).data(), size, owner_};
   }
   // Equal contents.
   friend bool operator==(const Payload& a, const Payload& b) {
@@ -57,8 +68,15 @@ class Payload {
   }
 
  private:
-  std::shared_ptr<const std::byte> first_;
+  friend struct PayloadParts;
+
+  // Takes over one hold of `owner`.
+  Payload(const std::byte* first, std::size_t size, PayloadOwner* owner)
+      : first_(first), size_(size), owner_(owner) {}
+
+  const std::byte* first_ = nullptr;
   std::size_t size_ = 0;
+  PayloadOwner* owner_ = nullptr;  // Null if the bytes need none.
 };
 
 // Not for applications. Writes a var-int, and returns its end. Requires: `at` has room for it.

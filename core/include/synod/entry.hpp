@@ -69,6 +69,10 @@ struct PlacedEntry {
 
 // Immutable entries with shared ownership. The proposal, the acceptor, the record and the learner
 // all point into one run, so a copy costs the same for any number of entries.
+//
+// A run is *packed* if its payloads lie within the encoding of its entries (synod/fields.hpp). Each
+// frame and each record then takes that encoding as a whole. These payloads share one count of
+// their owner, so they may be copied, but never moved from or assigned to.
 class EntryRun {
  public:
   EntryRun() = default;
@@ -77,7 +81,7 @@ class EntryRun {
   EntryRun(std::initializer_list<Entry> entries);
   // Shares `owner`'s entries. Requires: `owner` keeps them alive, and they never change.
   EntryRun(const std::shared_ptr<const void>& owner, std::span<const Entry> entries)
-      : first_(owner, entries.data()), size_(entries.size()) {}
+      : first_(owner, entries.data()), size_(static_cast<std::uint32_t>(entries.size())) {}
 
   [[nodiscard]] const Entry* begin() const { return first_.get(); }
   [[nodiscard]] const Entry* end() const { return begin() + size(); }
@@ -89,9 +93,16 @@ class EntryRun {
   // Equal contents.
   friend bool operator==(const EntryRun& a, const EntryRun& b);
 
+  // These two are not for applications. encoding() requires a packed run.
+  [[nodiscard]] bool is_packed() const { return is_packed_ && !empty(); }
+  [[nodiscard]] Payload encoding() const;
+
  private:
+  friend class PackedEntries;
+
   std::shared_ptr<const Entry> first_;
-  std::size_t size_ = 0;
+  std::uint32_t size_ = 0;
+  bool is_packed_ = false;
 };
 
 // The entries of consecutive rounds, all accepted or committed at one coordination number.

@@ -55,6 +55,9 @@ inline constexpr std::uint8_t kMapVersionBit = 2;
 // GenesisMap::window_grows. No field follows.
 inline constexpr std::uint8_t kMapWindowBit = 4;
 
+// A shorter payload costs less to copy into a frame or a batch than to borrow from its place.
+inline constexpr std::size_t kLoanBytesMin = 16u << 10;
+
 template <class Struct>
 concept Listed = requires(Struct& value) {
   Struct::fields(value);
@@ -86,7 +89,8 @@ class LastOrigin {
   std::size_t size_ = 2;
 };
 
-// Writes to a ByteWriter, or to anything else with its u8, u64, varint and raw.
+// Writes to a ByteWriter, or to anything else with its u8, u64, varint and raw. A sink that also
+// has borrow() gets the payloads of kLoanBytesMin or more there, in place of their bytes.
 template <class Sink>
 class FieldWriter {
  public:
@@ -121,7 +125,10 @@ class FieldWriter {
     out_.varint(bytes.size());
     out_.raw(bytes);
   }
-  void put(const Payload& payload) { put(payload.bytes()); }
+  void put(const Payload& payload) {
+    out_.varint(payload.size());
+    put_raw(payload);
+  }
   void put(const std::string& text) { put(std::as_bytes(std::span(text))); }
   void put(const Entry& entry) {
     put_entry(entry, [this](const EntryId& id) { put(id); });
@@ -137,7 +144,11 @@ class FieldWriter {
     if (map.survivor) put(*map.survivor);
     if (names_version) put(map.version);
   }
-  void put(const EntryRun& entries) { put_run(entries); }
+  void put(const EntryRun& entries) {
+    if (!entries.is_packed()) return put_run(entries);
+    out_.varint(entries.size());
+    put_raw(entries.encoding());
+  }
   void put(const std::vector<EntryId>& ids) { put_run(ids); }
   template <class Item>
   void put(const std::vector<Item>& items) {
@@ -156,6 +167,12 @@ class FieldWriter {
   }
 
  private:
+  void put_raw(const Payload& payload) {
+    if constexpr (requires { out_.borrow(payload); }) {
+      if (payload.size() >= kLoanBytesMin) return out_.borrow(payload);
+    }
+    out_.raw(payload.bytes());
+  }
   // Any byte that it writes might be a part of `out_`, so only a copy can stay in a register.
   template <class Run>
   [[gnu::flatten]] void put_run(const Run& run) {
@@ -234,12 +251,20 @@ class PayloadSource {
   [[nodiscard]] Payload take(std::span<const std::byte> part) {
     if (part.empty()) return {};
     if (copies_) return Payload::copy_of(part);
-    if (shared_.size() == 0) copy_body();
-    return shared_.slice(static_cast<std::size_t>(part.data() - body_.data()), part.size());
+    return shared().slice(offset_of(part), part.size());
   }
 
  private:
+  friend class FieldReader;
+
   PayloadSource() : copies_(true) {}
+  [[nodiscard]] const Payload& shared() {
+    if (shared_.size() == 0) copy_body();
+    return shared_;
+  }
+  [[nodiscard]] std::size_t offset_of(std::span<const std::byte> part) const {
+    return static_cast<std::size_t>(part.data() - body_.data());
+  }
   void copy_body();
 
   bool copies_ = false;
@@ -352,6 +377,9 @@ class FieldReader {
   }
 
   void get_another(OriginId& origin);
+  // All fields but the payload.
+  void get_head(Entry& entry);
+  void get_packed(EntryRun& entries);
   // What the present item may take. No byte pays for memory twice, however deep the lists nest.
   [[nodiscard]] std::size_t spare() const { return in_.left() - std::min(in_.left(), owed_); }
   [[nodiscard]] std::span<const std::byte> bytes_of_field() {

@@ -5,6 +5,7 @@
 #include <bit>
 
 #include "base/blank_payload.hpp"
+#include "base/payload_parts.hpp"
 #include "base/thread_blocks.hpp"
 
 namespace synod {
@@ -18,63 +19,66 @@ constexpr auto kEveryByte = [] {
   return all;
 }();
 
-// Allocates the counts of a shared_ptr, and room for a payload behind them.
-template <class Counts>
-struct PayloadAllocator {
-  using value_type = Counts;
-
-  PayloadAllocator(std::size_t size, std::byte** room) : payload_bytes(size), payload(room) {}
-  template <class Other>
-  explicit(false) PayloadAllocator(const PayloadAllocator<Other>& other)
-      : payload_bytes(other.payload_bytes), payload(other.payload) {}
-
-  [[nodiscard]] Counts* allocate(std::size_t count) const {
-    void* const block = take_block(count * sizeof(Counts) + payload_bytes);
-    *payload = static_cast<std::byte*>(block) + count * sizeof(Counts);
-    return static_cast<Counts*>(block);
-  }
-  void deallocate(Counts* block, std::size_t count) const {
-    give_block(block, count * sizeof(Counts) + payload_bytes);
-  }
-  template <class Other>
-  bool operator==(const PayloadAllocator<Other>& other) const {
-    return payload_bytes == other.payload_bytes;
+// The head of a block whose rest is the bytes of a payload.
+class BlockOwner final : public PayloadOwner {
+ public:
+  [[nodiscard]] static BlankPayload allocate(std::size_t size) {
+    const std::size_t block_bytes = sizeof(BlockOwner) + size;
+    auto* const block = static_cast<std::byte*>(take_block(block_bytes));
+    const std::span bytes(block + sizeof(BlockOwner), size);
+    return {PayloadParts::join(bytes, ::new (block) BlockOwner(block_bytes)), bytes};
   }
 
-  std::size_t payload_bytes;
-  std::byte** payload;  // Gets the room. Only allocate() may use it.
+ private:
+  // A pool needs to know the size only of the blocks that it keeps.
+  explicit BlockOwner(std::size_t block_bytes)
+      : PayloadOwner(&free),
+        block_bytes_(
+            static_cast<std::uint32_t>(std::min(block_bytes, BlockPool::kBlockBytesMax + 1))) {}
+
+  static void free(PayloadOwner* owner) {
+    auto* const own = static_cast<BlockOwner*>(owner);
+    give_block(own, own->block_bytes_);
+  }
+
+  std::uint32_t block_bytes_;
 };
 
-// Returns the owner of `size` bytes, which begin at `room`.
-[[gnu::always_inline]] inline std::shared_ptr<char> allocate_payload(std::size_t size,
-                                                                     std::byte*& room) {
-  return std::allocate_shared<char>(PayloadAllocator<char>(size, &room));
-}
+// Stands for an owner of any type.
+class ForeignOwner final : public PayloadOwner {
+ public:
+  [[nodiscard]] static PayloadOwner* of(std::shared_ptr<const void>&& owner) {
+    if (owner.use_count() == 0) return nullptr;
+    return ::new (take_block(sizeof(ForeignOwner))) ForeignOwner(std::move(owner));
+  }
+
+ private:
+  explicit ForeignOwner(std::shared_ptr<const void>&& owner)
+      : PayloadOwner(&free), owner_(std::move(owner)) {}
+
+  static void free(PayloadOwner* owner) {
+    auto* const own = static_cast<ForeignOwner*>(owner);
+    std::destroy_at(own);
+    give_block(own, sizeof(ForeignOwner));
+  }
+
+  std::shared_ptr<const void> owner_;
+};
 
 }  // namespace
 
+Payload::Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
+    : Payload(bytes.data(), bytes.size(), ForeignOwner::of(std::move(owner))) {}
+
 [[gnu::flatten]] Payload Payload::copy_of(std::span<const std::byte> bytes) {
   if (bytes.empty()) return {};
-  // The bookkeeping of a shared array would take many times the size of a short payload.
-  if (bytes.size() == 1) return {nullptr, {&kEveryByte[static_cast<std::size_t>(bytes[0])], 1}};
-  using Short = std::array<std::byte, 8>;
-  if (bytes.size() <= sizeof(Short)) {
-    auto copy = std::make_shared<Short>();
-    std::memcpy(copy->data(), bytes.data(), bytes.size());
-    const std::span<const std::byte> view(copy->data(), bytes.size());
-    return Payload(std::move(copy), view);
-  }
-  std::byte* room = nullptr;
-  auto owner = allocate_payload(bytes.size(), room);
-  std::memcpy(room, bytes.data(), bytes.size());
-  return {std::move(owner), {room, bytes.size()}};
+  if (bytes.size() == 1) return {&kEveryByte[static_cast<std::size_t>(bytes[0])], 1, nullptr};
+  BlankPayload copy = BlockOwner::allocate(bytes.size());
+  std::memcpy(copy.bytes.data(), bytes.data(), bytes.size());
+  return std::move(copy.payload);
 }
 
-BlankPayload blank_payload(std::size_t size) {
-  std::byte* room = nullptr;
-  auto owner = allocate_payload(size, room);
-  return {Payload(std::move(owner), {room, size}), {room, size}};
-}
+BlankPayload blank_payload(std::size_t size) { return BlockOwner::allocate(size); }
 
 Payload Payload::of(Bytes bytes) {
   const auto owner = std::make_shared<const Bytes>(std::move(bytes));

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "journal/steps.hpp"
-#include "wire/codec.hpp"
 
 namespace synod::journal_format {
 
@@ -29,9 +28,8 @@ Mark mark_of(const Owner& owner, const Tail& tail, const Summary& summary) {
 
 absl::Status BatchBuffer::encode(std::span<const Record> records) {
   constexpr std::size_t kBodyAt = kSegmentHeaderBytes + kHeaderBytes;
-  wire::write_records(records, kBodyAt, bytes_);
-  std::fill_n(bytes_.begin(), kBodyAt, std::byte{0});
-  const std::size_t body = bytes_.size() - kBodyAt;
+  body_.assign(records);
+  const std::size_t body = body_.size();
   if (body > std::numeric_limits<std::uint32_t>::max() - kBodyAt) {
     return absl::InvalidArgumentError("a batch of 4 GiB or more");
   }
@@ -54,7 +52,7 @@ std::uint64_t BatchBuffer::end_as_first(std::uint16_t sector_bytes) const {
 
 std::span<std::byte> BatchBuffer::lay_out(const BatchKind& kind, std::uint64_t front,
                                           std::uint64_t zeros, Tail& tail) {
-  const auto body = std::span(bytes_).subspan(kSegmentHeaderBytes + kHeaderBytes, body_bytes_);
+  SYNOD_CHECK(body_.size() == body_bytes_, "a batch is sealed once");
   BatchHeader header;
   header.checkpoint = kind.checkpoint;
   header.checkpoint_round = kind.checkpoint_round;
@@ -64,17 +62,12 @@ std::span<std::byte> BatchBuffer::lay_out(const BatchKind& kind, std::uint64_t f
   header.offset = tail.offset;
   header.incarnation = tail.incarnation;
   header.body_bytes = body_bytes_;
-  header.body_checksum = crc32c(body);
+  header.body_checksum = body_.checksum_from(0);
   header.chain = tail.checksum;
   const std::uint64_t size = stored_bytes(header);
-  std::span<std::byte> out;
-  if (tail.sector_bytes == 0) {
-    bytes_.resize(kSegmentHeaderBytes + size + zeros);
-    out = std::span(bytes_).subspan(kSegmentHeaderBytes - front);
-  } else {
-    out = sectors_.resize(front + size, zeros);
-    spread_body(header, body, out.subspan(front + kHeaderBytes, size - kHeaderBytes));
-  }
+  const std::span<std::byte> out = sectors_.resize(front + size, zeros);
+  spread_body(header, body_, out.subspan(front + kHeaderBytes, size - kHeaderBytes));
+  body_.clear();
   tail.checksum = put(header, out.subspan(front));
   tail.batch = header.number;
   tail.offset += size;

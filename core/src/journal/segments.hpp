@@ -20,6 +20,7 @@
 #include "journal/reuse/sector_buffer.hpp"
 #include "journal/reuse/sectors.hpp"
 #include "journal/reuse/spares.hpp"
+#include "wire/gathered_bytes.hpp"
 
 namespace synod::journal_format {
 
@@ -53,7 +54,7 @@ struct FreshSegment {
   std::uint64_t touched_bytes = 0;  // If it is reused: up to here, its blocks have been written.
 };
 
-// One batch as it will lie on the disk, behind room for the header of a segment that it may start.
+// One batch as it will lie on the disk, with the header of a segment that it may start.
 class BatchBuffer {
  public:
   // What to write, where, and the tail once it is durable.
@@ -71,7 +72,8 @@ class BatchBuffer {
   // The rest only after encode(). Where the batch would end behind `before`, or in a new segment.
   [[nodiscard]] std::uint64_t end_behind(const Tail& before) const;
   [[nodiscard]] std::uint64_t end_as_first(std::uint16_t sector_bytes) const;
-  // The bytes belong to the buffer. They end with so many zeros behind the batch.
+  // The bytes belong to the buffer. They end with so many zeros behind the batch. Call one of these
+  // two once for each encode(), because they let go of the records' payloads.
   Sealed seal(const Tail& before, std::uint64_t zeros);
   Sealed seal_first(const Owner& owner, const Tail& before, const BatchKind& kind,
                     const FreshSegment& fresh, std::uint16_t sector_bytes);
@@ -81,8 +83,8 @@ class BatchBuffer {
   std::span<std::byte> lay_out(const BatchKind& kind, std::uint64_t front, std::uint64_t zeros,
                                Tail& tail);
 
-  Bytes bytes_;
-  SectorBuffer sectors_;  // For a padded batch.
+  wire::GatheredBytes body_;  // Empty once the batch is laid out.
+  SectorBuffer sectors_;
   std::uint32_t body_bytes_ = 0;
 };
 

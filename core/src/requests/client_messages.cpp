@@ -20,7 +20,7 @@ Bytes framed(Write write) {
     write(fields);
   });
   const auto body = std::span<const std::byte>(frame).subspan(kFrameHeadBytes);
-  wire::Fill head(frame.data());
+  Fill head(frame.data());
   head.u32(static_cast<std::uint32_t>(body.size()));
   head.u32(crc32c(body));
   return frame;

@@ -6,7 +6,7 @@ synod_add_library(checksum
   PRIVATE_DEPENDS ISAL::isal)
 
 synod_add_library(wire
-  SOURCES codec.cpp frame.cpp gathered_frame.cpp ../compat/api/wire/communicator_adapter.cpp
+  SOURCES codec.cpp frame.cpp gathered_bytes.cpp ../compat/api/wire/communicator_adapter.cpp
   DEPENDS synod::protocol_values absl::statusor
   PRIVATE_DEPENDS synod::checksum absl::status)
 # The contract test of communicators needs the adapter, and its users may link only synod::node.

@@ -11,19 +11,6 @@ namespace {
 constexpr std::size_t kProposeKind =
     place_in<protocol::Propose>(static_cast<const Message*>(nullptr));
 
-auto writer_of(const Message& message) {
-  return [&message](auto& sink) { wire::put_fields_of(message, sink); };
-}
-
-auto writer_of(std::span<const Record> records) {
-  return [records](auto& sink) {
-    for (const Record& record : records) {
-      sink.u8(static_cast<std::uint8_t>(record.index()));
-      wire::put_fields_of(record, sink);
-    }
-  };
-}
-
 }  // namespace
 
 void wire::write_body(const Message& message, std::size_t start, Bytes& out) {
@@ -52,16 +39,12 @@ bool wire::decode_body(std::uint8_t kind, std::span<const std::byte> body, Paylo
   return in.done();
 }
 
-void wire::write_records(std::span<const Record> records, std::size_t start, Bytes& out) {
-  write_measured(out, start, writer_of(records));
-}
-
 BlankPayload wire::records_after(std::size_t start, std::span<const Record> records) {
   return measured_payload(start, writer_of(records));
 }
 
 void encode_record(const Record& record, ByteWriter& out) {
-  wire::write_records({&record, 1}, out.out().size(), out.out());
+  wire::write_measured(out.out(), out.out().size(), wire::writer_of(std::span(&record, 1)));
 }
 
 std::optional<Record> decode_record(ByteReader& in) {

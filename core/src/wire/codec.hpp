@@ -15,8 +15,6 @@ namespace synod::wire {
 
 // The body replaces the bytes of `out` from `start` on, which may lie beyond its end.
 void write_body(const Message& message, std::size_t start, Bytes& out);
-// The same for records, one after the other.
-void write_records(std::span<const Record> records, std::size_t start, Bytes& out);
 // These two write into a new payload, and leave its first `start` bytes to the caller.
 [[nodiscard]] BlankPayload body_after(std::size_t start, const Message& message);
 [[nodiscard]] BlankPayload records_after(std::size_t start, std::span<const Record> records);

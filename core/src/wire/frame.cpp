@@ -111,7 +111,7 @@ void wire::write_header(const Envelope& envelope, const Message& message, std::s
                         std::uint32_t body_checksum, std::byte* at) {
   SYNOD_CHECK(body_bytes <= std::numeric_limits<std::uint32_t>::max() - kFrameHeaderBytes,
               "no message is that long");
-  wire::Fill fill(at);
+  Fill fill(at);
   fill.raw(kMagic);
   fill.u16(envelope.version);
   fill.u8(static_cast<std::uint8_t>(message.index()));

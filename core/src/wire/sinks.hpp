@@ -2,57 +2,19 @@
 // exactly the right size and needs no check at each byte.
 #pragma once
 
-#include <bit>
-#include <cstring>
 #include <span>
 #include <variant>
 
 #include <synod/bytes.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
+#include <synod/message.hpp>
+#include <synod/record.hpp>
 
 #include "base/blank_payload.hpp"
+#include "base/fill.hpp"
 
 namespace synod::wire {
-
-class Fill {
- public:
-  // Requires: `at` has room for the measured size.
-  explicit Fill(std::byte* at) : at_(at) {}
-
-  void u8(std::uint8_t value) { *at_++ = static_cast<std::byte>(value); }
-  void u16(std::uint16_t value) { fixed(value); }
-  void u32(std::uint32_t value) { fixed(value); }
-  void u64(std::uint64_t value) { fixed(value); }
-  void varint(std::uint64_t value) { at_ = put_varint(value, at_); }
-  void raw(std::span<const std::byte> bytes) {
-    // Each id of a run has an origin of a few bytes, for which a call would take longer.
-    if (bytes.size() >= 4 && bytes.size() <= 8) {
-      std::memcpy(at_, bytes.data(), 4);
-      std::memcpy(at_ + bytes.size() - 4, bytes.last<4>().data(), 4);
-    } else if (!bytes.empty()) {
-      std::memcpy(at_, bytes.data(), bytes.size());
-    }
-    at_ += bytes.size();
-  }
-
-  [[nodiscard]] const std::byte* at() const { return at_; }
-
- private:
-  template <class Integer>
-  void fixed(Integer value) {
-    if constexpr (std::endian::native == std::endian::little) {
-      std::memcpy(at_, &value, sizeof(value));
-    } else {
-      for (std::size_t i = 0; i < sizeof(value); ++i) {
-        at_[i] = static_cast<std::byte>(value >> (8 * i));
-      }
-    }
-    at_ += sizeof(value);
-  }
-
-  std::byte* at_;
-};
 
 // Measures the output of `write(sink)`, and writes it to the room that `make_room(size)` returns.
 template <class Write, class MakeRoom>
@@ -90,6 +52,19 @@ template <class Write>
 template <class Variant, class Sink>
 void put_fields_of(const Variant& held, Sink& sink) {
   std::visit([&sink](const auto& each) { FieldWriter<Sink>(sink).put(each); }, held);
+}
+
+// These two return a function that writes to any sink: a message's body, and records in a row.
+[[nodiscard]] inline auto writer_of(const Message& message) {
+  return [&message](auto& sink) { put_fields_of(message, sink); };
+}
+[[nodiscard]] inline auto writer_of(std::span<const Record> records) {
+  return [records](auto& sink) {
+    for (const Record& record : records) {
+      sink.u8(static_cast<std::uint8_t>(record.index()));
+      put_fields_of(record, sink);
+    }
+  };
 }
 
 }  // namespace synod::wire

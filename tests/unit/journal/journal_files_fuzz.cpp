@@ -48,7 +48,8 @@ std::size_t add_batch(ByteReader& in, BatchHeader& batch, Bytes& file) {
   const Bytes plain(body.begin(), body.end());
   file.resize(batch.offset + stored_bytes(batch));
   if (batch.sector_bytes > 0) {
-    spread_body(batch, plain, std::span(file).subspan(batch.offset + kHeaderBytes));
+    spread_body(batch, wire::GatheredBytes(plain),
+                std::span(file).subspan(batch.offset + kHeaderBytes));
   }
   return records;
 }

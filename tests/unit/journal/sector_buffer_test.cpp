@@ -9,12 +9,53 @@
 
 #include <gtest/gtest.h>
 
+#include <synod/checksum.hpp>
+#include <synod/fields.hpp>
 #include <synod/posix_file_system.hpp>
+#include <synod/prng.hpp>
+#include <synod/wire.hpp>
 
 #include "journal/reuse/sector_buffer.hpp"
+#include "journal/reuse/sectors.hpp"
+#include "journal/segments.hpp"
 
 namespace synod::journal_format {
 namespace {
+
+// The steps of the first size move the ends of the borrowed payloads through a sector.
+TEST(BatchBuffer, WritesThePayloadsThatItBorrowsAsItsOwnAndThenLetsThemGo) {
+  Prng prng(1);
+  const auto noise = std::make_shared<Bytes>(kLoanBytesMin + 600);
+  for (std::byte& each : *noise) each = static_cast<std::byte>(prng.next());
+  BatchBuffer buffer;
+  for (std::size_t step = 0; step < 1200; ++step) {
+    std::vector<Entry> entries(3);
+    entries[0].payload = Payload(noise, std::span(*noise).first(step / 2));
+    entries[1].payload = entries[2].payload = Payload(noise, *noise);
+    std::vector<Record> records = {AcceptedRecord{{RoundNum(1), {}, std::move(entries)}}};
+    Bytes expected;
+    ByteWriter out(expected);
+    encode_record(records[0], out);
+    ASSERT_EQ(buffer.encode(records), absl::OkStatus());
+    records.clear();
+    Tail tail;
+    tail.segment = 1;
+    tail.segment_bytes = 1u << 20;
+    tail.offset = 1024;
+    tail.sector_bytes = step % 2 == 0 ? 512 : 0;
+    const std::span<const std::byte> written = buffer.seal(tail, 0).bytes;
+    ASSERT_EQ(noise.use_count(), 1);
+
+    BatchHeader header;
+    ASSERT_TRUE(get(written, header));
+    const auto stored = written.first(bytes_to_body_end(header)).subspan(kHeaderBytes);
+    Bytes body(stored.begin(), stored.end());
+    ASSERT_TRUE(tail.sector_bytes == 0 || gather_body(header, stored, body));
+    ASSERT_TRUE(body == expected) << step;
+    ASSERT_EQ(header.body_checksum, crc32c(expected));
+    ASSERT_TRUE(all_zero(written.subspan(bytes_to_body_end(header))));
+  }
+}
 
 TEST(SectorBuffer, EndsWithZerosWhateverItHeldBefore) {
   using Sizes = std::pair<std::size_t, std::size_t>;

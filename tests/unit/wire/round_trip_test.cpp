@@ -149,14 +149,16 @@ protocol::Propose propose_of(std::size_t entries) {
 
 TEST(RoundTrip, PayloadsShareTheOwnersBytes) {
   const auto frame = std::make_shared<const Bytes>(testing::frame_of({}, Message(propose_of(3))));
-  const auto decoded = decode_frame(frame, *frame, Limits{});
+  auto decoded = decode_frame(frame, *frame, Limits{});
   ASSERT_TRUE(decoded.ok());
   for (const Entry& entry : std::get<protocol::Propose>(decoded->second).entries) {
     const std::byte* const at = entry.payload.bytes().data();
     EXPECT_TRUE(std::less_equal<>()(frame->data(), at));
     EXPECT_TRUE(std::less<>()(at, frame->data() + frame->size()));
   }
-  EXPECT_EQ(frame.use_count(), 4);
+  EXPECT_EQ(frame.use_count(), 2);
+  decoded->second = {};
+  EXPECT_EQ(frame.use_count(), 1);
 }
 
 TEST(RoundTrip, WithoutAnOwnerPayloadsOutliveTheFrame) {

@@ -29,14 +29,14 @@ void fuzz_frame(std::span<const std::byte> input) {
 }
 
 // Behind the checksum.
-void fuzz_body(std::uint8_t kind, std::span<const std::byte> body) {
+void fuzz_body(std::uint8_t kind, std::span<const std::byte> body, PayloadSource payloads) {
   const Limits limits;
   if (!wire::is_known_kind(kind)) return;
   Bytes encoded;
   encoded.reserve(body.size());
   const testing::AllocationBound bound(body.size(), kWithVote);
   Message message;
-  if (!wire::decode_body(kind, body, PayloadSource(nullptr, body), limits, message)) return;
+  if (!wire::decode_body(kind, body, std::move(payloads), limits, message)) return;
 
   wire::write_body(message, 0, encoded);
   // Of a vote what does not fit is dropped; anything else comes out as it went in.
@@ -65,6 +65,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t siz
   const auto input = std::as_bytes(std::span(bytes, size));
   fuzz_frame(input);
   fuzz_record(input);
-  if (!input.empty()) fuzz_body(bytes[0], input.subspan(1));
+  if (input.empty()) return 0;
+  const auto body = input.subspan(1);
+  fuzz_body(bytes[0], body, synod::PayloadSource(nullptr, body));
+  // A packed run repeats its input, so only copies show that an entry has one encoding.
+  fuzz_body(bytes[0], body, synod::PayloadSource::of_copies());
   return 0;
 }

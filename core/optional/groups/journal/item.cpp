@@ -53,7 +53,7 @@ Item make_item(const ItemLabel& label, EncodedWrite write) {
   Measure measure;
   put_label(label, measure);
   const std::size_t first = kLabelBytesMax - measure.size();
-  wire::Fill fill(write.bytes.bytes.data() + first);
+  Fill fill(write.bytes.bytes.data() + first);
   put_label(label, fill);
   const Payload whole = std::move(write.bytes.payload);
   return {label, whole.slice(first, whole.size() - first), measure.size()};

@@ -31,7 +31,7 @@ std::optional<Bundle> read_bundle(const Payload& note) {
 void BundleWriter::add(GroupId group, std::span<const std::byte> frame) {
   constexpr std::size_t kLabelBytesMax = 20;  // Two var-ints.
   reserve(end_ + kLabelBytesMax + frame.size());
-  wire::Fill fill(&buffer_.bytes[end_]);
+  Fill fill(&buffer_.bytes[end_]);
   fill.varint(group.value());
   fill.varint(frame.size());
   fill.raw(frame);

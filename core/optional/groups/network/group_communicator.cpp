@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "base/payload_hints.hpp"
+#include "base/payload_parts.hpp"
 #include "base/thread_buffers.hpp"
 #include "host/shared/node_task.hpp"
 #include "wire/frame.hpp"
@@ -41,7 +41,7 @@ void GroupCommunicator::Delivery::run() {
   Switchboard::Delivery delivery = board_.take_delivery(plug);
   for (const QueuedFrame& frame : delivery.frames) {
     const std::span<const std::byte> bytes = frame.bytes.bytes();
-    prefetch_counts(frame.bytes);
+    prefetch_object(PayloadParts::owner_of(frame.bytes));
     AddressRange::of(bytes.data(), bytes.size()).first(kFetchedBytesMax).prefetch();
   }
   const Prefetcher::Turn turn = begin_turn();

@@ -71,7 +71,7 @@ class TcpSendQueue {
  private:
   // Fewer bytes than this are not worth overtaking.
   static constexpr std::size_t kBacklogBytes = 16u << 10;
-  static_assert(kBacklogBytes <= kPartBytes && kBacklogBytes <= wire::GatheredFrame::kLoanBytesMin);
+  static_assert(kBacklogBytes <= kPartBytes && kBacklogBytes <= kLoanBytesMin);
 
   struct Item {
     Frame frame;

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/fill.hpp"
 #include "journal/reuse/sector_buffer.hpp"
 
 namespace synod::journal_format {
@@ -19,10 +20,6 @@ SectorPlace place_of_body(const BatchHeader& header) {
 
 std::uint64_t stamp_of(std::uint64_t segment, std::uint64_t sector) {
   return kStampTag | (sector & 0xffff) << 8 | segment << kStampSegmentShift;
-}
-
-void put_stamp(std::uint64_t stamp, std::span<std::byte> out) {
-  for (std::size_t i = 0; i < kStampBytes; ++i) out[i] = static_cast<std::byte>(stamp >> 8 * i);
 }
 
 // If it knew that a sector is short, g++ would use a string instruction that is slower than this
@@ -50,23 +47,34 @@ std::uint64_t stored_bytes(const BatchHeader& header) {
   return (end + unit - 1) / unit * unit - header.offset;
 }
 
-void spread_body(const BatchHeader& header, std::span<const std::byte> body,
+void spread_body(const BatchHeader& header, const wire::GatheredBytes& body,
                  std::span<std::byte> out) {
-  SectorPlace place = place_of_body(header);
-  // Each sector but the first has the same room, so the loop needs no division.
-  std::size_t room = place.begins_sector() ? 0 : place.rest_of_sector();
-  place.offset += room;
-  for (std::uint64_t sector = place.offset / place.sector_bytes;; ++sector) {
-    const std::size_t size = std::min(body.size(), room);
-    copy_bytes(body.first(size), out.data());
-    body = body.subspan(size);
-    out = out.subspan(size);
-    if (body.empty()) break;
-    put_stamp(stamp_of(place.segment, sector), out);
-    out = out.subspan(kStampBytes);
-    room = place.sector_bytes - kStampBytes;
-  }
+  // This also makes the padding. The device has read these bytes last, perhaps through the cache
+  // of a distant core. One long clearing takes them back much faster than short copies would.
   std::ranges::fill(out, std::byte{0});
+  const SectorPlace place = place_of_body(header);
+  // Each sector but the first has the same room, so the loop needs no division.
+  std::size_t room = body.size();
+  std::uint64_t sector = 0;  // The next one.
+  if (place.sector_bytes > 0) {
+    room = place.begins_sector() ? 0 : place.rest_of_sector();
+    sector = (place.offset + room) / place.sector_bytes;
+  }
+  std::span<const std::byte> piece;
+  for (std::size_t done = 0; done < body.size();) {
+    if (piece.empty()) piece = body.piece_at(done);
+    if (room == 0) {
+      Fill(out.data()).u64(stamp_of(place.segment, sector++));
+      out = out.subspan(kStampBytes);
+      room = place.sector_bytes - kStampBytes;
+    }
+    const std::size_t size = std::min(piece.size(), room);
+    copy_bytes(piece.first(size), out.data());
+    piece = piece.subspan(size);
+    out = out.subspan(size);
+    room -= size;
+    done += size;
+  }
 }
 
 bool gather_body(const BatchHeader& header, std::span<const std::byte> stored, Bytes& body) {

@@ -12,6 +12,7 @@
 #include <synod/bytes.hpp>
 
 #include "journal/format.hpp"
+#include "wire/gathered_bytes.hpp"
 
 namespace synod::journal_format {
 
@@ -36,8 +37,9 @@ struct SectorPlace {
 [[nodiscard]] std::uint64_t bytes_to_body_end(const BatchHeader& header);
 [[nodiscard]] std::uint64_t stored_bytes(const BatchHeader& header);
 
-// Writes the body with its stamps, and the padding. `out` is all that follows the header.
-void spread_body(const BatchHeader& header, std::span<const std::byte> body,
+// Writes the body, with stamps if the batch is padded, and then zeros. `out` is all that follows
+// the header.
+void spread_body(const BatchHeader& header, const wire::GatheredBytes& body,
                  std::span<std::byte> out);
 // The reverse: `stored` reaches from the header's end to the body's. False if a stamp is wrong.
 [[nodiscard]] bool gather_body(const BatchHeader& header, std::span<const std::byte> stored,

@@ -5,8 +5,6 @@
 
 #include <synod/detail/check.hpp>
 
-#include "base/payload_hints.hpp"
-
 namespace synod {
 namespace {
 
@@ -34,18 +32,6 @@ class ListedCallers final : public AppendCallers {
   Dones dones_;
 };
 
-// By the time that the last user frees a run, its payloads have left the processor's caches.
-struct SharedEntries {
-  explicit SharedEntries(AppendRun::Entries&& entries) : all(std::move(entries)) {}
-  SharedEntries(const SharedEntries&) = delete;
-  SharedEntries& operator=(const SharedEntries&) = delete;
-  ~SharedEntries() {
-    for (const Entry& entry : all) prefetch_counts(entry.payload);
-  }
-
-  AppendRun::Entries all;
-};
-
 AppendRun::Entries moved(std::span<Entry> entries) {
   return {std::make_move_iterator(entries.begin()), std::make_move_iterator(entries.end())};
 }
@@ -65,8 +51,8 @@ EntryRun AppendRun::share() {
     entries_ = moved(entries_to_change());
     left_ = 0;
   }
-  const auto owner = std::make_shared<SharedEntries>(std::exchange(entries_, {}));
-  shared_ = {owner, std::span(owner->all).subspan(std::exchange(left_, 0))};
+  const auto owner = std::make_shared<const Entries>(std::exchange(entries_, {}));
+  shared_ = {owner, std::span(*owner).subspan(std::exchange(left_, 0))};
   return shared_;
 }
 

@@ -9,6 +9,8 @@
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 
+#include "protocol/values/packed_entries.hpp"
+
 namespace synod::protocol {
 
 // A batch that is exactly one run shares it. A part of a run is copied, because the batch would
@@ -31,11 +33,12 @@ class GatheredEntries {
     copy_whole();
     copies_.insert(copies_.end(), run.begin() + from, run.begin() + from + count);
   }
-  // Leaves none.
+  // Leaves none. The leader encodes the batch here, once for its journal and for all frames.
   [[nodiscard]] EntryRun take() {
-    if (copies_.empty()) return std::exchange(whole_, {});
+    if (copies_.empty()) return packed(std::exchange(whole_, {}));
     // A lone entry needs no vector, so the next batch can use this one.
-    EntryRun run = copies_.size() == 1 ? EntryRun(std::move(copies_[0])) : std::move(copies_);
+    EntryRun run =
+        copies_.size() == 1 ? EntryRun(std::move(copies_[0])) : packed(std::move(copies_));
     copies_.clear();
     return run;
   }

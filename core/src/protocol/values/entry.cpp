@@ -10,7 +10,7 @@ namespace synod {
 EntryRun::EntryRun(Entry entry)
     : first_(std::allocate_shared<Entry>(BlockAllocator<Entry>(), std::move(entry))), size_(1) {}
 
-EntryRun::EntryRun(std::vector<Entry> entries) : size_(entries.size()) {
+EntryRun::EntryRun(std::vector<Entry> entries) : size_(static_cast<std::uint32_t>(entries.size())) {
   if (entries.empty()) return;
   // A run may be retained for long, and the limits do not count unused capacity.
   if (entries.capacity() > 2 * entries.size()) entries.shrink_to_fit();
@@ -24,7 +24,8 @@ EntryRun EntryRun::slice(std::size_t offset, std::size_t count) const {
   SYNOD_CHECK(offset <= size() && count <= size() - offset, "a slice lies within its run");
   EntryRun part;
   part.first_ = {first_, begin() + offset};
-  part.size_ = count;
+  part.size_ = static_cast<std::uint32_t>(count);
+  part.is_packed_ = is_packed_;
   return part;
 }
 

@@ -1,5 +1,8 @@
 #include <synod/fields.hpp>
 
+#include "protocol/values/head_pattern.hpp"
+#include "protocol/values/packed_entries.hpp"
+
 namespace synod {
 namespace {
 
@@ -24,7 +27,7 @@ void FieldReader::get(Duration& age) {
   last_.assign(origin);
 }
 
-void FieldReader::get(Entry& entry) {
+void FieldReader::get_head(Entry& entry) {
   const std::uint8_t head = in_.u8();
   const std::uint8_t kind = head & kEntryKindBits;
   const bool tagged = (head & kEntryTagBit) != 0;
@@ -41,7 +44,11 @@ void FieldReader::get(Entry& entry) {
   if (tagged) get(entry.tag);
   if (settles) get(entry.released_below);
   if (tagged != (entry.tag != 0) || settles != (entry.released_below != 0)) in_.fail();
-  get(entry.payload);
+}
+
+void FieldReader::get(Entry& entry) {
+  get_head(entry);
+  if (in_.ok()) get(entry.payload);
 }
 
 [[gnu::flatten]] void FieldReader::get(EntryRun& entries) {
@@ -53,10 +60,37 @@ void FieldReader::get(Entry& entry) {
     if (in_.ok()) entries = std::move(lone);
     return;
   }
+  if (!payloads_.copies_) return get_packed(entries);
   std::vector<Entry> read;
   get(read);
   // A run gives back spare room, which takes a second vector. After a failure, there may be much.
   if (in_.ok()) entries = std::move(read);
+}
+
+// Each entry has exactly one encoding, so the input serves as that of the run.
+[[gnu::noinline, gnu::flatten]] void FieldReader::get_packed(EntryRun& entries) {
+  entries = {};
+  const std::size_t count = in_.count(spare() / bytes_min<Entry>(), bytes_min<Entry>());
+  if (count == 0) return;
+  const Payload& body = payloads_.shared();
+  const auto read = std::make_shared<PackedEntries>(body, count);
+  HeadPattern pattern(Entry{});
+  for (std::size_t place = 0; place < count; ++place) {
+    std::uint64_t number = 0;
+    if (pattern.is_next(in_)) {
+      number = pattern.read(in_);
+    } else {
+      Entry head;
+      get_head(head);
+      pattern.assign(head);
+      number = head.id.number;
+    }
+    const std::span<const std::byte> payload = bytes_of_field();
+    if (!in_.ok()) return;
+    read->add(pattern.head(), number,
+              body.bytes().subspan(payloads_.offset_of(payload), payload.size()));
+  }
+  entries = PackedEntries::run_of(read);
 }
 
 void FieldReader::get(GenesisMap& map) {

@@ -213,7 +213,8 @@ class Sites : public ::testing::Test {
         },
         std::chrono::minutes(2));
   }
-  // The payload counts in `alive_` for as long as anything refers to it.
+  // The payload counts in `alive_` for as long as anything refers to it. A batch of several
+  // small entries has copies, so a test of retained memory lets each group append one at a time.
   void append(std::uint64_t group, std::size_t size) {
     auto& own = alive_of_.try_emplace(group, std::make_shared<std::uint64_t>()).first->second;
     *own += size;

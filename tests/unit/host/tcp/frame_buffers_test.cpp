@@ -68,7 +68,7 @@ TEST(FramePoolTest, KeepsFewBuffersNoHugeOneAndNoPayload) {
   std::vector<std::shared_ptr<GatheredFrame>> queued(2 * FramePool::kBuffers);
   for (std::shared_ptr<GatheredFrame>& buffer : queued) buffer = pool.take();
   *queued[0] = GatheredFrame(Bytes(FramePool::kBufferBytesMax + 1));
-  queued[1]->assign({}, note_of_size(GatheredFrame::kLoanBytesMin));
+  queued[1]->assign({}, note_of_size(kLoanBytesMin));
   for (const std::shared_ptr<GatheredFrame>& buffer : queued) pool.drop_if_large(buffer);
   const std::vector<std::weak_ptr<GatheredFrame>> all(queued.begin(), queued.end());
   queued.clear();
@@ -78,7 +78,7 @@ TEST(FramePoolTest, KeepsFewBuffersNoHugeOneAndNoPayload) {
 }
 
 TEST(GatheredFrameTest, HasTheBytesOfAnEncodedFrameAndNothingOfTheOneBeforeIt) {
-  constexpr std::size_t kLoan = GatheredFrame::kLoanBytesMin;
+  constexpr std::size_t kLoan = kLoanBytesMin;
   GatheredFrame reused(Bytes(5000, std::byte{0xff}));
   for (const std::vector<std::size_t>& sizes : std::vector<std::vector<std::size_t>>{
            {100}, {kLoan}, {kLoan - 1}, {7, kLoan + 1, 3 * kLoan, 0, 9, kLoan, 5}, {0}}) {
@@ -91,7 +91,7 @@ TEST(GatheredFrameTest, HasTheBytesOfAnEncodedFrameAndNothingOfTheOneBeforeIt) {
 }
 
 TEST(GatheredFrameTest, ALargeFieldThatIsNoPayloadOutlivesItsMessage) {
-  Message message = protocol::Note{std::string(GatheredFrame::kLoanBytesMin, 'n'), {}};
+  Message message = protocol::Note{std::string(kLoanBytesMin, 'n'), {}};
   Bytes encoded;
   encode_frame({}, message, encoded);
   GatheredFrame frame;

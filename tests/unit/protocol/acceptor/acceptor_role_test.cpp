@@ -303,17 +303,19 @@ TEST_F(AcceptorTest, FillsTheNextRoundsInAnyOrderAlthoughLaterOnesUsedUpTheBudge
 TEST_F(AcceptorTest, KeepsNoRefusedEntryOfARunInMemory) {
   voter_.proposal = false;  // It cannot refuse the no-op.
   const auto owner = std::make_shared<Bytes>(1);
-  const Entry refused{.id = {}, .kind = EntryKind::kState, .payload = {owner, *owner}};
+  Entry refused{.id = {}, .kind = EntryKind::kState, .payload = {owner, *owner}};
   EXPECT_EQ(acceptor_.accept(c(5), r(1), {Entry(), refused}).accepted.size(), 1u);
-  EXPECT_EQ(owner.use_count(), 2) << "`owner` and `refused`";
+  refused = {};
+  EXPECT_EQ(owner.use_count(), 1);
 }
 
 TEST_F(AcceptorTest, APartOfARunDoesNotKeepItsFrameInMemory) {
   voter_.proposal = false;  // It cannot refuse the first entry, which is bound.
   const auto frame = std::make_shared<Bytes>(1);
-  const Entry shares{.id = {}, .kind = EntryKind::kState, .payload = {frame, *frame}};
+  Entry shares{.id = {}, .kind = EntryKind::kState, .payload = {frame, *frame}};
   EXPECT_EQ(acceptor_.accept(c(5), r(1), {shares, shares}, 1).accepted.size(), 1u);
-  EXPECT_EQ(frame.use_count(), 2) << "`frame` and `shares`";
+  shares = {};
+  EXPECT_EQ(frame.use_count(), 1);
 }
 
 }  // namespace

@@ -66,13 +66,14 @@ TEST_F(CommitsTest, H6IdsCommitOnlyTheRoundsOfARunThatWereAcceptedAtTheirNumber)
 
 TEST_F(CommitsTest, ACommittedPartOfARunDoesNotKeepTheRestInMemory) {
   const auto owner = std::make_shared<Bytes>(1);
-  const Entry lost{.id = {}, .kind = EntryKind::kState, .payload = {owner, *owner}};
+  Entry lost{.id = {}, .kind = EntryKind::kState, .payload = {owner, *owner}};
   (void)node_.acceptor.accept(c(5, 2), r(2), {entry(2), lost});
   commits_.commit_by_id({r(2), c(5, 2), {entry(2).id}}, n(2));
   ASSERT_NE(node_.learner.settled(r(2)), nullptr);
   node_.acceptor.drop_applied(r(3));
   node_.take().clear();
-  EXPECT_EQ(owner.use_count(), 2) << "`owner` and `lost`";
+  lost = {};
+  EXPECT_EQ(owner.use_count(), 1);
 }
 
 }  // namespace

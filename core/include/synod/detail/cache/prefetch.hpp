@@ -17,6 +17,17 @@ inline void prefetch_line(std::uintptr_t address) {
   asm volatile("");
 }
 
+// The same for a line that will be written. g++ would use this instruction only with a flag, but
+// processors that lack it ignore it.
+inline void prefetch_line_to_write(std::uintptr_t address) {
+#ifdef __x86_64__
+  asm volatile("prefetchw (%0)" : : "r"(address));
+#else
+  __builtin_prefetch(std::bit_cast<const void*>(address), 1);
+  asm volatile("");
+#endif
+}
+
 // Addresses that are never read.
 struct AddressRange {
   static constexpr std::size_t kLineBytes = 64;  // Of the processor's cache.
