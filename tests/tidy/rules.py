@@ -50,7 +50,7 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded cache/"
+    "base": "bytes payload_owner check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded cache/"
             " head_row log_time quad_math query_topic or_silence printing release silence stall stored text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
@@ -58,7 +58,7 @@ PUBLIC = {
             " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
             " write_status machine_judge",
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
-    "state": "typed_page component_set entry_buffer guarded_archive snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
+    "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"

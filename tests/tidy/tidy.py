@@ -42,7 +42,7 @@ def floor_of(path):
 
 
 def floor_of_header(name):
-    name = name.removeprefix("detail/").removeprefix("service/").removeprefix("compat/")
+    name = name.removeprefix("detail/").removeprefix("service/").removeprefix("encoding/").removeprefix("compat/")
     return FLOOR_OF.get(name.removesuffix(".hpp")) or FLOOR_OF.get(name.split("/")[0] + "/")
 
 

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/payload_owner.hpp>
+#include <synod/detail/encoding/payload_owner.hpp>
 #include <synod/detail/printing.hpp>
 
 namespace synod {
@@ -67,9 +67,14 @@ class Payload {
     return (a.first_ == b.first_ && a.size_ == b.size_) || a.text() == b.text();
   }
 
- private:
-  friend struct PayloadParts;
+  // These two are not for applications. The result of adopt() releases `owner` when it is
+  // destroyed, but the call does not hold it.
+  [[nodiscard]] PayloadOwner* owner() const { return owner_; }
+  [[nodiscard]] static Payload adopt(std::span<const std::byte> bytes, PayloadOwner* owner) {
+    return {bytes.data(), bytes.size(), owner};
+  }
 
+ private:
   // Takes over one hold of `owner`.
   Payload(const std::byte* first, std::size_t size, PayloadOwner* owner)
       : first_(first), size_(size), owner_(owner) {}

@@ -93,13 +93,12 @@ class EntryRun {
   // Equal contents.
   friend bool operator==(const EntryRun& a, const EntryRun& b);
 
-  // These two are not for applications. encoding() requires a packed run.
+  // These three are not for applications. encoding() requires a packed run.
+  void declare_packed() { is_packed_ = true; }
   [[nodiscard]] bool is_packed() const { return is_packed_ && !empty(); }
   [[nodiscard]] Payload encoding() const;
 
  private:
-  friend class PackedEntries;
-
   std::shared_ptr<const Entry> first_;
   std::uint32_t size_ = 0;
   bool is_packed_ = false;

@@ -41,7 +41,7 @@
 #include <cereal/cereal.hpp>
 
 #include <synod/bytes.hpp>
-#include <synod/detail/guarded_types.hpp>
+#include <synod/detail/encoding/guarded_types.hpp>
 #include <synod/types.hpp>
 #include <synod/value_format.hpp>
 #include <synod/version.hpp>

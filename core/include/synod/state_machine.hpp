@@ -40,6 +40,7 @@ struct ApplyResult {
 struct RunApplied {
   std::size_t count = 0;  // So many entries have taken effect.
   ApplyResult result;     // If it is `ejected`, that is about the entry after them.
+  SYNOD_PRINTED(count, result);
 };
 
 // Drops the state: returned by the apply() of a typed state, or an input of the replica.

@@ -5,7 +5,6 @@
 #include <bit>
 
 #include "base/blank_payload.hpp"
-#include "base/payload_parts.hpp"
 #include "base/thread_blocks.hpp"
 
 namespace synod {
@@ -26,7 +25,7 @@ class BlockOwner final : public PayloadOwner {
     const std::size_t block_bytes = sizeof(BlockOwner) + size;
     auto* const block = static_cast<std::byte*>(take_block(block_bytes));
     const std::span bytes(block + sizeof(BlockOwner), size);
-    return {PayloadParts::join(bytes, ::new (block) BlockOwner(block_bytes)), bytes};
+    return {Payload::adopt(bytes, ::new (block) BlockOwner(block_bytes)), bytes};
   }
 
  private:

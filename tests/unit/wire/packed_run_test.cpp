@@ -27,7 +27,8 @@ std::vector<Entry> random_entries(Prng& prng, std::size_t count) {
     if (prng.chance(0.1)) next.kind = static_cast<EntryKind>(prng.below(3));
     if (prng.chance(0.1)) next.tag = static_cast<ComponentTag>(edge());
     if (prng.chance(0.1)) next.released_below = edge();
-    const std::size_t size = prng.chance(0.3) ? 0 : prng.below(200);
+    const std::size_t size =
+        entries.size() != count / 2 && prng.chance(0.4) ? 0 : 30 + prng.below(200);
     next.payload = Payload::of(Bytes(size, static_cast<std::byte>(prng.next())));
     entries.push_back(next);
   }

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "base/payload_parts.hpp"
 #include "base/thread_buffers.hpp"
 #include "host/shared/node_task.hpp"
 #include "wire/frame.hpp"
@@ -41,7 +40,7 @@ void GroupCommunicator::Delivery::run() {
   Switchboard::Delivery delivery = board_.take_delivery(plug);
   for (const QueuedFrame& frame : delivery.frames) {
     const std::span<const std::byte> bytes = frame.bytes.bytes();
-    prefetch_object(PayloadParts::owner_of(frame.bytes));
+    prefetch_object(frame.bytes.owner());
     AddressRange::of(bytes.data(), bytes.size()).first(kFetchedBytesMax).prefetch();
   }
   const Prefetcher::Turn turn = begin_turn();

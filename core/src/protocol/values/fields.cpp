@@ -60,7 +60,9 @@ void FieldReader::get(Entry& entry) {
     if (in_.ok()) entries = std::move(lone);
     return;
   }
-  if (!payloads_.copies_) return get_packed(entries);
+  // Entries of the least size have no payloads, for which a packed run would keep the input.
+  const bool are_bare = ByteReader(in_).varint() > spare() / (bytes_min<Entry>() + 1);
+  if (!payloads_.copies_ && !are_bare) return get_packed(entries);
   std::vector<Entry> read;
   get(read);
   // A run gives back spare room, which takes a second vector. After a failure, there may be much.

@@ -27,7 +27,7 @@ PackedEntries::~PackedEntries() { std::allocator<Entry>().deallocate(room_.data(
 
 EntryRun PackedEntries::run_of(const std::shared_ptr<const PackedEntries>& entries) {
   EntryRun run(entries, entries->room_.first(entries->size_));
-  run.is_packed_ = true;
+  run.declare_packed();
   return run;
 }
 
@@ -37,9 +37,9 @@ Payload EntryRun::encoding() const {
   const Entry& first = *begin();
   const std::byte* const from = std::to_address(first.payload.bytes().end()) - encoded_size(first);
   const std::byte* const to = std::to_address((*this)[size() - 1].payload.bytes().end());
-  PayloadOwner* const owner = PayloadParts::owner_of(first.payload);
+  PayloadOwner* const owner = first.payload.owner();
   if (owner != nullptr) owner->hold();
-  return PayloadParts::join({from, to}, owner);
+  return Payload::adopt({from, to}, owner);
 }
 
 [[gnu::flatten]] EntryRun packed(EntryRun run) {

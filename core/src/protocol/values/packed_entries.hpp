@@ -10,8 +10,6 @@
 #include <synod/detail/cache/prefetch.hpp>
 #include <synod/entry.hpp>
 
-#include "base/payload_parts.hpp"
-
 namespace synod {
 
 // For one who writes `bytes` at `at`, and then goes on. A node retains its runs for long, so the
@@ -38,9 +36,8 @@ class PackedEntries {
   // and `payload` is the end of that entry's encoding.
   void add(const Entry& head, std::uint64_t number, std::span<const std::byte> payload) {
     prefetch_ahead(room_.data() + size_, sizeof(Entry));
-    auto* const added =
-        ::new (&room_[size_++]) Entry{head.id, head.kind, head.tag, head.released_below,
-                                      PayloadParts::join(payload, PayloadParts::owner_of(bytes_))};
+    auto* const added = ::new (&room_[size_++]) Entry{
+        head.id, head.kind, head.tag, head.released_below, Payload::adopt(payload, bytes_.owner())};
     added->id.number = number;
   }
   [[nodiscard]] static EntryRun run_of(const std::shared_ptr<const PackedEntries>& entries);

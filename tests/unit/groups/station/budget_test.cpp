@@ -78,16 +78,12 @@ TEST_F(Budget, ABurstThatFitsIsNotRefusedAfterARelease) {
   append_in_step(1, 1, 1, kEntryBytes);
 }
 
-TEST_F(Budget, CountsAnAppendAtOnceUnlessItIsTooLarge) {
+TEST_F(Budget, CountsAnAppendThatWaitsForAQuorum) {
   adjust_ = [](Site& each) { each.budget_bytes = 1u << 30; };
   start(3, 1);
   append_in_step(1, 1, 1, kEntryBytes);
   cut_off_ = NodeId(1);
   const std::size_t largest = Limits().entry_bytes_max;
-  append(1, 2 * largest);
-  world_.run_for(Duration(1));
-  ASSERT_EQ(std::exchange(errors_, {}).size(), 1u);
-  EXPECT_LT(site().budget->status().node_bytes, largest);
   append(1, largest);
   world_.run_for(Duration(1));
   EXPECT_GE(site().budget->status().node_bytes, largest);

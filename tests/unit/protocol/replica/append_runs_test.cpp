@@ -151,7 +151,7 @@ TEST(AppendRuns, FareAtAReplicaAsTheirEntriesWouldOneByOne) {
 }
 
 TEST(GatheredEntries, ShareOnlyARunThatIsAllOfTheBatch) {
-  const EntryRun run{entry(1, "a"), entry(2, "b"), entry(3, "c")};
+  const EntryRun run = packed({entry(1, "a"), entry(2, "b"), entry(3, "c")});
   GatheredEntries gathered;
   gathered.add(run, 0, 3);
   EXPECT_EQ(gathered.take().begin(), run.begin());
@@ -159,6 +159,8 @@ TEST(GatheredEntries, ShareOnlyARunThatIsAllOfTheBatch) {
   gathered.add(run, 0, 2);
   const EntryRun part = gathered.take();
   EXPECT_EQ(part, run.slice(0, 2));
+  EXPECT_TRUE(part.is_packed());
+  EXPECT_NE(part[0].payload.owner(), run[0].payload.owner());
   EXPECT_NE(part.begin(), run.begin());
 
   gathered.add(run, 0, 3);
