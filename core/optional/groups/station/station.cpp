@@ -33,6 +33,7 @@ void JournalStation::load(ListDone done) {
     absl::StatusOr<std::vector<GroupId>> listed = std::vector<GroupId>();
     if (loaded.ok()) {
       is_loaded_ = true;
+      copied_epoch_ = log_.header().copied;
       log_.watch(this);
       if (!loaded->detail.empty()) log(LogLevel::kWarning, loaded->detail);
       for (const std::uint64_t group : journal_.groups()) listed->emplace_back(group);
@@ -170,7 +171,18 @@ void JournalStation::on_batch_ended() {
     disk_.space_left = log_.journal().space_left();
   }
   bound_memory(now);
+  shrink_idle_groups();
   arm();
+}
+
+// Each compaction copies the writes of all idle groups again, at the cost of the busy ones. So once
+// a compaction has copied them, snapshots replace them.
+void JournalStation::shrink_idle_groups() {
+  const std::uint64_t copied = log_.header().copied;
+  const std::uint64_t before = std::exchange(copied_epoch_, copied);
+  if (before == copied || hooks_.take_snapshot == nullptr) return;
+  for (const std::uint64_t group : log_.table().choose_idle(copied))
+    hooks_.take_snapshot(GroupId(group));
 }
 
 // Resting groups do not see that the disk is nearly full, so they are asked then too.

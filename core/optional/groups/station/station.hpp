@@ -74,6 +74,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   void end_change(GroupId group);
   void open_listed(GroupId group, OpenDone done);
   void bound_memory(Timestamp now);
+  void shrink_idle_groups();
   void set_hang(bool hangs);
   [[nodiscard]] Timestamp hangs_at() const;
   void on_wake();
@@ -99,6 +100,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   // It chooses groups for snapshots again at this time, or when the memory has grown so far.
   Timestamp choose_at_;
   std::uint64_t choose_above_ = 0;
+  std::uint64_t copied_epoch_ = 0;  // As the journal's header had it after the last batch.
 };
 
 }  // namespace synod::groups

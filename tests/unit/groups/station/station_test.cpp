@@ -191,6 +191,25 @@ TEST_F(Station, OnAFullDiskCreationsFailAndGroupsWaitForSpace) {
   EXPECT_THAT(site().failures, ::testing::IsEmpty());
 }
 
+TEST_F(Station, AsksAnIdleGroupForOneSnapshotOnceACompactionHasCopiedItsWrites) {
+  std::vector<GroupId> asked;
+  adjust_ = [&asked](Site& each) {
+    each.budget_bytes = 1u << 30;
+    each.take_snapshot = [&asked](GroupId group) { asked.push_back(group); };
+  };
+  start(1, 3);
+  append_in_step(2, 2, 20, 1000);
+  world_.run_for(std::chrono::minutes(1));
+  EXPECT_THAT(asked, ::testing::IsEmpty());
+  for (int step = 0; step < 40; ++step) {
+    append_in_step(1, 1, 10, 4000);
+    node(1, 1).runner.take_snapshot([](const auto& /*saved*/) {});
+  }
+  ASSERT_GE(site().station->status().compactions, 3u);
+  EXPECT_EQ(std::ranges::count(asked, GroupId(2)), 1);
+  EXPECT_EQ(std::ranges::count(asked, GroupId(3)), 0) << "it has too little to replace";
+}
+
 TEST_F(Station, ReportsAHangAndItsEnd) {
   start(1, 1);
   site().disk.faults().hung = true;
