@@ -46,6 +46,19 @@ TEST(JournalReuse, PaddingWaitsForFormat8AndThenStays) {
   EXPECT_EQ(node.journal->write_status().sector_bytes, 512u);
 }
 
+TEST(JournalReuse, ALargeBatchInANewSegmentIsWrittenToTheEndOfItsBlock) {
+  ReusingNode node(1, 4u << 20);
+  for (std::size_t bytes = 40'000; bytes < 45'000; bytes += 500) {
+    const std::uint64_t written_before = node.journal->write_status().bytes;
+    node.append_entries(1, bytes);
+    const std::uint64_t written = node.journal->write_status().bytes - written_before;
+    EXPECT_EQ((node.last_batch().header.offset + written) % FileSystem::kSectorAlignment, 0u);
+    EXPECT_LT(written, bytes + bytes / 32 + FileSystem::kSectorAlignment);
+  }
+  node.crash();
+  EXPECT_EQ(node.open_and_load()->records, node.records);
+}
+
 TEST(JournalReuse, PaddingTakesNoNewSegmentFromADiskThatIsNearlyFull) {
   JournalOnDisk node;
   ASSERT_TRUE(node.open_and_load().ok());

@@ -76,7 +76,7 @@ class PathUnderTest {
     std::ranges::fill(bytes, static_cast<std::byte>(letter));
     files->write_sectors(name, offset, bytes, std::move(done));
   }
-  // It takes each way: through the cache to unused blocks, behind others on the thread, and alone.
+  // It takes each way: to unused blocks, behind others on the thread, and alone.
   void fill_all() {
     for (const std::uint64_t block : {0, 1, 2, 3, 0}) fill(block, '-', answer());
     wait();
@@ -167,7 +167,7 @@ TEST_P(WritePaths, AWriteToANewFileChangesOnlyItsOwnBytes) {
 }
 
 // The kernel would write all of a cached page again, with the acknowledged sectors in it.
-TEST_P(WritePaths, APageWithEarlierBytesIsNotWrittenThroughTheCache) {
+TEST_P(WritePaths, NoPageOfANewFileIsWrittenThroughTheCache) {
   PathUnderTest disk(directory.path(), GetParam());
   const std::size_t sector = disk.files->write_status().sector_bytes;
   if (sector >= kBlockBytes || ::getpagesize() != kBlockBytes) GTEST_SKIP() << "other sizes here";
@@ -175,11 +175,13 @@ TEST_P(WritePaths, APageWithEarlierBytesIsNotWrittenThroughTheCache) {
   disk.write("one", sector, 2 * kBlockBytes, 'b', disk.answer());
   disk.wait();
   const posix::Descriptor file(::open((directory.path() + "/one").c_str(), O_RDONLY));
-  void* const pages = ::mmap(nullptr, kBlockBytes, PROT_READ, MAP_SHARED, file.number(), 0);
-  unsigned char is_cached = 0;
-  ASSERT_EQ(::mincore(pages, kBlockBytes, &is_cached), 0);
-  ::munmap(pages, kBlockBytes);
-  EXPECT_TRUE((is_cached & 1) == 0 || GetParam() == WritePath::kBuffered);
+  std::array<unsigned char, 3> is_cached = {};
+  const std::size_t bytes = is_cached.size() * kBlockBytes;
+  void* const pages = ::mmap(nullptr, bytes, PROT_READ, MAP_SHARED, file.number(), 0);
+  ASSERT_EQ(::mincore(pages, bytes, is_cached.data()), 0);
+  ::munmap(pages, bytes);
+  for (const unsigned char page : is_cached)
+    EXPECT_TRUE((page & 1) == 0 || GetParam() == WritePath::kBuffered);
 }
 
 TEST_P(WritePaths, KeepsTheOrderOfAllOperations) {
@@ -260,19 +262,6 @@ TEST_P(WritePaths, FallsBackFromACallThatIsForbidden) {
       EXPECT_EQ(disk.path(), std::min(GetParam(), refusal.second)) << refusal.first;
     }).join();
   }
-}
-
-TEST_P(WritePaths, AWriteInTwoPartsFailsWithoutItsSync) {
-  std::thread([this] {
-    if (!forbid(SYS_fdatasync)) GTEST_SKIP() << "no seccomp here";
-    PathUnderTest disk(directory.path(), GetParam());
-    const std::size_t sector = disk.files->write_status().sector_bytes;
-    if (sector >= kBlockBytes) GTEST_SKIP() << "each write here is of whole blocks";
-    disk.expected =
-        absl::UnknownError("sync " + directory.path() + "/one: Operation not permitted");
-    disk.write("one", sector, 2 * kBlockBytes, 'x', disk.answer());
-    disk.wait();
-  }).join();
 }
 
 // The kernel cancels what such a thread has submitted, unless it has begun.

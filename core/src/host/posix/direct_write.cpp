@@ -1,7 +1,6 @@
 #include "host/posix/direct_write.hpp"
 
 #include <sys/uio.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -17,23 +16,16 @@ bool is_refusal(int code) {
   return std::ranges::find(kRefusals, code) != kRefusals.end();
 }
 
-int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes, bool sync) {
+int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes) {
   while (!bytes.empty()) {
     const iovec piece = {const_cast<std::byte*>(bytes.data()), bytes.size()};
-    const ssize_t written = retried([&] {
-      return ::pwritev2(file, &piece, 1, static_cast<off_t>(offset), sync ? RWF_DSYNC : 0);
-    });
+    const ssize_t written =
+        retried([&] { return ::pwritev2(file, &piece, 1, static_cast<off_t>(offset), RWF_DSYNC); });
     if (written <= 0) return written == 0 ? EIO : errno;
     offset += static_cast<std::uint64_t>(written);
     bytes = bytes.subspan(static_cast<std::size_t>(written));
   }
   return 0;
-}
-
-std::size_t page_bytes_of(int file) {
-  struct statfs status = {};
-  const long block = ::fstatfs(file, &status) == 0 ? status.f_bsize : 0;
-  return static_cast<std::size_t>(std::max(block, ::sysconf(_SC_PAGESIZE)));
 }
 
 }  // namespace synod::posix

@@ -10,11 +10,7 @@ namespace synod::posix {
 // Whether this errno of a direct write says that a simpler way of writing may work.
 [[nodiscard]] bool is_refusal(int code);
 
-// Returns errno, or 0.
-[[nodiscard]] int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes,
-                                 bool sync);
-
-// The unit in which the kernel writes from the cache: a page, or a larger block of the file system.
-[[nodiscard]] std::size_t page_bytes_of(int file);
+// Writes and syncs the bytes. Returns errno, or 0.
+[[nodiscard]] int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes);
 
 }  // namespace synod::posix

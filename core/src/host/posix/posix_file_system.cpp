@@ -109,9 +109,7 @@ class PosixFileSystem::Implementation {
     note_node_thread();
     const bool may_submit = status_.path == WritePath::kIoUring && unanswered_ == 0 &&
                             !in_ring_.has_value() && write.bytes.size() <= kRingBytesMax;
-    const std::optional<int> file =
-        may_submit ? directory_.direct_descriptor(name, write.offset, write.bytes.size())
-                   : std::nullopt;
+    const std::optional<int> file = may_submit ? directory_.direct_descriptor(name) : std::nullopt;
     if (!file.has_value()) return write_on_thread(name, std::move(write));
     if (!ring_->submit(*file, write.offset, write.bytes)) {
       status_.path = WritePath::kDirect;

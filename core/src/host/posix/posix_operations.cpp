@@ -217,7 +217,6 @@ absl::Status Directory::lock() {
   }
   lock_ = std::move(file);
   const std::optional<std::uint32_t> sector = direct_sector_bytes(number);
-  page_bytes_ = page_bytes_of(number);
   sector_bytes_ = sector.value_or(sector_bytes_);
   writes_directly_ = writes_directly_ && sector.has_value();
   return sync_names();
@@ -352,7 +351,6 @@ absl::Status Directory::create(const std::string& name, std::uint64_t size) {
     return status;
   }
   files_[name] = {std::move(file), Access::kWrite};
-  unused_from_[name] = 0;
   return sync_names();
 }
 
@@ -360,7 +358,6 @@ absl::Status Directory::write(const std::string& name, std::uint64_t offset,
                               std::span<const std::byte> bytes, bool sync) {
   absl::StatusOr<int> file = open_file(name, Access::kWrite);
   if (!file.ok()) return file.status();
-  unused_from_.erase(name);
   if (!write_all(*file, offset, bytes)) return failure_at("write", name);
   if (sync) return sync_data(*file, name);
   if (bytes.size() >= kLargeWriteBytes) start_write_back(*file, offset, bytes.size());
@@ -398,36 +395,14 @@ void Directory::close_direct_file() {
 
 void Directory::close_file(const std::string& name) {
   files_.erase(name);
-  unused_from_.erase(name);
   if (name == direct_name_) close_direct_file();
 }
 
-// Unused blocks are written twice as fast through the cache. The kernel writes whole pages from
-// there, so a page that earlier bytes share still gets a direct write.
 absl::Status Directory::write_sectors(const std::string& name, std::uint64_t offset,
                                       std::span<const std::byte> bytes) {
   if (!lock_.is_open() || !writes_directly_ || !open_directly(name))
     return write(name, offset, bytes, true);
-  const std::uint64_t end = offset + bytes.size();
-  std::size_t direct = bytes.size();
-  const auto unused = unused_from_.find(name);
-  direct_used_to_ = unused != unused_from_.end() ? unused->second : UINT64_MAX;
-  if (end > direct_used_to_) {
-    const auto rest_of_page = [this](std::uint64_t at) {
-      return (page_bytes_ - at % page_bytes_) % page_bytes_;
-    };
-    direct = std::min<std::size_t>(direct, rest_of_page(offset));
-    direct_used_to_ = unused->second = end + rest_of_page(end);
-  }
-  const std::span<const std::byte> cached = bytes.subspan(direct);
-  const absl::StatusOr<int> file = cached.empty() ? -1 : open_file(name, Access::kWrite);
-  if (!file.ok()) return file.status();
-  if (!cached.empty()) {
-    if (!write_all(*file, offset + direct, cached)) return failure_at("write", name);
-    start_write_back(*file, offset + direct, cached.size());
-  }
-  const int code = write_directly(direct_.number(), offset, bytes.first(direct), cached.empty());
-  if (code == 0 && !cached.empty()) return sync_data(*file, name);
+  const int code = write_directly(direct_.number(), offset, bytes);
   if (!is_refusal(code)) return end_direct_write(code);
   // All bytes are written again, so this is no second sync of pages that were given up (H11).
   writes_directly_ = false;
@@ -435,10 +410,8 @@ absl::Status Directory::write_sectors(const std::string& name, std::uint64_t off
   return write(name, offset, bytes, true);
 }
 
-std::optional<int> Directory::direct_descriptor(const std::string& name, std::uint64_t offset,
-                                                std::size_t size) const {
+std::optional<int> Directory::direct_descriptor(const std::string& name) const {
   if (!direct_.is_open() || name != direct_name_ || !is_direct_locked_) return std::nullopt;
-  if (offset + size > direct_used_to_) return std::nullopt;
   return direct_.number();
 }
 

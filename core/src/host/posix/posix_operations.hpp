@@ -78,10 +78,8 @@ class Directory {
   // Both are valid after lock().
   [[nodiscard]] bool writes_directly() const { return writes_directly_; }
   [[nodiscard]] std::uint32_t sector_bytes() const { return sector_bytes_; }
-  // The next two never block. The descriptor of the last direct write, if that went to `name`,
-  // and if these bytes only overwrite others.
-  [[nodiscard]] std::optional<int> direct_descriptor(const std::string& name, std::uint64_t offset,
-                                                     std::size_t size) const;
+  // The next two never block. The descriptor of the last direct write, if that went to `name`.
+  [[nodiscard]] std::optional<int> direct_descriptor(const std::string& name) const;
   // The outcome of a write to that descriptor, which has ended with this errno or 0.
   [[nodiscard]] absl::Status end_direct_write(int code) const;
 
@@ -106,16 +104,12 @@ class Directory {
   LockDescriptor directory_;
   LockDescriptor lock_;
   std::map<std::string, OpenFile> files_;
-  // For a file that create() has made: no write has reached its pages from here on.
-  std::map<std::string, std::uint64_t> unused_from_;
   ReplacedFiles replaced_;
   bool writes_directly_;
   std::uint32_t sector_bytes_ = 512;
-  std::size_t page_bytes_ = 0;  // Known after lock().
-  std::string direct_name_;     // Empty if `direct_` is closed.
+  std::string direct_name_;  // Empty if `direct_` is closed.
   LockDescriptor direct_;
-  std::uint64_t direct_used_to_ = 0;  // From `unused_from_`, at its last write on the thread.
-  bool is_direct_locked_ = false;     // Only then may a write to it outlive the process.
+  bool is_direct_locked_ = false;  // Only then may a write to it outlive the process.
 };
 
 }  // namespace synod::posix

@@ -78,9 +78,14 @@ void Journal::Implementation::free_rest_of_segment(FileSystem::Done done) {
 std::uint64_t Journal::Implementation::write_ahead(std::uint64_t end) {
   // The zeros delay their batch. More of them would raise the rate a little, and the tail a lot.
   const std::uint64_t stretch = std::min<std::uint64_t>(tail_.segment_bytes / 4, 128u << 10);
+  if (end <= touched_to_) return 0;
   // For a larger batch, writing each block twice would cost more than it saves.
-  if (end <= touched_to_ || end - tail_.offset > stretch / 4) return 0;
-  touched_to_ = std::min(end + stretch, tail_.segment_bytes);
+  std::uint64_t to = end - tail_.offset > stretch / 4 ? end : end + stretch;
+  // If a direct write ends within an unused block, the file system zeroes the rest in a request of
+  // its own.
+  constexpr std::uint64_t kBlock = FileSystem::kSectorAlignment;
+  if (tail_.sector_bytes > 0) to = (to + kBlock - 1) / kBlock * kBlock;
+  touched_to_ = std::min(to, tail_.segment_bytes);
   if (tail_.sector_bytes > 0) touched_to_ -= touched_to_ % tail_.sector_bytes;
   return touched_to_ - end;
 }
