@@ -106,7 +106,7 @@ class GuardedOutputArchive
   template <PortableNumber T>
   void number(T value) {
     if (room_ < sizeof(T)) return numbers(&value, 1);
-    std::byte* const at = out_->data() + size();
+    std::byte* const at = room_end_ - room_;
     room_ -= sizeof(T);
     std::memcpy(at, &value, sizeof(T));
     guarded::to_little_endian<T>({at, sizeof(T)});
@@ -128,6 +128,7 @@ class GuardedOutputArchive
   // Not for applications: see guarded::write_over(). Requires: nothing is written yet.
   void overwrite() {
     room_ = out_->size();
+    room_end_ = out_->data() + room_;
     lengths_end_ = 0;
   }
   // Where the output ends.
@@ -142,6 +143,7 @@ class GuardedOutputArchive
 
   Bytes* out_;
   std::size_t room_ = 0;           // So many bytes at the end of `out_` are no output yet.
+  std::byte* room_end_ = nullptr;  // That end, while there is room.
   std::uint64_t lengths_end_;      // Where the output would end if each element took one byte.
   std::uint64_t longest_end_ = 0;  // The same for the one length that reaches furthest.
   std::size_t depth_ = 0;
@@ -166,6 +168,8 @@ inline void cereal::OutputArchive<synod::GuardedOutputArchive,
     archive.bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
+  } else if constexpr (synod::PortableNumber<std::remove_cvref_t<T>>) {
+    CEREAL_SAVE_FUNCTION_NAME(archive, std::as_const(head));
   } else {
     processImpl(head);
   }
@@ -173,12 +177,12 @@ inline void cereal::OutputArchive<synod::GuardedOutputArchive,
 }
 
 template <>
-template <class T, class... Other>
-inline void cereal::OutputArchive<synod::GuardedOutputArchive,
-                                  cereal::AllowEmptyClassElision>::process(T&& head,
-                                                                           Other&&... tail) {
-  process(std::forward<T>(head));
-  (process(std::forward<Other>(tail)), ...);
+template <class... Types>
+inline synod::GuardedOutputArchive&
+cereal::OutputArchive<synod::GuardedOutputArchive, cereal::AllowEmptyClassElision>::operator()(
+    Types&&... args) {
+  (process(std::forward<Types>(args)), ...);
+  return static_cast<synod::GuardedOutputArchive&>(*this);
 }
 
 // cereal's own function adds each type to a table of the whole process, which it locks only if
@@ -280,6 +284,8 @@ inline void cereal::InputArchive<synod::GuardedInputArchive,
     synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
+  } else if constexpr (synod::PortableNumber<std::remove_reference_t<T>>) {
+    CEREAL_LOAD_FUNCTION_NAME(archive, head);
   } else {
     processImpl(head);
   }
@@ -287,12 +293,12 @@ inline void cereal::InputArchive<synod::GuardedInputArchive,
 }
 
 template <>
-template <class T, class... Other>
-inline void cereal::InputArchive<synod::GuardedInputArchive,
-                                 cereal::AllowEmptyClassElision>::process(T&& head,
-                                                                          Other&&... tail) {
-  process(std::forward<T>(head));
-  (process(std::forward<Other>(tail)), ...);
+template <class... Types>
+inline synod::GuardedInputArchive&
+cereal::InputArchive<synod::GuardedInputArchive, cereal::AllowEmptyClassElision>::operator()(
+    Types&&... args) {
+  (process(std::forward<Types>(args)), ...);
+  return static_cast<synod::GuardedInputArchive&>(*this);
 }
 
 namespace synod {

@@ -31,7 +31,7 @@ void GuardedOutputArchive::bytes(std::span<const std::byte> bytes) {
 
 void GuardedOutputArchive::raw(std::span<const std::byte> bytes) {
   if (room_ < bytes.size()) return append(bytes);
-  std::byte* const at = out_->data() + size();
+  std::byte* const at = room_end_ - room_;
   room_ -= bytes.size();
   std::copy_n(bytes.data(), bytes.size(), at);  // With g++ 12, ranges::copy() is no memmove().
 }
