@@ -180,11 +180,11 @@ inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const En
 inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry> entries,
                                          Step& step) {
   RunApplied run = state_.apply_run(step.round, entries);
+  const std::span<const Entry> applied = entries.first(run.count);
+  count_applied(applied);
   bool keeps_outcome = false;
-  for (const Entry& entry : entries.first(run.count)) {
-    count_applied(entry);
-    keeps_outcome = origins_.took_effect(plan.admission, applied_, entry);
-  }
+  for (RoundNum round = step.round; const Entry& entry : applied)
+    keeps_outcome = origins_.took_effect(plan.admission, std::exchange(round, round.next()), entry);
   step.round = applied_;
   if (run.count == entries.size()) {
     if (keeps_outcome) step.outcome = keep_outcome(entries.back().id);
@@ -193,17 +193,23 @@ inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry
   return run;
 }
 
-inline void Learner::count_applied(const Entry& entry) {
-  applied_ = applied_.next();
-  --pending_;
-  if (shared_.is_on_disk) {
-    unapplied_bytes_ -= cost(entry);
-    attempts_ += print_of_attempt(applied_, entry, version_.format);
+inline void Learner::count_applied(std::span<const Entry> entries) {
+  RoundNum round = applied_;
+  std::uint64_t digest = digest_;
+  std::uint64_t bytes = 0;
+  for (const Entry& entry : entries) {
+    round = round.next();
+    digest = digest_after(digest, round, entry);
+    bytes += cost(entry);
+    if (shared_.is_on_disk) attempts_ += print_of_attempt(round, entry, version_.format);
   }
-  gaps_stale_ = true;
-  retained_bytes_ += cost(entry);
-  applied_bytes_ += cost(entry);
-  digest_ = digest_after(digest_, applied_, entry);
+  applied_ = round;
+  digest_ = digest;
+  pending_ -= entries.size();
+  gaps_stale_ = gaps_stale_ || !entries.empty();
+  retained_bytes_ += bytes;
+  applied_bytes_ += bytes;
+  if (shared_.is_on_disk) unapplied_bytes_ -= bytes;
 }
 
 [[gnu::noinline]] void Learner::pass_over(const Entry& entry, Step& step) {
@@ -237,7 +243,7 @@ Learner::Plan Learner::plan(std::span<const Entry> entries) {
   if (plan.admission.count() == 0) {
     pass_over(first, step);
     if (first.is_marker() && !replaying_) step.digest = state_.digest();
-    count_applied(first);
+    count_applied({&first, 1});
     return {.count = 1, .result = {}};
   }
   if (first.tag != 0 && !version_.includes(version_of(first))) return upgrade(plan, first, step);

@@ -248,7 +248,7 @@ class Learner {
   [[nodiscard]] RunApplied give_to_state(const Plan& plan, std::span<const Entry> entries,
                                          Step& step);
   [[nodiscard]] RunApplied upgrade(const Plan& plan, const Entry& entry, Step& step);
-  void count_applied(const Entry& entry);
+  void count_applied(std::span<const Entry> entries);
   void pass_over(const Entry& entry, Step& step);
   void hash_outcome(Step& step);
   // The next round that ReplicaOptions::hold names; max() if there is none.
