@@ -58,7 +58,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
   if (early_.has_one_before(id)) return hold_back(waiters_.add(std::move(waiter)));
   // The replica refuses such an entry for certain. Once a decoration takes it, its fate is unknown.
   if (is_too_large(waiter.entry())) return step_or_share(std::move(waiter));
-  hooks_.announce(waiter.entries());
+  if (hooks_.want_announcements()) hooks_.announce(waiter.payload_bytes(waiter.size()));
   hooks_.want_each_entry(EntryStage::kAppended) ? offer(std::move(waiter))
                                                 : step_or_share(std::move(waiter));
 }

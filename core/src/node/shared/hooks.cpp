@@ -51,9 +51,7 @@ bool Hooks::one_heeds(EntryStage stage) const {
   });
 }
 
-void Hooks::announce_to_attentive(std::span<const Entry> appends) {
-  std::uint64_t bytes = 0;
-  for (const Entry& entry : appends) bytes += entry.payload.size();
+void Hooks::announce(std::uint64_t bytes) {
   const ThreadMark mark(watched_, StallPlace::kHook);
   for (const std::size_t place : attentive_) {
     mark.move_to(StallPlace::kHook, place);

@@ -53,9 +53,8 @@ class Hooks {
   // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
   // Calls Decoration::before_appends().
-  void announce(std::span<const Entry> appends) {
-    if (!attentive_.empty()) announce_to_attentive(appends);
-  }
+  void announce(std::uint64_t bytes);
+  [[nodiscard]] bool want_announcements() const { return !attentive_.empty(); }
   // Offers the append to the decorations before the place `below`, until one holds or takes it.
   [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
   // Continues an offer that has no verdict, and may change the request. `may_have_happened`: an
@@ -84,7 +83,6 @@ class Hooks {
     bool wants_each_entry = true;
   };
 
-  void announce_to_attentive(std::span<const Entry> appends);
   // Calls `call(decoration, context)` from first to last.
   template <class Call>
   void call_each(Call call) {
