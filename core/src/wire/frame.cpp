@@ -101,10 +101,11 @@ void encode_frame(const Envelope& envelope, const Message& message, Bytes& out) 
   seal_frame(envelope, message, std::span(out).subspan(start));
 }
 
-Payload wire::frame_of(const Envelope& envelope, const Message& message) {
-  BlankPayload frame = body_after(kFrameHeaderBytes, message);
-  seal_frame(envelope, message, frame.bytes);
-  return std::move(frame.payload);
+BlankPayload wire::frame_after(std::size_t start, const Envelope& envelope,
+                               const Message& message) {
+  BlankPayload frame = body_after(start + kFrameHeaderBytes, message);
+  seal_frame(envelope, message, frame.bytes.subspan(start));
+  return frame;
 }
 
 void wire::write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,

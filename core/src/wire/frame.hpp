@@ -10,6 +10,8 @@
 #include <synod/fields.hpp>
 #include <synod/wire.hpp>
 
+#include "base/blank_payload.hpp"
+
 namespace synod::wire {
 
 struct Header {
@@ -25,8 +27,9 @@ struct Header {
 void write_header(const Envelope& envelope, const Message& message, std::size_t body_bytes,
                   std::uint32_t body_checksum, std::byte* at);
 
-// The bytes of encode_frame(), in a payload of exactly their size.
-[[nodiscard]] Payload frame_of(const Envelope& envelope, const Message& message);
+// The bytes of encode_frame() in a new payload, whose first `start` bytes it leaves to the caller.
+[[nodiscard]] BlankPayload frame_after(std::size_t start, const Envelope& envelope,
+                                       const Message& message);
 
 // Looks only at the header in `bytes`. It is valid after kReady and kTooLong.
 [[nodiscard]] FrameStatus peek_header(std::span<const std::byte> bytes, const Limits& limits,

@@ -28,7 +28,8 @@ TEST(RoundTrip, AFrameInAPayloadOfItsOwnHasTheSameBytes) {
   Prng prng(4);
   for (const Message& message : testing::sample_messages(kManyOfEachKind)) {
     const Envelope envelope = testing::random_envelope(prng);
-    EXPECT_EQ(wire::frame_of(envelope, message), Payload::of(testing::frame_of(envelope, message)))
+    EXPECT_EQ(wire::frame_after(0, envelope, message).payload,
+              Payload::of(testing::frame_of(envelope, message)))
         << kind_of(message);
   }
 }

@@ -1,15 +1,23 @@
 #include "groups/network/bundle.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <utility>
 
 #include <synod/detail/cache/prefetch.hpp>
 #include <synod/fields.hpp>
 
+#include "wire/frame.hpp"
 #include "wire/sinks.hpp"
 
 namespace synod::groups {
+namespace {
+
+// No mark, no echo, and one frame.
+constexpr std::array kLoneHead = {std::byte{0}, std::byte{0}, std::byte{1}};
+
+}  // namespace
 
 std::optional<Bundle> read_bundle(const Payload& note) {
   constexpr std::size_t kFrameBytesMin = 2;  // A group, and a length.
@@ -28,12 +36,28 @@ std::optional<Bundle> read_bundle(const Payload& note) {
   return in.done() ? std::optional(std::move(bundle)) : std::nullopt;
 }
 
-void BundleWriter::add(GroupId group, std::span<const std::byte> frame) {
-  constexpr std::size_t kLabelBytesMax = 20;  // Two var-ints.
-  reserve(end_ + kLabelBytesMax + frame.size());
+// The head goes in front of the frame, so that the frame is not copied.
+BundledFrame bundle_of(GroupId group, const Envelope& envelope, const Message& message) {
+  constexpr std::size_t kRoom = kLoneHead.size() + 20;  // With two var-ints.
+  const BlankPayload written = wire::frame_after(kRoom, envelope, message);
+  const std::size_t frame_bytes = written.bytes.size() - kRoom;
+  const auto put_head = [&](auto& sink) {
+    sink.raw(kLoneHead);
+    sink.varint(group.value());
+    sink.varint(frame_bytes);
+  };
+  std::size_t first = 0;
+  wire::write_into_room(put_head, [&](std::size_t size) {
+    first = kRoom - size;
+    return &written.bytes[first];
+  });
+  return {written.payload.slice(first, written.bytes.size() - first), frame_bytes};
+}
+
+void BundleWriter::add(const Payload& lone) {
+  const std::span<const std::byte> frame = lone.bytes().subspan(kLoneHead.size());
+  reserve(end_ + frame.size());
   Fill fill(&buffer_.bytes[end_]);
-  fill.varint(group.value());
-  fill.varint(frame.size());
   fill.raw(frame);
   end_ = static_cast<std::size_t>(fill.at() - buffer_.bytes.data());
   ++frames_;

@@ -11,6 +11,7 @@
 
 #include <synod/bytes.hpp>
 #include <synod/groups/group_id.hpp>
+#include <synod/wire.hpp>
 
 #include "base/blank_payload.hpp"
 
@@ -41,11 +42,20 @@ struct Bundle {
 // the whole note. So neither a queue nor a log that keeps it holds much more than it counts.
 [[nodiscard]] std::optional<Bundle> read_bundle(const Payload& note);
 
+// A frame in a bundle of its own, without a mark or an echo. So every link can send these bytes.
+struct BundledFrame {
+  Payload bundle;
+  std::size_t frame_bytes = 0;
+};
+[[nodiscard]] BundledFrame bundle_of(GroupId group, const Envelope& envelope,
+                                     const Message& message);
+
 // Writes the bytes of a Bundle whose frames come one at a time, and are known before its head.
 class BundleWriter {
  public:
   [[nodiscard]] bool empty() const { return frames_ == 0; }
-  void add(GroupId group, std::span<const std::byte> frame);
+  // Adds the frame of a BundledFrame::bundle.
+  void add(const Payload& lone);
   // Returns the bundle, and begins the next one.
   [[nodiscard]] Payload finish(std::uint64_t mark, std::uint64_t echo);
 

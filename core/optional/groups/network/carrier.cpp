@@ -17,6 +17,18 @@ const protocol::Note* bundle_note_in(const Received& received) {
   return note != nullptr && note->name == kBundleNote ? note : nullptr;
 }
 
+// Machines that get the same bundle share a note, which the communicator then encodes once. Each
+// machine's notes keep their order.
+void add_note(NodeId machine, Payload bundle, std::vector<Outgoing>& turn) {
+  const bool may_be_shared = cost_of_frame(bundle.size()) > Link::kBundleBytes;
+  for (auto note = turn.rbegin();
+       may_be_shared && note != turn.rend() && note->to.back() != machine; ++note) {
+    if (std::get<protocol::Note>(note->message).bytes.owner() == bundle.owner())
+      return note->to.push_back(machine);
+  }
+  turn.push_back({{machine}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
+}
+
 }  // namespace
 
 Carrier::Carrier(std::unique_ptr<Communicator> inner, Runtime& runtime,
@@ -93,9 +105,7 @@ void Carrier::stop() {
 void Carrier::send_bundles() {
   if (!is_running()) return;
   std::vector<Outgoing> turn;
-  for (auto& [machine, bundle] : board_->take_bundles()) {
-    turn.push_back({{machine}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
-  }
+  for (auto& [machine, bundle] : board_->take_bundles()) add_note(machine, std::move(bundle), turn);
   if (!turn.empty()) CommunicatorWrapper::send(turn);
 }
 

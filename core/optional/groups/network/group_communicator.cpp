@@ -102,7 +102,7 @@ void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
 void GroupCommunicator::send(std::span<const Outgoing> turn) {
   if (!is_running_) return;
   for (const Outgoing& outgoing : turn)
-    board_->send(group_, outgoing.to, wire::frame_of(envelope_, outgoing.message));
+    board_->send(group_, outgoing.to, bundle_of(group_, envelope_, outgoing.message));
 }
 
 // The node has dropped the reports about machines that were no members then.

@@ -1,5 +1,6 @@
 #include "groups/network/link.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace synod::groups {
@@ -7,38 +8,40 @@ namespace synod::groups {
 // The last mark counts, not the highest: a machine that restarts begins at 0. For the same reason
 // an echo may be meant for an earlier process. It then opens the window once too early, at worst.
 void Link::hear(const Bundle& bundle) {
-  if (bundle.mark != 0) owed_echo_ = bundle.mark;
+  if (bundle.mark != 0) is_echo_due_ = std::exchange(owed_echo_, bundle.mark) != 0;
   if (bundle.echo > echoed_ && bundle.echo <= sent_) echoed_ = bundle.echo;
 }
 
-std::size_t Link::add(GroupId group, const Payload& frame) {
-  if (is_full() || !queue_.empty()) return queue_.push(group, {{}, frame});
-  pack(group, frame);
+std::size_t Link::add(GroupId group, const Payload& lone) {
+  if (is_full() || !queue_.empty()) return queue_.push(group, {{}, lone});
+  pack(lone);
   return 0;
 }
 
-bool Link::has_bundles() const {
-  return !open_.empty() || may_send() || owed_echo_ != 0 || repeats_mark_;
-}
+bool Link::has_bundles() const { return has_open_bundle() || may_send() || !finished_.empty(); }
 
 std::vector<Payload> Link::take_bundles() {
-  while (may_send()) {
-    const auto [group, frame] = queue_.pop();
-    pack(group, frame.bytes);
-  }
-  if (has_bundles()) finish_bundle();
+  while (may_send()) pack(queue_.pop().frame.bytes);
+  while (has_open_bundle()) finish_bundle();
   return std::exchange(finished_, {});
 }
 
-void Link::pack(GroupId group, const Payload& frame) {
-  const std::uint64_t cost = cost_of_frame(frame.size());
-  if (!open_.empty() && sent_ + cost > open_from_ + kBundleBytes) finish_bundle();
-  open_.add(group, frame.bytes());
+void Link::pack(const Payload& lone) {
+  const std::uint64_t cost = cost_of_frame(lone.size());
+  const bool is_long = cost > kBundleBytes;
+  if (is_long ? has_open_bundle() : !open_.empty() && sent_ + cost > open_from_ + kBundleBytes)
+    finish_bundle();
   sent_ += cost;
+  nudge();
+  if (!is_long) return open_.add(lone);
+  finished_.push_back(lone);
+  open_from_ = sent_;
 }
 
 void Link::finish_bundle() {
-  const bool marks = std::exchange(repeats_mark_, false) || sent_ - marked_ > window_bytes_ / 4;
+  const bool marks = owes_mark();
+  marks_owed_ = std::max(marks_owed_ - 1, 0);
+  is_echo_due_ = false;
   if (marks) marked_ = sent_;
   finished_.push_back(open_.finish(marks ? marked_ : 0, std::exchange(owed_echo_, 0)));
   open_from_ = sent_;

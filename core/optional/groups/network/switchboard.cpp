@@ -27,9 +27,9 @@ MachineJudge::Traffic Switchboard::traffic() const {
   return traffic_;
 }
 
-void Switchboard::count(const Payload& frame) {
+void Switchboard::count(std::size_t frame_bytes) {
   ++traffic_.messages;
-  traffic_.bytes += frame.size();
+  traffic_.bytes += frame_bytes;
 }
 
 void Switchboard::count_malformed() {
@@ -69,17 +69,17 @@ void Switchboard::repeat_reports(Plug& plug, const std::vector<NodeId>& peers) {
   if (has_news) plug.sleeper_.wake();
 }
 
-void Switchboard::send(GroupId group, std::span<const NodeId> machines, const Payload& frame) {
+void Switchboard::send(GroupId group, std::span<const NodeId> machines, const BundledFrame& frame) {
   const std::lock_guard lock(mutex_);
   for (const NodeId machine : machines) {
     Link* const link = find_link(machine);
     if (link == nullptr) continue;
-    if (frame.size() + kBundleOverheadBytes > frame_bytes_max_) {
+    if (frame.frame_bytes + kBundleOverheadBytes > frame_bytes_max_) {
       ++counts_.too_long;
       continue;
     }
-    count(frame);
-    counts_.dropped += link->add(group, frame);
+    count(frame.frame_bytes);
+    counts_.dropped += link->add(group, frame.bundle);
     if (link->has_bundles()) carrier_.wake();
   }
 }
@@ -158,7 +158,7 @@ void Switchboard::receive(NodeId machine, Bundle bundle) {
       counts_.last_unknown_group = group;
       continue;
     }
-    count(frame);
+    count(frame.size());
     arrived_bytes_ += cost_of_frame(frame.size());
     plug->arrived_.push({machine, std::move(frame)});
     plug->sleeper_.wake();

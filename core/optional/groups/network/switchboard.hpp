@@ -57,7 +57,7 @@ class Switchboard {
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
   void repeat_reports(Plug& plug, const std::vector<NodeId>& peers);
   // Leaves out unknown machines.
-  void send(GroupId group, std::span<const NodeId> machines, const Payload& frame);
+  void send(GroupId group, std::span<const NodeId> machines, const BundledFrame& frame);
   // Takes a limited amount, so that the group leaves its thread to others, and wakes it for more.
   [[nodiscard]] Delivery take_delivery(Plug& plug);
 
@@ -101,7 +101,7 @@ class Switchboard {
   };
 
   [[nodiscard]] Link* find_link(NodeId machine);
-  void count(const Payload& frame);
+  void count(std::size_t frame_bytes);
   void shed_arrivals();
   void tell_groups(NodeId machine, Presence presence);
 

@@ -40,13 +40,28 @@ TEST(Bundle, the_writer_and_the_reader_agree_with_its_fields) {
   for (int trial = 0; trial < 300; ++trial) {
     const Bundle bundle = any_bundle(random);
     ASSERT_TRUE(writer.empty());
-    for (const auto& [group, frame] : bundle.frames) writer.add(group, frame.bytes());
+    for (const CarriedFrame& one : bundle.frames) writer.add(to_payload(Bundle{.frames = {one}}));
     const Payload written = writer.finish(bundle.mark, bundle.echo);
     ASSERT_TRUE(last == last_expected) << "a bundle has changed on its way";
     last = written;
     last_expected = to_payload(bundle);
     ASSERT_TRUE(written == last_expected) << trial;
     ASSERT_TRUE(to_payload(read_bundle(written).value()) == written) << trial;
+  }
+}
+
+TEST(Bundle, a_message_is_encoded_into_a_bundle_of_its_own) {
+  Prng random(1);
+  const Envelope envelope{ClusterId(7), NodeId(1), Incarnation(1)};
+  for (int trial = 0; trial < 100; ++trial) {
+    const GroupId group(any_number(random));
+    const Message message = protocol::Note{"n", Payload::of(Bytes(any_number(random) % 50'000))};
+    Bytes frame;
+    encode_frame(envelope, message, frame);
+    const BundledFrame lone = bundle_of(group, envelope, message);
+    ASSERT_EQ(lone.frame_bytes, frame.size());
+    ASSERT_TRUE(lone.bundle == to_payload(Bundle{.frames = {{group, Payload::of(frame)}}}))
+        << trial;
   }
 }
 

@@ -1,3 +1,7 @@
+#include <algorithm>
+#include <map>
+#include <vector>
+
 #include <gtest/gtest.h>
 
 #include <synod/prng.hpp>
@@ -50,6 +54,61 @@ TEST(Carrier, an_idle_link_adds_nothing_to_the_beats) {
   machines.beat(1, 2);
   machines.runtime.run();
   EXPECT_EQ(machines.cable.frames.size(), 1u);
+}
+
+TEST(Carrier, an_echo_travels_with_the_answer) {
+  Machines machines(kSmallLinks);
+  const Collector& inbox = machines.group(2, 1).inbox;
+  // Each of these has a mark, and only the echoes let so many pass.
+  for (std::size_t sent = 1; sent <= 10; ++sent) {
+    machines.group(1, 1).send(2, message_of_size(kSmallLinks.window_bytes / 3));
+    machines.runtime.run();
+    ASSERT_EQ(machines.cable.frames.size(), 1u);
+    machines.cable.move_one();
+    machines.runtime.run();
+    ASSERT_EQ(inbox.received.size(), sent);
+    ASSERT_EQ(machines.cable.frames.size(), 0u);
+    machines.group(2, 1).send(1, protocol::ReadQuery{sent});
+    machines.run();
+  }
+}
+
+TEST(Carrier, frames_of_any_size_need_neither_an_answer_nor_a_beat) {
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    Prng prng(seed);
+    Machines machines({.window_bytes = 1 + prng.below(200'000)});
+    const Collector& inbox = machines.group(2, 1).inbox;
+    for (int sent = 0; sent < 30; ++sent) {
+      machines.group(1, 1).send(2, message_of_size(prng.below(200'000) >> prng.below(8)));
+      if (prng.below(3) == 0) machines.run();
+    }
+    machines.run();
+    ASSERT_EQ(inbox.received.size(), 30u) << "seed " << seed;
+  }
+}
+
+TEST(Carrier, machines_share_the_note_of_a_long_frame_and_each_keeps_its_order) {
+  Machines machines({.window_bytes = 100u << 20});
+  std::map<NodeId, std::vector<Message>> expected;
+  const auto send = [&](const std::vector<NodeId>& to, std::size_t bytes) {
+    const Outgoing outgoing{to, message_of_size(bytes)};
+    machines.group(1, 1).communicator->send({&outgoing, 1});
+    for (const NodeId machine : to) expected[machine].push_back(outgoing.message);
+  };
+  machines.group(2, 1);
+  machines.group(3, 1);
+  send({NodeId(2), NodeId(3)}, Link::kBundleBytes);
+  machines.runtime.run();
+  EXPECT_EQ(machines.cable.encoded, 1u);
+  send({NodeId(3)}, 1);
+  send({NodeId(2), NodeId(3)}, Link::kBundleBytes + 1);
+  send({NodeId(2)}, 2);
+  send({NodeId(2), NodeId(3)}, Link::kBundleBytes + 2);
+  machines.run();
+  for (const auto& [machine, messages] : expected) {
+    EXPECT_TRUE(std::ranges::equal(machines.group(machine.value(), 1).inbox.received, messages, {},
+                                   &Received::message));
+  }
 }
 
 TEST(Carrier, a_quiet_group_waits_for_one_window_of_a_flood) {

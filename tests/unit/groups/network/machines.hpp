@@ -55,6 +55,7 @@ struct Collector final : Receiver {
 struct Cable {
   std::deque<std::pair<NodeId, Bytes>> frames;  // With their receivers.
   std::map<NodeId, Receiver*> ends;
+  std::size_t encoded = 0;  // Counts a message for several receivers once.
 
   // Returns the size of the frame.
   std::size_t move_one() {
@@ -79,6 +80,7 @@ class CableEnd final : public Communicator {
   void belong(ClusterId cluster) override { envelope_.cluster = cluster; }
   void become(Incarnation incarnation) override { envelope_.incarnation = incarnation; }
   void send(std::span<const Outgoing> turn) override {
+    cable_.encoded += turn.size();
     for (const Outgoing& outgoing : turn) {
       for (const NodeId to : outgoing.to) {
         encode_frame(envelope_, outgoing.message, cable_.frames.emplace_back(to, Bytes()).second);
