@@ -53,6 +53,10 @@ concept PortableNumber = std::is_arithmetic_v<T> && !std::is_same_v<T, long doub
 
 namespace guarded {
 
+// A number for which the program has not chosen other functions with cereal::specialize.
+template <class T, class Archive>
+concept PlainNumber = PortableNumber<T> && !cereal::traits::is_specialized<T, Archive>::value;
+
 // Levels of values within values. A container, a pair or a pointer takes one to four.
 inline constexpr std::size_t kDepthMax = 1024;
 // Elements that take no bytes, in one value.
@@ -168,7 +172,8 @@ inline void cereal::OutputArchive<synod::GuardedOutputArchive,
     archive.bytes(bytes);
   } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
-  } else if constexpr (synod::PortableNumber<std::remove_cvref_t<T>>) {
+  } else if constexpr (synod::guarded::PlainNumber<std::remove_cvref_t<T>,
+                                                   synod::GuardedOutputArchive>) {
     CEREAL_SAVE_FUNCTION_NAME(archive, std::as_const(head));
   } else {
     processImpl(head);
@@ -284,7 +289,8 @@ inline void cereal::InputArchive<synod::GuardedInputArchive,
     synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
   } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
     synod::guarded::refuse_value<std::remove_cvref_t<T>>();
-  } else if constexpr (synod::PortableNumber<std::remove_reference_t<T>>) {
+  } else if constexpr (synod::guarded::PlainNumber<std::remove_reference_t<T>,
+                                                   synod::GuardedInputArchive>) {
     CEREAL_LOAD_FUNCTION_NAME(archive, head);
   } else {
     processImpl(head);
