@@ -175,13 +175,15 @@ void JournalStation::on_batch_ended() {
   arm();
 }
 
-// Each compaction copies the writes of all idle groups again, at the cost of the busy ones. So once
-// a compaction has copied them, snapshots replace them.
+// Each compaction copies the writes of all idle groups again, at the cost of the busy ones. So
+// snapshots replace them, but only a few after each compaction: a large snapshot is a file, and the
+// batches of all groups wait for its syncs.
 void JournalStation::shrink_idle_groups() {
+  constexpr std::size_t kSnapshotsMax = 32;
   const std::uint64_t copied = log_.header().copied;
   const std::uint64_t before = std::exchange(copied_epoch_, copied);
   if (before == copied || hooks_.take_snapshot == nullptr) return;
-  for (const std::uint64_t group : log_.table().choose_idle(copied))
+  for (const std::uint64_t group : log_.table().choose_idle(copied, kSnapshotsMax))
     hooks_.take_snapshot(GroupId(group));
 }
 

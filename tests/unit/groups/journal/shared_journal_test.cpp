@@ -102,6 +102,25 @@ TEST_F(SharedJournalTest, ReadsFromAFileAndFromMemoryCompleteInOrder) {
 
 // 1. A compaction begins. 2. Write 2, a checkpoint and a large snapshot become durable, so the
 // compaction leaves out write 1. 3. The snapshot is lost.
+TEST(GroupTable, ChoosesAFewGroupsThatWereIdleForAWholeEpochAndWouldShrink) {
+  namespace format = groups::shared_format;
+  format::GroupTable table;
+  for (std::uint64_t group = 1; group <= 5; ++group) {
+    table.apply(format::make_item({format::ItemKind::kCreation, group, 2 * group}));
+    table.find(group)->is_open = true;
+    format::Item write =
+        format::make_item({format::ItemKind::kWrite, group, 2 * group + 1, 1}, Bytes(50'000));
+    write.epoch = group == 1 ? 2 : 1;
+    table.apply(std::move(write));
+  }
+  table.apply(*table.find(2), SavedSnapshot{RoundNum(1), 100'000});
+  using Groups = std::vector<std::uint64_t>;
+  EXPECT_EQ(table.choose_idle(2, 2), Groups{});
+  EXPECT_EQ(table.choose_idle(3, 2), (Groups{3, 4}));
+  EXPECT_EQ(table.choose_idle(3, 2), Groups{5});
+  EXPECT_EQ(table.choose_idle(4, 2), Groups{1});
+}
+
 TEST(GroupTable, LeftOverWritesDoNotPassForAWholeHistory) {
   namespace format = groups::shared_format;
   format::GroupTable table;

@@ -206,8 +206,7 @@ TEST_F(Station, AsksAnIdleGroupForOneSnapshotOnceACompactionHasCopiedItsWrites) 
     node(1, 1).runner.take_snapshot([](const auto& /*saved*/) {});
   }
   ASSERT_GE(site().station->status().compactions, 3u);
-  EXPECT_EQ(std::ranges::count(asked, GroupId(2)), 1);
-  EXPECT_EQ(std::ranges::count(asked, GroupId(3)), 0) << "it has too little to replace";
+  EXPECT_THAT(asked, ::testing::ElementsAre(GroupId(2))) << "1 is busy, and 3 has too little";
 }
 
 TEST_F(Station, ReportsAHangAndItsEnd) {
