@@ -166,7 +166,7 @@ TEST_P(WritePaths, AWriteToANewFileChangesOnlyItsOwnBytes) {
   EXPECT_EQ(disk.path(), GetParam());
 }
 
-// The kernel would write all of a cached page again, with the acknowledged sectors in it.
+// The kernel would write all of a cached page, also the acknowledged sectors of an earlier batch.
 TEST_P(WritePaths, NoPageOfANewFileIsWrittenThroughTheCache) {
   PathUnderTest disk(directory.path(), GetParam());
   const std::size_t sector = disk.files->write_status().sector_bytes;

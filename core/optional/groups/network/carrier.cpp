@@ -18,15 +18,22 @@ const protocol::Note* bundle_note_in(const Received& received) {
 }
 
 // Machines that get the same bundle share a note, which the communicator then encodes once. Each
-// machine's notes keep their order.
-void add_note(NodeId machine, Payload bundle, std::vector<Outgoing>& turn) {
-  const bool may_be_shared = cost_of_frame(bundle.size()) > Link::kBundleBytes;
-  for (auto note = turn.rbegin();
-       may_be_shared && note != turn.rend() && note->to.back() != machine; ++note) {
-    if (std::get<protocol::Note>(note->message).bytes.owner() == bundle.owner())
-      return note->to.push_back(machine);
+// machine's notes keep their order. Requires: the bundles of a machine follow each other.
+std::vector<Outgoing> notes_of(std::vector<std::pair<NodeId, Payload>> bundles) {
+  std::vector<Outgoing> notes;
+  NodeId last_machine;
+  auto next = notes.begin();  // Behind the notes that this machine has so far.
+  for (auto& [machine, bundle] : bundles) {
+    if (std::exchange(last_machine, machine) != machine) next = notes.begin();
+    auto note = std::ranges::find(next, notes.end(), bundle.owner(), [](const Outgoing& each) {
+      return std::get<protocol::Note>(each.message).bytes.owner();
+    });
+    if (note == notes.end())
+      note = notes.insert(next, {{}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
+    note->to.push_back(machine);
+    next = note + 1;
   }
-  turn.push_back({{machine}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
+  return notes;
 }
 
 }  // namespace
@@ -104,8 +111,7 @@ void Carrier::stop() {
 
 void Carrier::send_bundles() {
   if (!is_running()) return;
-  std::vector<Outgoing> turn;
-  for (auto& [machine, bundle] : board_->take_bundles()) add_note(machine, std::move(bundle), turn);
+  const std::vector<Outgoing> turn = notes_of(board_->take_bundles());
   if (!turn.empty()) CommunicatorWrapper::send(turn);
 }
 

@@ -18,21 +18,21 @@ std::size_t Link::add(GroupId group, const Payload& lone) {
   return 0;
 }
 
-bool Link::has_bundles() const { return has_open_bundle() || may_send() || !finished_.empty(); }
+bool Link::has_bundles() const { return owes_bundle() || may_send() || !finished_.empty(); }
 
 std::vector<Payload> Link::take_bundles() {
   while (may_send()) pack(queue_.pop().frame.bytes);
-  while (has_open_bundle()) finish_bundle();
+  while (owes_bundle()) finish_bundle();
   return std::exchange(finished_, {});
 }
 
 void Link::pack(const Payload& lone) {
   const std::uint64_t cost = cost_of_frame(lone.size());
   const bool is_long = cost > kBundleBytes;
-  if (is_long ? has_open_bundle() : !open_.empty() && sent_ + cost > open_from_ + kBundleBytes)
-    finish_bundle();
+  const bool fits = !is_long && (open_.empty() || sent_ + cost <= open_from_ + kBundleBytes);
+  if (!fits && owes_bundle()) finish_bundle();
   sent_ += cost;
-  nudge();
+  insist_if_full();
   if (!is_long) return open_.add(lone);
   finished_.push_back(lone);
   open_from_ = sent_;

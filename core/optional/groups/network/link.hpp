@@ -17,11 +17,11 @@ namespace synod::groups {
 // An echo of a mark says that the bytes before the mark have arrived or are lost; the link repeats
 // no frame.
 //
-// An echo waits for the next bundle or the next mark: a note of its own would delay the answer that
-// most frames get anyway. So a full window sends its mark twice.
+// An echo waits for a bundle of short frames, or for the next mark: a note of its own would delay
+// the answer that most frames get anyway. So a full window sends its mark twice.
 //
-// Invariant: if the window is full, two marks have left whose echo opens it. If one of the three is
-// lost, nudge() repeats the marks.
+// Invariant: if the window is full, two marks have left whose echo opens it. If a mark or the echo
+// is lost, nudge() repeats the marks.
 //
 // Frames are not cut, so a large one delays the others, and its own group's beats. A link that
 // works in only one direction carries one window, and then nothing.
@@ -41,7 +41,7 @@ class Link {
 
   // A bundle has come from the other machine.
   void hear(const Bundle& bundle);
-  void nudge() { marks_owed_ = is_full() ? 2 : 0; }
+  void nudge() { insist_if_full(); }
 
   [[nodiscard]] bool has_bundles() const;
   [[nodiscard]] std::vector<Payload> take_bundles();
@@ -52,9 +52,8 @@ class Link {
   [[nodiscard]] bool owes_mark() const {
     return marks_owed_ > 0 || sent_ - marked_ > window_bytes_ / 4;
   }
-  [[nodiscard]] bool has_open_bundle() const {
-    return !open_.empty() || is_echo_due_ || owes_mark();
-  }
+  [[nodiscard]] bool owes_bundle() const { return !open_.empty() || is_echo_due_ || owes_mark(); }
+  void insist_if_full() { marks_owed_ = is_full() ? 2 : 0; }
   void pack(const Payload& lone);
   void finish_bundle();
 

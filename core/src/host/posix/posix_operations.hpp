@@ -71,7 +71,7 @@ class Directory {
   bool is_held_by_others(const std::string& name);
   std::optional<std::uint64_t> space_left();
 
-  // Overwrites with O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a
+  // Writes with O_DIRECT and RWF_DSYNC. Once that is refused, it is the same as write() with a
   // sync.
   absl::Status write_sectors(const std::string& name, std::uint64_t offset,
                              std::span<const std::byte> bytes);

@@ -73,6 +73,22 @@ TEST(Carrier, an_echo_travels_with_the_answer) {
   }
 }
 
+// Release 0.3.0 sends one mark for a full window, and repeats it with each beat.
+TEST(Carrier, a_lone_mark_gets_its_echo_when_it_comes_again) {
+  Machines machines;
+  const auto notes_in_answer_to_a_mark = [&machines] {
+    machines[1].zero.send(2,
+                          protocol::Note{std::string(kBundleNote), to_payload(Bundle{.mark = 9})});
+    machines.cable.move_one();
+    machines.runtime.run();
+    return machines.cable.frames.size();
+  };
+  EXPECT_EQ(notes_in_answer_to_a_mark(), 0u);
+  ASSERT_EQ(notes_in_answer_to_a_mark(), 1u);
+  const Message answer = decode_frame(nullptr, machines.cable.frames[0].second, {})->second;
+  EXPECT_EQ(read_bundle(std::get<protocol::Note>(answer).bytes).value().echo, 9u);
+}
+
 TEST(Carrier, frames_of_any_size_need_neither_an_answer_nor_a_beat) {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     Prng prng(seed);
@@ -88,7 +104,7 @@ TEST(Carrier, frames_of_any_size_need_neither_an_answer_nor_a_beat) {
 }
 
 TEST(Carrier, machines_share_the_note_of_a_long_frame_and_each_keeps_its_order) {
-  Machines machines({.window_bytes = 100u << 20});
+  Machines machines;
   std::map<NodeId, std::vector<Message>> expected;
   const auto send = [&](const std::vector<NodeId>& to, std::size_t bytes) {
     const Outgoing outgoing{to, message_of_size(bytes)};
@@ -98,13 +114,12 @@ TEST(Carrier, machines_share_the_note_of_a_long_frame_and_each_keeps_its_order) 
   machines.group(2, 1);
   machines.group(3, 1);
   send({NodeId(2), NodeId(3)}, Link::kBundleBytes);
-  machines.runtime.run();
-  EXPECT_EQ(machines.cable.encoded, 1u);
   send({NodeId(3)}, 1);
   send({NodeId(2), NodeId(3)}, Link::kBundleBytes + 1);
   send({NodeId(2)}, 2);
   send({NodeId(2), NodeId(3)}, Link::kBundleBytes + 2);
   machines.run();
+  EXPECT_EQ(machines.cable.encoded, 5u);
   for (const auto& [machine, messages] : expected) {
     EXPECT_TRUE(std::ranges::equal(machines.group(machine.value(), 1).inbox.received, messages, {},
                                    &Received::message));
