@@ -19,17 +19,17 @@ const protocol::Note* bundle_note_in(const Received& received) {
 
 // Machines that get the same bundle share a note, which the communicator then encodes once. Each
 // machine's notes keep their order. Requires: the bundles of a machine follow each other.
-std::vector<Outgoing> notes_of(std::vector<std::pair<NodeId, Payload>> bundles) {
+std::vector<Outgoing> notes_of(const std::vector<std::pair<NodeId, Payload>>& bundles) {
   std::vector<Outgoing> notes;
   NodeId last_machine;
   auto next = notes.begin();  // Behind the notes that this machine has so far.
-  for (auto& [machine, bundle] : bundles) {
+  for (const auto& [machine, bundle] : bundles) {
     if (std::exchange(last_machine, machine) != machine) next = notes.begin();
     auto note = std::ranges::find(next, notes.end(), bundle.owner(), [](const Outgoing& each) {
       return std::get<protocol::Note>(each.message).bytes.owner();
     });
     if (note == notes.end())
-      note = notes.insert(next, {{}, protocol::Note{std::string(kBundleNote), std::move(bundle)}});
+      note = notes.insert(next, {{}, protocol::Note{std::string(kBundleNote), bundle}});
     note->to.push_back(machine);
     next = note + 1;
   }
