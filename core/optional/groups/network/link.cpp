@@ -8,7 +8,11 @@ namespace synod::groups {
 // The last mark counts, not the highest: a machine that restarts begins at 0. For the same reason
 // an echo may be meant for an earlier process. It then opens the window once too early, at worst.
 void Link::hear(const Bundle& bundle) {
-  if (bundle.mark != 0) is_echo_due_ = std::exchange(owed_echo_, bundle.mark) != 0;
+  if (bundle.mark != 0) {
+    // Release 0.3.0 sends only one mark for a full window, so an echo of many bytes does not wait.
+    is_echo_due_ = owed_echo_ != 0 || bundle.mark - heard_ >= window_bytes_ / 2;
+    owed_echo_ = heard_ = bundle.mark;
+  }
   if (bundle.echo > echoed_ && bundle.echo <= sent_) echoed_ = bundle.echo;
 }
 

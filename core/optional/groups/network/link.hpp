@@ -65,6 +65,7 @@ class Link {
   std::uint64_t sent_ = 0;       // With the bundles that are still here.
   std::uint64_t marked_ = 0;     // At most sent_.
   std::uint64_t echoed_ = 0;     // Likewise.
+  std::uint64_t heard_ = 0;      // The other machine's last mark.
   std::uint64_t owed_echo_ = 0;
   bool is_echo_due_ = false;  // It no longer waits for a bundle.
   int marks_owed_ = 0;        // For a full window.

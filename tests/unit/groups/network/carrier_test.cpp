@@ -73,26 +73,33 @@ TEST(Carrier, an_echo_travels_with_the_answer) {
   }
 }
 
+// The echo that machine 2 sends at once for this mark, or 0.
+std::uint64_t echo_of(std::uint64_t mark, Machines& machines) {
+  machines[1].zero.send(2,
+                        protocol::Note{std::string(kBundleNote), to_payload(Bundle{.mark = mark})});
+  machines.cable.move_one();
+  machines.runtime.run();
+  if (machines.cable.frames.empty()) return 0;
+  const Message answer = decode_frame(nullptr, machines.cable.frames.front().second, {})->second;
+  machines.cable.frames.clear();
+  return read_bundle(std::get<protocol::Note>(answer).bytes).value().echo;
+}
+
 // Release 0.3.0 sends one mark for a full window, and repeats it with each beat.
-TEST(Carrier, a_lone_mark_gets_its_echo_when_it_comes_again) {
-  Machines machines;
-  const auto notes_in_answer_to_a_mark = [&machines] {
-    machines[1].zero.send(2,
-                          protocol::Note{std::string(kBundleNote), to_payload(Bundle{.mark = 9})});
-    machines.cable.move_one();
-    machines.runtime.run();
-    return machines.cable.frames.size();
-  };
-  EXPECT_EQ(notes_in_answer_to_a_mark(), 0u);
-  ASSERT_EQ(notes_in_answer_to_a_mark(), 1u);
-  const Message answer = decode_frame(nullptr, machines.cable.frames[0].second, {})->second;
-  EXPECT_EQ(read_bundle(std::get<protocol::Note>(answer).bytes).value().echo, 9u);
+TEST(Carrier, a_lone_mark_gets_its_echo_after_half_a_window_or_when_it_comes_again) {
+  Machines machines({.window_bytes = 1000});
+  EXPECT_EQ(echo_of(499, machines), 0u);
+  EXPECT_EQ(echo_of(499, machines), 499u);
+  EXPECT_EQ(echo_of(999, machines), 999u);
+  EXPECT_EQ(echo_of(1498, machines), 0u);
 }
 
 TEST(Carrier, frames_of_any_size_need_neither_an_answer_nor_a_beat) {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     Prng prng(seed);
     Machines machines({.window_bytes = 1 + prng.below(200'000)});
+    machines.options.window_bytes = 1 + prng.below(1'000'000);
+    machines.restart(2);
     const Collector& inbox = machines.group(2, 1).inbox;
     for (int sent = 0; sent < 30; ++sent) {
       machines.group(1, 1).send(2, message_of_size(prng.below(200'000) >> prng.below(8)));

@@ -115,7 +115,7 @@ class Machines {
     std::map<GroupId, GroupEnd> groups;
   };
 
-  explicit Machines(const LinkOptions& options = {}) : options_(options) {
+  explicit Machines(const LinkOptions& of_all = {}) : options(of_all) {
     for (std::uint64_t id = 1; id <= 3; ++id) restart(id);
   }
 
@@ -123,7 +123,7 @@ class Machines {
   void restart(std::uint64_t id, ClusterId cluster = kMachines) {
     machines_.erase(id);
     Machine& machine = machines_[id];
-    machine.board = std::make_shared<Switchboard>(options_, limits.frame_bytes_max);
+    machine.board = std::make_shared<Switchboard>(options, limits.frame_bytes_max);
     machine.zero.communicator =
         std::make_unique<Carrier>(std::make_unique<CableEnd>(cable), runtime, machine.board);
     Communicator& carrier = *machine.zero.communicator;
@@ -154,11 +154,11 @@ class Machines {
   }
 
   const Limits limits = {};
+  LinkOptions options;  // Of the machines that start from now on.
   ManualRuntime runtime;
   Cable cable;
 
  private:
-  LinkOptions options_;
   std::map<std::uint64_t, Machine> machines_;
 };
 
