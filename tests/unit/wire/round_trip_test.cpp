@@ -1,3 +1,5 @@
+#include <thread>
+
 #include <gtest/gtest.h>
 
 #include "unit/wire/allocation_count.hpp"
@@ -171,22 +173,27 @@ TEST(RoundTrip, WithoutAnOwnerPayloadsOutliveTheFrame) {
   EXPECT_TRUE(std::get<protocol::Propose>(decoded->second) == propose);
 }
 
+// On a new thread, which has no small blocks to use again.
+std::size_t allocations_to_decode(const std::shared_ptr<const Bytes>& owner, const Bytes& frame) {
+  std::size_t allocations = 0;
+  std::thread([&] {
+    const Limits limits;
+    const AllocationCount count;
+    const auto decoded = decode_frame(owner, frame, limits);
+    allocations = count.allocations();
+    EXPECT_TRUE(decoded.ok());
+  }).join();
+  return allocations;
+}
+
 TEST(RoundTrip, DecodingAProposeAllocatesTheSameWhateverItsLength) {
   for (const std::size_t entries : {1u, 64u, 1024u}) {
     const auto frame =
         std::make_shared<const Bytes>(testing::frame_of({}, Message(propose_of(entries))));
-    const Limits limits;
-    (void)decode_frame(frame, *frame, limits);  // The thread keeps its small blocks.
-    const AllocationCount shared;
-    const auto decoded = decode_frame(frame, *frame, limits);
-    const std::size_t for_the_run = entries == 1 ? 1 : 2;  // The entries, and their shared owner.
-    EXPECT_EQ(shared.allocations(), entries == 1 ? 0 : for_the_run) << entries;
-    ASSERT_TRUE(decoded.ok());
-
-    const AllocationCount copied;
-    const auto decoded_again = decode_frame(nullptr, *frame, limits);
-    EXPECT_EQ(copied.allocations(), for_the_run + 1) << entries;
-    ASSERT_TRUE(decoded_again.ok());
+    // One owner for the bytes, and the entries. Several of them share another owner.
+    const std::size_t expected = entries == 1 ? 2 : 3;
+    EXPECT_EQ(allocations_to_decode(frame, *frame), expected) << entries;
+    EXPECT_EQ(allocations_to_decode(nullptr, *frame), expected) << entries;
   }
 }
 
