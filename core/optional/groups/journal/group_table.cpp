@@ -145,10 +145,9 @@ std::vector<std::uint64_t> GroupTable::choose_for_snapshots(std::uint64_t bytes)
   return chosen;
 }
 
-std::vector<std::uint64_t> GroupTable::choose_idle(std::uint64_t epoch, std::size_t count_max) {
+std::vector<std::uint64_t> GroupTable::choose_idle(std::uint64_t epoch) {
   std::vector<std::uint64_t> chosen;
   for (auto& [id, group] : groups_) {
-    if (chosen.size() == count_max) break;
     const bool is_idle = !group.writes.empty() && group.writes.back().epoch + 1 < epoch;
     const std::uint64_t size = group.snapshot().value_or(SavedSnapshot{}).size;
     if (group.is_open && is_idle && group.replaceable_memory() >= std::max(kWorthSavingMin, size) &&

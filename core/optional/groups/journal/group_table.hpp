@@ -92,9 +92,9 @@ class GroupTable {
   // those whose snapshot costs much more than it frees. Those that it has named before come again,
   // but do not count: they may be unable to save their state.
   [[nodiscard]] std::vector<std::uint64_t> choose_for_snapshots(std::uint64_t bytes);
-  // Some open groups that have written neither in this epoch nor in the whole one before it, and
+  // The open groups that have written neither in this epoch nor in the whole one before it, and
   // whose writes cost more than their snapshot. It names each once.
-  [[nodiscard]] std::vector<std::uint64_t> choose_idle(std::uint64_t epoch, std::size_t count_max);
+  [[nodiscard]] std::vector<std::uint64_t> choose_idle(std::uint64_t epoch);
 
  private:
   void add_snapshot(StoredGroup& group, Item item);

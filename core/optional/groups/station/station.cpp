@@ -176,15 +176,19 @@ void JournalStation::on_batch_ended() {
 }
 
 // Each compaction copies the writes of all idle groups again, at the cost of the busy ones. So
-// snapshots replace them, but only a few after each compaction: a large snapshot is a file, and the
-// batches of all groups wait for its syncs.
+// snapshots replace them, but only a few for each batch: a large snapshot is a file, and the next
+// batch waits for its syncs.
 void JournalStation::shrink_idle_groups() {
-  constexpr std::size_t kSnapshotsMax = 32;
+  constexpr int kSnapshotsOfBatch = 2;
+  if (hooks_.take_snapshot == nullptr) return;
   const std::uint64_t copied = log_.header().copied;
-  const std::uint64_t before = std::exchange(copied_epoch_, copied);
-  if (before == copied || hooks_.take_snapshot == nullptr) return;
-  for (const std::uint64_t group : log_.table().choose_idle(copied, kSnapshotsMax))
-    hooks_.take_snapshot(GroupId(group));
+  if (idle_.empty() && std::exchange(copied_epoch_, copied) != copied)
+    idle_ = log_.table().choose_idle(copied);
+  for (int asked = 0; asked < kSnapshotsOfBatch && !idle_.empty(); ++asked) {
+    const GroupId group(idle_.back());
+    idle_.pop_back();
+    hooks_.take_snapshot(group);
+  }
 }
 
 // Resting groups do not see that the disk is nearly full, so they are asked then too.

@@ -102,7 +102,7 @@ TEST_F(SharedJournalTest, ReadsFromAFileAndFromMemoryCompleteInOrder) {
 
 // 1. A compaction begins. 2. Write 2, a checkpoint and a large snapshot become durable, so the
 // compaction leaves out write 1. 3. The snapshot is lost.
-TEST(GroupTable, ChoosesAFewGroupsThatWereIdleForAWholeEpochAndWouldShrink) {
+TEST(GroupTable, ChoosesTheGroupsThatWereIdleForAWholeEpochAndWouldShrink) {
   namespace format = groups::shared_format;
   format::GroupTable table;
   for (std::uint64_t group = 1; group <= 5; ++group) {
@@ -115,10 +115,9 @@ TEST(GroupTable, ChoosesAFewGroupsThatWereIdleForAWholeEpochAndWouldShrink) {
   }
   table.apply(*table.find(2), SavedSnapshot{RoundNum(1), 100'000});
   using Groups = std::vector<std::uint64_t>;
-  EXPECT_EQ(table.choose_idle(2, 2), Groups{});
-  EXPECT_EQ(table.choose_idle(3, 2), (Groups{3, 4}));
-  EXPECT_EQ(table.choose_idle(3, 2), Groups{5});
-  EXPECT_EQ(table.choose_idle(4, 2), Groups{1});
+  EXPECT_EQ(table.choose_idle(2), Groups{});
+  EXPECT_EQ(table.choose_idle(3), (Groups{3, 4, 5}));
+  EXPECT_EQ(table.choose_idle(4), Groups{1});
 }
 
 TEST(GroupTable, LeftOverWritesDoNotPassForAWholeHistory) {

@@ -209,6 +209,24 @@ TEST_F(Station, AsksAnIdleGroupForOneSnapshotOnceACompactionHasCopiedItsWrites) 
   EXPECT_THAT(asked, ::testing::ElementsAre(GroupId(2))) << "1 is busy, and 3 has too little";
 }
 
+TEST_F(Station, AsksOnlyTwoIdleGroupsForEachBatch) {
+  std::map<std::uint64_t, int> asked_at_batch;
+  adjust_ = [this, &asked_at_batch](Site& each) {
+    each.budget_bytes = 1u << 30;
+    each.take_snapshot = [this, &asked_at_batch](GroupId /*group*/) {
+      ++asked_at_batch[site().station->status().batches];
+    };
+  };
+  start(1, 6);
+  append_in_step(2, 6, 6, 1000);
+  for (int step = 0; step < 40; ++step) {
+    append_in_step(1, 1, 10, 4000);
+    node(1, 1).runner.take_snapshot([](const auto& /*saved*/) {});
+  }
+  using ::testing::_, ::testing::Pair;
+  EXPECT_THAT(asked_at_batch, ::testing::ElementsAre(Pair(_, 2), Pair(_, 2), Pair(_, 1)));
+}
+
 TEST_F(Station, ReportsAHangAndItsEnd) {
   start(1, 1);
   site().disk.faults().hung = true;
