@@ -27,6 +27,18 @@ void write_into_room(const Write& write, const MakeRoom& make_room) {
   SYNOD_CHECK(fill.at() == room + measure.size(), "what is written is what was measured");
 }
 
+// Writes the output of `write(sink)` so that it ends where `room` ends, and returns its offset.
+// Requires: it fits.
+template <class Write>
+[[nodiscard]] std::size_t write_at_end(std::span<std::byte> room, const Write& write) {
+  std::size_t first = 0;
+  write_into_room(write, [&](std::size_t size) {
+    first = room.size() - size;
+    return room.data() + first;
+  });
+  return first;
+}
+
 // Replaces the bytes of `out` from `start` on by the output of `write(sink)`. Only what `out` gains
 // is zeroed first.
 template <class Write>

@@ -50,13 +50,10 @@ EncodedWrite::EncodedWrite(const WriteBatch& batch)
 
 // The label goes in front of the records, so that they are not copied.
 Item make_item(const ItemLabel& label, EncodedWrite write) {
-  Measure measure;
-  put_label(label, measure);
-  const std::size_t first = kLabelBytesMax - measure.size();
-  Fill fill(write.bytes.bytes.data() + first);
-  put_label(label, fill);
+  const std::size_t first = wire::write_at_end(write.bytes.bytes.first(kLabelBytesMax),
+                                               [&label](auto& sink) { put_label(label, sink); });
   const Payload whole = std::move(write.bytes.payload);
-  return {label, whole.slice(first, whole.size() - first), measure.size()};
+  return {label, whole.slice(first, whole.size() - first), kLabelBytesMax - first};
 }
 
 Item make_item(std::uint64_t number, const JournalHeader& header) {

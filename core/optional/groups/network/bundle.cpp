@@ -46,11 +46,7 @@ BundledFrame bundle_of(GroupId group, const Envelope& envelope, const Message& m
     sink.varint(group.value());
     sink.varint(frame_bytes);
   };
-  std::size_t first = 0;
-  wire::write_into_room(put_head, [&](std::size_t size) {
-    first = kRoom - size;
-    return &written.bytes[first];
-  });
+  const std::size_t first = wire::write_at_end(written.bytes.first(kRoom), put_head);
   return {written.payload.slice(first, written.bytes.size() - first), frame_bytes};
 }
 
@@ -70,11 +66,7 @@ Payload BundleWriter::finish(std::uint64_t mark, std::uint64_t echo) {
   const auto put_head = [&](auto& sink) {
     for (const std::uint64_t field : {mark, echo, frames_}) sink.varint(field);
   };
-  std::size_t first = 0;
-  wire::write_into_room(put_head, [&](std::size_t size) {
-    first = kHeadBytesMax - size;
-    return &buffer_.bytes[first];
-  });
+  const std::size_t first = wire::write_at_end(buffer_.bytes.first(kHeadBytesMax), put_head);
   frames_ = 0;
   last_end_ = std::exchange(end_, kHeadBytesMax);
   return std::exchange(buffer_, {}).payload.slice(first, last_end_ - first);
