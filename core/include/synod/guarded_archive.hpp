@@ -53,10 +53,6 @@ concept PortableNumber = std::is_arithmetic_v<T> && !std::is_same_v<T, long doub
 
 namespace guarded {
 
-// A number for which the program has not chosen other functions with cereal::specialize.
-template <class T, class Archive>
-concept PlainNumber = PortableNumber<T> && !cereal::traits::is_specialized<T, Archive>::value;
-
 // Levels of values within values. A container, a pair or a pointer takes one to four.
 inline constexpr std::size_t kDepthMax = 1024;
 // Elements that take no bytes, in one value.
@@ -164,16 +160,18 @@ template <>
 template <class T>
 inline void cereal::OutputArchive<synod::GuardedOutputArchive,
                                   cereal::AllowEmptyClassElision>::process(T&& head) {
+  using Value = std::remove_cvref_t<T>;
   auto& archive = static_cast<synod::GuardedOutputArchive&>(*this);
   prologue(archive, head);
-  if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
+  if constexpr (synod::UsesValueFormat<Value>) {
     synod::Bytes bytes;
     synod::guarded::write_formatted(head, bytes);
     archive.bytes(bytes);
-  } else if constexpr (synod::guarded::CannotBeWritten<std::remove_cvref_t<T>>) {
-    synod::guarded::refuse_value<std::remove_cvref_t<T>>();
-  } else if constexpr (synod::guarded::PlainNumber<std::remove_cvref_t<T>,
-                                                   synod::GuardedOutputArchive>) {
+  } else if constexpr (synod::guarded::CannotBeWritten<Value>) {
+    synod::guarded::refuse_value<Value>();
+  } else if constexpr (synod::guarded::IsWrittenBy<cereal::traits::has_member_serialize, Value>) {
+    cereal::access::member_serialize(archive, const_cast<Value&>(head));
+  } else if constexpr (synod::guarded::IsWrittenBy<cereal::traits::has_non_member_save, Value>) {
     CEREAL_SAVE_FUNCTION_NAME(archive, std::as_const(head));
   } else {
     processImpl(head);
@@ -283,14 +281,16 @@ template <>
 template <class T>
 inline void cereal::InputArchive<synod::GuardedInputArchive,
                                  cereal::AllowEmptyClassElision>::process(T&& head) {
+  using Value = std::remove_cvref_t<T>;
   auto& archive = static_cast<synod::GuardedInputArchive&>(*this);
   prologue(archive, head);
-  if constexpr (synod::UsesValueFormat<std::remove_cvref_t<T>>) {
-    synod::ValueFormat<std::remove_cvref_t<T>>::read(archive.bytes(), head);
-  } else if constexpr (synod::guarded::CannotBeRead<std::remove_cvref_t<T>>) {
-    synod::guarded::refuse_value<std::remove_cvref_t<T>>();
-  } else if constexpr (synod::guarded::PlainNumber<std::remove_reference_t<T>,
-                                                   synod::GuardedInputArchive>) {
+  if constexpr (synod::UsesValueFormat<Value>) {
+    synod::ValueFormat<Value>::read(archive.bytes(), head);
+  } else if constexpr (synod::guarded::CannotBeRead<Value>) {
+    synod::guarded::refuse_value<Value>();
+  } else if constexpr (synod::guarded::IsReadBy<cereal::traits::has_member_serialize, Value>) {
+    cereal::access::member_serialize(archive, head);
+  } else if constexpr (synod::guarded::IsReadBy<cereal::traits::has_non_member_load, Value>) {
     CEREAL_LOAD_FUNCTION_NAME(archive, head);
   } else {
     processImpl(head);
@@ -500,14 +500,17 @@ namespace guarded {
 template <class Archive, class Medium>
 class Borrowed {
  public:
-  Borrowed(Medium medium, StateVersion version);
-  ~Borrowed();
+  Borrowed(Medium medium, StateVersion version) : archive_(borrow(medium, version)) {}
+  ~Borrowed() { give_back(archive_); }
   Borrowed(const Borrowed&) = delete;
   Borrowed& operator=(const Borrowed&) = delete;
 
   [[nodiscard]] Archive& archive() const { return *archive_; }
 
  private:
+  [[nodiscard]] static Archive* borrow(Medium medium, StateVersion version);
+  static void give_back(Archive* archive) noexcept;
+
   Archive* archive_;
 };
 

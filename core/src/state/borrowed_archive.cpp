@@ -1,6 +1,7 @@
 // Lends each thread's archives to one value after the other (guarded::Borrowed).
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <new>
 #include <span>
@@ -50,9 +51,18 @@ namespace {
 // while a thread or the program ends.
 template <class Archive>
 struct KeptArchive {
-  alignas(Archive) std::array<std::byte, sizeof(Archive)> room = {};
-  Archive* archive = nullptr;  // In `room`.
-  bool is_lent = false;
+  enum class Room : std::uint8_t { kEmpty, kReady, kLent };
+
+  // The address is computed, not stored: each field of a value would have to wait for its load.
+  [[nodiscard]] Archive* archive() {
+    return std::launder(reinterpret_cast<Archive*>(bytes.data()));
+  }
+  [[nodiscard]] bool is(const Archive* other) const {
+    return static_cast<const void*>(other) == bytes.data();
+  }
+
+  alignas(Archive) std::array<std::byte, sizeof(Archive)> bytes = {};
+  Room room = Room::kEmpty;
 };
 
 template <class Archive>
@@ -63,21 +73,21 @@ KeptArchive<Archive>& kept_archive() {
 
 // A value may write or read another one in its own serialize().
 template <class Archive, class Medium>
-[[gnu::noinline]] void make_archive(Archive*& made, Medium medium, StateVersion version) {
+[[gnu::noinline]] Archive* make_archive(Medium medium, StateVersion version) {
+  using Room = typename KeptArchive<Archive>::Room;
   KeptArchive<Archive>& kept = kept_archive<Archive>();
-  if (kept.is_lent) {
-    made = new Archive(medium, version);
-    return;
-  }
-  made = kept.archive = new (kept.room.data()) Archive(medium, version);
-  kept.is_lent = true;
+  if (kept.room == Room::kLent) return new Archive(medium, version);
+  auto* const made = new (kept.bytes.data()) Archive(medium, version);
+  kept.room = Room::kLent;
+  return made;
 }
 
 template <class Archive>
 [[gnu::noinline]] void destroy_archive(Archive* archive) noexcept {
   KeptArchive<Archive>& kept = kept_archive<Archive>();
-  if (archive == kept.archive) {
-    std::destroy_at(std::exchange(kept.archive, nullptr));
+  if (kept.is(archive)) {
+    std::destroy_at(archive);
+    kept.room = KeptArchive<Archive>::Room::kEmpty;
   } else {
     delete archive;
   }
@@ -86,27 +96,24 @@ template <class Archive>
 }  // namespace
 
 template <class Archive, class Medium>
-Borrowed<Archive, Medium>::Borrowed(Medium medium, StateVersion version)
-    : archive_(kept_archive<Archive>().archive) {
-  if (archive_ == nullptr || kept_archive<Archive>().is_lent) {
-    make_archive<Archive, Medium>(archive_, medium, version);
-    return;
-  }
-  kept_archive<Archive>().is_lent = true;
-  archive_->restart(medium, version);
+Archive* Borrowed<Archive, Medium>::borrow(Medium medium, StateVersion version) {
+  using Room = typename KeptArchive<Archive>::Room;
+  KeptArchive<Archive>& kept = kept_archive<Archive>();
+  if (kept.room != Room::kReady) return make_archive<Archive, Medium>(medium, version);
+  kept.room = Room::kLent;
+  kept.archive()->restart(medium, version);
+  return kept.archive();
 }
 
 template <class Archive, class Medium>
-Borrowed<Archive, Medium>::~Borrowed() {
+void Borrowed<Archive, Medium>::give_back(Archive* archive) noexcept {
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   BlankQuestion question;
-  if (archive_ == kept.archive) {
-    kept.is_lent = false;
 #if CEREAL_VERSION == 10302
-    (*archive_)(question);
+  if (kept.is(archive)) (*archive)(question);
 #endif
-  }
-  if (!question.is_blank) destroy_archive(archive_);
+  if (!question.is_blank) return destroy_archive(archive);
+  kept.room = KeptArchive<Archive>::Room::kReady;
 }
 
 template class Borrowed<GuardedOutputArchive, Bytes&>;

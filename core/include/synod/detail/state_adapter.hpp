@@ -537,7 +537,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     }
   }
   [[nodiscard]] bool owns(const OriginId& origin) const {
-    return (origin == own_ && !own_.is_nil()) || streams_.contains(origin);
+    return (origin == own_ && !own_.is_nil()) || (!streams_.empty() && streams_.contains(origin));
   }
   template <class Returned>
   ApplyResult settle(const ApplyContext& context, bool is_own, const DecodedEntryOf<S>& entry,

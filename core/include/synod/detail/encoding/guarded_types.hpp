@@ -1,7 +1,7 @@
 // File: guarded_types.hpp
 //
-// How the guarded archives treat a type for which cereal has no function: they use its format, or
-// refuse it. Not for applications.
+// How the guarded archives choose the function for a type. If cereal has none, they use the type's
+// format, or refuse it. Not for applications.
 #pragma once
 
 #include <cstddef>
@@ -28,6 +28,17 @@ void write_formatted(const T& value, Bytes& out) {
   T copy{};
   ValueFormat<T>::read(std::span<const std::byte>(out).subspan(before), copy);
 }
+
+// Whether cereal would call the kind of function that its trait `Has` looks for: T has no other,
+// and the program has not made a choice with cereal::specialize.
+template <template <class, class> class Has, class T>
+concept IsWrittenBy = !cereal::traits::is_specialized<T, GuardedOutputArchive>::value &&
+                      cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
+                      Has<T, GuardedOutputArchive>::value;
+template <template <class, class> class Has, class T>
+concept IsReadBy = !cereal::traits::is_specialized<T, GuardedInputArchive>::value &&
+                   cereal::traits::is_input_serializable<T, GuardedInputArchive>::value &&
+                   Has<T, GuardedInputArchive>::value;
 
 // cereal needs no function for an empty class, or for its own wrappers of a base and a deferred
 // value.
