@@ -31,18 +31,18 @@ std::size_t FairQueue::clear() {
   return dropped;
 }
 
-FairQueue::Popped FairQueue::pop() {
+QueuedFrame FairQueue::pop() {
   SYNOD_CHECK(!empty(), "an empty queue has no next frame");
   while (turns_.front().credit < turns_.front().lane.front().cost()) {
     turns_.front().credit += kTurnBytes;
     turns_.splice(turns_.end(), turns_, turns_.begin());
   }
   Turn& turn = turns_.front();
-  Popped popped{turn.lane.group(), turn.lane.pop()};
-  turn.credit -= popped.frame.cost();
-  bytes_ -= popped.frame.cost();
+  QueuedFrame frame = turn.lane.pop();
+  turn.credit -= frame.cost();
+  bytes_ -= frame.cost();
   remove_if_empty(turns_.begin());
-  return popped;
+  return frame;
 }
 
 // Returns the next turn.

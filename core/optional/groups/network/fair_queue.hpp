@@ -20,11 +20,6 @@ class FairQueue {
   // What a group may send in one turn. It saves up for a longer frame.
   static constexpr std::uint64_t kTurnBytes = 16u << 10;
 
-  struct Popped {
-    GroupId group;
-    QueuedFrame frame;
-  };
-
   explicit FairQueue(std::uint64_t bytes_max) : bytes_max_(bytes_max) {}
   FairQueue(const FairQueue&) = delete;
   FairQueue& operator=(const FairQueue&) = delete;
@@ -33,7 +28,7 @@ class FairQueue {
   std::size_t push(GroupId group, QueuedFrame frame);
   std::size_t clear();
   // Takes the frame whose turn it is. Requires: !empty().
-  [[nodiscard]] Popped pop();
+  [[nodiscard]] QueuedFrame pop();
 
   [[nodiscard]] bool empty() const { return turns_.empty(); }
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }

@@ -25,7 +25,7 @@ std::size_t Link::add(GroupId group, const Payload& lone) {
 bool Link::has_bundles() const { return owes_bundle() || may_send() || !finished_.empty(); }
 
 std::vector<Payload> Link::take_bundles() {
-  while (may_send()) pack(queue_.pop().frame.bytes);
+  while (may_send()) pack(queue_.pop().bytes);
   while (owes_bundle()) finish_bundle();
   return std::exchange(finished_, {});
 }
