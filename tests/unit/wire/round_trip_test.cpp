@@ -1,5 +1,6 @@
 #include <thread>
 
+#include <absl/base/config.h>
 #include <gtest/gtest.h>
 
 #include "unit/wire/allocation_count.hpp"
@@ -196,6 +197,19 @@ TEST(RoundTrip, DecodingAProposeAllocatesTheSameWhateverItsLength) {
     EXPECT_EQ(allocations_to_decode(nullptr, *frame), expected) << entries;
   }
 }
+
+// With the address sanitizer, a thread keeps no blocks.
+#ifndef ABSL_HAVE_ADDRESS_SANITIZER
+TEST(RoundTrip, AThreadDecodesItsSecondLoneEntryWithoutAllocating) {
+  const auto frame = std::make_shared<const Bytes>(testing::frame_of({}, Message(propose_of(1))));
+  const Limits limits;
+  ASSERT_TRUE(decode_frame(frame, *frame, limits).ok());
+  const AllocationCount count;
+  const auto decoded = decode_frame(frame, *frame, limits);
+  EXPECT_EQ(count.allocations(), 0u);
+  EXPECT_TRUE(decoded.ok());
+}
+#endif
 
 TEST(RoundTrip, EncodingIntoAReusedBufferAllocatesNothing) {
   const Message propose = propose_of(64);
