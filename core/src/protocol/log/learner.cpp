@@ -161,17 +161,18 @@ Duration Learner::shortest_timeout() const {
   give_buffer(bytes);
 }
 
-inline bool Learner::wants_hash(RoundNum round, const Entry& entry) {
-  return shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState &&
-         sampler_.wants(round, shared_.now);
+inline bool Learner::may_hash(const Entry& entry) const {
+  return shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState;
 }
 
 // The state has only its last outcome, and an entry with another tag may raise the version.
 inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const Entry> entries) {
   if (entries.size() == 1 || plan.admission.is_of_session()) return 1;
+  std::optional<OutcomeSampler::Share> hashed;
+  if (may_hash(entries.front())) hashed = sampler_.share(shared_.now);
   std::size_t size = 1;
   while (size < entries.size() && entries[size].tag == entries.front().tag &&
-         !wants_hash(applied_.plus(size), entries[size - 1]))
+         !(hashed.has_value() && hashed->has(applied_.plus(size))))
     ++size;
   return size;
 }
@@ -182,13 +183,12 @@ inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry
   RunApplied run = state_.apply_run(step.round, entries);
   const std::span<const Entry> applied = entries.first(run.count);
   count_applied(applied);
-  bool keeps_outcome = false;
-  for (RoundNum round = step.round; const Entry& entry : applied)
-    keeps_outcome = origins_.took_effect(plan.admission, std::exchange(round, round.next()), entry);
+  const bool keeps_outcome =
+      !applied.empty() && origins_.took_effect(plan.admission, applied_, applied);
   step.round = applied_;
   if (run.count == entries.size()) {
     if (keeps_outcome) step.outcome = keep_outcome(entries.back().id);
-    if (wants_hash(applied_, entries.back())) hash_outcome(step);
+    if (may_hash(entries.back()) && sampler_.share(shared_.now).has(applied_)) hash_outcome(step);
   }
   return run;
 }

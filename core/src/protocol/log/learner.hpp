@@ -242,7 +242,7 @@ class Learner {
   void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
-  [[nodiscard]] bool wants_hash(RoundNum round, const Entry& entry);
+  [[nodiscard]] bool may_hash(const Entry& entry) const;
   // How many of `entries` one step may apply. Requires: the first does not raise the version.
   [[nodiscard]] std::size_t size_of_stretch(const Plan& plan, std::span<const Entry> entries);
   [[nodiscard]] RunApplied give_to_state(const Plan& plan, std::span<const Entry> entries,

@@ -222,18 +222,21 @@ Origins::Admission Origins::admission_of(std::span<const Entry> entries) {
   const auto differs = [](const Entry& before, const Entry& entry) {
     return entry.kind != before.kind || entry.id.origin != before.id.origin ||
            entry.id.number - 1 != before.id.number || before.released_below > before.id.number ||
-           entry.id.number == 0;
+           entry.released_below < before.released_below || entry.id.number == 0;
   };
   const auto last = std::adjacent_find(entries.begin(), entries.end(), differs);
   admission.count_ = std::min<std::size_t>(entries.size(), last - entries.begin() + 1);
   return admission;
 }
 
-bool Origins::took_effect(const Admission& admission, RoundNum round, const Entry& entry) {
+bool Origins::took_effect(const Admission& admission, RoundNum round,
+                          std::span<const Entry> entries) {
   Row* const origin = admission.row_;
   if (origin == nullptr) return false;
-  origin->add(entry.id.number, true);
-  return use(*origin, round, entry) && admission.is_of_session_;
+  origin->add(entries.front().id.number, true);
+  // Several entries have the highest numbers of their row, and the last releases the most.
+  if (entries.size() > 1) origin->runs.back().last = entries.back().id.number;
+  return use(*origin, round, entries.back()) && admission.is_of_session_;
 }
 
 void Origins::refuse(RoundNum round, const Entry& entry) {

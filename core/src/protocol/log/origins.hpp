@@ -64,9 +64,10 @@ class Origins {
   // Of the first of `entries`, and of those that follow it as the next numbers of its origin. It is
   // valid while only took_effect() and keep_outcome() change the table.
   [[nodiscard]] Admission admission_of(std::span<const Entry> entries);
-  // As admit(), for the next entry of an admission. Returns whether a session waits for the
-  // outcome.
-  [[nodiscard]] bool took_effect(const Admission& admission, RoundNum round, const Entry& entry);
+  // As admit(), for the next one or more entries of an admission, of which the last is in `round`.
+  // Returns whether a session waits for the outcome of that one.
+  [[nodiscard]] bool took_effect(const Admission& admission, RoundNum round,
+                                 std::span<const Entry> entries);
   // As admit(), for an entry in a void round: closes its number instead.
   void refuse(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends

@@ -21,13 +21,18 @@ class OutcomeSampler {
   static constexpr std::uint64_t kBudgetBytes = 1u << 20;
   static constexpr std::uint64_t kOverheadBytes = 1u << 10;  // Of each outcome.
 
-  [[nodiscard]] bool wants(RoundNum round, Timestamp now) {
+  struct Share {
+    [[nodiscard]] bool has(RoundNum round) const { return (mix(round.value()) & mask) == 0; }
+    std::uint64_t mask;
+  };
+  // The rounds that it wants, until the next hash().
+  [[nodiscard]] Share share(Timestamp now) {
     if (now >= period_ends_at_) {
       period_ends_at_ = now.after(kPeriod);
       spent_ = 0;
     }
     const std::uint64_t halvings = std::min<std::uint64_t>(spent_ / kBudgetBytes, 63);
-    return (mix(round.value()) & ((std::uint64_t{1} << halvings) - 1)) == 0;
+    return {(std::uint64_t{1} << halvings) - 1};
   }
 
   // The order of the bytes does not matter, because that of an unordered container differs between

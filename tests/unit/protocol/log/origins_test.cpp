@@ -392,11 +392,13 @@ std::vector<Entry> draw_entries(Prng& prng, const std::vector<OriginId>& rows,
                                 std::vector<std::uint64_t>& last) {
   std::vector<Entry> entries(1 + prng.below(8), entry(0));
   std::size_t row = prng.below(rows.size());
+  const bool releases_steadily = prng.chance(0.5);
   for (Entry& each : entries) {
     if (prng.chance(0.1)) row = prng.below(rows.size());
     const std::uint64_t other = std::max<std::uint64_t>(last[row] + prng.below(6), 4) - 3;
     each.id = {rows[row], last[row] = prng.chance(0.15) ? other : last[row] + 1};
-    each.released_below = std::max<std::uint64_t>(last[row] + prng.below(10), 7) - 7;
+    const std::uint64_t ahead = releases_steadily ? 4 : prng.below(10);
+    each.released_below = std::max<std::uint64_t>(last[row] + ahead, 7) - 7;
   }
   return entries;
 }
@@ -418,9 +420,13 @@ TEST_F(OriginsTest, AdmitsARunAsItWouldEachEntry) {
       for (std::span<const Entry> left(entries); !left.empty();) {
         const Origins::Admission admission = table_.admission_of(left);
         longest = std::max(longest, admission.count());
-        for (const Entry& each : left.first(admission.count())) {
-          (void)table_.took_effect(admission, next(), each);
-          ASSERT_EQ(one_by_one.admit(round_, each), std::nullopt) << "seed " << seed;
+        for (std::span<const Entry> admitted = left.first(admission.count()); !admitted.empty();) {
+          const std::span<const Entry> stretch = admitted.first(1 + prng.below(admitted.size()));
+          for (const Entry& each : stretch)
+            ASSERT_EQ(one_by_one.admit(next(), each), std::nullopt) << "seed " << seed;
+          (void)table_.took_effect(admission, round_, stretch);
+          ASSERT_EQ(table_, one_by_one) << "seed " << seed;
+          admitted = admitted.subspan(stretch.size());
         }
         if (admission.count() == 0) {
           const std::optional<SkipReason> reason = table_.admit(next(), left[0]);

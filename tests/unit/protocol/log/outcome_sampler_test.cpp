@@ -13,7 +13,7 @@ std::set<RoundNum> sampled_rounds(OutcomeSampler& sampler, std::uint64_t first, 
                                   Timestamp now) {
   std::set<RoundNum> rounds;
   for (std::uint64_t round = first; round <= last; ++round) {
-    if (!sampler.wants(RoundNum(round), now)) continue;
+    if (!sampler.share(now).has(RoundNum(round))) continue;
     (void)sampler.hash({});
     rounds.emplace(round);
   }
