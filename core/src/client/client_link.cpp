@@ -63,15 +63,21 @@ std::size_t ClientLink::next_buffer_size() const {
   return std::min<std::size_t>(2 * filled_, kFrameHeadBytes + decode_head(buffer_).bytes);
 }
 
-void ClientLink::read() {
-  if (reading_ || ((filled_ >= kReadBytes || !has_frames_) && !owner_->may_grow(*this))) return;
-  reading_ = true;
+std::span<std::byte> ClientLink::make_room() {
+  if (reading_ || ((filled_ >= kReadBytes || !has_frames_) && !owner_->may_grow(*this))) return {};
   if (buffer_.size() == filled_) {
     buffer_.reserve(next_buffer_size());
     buffer_.resize(next_buffer_size());
   }
+  return std::span(buffer_).subspan(filled_);
+}
+
+void ClientLink::read() {
+  const std::span<std::byte> room = make_room();
+  if (room.empty()) return;
+  reading_ = true;
   stream_->async_read_some(
-      asio::buffer(buffer_.data() + filled_, buffer_.size() - filled_),
+      asio::buffer(room.data(), room.size()),
       [self = shared_from_this()](const asio::error_code& error, std::size_t bytes) {
         self->reading_ = false;
         if (self->owner_ == nullptr) return;
@@ -82,11 +88,17 @@ void ClientLink::read() {
 }
 
 void ClientLink::on_read(std::size_t bytes) {
-  filled_ += bytes;
-  last_filled_ = filled_;
-  if (bytes > 0) owner_->on_heard(*this);
-  if (!hand_over()) return end();
-  if (owner_ != nullptr && !paused_) read();
+  for (int reads = 1;; ++reads) {
+    filled_ += bytes;
+    last_filled_ = filled_;
+    const bool has_more = filled_ == buffer_.size() && reads < kReadsInARowMax;
+    if (bytes > 0) owner_->on_heard(*this);
+    if (!hand_over()) return end();
+    if (owner_ == nullptr || paused_) return;
+    const std::span<std::byte> room = has_more ? make_room() : std::span<std::byte>();
+    bytes = room.empty() ? 0 : stream_->read_now(room);
+    if (bytes == 0) return read();
+  }
 }
 
 void ClientLink::rest() {

@@ -25,6 +25,9 @@ inline constexpr std::string_view kGreeting{"\0synod\0\1", 8};
 
 // How many bytes a link reads at a time. A longer request needs the leave of Owner::may_grow().
 inline constexpr std::size_t kReadBytes = 4u << 10;
+// While its reads fill the buffer, a link reads so many times before other handlers run. Then a
+// node proposes the appends of a busy client together, although the buffer is small.
+inline constexpr int kReadsInARowMax = 64;
 
 class ClientLink : public std::enable_shared_from_this<ClientLink> {
  public:
@@ -83,6 +86,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   enum class Side : std::uint8_t { kNode, kClient };
 
   [[nodiscard]] std::size_t next_buffer_size() const;
+  // Where the next bytes go. It is empty if the link may not read now.
+  [[nodiscard]] std::span<std::byte> make_room();
   void read();
   void on_read(std::size_t bytes);
   void go_on();

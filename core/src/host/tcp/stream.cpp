@@ -93,6 +93,23 @@ void Stream::read_record(std::span<std::byte> room, Transferred done) {
   });
 }
 
+std::size_t Stream::read_now(std::span<std::byte> room) {
+  if (session_ == nullptr) return receive_now(room);
+  const std::size_t bytes = session_->read(room);
+  if (bytes > 0 || tls_error()) return bytes;
+  const std::size_t received = receive_now(input_);
+  if (received == 0) return 0;
+  session_->add_input(std::span(input_).first(received));
+  return session_->read(room);
+}
+
+std::size_t Stream::receive_now(std::span<std::byte> room) {
+  const ssize_t received = ::recv(descriptor(), room.data(), room.size(), MSG_DONTWAIT);
+  if (received >= 0) return static_cast<std::size_t>(received);
+  if (errno != EAGAIN && errno != EINTR) note_error({errno, asio::error::get_system_category()});
+  return 0;
+}
+
 void Stream::cancel_read() {
   is_read_cancelled_ = true;
   asio::error_code ignored;

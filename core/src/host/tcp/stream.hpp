@@ -67,6 +67,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
     write_tls(std::forward<Handler>(done));
   }
 
+  // Reads only bytes that have already come, and returns their number. If the stream has ended, it
+  // returns 0, and the next async_read_some() fails. Requires: no read is pending.
+  [[nodiscard]] std::size_t read_now(std::span<std::byte> room);
   // Returns how many bytes the stream took without blocking; nullopt if it is broken. A pending
   // read then fails.
   [[nodiscard]] std::optional<std::size_t> write_now(std::span<iovec> parts);
@@ -103,6 +106,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] asio::error_code refuse_itself();
   void shake_hands(Done done);
   void receive(Done done);
+  [[nodiscard]] std::size_t receive_now(std::span<std::byte> room);
   void read_tls(std::span<std::byte> room, Transferred done);
   void read_record(std::span<std::byte> room, Transferred done);
   void write_tls(Transferred done);
