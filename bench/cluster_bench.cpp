@@ -1,17 +1,5 @@
 // A cluster of three processes on this machine, beside what the machine can do by itself, in one
-// run and in turns. bench/README.md says how to run it, and describes the systems.
-//
-// --only NAME,…          runs some systems; `--only tls` compares TLS with plain TCP
-// --rates 1000,100000    offers so many appends a second, and times each from its intended start
-// --sustained 60         prints the longest appends of a long run
-// --stopped-follower 60  shows that the leader's memory stays bounded while a follower is stopped
-//
-// ±%                half the range of the repetitions
-// cpu µs, msg/ent,  processor time, messages, their system calls, and page faults per entry, over
-// call/ent, flt/ent all processes
-// ent/sync          entries per written batch
-// alloc 1, alloc 2  allocations per entry in the leader, and in a follower
-// fail              failed appends; anything but 0 makes the line worthless
+// run and in turns. bench/README.md describes the systems, and --help the arguments and figures.
 #include <stdlib.h>
 
 #include <algorithm>
@@ -53,22 +41,44 @@ struct Options {
   int sustained = 0;            // Likewise.
 };
 
-[[noreturn]] void usage() {
-  std::fprintf(stderr,
-               "usage: synod-bench-cluster [--outstanding 1,8,64,512] [--repeats 3] [--seconds 1]\n"
-               "         [--warm 0.5] [--directory DIR] [--only NAME,...] [--no-pinned]\n"
-               "         [--tries 4] [--stopped-follower SECONDS] [--bytes 256] [--per-call 1]\n"
-               "         [--sustained SECONDS] [--rates 1000,10000]\n"
-               "NAME: echo, fan-out, kept-log, syncs, bare-log, memory, journal,\n"
-               "      or tls (with memory)\n"
-               "With more --bytes, echo and syncs do not run. With --rates, only nodes do.\n");
+constexpr const char* kHelp = R"(usage: synod-bench-cluster [ARGUMENT...]
+
+--outstanding 1,8,64,512  keeps so many appends open
+--rates 1000,100000       instead offers so many a second to the nodes, and times each from when
+                          it was due
+--only NAME,...           of echo, fan-out, kept-log, syncs, bare-log, memory, journal and tls,
+                          which compares memory with and without TLS
+--bytes 256               the size of an entry; with more, echo and syncs do not run
+--per-call 1              with more, the leader calls async_append_all()
+--repeats 3  --seconds 1  --warm 0.5
+                          how often and how long it measures, each time after a warm-up
+--tries 4                 how often it tries an interval that another program disturbs
+--directory DIR           for the journals
+--no-pinned               omits the systems that share one processor
+--sustained SECONDS       instead prints the longest appends of a long run
+--stopped-follower SECONDS
+                          instead prints the nodes' memory while a follower is stopped
+
+Each figure is the median of the repetitions.
+±%                 half the range of their rates
+cpu µs, msg/ent,   processor time, messages, their system calls, and page faults for each entry,
+call/ent, flt/ent  in all processes
+ent/sync           entries in each written batch
+alloc 1, alloc 2   allocations for each entry, in the leader and in a follower
+fail               failed appends; with any, the row is worthless and the exit status is 1
+)";
+
+[[noreturn]] void refuse(std::string_view word, const char* why) {
+  std::fprintf(stderr, "synod-bench-cluster: %s: %s. See --help.\n", std::string(word).c_str(),
+               why);
   std::exit(2);
 }
 
 double number_of(std::string_view text) {
   double value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size() || value < 0) usage();
+  if (error != std::errc() || end != text.data() + text.size() || value < 0)
+    refuse(text, "this is not a plain number, or it is negative");
   return value;
 }
 
@@ -77,6 +87,7 @@ std::vector<std::uint32_t> numbers_of(std::string_view text) {
   while (!text.empty()) {
     const std::size_t comma = std::min(text.find(','), text.size());
     values.push_back(static_cast<std::uint32_t>(number_of(text.substr(0, comma))));
+    if (values.back() == 0) refuse(text.substr(0, comma), "a load must be at least 1");
     text.remove_prefix(std::min(comma + 1, text.size()));
   }
   return values;
@@ -85,11 +96,15 @@ std::vector<std::uint32_t> numbers_of(std::string_view text) {
 Options parse(const std::vector<std::string_view>& words) {
   Options options;
   for (std::size_t i = 0; i < words.size(); ++i) {
+    if (words[i] == "--help") {
+      std::fputs(kHelp, stdout);
+      std::exit(0);
+    }
     if (words[i] == "--no-pinned") {
       options.pinned = false;
       continue;
     }
-    if (i + 1 == words.size()) usage();
+    if (i + 1 == words.size()) refuse(words[i], "it lacks a value, or is unknown");
     const std::string_view name = words[i];
     const std::string_view value = words[++i];
     if (name == "--outstanding") {
@@ -117,10 +132,10 @@ Options parse(const std::vector<std::string_view>& words) {
     } else if (name == "--stopped-follower") {
       options.stopped_follower = number_of(value);
     } else {
-      usage();
+      refuse(name, "there is no such argument");
     }
   }
-  if (options.load.entry_bytes < kMessageBytes || std::ranges::count(options.rates, 0) > 0) usage();
+  if (options.load.entry_bytes < kMessageBytes) refuse("--bytes", "it must be at least 256");
   return options;
 }
 
@@ -254,15 +269,15 @@ void measure_rates(const Options& options, const std::vector<Contender>& contend
 int run_benchmark(const Options& options) {
   const TemporaryDirectory directory(options.directory);
   const std::vector<Contender> contenders = make_contenders(options, directory);
-  if (contenders.empty()) usage();
+  if (contenders.empty()) refuse(options.only, "no such system runs with these arguments");
   Report report;
   for (int i = 0; i < options.repeats; ++i) {
     (options.rates.empty() ? measure_all : measure_rates)(options, contenders, report);
     std::fprintf(stderr, "repetition %d of %d is done\n", i + 1, options.repeats);
   }
   report.print_table(options.rates.empty() ? "outst." : "offered");
-  if (options.rates.empty()) report.print_ratios();
-  return 0;
+  options.rates.empty() ? report.print_ratios() : report.print_saturated();
+  return report.has_failures() ? 1 : 0;
 }
 
 // --- Full load for a long time -------------------------------------------------------------------

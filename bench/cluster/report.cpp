@@ -20,11 +20,29 @@ std::vector<double> sorted(const std::vector<Window>& windows, double (*field)(c
   return values;
 }
 
+double median_of(const std::vector<double>& ascending) {
+  return (ascending[(ascending.size() - 1) / 2] + ascending[ascending.size() / 2]) / 2;
+}
+
 }  // namespace
 
 double Report::median(const std::string& name, std::uint32_t outstanding, Field field) const {
-  const std::vector<double> values = sorted(windows_.at({name, outstanding}), field);
-  return values[values.size() / 2];
+  return median_of(sorted(windows_.at({name, outstanding}), field));
+}
+
+bool Report::has_failures() const {
+  const auto has_failed = [](const Window& window) { return window.failed > 0; };
+  return std::ranges::any_of(
+      windows_, [&](const auto& row) { return std::ranges::any_of(row.second, has_failed); });
+}
+
+void Report::print_saturated() const {
+  constexpr double kShareMin = 0.95;
+  for (const auto& [key, windows] : windows_) {
+    const auto& [name, offered] = key;
+    if (median(name, offered, rate_of) < kShareMin * offered)
+      std::printf("%s is saturated at %u\n", name.c_str(), offered);
+  }
 }
 
 void Report::print_table(const char* load) const {
@@ -63,7 +81,7 @@ void Report::print_ratio(const std::string& name, std::uint32_t outstanding, con
   }
   std::ranges::sort(ratios);
   std::printf("%s, %u outstanding, %s: %.3f (%.3f to %.3f) times that of %s\n", name.c_str(),
-              outstanding, figure, ratios[ratios.size() / 2], ratios.front(), ratios.back(),
+              outstanding, figure, median_of(ratios), ratios.front(), ratios.back(),
               absl::StrJoin(controls, " + ").c_str());
 }
 

@@ -20,6 +20,9 @@ class Report {
   void print_table(const char* load) const;
   // One line for each comparison whose sides were measured.
   void print_ratios() const;
+  // For offered rates: names the rows that did not keep up.
+  void print_saturated() const;
+  [[nodiscard]] bool has_failures() const;
 
  private:
   using Field = double (*)(const Window&);
