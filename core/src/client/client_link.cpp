@@ -88,14 +88,15 @@ void ClientLink::read() {
 }
 
 void ClientLink::on_read(std::size_t bytes) {
-  for (int reads = 1;; ++reads) {
+  for (std::size_t row_bytes = bytes;; row_bytes += bytes) {
     filled_ += bytes;
     last_filled_ = filled_;
-    const bool has_more = filled_ == buffer_.size() && reads < kReadsInARowMax;
+    const bool has_more = filled_ == buffer_.size() && row_bytes < kRowBytesMax;
     if (bytes > 0) owner_->on_heard(*this);
     if (!hand_over()) return end();
     if (owner_ == nullptr || paused_) return;
-    const std::span<std::byte> room = has_more ? make_room() : std::span<std::byte>();
+    if (!has_more || !owner_->may_read_on(*this)) return read();
+    const std::span<std::byte> room = make_room();
     bytes = room.empty() ? 0 : stream_->read_now(room);
     if (bytes == 0) return read();
   }

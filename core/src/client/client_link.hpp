@@ -25,9 +25,9 @@ inline constexpr std::string_view kGreeting{"\0synod\0\1", 8};
 
 // How many bytes a link reads at a time. A longer request needs the leave of Owner::may_grow().
 inline constexpr std::size_t kReadBytes = 4u << 10;
-// While its reads fill the buffer, a link reads so many times before other handlers run. Then a
-// node proposes the appends of a busy client together, although the buffer is small.
-inline constexpr int kReadsInARowMax = 64;
+// While its reads fill the buffer, a link reads on before other handlers run, until it has so many
+// bytes. Then a node proposes the appends of a busy client together, although the buffer is small.
+inline constexpr std::size_t kRowBytesMax = 256u << 10;
 
 class ClientLink : public std::enable_shared_from_this<ClientLink> {
  public:
@@ -47,6 +47,8 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
     // Whether the link may buffer a frame that is larger than one read. After false it reads
     // nothing until wake(). A link without frames asks before each read.
     virtual bool may_grow(ClientLink& /*link*/) { return true; }
+    // Whether the link may read again before other handlers run.
+    virtual bool may_read_on(ClientLink& /*link*/) { return true; }
     // The link has written all queued frames.
     virtual void on_drained(ClientLink& /*link*/) {}
     // The link ended without a call to close(). This is the last callback.

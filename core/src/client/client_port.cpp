@@ -17,14 +17,15 @@
 
 #include <synod/listener.hpp>
 
+#include "client/allowances/row_allowance.hpp"
+#include "client/allowances/shares.hpp"
+#include "client/allowances/unsent_answers.hpp"
 #include "client/client_gate.hpp"
 #include "client/client_link.hpp"
 #include "client/client_router.hpp"
 #include "client/port_directory.hpp"
 #include "client/port_protocol.hpp"
 #include "client/query_announcer.hpp"
-#include "client/shares.hpp"
-#include "client/unsent_answers.hpp"
 #include "client/waiting/waiting_room.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -119,6 +120,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     bool may_grow(ClientLink& /*from*/) override {
       return dialogue != nullptr ? dialogue->wants_bytes() : begin_large();
     }
+    bool may_read_on(ClientLink& /*from*/) override { return port->rows_.has_room(port->strand_); }
 
     ClientLink& client_link() override { return *link; }
     [[nodiscard]] const std::string& cluster_name() const override {
@@ -194,6 +196,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
   Shares shares_{options_.busy_bytes_max};
   WaitingRoom waiting_room_{options_.busy_bytes_max};
   UnsentAnswers unsent_{options_.unsent_bytes_max};
+  RowAllowance rows_;
   std::atomic<bool> closed_ = false;  // listen() reads it on any thread.
   mutable std::mutex mutex_;
 };
@@ -246,6 +249,7 @@ void ClientPort::Implementation::Connection::end_request() {
 
 void ClientPort::Implementation::Connection::submit(Request request, std::size_t bytes) {
   request.within = std::min(request.within, kWithinMax);
+  port->rows_.count_request();
   ++busy;
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));

@@ -2,6 +2,7 @@
 #include "client/client_link.hpp"
 
 #include <array>
+#include <cstdint>
 
 #include <gtest/gtest.h>
 #include <asio/io_context.hpp>
@@ -9,6 +10,7 @@
 #include <asio/post.hpp>
 #include <asio/write.hpp>
 
+#include "client/allowances/row_allowance.hpp"
 #include "requests/client_messages.hpp"
 
 namespace synod::client_detail {
@@ -47,6 +49,7 @@ class ClientLinkTest : public ::testing::Test, public ClientLink::Owner {
     if (frames_ == pauses_at_) link.pause();
     return true;
   }
+  bool may_read_on(ClientLink& /*link*/) override { return frames_ < stops_rows_at_; }
   void on_ended(ClientLink& /*link*/) override { has_ended_ = true; }
 
   const Bytes frame_ = frame_with(300);
@@ -57,6 +60,7 @@ class ClientLinkTest : public ::testing::Test, public ClientLink::Owner {
   std::size_t frames_ = 0;
   std::size_t frames_in_a_row_ = 0;
   std::size_t pauses_at_ = 0;
+  std::size_t stops_rows_at_ = SIZE_MAX;
   bool has_ended_ = false;
 };
 
@@ -70,10 +74,30 @@ TEST_F(ClientLinkTest, DeliversTheFramesOfSeveralReadsInARow) {
 
 TEST_F(ClientLinkTest, LetsOtherHandlersRunDuringALongStream) {
   send_frames(1000);
-  ASSERT_GT(1000 * frame_.size(), kReadsInARowMax * kReadBytes);
+  ASSERT_GT(1000 * frame_.size(), kRowBytesMax + kReadBytes);
   io_.run();
-  EXPECT_LE(frames_in_a_row_ * frame_.size(), kReadsInARowMax * kReadBytes);
+  EXPECT_LE(frames_in_a_row_ * frame_.size(), kRowBytesMax + kReadBytes);
   EXPECT_EQ(frames_, 1000u);
+}
+
+TEST_F(ClientLinkTest, ItsOwnerCanEndTheRow) {
+  stops_rows_at_ = 10;
+  send_frames(40);
+  io_.run();
+  EXPECT_GE(frames_in_a_row_, 10u);
+  EXPECT_LE(frames_in_a_row_, 10 + kReadBytes / frame_.size());
+  EXPECT_EQ(frames_, 40u);
+}
+
+TEST_F(ClientLinkTest, AnAllowanceLastsUntilOtherHandlersHaveRun) {
+  RowAllowance allowance;
+  for (std::size_t i = 0; i < RowAllowance::kRequests; ++i) {
+    ASSERT_TRUE(allowance.has_room(strand_));
+    allowance.count_request();
+  }
+  EXPECT_FALSE(allowance.has_room(strand_));
+  io_.run();
+  EXPECT_TRUE(allowance.has_room(strand_));
 }
 
 TEST_F(ClientLinkTest, APauseEndsTheRowAndLosesNothing) {

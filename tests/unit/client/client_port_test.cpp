@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "client/allowances/unsent_answers.hpp"
 #include "client/client_link.hpp"
-#include "client/unsent_answers.hpp"
 #include "requests/client_messages.hpp"
 #include "unit/host/tcp/tcp_test_support.hpp"
 

@@ -5,7 +5,7 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/fields.hpp>
 
-#include "client/shares.hpp"
+#include "client/allowances/shares.hpp"
 #include "groups/client/group_lane.hpp"
 #include "requests/client_requests.hpp"
 

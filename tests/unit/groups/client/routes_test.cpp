@@ -1,8 +1,8 @@
 // A client and two ports whose answers the test writes, on one thread.
 #include <deque>
 
+#include "client/allowances/shares.hpp"
 #include "client/client_router.hpp"
-#include "client/shares.hpp"
 #include "groups/client/group_messages.hpp"
 #include "unit/groups/client/served_hosts.hpp"
 
