@@ -100,7 +100,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   // It chooses groups for snapshots again at this time, or when the memory has grown so far.
   Timestamp choose_at_;
   std::uint64_t choose_above_ = 0;
-  std::uint64_t copied_epoch_ = 0;   // As the journal's header had it after the last batch.
+  std::uint64_t copied_epoch_ = 0;   // As the journal's header had it when `idle_` was chosen.
   std::vector<std::uint64_t> idle_;  // These groups are still to be asked for a snapshot.
 };
 
