@@ -40,7 +40,7 @@ endif()
 if(TARGET synod::master_leases)
   synod_add_benchmark(synod-bench-reads
     SOURCES read_bench.cpp
-    DEPENDS synod::host synod::state synod::master_leases)
+    DEPENDS synod::host synod::state synod::master_leases absl::strings)
 endif()
 if(TARGET synod::groups)
   synod_add_benchmark(synod-bench-groups

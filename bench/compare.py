@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
-"""Compares two builds of synod-bench-cluster, or of synod-bench-groups.
+"""Compares two builds of synod-bench-cluster, synod-bench-groups or synod-bench-reads.
 
 compare.py OLD NEW [PAIRS [OUTSTANDING [STORAGES [FLAGS]]]]      for example: compare.py OLD NEW 50 1,512 journal '--bytes 4096'
 compare.py OLD NEW groups PAIRS GROUPS [SECONDS [PART...]]       for example: compare.py OLD NEW groups 15 1000 1 spread
+compare.py OLD NEW reads PAIRS
 
 Runs the two programs in pairs of random order, for a short time each, so that both meet the same state of the machine. For
 each figure it prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%.
-For the cluster, lower is better.
+For the cluster, lower is better. For reads, the figures are rates, so higher is better.
 """
 import collections
 import math
@@ -15,6 +16,7 @@ import re
 import statistics
 import subprocess
 import sys
+from typing import Callable
 
 ROW = re.compile(r"^((?:memory|journal)(?:, TLS)?(?:, pinned)?(?:, client)?) +\d+ +(\d+) +\S+ +(\S+) +(\S+) +(\S+) .* (\d+)$", re.MULTILINE)
 GROUPS_ROW = re.compile(r"^(.{60}) +([\d.]+) (.*)$", re.MULTILINE)
@@ -65,11 +67,25 @@ def measure_groups(program: str, arguments: list[str]) -> list[tuple[str, float]
             for name, figure, unit in GROUPS_ROW.findall(table)]
 
 
-def compare_groups(old: str, new: str, pairs: int, arguments: list[str]) -> None:
+def measure_reads(program: str) -> list[tuple[str, float]]:
+    """The name and the figure of each rate. The first column of a table counts the callers."""
+    tables = subprocess.run([program, "1"], stdout=subprocess.PIPE, text=True, check=True).stdout
+    rates: list[tuple[str, float]] = []
+    heads: list[str] = []
+    for line in tables.splitlines():
+        cells = re.split(r" {2,}", line.strip())
+        if not cells[0].isdigit():
+            heads = cells
+            continue
+        rates += [(f"{heads[0]} {cells[0]}, {head}", float(cell)) for head, cell in zip(heads, cells) if head.endswith("/s")]
+    return rates
+
+
+def compare_figures(old: str, new: str, pairs: int, figures_of: Callable[[str], list[tuple[str, float]]]) -> None:
     runs: dict[str, list[list[tuple[str, float]]]] = {"old": [], "new": []}
     for _ in range(pairs):
         for side, program in random.sample([("old", old), ("new", new)], 2):
-            runs[side].append(measure_groups(program, arguments))
+            runs[side].append(figures_of(program))
         if [name for name, _figure in runs["old"][-1]] != [name for name, _figure in runs["new"][-1]]:
             sys.exit("the two programs print different rows: build both from the same benchmark, as bench/against does")
     print("| figure | old | new | new / old |\n|---|---|---|---|")
@@ -80,8 +96,10 @@ def compare_groups(old: str, new: str, pairs: int, arguments: list[str]) -> None
 
 
 if sys.argv[3:4] == ["groups"] and len(sys.argv) >= 6:
-    compare_groups(sys.argv[1], sys.argv[2], int(sys.argv[4]), sys.argv[5:])
-elif 3 <= len(sys.argv) <= 7 and sys.argv[3:4] != ["groups"]:
+    compare_figures(sys.argv[1], sys.argv[2], int(sys.argv[4]), lambda program: measure_groups(program, sys.argv[5:]))
+elif sys.argv[3:4] == ["reads"] and len(sys.argv) == 5:
+    compare_figures(sys.argv[1], sys.argv[2], int(sys.argv[4]), measure_reads)
+elif 3 <= len(sys.argv) <= 7 and sys.argv[3:4] not in (["groups"], ["reads"]):
     main(*sys.argv[1:])
 else:
     sys.exit(__doc__)

@@ -1,5 +1,9 @@
 // Reads a second at the leader of three nodes on loopback: stale, by a master lease, and by a
 // quorum. Then appends a second there, without and with an order.
+//
+// synod-bench-reads [INTERVALS]
+//
+// Each figure is the median of that many intervals of 0.3 s, seven by default.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -10,15 +14,16 @@
 #include <thread>
 #include <vector>
 
+#include <absl/strings/numbers.h>
 #include <asio/ip/tcp.hpp>
 #include <asio/use_future.hpp>
 
 #include <synod/decorations/master_leases.hpp>
-#include <synod/heap.hpp>
 #include <synod/node.hpp>
 
 #include "cluster/blob.hpp"
 #include "cluster/median.hpp"
+#include "cluster/warm_heap.hpp"
 
 namespace synod::bench {
 namespace {
@@ -123,12 +128,12 @@ class ThreeNodes {
   std::promise<void> done_;
 };
 
-void compare_appends(ThreeNodes& nodes) {
+void compare_appends(ThreeNodes& nodes, int intervals) {
   std::puts("outstanding  unordered/s    ordered/s  ordered/unordered");
   const OrderedStreamPtr stream = make_ordered_stream();
   for (const int outstanding : {8, 512}) {
     std::vector<double> unordered, ordered, ratios;
-    for (int turn = 0; turn < 5; ++turn) {
+    for (int turn = 0; turn < intervals; ++turn) {
       unordered.push_back(nodes.appends_per_second(nullptr, outstanding));
       ordered.push_back(nodes.appends_per_second(stream, outstanding));
       ratios.push_back(ordered.back() / unordered.back());
@@ -141,16 +146,21 @@ void compare_appends(ThreeNodes& nodes) {
 }  // namespace
 }  // namespace synod::bench
 
-int main() {
-  synod::keep_heap_warm();
+int main(int argc, char** argv) {
   using namespace synod;
   using namespace synod::bench;
+  warm_heap();
+  int intervals = 7;
+  if (argc > 2 || (argc == 2 && !absl::SimpleAtoi(argv[1], &intervals)) || intervals < 1) {
+    (void)std::fputs("usage: synod-bench-reads [INTERVALS], with at least one interval\n", stderr);
+    return 2;
+  }
   ThreeNodes leased(std::chrono::seconds(1));
   ThreeNodes plain(Duration::zero());
   std::puts("readers     stale/s  by lease/s  by quorum/s  lease/stale  lease/quorum");
   for (const int readers : {1, 8, 64}) {
     std::vector<double> stale, lease, quorum, to_stale, to_quorum;
-    for (int turn = 0; turn < 7; ++turn) {
+    for (int turn = 0; turn < intervals; ++turn) {
       stale.push_back(leased.reads_per_second(kStale, readers));
       lease.push_back(leased.reads_per_second(kByLease, readers));
       quorum.push_back(plain.reads_per_second(kLinearizable, readers));
@@ -160,5 +170,5 @@ int main() {
     std::printf("%7d %11.0f %11.0f %12.0f %12.2f %13.1f\n", readers, median_of(stale),
                 median_of(lease), median_of(quorum), median_of(to_stale), median_of(to_quorum));
   }
-  compare_appends(plain);
+  compare_appends(plain, intervals);
 }
