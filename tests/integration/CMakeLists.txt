@@ -3,7 +3,7 @@ if(TARGET synod::delegation)
   synod_add_test(node_test LABEL integration
                  SOURCES admin_port_test.cpp client_test.cpp node_test.cpp node_copies_test.cpp
                          node_cancel_test.cpp node_coroutine_test.cpp node_life_test.cpp node_members_test.cpp
-                         feed_test.cpp ordered_test.cpp append_all_test.cpp
+                         feed_test.cpp ordered_test.cpp append_all_test.cpp read_handlers_test.cpp
                  DEPENDS synod::client synod::delegation synod::follow synod::recommended)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
     # A unity build includes the sources, so g++ takes a lambda in a coroutine's frame for one in a header.

@@ -317,6 +317,8 @@ class Replica {
   [[nodiscard]] Incarnation incarnation() const;
   // The same as view().leader, but cheap.
   [[nodiscard]] Leader leader() const;
+  // The same as view().applied, but cheap.
+  [[nodiscard]] RoundNum applied() const;
   // The memory of the entries that it retains, cannot apply yet, or has yet to get chosen. Cheap.
   [[nodiscard]] std::uint64_t held_bytes() const;
   // The error for an append that has waited for a leader in vain.

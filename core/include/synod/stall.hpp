@@ -16,7 +16,7 @@ enum class StallPlace : std::uint8_t {
   kOther,     // Unknown: any handler of the node's executor, or no thread runs that executor.
   kApply,     // The state's apply(), or an observer of Node::on_applied().
   kHook,      // A hook of a decoration.
-  kHandler,   // The completion handler of an append.
+  kHandler,   // The completion handler of an append or a read.
   kObserver,  // An observer of Node::on_event().
   kAnswer,    // The state's answer(), or the function of a read.
   kSave,      // Saving the state for a snapshot, or loading that snapshot on trial.

@@ -181,19 +181,27 @@ std::optional<AppendError> HostedNode::refusal_of_all(const AppendOptions& optio
 void HostedNode::complete(Calls& calls, std::size_t place, const RunResult& result) {
   if (calls.appends->complete(place, result)) {
     if (completed_.empty()) deliver_later();
-    completed_.push_back({calls.shared_from_this(), place, place + result.count});
+    completed_.emplace_back(
+        CompletedAppends{calls.shared_from_this(), place, place + result.count});
   }
   waiting_ -= result.count;
   if (waiting_ == 0) at_work_.reset();
 }
 
+void HostedNode::deliver(absl::AnyInvocable<void()> handler) {
+  // A decoration may end a read in its destructor, when nothing owns this node any more.
+  if (ended_) return quick_strand_.post(std::move(handler));
+  if (completed_.empty()) deliver_later();
+  completed_.emplace_back(std::move(handler));
+}
+
 void HostedNode::deliver_later() {
-  quick_strand_.post_soon([self = shared_from_this()] { self->deliver(); });
+  quick_strand_.post_soon([self = shared_from_this()] { self->deliver_all(); });
 }
 
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the
 // io_context's run(), and the next call runs the remaining handlers.
-void HostedNode::deliver() {
+void HostedNode::deliver_all() {
   try {
     // Handlers often append. A post for that would cost a system call.
     const Inbox::Handling handling(inbox_);
@@ -207,15 +215,26 @@ void HostedNode::deliver() {
   drain();
 }
 
+// A handler may add to completed_, so no reference to its item outlasts the call.
 void HostedNode::call_handlers() {
   const ThreadMark mark(watch_.marks(), StallPlace::kHandler);
-  for (; delivered_ < completed_.size(); ++delivered_) {
-    const std::shared_ptr<Calls> calls = completed_[delivered_].calls;
-    for (const std::size_t end = completed_[delivered_].end; completed_[delivered_].next < end;) {
-      mark.move_to(StallPlace::kHandler);
-      calls->appends->deliver(completed_[delivered_].next++);
+  while (delivered_ < completed_.size()) {
+    mark.move_to(StallPlace::kHandler);
+    if (auto* const handler = std::get_if<absl::AnyInvocable<void()>>(&completed_[delivered_])) {
+      ++delivered_;
+      std::exchange(*handler, nullptr)();
+      continue;
     }
-    completed_[delivered_].calls.reset();
+    const auto appends = [this]() -> CompletedAppends& {
+      return *std::get_if<CompletedAppends>(&completed_[delivered_]);
+    };
+    const std::shared_ptr<Calls> calls = appends().calls;
+    for (const std::size_t end = appends().end; appends().next < end;) {
+      mark.move_to(StallPlace::kHandler);
+      calls->appends->deliver(appends().next++);
+    }
+    appends().calls.reset();
+    ++delivered_;
   }
 }
 

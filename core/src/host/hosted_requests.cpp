@@ -43,11 +43,10 @@ void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
     return upgrades_->catch_up_to(options.needs_version, deadline_after(options.timeout),
                                   std::move(done));
   if (options.consistency == Consistency::kStale) {
-    const ReplicaView view = runner_->view();
-    if (view.cluster_id == ClusterId()) return done(to_status(knows_no_cluster()));
+    if (runner_->cluster_id() == ClusterId()) return done(to_status(knows_no_cluster()));
     // A new memory has learned nothing yet, and its initial state is not a valid stale value.
-    const bool is_empty =
-        view.applied == RoundNum(0) && view.participation == Participation::kPassive;
+    const bool is_empty = runner_->replica()->applied() == RoundNum(0) &&
+                          runner_->view().participation == Participation::kPassive;
     if (!is_empty) return done(absl::OkStatus());
     return done(to_status({.kind = AppendErrorKind::kNoState,
                            .fate = Fate::kDidNotHappen,

@@ -309,7 +309,7 @@ class LongOwnFuture(Cluster):
         self.assertIn("use_future", node.synod("members")["text"])
         self.assertEqual(node.process.stop(), 1)
         node.restart()
-        node.process.wait_for("while the handler of an append ran")
+        node.process.wait_for("while the handler of an append or a read ran")
         self.serve_entries()
         self.expect_count("outer", 1)
         self.expect_count("inner", 0)

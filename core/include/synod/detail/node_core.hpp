@@ -61,6 +61,10 @@ class NodeCore {
   [[nodiscard]] virtual asio::any_io_executor executor() const = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
   [[nodiscard]] virtual bool uses_tls() const = 0;  // False before the start.
+  // Keeps the node's execution context running while the result lives.
+  [[nodiscard]] virtual asio::any_io_executor context_at_work() const {
+    return kept_at_work(executor());
+  }
   // What the watchdog reports at present. It needs no turn of the node.
   [[nodiscard]] virtual std::optional<Stall> stall() const { return std::nullopt; }
   // For the time of a stall: the status at the watchdog's last probe, or else only the node's
@@ -135,6 +139,10 @@ class NodeCore {
   // Checks the query after a read, and again until it has a result or `options.timeout` is over.
   virtual void read_when_ready(ReadOptions /*options*/, WaitingQueryPtr query) {
     query->end(absl::UnimplementedError("no query can wait at this node"));
+  }
+  // Calls a completion handler on the strand, but not from within the turn.
+  virtual void deliver(absl::AnyInvocable<void()> handler) {
+    post_to(executor(), std::move(handler));
   }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;

@@ -17,7 +17,7 @@ std::string stuck_code(const Stall& stall) {
     case StallPlace::kHook:
       return "a hook of the decoration " + stall.decoration;
     case StallPlace::kHandler:
-      return "the handler of an append";
+      return "the handler of an append or a read";
     case StallPlace::kObserver:
       return "an observer of the node's events";
     case StallPlace::kAnswer:

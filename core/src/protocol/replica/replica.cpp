@@ -86,6 +86,7 @@ Timestamp Replica::deadline() const { return implementation_->deadline(); }
 ReplicaView Replica::view() const { return implementation_->view(); }
 Incarnation Replica::incarnation() const { return implementation_->incarnation(); }
 Leader Replica::leader() const { return implementation_->leader(); }
+RoundNum Replica::applied() const { return implementation_->learner().applied(); }
 std::uint64_t Replica::held_bytes() const { return implementation_->held_bytes(); }
 AppendError Replica::why_no_leader() const { return implementation_->why_no_leader(); }
 std::string Replica::why_stuck() const { return implementation_->why_stuck(); }
