@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -35,8 +36,9 @@ class ReadKeeper final : public Decoration {
     return ReadVerdict::kTaken;
   }
   [[nodiscard]] std::size_t kept() const { return reads_.size(); }
+  [[nodiscard]] std::vector<ReadRequest> give_up() { return std::exchange(reads_, {}); }
   void end_all(const absl::Status& status) {
-    for (ReadRequest& read : std::exchange(reads_, {})) read.done(status);
+    for (ReadRequest& read : give_up()) read.done(status);
   }
 
  private:
@@ -143,6 +145,29 @@ TEST_F(ReadHandlers, APendingReadKeepsTheContextRunningUntilItsHandlerHasRun) {
   node_.reset();
   io_->run();
   EXPECT_THAT(heard_, ElementsAre("kept -1"));
+}
+
+TEST_F(ReadHandlers, ADecorationMayFailAReadWhenTheNodeHasGone) {
+  begin_kept_read();
+  std::vector<ReadRequest> reads = keeper_->give_up();
+  const std::weak_ptr<NodeCore> core = node_->core();
+  node_.reset();
+  run_until([&] { return core.expired(); });
+  reads.front().done(absl::AbortedError("late"));
+  EXPECT_THAT(heard_, ElementsAre());
+  io_->run();
+  EXPECT_THAT(heard_, ElementsAre("kept -1"));
+}
+
+// ThreadSanitizer sees it if the other thread touches what belongs to the strand.
+TEST_F(ReadHandlers, ADecorationMayFailAReadFromAnotherThread) {
+  begin_kept_read();
+  const std::jthread other([reads = keeper_->give_up()]() mutable {
+    reads.front().done(absl::AbortedError("from afar"));
+  });
+  node_->async_read(kStale, &total_of, noting("read"));
+  run_until([this] { return heard_.size() == 2; });
+  EXPECT_THAT(heard_, ::testing::UnorderedElementsAre("kept -1", "read 10"));
 }
 
 TEST_F(ReadHandlers, AContextThatEndsDestroysAHandlerWithoutACall) {

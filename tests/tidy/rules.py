@@ -63,7 +63,7 @@ PUBLIC = {
     "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " pending_appends posix_file_system lifeline leader_term leader_work"
-            " delivered_handler node_handles typed_query waiting_query"
+            " node_handles queued_handler typed_query waiting_query"
             " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
     "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",

@@ -188,20 +188,20 @@ void HostedNode::complete(Calls& calls, std::size_t place, const RunResult& resu
   if (waiting_ == 0) at_work_.reset();
 }
 
-void HostedNode::deliver(absl::AnyInvocable<void()> handler) {
-  // A decoration may end a read in its destructor, when nothing owns this node any more.
-  if (ended_) return quick_strand_.post(std::move(handler));
+void HostedNode::queue_handler(absl::AnyInvocable<void()> handler) {
+  // A decoration that has taken a read may fail it from another thread.
+  if (!strand().running_in_this_thread()) return quick_strand_.post(std::move(handler));
   if (completed_.empty()) deliver_later();
   completed_.emplace_back(std::move(handler));
 }
 
 void HostedNode::deliver_later() {
-  quick_strand_.post_soon([self = shared_from_this()] { self->deliver_all(); });
+  quick_strand_.post_soon([self = shared_from_this()] { self->deliver(); });
 }
 
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the
 // io_context's run(), and the next call runs the remaining handlers.
-void HostedNode::deliver_all() {
+void HostedNode::deliver() {
   try {
     // Handlers often append. A post for that would cost a system call.
     const Inbox::Handling handling(inbox_);

@@ -46,8 +46,6 @@ class HostedNode final : public NodeCore,
   HostedNode(const asio::any_io_executor& executor, NodeOptions options,
              CommunicatorFactory communicator, StorageFactory storage,
              std::unique_ptr<StateMachine> state);
-  // A context that ends may destroy a node that has not shut down.
-  ~HostedNode() override { ended_ = true; }
 
   // --- On any thread ---
   void add(std::unique_ptr<Decoration> decoration) override;
@@ -67,6 +65,7 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] asio::any_io_executor context_at_work() const override {
     return kept_at_work(strand().get_inner_executor());
   }
+  void queue_handler(absl::AnyInvocable<void()> handler) override;
   [[nodiscard]] bool uses_tls() const override { return uses_tls_; }
   [[nodiscard]] std::optional<Stall> stall() const override { return watch_.stall(); }
   [[nodiscard]] NodeStatus last_status() const override;
@@ -75,7 +74,6 @@ class HostedNode final : public NodeCore,
   // --- On the strand ---
   void read(ReadOptions options, Done<absl::Status> done) override;
   void read_when_ready(ReadOptions options, WaitingQueryPtr query) override;
-  void deliver(absl::AnyInvocable<void()> handler) override;
   void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) override;
   void end_session(SessionId session, Done<absl::Status> done) override;
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
@@ -134,7 +132,7 @@ class HostedNode final : public NodeCore,
                                                           std::size_t count) const;
   void complete(Calls& calls, std::size_t place, const RunResult& result);
   void deliver_later();
-  void deliver_all();
+  void deliver();
   void call_handlers();
 
   // For the Prefetcher.
@@ -185,7 +183,6 @@ class HostedNode final : public NodeCore,
   const std::shared_ptr<NodeStrand> shared_strand_ = runtime_.node_strand();
   const QuickStrand& quick_strand_ = shared_strand_->strand;  // Any thread may post to it.
   watch::NodeWatch watch_{options_};                          // Any thread may use it.
-  bool ended_ = false;                                        // Nothing runs any more.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;
@@ -201,6 +198,7 @@ class HostedNode final : public NodeCore,
   RecordingFiles recordings_{options_, runtime_};
   Phase phase_ = Phase::kNew;
   bool shutting_down_ = false;
+  bool ended_ = false;     // Nothing runs any more.
   bool reported_ = false;  // stop_reason_ is set.
   bool warned_of_founding_ = false;
   absl::Status stop_reason_;

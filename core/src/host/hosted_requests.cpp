@@ -45,7 +45,7 @@ void HostedNode::read(ReadOptions options, Done<absl::Status> done) {
   if (options.consistency == Consistency::kStale) {
     if (runner_->cluster_id() == ClusterId()) return done(to_status(knows_no_cluster()));
     // A new memory has learned nothing yet, and its initial state is not a valid stale value.
-    const bool is_empty = runner_->replica()->applied() == RoundNum(0) &&
+    const bool is_empty = runner_->applied() == RoundNum(0) &&
                           runner_->view().participation == Participation::kPassive;
     if (!is_empty) return done(absl::OkStatus());
     return done(to_status({.kind = AppendErrorKind::kNoState,

@@ -140,6 +140,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] Leader leader() const {
     return replica_ != nullptr ? replica_->leader() : Leader();
   }
+  // The same as view().applied, but cheap.
+  [[nodiscard]] RoundNum applied() const {
+    return replica_ != nullptr ? replica_->applied() : RoundNum(0);
+  }
   // The row that a session opened with `nonce`, as far as the log is applied here; see Replica.
   [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
     return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce);

@@ -65,6 +65,10 @@ class NodeCore {
   [[nodiscard]] virtual asio::any_io_executor context_at_work() const {
     return kept_at_work(executor());
   }
+  // Calls a completion handler on the strand, but neither inside this call nor inside a turn.
+  virtual void queue_handler(absl::AnyInvocable<void()> handler) {
+    post_to(executor(), std::move(handler));
+  }
   // What the watchdog reports at present. It needs no turn of the node.
   [[nodiscard]] virtual std::optional<Stall> stall() const { return std::nullopt; }
   // For the time of a stall: the status at the watchdog's last probe, or else only the node's
@@ -139,10 +143,6 @@ class NodeCore {
   // Checks the query after a read, and again until it has a result or `options.timeout` is over.
   virtual void read_when_ready(ReadOptions /*options*/, WaitingQueryPtr query) {
     query->end(absl::UnimplementedError("no query can wait at this node"));
-  }
-  // Calls a completion handler on the strand, but not from within the turn.
-  virtual void deliver(absl::AnyInvocable<void()> handler) {
-    post_to(executor(), std::move(handler));
   }
 };
 using NodeCorePtr = std::shared_ptr<NodeCore>;

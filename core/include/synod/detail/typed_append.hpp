@@ -21,7 +21,7 @@
 #include <synod/detail/disk_machine.hpp>
 #include <synod/detail/entry_buffer.hpp>
 #include <synod/detail/node_core.hpp>
-#include <synod/detail/service/delivered_handler.hpp>
+#include <synod/detail/service/queued_handler.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/state.hpp>
 #include <synod/status.hpp>
@@ -304,7 +304,7 @@ void begin_read(const NodeCorePtr& core, StateAdapter<S>& adapter, ReadOptions o
                 Function function, Handler handler) {
   using Result = ReadEnding<Function, S>;
   const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
-  auto done = bind_to_node<Result>(*core, std::move(handler), cancellation, Fate::kDidNotHappen);
+  auto done = bind_to_node<Result>(core, std::move(handler), cancellation, Fate::kDidNotHappen);
   core->post(&NodeCore::read, options,
              [&adapter, function = std::move(function), done = std::move(done),
               timeout = options.timeout, own = cancellation.get()](absl::Status ready) mutable {
