@@ -7,6 +7,7 @@ compare.py OLD NEW reads PAIRS
 
 Runs the two programs in pairs of random order, for a short time each, so that both meet the same state of the machine. For
 each figure it prints the median of NEW / OLD, and in brackets the range that holds the true median with a probability of 90%.
+With fewer than five pairs, the brackets show all ratios, and that probability is lower.
 For the cluster, lower is better. For reads, the figures are rates, so higher is better.
 """
 import collections
@@ -92,14 +93,26 @@ def compare_figures(old: str, new: str, pairs: int, figures_of: Callable[[str], 
     for place, (name, _figure) in enumerate(runs["new"][0]):
         before, after = ([run[place][1] for run in runs[side]] for side in ("old", "new"))
         ratio = summary([a / b for a, b in zip(after, before)]) if all(before) else ""
-        print(f"| {name} | {statistics.median(before):g} | {statistics.median(after):g} | {ratio} |")
+        print(f"| {name} | {statistics.median(before):.8g} | {statistics.median(after):.8g} | {ratio} |")
 
 
-if sys.argv[3:4] == ["groups"] and len(sys.argv) >= 6:
-    compare_figures(sys.argv[1], sys.argv[2], int(sys.argv[4]), lambda program: measure_groups(program, sys.argv[5:]))
-elif sys.argv[3:4] == ["reads"] and len(sys.argv) == 5:
-    compare_figures(sys.argv[1], sys.argv[2], int(sys.argv[4]), measure_reads)
-elif 3 <= len(sys.argv) <= 7 and sys.argv[3:4] not in (["groups"], ["reads"]):
-    main(*sys.argv[1:])
-else:
+def compare(old: str, new: str, *words: str) -> None:
+    kind = words[0] if words[:1] in (("groups",), ("reads",)) else "cluster"
+    rest = list(words if kind == "cluster" else words[1:])
+    fewest, most = {"cluster": (0, 4), "groups": (2, math.inf), "reads": (1, 1)}[kind]
+    if not fewest <= len(rest) <= most:
+        sys.exit(__doc__)
+    if rest and not (rest[0].isdecimal() and int(rest[0]) > 0):
+        sys.exit(f"PAIRS must be a positive number, not '{rest[0]}'\n\n{__doc__}")
+    if kind == "cluster":
+        main(old, new, *rest)
+    else:
+        compare_figures(old, new, int(rest[0]), measure_reads if kind == "reads" else lambda program: measure_groups(program, rest[1:]))
+
+
+if len(sys.argv) < 3:
     sys.exit(__doc__)
+try:
+    compare(*sys.argv[1:])
+except (OSError, subprocess.CalledProcessError) as failure:
+    sys.exit(f"a benchmark has failed: {failure}\n{getattr(failure, 'stderr', None) or ''}".strip())

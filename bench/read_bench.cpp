@@ -1,9 +1,5 @@
 // Reads a second at the leader of three nodes on loopback: stale, by a master lease, and by a
 // quorum. Then appends a second there, without and with an order.
-//
-// synod-bench-reads [INTERVALS]
-//
-// Each figure is the median of that many intervals of 0.3 s, seven by default.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -46,6 +42,7 @@ class ThreeNodes {
     for (const Member& member : members) {
       NodeOptions options{
           .id = member.id, .cluster = "reads", .members = members, .founding_delay = 0s};
+      options.log = [](const LogRecord& /*about_the_founding*/) {};
       nodes_.push_back(std::make_unique<CountNode>(io_[nodes_.empty() ? 0 : 1], std::move(options),
                                                    tcp(member.address), memory()));
       nodes_.back()->decorate<MasterLeases>({.duration = lease});
@@ -152,7 +149,10 @@ int main(int argc, char** argv) {
   warm_heap();
   int intervals = 7;
   if (argc > 2 || (argc == 2 && !absl::SimpleAtoi(argv[1], &intervals)) || intervals < 1) {
-    (void)std::fputs("usage: synod-bench-reads [INTERVALS], with at least one interval\n", stderr);
+    (void)std::fputs(
+        "usage: synod-bench-reads [INTERVALS]\n"
+        "Each figure is the median of that many intervals of 0.3 s, seven by default.\n",
+        stderr);
     return 2;
   }
   ThreeNodes leased(std::chrono::seconds(1));
