@@ -88,17 +88,17 @@ bool is_advised(const std::byte* address) {
   return false;
 }
 
-TEST(SectorBuffer, MovesToHugePagesAfterManyLargeBatches) {
+TEST(SectorBuffer, MovesToHugePagesAfterSeveralLargeWritesOfBytesOrZeros) {
   PosixFileSystem files("never-opened", [](absl::AnyInvocable<void()> /*work*/) {});
   SectorBuffer buffer(&files);
   const std::byte* const small = buffer.resize(512, 1u << 20).data();
-  for (std::size_t batch = 1; batch < SectorBuffer::kManyBatches; ++batch) {
+  for (std::size_t write = 2; write < SectorBuffer::kManyWrites; ++write) {
     ASSERT_EQ(buffer.resize(SectorBuffer::kLargeBytes).data(), small);
     ASSERT_EQ(buffer.resize(512).data(), small);
   }
-  const std::span<std::byte> huge = buffer.resize(SectorBuffer::kLargeBytes, 4096);
+  const std::span<std::byte> huge = buffer.resize(512, SectorBuffer::kLargeBytes);
   EXPECT_EQ(std::bit_cast<std::uintptr_t>(huge.data()) % FileSystem::kHugePageBytes, 0u);
-  EXPECT_EQ(std::ranges::count(huge.last(4096), std::byte{0}), 4096);
+  EXPECT_EQ(std::ranges::count(huge.subspan(512), std::byte{0}), SectorBuffer::kLargeBytes);
   EXPECT_EQ(buffer.resize(512).data(), huge.data());
   if (std::filesystem::exists("/sys/kernel/mm/transparent_hugepage")) {
     EXPECT_TRUE(is_advised(huge.data()));

@@ -6,7 +6,7 @@ namespace synod::journal_format {
 
 std::span<std::byte> SectorBuffer::resize(std::size_t size, std::size_t zeros) {
   const std::size_t all = size + zeros;
-  const bool moves = files_ != nullptr && size >= kLargeBytes && ++large_batches_ == kManyBatches;
+  const bool moves = files_ != nullptr && all >= kLargeBytes && ++large_writes_ == kManyWrites;
   if (moves || memory_.size() < all) allocate(all + all / 4);
   if (zeros > 0 && used_ > size)
     std::ranges::fill(memory_.first(used_).subspan(size), std::byte{0});
@@ -15,7 +15,7 @@ std::span<std::byte> SectorBuffer::resize(std::size_t size, std::size_t zeros) {
 }
 
 void SectorBuffer::allocate(std::size_t bytes) {
-  const bool is_huge = large_batches_ >= kManyBatches;
+  const bool is_huge = large_writes_ >= kManyWrites;
   const std::size_t page = is_huge ? FileSystem::kHugePageBytes : FileSystem::kSectorAlignment;
   const std::size_t size = (bytes + page - 1) / page * page;
   std::size_t room = size + page;

@@ -10,12 +10,13 @@
 namespace synod::journal_format {
 
 // A direct write hands the disk one piece for each page that lies apart in physical memory, and
-// each piece delays it. So the buffer moves to huge pages once it has had many large batches. Fewer
-// ones are not worth that memory.
+// each piece delays it. So the buffer moves to huge pages once it has served several large writes.
+// Fewer ones are not worth that memory. A write's zeros count, because small batches in a new
+// segment spend most of their time on them.
 class SectorBuffer {
  public:
   static constexpr std::size_t kLargeBytes = 32u << 10;
-  static constexpr std::size_t kManyBatches = 256;
+  static constexpr std::size_t kManyWrites = 8;
 
   // `files` outlives this object. Without it, the buffer keeps to ordinary pages.
   explicit SectorBuffer(FileSystem* files = nullptr) : files_(files) {}
@@ -31,7 +32,7 @@ class SectorBuffer {
   std::unique_ptr<std::byte[]> allocated_;
   std::span<std::byte> memory_;  // The aligned part.
   std::size_t used_ = 0;         // The later bytes are zeros.
-  std::size_t large_batches_ = 0;
+  std::size_t large_writes_ = 0;
 };
 
 }  // namespace synod::journal_format
