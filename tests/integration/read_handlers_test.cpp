@@ -148,7 +148,12 @@ TEST_F(ReadHandlers, APendingReadKeepsTheContextRunningUntilItsHandlerHasRun) {
 }
 
 TEST_F(ReadHandlers, ADecorationMayFailAReadWhenTheNodeHasGone) {
-  begin_kept_read();
+  const asio::any_io_executor strand = node_->get_executor();
+  node_->async_read(&total_of, [&](const ReadTotal& total) {
+    const bool is_on_strand = strand.target<Strand>()->running_in_this_thread();
+    noting(is_on_strand ? "on the strand" : "elsewhere")(total);
+  });
+  run_until([this] { return keeper_->kept() == 1; });
   std::vector<ReadRequest> reads = keeper_->give_up();
   const std::weak_ptr<NodeCore> core = node_->core();
   node_.reset();
@@ -156,7 +161,7 @@ TEST_F(ReadHandlers, ADecorationMayFailAReadWhenTheNodeHasGone) {
   reads.front().done(absl::AbortedError("late"));
   EXPECT_THAT(heard_, ElementsAre());
   io_->run();
-  EXPECT_THAT(heard_, ElementsAre("kept -1"));
+  EXPECT_THAT(heard_, ElementsAre("on the strand -1"));
 }
 
 // ThreadSanitizer sees it if the other thread touches what belongs to the strand.

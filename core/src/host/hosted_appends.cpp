@@ -195,6 +195,11 @@ void HostedNode::queue_handler(absl::AnyInvocable<void()> handler) {
   completed_.emplace_back(std::move(handler));
 }
 
+NodeCore::Poster HostedNode::poster() const {
+  return
+      [to = shared_strand_](absl::AnyInvocable<void()> work) { to->strand.post(std::move(work)); };
+}
+
 void HostedNode::deliver_later() {
   quick_strand_.post_soon([self = shared_from_this()] { self->deliver(); });
 }

@@ -66,6 +66,7 @@ class HostedNode final : public NodeCore,
     return kept_at_work(strand().get_inner_executor());
   }
   void queue_handler(absl::AnyInvocable<void()> handler) override;
+  [[nodiscard]] Poster poster() const override;
   [[nodiscard]] bool uses_tls() const override { return uses_tls_; }
   [[nodiscard]] std::optional<Stall> stall() const override { return watch_.stall(); }
   [[nodiscard]] NodeStatus last_status() const override;

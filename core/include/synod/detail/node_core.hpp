@@ -69,6 +69,11 @@ class NodeCore {
   virtual void queue_handler(absl::AnyInvocable<void()> handler) {
     post_to(executor(), std::move(handler));
   }
+  // Posts to the node's strand, also when the node has gone. It is cheaper to make than executor().
+  using Poster = absl::AnyInvocable<void(absl::AnyInvocable<void()> work)>;
+  [[nodiscard]] virtual Poster poster() const {
+    return [to = executor()](absl::AnyInvocable<void()> work) { post_to(to, std::move(work)); };
+  }
   // What the watchdog reports at present. It needs no turn of the node.
   [[nodiscard]] virtual std::optional<Stall> stall() const { return std::nullopt; }
   // For the time of a stall: the status at the watchdog's last probe, or else only the node's

@@ -16,27 +16,36 @@ namespace synod {
 
 // Passes a handler without an executor of its own to the node's queue of handlers. Unlike a
 // BoundHandler, it needs no copy of the node's strand and no post, which would cost allocations and
-// a system call. It counts as work of the node's context until it is called, which happens at most
-// once.
+// a system call. It counts as work of the node's context until it is called.
+// Requires: it is called at most once.
 template <class Handler, class Result>
 class QueuedHandler {
  public:
   QueuedHandler(const NodeCorePtr& core, Handler handler)
-      : core_(core), context_(core->context_at_work()), handler_(std::move(handler)) {}
+      : core_(core),
+        context_(core->context_at_work()),
+        post_(core->poster()),
+        handler_(std::move(handler)) {}
 
   void operator()(Result result) {
     auto call = [own = std::move(handler_), value = std::move(result)]() mutable {
       std::move(own)(std::move(value));
     };
     // A decoration that has taken a read may fail it when the node has gone.
-    const NodeCorePtr core = core_.lock();
-    core != nullptr ? core->queue_handler(std::move(call)) : post_to(context_, std::move(call));
+    if (const NodeCorePtr core = core_.lock()) {
+      core->queue_handler(std::move(call));
+    } else {
+      post_(std::move(call));
+    }
+    // The context may end once its work is released, so the node and its strand must go first.
+    post_ = nullptr;
     context_ = nullptr;
   }
 
  private:
   std::weak_ptr<NodeCore> core_;
   asio::any_io_executor context_;
+  NodeCore::Poster post_;
   Handler handler_;
 };
 
