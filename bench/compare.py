@@ -87,6 +87,8 @@ def compare_figures(old: str, new: str, pairs: int, figures_of: Callable[[str], 
     for _ in range(pairs):
         for side, program in random.sample([("old", old), ("new", new)], 2):
             runs[side].append(figures_of(program))
+            if not runs[side][-1]:
+                sys.exit(f"{program} printed no figures of this kind: is it the right benchmark?")
         if [name for name, _figure in runs["old"][-1]] != [name for name, _figure in runs["new"][-1]]:
             sys.exit("the two programs print different rows: build both from the same benchmark, as bench/against does")
     print("| figure | old | new | new / old |\n|---|---|---|---|")
@@ -104,6 +106,8 @@ def compare(old: str, new: str, *words: str) -> None:
         sys.exit(__doc__)
     if rest and not (rest[0].isdecimal() and int(rest[0]) > 0):
         sys.exit(f"PAIRS must be a positive number, not '{rest[0]}'\n\n{__doc__}")
+    if kind == "cluster" and len(rest) > 1 and not all(load.isdecimal() for load in rest[1].split(",")):
+        sys.exit(f"OUTSTANDING must be numbers with commas between them, not '{rest[1]}'\n\n{__doc__}")
     if kind == "cluster":
         main(old, new, *rest)
     else:
