@@ -14,7 +14,7 @@
 // once, on the executor of its handler, never inside the call, and counts as work of that executor
 // until then. All calls may come from any thread, unless their comments say otherwise. A call that
 // is cancelled through its handler's slot ends with the code kCancelled: docs/how-to/append.md.
-// Calls and their callbacks may overtake work that the program has posted to get_executor().
+// The node takes calls and callbacks in batches, so they may overtake posts to get_executor().
 // Where an outcome, a result or a read is void, absl::Status takes the place of absl::StatusOr.
 #pragma once
 

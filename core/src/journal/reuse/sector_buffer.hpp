@@ -11,8 +11,8 @@ namespace synod::journal_format {
 
 // A direct write hands the disk one piece for each page that lies apart in physical memory, and
 // each piece delays it. So the buffer moves to huge pages once it has served several large writes.
-// Fewer ones are not worth that memory. A write's zeros count, because small batches in a new
-// segment spend most of their time on them.
+// One or two do not justify 2 MiB. A write's zeros count, because small batches in a new segment
+// spend most of their time on them.
 class SectorBuffer {
  public:
   static constexpr std::size_t kLargeBytes = 32u << 10;
@@ -28,7 +28,7 @@ class SectorBuffer {
   void allocate(std::size_t bytes);
 
   FileSystem* files_;
-  // It never shrinks, because growing would fill it again.
+  // It stays large for small writes, because growing would fill it again.
   std::unique_ptr<std::byte[]> allocated_;
   std::span<std::byte> memory_;  // The aligned part.
   std::size_t used_ = 0;         // The later bytes are zeros.
