@@ -15,7 +15,10 @@ TEST_F(GroupWaitingTest, ManyQueriesWaitBesideAppendsAndOutliveTheirMachine) {
   constexpr std::int64_t kWaiters = 1500;
   start_all();
   create(7, plan({1, 2, 3}, "counters"));
-  Client<Counters> counters = connect(client_options()).group<Counters>(GroupId(7));
+  // Just after the start, a machine may not yet be able to name the others' client ports.
+  ClientOptions options = client_options();
+  options.nodes = {address(1), address(2), address(3)};
+  Client<Counters> counters = connect(options).group<Counters>(GroupId(7));
   ASSERT_EQ(counters.async_append(Count{-1}, asio::use_future).get(), absl::OkStatus());
   std::vector<std::future<absl::StatusOr<std::int64_t>>> answers;
   for (std::int64_t i = 0; i < kWaiters; ++i)
