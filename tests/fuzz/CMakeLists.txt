@@ -28,7 +28,7 @@ set(components synod::state synod::leases synod::membership synod::window)
 set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
 set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp
                                 ${core}/host/watch/stall_text.cpp ${core}/host/asio_runtime.cpp
-                                ${core}/host/shared/node_core.cpp)
+                                ${core}/host/shared/node_core.cpp ${core}/host/bound_handler.cpp)
 set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
 set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls/openssl.cpp
                                  ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)
