@@ -1,7 +1,5 @@
 #include "client/link_output.hpp"
 
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -24,11 +22,7 @@ void LinkOutput::add(Bytes frame) {
 
 LinkOutput::Progress LinkOutput::write() {
   const std::lock_guard lock(mutex_);
-  if (!is_open()) return Progress::kBroken;
-  const Progress progress = session_ != nullptr ? write_encrypted(0) : write_plain(0);
-  // A deposit may have taken the frames along, which must not wait with it.
-  if (is_open() && is_held_back_) push();
-  return progress;
+  return write_frames();
 }
 
 std::size_t LinkOutput::take_written_bytes() {
@@ -41,17 +35,15 @@ int LinkOutput::error() const {
   return error_;
 }
 
-// With MSG_MORE the frame costs no packet of its own. Linux sends it with the next frame, when a
-// packet arrives, after about 200 ms, or when the process ends. But if the process ends with unread
-// input, Linux resets the connection and discards the frame, so then it must leave at once.
+// The frame must leave at once, and not wait for the next one as with MSG_MORE. Input can still
+// arrive, and if a process ends with unread input, Linux discards what it has not sent.
 bool LinkOutput::deposit(Bytes frame) {
   const std::lock_guard lock(mutex_);
   if (!is_open()) return false;
   frames_.push_back({std::move(frame)});
-  const Progress progress = session_ != nullptr ? write_encrypted(MSG_MORE) : write_plain(MSG_MORE);
-  if (progress == Progress::kBroken) return false;
-  pollfd input = {descriptor_, POLLIN | POLLRDHUP, 0};
-  if (::poll(&input, 1, 0) != 0) push();
+  if (write_frames() == Progress::kBroken) return false;
+  pollfd input = {descriptor_, POLLRDHUP, 0};
+  (void)::poll(&input, 1, 0);
   return (input.revents & POLLRDHUP) == 0;
 }
 
@@ -61,7 +53,12 @@ void LinkOutput::close() {
   frames_.clear();
 }
 
-LinkOutput::Progress LinkOutput::write_plain(int flags) {
+LinkOutput::Progress LinkOutput::write_frames() {
+  if (!is_open()) return Progress::kBroken;
+  return session_ != nullptr ? write_encrypted() : write_plain();
+}
+
+LinkOutput::Progress LinkOutput::write_plain() {
   constexpr std::size_t kAtOnceMax = 64;
   while (!frames_.empty()) {
     absl::InlinedVector<iovec, kAtOnceMax> parts;
@@ -69,19 +66,19 @@ LinkOutput::Progress LinkOutput::write_plain(int flags) {
       const auto rest = std::span(frames_[place].bytes).subspan(place == 0 ? consumed_ : 0);
       parts.push_back({rest.data(), rest.size()});
     }
-    const std::size_t sent = send(parts, flags);
+    const std::size_t sent = send(parts);
     if (sent == 0) return stalled();
     consume(sent);
   }
   return Progress::kWritten;
 }
 
-LinkOutput::Progress LinkOutput::write_encrypted(int flags) {
+LinkOutput::Progress LinkOutput::write_encrypted() {
   Bytes record;  // Small frames share one.
   while (true) {
     while (!encrypted_.empty()) {
       iovec all = {encrypted_.data(), encrypted_.size()};
-      const auto sent = static_cast<std::ptrdiff_t>(send({&all, 1}, flags));
+      const auto sent = static_cast<std::ptrdiff_t>(send({&all, 1}));
       if (sent == 0) return stalled();
       encrypted_.erase(encrypted_.begin(), encrypted_.begin() + sent);
     }
@@ -103,15 +100,12 @@ LinkOutput::Progress LinkOutput::write_encrypted(int flags) {
 }
 
 // Returns 0 if the socket is full or broken.
-std::size_t LinkOutput::send(std::span<iovec> parts, int flags) {
+std::size_t LinkOutput::send(std::span<iovec> parts) {
   msghdr message = {};
   message.msg_iov = parts.data();
   message.msg_iovlen = parts.size();
-  const ssize_t sent = ::sendmsg(descriptor_, &message, flags | MSG_NOSIGNAL | MSG_DONTWAIT);
-  if (sent >= 0) {
-    is_held_back_ = (flags & MSG_MORE) != 0;
-    return static_cast<std::size_t>(sent);
-  }
+  const ssize_t sent = ::sendmsg(descriptor_, &message, MSG_NOSIGNAL | MSG_DONTWAIT);
+  if (sent >= 0) return static_cast<std::size_t>(sent);
   if (errno != EAGAIN && errno != EINTR) {
     error_ = errno;
     break_off();
@@ -126,13 +120,6 @@ void LinkOutput::consume(std::size_t bytes) {
     written_bytes_ += frames_.front().counted_bytes;
     frames_.pop_front();
   }
-}
-
-// Setting TCP_NODELAY sends what the system holds back, even if the option was set before.
-void LinkOutput::push() {
-  constexpr int kOn = 1;
-  (void)::setsockopt(descriptor_, IPPROTO_TCP, TCP_NODELAY, &kOn, sizeof(kOn));
-  is_held_back_ = false;
 }
 
 void LinkOutput::break_off() { ::shutdown(std::exchange(descriptor_, -1), SHUT_RDWR); }

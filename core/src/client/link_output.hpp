@@ -44,11 +44,11 @@ class LinkOutput {
     std::size_t counted_bytes = 0;  // A frame of deposit() counts as nothing.
   };
 
-  [[nodiscard]] Progress write_plain(int flags);
-  [[nodiscard]] Progress write_encrypted(int flags);
-  [[nodiscard]] std::size_t send(std::span<iovec> parts, int flags);
+  [[nodiscard]] Progress write_frames();
+  [[nodiscard]] Progress write_plain();
+  [[nodiscard]] Progress write_encrypted();
+  [[nodiscard]] std::size_t send(std::span<iovec> parts);
   void consume(std::size_t bytes);
-  void push();
   void break_off();
   [[nodiscard]] bool is_open() const { return descriptor_ >= 0; }
   [[nodiscard]] Progress stalled() const {
@@ -62,7 +62,6 @@ class LinkOutput {
   std::size_t consumed_ = 0;  // This many bytes of the first frame are sent or encrypted.
   Bytes encrypted_;           // The socket has not taken these bytes yet.
   std::size_t written_bytes_ = 0;
-  bool is_held_back_ = false;  // The system waits for more bytes before it sends a packet.
   int error_ = 0;
 };
 

@@ -45,6 +45,19 @@ TEST_F(LinkOutputTest, ADepositOutlastsAReset) {
   EXPECT_EQ(received_after_death(), notice_);
 }
 
+// Input that acknowledges nothing new does not make Linux send a frame that it holds back.
+TEST_F(LinkOutputTest, ADepositOutlastsInputThatComesLater) {
+  Bytes request(10);
+  for (int served = 0; served < 3; ++served) {
+    client_.send(asio::buffer(request));
+    asio::read(node_, asio::buffer(request));
+  }
+  EXPECT_TRUE(output_.deposit(notice_));
+  client_.send(asio::buffer(request));
+  node_.wait(TcpSocket::wait_read);
+  EXPECT_EQ(received_after_death(), notice_);
+}
+
 TEST_F(LinkOutputTest, ADepositTellsThatThePeerHasGone) {
   client_.close();
   node_.wait(TcpSocket::wait_read);
