@@ -39,7 +39,7 @@ void QueryAnnouncer::on_answer(std::uint64_t number, const absl::Status& result)
   if (!result.ok() && query->second.stage == Stage::kAnnounced) withdraw();
   const auto next = queries_.erase(query);
   if (next == queries_.end() || next->second.stage != Stage::kAnnounced) return;
-  // If the notice and all its answers share a packet, no network fault can separate them.
+  // If the answers to one notice share a packet, no network fault can separate them.
   if (const auto link = link_.lock()) link->gather();
 }
 
