@@ -22,7 +22,7 @@ class LinkOutput {
   enum class Progress : std::uint8_t { kWritten, kNeedsRoom, kBroken };
 
   // It uses the socket and `session` until close(). Without TLS, `session` is null. `encrypted` is
-  // what the handshake has left unsent.
+  // what the handshake has left unsent. The socket must have TCP_NODELAY.
   LinkOutput(int descriptor, TlsSession* session, Bytes encrypted);
 
   // Queues a frame. The caller must call write() soon.
@@ -33,8 +33,9 @@ class LinkOutput {
   [[nodiscard]] std::size_t take_written_bytes();
   // Returns the errno of the write that failed, or 0.
   [[nodiscard]] int error() const;
-  // Hands a frame to the system, which sends it even if this process hangs or dies next. If the
-  // socket is full, the frame waits for write(). Returns false if the peer has gone.
+  // Sends a frame now, so that it arrives even if this process hangs or dies next. That may fail if
+  // the connection is congested, and a full socket leaves the frame to write(). Returns false if
+  // the peer has gone.
   bool deposit(Bytes frame);
   void close();
 

@@ -16,7 +16,9 @@ class LinkOutputTest : public ::testing::Test {
   TcpSocket connect() {
     asio::ip::tcp::acceptor acceptor(io_, {asio::ip::address_v4::loopback(), 0});
     client_.connect(acceptor.local_endpoint());
-    return acceptor.accept();
+    TcpSocket accepted = acceptor.accept();
+    accepted.set_option(asio::ip::tcp::no_delay(true));
+    return accepted;
   }
   // The system closes the socket of a dead process in the same way.
   Bytes received_after_death(Bytes received = {}) {
