@@ -116,6 +116,12 @@ bool ClientRequests::has_waiter() const {
   return std::ranges::any_of(operations_, [](const auto& each) { return each.second.waits(); });
 }
 
+bool ClientRequests::awaits_notice() const {
+  return !options_.trust_queries && std::ranges::any_of(operations_, [](const auto& each) {
+    return each.second.stage == Stage::kSent && each.second.request.query() != nullptr;
+  });
+}
+
 // One loss may be chance. If the query is deadly, it had better end the same node again.
 void ClientRequests::suspect(Timestamp now, Operation& query) {
   constexpr Duration kRestartWait = std::chrono::seconds(3);

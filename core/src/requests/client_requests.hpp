@@ -92,6 +92,9 @@ class ClientRequests {
   [[nodiscard]] std::size_t in_flight() const { return sent_; }
   // Whether a query waits at the current node. It does not count as in flight.
   [[nodiscard]] bool has_waiter() const;
+  // Whether the current node has a query that it may yet announce, and that left_node() would send
+  // to the next node too. Trusted queries do not count.
+  [[nodiscard]] bool awaits_notice() const;
   // Whether requests are in flight, and all follow the log. The node may then be silent for long.
   [[nodiscard]] bool awaits_only_entries() const;
   // As AnswerTimes::take_suspicion(), for the current node.

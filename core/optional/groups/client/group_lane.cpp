@@ -21,7 +21,9 @@ GroupLane::GroupLane(GroupId group, const ClientOptions& options, MachineTable& 
 
 void GroupLane::send(Timestamp now) {
   if (requests_.idle()) return;
+  move_on_if_free();
   if (at_ != nullptr) leave_if_failed(now);
+  if (next_ != nullptr) return;
   if (at_ == nullptr) choose();
   if (at_ == nullptr) return;
   losses_ = at_->losses();
@@ -55,7 +57,18 @@ void GroupLane::leave_if_failed(Timestamp now) {
   if (++failures_ > members_.size()) members_.clear();
 }
 
+// Other groups share the connection, so the lane cannot hang up, and the machine goes on with the
+// queries that it has taken. A deadly one would stop that machine and the next (ADR 86).
+void GroupLane::move_on_if_free() {
+  if (next_ == nullptr || requests_.awaits_notice()) return;
+  ++turns_;
+  MachineLinkPtr next = next_;
+  leave(next->address() + ": no answer yet");
+  at_ = std::move(next);
+}
+
 void GroupLane::leave(const std::string& why) {
+  next_ = nullptr;
   last_ = std::exchange(at_, nullptr);
   ++visit_;
   requests_.set_node_count(members_.empty() ? machines_.links().size() : members_.size());
@@ -114,13 +127,8 @@ bool GroupLane::follow(Timestamp now, std::uint64_t number, const GroupRoute& ro
   const bool goes = next != nullptr && next != at_ && turns_ < kTurnsMax;
   if (!goes && !is_at_member) return false;
   requests_.turned_away(number);
-  if (goes) {
-    ++turns_;
-    leave(next->address() + ": no answer yet");
-    at_ = std::move(next);
-  } else {
-    insists_until_ = now.after(kInsistence);
-  }
+  next_ = goes ? std::move(next) : nullptr;
+  if (!goes) insists_until_ = now.after(kInsistence);
   return true;
 }
 

@@ -40,6 +40,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
 
  private:
   void leave_if_failed(Timestamp now);
+  void move_on_if_free();
   void choose();
   void leave(const std::string& why);
   // False if the request has nowhere to go.
@@ -50,6 +51,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   client_detail::ClientRequests requests_;
   MachineLinkPtr at_;    // Null between two visits.
   MachineLinkPtr last_;  // That of the last visit.
+  MachineLinkPtr next_;  // A route has named it, and the lane sends nothing until it is there.
   std::uint64_t visit_ = 0;
   std::uint64_t losses_ = 0;     // Those of `at_`, when the lane last sent.
   std::vector<NodeId> members_;  // Empty if they are not known.
