@@ -58,7 +58,8 @@ void GroupLane::leave_if_failed(Timestamp now) {
 }
 
 // Other groups share the connection, so the lane cannot hang up, and the machine goes on with the
-// queries that it has taken. A deadly one would stop that machine and the next (ADR 86).
+// queries that it has taken. A deadly one would stop that machine and the next (ADR 86). So if the
+// machine falls silent just now, all requests of the group wait until the client gives it up.
 void GroupLane::move_on_if_free() {
   if (next_ == nullptr || requests_.awaits_notice()) return;
   ++turns_;

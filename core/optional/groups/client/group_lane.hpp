@@ -51,7 +51,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   client_detail::ClientRequests requests_;
   MachineLinkPtr at_;    // Null between two visits.
   MachineLinkPtr last_;  // That of the last visit.
-  MachineLinkPtr next_;  // A route has named it, and the lane sends nothing until it is there.
+  MachineLinkPtr next_;  // Named by a route. Nothing is sent until the lane has moved there.
   std::uint64_t visit_ = 0;
   std::uint64_t losses_ = 0;     // Those of `at_`, when the lane last sent.
   std::vector<NodeId> members_;  // Empty if they are not known.
