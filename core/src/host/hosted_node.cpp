@@ -388,6 +388,11 @@ void HostedNode::list_memory(Footprint& footprint, FootprintScope scope) const {
   footprint.add_buffers(completed_);
 }
 
+void HostedNode::list_lasting_memory(Footprint& footprint) const {
+  footprint.add(*this, *shared_strand_);
+  runner_->list_lasting_memory(footprint);
+}
+
 bool HostedNode::awaits_only_votes() const { return waiting_ == 0 && runner_->leader().is_self(); }
 
 // --- Looking inside ------------------------------------------------------------------------------

@@ -138,6 +138,7 @@ class HostedNode final : public NodeCore,
 
   // For the Prefetcher.
   void list_memory(Footprint& footprint, FootprintScope scope) const override;
+  void list_lasting_memory(Footprint& footprint) const override;
   [[nodiscard]] bool awaits_only_votes() const override;
 
   // hosted_requests.cpp

@@ -168,6 +168,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] bool writes_take_time() const { return storage_work_.writes_take_time(); }
   void list_memory(Footprint& footprint, FootprintScope scope) const;
+  // Only objects that live until the runner is destroyed.
+  void list_lasting_memory(Footprint& footprint) const;
   // Waits until the node has applied all that its earlier processes had, and tells the replica so.
   // Requires: the node runs.
   void catch_up(absl::AnyInvocable<void(bool has_succeeded)> done);

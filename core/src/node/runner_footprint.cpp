@@ -28,4 +28,10 @@ void Runner::list_memory(Footprint& footprint, FootprintScope scope) const {
   state_.list_memory(footprint);
 }
 
+void Runner::list_lasting_memory(Footprint& footprint) const {
+  footprint.add(*this, state_, storage_, communicator_);
+  hooks_.list_lasting_memory(footprint);
+  if (replica_ != nullptr) replica_->list_lasting_memory(footprint);
+}
+
 }  // namespace synod

@@ -1,5 +1,6 @@
 #include "host/shared/prefetcher.hpp"
 
+#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -10,22 +11,9 @@ constinit thread_local std::uint32_t turns_of_thread = 0;
 
 }  // namespace
 
-template <std::size_t kRegionsMax>
-void Prefetcher::List<kRegionsMax>::fill(const Source& source, FootprintScope scope) {
-  Footprint footprint(regions);
-  source.list_memory(footprint, scope);
-  size = footprint.regions().size();
-}
-
-template <std::size_t kRegionsMax>
-void Prefetcher::List<kRegionsMax>::prefetch() const {
-  Footprint::visit_lines(std::span(regions).first(size),
-                         [](std::uintptr_t line) { prefetch_line(line); });
-}
-
 void Prefetcher::prefetch_lists(Cause cause) const {
-  AddressRange::from_to(source_, recent_).prefetch();
-  cause == Cause::kEndOfWrite ? prefetch_object(&of_vote_) : prefetch_object(&of_turn_);
+  AddressRange::from_to(source_, of_vote_).prefetch();
+  if (cause != Cause::kEndOfWrite) prefetch_object(&beyond_vote_);
 }
 
 // A node that changes its thread compares two unrelated counts. It then mostly counts as cold,
@@ -35,11 +23,10 @@ bool Prefetcher::fetch(Cause cause) {
   if (turn - std::exchange(last_turn_, turn) <= kTurnsToCool) return false;
   const bool is_vote =
       cause == Cause::kEndOfWrite || (cause == Cause::kMessage && awaits_only_votes_);
-  // A processor drops requests when it has too many, so a second pass fetches more.
-  for (int pass = 0; pass < 2; ++pass) {
-    recent_.prefetch();
-    is_vote ? of_vote_.prefetch() : of_turn_.prefetch();
-  }
+  Footprint::visit_lines(std::span(recent_).first(recent_count_),
+                         [](std::uintptr_t line) { prefetch_line(line); });
+  of_vote_.fetch();
+  if (!is_vote) beyond_vote_.fetch();
   return true;
 }
 
@@ -47,13 +34,26 @@ bool Prefetcher::fetch(Cause cause) {
 void Prefetcher::note_footprint() {
   if (source_ == nullptr) return;
   awaits_only_votes_ = source_->awaits_only_votes();
-  recent_.fill(*source_, FootprintScope::kRecent);
-  if (turns_to_listing_ == 0) {
-    turns_to_listing_ = kTurnsPerListing;
-    of_vote_.fill(*source_, FootprintScope::kVote);
-    of_turn_.fill(*source_, FootprintScope::kTurn);
-  }
+  Footprint recent(recent_);
+  source_->list_memory(recent, FootprintScope::kRecent);
+  recent_count_ = static_cast<std::uint8_t>(recent.regions().size());
+  if (turns_to_listing_ == 0) list_anew();
   --turns_to_listing_;
+}
+
+void Prefetcher::list_anew() {
+  std::array<std::array<Footprint::Region, 96>, 3> rooms = {};
+  Footprint lasting(rooms[0]);
+  Footprint vote(rooms[1]);
+  Footprint turn(rooms[2]);
+  source_->list_lasting_memory(lasting);
+  source_->list_memory(vote, FootprintScope::kVote);
+  source_->list_memory(turn, FootprintScope::kTurn);
+  turn.remove(vote);
+  of_vote_ = {std::span(rooms[1]).first(vote.regions().size()), lasting.regions()};
+  beyond_vote_ = {std::span(rooms[2]).first(turn.regions().size()), lasting.regions()};
+  turns_per_listing_ = std::min<std::uint16_t>(2 * turns_per_listing_, kTurnsPerListing);
+  turns_to_listing_ = turns_per_listing_;
 }
 
 }  // namespace synod

@@ -7,6 +7,8 @@
 
 #include <synod/detail/cache/footprint.hpp>
 
+#include "host/shared/line_list.hpp"
+
 namespace synod {
 
 // It does nothing if the node's thread has served few others since its last turn, because the node
@@ -19,6 +21,8 @@ class Prefetcher {
   class Source {
    public:
     virtual void list_memory(Footprint& footprint, FootprintScope scope) const = 0;
+    // Only objects that live for as long as this is the source. The prefetcher reads their pages.
+    virtual void list_lasting_memory(Footprint& footprint) const = 0;
     // Whether its next messages are probably acceptances of entries that are chosen already.
     [[nodiscard]] virtual bool awaits_only_votes() const = 0;
 
@@ -46,36 +50,33 @@ class Prefetcher {
 
   // So many turns of other nodes push a node out of the cache of a core.
   static constexpr std::uint32_t kTurnsToCool = 32;
-  // Objects move, and a node that takes the lead reaches others. So after this many turns, the
-  // prefetcher asks for them again.
-  static constexpr std::uint32_t kTurnsPerListing = 64;
+  // Objects move, and a node that takes the lead reaches others. So the prefetcher asks for them
+  // again, at first soon, and in the end after this many turns.
+  static constexpr std::uint16_t kTurnsPerListing = 256;
 
-  // Null ends its work.
-  void set_source(const Source* source) { source_ = source; }
+  // Null ends its work. It forgets the memory of the last source.
+  void set_source(const Source* source) {
+    *this = {};
+    source_ = source;
+  }
   // Any thread may call this, to fetch the lists themselves.
   void prefetch_lists(Cause cause) const;
 
  private:
-  template <std::size_t kRegionsMax>
-  struct List {
-    void fill(const Source& source, FootprintScope scope);
-    void prefetch() const;
-
-    std::size_t size = 0;
-    std::array<Footprint::Region, kRegionsMax> regions = {};
-  };
-
   // Returns whether the node has probably left the cache.
   [[nodiscard]] bool fetch(Cause cause);
   void note_footprint();
+  void list_anew();
 
   const Source* source_ = nullptr;
   std::uint32_t last_turn_ = 0;  // By the count of its thread.
   std::uint16_t turns_to_listing_ = 0;
+  std::uint16_t turns_per_listing_ = 4;
   bool awaits_only_votes_ = false;
-  List<15> recent_;
-  List<47> of_vote_;
-  List<87> of_turn_;
+  std::uint8_t recent_count_ = 0;
+  std::array<Footprint::Region, 15> recent_ = {};
+  LineList of_vote_;
+  LineList beyond_vote_;  // What other turns reach besides.
 };
 
 }  // namespace synod

@@ -75,6 +75,9 @@ class Hooks {
       hook.decoration->list_memory(footprint);
     }
   }
+  void list_lasting_memory(Footprint& footprint) const {
+    for (const Hook& hook : hooks_) footprint.add(*hook.context, *hook.decoration);
+  }
 
  private:
   struct Hook {

@@ -67,7 +67,8 @@ class Founding {
   void list_memory(Footprint& footprint) const {
     footprint.add_start(*this);
     vote_.list_memory(footprint);
-    footprint.add(command_);
+    footprint.add(command_, shared_.options.found);
+    footprint.add_flags(map_);
   }
 
  private:

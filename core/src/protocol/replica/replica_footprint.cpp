@@ -10,6 +10,10 @@ void Replica::list_memory(Footprint& footprint, FootprintScope scope) const {
   implementation_->list_memory(footprint, scope);
 }
 
+void Replica::list_lasting_memory(Footprint& footprint) const {
+  footprint.add(*this, *implementation_);
+}
+
 void Replica::Implementation::list_memory(Footprint& footprint, FootprintScope scope) const {
   const bool leads = proposer_.leads();
   shared_.list_memory(footprint, scope);

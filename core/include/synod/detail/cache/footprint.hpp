@@ -34,6 +34,13 @@ class Footprint {
   explicit Footprint(std::span<Region> room) : room_(room) {}
 
   [[nodiscard]] std::span<const Region> regions() const { return room_.first(size_); }
+  // The address of the region's page, for the smallest pages that a system may have.
+  [[nodiscard]] static std::uintptr_t page_of(Region region) {
+    return (region >> kRegionLines) * kRegionLines * kLineBytes / kPageBytes * kPageBytes;
+  }
+  [[nodiscard]] static std::size_t lines_in(Region region) {
+    return std::popcount(region % (1U << kRegionLines));
+  }
   // Calls `visit` with the address of each line.
   template <class Visit>
   static void visit_lines(std::span<const Region> regions, Visit visit) {
@@ -51,6 +58,14 @@ class Footprint {
       const std::uintptr_t count = std::min(end - line, kRegionLines - line % kRegionLines);
       add_lines(line / kRegionLines, ((Region{1} << count) - 1) << (line % kRegionLines));
       line += count;
+    }
+  }
+  // Takes out the lines of `other`. A region may be left without lines.
+  void remove(const Footprint& other) {
+    for (Region& own : room_.first(size_)) {
+      for (const Region each : other.regions()) {
+        if (each >> kRegionLines == own >> kRegionLines) own &= ~(each % (1U << kRegionLines));
+      }
     }
   }
   template <class... Objects>
@@ -100,6 +115,7 @@ class Footprint {
  private:
   static constexpr std::size_t kLineBytes = AddressRange::kLineBytes;
   static constexpr std::size_t kRegionLines = 16;
+  static constexpr std::size_t kPageBytes = 4096;
   static constexpr std::size_t kLinksBytes = 2 * sizeof(void*);  // To the children of a node.
   static constexpr std::size_t kBufferBytesMax = 6 * kLineBytes;
   static constexpr std::size_t kNodesMax = 4;

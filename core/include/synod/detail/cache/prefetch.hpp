@@ -1,7 +1,8 @@
 // File: prefetch.hpp
 //
-// Asks the processor to fetch memory that will be needed soon. Not for applications. These requests
-// are only hints, so an address need not be valid, and another thread may be writing there.
+// Asks the processor to fetch memory that will be needed soon. Not for applications. Apart from
+// load_line(), these requests are only hints, so an address need not be valid. Another thread may
+// be writing there.
 #pragma once
 
 #include <algorithm>
@@ -25,6 +26,16 @@ inline void prefetch_line_to_write(std::uintptr_t address) {
 #else
   __builtin_prefetch(std::bit_cast<const void*>(address), 1);
   asm volatile("");
+#endif
+}
+
+// A processor drops hints when it has too many, but never a load. The value goes unused, and C++
+// sees no access, so another thread may be writing there. Requires: the line's page is readable.
+inline void load_line(std::uintptr_t address) {
+#ifdef __x86_64__
+  asm volatile("cmpb $0, (%0)" : : "r"(address) : "cc");
+#else
+  prefetch_line(address);  // With tagged memory, a load beside an object would fault.
 #endif
 }
 
