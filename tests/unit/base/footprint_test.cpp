@@ -44,6 +44,17 @@ TEST(Footprint, LeavesOutWhatFindsNoRoom) {
   EXPECT_EQ(room[2], 0u);
 }
 
+TEST(Footprint, LosesTheLinesOfAnother) {
+  std::array<std::array<Footprint::Region, 4>, 2> rooms = {};
+  Footprint footprint(rooms[0]);
+  Footprint other(rooms[1]);
+  footprint.add_range({0x13c0, 0x1480});
+  other.add_range({0x1380, 0x1440});
+  other.add_range({0x2040, 0x2041});
+  footprint.remove(other);
+  EXPECT_EQ(lines_of(footprint), Lines{0x1440});
+}
+
 TEST(Footprint, TakesNothingOfWhatDoesNotExist) {
   std::array<Footprint::Region, 4> room = {};
   Footprint footprint(room);

@@ -2,15 +2,18 @@
 
 #include <algorithm>
 
+#include <absl/container/inlined_vector.h>
+
 namespace synod {
 
-LineList::LineList(std::span<Footprint::Region> regions,
-                   std::span<const Footprint::Region> lasting) {
-  std::ranges::sort(regions);
+LineList::LineList(const Footprint& reached, const Footprint& lasting) {
+  absl::InlinedVector<Footprint::Region, 96> regions(reached.regions().begin(),
+                                                     reached.regions().end());
+  std::ranges::sort(regions);  // So the lines of a window follow each other.
   for (const Footprint::Region& region : regions) {
     if (Footprint::lines_in(region) == 0) continue;
     const bool is_readable =
-        std::ranges::find(lasting, Footprint::page_of(region), Footprint::page_of) != lasting.end();
+        std::ranges::count(lasting.regions(), Footprint::page_of(region), Footprint::page_of) > 0;
     if (is_readable && add_readable(region)) continue;
     if (hinted_count_ < hinted_.size()) hinted_[hinted_count_++] = region;
   }

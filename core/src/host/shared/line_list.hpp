@@ -20,10 +20,11 @@ class LineList {
   static constexpr std::size_t kHintedRegionsMax = 26;
 
   LineList() = default;
-  // A region counts as readable if it shares a page with one of `lasting`. It sorts `regions`.
-  // Readable ones that find no room get hints, and others are left out.
-  LineList(std::span<Footprint::Region> regions, std::span<const Footprint::Region> lasting);
+  // A line counts as readable if it shares a page with `lasting`. Readable lines that find no room
+  // get hints, and hints that find none are left out.
+  LineList(const Footprint& reached, const Footprint& lasting);
 
+  // Requires: the lasting objects still live.
   void fetch() const {
     visit_readable([](std::uintptr_t line) { load_line(line); });
     visit_others([](std::uintptr_t line) { prefetch_line(line); });

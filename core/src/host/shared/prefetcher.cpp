@@ -37,8 +37,7 @@ void Prefetcher::note_footprint() {
   Footprint recent(recent_);
   source_->list_memory(recent, FootprintScope::kRecent);
   recent_count_ = static_cast<std::uint8_t>(recent.regions().size());
-  if (turns_to_listing_ == 0) list_anew();
-  --turns_to_listing_;
+  if (--turns_to_listing_ == 0) list_anew();
 }
 
 void Prefetcher::list_anew() {
@@ -50,9 +49,9 @@ void Prefetcher::list_anew() {
   source_->list_memory(vote, FootprintScope::kVote);
   source_->list_memory(turn, FootprintScope::kTurn);
   turn.remove(vote);
-  of_vote_ = {std::span(rooms[1]).first(vote.regions().size()), lasting.regions()};
-  beyond_vote_ = {std::span(rooms[2]).first(turn.regions().size()), lasting.regions()};
-  turns_per_listing_ = std::min<std::uint16_t>(2 * turns_per_listing_, kTurnsPerListing);
+  of_vote_ = {vote, lasting};
+  beyond_vote_ = {turn, lasting};
+  turns_per_listing_ = std::min<std::uint16_t>(4 * turns_per_listing_, kTurnsPerListing);
   turns_to_listing_ = turns_per_listing_;
 }
 

@@ -51,7 +51,8 @@ class Prefetcher {
   // So many turns of other nodes push a node out of the cache of a core.
   static constexpr std::uint32_t kTurnsToCool = 32;
   // Objects move, and a node that takes the lead reaches others. So the prefetcher asks for them
-  // again, at first soon, and in the end after this many turns.
+  // again and again, with pauses that grow fourfold between these two.
+  static constexpr std::uint16_t kTurnsToFirstListing = 4;
   static constexpr std::uint16_t kTurnsPerListing = 256;
 
   // Null ends its work. It forgets the memory of the last source.
@@ -70,8 +71,8 @@ class Prefetcher {
 
   const Source* source_ = nullptr;
   std::uint32_t last_turn_ = 0;  // By the count of its thread.
-  std::uint16_t turns_to_listing_ = 0;
-  std::uint16_t turns_per_listing_ = 4;
+  std::uint16_t turns_to_listing_ = kTurnsToFirstListing;
+  std::uint16_t turns_per_listing_ = kTurnsToFirstListing;
   bool awaits_only_votes_ = false;
   std::uint8_t recent_count_ = 0;
   std::array<Footprint::Region, 15> recent_ = {};
