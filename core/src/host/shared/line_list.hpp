@@ -15,9 +15,10 @@ namespace synod {
 // from the bits of regions. The other lines get hints.
 class LineList {
  public:
+  // Each node of a group has two lists, also at rest, so they hold only what most turns need.
   static constexpr std::size_t kLoadsMax = 176;
-  static constexpr std::size_t kWindowsMax = 6;
-  static constexpr std::size_t kHintedRegionsMax = 26;
+  static constexpr std::size_t kWindowsMax = 4;
+  static constexpr std::size_t kHintedRegionsMax = 20;
 
   LineList() = default;
   // A line counts as readable if it shares a page with `lasting`. Readable lines that find no room
