@@ -345,6 +345,7 @@ class Replica {
   [[nodiscard]] bool knows(NodeId id) const;
   // Not for applications.
   void list_memory(Footprint& footprint, FootprintScope scope) const;
+  // Not for applications: only objects that live until the replica is destroyed.
   void list_lasting_memory(Footprint& footprint) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.
   [[nodiscard]] std::vector<Payload> recording();

@@ -251,7 +251,7 @@ void HostedNode::ended() {
   ended_ = true;
   phase_ = Phase::kStopped;
   runtime_.rest();
-  shared_strand_->prefetcher.set_source(nullptr);
+  shared_strand_->prefetcher.set_source(nullptr);  // It reads the pages of what is freed below.
   end_watch();
   // The next node may use the address and the directory as soon as this one says that it has ended.
   communicator_.reset();
@@ -274,7 +274,7 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
-  shared_strand_->prefetcher.set_source(nullptr);
+  shared_strand_->prefetcher.set_source(nullptr);  // It reads the pages of what is freed below.
   recordings_.wait();
   if (StateStore* const store = state_->state_store()) store->life()->halt();
   watch_.end();

@@ -28,6 +28,7 @@ void Runner::list_memory(Footprint& footprint, FootprintScope scope) const {
   state_.list_memory(footprint);
 }
 
+// A runner never replaces its replica.
 void Runner::list_lasting_memory(Footprint& footprint) const {
   footprint.add(*this, state_, storage_, communicator_);
   hooks_.list_lasting_memory(footprint);

@@ -85,13 +85,11 @@ class LastingPage : public ::testing::Test {
   CountingNode node_;
 };
 
-#ifdef __x86_64__
 TEST_F(LastingPage, IsLoadedBeforeAColdTurn) {
   EXPECT_FALSE(was_read());
   take_cold_turn();
-  EXPECT_TRUE(was_read());
+  EXPECT_EQ(was_read(), kLoadsLines);
 }
-#endif
 
 TEST_F(LastingPage, IsForgottenWithItsSource) {
   node_.prefetcher.set_source(nullptr);

@@ -22,12 +22,14 @@ class LineList {
 
   LineList() = default;
   // A line counts as readable if it shares a page with `lasting`. Readable lines that find no room
-  // get hints, and hints that find none are left out.
+  // get hints. If these find none either, the highest addresses are left out.
   LineList(const Footprint& reached, const Footprint& lasting);
 
   // Requires: the lasting objects still live.
   void fetch() const {
-    visit_readable([](std::uintptr_t line) { load_line(line); });
+    // Where loads are only hints, a second pass fetches some of the lines that were dropped.
+    for (int pass = 0; pass < (kLoadsLines ? 1 : 2); ++pass)
+      visit_readable([](std::uintptr_t line) { load_line(line); });
     visit_others([](std::uintptr_t line) { prefetch_line(line); });
   }
   template <class Visit>

@@ -51,7 +51,8 @@ class Prefetcher {
   // So many turns of other nodes push a node out of the cache of a core.
   static constexpr std::uint32_t kTurnsToCool = 32;
   // Objects move, and a node that takes the lead reaches others. So the prefetcher asks for them
-  // again and again, with pauses that grow fourfold between these two.
+  // again and again. Each pause, in cold turns, is four times the last, from the first of these
+  // numbers up to the second.
   static constexpr std::uint16_t kTurnsToFirstListing = 4;
   static constexpr std::uint16_t kTurnsPerListing = 256;
 

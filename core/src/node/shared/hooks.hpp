@@ -75,6 +75,7 @@ class Hooks {
       hook.decoration->list_memory(footprint);
     }
   }
+  // No hook is ever removed.
   void list_lasting_memory(Footprint& footprint) const {
     for (const Hook& hook : hooks_) footprint.add(*hook.context, *hook.decoration);
   }

@@ -5,7 +5,9 @@
 // Among thousands of nodes, each turn finds its node outside the processor's caches, and would wait
 // for one object after the other. With a list of their addresses, it can fetch all at once. So each
 // part of a node has a function list_memory(), which names what it reads for an ordinary entry. The
-// list is only a hint: a missing object costs a wait, and a needless one much less.
+// list is only a hint: a missing object costs a wait, and a needless one much less. But the pages
+// of what list_lasting_memory() names are read, so those objects must live as long as the node
+// works.
 #pragma once
 
 #include <algorithm>

@@ -39,7 +39,13 @@ inline void load_line(std::uintptr_t address) {
 #endif
 }
 
-// Addresses that are never read.
+#ifdef __x86_64__
+inline constexpr bool kLoadsLines = true;
+#else
+inline constexpr bool kLoadsLines = false;  // load_line() only hints.
+#endif
+
+// Addresses that need not be valid.
 struct AddressRange {
   static constexpr std::size_t kLineBytes = 64;  // Of the processor's cache.
   // Where std::make_shared() puts its counts: just before the object.
