@@ -9,7 +9,7 @@ endif()
 
 # Part of every test too. A path among the flags of a test would keep ccache from sharing its objects.
 add_library(synod_test_paths STATIC support/paths.cpp)
-target_compile_features(synod_test_paths PRIVATE cxx_std_20)
+target_compile_features(synod_test_paths PRIVATE cxx_std_23)
 target_compile_definitions(synod_test_paths PRIVATE
   SYNOD_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}" SYNOD_JOURNAL_COMMAND="$<TARGET_FILE:synod-journal>")
 

@@ -9,7 +9,7 @@ add_library(synod_shared SHARED)
 add_library(synod::shared ALIAS synod_shared)
 set_target_properties(synod_shared PROPERTIES OUTPUT_NAME synod EXPORT_NAME shared LINKER_LANGUAGE CXX
                                               VERSION ${PROJECT_VERSION} SOVERSION ${SYNOD_ABI})
-target_compile_features(synod_shared PUBLIC cxx_std_20)
+target_compile_features(synod_shared PUBLIC cxx_std_23)
 target_include_directories(synod_shared INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_libraries(synod_shared PRIVATE ${parts} PUBLIC Asio::asio absl::any_invocable absl::statusor cereal::cereal)
 set(SYNOD_CFLAGS "")

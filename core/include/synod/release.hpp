@@ -8,6 +8,6 @@
 namespace synod {
 
 // MAJOR.MINOR.PATCH. Before 1.0, each minor version has its own binary interface.
-inline constexpr std::string_view kRelease = "0.4.0";
+inline constexpr std::string_view kRelease = "0.5.0";
 
 }  // namespace synod
