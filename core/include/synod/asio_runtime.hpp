@@ -12,8 +12,7 @@
 
 namespace synod {
 
-class Footprint;    // synod/detail/cache/footprint.hpp
-struct NodeStrand;  // Private to the library.
+class QuickStrand;  // Private to the library.
 
 // All work of one node runs on one strand. Nodes may share an io_context and its threads, but each
 // has a strand of its own.
@@ -44,10 +43,8 @@ class AsioRuntime final : public Runtime {
   // Cancels the timer, which would otherwise keep the executor at work.
   void rest();
 
-  // Not for applications: the memory that a turn reaches.
-  void list_memory(Footprint& footprint) const;
-  // Not for applications: what other threads need to run work here.
-  [[nodiscard]] std::shared_ptr<NodeStrand> node_strand() const;
+  // Not for applications: what other threads need to run work here. It may outlive the runtime.
+  [[nodiscard]] std::shared_ptr<const QuickStrand> quick_strand() const;
 
  private:
   struct Shared;

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/message.hpp>
 #include <synod/network_status.hpp>
 #include <synod/transit.hpp>
@@ -93,8 +92,6 @@ class Communicator {
   }
   // Whether several nodes can listen at one address. If not, such a list of members is refused.
   [[nodiscard]] virtual bool shares_addresses() const { return false; }
-  // Not for applications: the memory that a send or a delivery reaches.
-  virtual void list_memory(Footprint& footprint) const { footprint.add(*this); }
   // For the node's status and metrics. The node may call this at any time.
   [[nodiscard]] virtual NetworkStatus status() const { return {}; }
   // After this call, the communicator neither sends nor delivers messages.

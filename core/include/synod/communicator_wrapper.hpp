@@ -12,7 +12,6 @@
 #include <vector>
 
 #include <synod/communicator.hpp>
-#include <synod/detail/cache/footprint.hpp>
 
 namespace synod {
 
@@ -37,10 +36,6 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
   }
   [[nodiscard]] bool shares_addresses() const override { return inner_->shares_addresses(); }
   [[nodiscard]] NetworkStatus status() const override { return inner_->status(); }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add_range(AddressRange::of(this, AddressRange::kLineBytes));
-    inner_->list_memory(footprint);
-  }
   void stop() override {
     receiver_ = nullptr;
     inner_->stop();

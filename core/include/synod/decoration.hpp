@@ -20,7 +20,6 @@
 
 #include <synod/append.hpp>
 #include <synod/compat/old_program.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/hash.hpp>
@@ -220,10 +219,6 @@ class Decoration : public compat::OldAppendHook {
   // Not for applications. For one that wants each entry, even if it ignores them: the node is about
   // to attempt appends with so many bytes.
   virtual void before_appends(std::uint64_t /*bytes*/) {}
-  // Not for applications: the memory that its hooks reach for each entry.
-  virtual void list_memory(Footprint& footprint) const {
-    footprint.add_range(AddressRange::of(this, 2 * AddressRange::kLineBytes));
-  }
   // Return true if it only watches: it sends no messages, and takes no commands. A node refuses to
   // start if it has any other decoration twice.
   [[nodiscard]] virtual bool may_repeat() const { return false; }

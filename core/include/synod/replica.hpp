@@ -19,7 +19,6 @@
 #include <synod/append.hpp>
 #include <synod/cluster.hpp>
 #include <synod/detail/applied_run.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/one_of.hpp>
 #include <synod/detail/snapshot_loader.hpp>
 #include <synod/doubt.hpp>
@@ -343,10 +342,6 @@ class Replica {
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
-  // Not for applications.
-  void list_memory(Footprint& footprint, FootprintScope scope) const;
-  // Not for applications: only objects that live until the replica is destroyed.
-  void list_lasting_memory(Footprint& footprint) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.
   [[nodiscard]] std::vector<Payload> recording();
   // Aborts if an invariant of docs/protocol/invariants.md does not hold. For tests; costs time.

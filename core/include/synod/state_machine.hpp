@@ -15,7 +15,6 @@
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 
@@ -137,8 +136,6 @@ class StateMachine {
 
   // Not for applications. For the marks of the calls of the program; called before the start.
   virtual void set_watched(WatchedNode* /*node*/) {}
-  // Not for applications: the memory that apply() reaches.
-  virtual void list_memory(Footprint& footprint) const { footprint.add(*this); }
   // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
   [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
   // Return true if cluster() is always null, and no entry changes concurrency(), or causes a

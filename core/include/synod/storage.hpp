@@ -18,7 +18,6 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/limits.hpp>
 #include <synod/record.hpp>
 #include <synod/snapshot.hpp>
@@ -191,8 +190,6 @@ class Storage : public compat::OldSave {
   // until a person has looked: a restarted node may not notice the contradiction again. The node
   // destroys the storage soon after this call, without waiting.
   virtual void keep_violation(const std::string& /*text*/) {}
-  // Not for applications: the memory that a write reaches.
-  virtual void list_memory(Footprint& footprint) const { footprint.add(*this); }
   // The node loads through this call. A storage that overrides it can keep the records out of
   // memory: see Loaded::has_more_records.
   virtual void load_in_parts(LoadDone done) { load(std::move(done)); }

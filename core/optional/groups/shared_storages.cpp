@@ -10,7 +10,7 @@
 #include "groups/station/remote_storage.hpp"
 #include "groups/station/station.hpp"
 #include "host/shared/descriptor_watch.hpp"
-#include "host/shared/node_strand.hpp"
+#include "host/shared/quick_strand.hpp"
 #include "host/shared/system_seed.hpp"
 #include "journal/set_aside.hpp"
 
@@ -109,9 +109,9 @@ class SharedStorages final : public GroupStorages {
   StorageFactory of(GroupId group, bool is_founded) override {
     return [route = RemoteStorage::Route{station_, station_->inbox(), group, is_founded}](
                const HostContext& node) -> absl::StatusOr<std::unique_ptr<Storage>> {
-      std::shared_ptr<NodeStrand> strand = NodeStrand::of(node.runtime);
-      if (strand == nullptr) strand = std::make_shared<NodeStrand>(node.strand);
-      return std::make_unique<RemoteStorage>(route, NodeTask::Way{.strand = std::move(strand)});
+      NodeTask::Way way = NodeTask::Way::to(node.runtime);
+      if (way.strand == nullptr) way = {.strand = std::make_shared<QuickStrand>(node.strand)};
+      return std::make_unique<RemoteStorage>(route, std::move(way));
     };
   }
 

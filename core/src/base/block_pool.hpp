@@ -6,7 +6,7 @@
 #include <new>
 #include <utility>
 
-#include <synod/detail/cache/prefetch.hpp>
+#include "base/prefetch.hpp"
 
 namespace synod {
 

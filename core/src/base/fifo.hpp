@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
-
 namespace synod {
 
 // Unlike a std::deque, it allocates nothing once it has reached its largest size, and its iterators
@@ -67,9 +65,6 @@ class Fifo {
     items_ = Items(std::make_move_iterator(at(0)), std::make_move_iterator(at(size())));
     head_ = 0;
   }
-
-  // For a queue that is mostly short.
-  void list_memory(Footprint& footprint) const { footprint.add_buffers(items_); }
 
   // As SYNOD_RECORDED.
   template <class Tape>

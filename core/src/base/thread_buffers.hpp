@@ -9,8 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/cache/prefetch.hpp>
-
 namespace synod {
 namespace thread_buffers {
 
@@ -78,8 +76,6 @@ template <class Item>
 [[nodiscard]] std::vector<Item> take_buffer() {
   thread_buffers::Shelf<Item>& shelf = thread_buffers::shelf<Item>;
   if (shelf.used == 0) return {};
-  // While thousands of nodes wait, buffers pile up here, and the lower ones leave the cache.
-  if (shelf.used > 1) prefetch_object(shelf.places[shelf.used - 2].data());
   return std::move(shelf.places[--shelf.used]);
 }
 

@@ -7,7 +7,6 @@
 
 #include <absl/status/status.h>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/event.hpp>
 #include <synod/node_status.hpp>
 
@@ -22,9 +21,6 @@ class ActivityRecord {
 
   // Its history never changes, so any thread may read it.
   [[nodiscard]] NodeActivity activity() const;
-  void list_memory(Footprint& footprint) const {
-    footprint.add(activity_.appends_ok, activity_.append_times);
-  }
 
  private:
   void remember(const Event& event);

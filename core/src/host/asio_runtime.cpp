@@ -11,7 +11,7 @@
 
 #include <synod/detail/check.hpp>
 
-#include "host/shared/node_strand.hpp"
+#include "host/shared/quick_strand.hpp"
 
 namespace synod {
 namespace {
@@ -31,8 +31,8 @@ constexpr Duration kTimerRest = std::chrono::milliseconds(4);
 }  // namespace
 
 // Shared with pending handlers, which may outlive the runtime.
-struct AsioRuntime::Shared : NodeStrand, std::enable_shared_from_this<Shared> {
-  using NodeStrand::NodeStrand;
+struct AsioRuntime::Shared : std::enable_shared_from_this<Shared> {
+  explicit Shared(Strand on) : strand(std::move(on)) {}
 
   [[nodiscard]] Timestamp due() const { return std::max(deadline, rests_until); }
 
@@ -61,6 +61,7 @@ struct AsioRuntime::Shared : NodeStrand, std::enable_shared_from_this<Shared> {
     waker();
   }
 
+  const QuickStrand strand;
   absl::AnyInvocable<void()> waker;  // Constant after on_wake().
   // On the strand only.
   std::optional<Timer> timer;  // Made late, so that no constructor needs a descriptor.
@@ -69,11 +70,6 @@ struct AsioRuntime::Shared : NodeStrand, std::enable_shared_from_this<Shared> {
   Timestamp rests_until;
   bool closed = false;
 };
-
-std::shared_ptr<NodeStrand> NodeStrand::of(Runtime& runtime) {
-  auto* const own = dynamic_cast<AsioRuntime*>(&runtime);
-  return own != nullptr ? own->node_strand() : nullptr;
-}
 
 AsioRuntime::AsioRuntime(const asio::any_io_executor& executor) : AsioRuntime(Strand(executor)) {}
 
@@ -84,12 +80,9 @@ AsioRuntime::~AsioRuntime() {
   if (shared_->timer.has_value()) shared_->timer->cancel();
 }
 
-void AsioRuntime::list_memory(Footprint& footprint) const {
-  footprint.add(*this);
-  footprint.add_from_to(shared_->waker, shared_->closed);
+std::shared_ptr<const QuickStrand> AsioRuntime::quick_strand() const {
+  return {shared_, &shared_->strand};
 }
-
-std::shared_ptr<NodeStrand> AsioRuntime::node_strand() const { return shared_; }
 
 const Strand& AsioRuntime::strand() const { return shared_->strand.strand(); }
 

@@ -76,10 +76,7 @@ void HostedNode::run(absl::AnyInvocable<void()> work) { put(std::move(work)); }
 void HostedNode::put(Inbox::Item&& item) {
   watch_.on_call(strand());
   if (!inbox_.put(std::move(item))) return;
-  quick_strand_.post([self = shared_from_this(), &prefetcher = shared_strand_->prefetcher] {
-    const Prefetcher::Turn turn(&prefetcher, Prefetcher::Cause::kCall);
-    self->drain();
-  });
+  strand_->post([self = shared_from_this()] { self->drain(); });
 }
 
 void HostedNode::drain() {
@@ -115,12 +112,11 @@ Timestamp HostedNode::taken_at() {
 
 void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   const std::size_t count = appends->entries.size();
-  if (waiting_ == 0) at_work_.emplace(quick_strand_.hold());
+  if (waiting_ == 0) at_work_.emplace(strand_->hold());
   waiting_ += std::max<std::size_t>(count, 1);
   const auto calls =
       std::allocate_shared<Calls>(BlockAllocator<Calls>(), *this, std::move(appends), taken_at());
   PendingAppends& all = *calls->appends;
-  last_appends_ = &all;
   if (count == 0) return complete(*calls, 0, {AppendReceipt()});
   if (takes_requests() && all.invalid.empty()) all.finish_entry();
   label_entries(all);
@@ -190,18 +186,18 @@ void HostedNode::complete(Calls& calls, std::size_t place, const RunResult& resu
 
 void HostedNode::queue_handler(absl::AnyInvocable<void()> handler) {
   // A decoration that has taken a read may fail it from another thread.
-  if (!strand().running_in_this_thread()) return quick_strand_.post(std::move(handler));
+  if (!strand().running_in_this_thread()) return strand_->post(std::move(handler));
   if (completed_.empty()) deliver_later();
   completed_.emplace_back(std::move(handler));
 }
 
 NodeCore::Poster HostedNode::poster() const {
   return
-      [to = shared_strand_](absl::AnyInvocable<void()> work) { to->strand.post(std::move(work)); };
+      [to = strand_](absl::AnyInvocable<void()> work) { to->post(std::move(work)); };
 }
 
 void HostedNode::deliver_later() {
-  quick_strand_.post_soon([self = shared_from_this()] { self->deliver(); });
+  strand_->post_soon([self = shared_from_this()] { self->deliver(); });
 }
 
 // One post delivers all completions of a turn. If a handler throws, the exception leaves the

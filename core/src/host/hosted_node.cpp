@@ -173,8 +173,6 @@ absl::Status HostedNode::build() {
   uses_tls_ = communicator_->status().tls.has_value();
   runner_ = std::make_unique<Runner>(std::move(wanted), runtime_, *storage_, *communicator_,
                                      *state_, std::move(options_.voter), std::move(decorations_));
-  // Only groups come in thousands.
-  if (options_.watch.group.has_value()) shared_strand_->prefetcher.set_source(this);
   sessions_.emplace(*runner_);
   upgrades_.emplace(*runner_);
   streams_.emplace(Streams::Parts{*runner_, *sessions_, *upgrades_, *state_, options_.limits},
@@ -251,7 +249,6 @@ void HostedNode::ended() {
   ended_ = true;
   phase_ = Phase::kStopped;
   runtime_.rest();
-  shared_strand_->prefetcher.set_source(nullptr);  // It reads the pages of what is freed below.
   end_watch();
   // The next node may use the address and the directory as soon as this one says that it has ended.
   communicator_.reset();
@@ -274,7 +271,6 @@ void HostedNode::abandon(std::shared_ptr<HostedNode> core) {
 
 void HostedNode::drop() {
   const std::shared_ptr<HostedNode> self = shared_from_this();
-  shared_strand_->prefetcher.set_source(nullptr);  // It reads the pages of what is freed below.
   recordings_.wait();
   if (StateStore* const store = state_->state_store()) store->life()->halt();
   watch_.end();
@@ -363,37 +359,6 @@ void HostedNode::on_client_refused(RefusalReason reason, std::string text) {
 void HostedNode::throw_later(std::exception_ptr thrown) {
   QuickStrand::throw_later(strand(), std::move(thrown));
 }
-
-// --- The memory that its turns reach -------------------------------------------------------------
-
-// Requires: there is a runner.
-void HostedNode::list_memory(Footprint& footprint, FootprintScope scope) const {
-  runner_->list_memory(footprint, scope);
-  if (scope == FootprintScope::kRecent) {
-    // A derived class holds the handlers.
-    if (waiting_ > 0)
-      footprint.add_range(AddressRange::of(last_appends_, 2 * sizeof(PendingAppends)));
-    return;
-  }
-  runtime_.list_memory(footprint);
-  footprint.add(options_.limits.frame_bytes_max, options_.limits.members_max);
-  if (scope == FootprintScope::kVote) return;
-  const WatchedNode& marks = watch_;
-  footprint.add(marks, *marks.whereabouts.load(std::memory_order_relaxed), reporter_);
-  if (!runner_->leader().is_self()) return;
-  footprint.add_shared(static_cast<const NodeCore*>(this));
-  footprint.add(inbox_, shared_strand_, quick_strand_, runner_, upgrades_, phase_);
-  record_.list_memory(footprint);
-  footprint.add_from_to(completed_, at_work_);
-  footprint.add_buffers(completed_);
-}
-
-void HostedNode::list_lasting_memory(Footprint& footprint) const {
-  footprint.add(*this, *shared_strand_);
-  runner_->list_lasting_memory(footprint);
-}
-
-bool HostedNode::awaits_only_votes() const { return waiting_ == 0 && runner_->leader().is_self(); }
 
 // --- Looking inside ------------------------------------------------------------------------------
 

@@ -25,7 +25,7 @@
 #include "host/node_backups.hpp"
 #include "host/recording_files.hpp"
 #include "host/shared/context_member.hpp"
-#include "host/shared/node_strand.hpp"
+#include "host/shared/quick_strand.hpp"
 #include "host/shared/turn_shares.hpp"
 #include "host/shared/waiters.hpp"
 #include "host/watch/node_watch.hpp"
@@ -40,8 +40,7 @@ class LeaderWorks;
 
 class HostedNode final : public NodeCore,
                          public std::enable_shared_from_this<HostedNode>,
-                         public ContextMember,
-                         private Prefetcher::Source {
+                         public ContextMember {
  public:
   HostedNode(const asio::any_io_executor& executor, NodeOptions options,
              CommunicatorFactory communicator, StorageFactory storage,
@@ -136,11 +135,6 @@ class HostedNode final : public NodeCore,
   void deliver();
   void call_handlers();
 
-  // For the Prefetcher.
-  void list_memory(Footprint& footprint, FootprintScope scope) const override;
-  void list_lasting_memory(Footprint& footprint) const override;
-  [[nodiscard]] bool awaits_only_votes() const override;
-
   // hosted_requests.cpp
   void on(const TransferEnded& ended);
   void on(const FoundingEnded& ended);
@@ -182,8 +176,8 @@ class HostedNode final : public NodeCore,
 
   // On the strand only. Declared in dependency order.
   AsioRuntime runtime_;
-  const std::shared_ptr<NodeStrand> shared_strand_ = runtime_.node_strand();
-  const QuickStrand& quick_strand_ = shared_strand_->strand;  // Any thread may post to it.
+  // Any thread may post to it.
+  const std::shared_ptr<const QuickStrand> strand_ = runtime_.quick_strand();
   watch::NodeWatch watch_{options_};                          // Any thread may use it.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
@@ -208,7 +202,6 @@ class HostedNode final : public NodeCore,
   std::vector<Completed> completed_;
   std::size_t delivered_ = 0;           // Of completed_.
   std::size_t waiting_ = 0;             // Appends that have not ended.
-  const void* last_appends_ = nullptr;  // Only for the footprint: they may be gone.
   std::optional<Timestamp> taken_at_;
   TurnShares turns_;                          // Of the appends of this drain.
   std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.

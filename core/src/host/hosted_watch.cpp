@@ -31,7 +31,7 @@ void HostedNode::begin_watch() {
 
 // The watchdog's thread must never hold the core, which is destroyed on its strand.
 void HostedNode::post_weakly(std::function<void(HostedNode&)> work) {
-  quick_strand_.post([weak = weak_from_this(), work = std::move(work)] {
+  strand_->post([weak = weak_from_this(), work = std::move(work)] {
     if (const std::shared_ptr<HostedNode> node = weak.lock()) work(*node);
   });
 }
@@ -76,7 +76,7 @@ void HostedNode::catch_up() {
 void HostedNode::end_watch() {
   watch_.end();
   const auto journaled = stop_reason_.ok() ? std::optional(view().durably_applied) : std::nullopt;
-  if (auto file = watch_.close_notes(journaled)) quick_strand_.post([kept = std::move(file)] {});
+  if (auto file = watch_.close_notes(journaled)) strand_->post([kept = std::move(file)] {});
 }
 
 void HostedNode::skip(RoundNum round, std::vector<NodeId> vouched, Done<absl::Status> done) {

@@ -7,8 +7,7 @@
 // It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
 // Hooks.
 // runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
-// runner_reads.cpp the reads, runner_store.cpp what a state on disk needs, runner_footprint.cpp the
-// memory that its turns reach.
+// runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
 
 #include <memory>
@@ -22,7 +21,6 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
@@ -167,9 +165,6 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] Timestamp time_of_turn() const { return now_; }
   [[nodiscard]] DiskStatus disk() const;
   [[nodiscard]] bool writes_take_time() const { return storage_work_.writes_take_time(); }
-  void list_memory(Footprint& footprint, FootprintScope scope) const;
-  // Only objects that live until the runner is destroyed.
-  void list_lasting_memory(Footprint& footprint) const;
   // Waits until the node has applied all that its earlier processes had, and tells the replica so.
   // Requires: the node runs.
   void catch_up(absl::AnyInvocable<void(bool has_succeeded)> done);

@@ -163,10 +163,6 @@ std::unique_ptr<Voter> Delegation::wrap_voter(std::unique_ptr<Voter> voter) {
   return implementation_->dissent.share(std::move(voter));
 }
 void Delegation::on_shut_down(DecorationContext& /*context*/) { implementation_->shut_down(); }
-void Delegation::list_memory(Footprint& footprint) const {
-  footprint.add(implementation_);
-  implementation_->list_memory(footprint);
-}
 bool Delegation::ignores_entries(EntryStage stage) const {
   return implementation_->ignores_entries(stage);
 }

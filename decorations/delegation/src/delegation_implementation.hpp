@@ -37,11 +37,6 @@ class Delegation::Implementation {
   void shut_down();
   [[nodiscard]] bool ignores_entries(EntryStage stage) const;
 
-  void list_memory(Footprint& footprint) const {
-    footprint.add_from_to(reads_, due_);
-    footprint.add(parcels_);
-  }
-
   [[nodiscard]] std::size_t waiting() const { return forwarded_.size() + backlog_.size(); }
   Stats stats;
   delegation::Dissent dissent;

@@ -82,11 +82,6 @@ void OutcomeCheck::on_deadline(DecorationContext& context) {
   if (!members.empty()) send(context, members, {batch.samples});
 }
 
-void OutcomeCheck::list_memory(Footprint& footprint) const {
-  footprint.add(batches_);
-  if (!batches_.empty()) footprint.add(batches_.front(), batches_.back());
-}
-
 void OutcomeCheck::send(DecorationContext& context, std::span<const NodeId> to,
                         outcome_check::Report report) {
   if (state_ == 0) state_ = draw_id(context) | 1;

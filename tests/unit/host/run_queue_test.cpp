@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 #include <asio/post.hpp>
 
-#include "host/shared/node_strand.hpp"
+#include "host/shared/quick_strand.hpp"
 
 namespace synod {
 namespace {
@@ -20,7 +20,7 @@ namespace {
 class Task final : public NodeTask {
  public:
   Task(const Strand& strand, std::function<void()> work)
-      : NodeTask({.strand = std::make_shared<NodeStrand>(strand)}, Prefetcher::Cause::kMessage),
+      : NodeTask({.strand = std::make_shared<QuickStrand>(strand)}),
         work_(std::move(work)) {}
 
  private:

@@ -84,8 +84,6 @@ void Replica::set_listeners(bool exist, bool want_votes) {
   testing::script().has_listeners = exist;
   testing::script().listeners_want_votes = want_votes;
 }
-void Replica::list_memory(Footprint& /*footprint*/, FootprintScope /*scope*/) const {}
-void Replica::list_lasting_memory(Footprint& /*footprint*/) const {}
 Incarnation Replica::incarnation() const { return testing::script().options.incarnation; }
 Timestamp Replica::deadline() const { return testing::script().deadline; }
 ReplicaView Replica::view() const { return testing::script().view; }

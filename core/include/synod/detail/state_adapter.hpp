@@ -18,7 +18,6 @@
 #include <synod/compat/labeller.hpp>
 #include <synod/compat/old_component.hpp>
 #include <synod/compat/own_ids.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/component_set.hpp>
 #include <synod/detail/snapshot_trial.hpp>
 #include <synod/detail/state_calls.hpp>
@@ -132,13 +131,6 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     const Duration shortest = components_.shortest_timeout();
     if (!(HasWakeAt<S> || reads_time()) || !usable()) return shortest;
     return std::min(shortest, adapter::timeout_of_clock(*state_, host_.clock));
-  }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(static_cast<const StateMachine&>(*this), watched_);
-    footprint.add_from_to(local_, watchers_);
-    footprint.add(applied_, failed_in_);
-    footprint.add_range(
-        AddressRange::of(state_.get(), sizeof(S)).first(4 * AddressRange::kLineBytes));
   }
   bool reads_time() const override { return host_.clock.runs(); }
   void set_topic_listener(TopicListener* listener) override { host_.listener = listener; }

@@ -133,7 +133,7 @@ WriteStart GroupStorage::write(const WriteBatch& batch, WriteDone done) {
   return WriteStart::kPending;
 }
 
-void GroupStorage::write(EncodedWrite encoded, WriteDone done, AddressRange memory) {
+void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
   SYNOD_CHECK(group_.written == nullptr, "a storage takes one write at a time");
   const bool is_checkpoint = encoded.checkpoint.has_value();
   const bool needs_identity = log_->failure().ok() && (group_.last_index == 0 || is_checkpoint);
@@ -161,8 +161,7 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done, AddressRange memo
     log->end_operation(group);
     if (group.written != nullptr) std::exchange(group.written, nullptr)(status);
   };
-  log_->submit(
-      {std::move(item), end, frees_space, std::move(facts), &group_, {memory, own_memory()}});
+  log_->submit({std::move(item), end, frees_space, std::move(facts), &group_});
 }
 
 WriteDone GroupStorage::begin_save(WriteDone done) {

@@ -29,13 +29,7 @@ class GroupStorage final : public Storage {
   void read_records(RecordPartDone done) override;
   [[nodiscard]] bool rewind_records() override { return true; }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
-  // `done` reaches `memory`.
-  void write(EncodedWrite encoded, WriteDone done, AddressRange memory = {});
-  // What a write reaches of this object, and behind it.
-  [[nodiscard]] AddressRange own_memory() const {
-    return AddressRange::from_to(*this, bytes_after_votes_);
-  }
-  [[nodiscard]] AddressRange group_memory() const { return AddressRange::from_to(group_, group_); }
+  void write(EncodedWrite encoded, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done) override;
   using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;

@@ -23,16 +23,6 @@ Record record_of(std::vector<Payload> items) {
   return AcceptedRecord{{RoundNum(1), CoordNum{}, std::move(entries)}};
 }
 
-// Each step reads only what the step before has fetched, four requests earlier.
-void prefetch_ahead(std::span<const SharedLog::Request> left) {
-  if (left.size() > 12) prefetch_object(&left[12]);
-  if (left.size() > 8) prefetch_object(left[8].group);
-  if (left.size() <= 4 || left[4].group == nullptr) return;
-  const std::vector<Item>& writes = left[4].group->writes;
-  prefetch_object(writes.data() + writes.size());
-  for (const AddressRange& memory : left[4].memory_of_done) memory.prefetch();
-}
-
 }  // namespace
 
 // --- Batches -------------------------------------------------------------------------------------
@@ -171,9 +161,7 @@ void SharedLog::on_durable(Batch& batch) {
   is_stalled_ = false;
   is_short_ = is_short_ && batch.uses_reserve;
   bool needs_mark = false;
-  for (std::size_t place = 0; place < batch.requests.size(); ++place) {
-    prefetch_ahead(std::span(batch.requests).subspan(place));
-    Request& request = batch.requests[place];
+  for (Request& request : batch.requests) {
     needs_mark = needs_mark || request.item.kind == ItemKind::kRemoval || request.item.index == 1;
     apply(request);
   }

@@ -1,7 +1,6 @@
 // The state of a shared journal. start.cpp loads it, and shared_log.cpp writes its batches.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -12,7 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/groups/shared_journal.hpp>
 #include <synod/journal.hpp>
 
@@ -46,10 +44,9 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
     Item item;
     WriteDone done;
     bool frees_space = false;  // It helps a compaction to free some, so it may use the reserve.
-    // These three are for a write.
+    // These two are for a write.
     GroupFacts facts = {};
     StoredGroup* group = nullptr;                     // It is not removed during a write.
-    std::array<AddressRange, 2> memory_of_done = {};  // What `done` reaches.
   };
 
   // Called inside the log's own work, so it must not close the journal.

@@ -46,9 +46,6 @@ class Agent final : public Decoration {
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }
   void on_deadline(DecorationContext& context) override;
   void on_shut_down(DecorationContext& context) override;
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(link_, *link_, order_.spares_rest, news_.identity, look_at_);
-  }
 
  private:
   std::shared_ptr<AgentLink> link_;

@@ -39,10 +39,6 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   void on_shut_down(DecorationContext& /*context*/) override { leave(); }
   [[nodiscard]] bool ignores_entries(EntryStage /*stage*/) const override { return true; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(budget_);
-    footprint.add_from_to(context_, is_releasing_);
-  }
 
  private:
   void ask_to_release() override { post(&BudgetShare::release); }

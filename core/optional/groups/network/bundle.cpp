@@ -5,7 +5,6 @@
 #include <cstring>
 #include <utility>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/fields.hpp>
 
 #include "wire/frame.hpp"
@@ -57,8 +56,6 @@ void BundleWriter::add(const Payload& lone) {
   fill.raw(frame);
   end_ = static_cast<std::size_t>(fill.at() - buffer_.bytes.data());
   ++frames_;
-  // The next frame is probably like this one.
-  AddressRange::of(fill.at(), frame.size() + AddressRange::kLineBytes).first(1024).prefetch();
 }
 
 Payload BundleWriter::finish(std::uint64_t mark, std::uint64_t echo) {

@@ -13,20 +13,15 @@ namespace synod::groups {
 class GroupCommunicator::Delivery final : public NodeTask {
  public:
   Delivery(Switchboard& board, GroupId group, Runtime& runtime, const Limits& limits)
-      : NodeTask(Way::to(runtime), Prefetcher::Cause::kMessage),
+      : NodeTask(Way::to(runtime)),
         plug(group, [this] { schedule(); }),
         board_(board),
         limits_(limits) {}
-
-  [[nodiscard]] AddressRange memory_of_arrival() const { return memory_up_to(plug); }
 
   Switchboard::Plug plug;
   Receiver* receiver = nullptr;  // Null before start() and after stop().
 
  private:
-  // The processor finds the rest of a longer frame by itself.
-  static constexpr std::size_t kFetchedBytesMax = 512;
-
   void run() override;
   [[nodiscard]] std::vector<Received> decode_all(std::span<const QueuedFrame> frames) const;
   [[nodiscard]] bool decode(const QueuedFrame& frame, Received& received) const;
@@ -38,12 +33,6 @@ class GroupCommunicator::Delivery final : public NodeTask {
 void GroupCommunicator::Delivery::run() {
   if (receiver == nullptr) return;
   Switchboard::Delivery delivery = board_.take_delivery(plug);
-  for (const QueuedFrame& frame : delivery.frames) {
-    const std::span<const std::byte> bytes = frame.bytes.bytes();
-    prefetch_object(frame.bytes.owner());
-    AddressRange::of(bytes.data(), bytes.size()).first(kFetchedBytesMax).prefetch();
-  }
-  const Prefetcher::Turn turn = begin_turn();
   for (const auto& [machine, presence] : delivery.sights) {
     if (receiver != nullptr) receiver->sees(machine, presence);
   }
@@ -96,7 +85,7 @@ void GroupCommunicator::start(const LocalIdentity& self, Receiver& receiver) {
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
   is_running_ = true;
   delivery_->receiver = &receiver;
-  board_->plug(delivery_->plug, delivery_->memory_of_arrival());
+  board_->plug(delivery_->plug);
 }
 
 void GroupCommunicator::send(std::span<const Outgoing> turn) {
@@ -121,7 +110,5 @@ void GroupCommunicator::stop() {
   delivery_->receiver = nullptr;
   board_->unplug(delivery_->plug);
 }
-
-void GroupCommunicator::list_memory(Footprint& footprint) const { footprint.add(*this); }
 
 }  // namespace synod::groups

@@ -31,7 +31,6 @@ class GroupCommunicator final : public Communicator {
   void stop() override;
   [[nodiscard]] bool can_become() const override { return true; }
   void become(Incarnation incarnation) override { envelope_.incarnation = incarnation; }
-  void list_memory(Footprint& footprint) const override;
 
  private:
   class Delivery;

@@ -44,9 +44,9 @@ Link* Switchboard::find_link(NodeId machine) {
 
 // --- For a group ---------------------------------------------------------------------------------
 
-void Switchboard::plug(Plug& plug, AddressRange memory) {
+void Switchboard::plug(Plug& plug) {
   const std::lock_guard lock(mutex_);
-  const bool is_new = plugs_.emplace(plug.group(), Socket{&plug, memory}).second;
+  const bool is_new = plugs_.emplace(plug.group(), &plug).second;
   SYNOD_CHECK(is_new, "a machine runs each group once");
 }
 
@@ -138,40 +138,32 @@ std::vector<std::pair<NodeId, Payload>> Switchboard::take_bundles() {
   return bundles;
 }
 
-// It first finds all plugs, so that they come from memory together.
 void Switchboard::receive(NodeId machine, Bundle bundle) {
   const std::lock_guard lock(mutex_);
   Link* const link = find_link(machine);
   if (link == nullptr) return;
   link->hear(bundle);
-  std::vector<Plug*> receivers = take_buffer<Plug*>();
-  for (const CarriedFrame& carried : bundle.frames) {
-    const auto found = plugs_.find(carried.group);
-    if (found != plugs_.end()) found->second.memory.prefetch();
-    receivers.push_back(found != plugs_.end() ? found->second.plug : nullptr);
-  }
-  for (std::size_t place = 0; place < receivers.size(); ++place) {
-    auto& [group, frame] = bundle.frames[place];
-    Plug* const plug = receivers[place];
-    if (plug == nullptr) {
+  for (auto& [group, frame] : bundle.frames) {
+    const auto found = plugs_.find(group);
+    if (found == plugs_.end()) {
       ++counts_.for_unknown_groups;
       counts_.last_unknown_group = group;
       continue;
     }
     count(frame.size());
     arrived_bytes_ += cost_of_frame(frame.size());
-    plug->arrived_.push({machine, std::move(frame)});
-    plug->sleeper_.wake();
+    Plug& plug = *found->second;
+    plug.arrived_.push({machine, std::move(frame)});
+    plug.sleeper_.wake();
     if (arrived_bytes_ > options_.queue_bytes_max) shed_arrivals();
   }
-  give_buffer(receivers);
   if (link->has_bundles()) carrier_.wake();
 }
 
 void Switchboard::shed_arrivals() {
   std::vector<Lane*> lanes;
   lanes.reserve(plugs_.size());
-  for (const auto& [group, socket] : plugs_) lanes.push_back(&socket.plug->arrived_);
+  for (const auto& [group, plug] : plugs_) lanes.push_back(&plug->arrived_);
   counts_.dropped += shed(lanes, options_.queue_bytes_max, arrived_bytes_);
 }
 
@@ -191,9 +183,9 @@ void Switchboard::discard(NodeId machine) {
 void Switchboard::report_gone(NodeId machine) {
   const std::lock_guard lock(mutex_);
   if (find_link(machine) == nullptr) return;
-  for (auto& [group, socket] : plugs_) {
-    add_once(socket.plug->gone_, machine);
-    socket.plug->sleeper_.wake();
+  for (auto& [group, plug] : plugs_) {
+    add_once(plug->gone_, machine);
+    plug->sleeper_.wake();
   }
 }
 
@@ -205,9 +197,9 @@ void Switchboard::report(NodeId machine, Presence presence) {
 }
 
 void Switchboard::tell_groups(NodeId machine, Presence presence) {
-  for (auto& [group, socket] : plugs_) {
-    socket.plug->see(machine, presence);
-    if (presence == Presence::kUnheard) socket.plug->sleeper_.wake();
+  for (auto& [group, plug] : plugs_) {
+    plug->see(machine, presence);
+    if (presence == Presence::kUnheard) plug->sleeper_.wake();
   }
   if (presence != Presence::kUnheard) unreported_from_ = GroupId(0);
 }
@@ -217,7 +209,7 @@ void Switchboard::spread_reports() {
   if (!unreported_from_.has_value()) return;
   auto next = plugs_.lower_bound(*unreported_from_);
   for (std::size_t woken = 0; next != plugs_.end() && woken < kReportsAtOnce; ++next) {
-    Plug& plug = *next->second.plug;
+    Plug& plug = *next->second;
     if (plug.sights_.empty()) continue;
     plug.sleeper_.wake();
     ++woken;

@@ -14,7 +14,6 @@
 #include <absl/container/btree_map.h>
 
 #include <synod/cluster.hpp>
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/groups/link_options.hpp>
 #include <synod/machine_judge.hpp>
 
@@ -51,8 +50,8 @@ class Switchboard {
   };
   class Plug;
   // Requires: the plug is new, and its group is not plugged in. After unplug() has returned, the
-  // switchboard no longer uses it. `memory` is what an arrival reaches, the waker included.
-  void plug(Plug& plug, AddressRange memory);
+  // switchboard no longer uses it.
+  void plug(Plug& plug);
   void unplug(Plug& plug);
   // Tells the group again which machines are unheard. Of its `peers`, so are those without a link.
   void repeat_reports(Plug& plug, const std::vector<NodeId>& peers);
@@ -95,11 +94,6 @@ class Switchboard {
     }
   };
 
-  struct Socket {
-    Plug* plug;
-    AddressRange memory;
-  };
-
   [[nodiscard]] Link* find_link(NodeId machine);
   void count(std::size_t frame_bytes);
   void shed_arrivals();
@@ -113,7 +107,7 @@ class Switchboard {
   std::map<NodeId, Link> links_;
   std::set<NodeId> unheard_;
   std::set<NodeId> unlinked_;  // Some group has heard that these are unheard.
-  absl::btree_map<GroupId, Socket> plugs_;
+  absl::btree_map<GroupId, Plug*> plugs_;
   std::optional<GroupId> unreported_from_;
   std::uint64_t arrived_bytes_ = 0;  // In the lanes of all plugs.
   LinkStatus counts_;

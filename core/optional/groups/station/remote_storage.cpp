@@ -8,16 +8,12 @@ namespace synod::groups {
 // takes the end of a write to the node.
 struct RemoteStorage::Channel final : NodeTask {
   Channel(Route to, Way back, RemoteStorage* near)
-      : NodeTask(std::move(back), Prefetcher::Cause::kEndOfWrite),
+      : NodeTask(std::move(back)),
         owner(near),
         route(std::move(to)) {}
 
   [[nodiscard]] std::shared_ptr<Channel> shared() {
     return std::static_pointer_cast<Channel>(shared_from_this());
-  }
-  [[nodiscard]] StationInbox::Memory memory_of_write() const {
-    if (storage == nullptr) return {};
-    return {memory_up_to(write), storage->own_memory(), storage->group_memory()};
   }
   [[nodiscard]] Gauges measure() const {
     if (storage == nullptr) return {};
@@ -29,8 +25,7 @@ struct RemoteStorage::Channel final : NodeTask {
       return end_write(absl::FailedPreconditionError("the group is not open"));
     storage->keep_free(write.free_bytes_wanted);
     storage->write(
-        std::move(write.encoded), [this](const absl::Status& status) { end_write(status); },
-        memory_up_to(write.gauges));
+        std::move(write.encoded), [this](const absl::Status& status) { end_write(status); });
   }
   void end_write(const absl::Status& status) {
     write.status = status;
@@ -39,7 +34,6 @@ struct RemoteStorage::Channel final : NodeTask {
   }
   void run() override {
     if (owner == nullptr) return;
-    const Prefetcher::Turn turn = begin_turn();
     owner->gauges_ = write.gauges;
     std::exchange(owner->written_, nullptr)(write.status);
   }
@@ -84,11 +78,10 @@ void RemoteStorage::tell(Work work) {
 template <class Result>
 auto RemoteStorage::reply_to(absl::AnyInvocable<void(Result)> done) {
   return [far = channel_.get(), done = std::move(done)](Result result) mutable {
-    far->post([channel = far->shared(), gauges = far->measure(), memory = far->memory_of_write(),
+    far->post([channel = far->shared(), gauges = far->measure(),
                done = std::move(done), kept = std::move(result)]() mutable {
       if (channel->owner == nullptr) return;
       channel->owner->gauges_ = gauges;
-      channel->owner->far_memory_ = memory;
       done(std::move(kept));
     });
   };
@@ -126,7 +119,7 @@ WriteStart RemoteStorage::write(const WriteBatch& batch, WriteDone done) {
   written_ = std::move(done);
   channel_->write.encoded = shared_format::EncodedWrite(batch);
   channel_->write.free_bytes_wanted = free_bytes_wanted_;
-  inbox_->put([channel = channel_] { channel->begin_write(); }, far_memory_);
+  inbox_->put([channel = channel_] { channel->begin_write(); });
   return WriteStart::kPending;
 }
 
@@ -140,11 +133,6 @@ void RemoteStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
   tell([range, reply = reply_to(std::move(done))](Storage& storage) mutable {
     storage.read(range, std::move(reply));
   });
-}
-
-void RemoteStorage::list_memory(Footprint& footprint) const {
-  footprint.add(*this);
-  footprint.add_shared(channel_.get());
 }
 
 void RemoteStorage::hold(const std::set<RoundNum>& rounds) {

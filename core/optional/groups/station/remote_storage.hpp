@@ -50,7 +50,6 @@ class RemoteStorage final : public SelfMarkingStorage {
   [[nodiscard]] std::optional<std::uint64_t> space_left() override { return gauges_.space_left; }
   [[nodiscard]] bool is_nearly_full() const override { return gauges_.is_nearly_full; }
   [[nodiscard]] WriteStatus write_status() const override { return gauges_.write_status; }
-  void list_memory(Footprint& footprint) const override;
 
  private:
   struct Gauges {
@@ -71,7 +70,6 @@ class RemoteStorage final : public SelfMarkingStorage {
 
   std::shared_ptr<Channel> channel_;
   std::shared_ptr<StationInbox> inbox_;
-  StationInbox::Memory far_memory_;  // What a write reaches on the station's strand.
   Gauges gauges_;
   WriteDone written_;
   std::uint64_t free_bytes_wanted_ = 0;

@@ -8,35 +8,28 @@
 namespace synod::groups {
 
 // It posts under the lock, so that no thread can join calls that are not posted yet.
-void StationInbox::put(Work work, const Memory& memory) {
+void StationInbox::put(Work work) {
   std::shared_ptr<Calls> calls;  // If the post is dropped, this frees them outside the lock.
   const std::lock_guard lock(mutex_);
   calls = waiting_.lock();
   if (calls == nullptr) {
     calls = std::allocate_shared<Calls>(BlockAllocator<Calls>());
-    calls->all = take_buffer<Call>();
+    calls->all = take_buffer<Work>();
     calls->all.reserve(last_count_);
     waiting_ = calls;
     calls->inbox = shared_from_this();
     post_([calls] { calls->inbox->run(calls->all); });
   }
-  calls->all.push_back({std::move(work), memory});
+  calls->all.push_back(std::move(work));
 }
 
-void StationInbox::run(std::vector<Call>& calls) {
+void StationInbox::run(std::vector<Work>& calls) {
   {
     const std::lock_guard lock(mutex_);
     waiting_.reset();
     last_count_ = calls.size();
   }
-  for (std::size_t place = 0; place < calls.size(); ++place) {
-    // A processor drops requests when it has too many, so each call's memory is asked for twice.
-    for (const std::size_t later : {place + 6, place + 3}) {
-      if (later >= calls.size()) continue;
-      for (const AddressRange& memory : calls[later].memory) memory.prefetch();
-    }
-    run_one(calls[place].work);
-  }
+  for (Work& call : calls) run_one(call);
   give_buffer(calls);
   after_calls_();
 }

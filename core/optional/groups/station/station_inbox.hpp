@@ -1,7 +1,6 @@
 // The calls of all groups on their way to the strand of the shared journal.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -11,8 +10,6 @@
 
 #include <absl/functional/any_invocable.h>
 
-#include <synod/detail/cache/prefetch.hpp>
-
 namespace synod::groups {
 
 // One post serves all calls that wait, and runs them in their order. None runs later than if it had
@@ -20,8 +17,6 @@ namespace synod::groups {
 class StationInbox : public std::enable_shared_from_this<StationInbox> {
  public:
   using Work = absl::AnyInvocable<void()>;
-  // The memory that a call reaches.
-  using Memory = std::array<AddressRange, 3>;
   // Runs its work on the station's strand, never inside the call.
   using Post = std::function<void(Work)>;
 
@@ -31,20 +26,16 @@ class StationInbox : public std::enable_shared_from_this<StationInbox> {
       : post_(std::move(post)), after_calls_(std::move(after_calls)) {}
 
   // On any thread.
-  void put(Work work, const Memory& memory = {});
+  void put(Work work);
 
  private:
-  struct Call {
-    Work work;
-    Memory memory;
-  };
   // All that a post needs. With one pointer to it, the post allocates nothing.
   struct Calls {
     std::shared_ptr<StationInbox> inbox;
-    std::vector<Call> all;
+    std::vector<Work> all;
   };
 
-  void run(std::vector<Call>& calls);
+  void run(std::vector<Work>& calls);
   void run_one(Work& work) const;
 
   const Post post_;

@@ -2,22 +2,21 @@
 
 #include <utility>
 
-#include "host/shared/node_strand.hpp"
+#include <synod/asio_runtime.hpp>
+
+#include "host/shared/quick_strand.hpp"
 #include "host/shared/run_queue.hpp"
 
 namespace synod {
 
 NodeTask::Way NodeTask::Way::to(Runtime& runtime) {
-  if (std::shared_ptr<NodeStrand> strand = NodeStrand::of(runtime)) {
-    return {.strand = std::move(strand)};
-  }
+  if (auto* const own = dynamic_cast<AsioRuntime*>(&runtime)) return {.strand = own->quick_strand()};
   return {.post = [&runtime](absl::AnyInvocable<void()> work) { runtime.post(std::move(work)); }};
 }
 
-NodeTask::NodeTask(Way way, Prefetcher::Cause cause) : cause_(cause), way_(std::move(way)) {
+NodeTask::NodeTask(Way way) : way_(std::move(way)) {
   if (way_.strand == nullptr) return;
-  prefetcher_ = &way_.strand->prefetcher;
-  asio::io_context* const context = way_.strand->strand.context();
+  asio::io_context* const context = way_.strand->context();
   if (context != nullptr) queue_ = &asio::use_service<RunQueue>(*context);
 }
 
@@ -27,7 +26,7 @@ void NodeTask::schedule() {
 }
 
 void NodeTask::post(absl::AnyInvocable<void()> work) const {
-  way_.strand != nullptr ? way_.strand->strand.post(std::move(work)) : way_.post(std::move(work));
+  way_.strand != nullptr ? way_.strand->post(std::move(work)) : way_.post(std::move(work));
 }
 
 }  // namespace synod

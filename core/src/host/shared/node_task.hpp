@@ -6,14 +6,11 @@
 
 #include <absl/functional/any_invocable.h>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/runtime.hpp>
-
-#include "host/shared/prefetcher.hpp"
 
 namespace synod {
 
-struct NodeStrand;
+class QuickStrand;
 class RunQueue;
 
 // Make it with std::make_shared.
@@ -28,10 +25,10 @@ class NodeTask : public std::enable_shared_from_this<NodeTask> {
     [[nodiscard]] static Way to(Runtime& runtime);
 
     Post post = nullptr;
-    std::shared_ptr<NodeStrand> strand = nullptr;
+    std::shared_ptr<const QuickStrand> strand = nullptr;
   };
 
-  NodeTask(Way way, Prefetcher::Cause cause);
+  explicit NodeTask(Way way);
   virtual ~NodeTask() = default;
   NodeTask(const NodeTask&) = delete;
   NodeTask& operator=(const NodeTask&) = delete;
@@ -43,21 +40,11 @@ class NodeTask : public std::enable_shared_from_this<NodeTask> {
 
  protected:
   virtual void run() = 0;
-  // For run(), before it calls the node.
-  [[nodiscard]] Prefetcher::Turn begin_turn() const { return {prefetcher_, cause_}; }
-  // The memory of the task up to this member of a derived class, with the counts of its owners.
-  template <class Member>
-  [[nodiscard]] AddressRange memory_up_to(const Member& member) const {
-    return AddressRange::from_to(*this, member).with_counts();
-  }
 
  private:
   friend class RunQueue;
 
-  // Copies of what the strand leads to, so that schedule() reads no memory but this.
-  RunQueue* queue_ = nullptr;
-  Prefetcher* prefetcher_ = nullptr;
-  const Prefetcher::Cause cause_;
+  RunQueue* queue_ = nullptr;  // Null without an io_context.
   const Way way_;
 };
 

@@ -1,8 +1,6 @@
 // A cheaper way onto a strand, for what happens in every turn.
 #pragma once
 
-#include <array>
-#include <cstring>
 #include <exception>
 #include <optional>
 #include <type_traits>
@@ -21,7 +19,6 @@
 #include <asio/strand.hpp>
 
 #include <synod/asio_runtime.hpp>
-#include <synod/detail/cache/prefetch.hpp>
 
 #include "base/thread_blocks.hpp"
 
@@ -62,13 +59,6 @@ class QuickStrand {
   // Null unless the strand has the plain executor of an io_context.
   [[nodiscard]] asio::io_context* context() const {
     return typed_.has_value() ? &typed_->get_inner_executor().context() : nullptr;
-  }
-  // Asio hides the address of a strand's queue, so this takes each word of the handle for it.
-  // Requires: there is a context().
-  void prefetch_queue() const {
-    std::array<const void*, sizeof(*typed_) / sizeof(void*)> words = {};
-    std::memcpy(words.data(), static_cast<const void*>(&*typed_), sizeof(words));
-    for (const void* const word : words) prefetch_bytes(word, AddressRange::kLineBytes);
   }
 
   // Runs `work` on the strand, never inside this call.

@@ -13,7 +13,6 @@
 namespace synod {
 
 // One handler of the context, a *pass*, runs the tasks of many nodes, each on its node's strand.
-// Unlike Asio's own queue, a pass knows which nodes come next, and fetches them from memory early.
 // It takes only as many tasks as it has found, so sockets and timers get their turns between two.
 //
 // Invariant: while a task waits, a pass waits in the context. So if one node blocks its thread, any
@@ -30,10 +29,9 @@ class RunQueue final : public asio::io_context::service {
  private:
   void shutdown() override;
   void run_pass();
-  // These three require the lock.
+  // These two require the lock.
   void post_pass();
   [[nodiscard]] std::shared_ptr<NodeTask> pop();
-  void prefetch_next() const;
 
   std::mutex mutex_;
   Fifo<std::shared_ptr<NodeTask>> tasks_;

@@ -8,7 +8,6 @@
 
 #include <synod/decoration.hpp>
 #include <synod/detail/applied_run.hpp>
-#include <synod/detail/cache/footprint.hpp>
 
 #include "node/appends/append_waiters.hpp"
 #include "node/appends/log_questions.hpp"
@@ -57,9 +56,6 @@ class AppendFates {
   [[nodiscard]] bool has_completions() const { return !completions_.empty(); }
   void run_completions() {
     if (has_completions()) tell_callers();
-  }
-  void list_memory(Footprint& footprint) const {
-    footprint.add_buffers(completions_, completions_at_hand_);
   }
 
  private:

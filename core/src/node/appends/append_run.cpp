@@ -4,8 +4,9 @@
 #include <bit>
 #include <iterator>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/detail/check.hpp>
+
+#include "base/prefetch.hpp"
 
 namespace synod {
 namespace {

@@ -11,7 +11,6 @@
 #include <absl/container/inlined_vector.h>
 
 #include <synod/decoration.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/run_result.hpp>
 
 namespace synod {
@@ -104,9 +103,6 @@ class AppendRun {
   [[nodiscard]] Callers drop_front(std::size_t count);
 
   AppendTerms terms;
-  void list_memory(Footprint& footprint) const {
-    footprint.add_range(AddressRange::of(callers_.get(), AddressRange::kLineBytes).with_counts());
-  }
 
  private:
   [[nodiscard]] bool is_continued_by(const AppendRun& next) const;

@@ -11,7 +11,6 @@
 
 #include <synod/cancellation.hpp>
 #include <synod/decoration.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/check.hpp>
 
 #include "node/appends/append_run.hpp"
@@ -113,15 +112,6 @@ class AppendWaiters {
   [[nodiscard]] bool holds(const WaiterHandle& handle) const {
     return slots_[handle.slot].generation == handle.generation &&
            slots_[handle.slot].state != AppendWaiter::State::kFree;
-  }
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (scope == FootprintScope::kRecent) {
-      if (!index_.empty()) slots_[index_.begin()->second].list_memory(footprint);
-      return;
-    }
-    footprint.add_buffers(slots_);
-    footprint.add_nodes(index_);
-    if (!spare_.empty()) footprint.add_node(spare_.key());
   }
 
  private:

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/node_status.hpp>
 #include <synod/retry.hpp>
 
@@ -83,12 +82,6 @@ class Appends {
   [[nodiscard]] bool has_completions() const { return fates_.has_completions(); }
   // Tells the callers of the appends that have ended.
   void run_completions() { fates_.run_completions(); }
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    waiters_.list_memory(footprint, scope);
-    if (scope == FootprintScope::kRecent) return;
-    footprint.add_buffers(queued_, queued_at_hand_);
-    fates_.list_memory(footprint);
-  }
 
  private:
   struct Retry {

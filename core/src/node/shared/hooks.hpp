@@ -7,7 +7,6 @@
 #include <vector>
 
 #include <synod/decoration.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/whereabouts.hpp>
 
 #include "compat/api/node/old_decorations.hpp"
@@ -68,17 +67,6 @@ class Hooks {
 
   [[nodiscard]] Timestamp deadline() const;
   void run_deadlines(Timestamp now);
-  void list_memory(Footprint& footprint) const {
-    footprint.add_buffers(hooks_, attentive_);
-    for (const Hook& hook : hooks_) {
-      footprint.add(*hook.context, *hook.decoration);
-      hook.decoration->list_memory(footprint);
-    }
-  }
-  // No hook is ever removed.
-  void list_lasting_memory(Footprint& footprint) const {
-    for (const Hook& hook : hooks_) footprint.add(*hook.context, *hook.decoration);
-  }
 
  private:
   struct Hook {

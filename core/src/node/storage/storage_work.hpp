@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/node_status.hpp>
 #include <synod/runtime.hpp>
 #include <synod/storage.hpp>
@@ -98,14 +97,6 @@ class StorageWork {
   // Whether a stopping node has nothing more to wait for.
   [[nodiscard]] bool is_finished() const {
     return (lacks_space() || writes_.idle()) && !part_.has_value();
-  }
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    writes_.list_memory(footprint, scope);
-    if (scope == FootprintScope::kRecent) return;
-    footprint.add_shared(write_.get());
-    footprint.add_range(AddressRange::from_to(*this, schedule_));
-    footprint.add_flags(part_);
-    footprint.add(holds_, reads_, scrubber_);
   }
 
  private:

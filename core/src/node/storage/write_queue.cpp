@@ -195,20 +195,6 @@ std::uint64_t WriteQueue::backlog_bytes() const {
   return bytes;
 }
 
-void WriteQueue::list_memory(Footprint& footprint, FootprintScope scope) const {
-  if (scope != FootprintScope::kRecent) {
-    footprint.add_buffers(pending_);
-    return held_.list_memory(footprint);
-  }
-  footprint.add_shared(spare_.get());
-  footprint.add_shared(in_flight_.get());
-  if (in_flight_ != nullptr) footprint.add_buffers(in_flight_->batch.records);
-  if (!held_.empty()) footprint.add_buffers(held_.front().outgoing.to);
-  if (pending_.empty()) return;
-  footprint.add_shared(pending_.back().get());
-  footprint.add_buffers(pending_.back()->batch.records);
-}
-
 Timestamp WriteQueue::deadline() const {
   return in_flight_ != nullptr || pending_.empty() ? Timestamp::max() : pending_.front()->write_by;
 }

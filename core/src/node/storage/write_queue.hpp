@@ -7,7 +7,6 @@
 #include <memory>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/replica.hpp>
 #include <synod/storage.hpp>
 
@@ -69,7 +68,6 @@ class WriteQueue {
   [[nodiscard]] std::uint64_t backlog_bytes() const;
   // When the next batch is due, even if nothing waits for it.
   [[nodiscard]] Timestamp deadline() const;
-  void list_memory(Footprint& footprint, FootprintScope scope) const;
 
  private:
   struct Held {

@@ -143,16 +143,6 @@ class AcceptorRole {
   // Records the promise, the longest lease and all remaining acceptances for a checkpoint.
   void write_anew();
 
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (scope == FootprintScope::kRecent) return rules_.accepted().list_last_run(footprint);
-    footprint.add(held_);
-    held_.list_memory(footprint);
-    if (scope == FootprintScope::kVote) return;
-    footprint.add_range(AddressRange::from_to(*this, lessor_));
-    footprint.add(counter_seen_, ahead_, at_start_, cast_);
-    rules_.accepted().list_memory(footprint);
-  }
-
  private:
   // A proposal, while the acceptor works through its rounds.
   struct Hearing {

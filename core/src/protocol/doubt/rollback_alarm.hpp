@@ -55,12 +55,6 @@ class RollbackAlarm {
   // `are_durable`, the report waits for no write.
   void begin_rest(bool leads, bool are_durable);
 
-  void list_memory(Footprint& footprint, bool leads) const {
-    footprint.add(at_start_, answered_, report_at_, peers_);
-    footprint.add_nodes(answered_);
-    if (leads) footprint.add_nodes(peers_);
-  }
-
  private:
   struct Remembered {
     Incarnation incarnation;

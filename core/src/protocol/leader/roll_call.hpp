@@ -46,7 +46,6 @@ class RollCall {
   [[nodiscard]] bool is_complete(const std::vector<NodeId>& members, RoundNum applied) const;
   // The members that the leader's roll names. Empty if it has been called for `applied` before.
   [[nodiscard]] std::vector<NodeId> take_roll(const std::vector<NodeId>& members, RoundNum applied);
-  void list_memory(Footprint& footprint) const { footprint.add_nodes(reports_); }
 
  private:
   struct Report {

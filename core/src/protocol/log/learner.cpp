@@ -4,10 +4,10 @@
 #include <bit>
 #include <utility>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "base/prefetch.hpp"
 #include "protocol/log/attempt_sum.hpp"
 
 namespace synod::protocol {

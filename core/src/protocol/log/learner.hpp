@@ -218,14 +218,6 @@ class Learner {
   // For a checkpoint with a snapshot of `round`, records the mark and every later committed entry
   // that no acceptance holds. Requires: the learner retains these entries.
   void write_anew(RoundNum round, const std::function<bool(RoundNum)>& accepted);
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (scope == FootprintScope::kRecent) return log_.list_end(footprint);
-    footprint.add(applied_, pending_);
-    footprint.add_from_to(durable_sequence_, durably_applied_);
-    if (scope == FootprintScope::kVote) return;
-    footprint.add(*this);
-    origins_.list_memory(footprint);
-  }
 
  private:
   enum class StateUse : std::uint8_t { kApplies, kKept, kDropped };

@@ -11,7 +11,6 @@
 
 #include <synod/bytes.hpp>
 #include <synod/component.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 #include <synod/origin.hpp>
@@ -103,13 +102,6 @@ class Origins {
   static auto fields(auto& table) { return std::tie(table.rows_max_, table.rows_); }
   friend bool operator==(const Origins& a, const Origins& b) {
     return a.rows_max_ == b.rows_max_ && a.rows_ == b.rows_;
-  }
-  // The newest rows, of which one is usually the leader's.
-  void list_memory(Footprint& footprint) const {
-    for (const Row& row : std::span(rows_).last(std::min<std::size_t>(rows_.size(), 2))) {
-      footprint.add(row);
-      footprint.add_buffers(row.runs);
-    }
   }
 
  private:

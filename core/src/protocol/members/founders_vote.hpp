@@ -59,7 +59,6 @@ class FoundersVote {
   [[nodiscard]] std::optional<GenesisMap> advance(const GenesisMap& own);
   void stop() { campaign_.reset(); }
   [[nodiscard]] Timestamp deadline() const;
-  void list_memory(Footprint& footprint) const { footprint.add_flags(campaign_); }
 
  private:
   struct Campaign {

@@ -64,12 +64,6 @@ class Founding {
   [[nodiscard]] std::string detail() const;
   // How a founder violated the protocol; empty if none did.
   [[nodiscard]] const std::string& violation() const { return violation_; }
-  void list_memory(Footprint& footprint) const {
-    footprint.add_start(*this);
-    vote_.list_memory(footprint);
-    footprint.add(command_, shared_.options.found);
-    footprint.add_flags(map_);
-  }
 
  private:
   struct Founder {

@@ -29,7 +29,6 @@ class Sources {
   }
   // Whether `id` is in all(), has an admitted incarnation, or is a member in a known round.
   [[nodiscard]] bool knows(NodeId id);
-  void list_memory(Footprint& footprint) const { footprint.add_buffers(all_); }
 
  private:
   [[nodiscard]] std::vector<NodeId> find() const;

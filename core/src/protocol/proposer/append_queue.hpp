@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/replica.hpp>
@@ -105,7 +104,6 @@ class AppendQueue {
   }
   // Erases all empty runs.
   void sweep();
-  void list_memory(Footprint& footprint) const { footprint.add_buffers(runs_); }
 
  private:
   [[nodiscard]] std::ptrdiff_t head() const { return static_cast<std::ptrdiff_t>(head_); }

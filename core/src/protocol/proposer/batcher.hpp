@@ -61,10 +61,6 @@ class Batcher {
     gathered_.shrink_to_fit();
     stretches_.shrink_to_fit();
   }
-  void list_memory(Footprint& footprint) const {
-    footprint.add_buffers(stretches_);
-    gathered_.list_memory(footprint);
-  }
 
  private:
   [[nodiscard]] bool has_room(const Bounds& bounds) const;

@@ -32,10 +32,6 @@ class CommitSender {
   void flush();
   // When they must be flushed; Timestamp::max() if none waits.
   [[nodiscard]] Timestamp deadline() const { return flush_at_; }
-  void list_memory(Footprint& footprint) const {
-    footprint.add_buffers(by_id_);
-    if (!by_id_.empty()) footprint.add_buffers(by_id_.back().ids);
-  }
 
  private:
   void send_to_origins();

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 
@@ -43,7 +42,6 @@ class GatheredEntries {
     return run;
   }
   void shrink_to_fit() { copies_.shrink_to_fit(); }
-  void list_memory(Footprint& footprint) const { footprint.add_buffers(copies_); }
 
  private:
   [[gnu::noinline]] void copy_whole() {

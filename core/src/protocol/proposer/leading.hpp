@@ -119,14 +119,6 @@ class Leading {
   [[nodiscard]] std::uint64_t open_bytes() const { return batcher_.open_bytes(); }
   // A listener may apply a round below this one before the leader knows that it is chosen.
   [[nodiscard]] RoundNum listened_end() const { return listened_end_; }
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (scope == FootprintScope::kRecent) return commits_.list_memory(footprint);
-    footprint.add(*this);
-    footprint.add_buffers(phase2_.all());
-    if (scope == FootprintScope::kVote) return;
-    footprint.add_buffers(chosen_);
-    batcher_.list_memory(footprint);
-  }
 
  private:
   [[nodiscard]] bool lacks_promises() const { return ask_promises_at_.has_value(); }

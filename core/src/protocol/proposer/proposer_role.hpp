@@ -151,20 +151,6 @@ class ProposerRole {
                         : *leading_);
   }
 
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (leads()) leading_->list_memory(footprint, scope);
-    if (scope == FootprintScope::kRecent) return;
-    footprint.add(waiting_);
-    footprint.add_flags(leading_);
-    if (scope == FootprintScope::kVote) return;
-    footprint.add_start(*this, 3);
-    footprint.add(history_, canvass_);
-    footprint.add_flags(campaigning_);
-    if (!leads()) return;
-    footprint.add(succession_);
-    waiting_.appends().list_memory(footprint);
-  }
-
  private:
   // When Learner::settled_to() last rose, or was no concern.
   struct Progress {

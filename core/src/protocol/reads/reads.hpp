@@ -47,7 +47,6 @@ class Reads {
   void serve_by_lease(RoundNum applied, RoundNum chosen_to);
   // Fails the reads that only a lease may serve.
   void refuse_by_lease(const AppendError& error) { fail(only_by_lease_, error); }
-  void list_memory(Footprint& footprint) const { footprint.add(waiting_, asking_, only_by_lease_); }
 
  private:
   struct Ticket {

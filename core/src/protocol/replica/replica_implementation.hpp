@@ -107,7 +107,6 @@ class Replica::Implementation {
   [[nodiscard]] bool may_read_at_once(Timestamp now, Duration lease) const;
   [[nodiscard]] bool knows(NodeId id) { return sources_.knows(id); }
   void check_invariants() const;
-  void list_memory(Footprint& footprint, FootprintScope scope) const;  // In replica_footprint.cpp.
 
  private:
   // replica.cpp: inputs.

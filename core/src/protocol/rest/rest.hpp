@@ -120,8 +120,6 @@ class Rest {
   [[nodiscard]] Timestamp last_summary_at() const { return last_summary_at_; }
   void send_last_summary(const PeerReport& report);
 
-  void list_memory(Footprint& footprint) const { roll_call_.list_memory(footprint); }
-
  private:
   // Only while the node is starting, from its first summary on.
   struct Start {

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include <synod/cluster.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
@@ -98,11 +97,6 @@ class Electorate {
   // The acceptors in `set`, by ascending id.
   [[nodiscard]] std::vector<NodeId> ids(AcceptorSet set) const;
   [[nodiscard]] AcceptorSet all() const;
-  void list_memory(Footprint& footprint) const {
-    footprint.add_shared(this);
-    footprint.add(*cluster_);
-    footprint.add_buffers(members_, acceptors_, incarnations_, cluster_->members);
-  }
 
  private:
   [[nodiscard]] std::uint64_t weight(AcceptorSet set) const;

@@ -12,7 +12,6 @@
 
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
@@ -174,14 +173,6 @@ class Electorates {
   [[nodiscard]] MembershipContent content(RoundNum round) const;
   // Restarts from a snapshot of `round`. Requires: `content` is sound.
   void restart(RoundNum round, const MembershipContent& content);
-  void list_memory(Footprint& footprint, bool with_voters) const {
-    footprint.add(wishes_);
-    if (!with_voters || epochs_.empty()) return;
-    footprint.add_flags(genesis_);
-    footprint.add_from_to(genesis_cluster_, restarted_);
-    footprint.add(is_first_epoch_applied_, epochs_.back());
-    newest()->list_memory(footprint);
-  }
 
  private:
   static inline const ElectoratePtr kNone;

@@ -5,7 +5,6 @@
 #include <array>
 #include <cstdint>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/types.hpp>
 
@@ -42,16 +41,6 @@ class Pace {
   [[nodiscard]] Duration patience(Duration usual) const;
   // How long own records have lately taken, or the present ones so far, if that is longer.
   [[nodiscard]] Duration write_time(Timestamp now) const;
-
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    if (scope != FootprintScope::kRecent) {
-      footprint.add_from_to(write_, lately_);
-      footprint.add(open_, next_);
-    } else if (answer_ > Duration::zero()) {
-      // The last question, and the place of the next one.
-      footprint.add(followed_[(next_ + followed_.size() - 1) % followed_.size()], followed_[next_]);
-    }
-  }
 
  private:
   struct Followed {

@@ -131,10 +131,6 @@ class Peers {
   // This node proposes an entry that `node` has delegated to it.
   void note_delegation(NodeId node);
   [[nodiscard]] std::vector<PeerStatus> status(Timestamp now) const;
-  void list_memory(Footprint& footprint, bool with_rows) const {
-    footprint.add_from_to(rows_, version_);
-    if (with_rows) footprint.add_nodes(rows_);
-  }
 
  private:
   // The last reports of large messages on the link with a peer.

@@ -99,22 +99,6 @@ class RunTable {
     }
   }
 
-  // For a table that mostly has few runs.
-  void list_memory(Footprint& footprint) const { slots_.list_memory(footprint); }
-  // The slot of the last run, and the room for the next one.
-  void list_end(Footprint& footprint) const {
-    if (!slots_.empty()) footprint.add_range(AddressRange::of(&slots_.back(), 2 * sizeof(Slot)));
-  }
-  // The last run, with its first entry.
-  void list_last_run(Footprint& footprint) const {
-    if (slots_.empty()) return;
-    const Counted& run = *slots_.back().run;
-    footprint.add(run);
-    footprint.add_shared(run.entries.begin());
-    const Payload& payload = run.entries[0].payload;
-    footprint.add_buffers(payload.bytes());
-  }
-
   // As SYNOD_RECORDED.
   template <class Tape>
   void record_on(Tape& tape) {

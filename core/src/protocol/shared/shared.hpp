@@ -8,7 +8,6 @@
 #include <variant>
 #include <vector>
 
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/prng.hpp>
 #include <synod/probe.hpp>
@@ -256,17 +255,6 @@ struct Shared {
   // Tells the decorations what the proposer of `coord` has asked of this node.
   void report_directive(DirectiveKind kind, RoundNum round, CoordNum coord) {
     outbox.frequent_event([&] { return Directive{kind, coord.proposer, round, coord, now}; });
-  }
-
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    pace.list_memory(footprint, scope);
-    if (scope == FootprintScope::kRecent) return;
-    footprint.add(options.rests, options.id, options.incarnation);
-    footprint.add_from_to(now, outbox);
-    footprint.add_from_to(assurances, skips);
-    if (scope == FootprintScope::kVote) return;
-    footprint.add(static_cast<const Tuning&>(options), options.limits, options.hold,
-                  options.hashes_outcomes);
   }
 
   ReplicaOptions options;

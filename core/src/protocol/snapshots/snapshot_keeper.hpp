@@ -94,16 +94,6 @@ class SnapshotKeeper {
   // The round of the snapshot for which the caller must now write a checkpoint.
   [[nodiscard]] std::optional<RoundNum> take_due_checkpoint();
   [[nodiscard]] SnapshotStatus status() const;
-  void list_memory(Footprint& footprint, FootprintScope scope) const {
-    footprint.add(is_wanted_);
-    receiver_.list_memory(footprint);
-    if (scope == FootprintScope::kVote) return;
-    saver_.list_memory(footprint);
-    stager_.list_memory(footprint);
-    sender_.list_memory(footprint);
-    footprint.add_flags(loader_);
-    footprint.add(checkpoint_wanted_);
-  }
 
  private:
   void take();

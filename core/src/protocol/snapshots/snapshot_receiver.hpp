@@ -45,7 +45,6 @@ class SnapshotReceiver {
   // Requires: there is a sender.
   [[nodiscard]] bool has_waited_in_vain() const;
   [[nodiscard]] Timestamp deadline() const;
-  void list_memory(Footprint& footprint) const { footprint.add_flags(transfer_); }
 
  private:
   struct Transfer {

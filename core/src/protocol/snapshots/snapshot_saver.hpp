@@ -72,7 +72,6 @@ class SnapshotSaver {
     return std::max(saved_.has_value() ? saved_->round : RoundNum(0),
                     job_.has_value() ? job_->round : RoundNum(0));
   }
-  void list_memory(Footprint& footprint) const { footprint.add_flags(job_); }
 
  private:
   struct Job {

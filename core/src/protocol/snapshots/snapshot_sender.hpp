@@ -56,10 +56,6 @@ class SnapshotSender {
   // When the rate limit allows the next read that waits.
   [[nodiscard]] Timestamp deadline() const;
   void show(SnapshotStatus& status) const;
-  void list_memory(Footprint& footprint) const {
-    footprint.add_start(*this, 3);
-    footprint.add_from_to(offered_, kept_);
-  }
 
  private:
   struct Receiver {

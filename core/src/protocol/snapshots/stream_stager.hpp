@@ -46,7 +46,6 @@ class StreamStager {
   // 0 if it is idle.
   [[nodiscard]] RoundNum round() const { return job_.has_value() ? job_->round : RoundNum(0); }
   void show(SnapshotStatus& status) const;
-  void list_memory(Footprint& footprint) const { footprint.add_flags(job_); }
 
  private:
   enum class Phase : std::uint8_t { kFetching, kFetched, kSwitching };

@@ -7,8 +7,9 @@
 #include <memory>
 #include <span>
 
-#include <synod/detail/cache/prefetch.hpp>
 #include <synod/entry.hpp>
+
+#include "base/prefetch.hpp"
 
 namespace synod {
 
@@ -17,7 +18,7 @@ namespace synod {
 inline void prefetch_ahead(const void* at, std::size_t bytes) {
   constexpr std::size_t kBytesAhead = 4096;
   const std::uintptr_t first = std::bit_cast<std::uintptr_t>(at) + kBytesAhead;
-  for (std::size_t offset = 0; offset < bytes; offset += AddressRange::kLineBytes)
+  for (std::size_t offset = 0; offset < bytes; offset += kCacheLineBytes)
     prefetch_line_to_write(first + offset);
 }
 

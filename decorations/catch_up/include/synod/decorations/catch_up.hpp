@@ -51,10 +51,6 @@ class CatchUp final : public Decoration {
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(options_);
-    footprint.add_from_to(busy_leader_, due_);
-  }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return due_; }
   void on_deadline(DecorationContext& context) override;

@@ -87,7 +87,6 @@ class Delegation final : public Decoration {
   void on_shut_down(DecorationContext& context) override;
   [[nodiscard]] bool ignores_entries(EntryStage stage) const override;
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override;
 
  private:
   class Implementation;

@@ -64,9 +64,6 @@ class EnsureLeadership final : public Decoration, public MachineJudge {
   [[nodiscard]] std::string_view name() const override { return "ensure_leadership"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(due_, measuring_, is_paused_, last_event_);
-  }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

@@ -54,10 +54,6 @@ class Heartbeats final : public Decoration {
   [[nodiscard]] std::string_view name() const override { return "heartbeats"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override {
-    footprint.add(options_.interval, options_.leader_interval);
-    footprint.add_from_to(leader_, is_under_way_);
-  }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

@@ -178,7 +178,6 @@ class Leaser final : public Decoration {
   [[nodiscard]] std::string_view name() const override { return kName; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override { footprint.add(claimants_, look_at_); }
   void on_start(DecorationContext& context) override { context_ = &context; }
   void on_event(DecorationContext& context, const Event& event) override;
   [[nodiscard]] Timestamp deadline() const override { return look_at_; }

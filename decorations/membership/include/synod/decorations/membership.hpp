@@ -181,7 +181,6 @@ class MemberControl final : public Decoration {
   [[nodiscard]] std::string_view name() const override { return kName; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override { footprint.add(look_at_); }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,

@@ -61,7 +61,6 @@ class OutcomeCheck final : public Decoration {
                   std::span<const std::byte> bytes) override;
   [[nodiscard]] Timestamp deadline() const override;
   void on_deadline(DecorationContext& context) override;
-  void list_memory(Footprint& footprint) const override;
 
  private:
   struct Difference {

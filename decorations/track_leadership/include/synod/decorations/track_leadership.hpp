@@ -72,7 +72,6 @@ class TrackLeadership final : public Decoration {
   [[nodiscard]] bool may_repeat() const override { return true; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
   [[nodiscard]] bool wants_votes() const override { return false; }
-  void list_memory(Footprint& footprint) const override { footprint.add(last_leader_, latest_); }
   void on_start(DecorationContext& context) override;
   void on_event(DecorationContext& context, const Event& event) override;
 
