@@ -1,11 +1,12 @@
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 set(release_header ${CMAKE_CURRENT_SOURCE_DIR}/core/include/synod/release.hpp)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release_header})
 file(STRINGS ${release_header} release REGEX "kRelease = ")
 string(REGEX MATCH "[0-9]+\\.[0-9]+\\.[0-9]+" release "${release}")
-project(synod VERSION ${release} LANGUAGES CXX DESCRIPTION "Multi-Paxos for C++20")
+project(synod VERSION ${release} LANGUAGES CXX DESCRIPTION "Multi-Paxos for C++23")
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/core/cmake)
+include(SynodToolchain)
 include(SynodOptions)
 include(SynodTargets)
 

@@ -13,7 +13,7 @@ required_conan_version = ">=2"
 
 class Synod(ConanFile):
     name = "synod"
-    description = "Multi-Paxos for C++20"
+    description = "Multi-Paxos for C++23"
     license = "MIT"
     package_type = "static-library"
     settings = "os", "arch", "compiler", "build_type"
@@ -46,7 +46,7 @@ class Synod(ConanFile):
     def validate(self):
         if self.settings.os != "Linux":
             raise ConanInvalidConfiguration("Synod needs Linux")
-        check_min_cppstd(self, 20)
+        check_min_cppstd(self, 23)
 
     def layout(self):
         cmake_layout(self, build_folder="build/conan")

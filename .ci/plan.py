@@ -86,21 +86,18 @@ STEPS = {
     "asan-programs": Step(6.7, "build-asan-programs"),
     "build-fuzz": build(3, "build-asan-library"),
     "fuzz": Step(3.9, "build-fuzz"),
-    "build-gcc12-library": build(11.6),
-    "build-gcc-asan": build(4.1, "build-gcc12-library"),
-    "gcc-asan": Step(0.6, "build-gcc-asan"),
     "build-tsan": build(11.7),
     "tsan": Step(5.9, "build-tsan"),
     # Packages, and other ways to build.
-    "packaging": Step(8.3, "build-library build-gcc12-library"),
+    "packaging": Step(8.3, "build-library"),
     "guest": Step(0.2, "build-examples"),
     "headers": build(3.5, "build-library"),
     "syntax": build(2.7),
     "subsets": Step(10.3, "build-library"),
     # Before a release.
     **{name: Step(0, "build-library") for name in (
-        "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "neighbour", "store-upgrade")},
-    **{name: Step(0) for name in ("long-fuzz", "newest", "libcxx", "sources", "ports", "packaging-lto", "containers")},
+        "optimised", "all-subsets", "fresh-seeds", "aarch64", "applications", "store-upgrade")},
+    **{name: Step(0) for name in ("long-fuzz", "newest", "sources", "ports", "packaging-lto", "containers")},
 }
 
 # The default run also has the steps of the PARTS that have changed.
@@ -131,7 +128,7 @@ PARTS = [
     Group("short-boost", "examples/boost_asio"),
 ]
 
-ASAN_FLAGS = "CMakePresets.json tests/toolchains/ubsan-ignorelist.txt"
+ASAN_FLAGS = "CMakePresets.json tests/toolchains/clang.cmake tests/toolchains/ubsan-ignorelist.txt"
 
 # The pieces of `due`.
 PIECES = {
@@ -159,7 +156,6 @@ PIECES = {
     "asan-simulation": Group("asan-simulation", ASAN_FLAGS),
     "mutants": Group("mutants", "tests/mutants tests/paxos core/src/protocol/paxos"),
     "asan-programs": Group("asan-programs", f"core/src/host core/src/client {ASAN_FLAGS}"),
-    "gcc-asan": Group("gcc-asan", headers("detail/awaited_temporary")),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
                           " examples/store/resp core/optional/http"),
     "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
@@ -167,7 +163,7 @@ PIECES = {
 }
 
 # What `release` runs after the default run and all pieces.
-RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest libcxx aarch64 sources ports applications neighbour"
+RELEASE = ("optimised all-subsets fresh-seeds long-fuzz newest aarch64 sources ports applications"
            " store-upgrade packaging-lto containers")
 
 

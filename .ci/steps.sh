@@ -23,7 +23,7 @@ step_build_examples() {
 # Other versions of clang-format break some lines differently.
 step_format() {
   find core decorations examples tests bench -name build -prune -o -name '*.[ch]pp' -print0 |
-    xargs -0 -P "$jobs" -n 100 clang-format-14 --dry-run --Werror
+    xargs -0 -P "$jobs" -n 100 clang-format-22 --dry-run --Werror
 }
 
 # The manual builds as a site, without a warning or a dead link.
@@ -228,16 +228,6 @@ step_histories() {
 # hashes_of PRESET FLAG…
 hashes_of() { "build/$1/bin/synod-simulate" --entries 200 "${@:2}" | grep -o 'hash [0-9a-f]*'; }
 
-# The oldest g++ builds the library. The steps that need it later find it in ccache.
-step_build_gcc12_library() { build asan-programs synod_installed; }
-
-# g++ 12 miscompiles some coroutines. So the programs run under its AddressSanitizer too, with the ordinary library.
-step_build_gcc_asan() { build asan-programs tests_integration checked_example_test docs_programs; }
-step_gcc_asan() {
-  run_ctest build/asan-programs/tests/integration -E '^integration' &&
-    run_ctest build/asan-programs -R 'calculator_test.Answers|^Shop|^docs.program|refused_by_gcc12'
-}
-
 # Only the hosts have threads: their unit tests and the tests on real sockets and files.
 threaded_groups=(tests/unit/groups/{host,client,operate,backup})
 step_build_tsan() { build tsan tests_unit_host tests_integration "${threaded_groups[@]/%//all}"; }
@@ -309,9 +299,6 @@ step_long_fuzz() {
 # The newest g++ and libraries build it through FetchContent, and the quick tests pass.
 step_newest() { tests/toolchains/run newest; }
 
-# The library and its unit tests with clang and libc++.
-step_libcxx() { tests/toolchains/run libcxx; }
-
 # The unit tests and some seeds on another processor, under qemu-user.
 step_aarch64() { tests/toolchains/run aarch64 build/dev/bin/synod-simulate; }
 
@@ -342,15 +329,4 @@ step_containers() { ./tests/packaging/containers; }
 step_sources() {
   cmake -S . -B build/sources -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_UNITY_BUILD=OFF -DSYNOD_WERROR=ON \
     -DSYNOD_TESTS=OFF && synod_compile build/sources
-}
-
-# This tree's calculator and one of the previous format, in one cluster. It needs the history.
-step_neighbour() {
-  local old=build/neighbour format_7
-  format_7=$(git log --format=%H --diff-filter=A -- core/include/synod/version.hpp)
-  mkdir -p "$old" && git archive "$format_7^" | tar -x -C "$old" &&
-    (cd "$old" && CCACHE_BASEDIR=$PWD CXX=g++-12 build dev synod-calculator) || return 1
-  local calculator=build/dev/examples/calculator/synod-calculator
-  SYNOD_OLD_CALCULATOR=$PWD/$old/$calculator SYNOD_CALCULATOR=$PWD/$calculator SYNOD_COMMAND=$PWD/build/dev/bin/synod \
-    python3 -B tests/integration/upgrade_test.py OldProgram
 }

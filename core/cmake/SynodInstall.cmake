@@ -60,8 +60,7 @@ synod_install_without_lto(${libraries})
 if(SYNOD_SHARED)
   install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 endif()
-install(DIRECTORY core/include/ core/src/compat/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
-        FILES_MATCHING PATTERN "*.hpp")
+install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.hpp")
 foreach(decoration IN LISTS decorations)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
           FILES_MATCHING PATTERN "*.hpp")
@@ -84,13 +83,14 @@ string(REPLACE ";" " " SYNOD_DEPENDENCIES "${SYNOD_DEPENDENCIES}")
 string(REPLACE ";" " " SYNOD_COMPONENTS "${SYNOD_COMPONENTS}")
 configure_package_config_file(core/cmake/synodConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
                               INSTALL_DESTINATION ${destination})
-# Programs for every earlier release compile with this one.
+# A project that asks for an earlier release gets this one: the documented names stay.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
                                  COMPATIBILITY AnyNewerVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/synodConfig.cmake
               ${CMAKE_CURRENT_BINARY_DIR}/synodConfigVersion.cmake
               core/cmake/FindISAL.cmake core/cmake/FindAsio.cmake core/cmake/FindMicroHttpd.cmake
               core/cmake/FindRocksDB.cmake core/cmake/FindUring.cmake core/cmake/SynodSqliteTarget.cmake
+              core/cmake/SynodToolchain.cmake
         DESTINATION ${destination})
 install(FILES LICENSE README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT tools

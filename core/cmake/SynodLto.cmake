@@ -8,10 +8,6 @@ endif()
 if(SYNOD_LTO)
   add_compile_options(-flto=auto -ffat-lto-objects)
   add_link_options(-flto=auto)
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    # Where it inlines `"text" + std::string(…)`, g++ 12 warns of a copy that cannot happen.
-    add_link_options(-Wno-stringop-overflow)
-  endif()
 endif()
 
 # For all later targets of this folder.

@@ -26,11 +26,6 @@ endmacro()
 
 # An option that is AUTO, ON or OFF. AUTO means ON wherever the other options and the packages allow it.
 macro(synod_auto_switch name help)
-  # In a build folder of an older release, ON with this text is the default. A -D replaces the text.
-  get_property(synod_cached_help CACHE ${name} PROPERTY HELPSTRING)
-  if(synod_cached_help STREQUAL "${help}" AND "$CACHE{${name}}" STREQUAL "ON")
-    unset(${name} CACHE)
-  endif()
   set(${name} AUTO CACHE STRING "${help}: AUTO, ON or OFF")
   if(${name} MATCHES "^[Aa]uto$")
     set(${name} AUTO)

@@ -12,17 +12,16 @@ set_target_properties(synod_shared PROPERTIES OUTPUT_NAME synod EXPORT_NAME shar
 target_compile_features(synod_shared PUBLIC cxx_std_23)
 target_include_directories(synod_shared INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_libraries(synod_shared PRIVATE ${parts} PUBLIC Asio::asio absl::any_invocable absl::statusor cereal::cereal)
-set(SYNOD_CFLAGS "")
 foreach(library IN LISTS parts)
   target_sources(synod_shared PRIVATE $<TARGET_OBJECTS:${library}>)
   target_include_directories(synod_shared INTERFACE
     $<BUILD_INTERFACE:$<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>>)
-  get_property(definitions TARGET ${library} PROPERTY INTERFACE_COMPILE_DEFINITIONS)
-  foreach(definition IN LISTS definitions)
-    target_compile_definitions(synod_shared INTERFACE ${definition})
-    string(APPEND SYNOD_CFLAGS " -D${definition}")
-  endforeach()
+  get_property(own_definitions TARGET ${library} PROPERTY INTERFACE_COMPILE_DEFINITIONS)
+  list(APPEND public_definitions ${own_definitions})
 endforeach()
+list(REMOVE_DUPLICATES public_definitions)
+target_compile_definitions(synod_shared INTERFACE ${public_definitions})
+list(JOIN public_definitions " -D" SYNOD_DEFINITIONS)
 
 # Nothing is hidden: the program and the library must share the static objects of Asio and cereal.
 file(CONFIGURE OUTPUT synod.map CONTENT "SYNOD_${SYNOD_ABI} { global: *5synod*; };\n")

@@ -7,12 +7,9 @@ function(synod_compile_options target)
   set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
                                            -Wno-sign-conversion -Wnon-virtual-dtor)
-  # g++ 12 sees what is not there: overlaps in std::string's operator+, and a value read from an
-  # optional, a variant or an absl::StatusOr that holds none.
-  target_compile_options(${target} PRIVATE
-    "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-maybe-uninitialized>")
-  # Debian 12's Abseil includes <ciso646>, which has a #warning in the standard library of g++ 16.
-  target_compile_options(${target} PRIVATE -Wno-cpp)
+  # Debian 12's Abseil includes the empty header <ciso646>, which libstdc++ warns of. This is that header's include
+  # guard. Unlike -Wno-cpp, it hides no other warning from the programs that use Synod.
+  target_compile_definitions(${target} PUBLIC _GLIBCXX_CISO646)
   # The libraries can become part of a shared one. Programs get the same flags for the precompiled headers.
   target_compile_options(${target} PRIVATE -fPIC -fno-semantic-interposition)
   if(SYNOD_WERROR)
@@ -28,12 +25,6 @@ function(synod_compile_options target)
     target_compile_options(${target} PRIVATE -O0)
   elseif(SYNOD_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${SYNOD_PRECOMPILED})
-    # With precompiled headers, g++ 12 reports a false overflow in `"text" + std::string`, under
-    # either of two names.
-    target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>")
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-      target_compile_options(${target} PRIVATE -Wno-array-bounds)
-    endif()
   endif()
   if(CMAKE_UNITY_BUILD)
     # It names the sources by their full paths; in a __FILE__ these would keep ccache from finding

@@ -1,22 +1,21 @@
 # Sourced, never run: which Debian packages the project needs, and how missing ones get in.
 # shellcheck shell=bash
 
-# To build the library and the examples.
-SYNOD_BUILD_PACKAGES=(g++ cmake ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
+# To build the library and the examples. Debian 12 has no GCC 16, CMake 4.4 or Node.js 26: see docs/how-to/install.md.
+SYNOD_BUILD_PACKAGES=(binutils libc6-dev ninja-build ccache libasio-dev libcereal-dev libabsl-dev libisal-dev
   libedit-dev libcli11-dev nlohmann-json3-dev libssl-dev prometheus-cpp-dev libmicrohttpd-dev
   libspdlog-dev libtomlplusplus-dev libsqlite3-dev liburing-dev liblua5.1-0-dev lua-bitop-dev libboost-dev)
 # To build and run the tests besides.
 SYNOD_TEST_PACKAGES=(libgtest-dev libgmock-dev python3 mold spin chromium curl openssl iproute2
   sqlite3 librocksdb-dev libprotobuf-dev protobuf-compiler libfuse3-dev e2fsprogs xfsprogs)
-# Redis and its clients, for the tests of the store. Debian's npm conflicts with other builds of Node.js.
+# Redis and its clients, for the tests of the store.
 SYNOD_STORE_PACKAGES=(redis-tools python3-redis python3-rq libhiredis-dev)
-command -v npm >/dev/null || SYNOD_STORE_PACKAGES+=(npm)
 # To build the manual as a site.
 SYNOD_SITE_PACKAGES=(mkdocs mkdocs-material doxygen doxygen-awesome-css)
-# What .ci/run needs besides: the oldest compilers, clang's run-time libraries, the benchmarks, the formatter,
-# the linters, ZeroMQ, and the tools for packages. The sanitizers get the names of functions from llvm-16.
-SYNOD_CI_PACKAGES=(g++-12 clang-16 libclang-rt-16-dev llvm-16 libbenchmark-dev valgrind clang-format-14 dpkg-dev file
-  pkgconf git clang-tidy-16 libclang-16-dev llvm-16-dev flake8 mypy shellcheck nghttp2-client
+# What .ci/run needs besides: clang for the fuzzers, with its run-time libraries, the benchmarks, the formatter,
+# the linters, ZeroMQ, and the tools for packages. The sanitizers get the names of functions from llvm-22.
+SYNOD_CI_PACKAGES=(clang-22 libclang-rt-22-dev llvm-22 libbenchmark-dev valgrind clang-format-22 dpkg-dev file
+  pkgconf git clang-tidy-22 flake8 mypy shellcheck nghttp2-client
   abigail-tools cppzmq-dev libzmq3-dev "${SYNOD_STORE_PACKAGES[@]}" "${SYNOD_SITE_PACKAGES[@]}")
 
 # synod_install_packages PACKAGE…: installs those that are missing, and says which. Needs root or

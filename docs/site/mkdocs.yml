@@ -1,6 +1,6 @@
 # docs/build makes the site from this. Every page under docs/ belongs into `nav`; hooks.py explains top/.
 site_name: Synod
-site_description: Multi-Paxos for C++20
+site_description: Multi-Paxos for C++23
 docs_dir: ..
 site_dir: ../../build/site
 use_directory_urls: false  # Relative links then mean the same here, in the repository and in the installed copy.

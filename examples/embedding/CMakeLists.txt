@@ -1,5 +1,5 @@
 # A project of its own: it finds an installed Synod, and uses nothing else of this repository.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(board LANGUAGES CXX)
 
 find_package(synod 0.2 REQUIRED COMPONENTS host simulation)

@@ -1,6 +1,6 @@
 # This folder also builds by itself, against an installed Synod.
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
-  cmake_minimum_required(VERSION 3.25)
+  cmake_minimum_required(VERSION 4.4)
   project(jobs LANGUAGES CXX)
   find_package(synod REQUIRED COMPONENTS config http)
   add_executable(synod-jobs server.cpp)

@@ -1,5 +1,5 @@
 # A project of its own: it finds an installed Synod, and uses only its public headers. Synod's build contains it too.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(store LANGUAGES CXX)
 
 set(parts config tls monitor delegation ensure_leadership master_leases membership verification)
@@ -7,12 +7,13 @@ if(PROJECT_IS_TOP_LEVEL)
   if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES AND NOT CMAKE_CXX_FLAGS MATCHES "(^| )-O")
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, RelWithDebInfo, Debug, MinSizeRel or None" FORCE)
   endif()
-  find_package(synod 0.3 REQUIRED COMPONENTS ${parts})
+  find_package(synod 0.5 REQUIRED COMPONENTS ${parts})
   option(STORE_TESTS "Build the tests" OFF)
   if(NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)  # Most of the time goes into the headers.
   endif()
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 30)
+  set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # CMake would not combine the sources that it scans.
   # Headers are included as "store/name.hpp", whatever this folder is called.
   set(include_folder ${PROJECT_BINARY_DIR}/include)
   file(MAKE_DIRECTORY ${include_folder})

@@ -209,7 +209,7 @@ class Warnings(Case):
             shutil.copy(ROOT / "core/cmake" / name, self.tree / "core/cmake")
         self.write({
             "CMakePresets.json": '{"version": 6, "configurePresets": [{"name": "dev", "generator": "Ninja"}]}',
-            "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(x CXX)\nadd_library(x OBJECT x.cpp)\n"
+            "CMakeLists.txt": "cmake_minimum_required(VERSION 4.4)\nproject(x CXX)\nadd_library(x OBJECT x.cpp)\n"
                               "target_compile_options(x PRIVATE -Wall -Werror)\n",
             "x.cpp": "void f() { int unused; }\n",
             "build/two": ". .ci/builds.sh && cmake --preset dev -B build/lax -DCMAKE_CXX_COMPILER_LAUNCHER=ccache && "

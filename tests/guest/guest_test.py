@@ -35,7 +35,7 @@ def build(*words: str) -> None:
 def setUpModule() -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     BUILD.mkdir(parents=True, exist_ok=True)
-    build("-std=c++20", "-O0", "-fPIC", "-fvisibility=hidden", "-ffunction-sections", "-fdata-sections",
+    build("-std=c++23", "-O0", "-fPIC", "-fvisibility=hidden", "-ffunction-sections", "-fdata-sections",
           *flags_of("--cflags", "synod"), "-c", str(HERE / "guest.cpp"))
     build("guest.o", "-o", "guest", *flags_of("--libs", "synod"), f"-Wl,-rpath,{LIBRARIES}")
     # glibc never unloads a module that exports the static variables of inline functions.

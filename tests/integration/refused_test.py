@@ -11,7 +11,7 @@ import sys
 
 def main(source: str, compiler: list[str]) -> int:
     expected = re.findall(r"// error: (.*)", pathlib.Path(source).read_text(encoding="utf-8"))
-    output = subprocess.run([*compiler, "-std=c++20", "-fsyntax-only", source], capture_output=True, text=True).stderr
+    output = subprocess.run([*compiler, "-std=c++23", "-fsyntax-only", source], capture_output=True, text=True).stderr
     errors = re.findall(r"(?m)^\S.*? error: .*", output)
     missing = []
     for text in expected:

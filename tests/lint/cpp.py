@@ -2,8 +2,7 @@
 
 Most of the time goes into third-party headers, so sources that the build compiles as one are checked as one.
 A missing include can then pass; `.ci/run sources` finds it.
-The largest of those headers are precompiled, and the plugin own_code.cpp keeps the checks out of all of them. A clean
-run is not repeated while nothing that it depends on changes.
+The largest of those headers are precompiled. A clean run is not repeated while nothing that it depends on changes.
 """
 import json
 import os
@@ -15,13 +14,12 @@ import subprocess
 import tempfile
 
 import cache
+import llvm
 import precompiled
 
 BUILD = "build/lint"
 CONFIGURE = ["cmake", "--preset", "clang", "-B", BUILD, "-Wno-author", "-DCMAKE_UNITY_BUILD=ON", "-DSYNOD_BENCH=ON"]
-PLUGIN = "tests/lint/own_code.cpp"
-OWN_FILES = [".clang-tidy", __file__, precompiled.__file__, PLUGIN]  # Every result depends on these.
-PLUGIN_FLAGS = ["-std=c++20", "-isystem/usr/lib/llvm-16/include"]
+OWN_FILES = [".clang-tidy", __file__, precompiled.__file__]  # Every result depends on these.
 DIAGNOSTIC = re.compile(r"(?m)^(?=\S[^\n]*:\d+:\d+: (?:warning|error): )")
 INCLUDED = re.compile(r"(?m)^\.+ (.*)$")  # What the compiler's -H prints.
 # The checks for unused aliases and for redundant conditions look only at the file that clang-tidy is given.
@@ -31,7 +29,8 @@ NEEDS_OWN_RUN = re.compile(rb"(?m)^\s*(namespace \w+ =|#\s*if)")
 def flags_in(entry):
     """The flags of a compile command that matter to the parser, each as one word."""
     words = shlex.split(re.sub(r" (-isystem|-include) ", r" \1", entry["command"]))
-    return [word for word in words if word.startswith(("-I", "-isystem", "-include", "-D", "-U", "-std="))]
+    kept = [word for word in words if word.startswith(("-I", "-isystem", "-include", "-D", "-U", "-std="))]
+    return [llvm.library_flag(), *kept]
 
 
 def sources_in(entry):
@@ -55,15 +54,13 @@ def relative(path):
 
 def flags_for(path, commands):
     """A header, or a source of no target, gets the flags of all targets. Where they differ, the nearest wins."""
-    if path == PLUGIN:
-        return PLUGIN_FLAGS
     known = {source: flags for sources, flags in commands for source in sources}
     flags = {}
     for source in sorted(known, key=lambda source: -len(os.path.commonpath([source, path]))):
         for flag in known[source]:
             if not flag.startswith("-include"):
                 flags.setdefault(flag.partition("=")[0], flag)
-    return ["-xc++", *flags.values()]  # With -xc++-header, clang-tidy 16 drops all flags.
+    return ["-xc++", *flags.values()]  # With -xc++-header, clang-tidy drops all flags.
 
 
 def is_header(path):
@@ -72,19 +69,8 @@ def is_header(path):
 
 def tool_version():
     """Its file tells apart the revisions of a package, which print the same version."""
-    program = os.stat(shutil.which("clang-tidy-16"))
+    program = os.stat(shutil.which(llvm.TIDY))
     return program.st_size, program.st_mtime
-
-
-def plugin():
-    """The path of the compiled plugin. Raises CalledProcessError."""
-    path = cache.entry(tool_version(), PLUGIN_FLAGS, cache.digest_of(PLUGIN))
-    if not path.exists():
-        with tempfile.TemporaryDirectory() as folder:
-            subprocess.run(["clang++-16", *PLUGIN_FLAGS, "-shared", "-fPIC", PLUGIN, "-o", f"{folder}/plugin"],
-                           check=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-            cache.store(path, pathlib.Path(folder, "plugin").read_bytes())
-    return path
 
 
 def joining(paths):
@@ -96,8 +82,8 @@ def run_tidy(paths, flags, headers):
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=BUILD, suffix=".cpp") as joined:
         joined.write(joining(paths))
         joined.flush()
-        command = ["clang-tidy-16", "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$",
-                   f"--load={plugin()}", joined.name if len(paths) > 1 else paths[0], "--", *flags, "-H"]
+        command = [llvm.TIDY, "--quiet", "--config-file=.clang-tidy", f"--header-filter=(^|/)({names})$",
+                   joined.name if len(paths) > 1 else paths[0], "--", *flags, "-H"]
         return subprocess.run(command, capture_output=True, text=True, errors="replace")
 
 
@@ -118,7 +104,7 @@ def tidy(paths, flags, headers):
 
 def files_read(paths, flags):
     """Each file that clang-tidy would read now, or find with __has_include. None if the preprocessor fails."""
-    command = ["clang++-16", "-xc++", *flags, "-D__clang_analyzer__", "-M", "-MT", "unit", "-"]
+    command = [llvm.COMPILER, "-xc++", *flags, "-D__clang_analyzer__", "-M", "-MT", "unit", "-"]
     done = subprocess.run(command, input=joining(paths), capture_output=True, text=True)
     files = [name.replace("\\ ", " ") for name in re.findall(r"(?:\\ |[^\s\\])+", done.stdout)[1:]]
     return files if done.returncode == 0 and all(map(os.path.isfile, files)) else None
@@ -170,7 +156,6 @@ def check(paths, pool):
     cache.prepare()
     try:
         commands = compile_commands()
-        plugin()
     except subprocess.CalledProcessError as error:
         return {"configuring": [error.stdout]}
     headers = [path for path in paths if is_header(path)]

@@ -15,14 +15,14 @@ import exempt  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRESET = {"name": "clang", "generator": "Ninja", "cacheVariables": {"CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}
-CMAKE = """cmake_minimum_required(VERSION 3.25)
-set(CMAKE_CXX_COMPILER clang++-16)
+CMAKE = """cmake_minimum_required(VERSION 4.4)
+set(CMAKE_CXX_COMPILER clang++-22)
 set(CMAKE_CXX_COMPILER_FORCED ON)
 project(scratch CXX)
 file(GLOB sources core/src/*.cpp)
 add_library(scratch OBJECT ${sources})
 target_include_directories(scratch PRIVATE core/include)
-target_compile_options(scratch PRIVATE -std=c++20)
+target_compile_options(scratch PRIVATE -std=c++23)
 """
 # Every one of them has a fault.
 OLD = {
@@ -217,7 +217,7 @@ class Lint(unittest.TestCase):
             (header, "#endif", "#endif\nint Planted();", "function 'Planted'"),
             (header, "NOLINT", "", "function 'Excused'"),
             ("core/src/old.hpp", "int size;", "int size; Old(const Old&);", "copied for each invocation"),
-            ("CMakeLists.txt", "-std=c++20", "-std=c++20 -DSYNOD_FAULT", "function 'Hidden'"),
+            ("CMakeLists.txt", "-std=c++23", "-std=c++23 -DSYNOD_FAULT", "function 'Hidden'"),
             (".clang-tidy", "FunctionCase: lower_case", "FunctionCase: CamelCase", "function 'size'")]
         for name, old, fault, complaint in faults:
             write(clean)

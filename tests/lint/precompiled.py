@@ -6,6 +6,8 @@ import subprocess
 import tempfile
 import threading
 
+import llvm
+
 # A run that reads the file on the left gets the headers on the right.
 HEADERS = {
     "/absl/status/statusor.h": "algorithm chrono deque functional map memory optional set span string variant vector"
@@ -13,7 +15,7 @@ HEADERS = {
     "/include/asio/any_io_executor.hpp": "filesystem fstream asio.hpp",
     "/gtest/gtest.h": "gmock/gmock.h",
 }
-FLAGS_THAT_MATTER = ("-std=", "-isystem", "-DASIO_", "-DGTEST_")
+FLAGS_THAT_MATTER = ("--gcc-install-dir=", "-std=", "-isystem", "-D_GLIBCXX_", "-DASIO_", "-DGTEST_")
 
 FOLDER = tempfile.TemporaryDirectory()
 LOCK = threading.Lock()
@@ -23,8 +25,8 @@ LOCK = threading.Lock()
 def precompile(names, flags):
     source = pathlib.Path(FOLDER.name, hashlib.sha256(repr((names, flags)).encode()).hexdigest())
     source.write_text("".join(f"#include <{name}>\n" for name in names), encoding="utf-8")
-    subprocess.run(["clang++-16", "-xc++-header", *flags, "-fpch-instantiate-templates", source, "-o", f"{source}.pch"],
-                   check=True)
+    subprocess.run([llvm.COMPILER, "-xc++-header", *flags, "-fpch-instantiate-templates", source,
+                    "-o", f"{source}.pch"], check=True)
     return f"{source}.pch"
 
 

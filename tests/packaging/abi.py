@@ -10,7 +10,7 @@ import re
 import subprocess
 import sys
 
-LAST_RELEASE = "9df0711b"
+LAST_RELEASE = "10221981"
 # abidiff reads the types from the debugging information.
 OPTIONS = ["-G", "Ninja", "-Wno-author", "--log-level=WARNING", "-DCMAKE_BUILD_TYPE=Debug", "-DSYNOD_TESTS=OFF",
            "-DSYNOD_EXAMPLES=OFF", "--no-warn-unused-cli"]

@@ -6,7 +6,7 @@ import sys
 import tempfile
 import unittest
 
-CMAKE = """cmake_minimum_required(VERSION 3.25)
+CMAKE = """cmake_minimum_required(VERSION 4.4)
 project(small CXX)
 add_library(synod_shared SHARED small.cpp)
 set_target_properties(synod_shared PROPERTIES OUTPUT_NAME synod SOVERSION 0.2)

@@ -60,13 +60,6 @@ class Options(unittest.TestCase):
         self.assertEqual([f"libsynod_{name}.a" in rules for name in ("delegation", "leases", "window", "groups")],
                          [True, True, False, False])
 
-    def test_the_default_in_an_older_build_folder_is_no_request(self):
-        cache = self.folder / "older.cmake"
-        cache.write_text('set(SYNOD_LEASES ON CACHE BOOL "Build the decoration leases")\n'
-                         'set(SYNOD_WINDOW ON CACHE BOOL "Build the decoration window")\n')
-        warnings = self.configure("SYNOD_DECORATIONS=none SYNOD_WINDOW=ON", ROOT, "-C", cache)[0]
-        self.assertEqual([each.split()[0] for each in warnings], ["SYNOD_WINDOW=ON"])
-
     def test_the_optimisation_that_a_user_chooses_stays(self):
         for options in ("CMAKE_BUILD_TYPE=Debug", "CMAKE_CXX_FLAGS=-O0"):
             with self.subTest(options):

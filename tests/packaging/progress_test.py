@@ -12,7 +12,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "tests"))
 from support.processes import ProcessCase, wait_until  # noqa: E402
 
-CMAKE = """cmake_minimum_required(VERSION 3.25)
+CMAKE = """cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 file(GLOB all CONFIGURE_DEPENDS *.txt)
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/examples/small)

@@ -49,10 +49,7 @@ class Headers:
     def check(self, unit):
         reached = self.reached_from(INCLUDE.search(unit.read_text(encoding="utf-8"))[1])
         hub = next((hub for hub in HUBS if hub in reached), None)
-        if hub and not self.complaints_of("-fsyntax-only", f"-include{self.wrapper_of(hub)}", unit):
-            return ""
-        # A complaint counts only without a hub, because g++ 12 forgets which warnings a precompiled header turns off.
-        return self.complaints_of("-fsyntax-only", unit)
+        return self.complaints_of("-fsyntax-only", *([f"-include{self.wrapper_of(hub)}"] if hub else []), unit)
 
 
 def main(build):

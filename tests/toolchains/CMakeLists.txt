@@ -1,5 +1,5 @@
 # A project that takes Synod in through FetchContent. `run` builds it with the newest toolchain.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(toolchains LANGUAGES CXX)
 enable_testing()
 

@@ -1,5 +1,5 @@
 # The judge's service, built against an installed package as a user's program is.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(judge_service LANGUAGES CXX)
 find_package(synod REQUIRED COMPONENTS config groups_config sqlite verification)
 add_executable(lists lists.cpp)

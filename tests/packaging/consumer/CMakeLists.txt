@@ -1,5 +1,5 @@
 # A project that uses Synod: installed, or, with SYNOD_SOURCE, as a subdirectory or by FetchContent.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 
 set(SYNOD_BINARY ${PROJECT_BINARY_DIR}/synod CACHE PATH "Where Synod is built")
@@ -20,8 +20,11 @@ else()
   if(NOT STATIC_ONLY)
     set(shared shared)
   endif()
-  find_package(synod 0.2 REQUIRED COMPONENTS client heartbeats monitor recommended serve ${shared} simulation tls)
+  find_package(synod 0.4 REQUIRED COMPONENTS client heartbeats monitor recommended serve ${shared} simulation tls)
 endif()
+
+# Neither Synod nor what it includes may cause a warning.
+add_compile_options(-Wall -Wextra -Wpedantic -Werror)
 
 set(libraries synod::client synod::heartbeats synod::recommended synod::serve
               $<TARGET_NAME_IF_EXISTS:synod::tls> $<TARGET_NAME_IF_EXISTS:synod::monitor>)
@@ -50,16 +53,16 @@ if(TARGET synod::shared)
 endif()
 
 if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
-  find_package(synod 0.2 REQUIRED COMPONENTS config)
+  find_package(synod 0.4 REQUIRED COMPONENTS config)
   add_executable(consumer-config $<TARGET_OBJECTS:parts>)
   target_link_libraries(consumer-config PRIVATE ${libraries} "$<LINK_LIBRARY:WHOLE_ARCHIVE,synod::config>")
-  find_package(synod 0.2 REQUIRED COMPONENTS groups_config)
+  find_package(synod 0.4 REQUIRED COMPONENTS groups_config)
   add_executable(consumer-groups $<TARGET_OBJECTS:parts>)
   target_link_libraries(consumer-groups PRIVATE ${libraries} "$<LINK_LIBRARY:WHOLE_ARCHIVE,synod::groups_config>")
 endif()
 
 if(NOT SYNOD_SOURCE AND NOT STATIC_ONLY)
-  find_package(synod 0.2 REQUIRED COMPONENTS sqlite rocksdb)
+  find_package(synod 0.4 REQUIRED COMPONENTS sqlite rocksdb)
   add_executable(consumer-databases databases.cpp)
   target_link_libraries(consumer-databases PRIVATE synod::sqlite synod::rocksdb)
 endif()

@@ -14,7 +14,7 @@ def install(sources, folder):
             folder.mkdir(parents=True, exist_ok=True)
             for name in "package.json", "package-lock.json":
                 shutil.copyfile(sources / name, folder / name)
-            subprocess.run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=folder, check=True,
-                           stdout=subprocess.DEVNULL)
+            subprocess.run(["npm", "ci", "--engine-strict", "--ignore-scripts", "--no-audit", "--no-fund"], cwd=folder,
+                           check=True, stdout=subprocess.DEVNULL)
             shutil.copyfile(sources / "package-lock.json", installed)
     return str(installed.parent)
