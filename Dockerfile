@@ -22,7 +22,7 @@ FROM compiler AS packages
 COPY . .
 RUN bash -ec '. core/cmake/share-ccache.sh; \
       cmake --preset release -Wno-author -DCMAKE_CXX_COMPILER_LAUNCHER=ccache -DSYNOD_LTO=OFF -DSYNOD_WERROR=OFF \
-        -DSYNOD_TESTS=OFF -DSYNOD_TEST_FLAGS= -DSYNOD_BENCH=OFF; \
+        -DSYNOD_TESTS=OFF -DSYNOD_TEST_FLAGS= -DSYNOD_BENCH=OFF -DCMAKE_INSTALL_REMOVE_ENVIRONMENT_RPATH=ON; \
       cmake --build build/release --target synod_installed --parallel "$(nproc)"; \
       cpack --config build/release/CPackConfig.cmake'
 
