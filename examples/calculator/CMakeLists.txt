@@ -19,10 +19,3 @@ synod_compile_options(calculator_parts)
 synod_add_executable(synod-calculator
   SOURCES main.cpp node_command.cpp service.cpp
   DEPENDS calculator_parts)
-
-# g++ 12 takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  foreach(target calculator_parts synod-calculator)
-    target_compile_options(${target} PRIVATE -Wno-mismatched-new-delete)
-  endforeach()
-endif()

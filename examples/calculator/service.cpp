@@ -128,7 +128,6 @@ asio::awaitable<std::string> Service::answer(std::string line) {
   co_return "error " + std::get<NotUnderstood>(request).reason;
 }
 
-// What is passed to the node is named before: g++ 12 frees twice what is made inside a co_await.
 asio::awaitable<std::string> Service::answer(const Calculation& calculation) {
   synod::AppendOptions options;
   options.timeout = calculation.within;

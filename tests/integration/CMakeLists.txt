@@ -48,12 +48,6 @@ if(TARGET synod::delegation)
   endfunction()
   synod_add_refused(refused.cpp)
   synod_add_refused(refused_states.cpp)
-
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    # It takes Asio's own memory for coroutines, which it inlines on one side only, for a mismatch.
-    target_compile_options(node_test PRIVATE -Wno-mismatched-new-delete)
-    synod_add_refused(refused_by_gcc12.cpp)
-  endif()
 endif()
 
 if(TARGET synod::delegation AND TARGET synod::track_leadership)

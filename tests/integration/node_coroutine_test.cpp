@@ -1,5 +1,4 @@
-// Every asynchronous call from a coroutine, with what owns memory: g++ 12 frees some of it twice,
-// which the sanitizers see.
+// Every asynchronous call from a coroutine, with arguments that own memory.
 #include <chrono>
 #include <future>
 #include <memory>
@@ -8,11 +7,9 @@
 #include <utility>
 
 #include <gtest/gtest.h>
-#include <asio/bind_executor.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <asio/io_context.hpp>
-#include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/use_future.hpp>
 #include <asio/version.hpp>
@@ -107,20 +104,16 @@ asio::awaitable<void> make_every_call(Node<Items>& node) {
 
 TEST_F(NodeInACoroutine, MakesEveryCall) { run(make_every_call(node_)); }
 
-// What g++ 12 refuses, see refused_by_gcc12.cpp; a template, so that it need not compile there.
-template <class AnyNode>
-asio::awaitable<void> make_everything_in_place(AnyNode& node) {
+asio::awaitable<void> make_everything_in_place(Node<Items>& node) {
   (void)co_await node.async_start(asio::use_awaitable);
-  if constexpr (!awaited_temporary::kCompilerFreesTwice) {
-    const auto put = co_await node.async_append(Put{"k", kLong}, asio::use_awaitable);
-    EXPECT_EQ(put.value_or("?"), "");
-    const auto found = co_await node.async_read(
-        kLinearizable, [key = std::string("k")](const Items& all) { return all.items.at(key); },
-        asio::use_awaitable);
-    EXPECT_EQ(found.value_or("?"), kLong);
-    const auto erased = co_await node.async_append(Erase("k"), asio::use_awaitable);
-    EXPECT_EQ(erased.value_or(0), kLong.size());
-  }
+  const auto put = co_await node.async_append(Put{"k", kLong}, asio::use_awaitable);
+  EXPECT_EQ(put.value_or("?"), "");
+  const auto found = co_await node.async_read(
+      kLinearizable, [key = std::string("k")](const Items& all) { return all.items.at(key); },
+      asio::use_awaitable);
+  EXPECT_EQ(found.value_or("?"), kLong);
+  const auto erased = co_await node.async_append(Erase("k"), asio::use_awaitable);
+  EXPECT_EQ(erased.value_or(0), kLong.size());
   (void)co_await node.async_shut_down(asio::use_awaitable);
 }
 
@@ -170,35 +163,6 @@ TEST(NodeCoroutine, ThatWaitsInACallEndsWithItsContext) {
     }
     EXPECT_EQ(held.use_count(), 1) << in_append;
   }
-}
-
-// --- Which calls g++ 12 is kept from -------------------------------------------------------------
-
-template <class Argument, class Token>
-constexpr bool refuses(const Token& /*token*/) {
-  return may_be_freed_twice<Argument, Token, absl::StatusOr<std::string>>;
-}
-
-TEST(AwaitedTemporary, IsRefusedWithEachTokenThatMakesSomethingToAwait) {
-  constexpr bool kExpected = awaited_temporary::kCompilerFreesTwice;
-  asio::error_code error;
-  EXPECT_EQ(refuses<Put>(asio::use_awaitable), kExpected);
-  EXPECT_EQ(refuses<Put>(newer_tokens::as_tuple(asio::use_awaitable)), kExpected);
-  EXPECT_EQ(refuses<Put>(asio::redirect_error(asio::use_awaitable, error)), kExpected);
-  EXPECT_EQ(refuses<Put>(asio::bind_executor(asio::system_executor(), asio::use_awaitable)),
-            kExpected);
-  EXPECT_EQ(refuses<Put>(newer_tokens::deferred), kExpected);
-}
-
-TEST(AwaitedTemporary, IsFineWithCallbacksAndFutures) {
-  EXPECT_FALSE(refuses<Put>([](absl::StatusOr<std::string>) {}));
-  EXPECT_FALSE(refuses<Put>(asio::use_future));
-}
-
-TEST(AwaitedTemporary, IsNoVariableAndOwnsSomething) {
-  EXPECT_FALSE(refuses<Put&>(asio::use_awaitable));
-  EXPECT_FALSE(refuses<const Put&>(asio::use_awaitable));
-  EXPECT_FALSE(refuses<EntryId>(asio::use_awaitable));
 }
 
 }  // namespace

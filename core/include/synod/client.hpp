@@ -139,11 +139,6 @@ class Client {
   requires std::convertible_to<Executor, asio::any_io_executor> Client(const Executor& executor,
                                                                        ClientOptions options)
       : core_(client_calls::make(executor, std::move(options))) {}
-  template <AwaitedExecutor Executor>
-  Client(Executor&& executor, ClientOptions&& options)
-      : Client(std::as_const(executor), std::move(options)) {
-    refuse_awaited_executor<Executor, ClientOptions>();
-  }
   template <std::derived_from<asio::execution_context> Context>
   Client(Context& context, ClientOptions options)
       : Client(context.get_executor(), std::move(options)) {}
@@ -168,7 +163,6 @@ class Client {
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
     using What = std::remove_cvref_t<Request>;
     using Result = AppendEnding<What, S>;
-    refuse_freed_twice<Request, Token, Result>();
     Entry entry;
     const std::string wrong = append_request::encode<What, S>(request, entry);
     return initiate<Result, Token>(
@@ -191,7 +185,6 @@ class Client {
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
-    refuse_freed_twice<Request, Token, StatusOrValue<OutcomeOf<S>>>();
     const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, options, std::forward<Token>(token));
   }
@@ -207,7 +200,6 @@ class Client {
   template <AllAppendable<S> Requests, class Token>
   auto async_append_all(Requests&& requests, const ClientRequestOptions& options, Token&& token) {
     using Results = AppendResults<Requests, S>;
-    refuse_freed_twice<Requests, Token, Results>();
     const auto start = [](auto handler, const ClientCorePtr& core,
                           std::vector<EncodedEntry> encoded, const ClientRequestOptions& how) {
       CancellationPtr cancellation = cancellation_at(core, handler);
@@ -241,7 +233,6 @@ class Client {
   typename State::Query >
       auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = typename AnswerOf<S>::Type;
-    refuse_freed_twice<Query, Token, StatusOrValue<Value>>();
     return ask<Value, client_calls::ask, client_calls::decoded_answer<Value>, Token>(query, options,
                                                                                      token);
   }
@@ -259,7 +250,6 @@ class Client {
   typename State::Query >
       auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = OrSilence<typename AnswerOf<S>::Type>;
-    refuse_freed_twice<Query, Token, absl::StatusOr<WithRound<Value>>>();
     return ask<WithRound<Value>, client_calls::ask_with_round,
                client_calls::decoded_with_round<Value>, Token>(query, options, token);
   }

@@ -63,10 +63,8 @@ struct ClientOptions {
               tls);
 };
 
-// Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/append.md).
+// Options of one request.
 struct ClientRequestOptions {
-  ClientRequestOptions() {}
-
   Duration timeout = Duration::zero();  // Zero: ClientOptions::timeout.
   // For an append: continues past the time-out until the fate of the entry is certain. The fate is
   // then unknown only if the session ends, the client is closed, or no node of its cluster is left.

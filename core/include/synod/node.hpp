@@ -74,13 +74,6 @@ class Node {
       StorageFactory storage)
       : Node(Made{}, in_memory(arguments()), executor, std::move(options), std::move(communicator),
              std::move(storage)) {}
-  template <AwaitedExecutor Executor>
-  Node(Executor&& executor, NodeOptions&& options, CommunicatorFactory communicator,
-       StorageFactory storage)
-      : Node(std::as_const(executor), std::move(options), std::move(communicator),
-             std::move(storage)) {
-    refuse_awaited_executor<Executor, NodeOptions>();
-  }
   // The same, on the executor of an io_context, a thread_pool or another context.
   Node(asio::io_context& context, NodeOptions options, CommunicatorFactory communicator,
        StorageFactory storage)
@@ -115,14 +108,6 @@ class Node {
        std::unique_ptr<S> state)
       : Node(Made{}, MadeState<S>::in_memory(std::make_unique<StateAdapter<S>>(std::move(state))),
              compat::executor_from(where), std::move(options), std::move(communicator),
-             std::move(storage)) {}
-  template <AwaitedExecutor Executor>
-  requires compat::MayBeOld<S> SYNOD_OLD(
-      "g++ 12 may destroy the options twice if the expression contains a co_await: get the "
-      "executor in a statement of its own")
-  Node(Executor&& executor, NodeOptions&& options, CommunicatorFactory communicator,
-       StorageFactory storage)
-      : Node(std::as_const(executor), std::move(options), std::move(communicator),
              std::move(storage)) {}
 
   Node(Node&&) noexcept = default;
@@ -227,14 +212,11 @@ class Node {
   template <class Request, class Token>
   requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    using Result = AppendEnding<std::remove_cvref_t<Request>, S>;
-    refuse_freed_twice<Request, Token, Result>();
     return append<Token>(std::forward<Request>(request), std::move(options), token);
   }
   template <class Request, class Token>
   requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    refuse_freed_twice<Request, Token, StatusOrValue<Outcome>>();
     const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, std::move(options), std::forward<Token>(token));
   }
@@ -254,7 +236,6 @@ class Node {
   auto async_append_all(Requests&& requests, AppendOptions options, Token&& token) {
     static_assert(!compat::MayBeOld<S>, "synod: an entry with its own id() needs async_append()");
     using Results = AppendResults<Requests, S>;
-    refuse_freed_twice<Requests, Token, Results>();
     const auto start = [](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
                           std::vector<EncodedEntry> encoded, AppendOptions how) {
       begin_appends<std::ranges::range_value_t<Requests>>(core, *adapter, std::move(encoded),
@@ -299,7 +280,6 @@ class Node {
   template <class Function, class Token>
   requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
-    refuse_freed_twice<Function, Token, ReadEnding<std::decay_t<Function>, S>>();
     return read<Token>(options, std::forward<Function>(function), token);
   }
   template <class Function, class Token>
@@ -312,29 +292,6 @@ class Node {
   auto async_ask(const typename State::Query& query, ReadOptions options, Token&& token) {
     return initiate<AskEnding<State>, Token>(token, at_core(query_detail::BeginAsk()), adapter_,
                                              options, query);
-  }
-
-  // Programs for release 0.1 pass `std::move(variable)`, which is safe but looks like a temporary.
-  // So they get a warning where others get an error.
-  template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S> &&
-      compat::AppendsTemporary<S, Request, Token>
-      SYNOD_OLD(SYNOD_OLD_TEMPORARY)
-  auto async_append(Request&& request, AppendOptions options, Token&& token) {
-    return append<Token>(std::forward<Request>(request), std::move(options), token);
-  }
-  template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S> &&
-      compat::AppendsTemporary<S, Request, Token>
-      SYNOD_OLD(SYNOD_OLD_TEMPORARY)
-  auto async_append(Request&& request, Token&& token) {
-    return append<Token>(std::forward<Request>(request), AppendOptions(), token);
-  }
-  template <class Function, class Token>
-  requires ReaderFor<Function, S> && compat::ReadsByTemporary<S, Function, Token> SYNOD_OLD(
-      SYNOD_OLD_TEMPORARY)
-  auto async_read(ReadOptions options, Function&& function, Token&& token) {
-    return read<Token>(options, std::forward<Function>(function), token);
   }
 
   // --- Leadership --------------------------------------------------------------------------------

@@ -66,10 +66,8 @@ using OrderedStreamPtr = std::shared_ptr<OrderedStream>;
 [[nodiscard]] OrderedStreamPtr make_ordered_stream();
 
 SYNOD_OLD_NAMES_BEGIN
-// Has a constructor, so g++ 12 compiles it correctly inside a co_await expression.
+// Options of one append.
 struct AppendOptions {
-  AppendOptions() {}
-
   // The rounds in which the entry may be placed. A range of one round asks for exactly this one.
   RoundRange rounds = {};
   // Whether the node may take the lead for the entry: see Importance.
@@ -77,9 +75,9 @@ struct AppendOptions {
   // Counted from when the node begins with the append. Zero: Tuning::append_timeout.
   Duration timeout = Duration::zero();
   // Decides about retries after curable errors. Null: until the time-out, with back-off.
-  std::shared_ptr<RetryPolicy> retry;
+  std::shared_ptr<RetryPolicy> retry = nullptr;
   // For an entry of a client's session. Empty: the entry belongs to this node.
-  std::optional<SessionEntry> session;
+  std::optional<SessionEntry> session = std::nullopt;
   // After the time-out the node asks the log for the entry's fate, however long that takes. The
   // append then ends with Fate::kUnknown only if the node stops or leaves the cluster, or if the
   // cluster has dropped its record of the session or process.
@@ -100,7 +98,7 @@ struct AppendOptions {
   SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};
 
   // From make_ordered_stream(). Null: the entry may change places with others. Not with `session`.
-  OrderedStreamPtr stream;
+  OrderedStreamPtr stream = nullptr;
   SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
               needs_version);
 };

@@ -33,7 +33,7 @@ void GuardedOutputArchive::raw(std::span<const std::byte> bytes) {
   if (room_ < bytes.size()) return append(bytes);
   std::byte* const at = room_end_ - room_;
   room_ -= bytes.size();
-  std::copy_n(bytes.data(), bytes.size(), at);  // With g++ 12, ranges::copy() is no memmove().
+  std::copy_n(bytes.data(), bytes.size(), at);
 }
 
 [[gnu::noinline]] void GuardedOutputArchive::append(std::span<const std::byte> bytes) {

@@ -16,10 +16,6 @@
 #include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/node_core.hpp>
 
-#define SYNOD_OLD_TEMPORARY                                                                  \
-  "g++ 12 destroys a temporary argument of a co_await expression twice: make it a variable " \
-  "first, also if it is a lambda, and pass that without std::move"
-
 namespace synod::compat {
 
 template <class T>
@@ -39,16 +35,6 @@ template <class T>
     return where;
   }
 }
-
-template <class Argument, class Token, class Result>
-concept MayBeFreedTwice =
-    !TakesSomethingElse<Token, Result> && may_be_freed_twice<Argument, Token, Result>;
-template <class S, class Request, class Token>
-concept AppendsTemporary =
-    MayBeOld<S> && MayBeFreedTwice<Request, Token, AppendEnding<std::remove_cvref_t<Request>, S>>;
-template <class S, class Function, class Token>
-concept ReadsByTemporary =
-    MayBeOld<S> && MayBeFreedTwice<Function, Token, ReadEnding<std::decay_t<Function>, S>>;
 
 SYNOD_OLD_NAMES_BEGIN
 // Gives the adapter its option.
