@@ -60,7 +60,7 @@ PUBLIC = {
     "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
              " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
-    "host": "asio_runtime awaited_temporary bound_handler cancellable fault_injector heap in_process_communicator"
+    "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " pending_appends posix_file_system lifeline leader_term leader_work"
             " node_handles queued_handler typed_query waiting_query"

@@ -40,9 +40,9 @@
 #include <asio/execution_context.hpp>
 
 #include <synod/client_options.hpp>
-#include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
+#include <synod/detail/initiation.hpp>
 #include <synod/detail/service/typed_query.hpp>
 #include <synod/detail/typed_append.hpp>
 #include <synod/detail/typed_appends.hpp>

@@ -34,10 +34,10 @@
 
 #include <synod/compat/old_append.hpp>
 #include <synod/compat/old_calls.hpp>
-#include <synod/detail/awaited_temporary.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/disk_state.hpp>
+#include <synod/detail/initiation.hpp>
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/service/typed_query.hpp>
 #include <synod/detail/state_adapter.hpp>

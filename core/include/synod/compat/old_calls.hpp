@@ -13,7 +13,7 @@
 #include <asio/execution_context.hpp>
 
 #include <synod/compat/old_append.hpp>
-#include <synod/detail/awaited_temporary.hpp>
+#include <synod/detail/initiation.hpp>
 #include <synod/detail/node_core.hpp>
 
 namespace synod::compat {

@@ -1,4 +1,4 @@
-// File: awaited_temporary.hpp
+// File: initiation.hpp
 //
 // Begins asynchronous operations, and refuses callbacks that do not fit. Not for applications: they
 // use synod/node.hpp.
