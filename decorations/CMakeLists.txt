@@ -62,10 +62,3 @@ foreach(decoration leases membership window)
     target_link_libraries(synod_simulation INTERFACE synod::${decoration})
   endif()
 endforeach()
-
-# Programs for release 0.1 get track_leadership through these two.
-foreach(decoration delegation heartbeats)
-  if(TARGET synod_${decoration} AND TARGET synod_track_leadership)
-    target_link_libraries(synod_${decoration} INTERFACE synod::track_leadership)
-  endif()
-endforeach()

@@ -60,7 +60,7 @@ synod_install_without_lto(${libraries})
 if(SYNOD_SHARED)
   install(FILES ${PROJECT_BINARY_DIR}/synod.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 endif()
-install(DIRECTORY core/include/ core/src/compat/api/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
+install(DIRECTORY core/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}
         FILES_MATCHING PATTERN "*.hpp")
 foreach(decoration IN LISTS decorations)
   install(DIRECTORY decorations/${decoration}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}

@@ -269,6 +269,13 @@ class CountingStorage final : public Storage {
       runtime_.post([done = std::move(done)]() mutable { done(absl::OkStatus()); });
     return start_;
   }
+  void save(const SnapshotPart& part, WriteDone done) override {
+    memory_.save(part, std::move(done));
+  }
+  void read(const SnapshotRange& range, SnapshotReadDone done) override {
+    memory_.read(range, std::move(done));
+  }
+  void hold(const std::set<RoundNum>& rounds) override { memory_.hold(rounds); }
   [[nodiscard]] std::uint64_t size() const override { return 0; }
 
  private:

@@ -80,6 +80,12 @@ struct OpaqueAnswer : Sound {  // error: this type cannot be serialised
 struct LocalIsUnused : Sound {  // error: a state with a Local needs
   using Local = int;
 };
+struct WithClusterAt : Sound {  // error: instead of cluster_at(round), return the members
+  std::shared_ptr<const synod::Cluster> cluster_at(synod::RoundNum) const;
+};
+struct WithGenericClusterAt : Sound {  // error: instead of cluster_at(round), return the members
+  std::shared_ptr<const synod::Cluster> cluster_at(auto) const { return nullptr; }
+};
 struct WrongDigest : Sound {  // error: digest() must have the signature
   std::uint64_t digest();
 };
@@ -116,6 +122,8 @@ void use_all() {
   use<NoAnswer>();
   use<OpaqueAnswer>();
   use<LocalIsUnused>();
+  use<WithClusterAt>();
+  use<WithGenericClusterAt>();
   use<WrongDigest>();
   use<HalfVersioned>();
   use<OpaqueEntry>(Opaque());

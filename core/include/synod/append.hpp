@@ -21,7 +21,6 @@ enum class Importance : std::uint8_t {
   kGainLeadership,      // Takes the lead, unless delegation forwards the entry.
   kMaintainLeadership,  // Proposes only while this node leads; otherwise fails with kLost at once.
   kMaintainOrFetch,     // The same, but if it fails, the node also asks a peer for new entries.
-  kMaintainPeery SYNOD_OLD("use kMaintainOrFetch") = kMaintainOrFetch,
 };
 
 // Rounds first..last, both included.
@@ -54,12 +53,6 @@ enum class AppendErrorKind : std::uint8_t {
   kTooLarge,        // Larger than Limits::entry_bytes_max.
   kUnacceptable,    // The node's own voter refused.
   kAlreadyApplied,  // The entry took effect, but this node does not know its outcome.
-  kConverged SYNOD_OLD("use kRangeFull") = kRangeFull,
-  kDisoriented SYNOD_OLD("use kNoState") = kNoState,
-  kExiled SYNOD_OLD("use kWrongNode") = kWrongNode,
-  kExpired SYNOD_OLD("use kClosed") = kClosed,
-  kRailroaded SYNOD_OLD("use kRoundTaken") = kRoundTaken,
-  kSkipped SYNOD_OLD("use kSessionEnded") = kSessionEnded,
 };
 constexpr AppendErrorKind last_of(AppendErrorKind) { return AppendErrorKind::kAlreadyApplied; }
 
@@ -68,8 +61,6 @@ enum class Fate : std::uint8_t {
   kDidNotHappen,  // The entry had no effect and never will.
   kUnknown,       // The entry may have had an effect, or may still have one.
   kHappened,      // The entry took effect, but this node does not know its outcome.
-  kNever SYNOD_OLD("use kDidNotHappen, which has the same value, and AppendError::curable()") =
-      kDidNotHappen,
 };
 constexpr Fate last_of(Fate) { return Fate::kHappened; }
 

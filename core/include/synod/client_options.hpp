@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -58,9 +57,6 @@ struct ClientOptions {
   bool trust_queries = false;
   // Which further members the client learns from the nodes. It keeps those in `nodes`.
   Discovery discovery = Discovery::kNewMembers;
-
-  SYNOD_BINDS(nodes, cluster, cluster_id, timeout, patience, session_timeout, requests_max, trace,
-              tls);
 };
 
 // Options of one request.
@@ -76,5 +72,3 @@ struct ClientRequestOptions {
 SYNOD_PRINTS_NAMES(Discovery);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::ClientOptions);

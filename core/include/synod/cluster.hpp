@@ -71,9 +71,6 @@ struct Cluster {
 // Why `cluster` is invalid, as a sentence; empty if it is valid.
 [[nodiscard]] std::string refusal(const Cluster& cluster, std::size_t members_max);
 
-// For NodeOptions::founding.
-enum class FoundingRule : std::uint8_t { kAll, kQuorum };
-
 // What the founders decide durably before any node votes on entries: docs/protocol/founding.md.
 struct GenesisMember {
   Member member;
@@ -110,8 +107,6 @@ struct GenesisMap {
   static auto fields(auto& m) {
     return std::tie(m.members, m.policy, m.origins_max, m.survivor, m.version, m.window_grows);
   }
-  SYNOD_GONE("use origins_max") static const int remembered_rounds;
-  SYNOD_GONE("use NodeOptions::found_by_quorum") static const int founding;
   SYNOD_PRINTED(members, policy, origins_max, survivor, version, window_grows);
 };
 
@@ -128,7 +123,6 @@ enum class Presence : std::uint8_t {
   kAnew,     // Heard, but the machine may have lost the member, for instance with its journal.
 };
 
-SYNOD_PRINTS_NAMES(FoundingRule);
 SYNOD_PRINTS_NAMES(Presence);
 
 }  // namespace synod

@@ -76,9 +76,8 @@ class Communicator {
   // Called once, before anything else. `receiver` outlives stop().
   virtual void start(const LocalIdentity& self, Receiver& receiver) = 0;
   // The node knows the identity of its cluster: every later message carries `cluster`. Called once,
-  // after start(). Override it: the default is for communicators of release 0.1, for which the
-  // node wraps each message in a note.
-  virtual void belong(ClusterId /*cluster*/) { has_ignored_belong_ = true; }
+  // after start().
+  virtual void belong(ClusterId cluster) = 0;
   // Sends each message to its receivers, and skips unknown ones. The node passes the messages of
   // a turn in one call, or two, so one system call per peer can be enough. Encode each message only
   // once. Must not call the Receiver.
@@ -110,12 +109,6 @@ class Communicator {
   // is moving. The peer may only pause: keep the old connection until the new one is up. Must not
   // call the Receiver.
   virtual void on_silence(NodeId /*node*/, Duration /*silence*/) {}
-
-  // Not for applications.
-  [[nodiscard]] virtual bool has_ignored_belong() const { return has_ignored_belong_; }
-
- private:
-  bool has_ignored_belong_ = false;
 };
 
 }  // namespace synod

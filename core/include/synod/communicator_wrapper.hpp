@@ -26,7 +26,6 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
     inner_->start(self, *this);
   }
   void belong(ClusterId cluster) override { inner_->belong(cluster); }
-  [[nodiscard]] bool has_ignored_belong() const override { return inner_->has_ignored_belong(); }
   [[nodiscard]] bool can_become() const override { return inner_->can_become(); }
   void become(Incarnation incarnation) override { inner_->become(incarnation); }
   void send(std::span<const Outgoing> turn) override { inner_->send(turn); }

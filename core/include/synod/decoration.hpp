@@ -5,7 +5,6 @@
 // writes one.
 #pragma once
 
-#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -19,7 +18,6 @@
 #include <absl/status/statusor.h>
 
 #include <synod/append.hpp>
-#include <synod/compat/old_program.hpp>
 #include <synod/detail/cache/footprint.hpp>
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
@@ -36,7 +34,6 @@ namespace synod {
 
 using AppendDone = absl::AnyInvocable<void(absl::StatusOr<AppendReceipt>)>;
 
-SYNOD_OLD_NAMES_BEGIN
 struct AppendRequest {
   Entry entry;  // With a nil id it becomes the next entry of this node's own row.
   Importance importance = Importance::kGainLeadership;
@@ -52,12 +49,7 @@ struct AppendRequest {
   Duration certain_within = Duration::zero();
   std::shared_ptr<RetryPolicy> retry;  // Null: until the deadline, with back-off.
   AppendDone done;                     // May be empty.
-
-  SYNOD_OLD("leave the id nil, or use `is_first`") compat::MintedHere id_minted_here = {};
-  SYNOD_BINDS(entry, importance, rounds, deadline, on_behalf_of, is_first, until_certain,
-              certain_within, retry, done);
 };
-SYNOD_OLD_NAMES_END
 
 struct ReadRequest {
   Timestamp deadline = Timestamp::max();
@@ -120,11 +112,6 @@ class DecorationContext {
   // A datagram to this decoration on other nodes.
   virtual void send(std::span<const NodeId> to, std::span<const std::byte> bytes) = 0;
   virtual void eject(Eject eject) = 0;
-  template <std::convertible_to<std::string> Text>
-  SYNOD_OLD("use eject(synod::Eject{reason})")
-  void eject(Text&& reason) {
-    eject(Eject{std::forward<Text>(reason)});
-  }
   // Asks the leader to hand over to `successor`. The event TransferEnded follows.
   virtual void transfer_leadership(NodeId successor) = 0;
   // Takes a snapshot, and saves it in the storage. The event SnapshotTaken follows.
@@ -148,35 +135,10 @@ class DecorationContext {
   return context.prng().next() ^ mix(static_cast<std::uint64_t>(context.now().microseconds()));
 }
 
-SYNOD_OLD_NAMES_BEGIN
-namespace compat {
-
-// The on_append() of release 0.1, which may change the request or take its `done`. Not for
-// applications. Decoration hides the name, so the default runs only if nothing overrides it.
-class OldAppendHook {
- public:
-  virtual ~OldAppendHook() = default;
-
-  [[nodiscard]] bool may_have_old_hook() const { return may_have_old_hook_; }
-  AppendVerdict offer_as_in_0_1(DecorationContext& context, AppendRequest& request) {
-    return on_append(context, request);
-  }
-
- private:
-  virtual AppendVerdict on_append(DecorationContext& /*context*/, AppendRequest& /*request*/) {
-    may_have_old_hook_ = false;
-    return AppendVerdict::kProceed;
-  }
-
-  bool may_have_old_hook_ = true;
-};
-
-}  // namespace compat
-
 // All hooks run on the node's thread, one at a time.
-class Decoration : public compat::OldAppendHook {
+class Decoration {
  public:
-  ~Decoration() override = default;
+  virtual ~Decoration() = default;
   // The name of its messages; the same on all nodes, different from every other decoration's.
   [[nodiscard]] virtual std::string_view name() const = 0;
   virtual void on_start(DecorationContext& /*context*/) {}
@@ -228,12 +190,9 @@ class Decoration : public compat::OldAppendHook {
   // start if it has any other decoration twice.
   [[nodiscard]] virtual bool may_repeat() const { return false; }
 };
-SYNOD_OLD_NAMES_END
 
 SYNOD_PRINTS_NAMES(AppendVerdict);
 SYNOD_PRINTS_NAMES(ReadVerdict);
 SYNOD_PRINTS_NAMES(EntryStage);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::AppendRequest);

@@ -48,7 +48,6 @@ struct Entry {
     return kind == EntryKind::kComponent && tag == kUpgradeTag;
   }
   friend bool operator==(const Entry&, const Entry&) = default;
-  SYNOD_GONE("use AppendRequest::rounds or AppendOptions::rounds") static const int last_round;
 };
 
 [[nodiscard]] Entry upgrade_to(Version version);

@@ -28,7 +28,6 @@ enum class Standing : std::uint8_t {
   kLagging,  // Knows of settled rounds that it has not applied, or of none yet.
   kFollowing,
   kLeading,  // Holds a mandate, and knows of no higher one.
-  kDisoriented SYNOD_OLD("use kNoState") = kNoState,
 };
 
 // Whether the node votes.
@@ -44,7 +43,6 @@ enum class PassiveReason : std::uint8_t {
   kNotMember,   // The node was never admitted, or has left.
   kStorage,     // The disk is full: it votes again when there is space.
   kRepairing,   // Its journal has lost entries: it votes again when it has fetched them.
-  kOtherGenesis [[maybe_unused]] SYNOD_OLD("no node has this reason: use kGenesis"),
 };
 
 // Why a node does not get past an entry.
@@ -113,8 +111,6 @@ struct MemoryChanged {
 // The node has learned these entries. It may still lack earlier rounds.
 struct Committed {
   PlacedRun run;
-  SYNOD_GONE("use `run`, which may have several rounds, or entries_of(run)")
-  static const int placed;
 };
 // A round was applied, or skipped: then `skipped` says why and the state did not see the entry.
 struct Applied {
@@ -128,7 +124,6 @@ struct Applied {
   // A hash of the outcome that ignores the order of its bytes, if a decoration wants_outcomes().
   // Under load only some rounds have one.
   std::optional<std::uint32_t> outcome_hash = {};
-  SYNOD_OLD("always 0: use `skipped`") static constexpr RoundNum repeat_of = RoundNum(0);
 };
 // Rounds first..last are missing below a committed one, since `since`.
 struct GapRange {
@@ -151,8 +146,6 @@ struct Directive {
   RoundNum round;  // The highest one that it names.
   CoordNum coord;
   Timestamp at;
-  SYNOD_OLD("always unknown: use the event LeaderChanged")
-  static constexpr Duration quorum_age = Duration::max();
 };
 // A promise or an acceptance arrived, with its voter's sections. `asked_at` is a time before the
 // node sent the request, so a lease can count from it.

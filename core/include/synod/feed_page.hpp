@@ -12,7 +12,6 @@
 #include <tuple>
 #include <vector>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -57,7 +56,6 @@ struct FeedPage {
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.entries, m.through); }
   SYNOD_PRINTED(entries, through, cluster);
-  SYNOD_BINDS(entries, through);
 };
 
 // A longer FollowOptions::wait counts as this one.
@@ -77,8 +75,6 @@ struct FollowOptions {
   // Not 0: the call fails with FailedPrecondition if the cluster has another identity. The calls
   // that take a FeedPosition set it.
   ClusterId cluster = {};
-
-  SYNOD_BINDS(wait, bytes_max, timeout);
 };
 
 // What was read from the state as it was after `round`. Follow the log after that round.
@@ -94,24 +90,6 @@ struct WithRound {
   // For synod/fields.hpp.
   static auto fields(auto& m) { return std::tie(m.round, m.value); }
   SYNOD_PRINTED(round, value, cluster);
-  SYNOD_BINDS(round, value);
 };
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::FollowOptions);
-// A page binds to two names: its entries, and `through`.
-template <class Entry>
-struct std::tuple_size<synod::FeedPage<Entry>> : std::integral_constant<std::size_t, 2> {};
-// Their types.
-template <std::size_t kPlace, class Entry>
-struct std::tuple_element<kPlace, synod::FeedPage<Entry>>
-    : std::tuple_element<kPlace, std::tuple<std::vector<synod::Followed<Entry>>, synod::RoundNum>> {
-};
-// So does a value with its round.
-template <class Value>
-struct std::tuple_size<synod::WithRound<Value>> : std::integral_constant<std::size_t, 2> {};
-// Their types.
-template <std::size_t kPlace, class Value>
-struct std::tuple_element<kPlace, synod::WithRound<Value>>
-    : std::tuple_element<kPlace, std::tuple<synod::RoundNum, Value>> {};

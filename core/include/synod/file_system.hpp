@@ -4,7 +4,6 @@
 // simulated one injects torn writes, corruption, full disks and stalls.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -68,23 +67,11 @@ class FileSystem {
   // FailedPrecondition if another process holds the lock.
   virtual void lock(Done done) = 0;
   virtual void list(ListDone done) = 0;
-  // Fewer than `size` bytes only at the end of the file. Override it: the default is for file
-  // systems of release 0.1, and reads the whole file each time.
+  // Fewer than `size` bytes only at the end of the file.
   virtual void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
-                         ReadDone done) {
-    if (std::exchange(reads_whole_, true)) {
-      return done(absl::UnimplementedError("a file system needs read_part()"));
-    }
-    read(name, [offset, size, done = std::move(done)](absl::StatusOr<Bytes> whole) mutable {
-      if (!whole.ok()) return done(std::move(whole));
-      const auto rest = std::span(*whole).subspan(std::min<std::uint64_t>(offset, whole->size()));
-      const auto part = rest.first(std::min<std::uint64_t>(size, rest.size()));
-      done(Bytes(part.begin(), part.end()));
-    });
-    reads_whole_ = false;
-  }
+                         ReadDone done) = 0;
   // The whole file.
-  virtual void read(const std::string& name, ReadDone done) {
+  void read(const std::string& name, ReadDone done) {
     read_part(name, 0, ~std::uint64_t{0}, std::move(done));
   }
   // Creates `name` with `size` zero bytes of reserved space, and makes its name durable.
@@ -137,9 +124,6 @@ class FileSystem {
   // begins and ends at multiples of kHugePageBytes. It may discard the content.
   virtual void use_huge_pages(std::span<std::byte> /*memory*/) {}
   static constexpr std::size_t kHugePageBytes = 2u << 20;
-
- private:
-  bool reads_whole_ = false;  // read_part() is calling read().
 };
 
 }  // namespace synod

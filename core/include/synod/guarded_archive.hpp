@@ -215,10 +215,6 @@ namespace synod {
 class GuardedInputArchive
     : public cereal::InputArchive<GuardedInputArchive, cereal::AllowEmptyClassElision> {
  public:
-  SYNOD_OLD("use guarded::kDepthMax") static constexpr std::size_t kDepthMax = guarded::kDepthMax;
-  SYNOD_OLD("use guarded::kEmptyElementsMax")
-  static constexpr std::uint64_t kEmptyElementsMax = guarded::kEmptyElementsMax;
-
   // `bytes` must outlive the archive.
   explicit GuardedInputArchive(std::span<const std::byte> bytes,
                                StateVersion version = guarded::kEveryVersion);

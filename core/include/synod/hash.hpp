@@ -21,8 +21,7 @@ namespace synod {
 }
 
 [[nodiscard]] constexpr std::uint64_t hash_of(const EntryId& id) {
-  const EntryId::Parts parts = id.parts();
-  return mix(parts.round + parts.key + 0x9e3779b97f4a7c15ull * (parts.number + 1));
+  return mix(id.origin.round.value() + id.origin.key + 0x9e3779b97f4a7c15ull * (id.number + 1));
 }
 
 [[nodiscard]] std::uint64_t fingerprint(std::span<const std::byte> bytes);

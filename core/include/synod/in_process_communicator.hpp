@@ -14,23 +14,12 @@
 
 namespace synod {
 
-// For the deprecated constructor of InProcessNetwork. FaultOptions explains the fields.
-struct InProcessOptions {
-  double loss = 0;
-  double duplication = 0;
-  Duration delay_min = Duration::zero();
-  Duration delay_max = Duration::zero();
-  std::uint64_t seed = 1;
-};
-
 // A communicator that has started is reachable by its node's id; the network ignores reach() and
 // addresses. Clusters do not hear each other. Thread-safe. May be destroyed before its
 // communicators.
 class InProcessNetwork {
  public:
   InProcessNetwork();
-  SYNOD_OLD("wrap each communicator by with_faults()")
-  explicit InProcessNetwork(const InProcessOptions& options);
   ~InProcessNetwork();
   InProcessNetwork(const InProcessNetwork&) = delete;
   InProcessNetwork& operator=(const InProcessNetwork&) = delete;
@@ -38,9 +27,6 @@ class InProcessNetwork {
   // A communicator of a node that runs on `strand`. A second one that starts with the same cluster
   // and id takes the place of the first.
   [[nodiscard]] std::unique_ptr<Communicator> connect(Strand strand);
-
-  SYNOD_OLD("count with with_tracer()") [[nodiscard]] std::uint64_t delivered() const;
-  SYNOD_OLD("count with FaultOptions::on_loss") [[nodiscard]] std::uint64_t lost() const;
 
  private:
   class Implementation;

@@ -18,11 +18,8 @@
 
 #include <cstdint>
 
-#include <synod/compat/deprecated.hpp>
-
 namespace synod {
 
-SYNOD_OLD_NAMES_BEGIN
 struct Limits {
   // One entry's payload. Larger: the append fails with kTooLarge. Use the same value at all nodes:
   // otherwise a leader refuses what others accept.
@@ -90,26 +87,12 @@ struct Limits {
   std::uint32_t vote_bytes_max = 4096;
   std::uint32_t members_max = 64;  // The members of a cluster.
 
-  SYNOD_OLD("ignored, as snapshots have no limit: remove it")
-  std::uint64_t snapshot_bytes_max = 1ull << 30;
-
   // Beyond its last snapshot, the journal keeps entries for nodes that lag: half the size of a
   // state of 32 MiB or more, and at least this many bytes. They never take more than a quarter of
   // the free space, or more than a Feed's keep_bytes. The journal that groups share keeps none.
   std::uint64_t journaled_bytes_min = 0;
   // The most that it keeps so. 0: a node that needs more than the retained entries gets a snapshot.
   std::uint64_t journaled_bytes_max = 64ull << 30;
-
-  SYNOD_BINDS(entry_bytes_max, frame_bytes_max, window_max, window_bytes_max, accepted_ahead_max,
-              ahead_bytes_max, batch_entries_max, batch_bytes_max, appends_max, appends_bytes_max,
-              queue_entries_max, queue_bytes_max, reads_max, counter_jump_max, retained_entries_max,
-              retained_bytes_max, fetch_entries_max, fetch_bytes_max, promise_page_entries_max,
-              promise_page_bytes_max, snapshot_chunk_bytes, snapshot_part_bytes, snapshot_rate_max,
-              backlog_bytes_max, slowed_bytes_min, lazy_bytes_max, unwritten_bytes_max,
-              vote_bytes_max, members_max);
 };
-SYNOD_OLD_NAMES_END
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::Limits);

@@ -12,7 +12,6 @@
 #include <tuple>
 #include <vector>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -65,7 +64,6 @@ struct PeerTraffic {
   std::uint64_t queued = 0;
   // How often the peer has fallen silent on an open connection, so that this node dialled again.
   std::uint64_t redials = 0;
-  SYNOD_BINDS(id, sent, received, queued);
   SYNOD_PRINTED(id, sent, received, queued, redials);
 };
 
@@ -81,5 +79,3 @@ struct NetworkStatus {
 SYNOD_PRINTS_NAMES(RefusalReason);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::PeerTraffic);

@@ -32,8 +32,6 @@
 #include <asio/execution_context.hpp>
 #include <asio/io_context.hpp>
 
-#include <synod/compat/old_append.hpp>
-#include <synod/compat/old_calls.hpp>
 #include <synod/detail/bound_handler.hpp>
 #include <synod/detail/cancellable.hpp>
 #include <synod/detail/disk_state.hpp>
@@ -41,6 +39,7 @@
 #include <synod/detail/node_core.hpp>
 #include <synod/detail/service/typed_query.hpp>
 #include <synod/detail/state_adapter.hpp>
+#include <synod/detail/typed_append.hpp>
 #include <synod/detail/typed_appends.hpp>
 #include <synod/state.hpp>
 #include <synod/state_arguments.hpp>
@@ -50,9 +49,14 @@ namespace synod {
 
 // A decoration with a type T::Options.
 template <class T>
-concept HasOptions = !compat::IgnoresOptions<T> && requires {
+concept HasOptions = requires {
   typename T::Options;
 };
+
+// Where a node can run: an executor, or a context that has one.
+template <class T>
+concept ExecutorOrContext = std::convertible_to<T, asio::any_io_executor> ||
+    std::derived_from<std::remove_cvref_t<T>, asio::execution_context>;
 
 class NodeHandles;
 
@@ -85,30 +89,23 @@ class Node {
       : Node(context.get_executor(), std::move(options), std::move(communicator),
              std::move(storage)) {}
   // The same for a state whose constructor takes arguments: pass synod::arguments(…).
-  template <compat::ExecutorOrContext Where, class... Values>
+  template <ExecutorOrContext Where, class... Values>
   Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
        StateArguments<Values...> values)
-      : Node(Made{}, in_memory(std::move(values)), compat::executor_from(where), std::move(options),
+      : Node(Made{}, in_memory(std::move(values)), executor_from(where), std::move(options),
              std::move(communicator), std::move(storage)) {}
   // The same for a state on disk (docs/how-to/databases.md). The node opens the database at its
   // start, and has closed it when async_shut_down() completes.
-  template <compat::ExecutorOrContext Where, std::derived_from<Database> D, class... Values>
+  template <ExecutorOrContext Where, std::derived_from<Database> D, class... Values>
   Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
        std::unique_ptr<D> database, StateArguments<Values...> values = {})
       : Node(Made{},
              MadeState<S>::on_disk(std::move(values).template maker<S>(), std::move(database)),
-             compat::executor_from(where), std::move(options), std::move(communicator),
+             executor_from(where), std::move(options), std::move(communicator),
              std::move(storage)) {
     static_assert(std::derived_from<D, typename S::Database>,
                   "synod::State: this is not the state's Database");
   }
-  template <compat::ExecutorOrContext Where>
-  SYNOD_OLD("the first state is S(): append an entry to set another one")
-  Node(Where&& where, NodeOptions options, CommunicatorFactory communicator, StorageFactory storage,
-       std::unique_ptr<S> state)
-      : Node(Made{}, MadeState<S>::in_memory(std::make_unique<StateAdapter<S>>(std::move(state))),
-             compat::executor_from(where), std::move(options), std::move(communicator),
-             std::move(storage)) {}
 
   Node(Node&&) noexcept = default;
   Node& operator=(Node&&) noexcept = default;
@@ -125,11 +122,6 @@ class Node {
   template <class T, class... Args>
   requires(!HasOptions<T>) T& decorate(Args&&... args) {
     return decorate(std::make_unique<T>(std::forward<Args>(args)...));
-  }
-  template <compat::IgnoresOptions T>
-  SYNOD_OLD("these options are ignored: use NodeOptions::tuning.quorum_timeout")
-  T& decorate(typename T::Options /*options*/) {
-    return decorate<T>();
   }
   // The same for a decoration that is already made.
   template <std::derived_from<Decoration> T>
@@ -180,12 +172,11 @@ class Node {
   // Binds the port, locks the storage and loads it: void(absl::Status), with an error if one fails.
   template <class Token>
   auto async_start(Token&& token) {
-    return begin_start(std::forward<Token>(token));
+    return begin<absl::Status>(std::forward<Token>(token), Fate::kUnknown,
+                               [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
+                                 core->start(std::move(done));
+                               });
   }
-  template <class Token>
-  requires MentionsClusterAt<S> SYNOD_OLD(
-      "instead of cluster_at(round), return the members that the state wants from cluster()")
-  auto async_start(Token&& token) { return begin_start(std::forward<Token>(token)); }
   // Hands the lead over, ends pending calls, finishes the current write and closes the port:
   // void(absl::Status), Ok when the node has stopped.
   template <class Token>
@@ -234,7 +225,6 @@ class Node {
   // before it returns.
   template <AllAppendable<S> Requests, class Token>
   auto async_append_all(Requests&& requests, AppendOptions options, Token&& token) {
-    static_assert(!compat::MayBeOld<S>, "synod: an entry with its own id() needs async_append()");
     using Results = AppendResults<Requests, S>;
     const auto start = [](auto handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
                           std::vector<EncodedEntry> encoded, AppendOptions how) {
@@ -378,11 +368,8 @@ class Node {
   // void(absl::StatusOr<SavedSnapshot>).
   template <class Token>
   auto async_take_snapshot(Token&& token) {
-    return begin<absl::StatusOr<SavedSnapshot>>(
-        std::forward<Token>(token), Fate::kUnknown,
-        [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
-          compat::take_snapshot(*core, std::move(done));
-        });
+    return post<absl::StatusOr<SavedSnapshot>>(std::forward<Token>(token),
+                                               &NodeCore::take_snapshot);
   }
   // The same, and then reads the whole snapshot into memory, for install_snapshot():
   // void(absl::StatusOr<SnapshotPtr>).
@@ -434,9 +421,6 @@ class Node {
   // The same as view().leader, but cheap enough for each request. Only on get_executor().
   [[nodiscard]] Leader leader() const { return core()->leader(); }
 
-  SYNOD_OLD("use async_status()") [[nodiscard]] std::string describe() const {
-    return compat::describe_view(view());
-  }
   // The strand on which the node runs.
   [[nodiscard]] asio::any_io_executor get_executor() const { return core()->executor(); }
   // For the ports of the library; applications do not need it.
@@ -446,6 +430,14 @@ class Node {
   friend class NodeHandles;
   struct Made {};
 
+  template <class Where>
+  static asio::any_io_executor executor_from(Where& where) {
+    if constexpr (std::derived_from<Where, asio::execution_context>) {
+      return where.get_executor();
+    } else {
+      return where;
+    }
+  }
   template <class... Values>
   static MadeState<S> in_memory(StateArguments<Values...> values) {
     return MadeState<S>::in_memory(
@@ -455,8 +447,8 @@ class Node {
   Node(Made, MadeState<S> state, const asio::any_io_executor& executor, NodeOptions&& options,
        CommunicatorFactory communicator, StorageFactory storage)
       : adapter_(state.adapter),
-        owner_(executor, compat::for_state(with_state_source(std::move(options)), *adapter_),
-               std::move(communicator), std::move(storage), std::move(state.machine)) {}
+        owner_(executor, with_state_source(std::move(options)), std::move(communicator),
+               std::move(storage), std::move(state.machine)) {}
 
   NodeOptions&& with_state_source(NodeOptions&& options) const {
     if (options.voter != nullptr)
@@ -464,13 +456,6 @@ class Node {
     return std::move(options);
   }
 
-  template <class Token>
-  auto begin_start(Token&& token) {
-    return begin<absl::Status>(std::forward<Token>(token), Fate::kUnknown,
-                               [](const NodeCorePtr& core, auto done, const CancellationPtr&) {
-                                 core->start(std::move(done));
-                               });
-  }
   template <class Token, class Request>
   auto append(Request&& request, AppendOptions&& options, Token& token) {
     using What = std::remove_cvref_t<Request>;
@@ -478,11 +463,7 @@ class Node {
     using Passed = std::conditional_t<std::is_lvalue_reference_v<Request>, const What&, Request&&>;
     const auto start = [](auto handler, const NodeCore* /*for its strand*/, const NodeCorePtr& core,
                           StateAdapter<S>* adapter, const What& what, const AppendOptions& how) {
-      if constexpr (compat::MayBeOld<S>) {
-        compat::begin_old_append(NodeCorePtr(core), *adapter, what, how, std::move(handler));
-      } else {
-        begin_append(core, *adapter, what, how, std::move(handler));
-      }
+      begin_append(core, *adapter, what, how, std::move(handler));
     };
     return initiate<AppendEnding<What, S>, Token>(
         token, InitiationAt<const NodeCore*, strand_at, decltype(start)>(core().get(), start),

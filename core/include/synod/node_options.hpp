@@ -20,7 +20,6 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/backup.hpp>
 #include <synod/cluster.hpp>
-#include <synod/compat/stored.hpp>
 #include <synod/doubt.hpp>
 #include <synod/journal.hpp>
 #include <synod/limits.hpp>
@@ -72,7 +71,6 @@ struct WatchOptions {
   std::uint64_t trial_bytes_max = std::uint64_t{16} << 20;
 };
 
-SYNOD_OLD_NAMES_BEGIN
 struct NodeOptions {
   NodeId id = {};            // Required, and not 0.
   std::string cluster = {};  // The cluster's name: not empty, the same on every node.
@@ -132,35 +130,6 @@ struct NodeOptions {
   // other snapshots. It counts from the newest complete backup there. At least a second.
   Duration backup_interval = Duration::zero();
 
-  // The options of release 0.1. One that differs from its default overrides its replacement.
-  SYNOD_OLD("use found_by_quorum") FoundingRule founding = FoundingRule::kAll;
-  SYNOD_OLD("ignored, as each start needs a new seed: remove it") std::uint64_t seed = 0;
-  SYNOD_OLD("use tuning.append_timeout")
-  Duration append_timeout = Tuning().append_timeout;
-  SYNOD_OLD("use tuning.snapshot_every_bytes")
-  std::uint64_t snapshot_every_bytes = Tuning().snapshot_every_bytes;
-  SYNOD_OLD("use tuning.storage_retry")
-  Duration storage_retry = Tuning().storage_retry;
-  SYNOD_OLD("use sessions, and tuning.origins_max")
-  std::uint64_t remembered_rounds = compat::kRememberedRounds;
-  SYNOD_OLD("use tuning.retransmit_after")
-  Duration retransmit_after = Tuning().retransmit_after;
-  SYNOD_OLD("use tuning.campaign_timeout")
-  Duration campaign_timeout = Tuning().campaign_timeout;
-  SYNOD_OLD("use tuning.back_off")
-  Duration back_off = Tuning().back_off;
-  SYNOD_OLD("use tuning.commit_delay")
-  Duration commit_delay = Tuning().commit_delay;
-  SYNOD_OLD("use tuning.idle_interval")
-  Duration idle_interval = Tuning().idle_interval;
-  SYNOD_OLD("ignored: use tuning.quorum_timeout") Duration stickiness = Duration::zero();
-  SYNOD_OLD("use tuning.quorum_timeout")
-  Duration quorum_timeout = Tuning().quorum_timeout;
-  SYNOD_OLD("use tuning.lazy_after")
-  Duration lazy_after = Tuning().lazy_after;
-  SYNOD_OLD("use tuning.acceptances_to_learners")
-  bool acceptances_to_learners = Tuning().acceptances_to_learners;
-
   // The threads that read the database of a state on disk; from 1 to 32.
   std::uint32_t database_readers = 2;
   // The fastest path to the disk that synod::journal() may take. See docs/how-to/disks.md.
@@ -171,7 +140,6 @@ struct NodeOptions {
   // Tuning::quorum_timeout or give it in a configuration, with Tuning::rests, and in groups.
   bool fails_over_early = true;
 };
-SYNOD_OLD_NAMES_END
 
 // Why a node cannot start with these options, as a sentence; empty if nothing is wrong with them.
 [[nodiscard]] std::string refusal_of(const NodeOptions& options);

@@ -29,8 +29,6 @@ struct GenesisRecord {
   GenesisMap map;
   friend bool operator==(const GenesisRecord&, const GenesisRecord&) = default;
   static auto fields(auto& r) { return std::tie("genesis", r.map); }
-  SYNOD_GONE("use map.is_complete(), or store records with encode_record()")
-  static const int complete;
 };
 
 // The node no longer promises or accepts below `coord`, which may be its own campaign's number.
@@ -47,7 +45,6 @@ struct AcceptedRecord {
   static auto fields(auto& r) {
     return std::tie("accepted", r.run.first, r.run.coord, r.run.entries);
   }
-  SYNOD_GONE("use `run`, or store records with encode_record()") static const int placed;
 };
 
 // A committed entry that this node's acceptance for the round does not contain (H18).

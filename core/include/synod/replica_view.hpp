@@ -126,7 +126,6 @@ struct ReplicaView : ReplicaStatus {
   RoundNum mandate_from;
   const GenesisMap* genesis = nullptr;  // Null before the founding.
   const Cluster* wanted = nullptr;      // The members that the state wants, until they apply.
-  SYNOD_GONE("use PeerStatus::retained_from at another node") static const int retained_from;
   bool is_on_disk = false;  // The state is in a database.
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);

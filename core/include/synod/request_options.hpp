@@ -10,7 +10,6 @@
 #include <tuple>
 
 #include <synod/append.hpp>
-#include <synod/compat/old_program.hpp>
 #include <synod/retry.hpp>
 #include <synod/types.hpp>
 #include <synod/version.hpp>
@@ -55,8 +54,6 @@ struct SessionOptions {
   // Entry n takes effect only after entry n - 1 has. The session needs format 8, and its numbers
   // must have no gap. See docs/how-to/append.md.
   bool ordered = false;
-
-  SYNOD_BINDS(timeout, nonce, within);
 };
 
 // The appends that name one stream take effect in the order of their calls, and none after one that
@@ -65,7 +62,6 @@ class OrderedStream;
 using OrderedStreamPtr = std::shared_ptr<OrderedStream>;
 [[nodiscard]] OrderedStreamPtr make_ordered_stream();
 
-SYNOD_OLD_NAMES_BEGIN
 // Options of one append.
 struct AppendOptions {
   // The rounds in which the entry may be placed. A range of one round asks for exactly this one.
@@ -92,17 +88,9 @@ struct AppendOptions {
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
   }
 
-  // For an entry with its own id(): docs/reference/older-releases.md.
-  SYNOD_OLD("use `rounds`, or `session` for a client that retries")
-  RoundNum last_round = RoundNum::max();
-  SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};
-
   // From make_ordered_stream(). Null: the entry may change places with others. Not with `session`.
   OrderedStreamPtr stream = nullptr;
-  SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
-              needs_version);
 };
-SYNOD_OLD_NAMES_END
 
 enum class Consistency : std::uint8_t {
   kStale,         // What this node has applied, at once.
@@ -127,6 +115,3 @@ struct ReadOptions {
 SYNOD_PRINTS_NAMES(Consistency);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::SessionOptions);
-SYNOD_BINDABLE(synod::AppendOptions);

@@ -13,7 +13,6 @@
 #include <set>
 
 #include <synod/bytes.hpp>
-#include <synod/compat/old_program.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/types.hpp>
 
@@ -32,39 +31,13 @@ using SnapshotPtr = std::shared_ptr<const Snapshot>;
 struct SavedSnapshot {
   RoundNum round;
   std::uint64_t size = 0;
-  // Only for programs of release 0.1: from their storages, and from Node::async_take_snapshot().
-  SnapshotPtr whole = nullptr;
   // It holds no state, which is in the node's database: docs/how-to/databases.md.
   bool is_stub = false;
 
   friend bool operator==(const SavedSnapshot& a, const SavedSnapshot& b) {
     return a.round == b.round && a.size == b.size;
   }
-  template <class T = void>
-  SYNOD_OLD("use `.round`, or async_copy_snapshot() for the bytes")
-  const Snapshot* operator->() const {
-    return bytes_or_abort<T>().get();
-  }
-  template <class T = void>
-  SYNOD_OLD("use async_copy_snapshot() for the bytes")
-  const Snapshot& operator*() const {
-    return *bytes_or_abort<T>();
-  }
-  template <class T = void>
-  SYNOD_OLD("use async_copy_snapshot() for the bytes")
-  operator SnapshotPtr() const {  // NOLINT
-    return bytes_or_abort<T>();
-  }
-  SYNOD_BINDS(round, size);
-  SYNOD_PRINTED(round, size, whole, is_stub);
-
- private:
-  template <class T>
-  [[nodiscard]] const SnapshotPtr& bytes_or_abort() const {
-    compat::mark_old_program<T>();
-    SYNOD_CHECK(whole != nullptr, "This snapshot has no bytes: use Node::async_copy_snapshot().");
-    return whole;
-  }
+  SYNOD_PRINTED(round, size, is_stub);
 };
 
 // The next bytes of a snapshot that is being saved. Only a replica understands them.
@@ -110,5 +83,3 @@ class MemorySnapshots {
 };
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::SavedSnapshot);

@@ -14,7 +14,6 @@
 #include <string_view>
 #include <vector>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/database.hpp>
 #include <synod/sql.hpp>
 
@@ -49,8 +48,6 @@ struct SqliteOptions {
   std::chrono::milliseconds stamp_interval = std::chrono::milliseconds(100);
   // A view is recent for this long. A full write-ahead log delays commits by twice as much at most.
   std::chrono::milliseconds view_patience = std::chrono::seconds(2);
-
-  SYNOD_BINDS(cache_bytes, wal_bytes_max, allow_nondeterminism, simulated, configure);
 };
 
 // A statement of an entry fails with SQLITE_INTERRUPT after this many steps of SQLite's virtual
@@ -251,5 +248,3 @@ class Sqlite::View final : public DatabaseView, public SqlQueries {
 [[nodiscard]] std::unique_ptr<Sqlite> sqlite(std::string path, SqliteOptions options = {});
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::SqliteOptions);

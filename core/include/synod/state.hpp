@@ -95,7 +95,6 @@ struct ApplyContext {
   // Makes the node call waits_for() again, after this round, for the queries that wait for `topic`.
   void notify(QueryTopic topic) const { link.notify(topic); }
 
-  SYNOD_BINDS(round, id, version);
   SYNOD_PRINTED(round, id, version, link);
 };
 
@@ -313,24 +312,6 @@ template <class S>
   return 0;
 }
 
-// What states for release 0.1 have: docs/reference/older-releases.md.
-template <class E>
-concept HasEntryId = requires(const E& entry) {
-  { entry.id() } -> std::convertible_to<EntryId>;
-};
-template <class S>
-concept HasClusterAt = requires(const S& state, RoundNum round) {
-  { state.cluster_at(round) } -> std::convertible_to<std::shared_ptr<const Cluster>>;
-};
-template <class S>
-concept HasRepeat = requires(const S& state, const EntryId& id) {
-  { state.repeat(id) } -> std::convertible_to<std::optional<OutcomeValue<S>>>;
-};
-template <class S>
-concept MentionsRepeat = requires {
-  &S::repeat;
-};
-
 // These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
 concept MentionsCluster = requires {
@@ -339,7 +320,8 @@ concept MentionsCluster = requires {
 template <class S>
 concept MentionsClusterAt = requires {
   &S::cluster_at;
-};
+}
+|| requires(S& state, RoundNum round) { state.cluster_at(round); };
 template <class S>
 concept MentionsConcurrency = requires {
   &S::concurrency;
@@ -531,7 +513,7 @@ consteval bool check_state() {
   static_assert(
       Serializable<S> || OnDisk<S>,
       "synod::State: the state needs cereal's serialize(), or save() and load(), for snapshots");
-  static_assert(!MentionsClusterAt<S> || HasClusterAt<S>,
+  static_assert(!MentionsClusterAt<S>,
                 "synod::State: instead of cluster_at(round), return the members that the state "
                 "wants from `std::shared_ptr<const synod::Cluster> cluster() const`");
   static_assert(!MentionsCluster<S> || HasCluster<S>,
@@ -578,5 +560,3 @@ concept ConvertsToEntry =
     !Appendable<std::remove_cvref_t<R>, S> && std::convertible_to<R, EntryOf<S>>;
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::ApplyContext);

@@ -21,10 +21,6 @@
 
 namespace synod {
 
-namespace compat {
-class Labeller;  // synod/compat/labeller.hpp
-}
-
 class StateStore;     // synod/detail/state_store.hpp
 class TopicListener;  // synod/detail/service/apply_link.hpp
 class WatchedNode;    // synod/detail/whereabouts.hpp
@@ -61,7 +57,6 @@ enum class SkipReason : std::uint8_t {
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
   kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
   kVoid,      // No node could apply it, so an operator has skipped it. Its number is closed.
-  kExpired SYNOD_OLD("use kClosed") = kClosed,
 };
 
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
@@ -87,7 +82,6 @@ class StateMachine {
   // The members that the state wants; null: the founders. They take over at the first round whose
   // members are not settled yet.
   [[nodiscard]] virtual std::shared_ptr<const Cluster> cluster() const = 0;
-  SYNOD_GONE("use cluster()") std::shared_ptr<const Cluster> cluster_at(RoundNum) const;
   // Return false if cluster() always returns null. The node then never learns from a node
   // that is neither a founder nor one of its `peers` (H29).
   [[nodiscard]] virtual bool may_change_members() const { return true; }
@@ -139,8 +133,6 @@ class StateMachine {
   virtual void set_watched(WatchedNode* /*node*/) {}
   // Not for applications: the memory that apply() reaches.
   virtual void list_memory(Footprint& footprint) const { footprint.add(*this); }
-  // Not for applications. Null unless the state keeps the ids of release 0.1 (ADR 56).
-  [[nodiscard]] virtual const compat::Labeller* old_labeller() const { return nullptr; }
   // Return true if cluster() is always null, and no entry changes concurrency(), or causes a
   // fault() unless its apply() fails. The node then asks once for many entries.
   [[nodiscard]] virtual bool has_fixed_window() const { return false; }

@@ -5,7 +5,6 @@
 // synod/testing/storage_contract.hpp.
 #pragma once
 
-#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -44,47 +43,15 @@ enum class MemoryKind : std::uint8_t {
   kDamaged,  // Something that may have been acknowledged is lost: the memory is a new one.
 };
 
-class Storage;
-
-namespace compat {
-
-// An optional that also takes a whole snapshot, from a storage for release 0.1.
-struct LoadedSnapshot : std::optional<SavedSnapshot> {
-  using Base = std::optional<SavedSnapshot>;
-  using Base::Base;
-  LoadedSnapshot() = default;
-  LoadedSnapshot(Base saved) : Base(std::move(saved)) {}  // NOLINT: converts.
-  template <std::convertible_to<SnapshotPtr> Pointer>
-  requires(!std::derived_from<Pointer, SavedSnapshot>)
-      SYNOD_OLD("set a SavedSnapshot, and override Storage::read() and hold()")
-  LoadedSnapshot(Pointer pointer) {  // NOLINT: converts.
-    const SnapshotPtr whole = std::move(pointer);
-    if (whole != nullptr) emplace(SavedSnapshot{whole->round, whole->bytes.size(), whole});
-  }
-
-  // The templates of std::optional would take this class for a value.
-  bool operator==(const Base& other) const { return static_cast<const Base&>(*this) == other; }
-  bool operator==(const LoadedSnapshot& other) const {
-    return operator==(static_cast<const Base&>(other));
-  }
-  bool operator==(const SavedSnapshot& other) const { return operator==(Base(other)); }
-  bool operator==(std::nullopt_t /*none*/) const { return !has_value(); }
-  bool operator==(std::nullptr_t /*none*/) const { return !has_value(); }
-
-  Storage* holder = nullptr;  // If set, it can read() the snapshot.
-};
-
-}  // namespace compat
-
 struct Loaded {
   MemoryKind memory = MemoryKind::kAbsent;
   // kIntact: the records in order, starting with an IdentityRecord, and the snapshot. kDamaged:
   // only the GenesisRecord, if it is readable, so that the new memory joins the same cluster. The
   // storage has set the rest aside.
   std::vector<Record> records;
-  compat::LoadedSnapshot snapshot;  // A std::optional<SavedSnapshot>.
-  std::string detail;               // A warning for the operator: what was damaged or dropped.
-  bool wants_checkpoint = false;    // The records take much more space than they need.
+  std::optional<SavedSnapshot> snapshot;
+  std::string detail;             // A warning for the operator: what was damaged or dropped.
+  bool wants_checkpoint = false;  // The records take much more space than they need.
   // kIntact: there are signs that the last writes are lost, although they may have been
   // acknowledged. Every load says so again, until a later write() is durable.
   bool is_doubtful = false;
@@ -129,27 +96,11 @@ struct PastSize {
   SYNOD_PRINTED(bytes, bytes_max);
 };
 
-SYNOD_OLD_NAMES_BEGIN
-namespace compat {
-
-// The save() that storages of release 0.1 override. Storage hides it, so that `save({}, done)` has
-// one meaning. Not for applications.
-class OldSave {
- public:
-  virtual ~OldSave() = default;
-  virtual void save(SnapshotPtr snapshot, WriteDone done);
-
- protected:
-  OldSave() = default;
-};
-
-}  // namespace compat
-
 // Called on the node's thread; completions come on it too (through Runtime::post), never inside the
 // call that they belong to.
-class Storage : public compat::OldSave {
+class Storage {
  public:
-  ~Storage() override = default;
+  virtual ~Storage() = default;
   // The node calls this once, first. All loaded data must be durable before `done` runs.
   virtual void load(LoadDone done) = 0;
   // The node starts one write at a time, and keeps `batch` unchanged until it completes. Unless the
@@ -160,18 +111,13 @@ class Storage : public compat::OldSave {
   // The storage may then remove older snapshots, except those that are held. It discards an
   // unfinished snapshot when it reports ResourceExhausted, and when it receives a part at offset 0.
   // To cancel a snapshot, the node saves an empty part at offset 0.
-  // Override save(), read() and hold(): only a storage for release 0.1 lacks them.
-  virtual void save(const SnapshotPart& /*part*/, WriteDone done) {
-    done(absl::UnimplementedError("a storage needs save(const SnapshotPart&, WriteDone)"));
-  }
+  virtual void save(const SnapshotPart& part, WriteDone done) = 0;
   // Returns exactly the bytes that were saved, or an error if they are gone or damaged. Several
   // reads may be under way; they complete in order. A running node retries its own reads
   // after ResourceExhausted.
-  virtual void read(const SnapshotRange& /*range*/, SnapshotReadDone done) {
-    done(absl::UnimplementedError("a storage needs read()"));
-  }
+  virtual void read(const SnapshotRange& range, SnapshotReadDone done) = 0;
   // Keeps these snapshots until the next call, even if newer ones replace them.
-  virtual void hold(const std::set<RoundNum>& /*rounds*/) { lacks_hold_ = true; }
+  virtual void hold(const std::set<RoundNum>& rounds) = 0;
   // The approximate size of the storage in bytes.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   // The free bytes as last measured; empty if unknown. The node calls this up to twice a second,
@@ -231,29 +177,7 @@ class Storage : public compat::OldSave {
       const std::function<void()>& /*on_progress*/) {
     return absl::NotFoundError("this storage does not read old entries");
   }
-
-  // A new function of this class must be passed on by compat::StorageAdapter, which calls these
-  // two.
-  template <std::convertible_to<SnapshotPtr> Pointer>
-  SYNOD_OLD("use save(as_part(snapshot), done); a storage overrides that, read() and hold()")
-  void save(Pointer snapshot, WriteDone done) {
-    static_cast<OldSave&>(*this).save(std::move(snapshot), std::move(done));
-  }
-  // Not for applications. Requires: the storage is loaded, and holds no snapshot yet.
-  [[nodiscard]] bool lacks_hold() {
-    hold({});
-    return lacks_hold_;
-  }
-
- private:
-  bool lacks_hold_ = false;
 };
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): the signature of 0.1.
-inline void compat::OldSave::save(SnapshotPtr snapshot, WriteDone done) {
-  static_cast<Storage&>(*this).save(as_part(snapshot), std::move(done));
-}
-SYNOD_OLD_NAMES_END
 
 SYNOD_PRINTS_NAMES(MemoryKind);
 SYNOD_PRINTS_NAMES(WriteStart);

@@ -102,8 +102,6 @@ struct TcpStats {
   std::uint64_t frames_refused = 0;  // Longer than frame_bytes_max.
   std::uint64_t frames_unknown = 0;  // Of a kind that this version does not know.
   std::uint64_t receivers_unknown = 0;
-  SYNOD_GONE("use refusals[RefusalReason::kStranger]") static const int strangers;
-  SYNOD_GONE("use refusals[RefusalReason::kByPeer]") static const int refused;
   SYNOD_PRINTED(dialled, accepted, handshakes_completed, closed, handshakes_timed_out,
                 handshakes_dropped, guests_refused, guests_dropped, refusals, other_versions,
                 frames_too_long, frames_damaged, frames_sent, bytes_sent, writes, frames_received,

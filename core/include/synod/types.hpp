@@ -15,7 +15,6 @@
 #include <type_traits>
 #include <utility>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/detail/printing.hpp>
 
 namespace synod {
@@ -80,112 +79,26 @@ struct CoordNum {
 struct OriginId {
   constexpr OriginId() = default;
   constexpr OriginId(RoundNum opened_in, std::uint32_t drawn) : round(opened_in), key(drawn) {}
-  // For `EntryId{high, low}`, which then moves both numbers to their members.
-  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  constexpr OriginId(std::uint64_t high)
-      : round(high), mark_(unfolded(kIsHigh)) {}  // NOLINT: converts.
-  SYNOD_GONE("name the fields instead, as in AppendReceipt{.round = …, .coord = …}")
-  OriginId(RoundNum round_of_a_receipt);  // NOLINT: converts.
 
   RoundNum round;  // The one that opened the origin's row in the replicated table; 0: no origin.
   // A part of the origin's nonce, because a cluster restored from old copies reuses round numbers.
   std::uint32_t key = 0;
 
   [[nodiscard]] constexpr bool is_nil() const { return round == RoundNum(); }
-  friend constexpr bool operator==(const OriginId& a, const OriginId& b) {
-    return a.round == b.round && a.key == b.key;
-  }
-  friend constexpr std::strong_ordering operator<=>(const OriginId& a, const OriginId& b) {
-    return a.round != b.round ? a.round <=> b.round : a.key <=> b.key;
-  }
+  friend constexpr auto operator<=>(const OriginId&, const OriginId&) = default;
   static auto fields(auto& id) { return std::tie(id.round, id.key); }
-  SYNOD_BINDS(round, key);
   SYNOD_PRINTED(round, key);
-
- private:
-  friend struct EntryId;
-  static constexpr std::uint32_t kIsHigh = 1;
-  // Keeps g++ 12 from folding `EntryId{5, 1}.high`, for which it would get 0.
-  static constexpr std::uint32_t unfolded(std::uint32_t value) {
-    if (std::is_constant_evaluated()) return value;
-    return value;
-  }
-  std::uint32_t mark_ = 0;  // Or EntryId::seal() of an id whose `high` and `low` began as copies.
 };
 
-SYNOD_OLD_NAMES_BEGIN
 // The same id is the same request, and takes effect once.
 struct EntryId {
   OriginId origin = {};      // Nil: such an entry takes effect each time it is chosen.
   std::uint64_t number = 0;  // The origin counts its entries from 1.
 
-  // An id that a program for release 0.1 chose. It never travels in these members (ADR 56).
-  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  std::uint64_t high =
-      origin.mark_ == OriginId::kIsHigh ? std::exchange(origin.round, {}).value() : 0;
-  SYNOD_OLD("entries need no id: for a client that retries, use AppendOptions::session")
-  std::uint64_t low =
-      std::exchange(origin.mark_, 0u) == OriginId::kIsHigh ? std::exchange(number, 0) : 0;
-
-  [[nodiscard]] constexpr bool is_nil() const {
-    return origin.is_nil() && number == 0 && !goes_by_halves();
-  }
-  friend constexpr bool operator==(const EntryId& a, const EntryId& b) {
-    if ((a.high | a.low | b.high | b.low) != 0) return a.parts() == b.parts();
-    return a.number == b.number && a.origin == b.origin;
-  }
-  friend constexpr std::strong_ordering operator<=>(const EntryId& a, const EntryId& b) {
-    return a.parts() <=> b.parts();
-  }
+  [[nodiscard]] constexpr bool is_nil() const { return origin == OriginId() && number == 0; }
+  friend constexpr auto operator<=>(const EntryId&, const EntryId&) = default;
   static auto fields(auto& id) { return std::tie(id.origin, id.number); }
-  SYNOD_BINDS(origin, number);
-
-  // --- Not for applications (ADR 56) ---
-  // What comparisons and hashes use.
-  struct Parts {
-    std::uint64_t round;
-    std::uint64_t key;
-    std::uint64_t number;
-    friend constexpr std::strong_ordering operator<=>(const Parts&, const Parts&) = default;
-  };
-  [[nodiscard]] constexpr Parts parts() const {
-    if (!goes_by_halves()) return {origin.round.value(), origin.key, number};
-    if (high >> 16 == 0) return {0, high, low};
-    return {high >> 16, (high & 0xffff) << 16 | low >> 48, low & kNumberMask};
-  }
-  // Whether a program has set or changed `high` or `low`, and not the origin or the number.
-  [[nodiscard]] constexpr bool goes_by_halves() const {
-    return (high | low) != 0 && has_own_halves();
-  }
-  // The same id, also in `high` and `low`.
-  [[nodiscard]] constexpr EntryId with_halves() const {
-    if (goes_by_halves()) return *this;
-    EntryId id{origin, number, packed_high(), packed_low()};
-    id.origin.mark_ = seal();
-    return id;
-  }
-
- private:
-  // The inverse of parts(), for rounds and numbers of up to 48 bits.
-  static constexpr std::uint64_t kNumberMask = 0xffff'ffff'ffff;
-  [[nodiscard]] constexpr std::uint64_t packed_high() const {
-    return origin.is_nil() ? origin.key : origin.round.value() << 16 | origin.key >> 16;
-  }
-  [[nodiscard]] constexpr std::uint64_t packed_low() const {
-    return origin.is_nil() ? number : std::uint64_t{origin.key} << 48 | (number & kNumberMask);
-  }
-  // A checksum of the origin and the number. It is neither 0 nor kIsHigh.
-  [[nodiscard]] constexpr std::uint32_t seal() const {
-    constexpr std::uint64_t kOdd = 0x9e3779b97f4a7c15;
-    const std::uint64_t sum = ((origin.round.value() * kOdd + origin.key) * kOdd + number) * kOdd;
-    return static_cast<std::uint32_t>(sum >> 32) | 2u;
-  }
-  [[nodiscard, gnu::cold]] constexpr bool has_own_halves() const {
-    if (origin.mark_ == 0) return origin.is_nil() && number == 0;
-    return (high != packed_high() || low != packed_low()) && origin.mark_ == seal();
-  }
 };
-SYNOD_OLD_NAMES_END
 
 // Names a client's session: a row of the table that one cluster has.
 struct SessionId {
@@ -233,9 +146,6 @@ class Timestamp {
 [[nodiscard]] std::string to_string(const CoordNum& coord);    // counter.proposer: 7.2
 [[nodiscard]] std::string to_string(const EntryId& id);        // origin.number
 
-// Reads a UUID, with or without dashes. Otherwise returns false and changes nothing.
-SYNOD_OLD("entries need no id: for a client that retries, use parse_session_id()")
-[[nodiscard]] bool parse_entry_id(std::string_view text, EntryId& id);
 // Parses the output of to_string(ClusterId). Otherwise returns false and changes nothing.
 [[nodiscard]] bool parse_cluster_id(std::string_view text, ClusterId& cluster);
 
@@ -266,6 +176,3 @@ void print_value(printing::Printer& printer, const Printed& value) {
 }
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::OriginId);
-SYNOD_BINDABLE(synod::EntryId);

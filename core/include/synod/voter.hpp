@@ -63,50 +63,21 @@ struct ProposalVote {
   SYNOD_PRINTED(yea, sections);
 };
 
-SYNOD_OLD_NAMES_BEGIN
 // Called on the node's thread, one call at a time, and must be quick and free of side effects that
 // cannot be repeated. An exception that leaves a method is caught and counts as no.
 class Voter {
  public:
   virtual ~Voter() = default;
   // Unless overridden, both say yes.
-  virtual CandidateVote vote_on_candidate(const Candidacy& candidacy) {
-    return ask_twin(&Voter::contemplate_candidate, candidacy);
-  }
-  virtual ProposalVote vote_on_proposal(const Proposal& proposal) {
-    return ask_twin(&Voter::contemplate_proposal, proposal);
-  }
+  virtual CandidateVote vote_on_candidate(const Candidacy& /*candidacy*/) { return {}; }
+  virtual ProposalVote vote_on_proposal(const Proposal& /*proposal*/) { return {}; }
   // Every commit of a round that was not applied yet, in no particular order.
   virtual void observe_commit(const Proposal& /*committed*/) {}
-
-  SYNOD_OLD("use vote_on_candidate()")
-  virtual CandidateVote contemplate_candidate(const Candidacy& candidacy) {
-    return ask_twin(&Voter::vote_on_candidate, candidacy);
-  }
-  SYNOD_OLD("use vote_on_proposal()")
-  virtual ProposalVote contemplate_proposal(const Proposal& proposal) {
-    return ask_twin(&Voter::vote_on_proposal, proposal);
-  }
 
   // The node calls this when it is made, for the voter in its options. A voter that wraps a
   // StateVoter must pass the call on, or that one never sees a state.
   virtual void use_state_source(const StateSource& /*source*/) {}
-
- private:
-  // A voter may override either name of a question, and its caller may use either.
-  template <class Vote, class Question>
-  Vote ask_twin(Vote (Voter::*twin)(const Question&), const Question& question) {
-    if (std::exchange(asks_twin_, true)) return {};
-    struct Reset {
-      bool& flag;
-      ~Reset() { flag = false; }
-    } const reset{asks_twin_};
-    return (this->*twin)(question);
-  }
-
-  bool asks_twin_ = false;
 };
-SYNOD_OLD_NAMES_END
 
 // The default voter: says yes to everything.
 class IndiscriminateVoter final : public Voter {

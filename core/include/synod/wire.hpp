@@ -28,9 +28,6 @@ namespace synod {
 // The size of a frame's header; the same in every format version.
 inline constexpr std::size_t kFrameHeaderBytes = 44;
 
-SYNOD_OLD("use kOldestFormat or kNewestFormat")
-inline constexpr std::uint16_t kFormatVersion = kOldestFormat;
-
 // A frame's sender, as the frame names it.
 struct Envelope {
   ClusterId cluster;

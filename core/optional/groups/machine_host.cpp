@@ -4,7 +4,6 @@
 #include <exception>
 #include <utility>
 
-#include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/groups/detail/options_check.hpp>
 #include <synod/groups/host.hpp>
@@ -24,8 +23,7 @@ CommunicatorFactory carrying(CommunicatorFactory inner, std::shared_ptr<Switchbo
              const HostContext& node) mutable -> absl::StatusOr<std::unique_ptr<Communicator>> {
     auto made = inner(node);
     if (!made.ok()) return made.status();
-    auto silencer =
-        std::make_unique<Silencer>(compat::adapted(*std::move(made), node.limits), hangs);
+    auto silencer = std::make_unique<Silencer>(*std::move(made), hangs);
     return std::make_unique<Carrier>(std::move(silencer), node.runtime, board);
   };
 }

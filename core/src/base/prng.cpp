@@ -55,7 +55,7 @@ bool Prng::chance(double probability) {
 EntryId Prng::entry_id() {
   EntryId id;
   while (id.is_nil()) id.number = next();
-  return id.with_halves();
+  return id;
 }
 
 Prng Prng::fork() { return Prng(next()); }

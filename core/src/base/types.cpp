@@ -4,7 +4,6 @@
 #include <span>
 #include <system_error>
 
-#include <synod/compat/stored.hpp>
 #include <synod/hash.hpp>
 
 namespace synod {
@@ -43,7 +42,6 @@ std::string to_string(const CoordNum& coord) {
 }
 
 std::string to_string(const EntryId& id) {
-  if (id.goes_by_halves()) return compat::uuid_of(compat::halves_of(id));
   return to_string(id.origin.round) + "." + std::to_string(id.number);
 }
 

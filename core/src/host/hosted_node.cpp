@@ -10,15 +10,14 @@
 #include <asio/post.hpp>
 #include <asio/prefer.hpp>
 
-#include <synod/compat/communicator_adapter.hpp>
 #include <synod/detail/check.hpp>
 #include <synod/detail/feed_source.hpp>
 #include <synod/hash.hpp>
 #include <synod/status.hpp>
 
-#include "compat/api/host/old_options.hpp"
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
+#include "host/reached_watch.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/work/leader_works.hpp"
 
@@ -48,7 +47,7 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
                        CommunicatorFactory communicator, StorageFactory storage,
                        std::unique_ptr<StateMachine> state)
     : ContextMember(executor),
-      options_(compat::with_old_options(std::move(options), *state)),
+      options_(std::move(options)),
       cluster_(ClusterId::of(options_.cluster)),
       make_communicator_(std::move(communicator)),
       make_storage_(std::move(storage)),
@@ -168,8 +167,8 @@ absl::Status HostedNode::build() {
   RunnerOptions wanted = watched_runner_options(**storage);
   // A second seed would cost a system call.
   const std::uint64_t seed_of_streams = mix(~wanted.replica.seed);
-  storage_ = compat::adapted(*std::move(storage), runtime_);
-  communicator_ = compat::adapted(*std::move(communicator), options_.limits);
+  storage_ = *std::move(storage);
+  communicator_ = std::make_unique<ReachedWatch>(*std::move(communicator));
   uses_tls_ = communicator_->status().tls.has_value();
   runner_ = std::make_unique<Runner>(std::move(wanted), runtime_, *storage_, *communicator_,
                                      *state_, std::move(options_.voter), std::move(decorations_));

@@ -1,14 +1,11 @@
 #include <synod/in_process_communicator.hpp>
 
 #include <synod/detail/check.hpp>
-#include <synod/fault_injector.hpp>
 
 #include <asio/post.hpp>
 
-#include <atomic>
 #include <map>
 #include <mutex>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -50,7 +47,6 @@ class InProcessNetwork::Implementation {
     for (auto& [to, messages] : by_receiver) {
       const auto found = endpoints_.find({sender.name, to});
       if (found == endpoints_.end()) continue;
-      passed_ += messages.size();
       asio::post(found->second->strand,
                  [endpoint = found->second, received = std::move(messages)]() mutable {
                    if (endpoint->receiver != nullptr) endpoint->receiver->receive(received);
@@ -58,17 +54,8 @@ class InProcessNetwork::Implementation {
     }
   }
 
-  // For programs of release 0.1.
-  std::optional<InProcessOptions> faults;
-  std::atomic<std::uint64_t> lost = 0;
-  [[nodiscard]] std::uint64_t passed() {
-    const std::lock_guard lock(mutex_);
-    return passed_;
-  }
-
  private:
-  std::mutex mutex_;  // Guards the endpoints and the counter.
-  std::uint64_t passed_ = 0;
+  std::mutex mutex_;  // Guards the endpoints.
   std::map<std::pair<ClusterId, NodeId>, std::shared_ptr<InProcessEndpoint>> endpoints_;
 };
 
@@ -111,27 +98,7 @@ InProcessNetwork::InProcessNetwork() : implementation_(std::make_shared<Implemen
 InProcessNetwork::~InProcessNetwork() = default;
 
 std::unique_ptr<Communicator> InProcessNetwork::connect(Strand strand) {
-  auto connection = std::make_unique<Connection>(implementation_, strand);
-  const std::optional<InProcessOptions>& faults = implementation_->faults;
-  if (!faults.has_value()) return connection;
-  return with_faults(std::move(connection), std::move(strand),
-                     {.loss = faults->loss,
-                      .duplication = faults->duplication,
-                      .delay_min = faults->delay_min,
-                      .delay_max = faults->delay_max,
-                      .on_loss = [network = implementation_](const Received&) { ++network->lost; },
-                      .seed = faults->seed});
-}
-
-InProcessNetwork::InProcessNetwork(const InProcessOptions& options) : InProcessNetwork() {
-  implementation_->faults = options;
-}
-
-std::uint64_t InProcessNetwork::lost() const { return implementation_->lost; }
-
-std::uint64_t InProcessNetwork::delivered() const {
-  const std::uint64_t dropped = implementation_->lost;  // First, or it could exceed the other.
-  return implementation_->passed() - dropped;
+  return std::make_unique<Connection>(implementation_, std::move(strand));
 }
 
 }  // namespace synod

@@ -48,9 +48,6 @@ std::string refusal_of(const NodeOptions& options) {
   for (const auto& [name, size] : sizes) {
     if (size == 0) return "Limits::" + std::string(name) + " must be greater than zero";
   }
-  SYNOD_OLD_NAMES_BEGIN
-  if (options.remembered_rounds == 0) return "NodeOptions::remembered_rounds must be at least 1";
-  SYNOD_OLD_NAMES_END
   if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
   if (options.backup_interval != Duration::zero() &&
       (options.backup_directory.empty() || options.backup_interval < std::chrono::seconds(1))) {

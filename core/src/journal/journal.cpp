@@ -263,11 +263,7 @@ Journal::Journal(FileSystem& files, JournalOptions options)
 Journal::~Journal() { implementation_->close(); }
 
 void Journal::load(LoadDone done) {
-  implementation_->load(journal_format::Loading::kWhole,
-                        [this, done = std::move(done)](absl::StatusOr<Loaded> loaded) mutable {
-                          if (loaded.ok()) loaded->snapshot.holder = this;
-                          done(std::move(loaded));
-                        });
+  implementation_->load(journal_format::Loading::kWhole, std::move(done));
 }
 
 void Journal::load_in_parts(LoadDone done) {

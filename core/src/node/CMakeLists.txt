@@ -1,4 +1,4 @@
-file(GLOB sources CONFIGURE_DEPENDS *.cpp shared/*.cpp appends/*.cpp storage/*.cpp ../compat/api/node/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp shared/*.cpp appends/*.cpp storage/*.cpp)
 synod_add_library(node
   SOURCES ${sources}
   DEPENDS

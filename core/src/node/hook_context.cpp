@@ -6,7 +6,7 @@
 namespace synod {
 
 void HookContext::append(AppendRequest request) {
-  node_.appends.queue_of_decoration(std::move(request), place_);
+  node_.appends.queue(std::move(request), place_);
   want_turn();
 }
 

@@ -294,7 +294,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   StateMachine& state_;
   StateStore* const store_ = state_.state_store();  // Null for a state in memory.
   // Outlives the voter that the decorations have wrapped.
-  Hooks hooks_{state_.old_labeller(), options_.watched};
+  Hooks hooks_{options_.watched};
 
   // Life.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.

@@ -28,13 +28,6 @@ std::string component_cannot_read(ComponentTag tag) {
 
 }  // namespace
 
-ComponentSet ComponentSet::owning(std::vector<std::shared_ptr<Component>> components) {
-  ComponentSet set;
-  for (const auto& each : components) set.components_.push_back(each.get());
-  set.owned_ = std::move(components);
-  return set;
-}
-
 Component* ComponentSet::find(ComponentTag tag) const {
   const auto found = std::ranges::find(components_, tag, &Component::tag);
   return found != components_.end() ? *found : nullptr;
@@ -107,6 +100,13 @@ std::string ComponentSet::load(ByteReader& in, StateClock* clock) {
     if (!loads) return component_cannot_read(saved.tag);
   }
   return {};
+}
+
+bool ComponentSet::may_be_listed_in(ByteReader in) const {
+  std::vector<SavedComponent> listed;
+  FieldReader(in).get(listed);
+  const auto is_known = [this](const SavedComponent& saved) { return find(saved.tag) != nullptr; };
+  return in.ok() && !listed.empty() && std::ranges::all_of(listed, is_known);
 }
 
 }  // namespace synod

@@ -140,7 +140,6 @@ void CatchUp::on_deadline(DecorationContext& context) {
     if (!rounds.has_value()) continue;
     ranges_.push_back({peer.id, *rounds, now.after(options_.timeout)});
     std::ranges::sort(ranges_, std::greater(), [](const Range& each) { return each.rounds.first; });
-    ++fetches_;
     context.fetch({peer.id, rounds->first, rounds->last});
   }
   for (const Range& range : ranges_) due_ = std::min(due_, range.expires);

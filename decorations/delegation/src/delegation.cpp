@@ -25,7 +25,7 @@ void Delegation::Implementation::put(NodeId to, const delegation::Path& path, It
   auto parcel = std::ranges::find_if(parcels_, [&](const Parcel& open) {
     const auto* const note = std::get_if<Kind>(&open.note);
     return open.to == to && note != nullptr && note->path == path &&
-           open.bytes + bytes <= options_.bytes_per_message();
+           open.bytes + bytes <= options_.message_bytes;
   });
   if (parcel == parcels_.end() || SYNOD_BUGGIFY("delegation.message-of-one")) {
     parcel = parcels_.insert(parcels_.end(), {to, Kind{path, {}}, 0});

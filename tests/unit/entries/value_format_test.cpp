@@ -39,10 +39,8 @@ void load(Archive& archive, Wrapped& wrapped) {
 
 namespace {
 
-// Its id() is that of an entry of release 0.1.
 struct Word {
   std::string text;
-  [[nodiscard]] synod::EntryId id() const { return {}; }
 };
 
 }  // namespace
@@ -142,16 +140,10 @@ TEST(ValueFormat, WhatCannotBeReadIsNotWritten) {
 
 TEST(ValueFormat, TheEndOfAnEntryIsNeverTakenForALabel) {
   expect_echo<Payload>(with_a_label("word").text());
-  EXPECT_FALSE(compat::labelled<Word>(with_a_label("word").bytes()).has_value());
+  EXPECT_FALSE(compat::split_label_of<Word>(with_a_label("word").bytes()).has_value());
   StateAdapter<Echo<Word>> adapter(std::make_unique<Echo<Word>>());
   EXPECT_THAT(adapter.apply(RoundNum(1), entry_with(with_a_label("word"))).reason,
               HasSubstr("too long for a word"));
-}
-
-TEST(ValueFormat, AnEntryNeverGetsALabel) {
-  static_assert(HasEntryId<Word> && !compat::MayBeOld<Echo<Word>>);
-  EXPECT_FALSE(compat::needs_label<Echo<Word>>(compat::entry_id_of({1, 2}), {}));
-  EXPECT_EQ(StateAdapter<Echo<Word>>(nullptr).old_labeller(), nullptr);
 }
 
 #ifdef SYNOD_TEST_PROTOBUF

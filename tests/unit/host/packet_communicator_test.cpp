@@ -10,6 +10,8 @@
 #include <synod/communicator_wrapper.hpp>
 #include <synod/testing/communicator_contract.hpp>
 
+#include "host/reached_watch.hpp"
+
 namespace synod {
 namespace {
 
@@ -98,7 +100,7 @@ class Forgetful final : public CommunicatorWrapper {
 
 struct Resident final : Receiver {
   Resident(std::uint64_t id, std::unique_ptr<Communicator> made, const std::vector<Member>& list)
-      : communicator(compat::adapted(std::move(made), {})) {
+      : communicator(std::make_unique<ReachedWatch>(std::move(made))) {
     communicator->start({ClusterId::of("town"), NodeId(id), Incarnation(id)}, *this);
     communicator->reach(list);
   }

@@ -195,20 +195,18 @@ TEST_F(RunnerRunsTest, ACancellationEndsOnlyItsOwnAppends) {
 TEST_F(RunnerRunsTest, DifferentVerdictsSplitARun) {
   RunJudge& each = judge(true);
   start();
-  append_numbers({9});  // Until then it might have the hook of release 0.1.
   each.verdicts = {{3, AppendVerdict::kHeld}, {4, AppendVerdict::kHeld}};
   append_numbers({1, 2, 3, 4, 5, 6});
-  EXPECT_EQ(each.offered, (Numbers{9, 1, 2, 3, 4, 5, 6}));
-  EXPECT_EQ(script().run_sizes, (Sizes{1, 2, 2}));
+  EXPECT_EQ(each.offered, (Numbers{1, 2, 3, 4, 5, 6}));
+  EXPECT_EQ(script().run_sizes, (Sizes{2, 2}));
   each.verdicts.clear();
   each.context->resume(numbered(4).id);
   run();
-  EXPECT_EQ(script().count<protocol::Append>(), 6u);
+  EXPECT_EQ(script().count<protocol::Append>(), 5u);
   EXPECT_EQ(script().last<protocol::Append>()->entry.id.number, 4u);
 }
 
-// Only its first offer shows whether a decoration has the hook of release 0.1.
-TEST_F(RunnerRunsTest, ARunSplitsOnlyForTheFirstOfferThatADecorationLetsPass) {
+TEST_F(RunnerRunsTest, WhatEveryDecorationLetsPassStaysOneRun) {
   const RunJudge& behind = judge(true);
   RunJudge& first = judge(true);
   start();
@@ -216,7 +214,7 @@ TEST_F(RunnerRunsTest, ARunSplitsOnlyForTheFirstOfferThatADecorationLetsPass) {
   append_numbers({1, 2, 3, 4, 5, 6});
   EXPECT_EQ(first.offered, (Numbers{1, 2, 3, 4, 5, 6}));
   EXPECT_EQ(behind.offered, (Numbers{3, 4, 5, 6}));
-  EXPECT_EQ(script().run_sizes, (Sizes{1, 3}));
+  EXPECT_EQ(script().run_sizes, (Sizes{4}));
 }
 
 TEST_F(RunnerRunsTest, AppendsThatEndTogetherKeepTheirOrder) {

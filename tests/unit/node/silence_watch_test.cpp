@@ -17,6 +17,7 @@ class SilenceListener final : public Communicator {
  public:
   explicit SilenceListener(std::vector<std::string>& reports) : reports_(reports) {}
   void start(const LocalIdentity& /*self*/, Receiver& /*receiver*/) override {}
+  void belong(ClusterId /*cluster*/) override {}
   void send(std::span<const Outgoing> /*turn*/) override {}
   void reach(const std::vector<Member>& /*members*/) override {}
   void stop() override {}

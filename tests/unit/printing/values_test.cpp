@@ -69,7 +69,7 @@ using test::streamed;
 TEST(Printing, ValuesOfANode) {
   expect_printable<
       RoundRange, Refusal, AppendError, AppendReceipt, Importance, AppendErrorKind, Fate, Backup,
-      Payload, Roles, Member, QuorumPolicy, Cluster, GenesisMember, GenesisMap, FoundingRule,
+      Payload, Roles, Member, QuorumPolicy, Cluster, GenesisMember, GenesisMap,
       Presence, LocalIdentity, Received, Countdown, AppendVerdict, ReadVerdict, EntryStage, Doubt,
       Entry, PlacedEntry, PlacedRun, Readmit, MembersChange, TimeStep, MembersChange::Admission,
       EntryKind, EntryRun, Started, StandingChanged, ParticipationChanged, Installed,
@@ -145,7 +145,6 @@ TEST(Printing, AValueWithATextPrintsThat) {
 TEST(Printing, AnotherEnumerationPrintsItsEnumerator) {
   EXPECT_EQ(streamed(Consistency::kStale), "kStale");
   EXPECT_EQ(streamed(FrozenState::Next::kLater), "kLater");
-  EXPECT_EQ(streamed(SkipReason::kClosed), "kClosed") << "not its deprecated twin";
   EXPECT_EQ(streamed(static_cast<Consistency>(9)), "9");
   EXPECT_EQ(streamed(static_cast<Consistency>(200)), "200");
 }

@@ -1,13 +1,17 @@
 // File: labeller.hpp
 //
-// Adds labels to entries and removes them (docs/formats/snapshot.md). Not for applications.
+// Finds the labels of stored entries (docs/formats/snapshot.md), and gives them to the entries of a
+// migration. Not for applications.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <span>
+#include <utility>
 
 #include <synod/compat/stored.hpp>
 #include <synod/entry.hpp>
+#include <synod/guarded_archive.hpp>
 
 namespace synod::compat {
 
@@ -17,14 +21,8 @@ struct Unlabelled {
   Label label;
 };
 
-// Whether the entry is for the state or for a component.
-[[nodiscard]] inline bool can_have_label(const Entry& entry) {
-  return entry.kind == EntryKind::kState ||
-         (entry.kind == EntryKind::kComponent && !entry.is_upgrade());
-}
-
 // A component's payload may end like a label, so the tag 0 says that there is one. The real tag
-// then precedes the label. Requires: can_have_label(entry), and it has none.
+// then precedes the label. Requires: the entry is for the state or a component, and has no label.
 inline void attach(Entry& entry, const Label& label) {
   if (entry.kind == EntryKind::kComponent) {
     Bytes bytes;
@@ -48,22 +46,21 @@ inline void attach(Entry& entry, const Label& label) {
   return plain;
 }
 
-// What only the adapter of a typed state knows about labels. Call it on the node's thread.
-class Labeller {
- public:
-  virtual ~Labeller() = default;
+// As split_label(), for an entry of type E. A label is told from its entry by the bytes that cereal
+// leaves over. Another format may take them for a part of the entry, so its entries have no label.
+template <class E>
+[[nodiscard]] std::optional<Labelled> split_label_of(std::span<const std::byte> bytes) {
+  return UsesValueFormat<E> ? std::nullopt : split_label(bytes);
+}
 
-  // False if the state is certainly not one of release 0.1.
-  [[nodiscard]] virtual bool may_be_old() const = 0;
-  // Whether the entry's id, which a decoration chose, belongs in a label.
-  [[nodiscard]] virtual bool needs_label(const Entry& entry) const = 0;
-  // For an append that begins now. If `is_fresh`, the entry expires before the cluster can forget
-  // a repeat that overtakes it.
-  [[nodiscard]] virtual Label label_for(const OldId& id, bool is_fresh) const = 0;
-  // For an entry that the node has applied in `round`; 0: in an unknown round.
-  [[nodiscard]] virtual bool may_have_expired(RoundNum round, const Label& label) const = 0;
-  // Empty if the entry has no label.
-  [[nodiscard]] virtual std::optional<Unlabelled> unlabelled(const Entry& entry) const = 0;
-};
+// Decodes the payload of an entry for the state, which may have a label. Empty if that fails.
+template <class E>
+[[nodiscard]] std::optional<E> decode_entry(std::span<const std::byte> bytes) {
+  std::optional<E> entry(std::in_place);
+  if (decode_value(bytes, *entry).empty()) return entry;
+  const std::optional<Labelled> split = split_label_of<E>(bytes);
+  if (split.has_value() && decode_value(split->payload, entry.emplace()).empty()) return entry;
+  return std::nullopt;
+}
 
 }  // namespace synod::compat

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <optional>
 #include <span>
-#include <string>
 
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
@@ -23,18 +22,13 @@ struct OldId {
   friend auto operator<=>(const OldId&, const OldId&) = default;
 };
 
-SYNOD_OLD_NAMES_BEGIN
+// The id as a state sees it in ApplyContext::id. Different ids stay different, and keep their order.
+// States may have stored the order or the hashes of such ids, so the result must never change.
 [[nodiscard]] constexpr EntryId entry_id_of(const OldId& id) {
-  return {.high = id.high, .low = id.low};
+  if (id.high >> 16 == 0) return {{RoundNum(), static_cast<std::uint32_t>(id.high)}, id.low};
+  const auto key = static_cast<std::uint32_t>((id.high & 0xffff) << 16 | id.low >> 48);
+  return {{RoundNum(id.high >> 16), key}, id.low & 0xffff'ffff'ffff};
 }
-[[nodiscard]] constexpr OldId halves_of(const EntryId& id) {
-  const EntryId both = id.with_halves();
-  return {both.high, both.low};
-}
-SYNOD_OLD_NAMES_END
-[[nodiscard]] std::string uuid_of(const OldId& id);
-
-inline constexpr std::uint64_t kRememberedRounds = 262'144;
 
 // What follows the serialised entry in the payload of an entry that brings its own id.
 struct Label {

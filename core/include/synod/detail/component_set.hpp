@@ -34,9 +34,6 @@ class ComponentSet {
     }
   }
 
-  // For the adapters of components of release 0.1, which no state owns.
-  [[nodiscard]] static ComponentSet owning(std::vector<std::shared_ptr<Component>> components);
-
   [[nodiscard]] Component* find(ComponentTag tag) const;
   [[nodiscard]] ApplyResult apply(RoundNum round, const Entry& entry);
   // The entry is a step of time that took effect.
@@ -53,15 +50,16 @@ class ComponentSet {
   [[nodiscard]] Bytes save(const StateClock* clock = nullptr) const;
   // Returns why the bytes do not fit these components; empty if they do.
   [[nodiscard]] std::string load(ByteReader& in, StateClock* clock = nullptr);
+  // Whether the bytes begin like a list that names at least one component, and only these.
+  [[nodiscard]] bool may_be_listed_in(ByteReader in) const;
 
+ private:
   template <class... Cs>
   static consteval int count_of(ComponentTag tag) {
     return (int{Cs::kTag == tag} + ... + 0);
   }
 
- private:
   std::vector<Component*> components_;
-  std::vector<std::shared_ptr<Component>> owned_;
 };
 
 }  // namespace synod

@@ -16,8 +16,6 @@
 
 #include <synod/compat/id_memory.hpp>
 #include <synod/compat/labeller.hpp>
-#include <synod/compat/old_component.hpp>
-#include <synod/compat/own_ids.hpp>
 #include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/component_set.hpp>
 #include <synod/detail/snapshot_trial.hpp>
@@ -35,7 +33,7 @@ class DiskMachine;  // synod/detail/disk_machine.hpp
 // On the node's thread, like everything that it calls. A state whose function threw is poisoned: it
 // may have stopped half-way, so it is not saved, and the node drops it.
 template <class S>
-class StateAdapter final : public StateMachine, public compat::Labeller {
+class StateAdapter final : public StateMachine {
  public:
   using Outcome = OutcomeValue<S>;
   using Observer = std::function<void(const AppliedEffect<S>&)>;
@@ -96,20 +94,11 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
         poison(adapter::caught("cluster()", [&] { cluster = state_->cluster(); }));
       }
     }
-    if constexpr (kHasOnlyClusterAt) {
-      // The last round whose members the state knows. The node cannot change an earlier one.
-      if (usable() && cluster == nullptr && follows_cluster_at()) {
-        const RoundNum last = applied_.plus(concurrency());
-        const ThreadMark mark(watched_, StallPlace::kApply, applied_.value());
-        poison(adapter::caught("cluster_at()", [&] { cluster = state_->cluster_at(last); }));
-      }
-    }
     return cluster;
   }
   bool may_change_members() const override { return may_change_members_; }
   bool has_fixed_window() const override {
-    return !HasComponents<S> && !HasCluster<S> && !HasClusterAt<S> && !HasConcurrency<S> &&
-           !HasSkip<S>;
+    return !HasComponents<S> && !HasCluster<S> && !HasConcurrency<S> && !HasSkip<S>;
   }
 
   std::uint64_t concurrency() const override {
@@ -203,7 +192,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     std::string undecoded;
     snapshot_failure_ = adapter::caught("loading the state", [&] {
       if (fresh == nullptr) fresh = make_();
-      undecoded = decode_state(bytes, *fresh);
+      undecoded = decode_state(bytes, fresh);
       if constexpr (HasOnLoaded<S>) {
         if (undecoded.empty() && local_.has_value()) std::as_const(*fresh).on_loaded(*local_);
       }
@@ -337,47 +326,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return failure + thrown;
   }
 
-  // --- For programs of release 0.1 (ADR 56) ---
-  const compat::Labeller* old_labeller() const override {
-    return compat::TakesLabels<DecodedEntryOf<S>> ? this : nullptr;
-  }
-  bool may_be_old() const override { return compat::MayBeOld<S>; }
-  bool needs_label(const Entry& entry) const override {
-    return entry.kind == EntryKind::kState ? compat::needs_label<S>(entry.id, entry.payload.bytes())
-                                           : compat::is_old<S>();
-  }
-  compat::Label label_for(const compat::OldId& id, bool is_fresh) const override {
-    const std::uint64_t rounds = ids_.remembered_rounds(remembered_rounds_);
-    const RoundNum last = applied_.plus(std::max<std::uint64_t>(rounds / 2, 1));
-    return {id, is_fresh && id != compat::OldId() ? last : RoundNum::max(), rounds};
-  }
-  bool may_have_expired(RoundNum round, const compat::Label& label) const override {
-    if (round != RoundNum()) return ids_.has_expired(round, label);
-    return label.last_round != RoundNum::max() && !ids_.has(label.id);
-  }
-  std::optional<compat::Unlabelled> unlabelled(const Entry& entry) const override {
-    return compat::unlabelled<DecodedEntryOf<S>>(entry);
-  }
-  [[nodiscard]] const compat::IdMemory& ids() const { return ids_; }
-  [[nodiscard]] RoundNum applied() const { return applied_; }
-  // What this node proposes in the first label. Set it before the start.
-  void set_remembered_rounds(std::uint64_t rounds) { remembered_rounds_ = rounds; }
-  // What the state remembers of an entry that took effect before.
-  [[nodiscard]] std::optional<Outcome> repeat([[maybe_unused]] const EntryId& id) const {
-    std::optional<Outcome> outcome;
-    if constexpr (HasRepeat<S>) {
-      if (usable()) poison(adapter::caught("repeat()", [&] { outcome = state_->repeat(id); }));
-    }
-    return outcome;
-  }
-
  private:
   template <class>
   friend class StateAdapter;
 
   static constexpr std::uint8_t kFormat = 1;
   static constexpr std::uint8_t kFormatWithComponents = 2;
-  static constexpr bool kHasOnlyClusterAt = HasClusterAt<S> && !HasCluster<S>;
 
   // A spare adapter only loads a snapshot on trial. It has no Local, because a node has one.
   StateAdapter(StateMaker<S> make, StateVersion version)
@@ -390,29 +344,34 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     return watched_ != nullptr && disk_ == nullptr && watched_->avoids(kind);
   }
 
-  // The type alone decides, so that all programs with this state want the same members.
-  //
-  // A state with cluster_at() requests cluster_at(applied + concurrency). These members take over
-  // once they have answered: never earlier than the state said, and usually a few rounds later.
-  [[nodiscard]] static constexpr bool follows_cluster_at() {
-    return kHasOnlyClusterAt && (MentionsClusterAt<S> || compat::HasOldComponents<S>);
-  }
-
   // Returns why the bytes do not decode; empty if they do.
-  [[nodiscard]] std::string decode_state(std::span<const std::byte> bytes, S& state) {
+  [[nodiscard]] std::string decode_state(std::span<const std::byte> bytes,
+                                         std::unique_ptr<S>& state) {
     ByteReader reader(bytes);
     std::uint8_t format = reader.u8();
-    if (format == compat::kFormatWithIds || format == compat::kFormatMigrated) {
-      // Release 0.1 began with the byte 1 even if a list of components followed.
-      const bool has_list = format == compat::kFormatMigrated && compat::HasOldComponents<S>;
+    const bool is_migrated = format == compat::kFormatMigrated;
+    if (is_migrated || format == compat::kFormatWithIds) {
       if (!ids_.load(reader)) return "its table of remembered ids is damaged";
       format = reader.u8();
-      if (has_list && format == kFormat) format = kFormatWithComponents;
     }
     if (format != kFormat && format != kFormatWithComponents)
       return "its format version is not supported";
-    std::string failure =
-        format == kFormat ? "" : adapter::components_of(&state).load(reader, &host_.clock);
+    if (is_migrated && format == kFormat) return decode_migrated(reader, state);
+    return decode_content(reader, format == kFormatWithComponents, *state);
+  }
+  // Release 0.1 did not mark whether a list of components precedes the fields, and the state may
+  // have gained components since. So the bytes decide: there is a list if they decode with one.
+  [[nodiscard]] std::string decode_migrated(ByteReader reader, std::unique_ptr<S>& state) {
+    if (!adapter::components_of(state.get()).may_be_listed_in(reader))
+      return decode_content(reader, /*has_list=*/false, *state);
+    const std::string failure = decode_content(reader, /*has_list=*/true, *state);
+    if (failure.empty()) return "";
+    state.reset();
+    state = make_();
+    return decode_content(reader, /*has_list=*/false, *state).empty() ? "" : failure;
+  }
+  [[nodiscard]] std::string decode_content(ByteReader reader, bool has_list, S& state) {
+    std::string failure = has_list ? adapter::components_of(&state).load(reader, &host_.clock) : "";
     if (!failure.empty()) return failure;
     if constexpr (Serializable<S>) return decode_value(reader.raw(reader.left()), state, version_);
     return reader.left() == 0 ? "" : "it has fields, but the state has no serialize()";
@@ -494,14 +453,12 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
     return run(context, typed, {});
   }
-  // An entry that brings its own id ends with a label, so it does not decode as a whole. Every
+  // An entry that brought its own id ends with a label, so it does not decode as a whole. Every
   // state with entries for cereal obeys labels: the log may be older than the program.
   [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
                                            std::string failure) {
-    const std::optional<compat::Labelled> split = compat::split_label(entry.payload.bytes());
-    if (!split.has_value() || !compat::TakesLabels<DecodedEntryOf<S>>) {
-      return {true, std::move(failure)};
-    }
+    const auto split = compat::split_label_of<DecodedEntryOf<S>>(entry.payload.bytes());
+    if (!split.has_value()) return {true, std::move(failure)};
     DecodedEntryOf<S> typed{};
     failure = decode_value(split->payload, typed);
     if (!failure.empty()) return {true, std::move(failure)};
@@ -523,7 +480,6 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
     ApplyContext shown{context.round, context.id, context.version, ApplyLink(host_)};
     host_.clock.on_entry();
-    if constexpr (compat::MayBeOld<S>) shown.id = context.id.with_halves();
     if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);
     if constexpr (HasSoundEntry<S> && AppliesToOutcome<S>) {
@@ -579,7 +535,7 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   ComponentSet components_;                                        // Of state_.
   ApplyHost host_;
   StateVersion version_ = versions_of<S>().oldest.state;
-  bool may_change_members_ = HasCluster<S> || follows_cluster_at();
+  bool may_change_members_ = HasCluster<S>;
   std::unique_ptr<S> loading_;  // Has some pieces; no caller sees it.
   mutable std::string poisoned_;
   mutable std::string snapshot_failure_;
@@ -592,7 +548,6 @@ class StateAdapter final : public StateMachine, public compat::Labeller {
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;
   compat::IdMemory ids_;
-  std::uint64_t remembered_rounds_ = compat::kRememberedRounds;
   RoundNum applied_;
   RoundNum failed_in_;  // If the node applies the rounds before it again, no caller hears of that.
 };

@@ -11,7 +11,6 @@
 #include <type_traits>
 #include <utility>
 
-#include <synod/compat/old_component.hpp>
 #include <synod/detail/component_set.hpp>
 #include <synod/state.hpp>
 #include <synod/state_machine.hpp>
@@ -53,9 +52,7 @@ template <class Function>
 
 template <class S>
 [[nodiscard]] ComponentSet components_of([[maybe_unused]] S* state) {
-  if constexpr (compat::HasOldComponents<S>) {
-    if (state != nullptr) return compat::adapted(state->components());
-  } else if constexpr (HasComponents<S>) {
+  if constexpr (HasComponents<S>) {
     if (state != nullptr) return ComponentSet(state->components());
   }
   return {};

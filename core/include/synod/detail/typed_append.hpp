@@ -55,19 +55,14 @@ struct ResultOf<R, S> {
   return to_status({.kind = AppendErrorKind::kInvalid, .fate = fate, .detail = std::move(detail)});
 }
 
-// `own_id` gets the id() of an entry that has one.
 template <class R, class S>
-[[nodiscard]] std::string encode(const R& request, Entry& out,
-                                 [[maybe_unused]] EntryId* own_id = nullptr) {
+[[nodiscard]] std::string encode(const R& request, Entry& out) {
   if constexpr (!HasWritableEntry<S>) static_assert(check_entry<S>());
   EntryBuffer buffer;
   std::size_t size = 0;
   const auto write = [&](const EntryOf<S>& entry) {
     size = guarded::write_over(entry, buffer.bytes());
     out.tag = version_needed_by<S>(entry);
-    if constexpr (HasEntryId<EntryOf<S>>) {
-      if (own_id != nullptr) *own_id = entry.id();
-    }
   };
   std::string failure = adapter::caught("making the entry", [&] {
     if constexpr (std::same_as<R, EntryOf<S>>) {

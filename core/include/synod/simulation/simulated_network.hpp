@@ -61,7 +61,6 @@ struct NetworkStats {
   std::uint64_t mutated = 0;
   std::uint64_t mended = 0;  // Mutated frames with valid checksums, to test the decoder.
   std::uint64_t forged = 0;  // Changed frames that would have been taken for messages: a bug.
-  SYNOD_GONE("use receiver_down") static const int nobody_there;
   SYNOD_PRINTED(sent, delivered, lost, duplicated, stragglers, cut, receiver_down, refused,
                 replayed, late_prepares, bursts, held, queued, gathered, mutated, mended, forged);
 };

@@ -31,7 +31,6 @@ class SimulatedRuntime final : public Runtime {
   // As in a suspended machine. start_clock() lets it go on from where it stood, if it was stopped.
   void stop_clock() { stopped_at_ = now(); }
   void start_clock();
-  SYNOD_GONE("use stop_clock() and start_clock()") void set_clock(Timestamp shown);
 
   [[nodiscard]] Timestamp local(Timestamp true_time) const;
   [[nodiscard]] const ClockDrift& drift() const { return drift_; }

@@ -70,7 +70,6 @@ enum class Happening : std::uint8_t {
   kNote,       // Anything else.
   kDetail,     // The same, seldom of interest.
   kViolation,  // An invariant is broken.
-  kNobodyThere SYNOD_OLD("use kReceiverDown") = kReceiverDown,
 };
 
 // The kind as one word, as in the file of a diagram: "sent", "receiver-down" …

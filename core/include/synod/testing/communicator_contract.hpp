@@ -22,7 +22,6 @@
 #include <gtest/gtest.h>
 
 #include <synod/communicator.hpp>
-#include <synod/compat/communicator_adapter.hpp>
 #include <synod/testing/filler.hpp>
 
 namespace synod::testing {
@@ -56,9 +55,7 @@ inline std::vector<Message> one_of_each_kind() {
 class CommunicatorEnd final : public Receiver {
  public:
   CommunicatorEnd(CommunicatorWorld& world, NodeId id, Incarnation incarnation)
-      : id_(id),
-        incarnation_(incarnation),
-        communicator_(compat::adapted(world.make(id), Limits())) {}
+      : id_(id), incarnation_(incarnation), communicator_(world.make(id)) {}
 
   void start(const std::vector<Member>& members) {
     communicator_->start({ClusterId::of("contract"), id_, incarnation_}, *this);

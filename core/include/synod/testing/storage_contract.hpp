@@ -20,7 +20,6 @@
 
 #include <absl/functional/function_ref.h>
 
-#include <synod/compat/storage_adapter.hpp>
 #include <synod/snapshot.hpp>
 #include <synod/storage.hpp>
 
@@ -59,23 +58,9 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     return AcceptedRecord{{RoundNum(round), CoordNum{1, NodeId(1), kMemory}, entry}};
   }
 
-  // The storage as a node uses it, so that one for release 0.1 has its adapter.
-  compat::StorageAdapter& storage() {
-    if (!adapter_.has_value()) {
-      adapter_.emplace(
-          std::shared_ptr<Storage>(&under_test_->storage(), [](Storage*) {}),
-          [this](absl::AnyInvocable<void()> work) { posted_.push_back(std::move(work)); });
-    }
-    return *adapter_;
-  }
-  void run_until(absl::FunctionRef<bool()> done) {
-    for (auto& work : std::exchange(posted_, {})) work();
-    under_test_->run_until(done);
-  }
-  void reopen() {
-    adapter_.reset();
-    under_test_->reopen();
-  }
+  Storage& storage() { return under_test_->storage(); }
+  void run_until(absl::FunctionRef<bool()> done) { under_test_->run_until(done); }
+  void reopen() { under_test_->reopen(); }
 
   Loaded load() {
     absl::StatusOr<Loaded> result = absl::UnknownError("no answer");
@@ -146,8 +131,6 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
   }
 
   std::unique_ptr<StorageUnderTest> under_test_ = GetParam().make();
-  std::optional<compat::StorageAdapter> adapter_;
-  std::vector<absl::AnyInvocable<void()>> posted_;
 };
 
 TEST_P(StorageContract, BeginsWithAbsentMemory) {
@@ -208,8 +191,7 @@ TEST_P(StorageContract, ACheckpointReplacesNothingUntilItsSnapshotIsSaved) {
   std::vector<Record> all = before;
   all.insert(all.end(), needed.begin(), needed.end());
   expect_after_reopening(all);
-  // A storage for release 0.1 has got an ordinary batch, and keeps all until the next checkpoint.
-  if (!GetParam().durable || storage().adapts()) return;
+  if (!GetParam().durable) return;
   ASSERT_TRUE(save(5, "the state after round 5").ok());
   expect_after_reopening(needed);
 }

@@ -73,10 +73,10 @@ void AppendRun::copy_shared() {
 bool AppendRun::is_continued_by(const AppendRun& next) const {
   const Entry& last = entries().back();
   if (last.kind != EntryKind::kState || next.entry().kind != EntryKind::kState) return false;
-  const EntryId::Parts before = last.id.parts();
-  const EntryId::Parts after = next.id().parts();
-  const bool follows = after.round == before.round && after.key == before.key &&
-                       after.number > before.number && after.number - before.number == 1;
+  const EntryId& before = last.id;
+  const EntryId& after = next.id();
+  const bool follows = after.origin == before.origin && after.number > before.number &&
+                       after.number - before.number == 1;
   const bool is_next = last.id.origin.is_nil() ? last.id.is_nil() && next.id().is_nil() : follows;
   return is_next && terms_of(terms) == terms_of(next.terms);
 }

@@ -10,11 +10,7 @@
 namespace synod {
 namespace {
 
-EntryId::Parts last_id_of(const AppendWaiter& waiter) { return waiter.entries().back().id.parts(); }
-
-bool have_one_origin(const EntryId::Parts& a, const EntryId::Parts& b) {
-  return a.round == b.round && a.key == b.key;
-}
+EntryId last_id_of(const AppendWaiter& waiter) { return waiter.entries().back().id; }
 
 }  // namespace
 
@@ -60,27 +56,25 @@ AppendWaiter AppendWaiters::remove(WaiterSlot slot) {
 }
 
 WaiterSlot AppendWaiters::find(const EntryId& id) const {
-  const EntryId::Parts wanted = id.parts();
-  const auto found = index_.lower_bound(wanted);
-  if (found == index_.end() || !have_one_origin(found->first, wanted)) return kNoWaiter;
+  const auto found = index_.lower_bound(id);
+  if (found == index_.end() || found->first.origin != id.origin) return kNoWaiter;
   const auto& [last, slot] = *found;
-  return last.number - wanted.number < slots_[slot].size() ? slot : kNoWaiter;
+  return last.number - id.number < slots_[slot].size() ? slot : kNoWaiter;
 }
 
 std::uint64_t AppendWaiters::unused_from(const EntryId& id) const {
-  const EntryId::Parts wanted = id.parts();
-  const auto found = index_.lower_bound(wanted);
-  if (found == index_.end() || !have_one_origin(found->first, wanted)) {
+  const auto found = index_.lower_bound(id);
+  if (found == index_.end() || found->first.origin != id.origin) {
     return std::numeric_limits<std::uint64_t>::max();
   }
   const std::uint64_t first = found->first.number - (slots_[found->second].size() - 1);
-  return first > wanted.number ? first - wanted.number : 0;
+  return first > id.number ? first - id.number : 0;
 }
 
 WaiterSlot AppendWaiters::begin_at(const EntryId& id) {
   const WaiterSlot slot = find(id);
   if (slot == kNoWaiter) return slot;
-  const std::uint64_t before = id.parts().number - slots_[slot].id().parts().number;
+  const std::uint64_t before = id.number - slots_[slot].id().number;
   if (before > 0) split(slot, static_cast<std::size_t>(before));
   return slot;
 }
@@ -112,7 +106,7 @@ WaiterSlot AppendWaiters::link(AppendWaiter&& waiter) {
     slots_.emplace_back();
   }
   const WaiterSlot slot = std::exchange(free_, slots_[free_].next);
-  const EntryId::Parts last = last_id_of(waiter);
+  const EntryId last = last_id_of(waiter);
   auto head = index_.lower_bound(last);
   if (head == index_.end() || last < head->first) {
     if (!spare_.empty()) spare_.key() = last;

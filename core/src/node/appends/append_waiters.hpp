@@ -126,7 +126,7 @@ class AppendWaiters {
 
  private:
   // By a waiter's last id, which stays while its first appends end.
-  using Index = std::map<EntryId::Parts, WaiterSlot>;
+  using Index = std::map<EntryId, WaiterSlot>;
 
   // Returns the slot of the first `count` appends.
   WaiterSlot split(WaiterSlot slot, std::size_t count);

@@ -81,19 +81,11 @@ void Appends::offer(AppendWaiter&& waiter) {
       hand_to(before, waiter.split_off(std::exchange(alike, 0)));
     }
     ++alike;
-    if (!taker.verdict.has_value() && waiter.size() > 1)
-      hand_to(taker, waiter.split_off(std::exchange(alike, 0)));
   }
   hand_to(taker, std::move(waiter));
 }
 
 void Appends::hand_to(Hooks::Taker taker, AppendWaiter&& waiter) {
-  while (!taker.verdict.has_value()) {
-    SYNOD_CHECK(waiter.size() == 1, "A hook of release 0.1 may change the terms.");
-    AppendRequest request = waiter.take_request();
-    taker = hooks_.offer_to_old_hook(request, taker.place, waiter.possible);
-    static_cast<AppendRun&>(waiter) = AppendRun(std::move(request));
-  }
   if (taker.verdict == AppendVerdict::kProceed) return step_or_share(std::move(waiter));
   waiter.taken_by = taker.place;
   if (taker.verdict == AppendVerdict::kTaken) {

@@ -46,8 +46,6 @@ class Appends {
   void note_cancellation() { has_cancellations_ = true; }
   // Ends such appends, and tells their callers. There is no turn while the node loads.
   void end_cancelled_before_start();
-  // For the decoration at `place`.
-  void queue_of_decoration(AppendRequest request, std::size_t place);
   // As in DecorationContext, for the decoration at `place`.
   void resume(const EntryId& id, std::size_t place);
   void fail(const EntryId& id, std::size_t place, AppendError error);

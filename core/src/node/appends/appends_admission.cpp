@@ -31,11 +31,6 @@ void Appends::queue(AppendRun&& run, std::size_t below, const Cancellation* canc
   queued_.emplace_back(std::move(run), below).cancellation = cancellation;
 }
 
-void Appends::queue_of_decoration(AppendRequest request, std::size_t place) {
-  hooks_.adopt(request);
-  queue(std::move(request), place);
-}
-
 void Appends::resume(const EntryId& id, std::size_t place) { resumptions_.push_back({place, id}); }
 
 void Appends::fail(const EntryId& id, std::size_t place, AppendError error) {

@@ -19,10 +19,9 @@ void Hooks::add(std::unique_ptr<Decoration> decoration,
 
 std::unique_ptr<Voter> Hooks::wrap(std::unique_ptr<Voter> voter) {
   for (Hook& hook : hooks_) {
-    voter = hook.decoration->wrap_voter(old_.hide_labels_from(std::move(voter)));
+    voter = hook.decoration->wrap_voter(std::move(voter));
     SYNOD_CHECK(voter != nullptr, "Decoration::wrap_voter() must not return null.");
   }
-  voter = old_.hide_labels_from(std::move(voter));
   // The replica recognises the default voter, and does not ask it about each entry.
   const Voter& outermost = *voter;
   if (watched_ == nullptr || typeid(outermost) == typeid(IndiscriminateVoter)) return voter;
@@ -37,11 +36,6 @@ void Hooks::start() {
 void Hooks::shut_down() {
   if (!std::exchange(are_running_, false)) return;
   call_each([](Decoration& each, DecorationContext& context) { each.on_shut_down(context); });
-}
-
-void Hooks::show_without_label(const Event& event, bool is_for_all) {
-  const std::optional<Event> plain = old_.without_label(event);
-  show_as_it_is(plain.has_value() ? *plain : event, is_for_all);
 }
 
 bool Hooks::one_heeds(EntryStage stage) const {
@@ -78,18 +72,8 @@ Hooks::Taker Hooks::offer(const AppendRequest& request, std::size_t below) {
     mark.move_to(StallPlace::kHook, place);
     const AppendVerdict verdict = hook.decoration->on_append(*hook.context, request);
     if (verdict != AppendVerdict::kProceed) return {verdict, place};
-    if (hook.decoration->may_have_old_hook()) return {std::nullopt, place};
   }
   return {};
-}
-
-Hooks::Taker Hooks::offer_to_old_hook(AppendRequest& request, std::size_t place,
-                                      bool may_have_happened) {
-  const ThreadMark mark(watched_, StallPlace::kHook, place);
-  Hook& hook = hooks_[place];
-  const AppendVerdict verdict =
-      old_.offer(*hook.decoration, *hook.context, request, may_have_happened);
-  return verdict == AppendVerdict::kProceed ? offer(request, place) : Taker{verdict, place};
 }
 
 ReadVerdict Hooks::offer(ReadRequest& request) {

@@ -3,14 +3,11 @@
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include <synod/decoration.hpp>
 #include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/whereabouts.hpp>
-
-#include "compat/api/node/old_decorations.hpp"
 
 namespace synod {
 
@@ -19,16 +16,14 @@ namespace synod {
 class Hooks {
  public:
   struct Taker {
-    // Empty if the decoration may have a hook of release 0.1, which must be asked next.
-    std::optional<AppendVerdict> verdict = AppendVerdict::kProceed;
+    AppendVerdict verdict = AppendVerdict::kProceed;
     std::size_t place = 0;  // Of the decoration that holds or took the append.
 
     friend bool operator==(const Taker&, const Taker&) = default;
   };
 
-  Hooks() : Hooks(nullptr) {}
-  explicit Hooks(const compat::Labeller* labeller, WatchedNode* watched = nullptr)
-      : old_(labeller), watched_(watched) {}
+  Hooks() = default;
+  explicit Hooks(WatchedNode* watched) : watched_(watched) {}
 
   void reserve(std::size_t decorations) { hooks_.reserve(decorations); }
   void add(std::unique_ptr<Decoration> decoration, std::unique_ptr<DecorationContext> context);
@@ -48,7 +43,13 @@ class Hooks {
 
   // Unless the event `is_for_all`, only the decorations that want each entry see it.
   void show(const Event& event, bool is_for_all = true) {
-    old_.hides_labels() ? show_without_label(event, is_for_all) : show_as_it_is(event, is_for_all);
+    const ThreadMark mark(watched_, StallPlace::kHook);
+    for (std::size_t place = 0; place < hooks_.size(); ++place) {
+      const Hook& hook = hooks_[place];
+      if (!is_for_all && !hook.wants_each_entry) continue;
+      mark.move_to(StallPlace::kHook, place);
+      hook.decoration->on_event(*hook.context, event);
+    }
   }
   // Delivers to the decoration with the note's name, if there is one.
   void deliver(NodeId from, const protocol::Note& note);
@@ -57,12 +58,6 @@ class Hooks {
   [[nodiscard]] bool want_announcements() const { return !attentive_.empty(); }
   // Offers the append to the decorations before the place `below`, until one holds or takes it.
   [[nodiscard]] Taker offer(const AppendRequest& request, std::size_t below);
-  // Continues an offer that has no verdict, and may change the request. `may_have_happened`: an
-  // earlier attempt may take effect.
-  [[nodiscard]] Taker offer_to_old_hook(AppendRequest& request, std::size_t place,
-                                        bool may_have_happened);
-  // Prepares an append that a decoration makes.
-  void adopt(AppendRequest& request) { old_.adopt(request); }
   // Offers the read to the decorations, until one serves or takes it.
   [[nodiscard]] ReadVerdict offer(ReadRequest& request);
 
@@ -96,20 +91,9 @@ class Hooks {
       call(*hooks_[place].decoration, *hooks_[place].context);
     }
   }
-  void show_as_it_is(const Event& event, bool is_for_all) {
-    const ThreadMark mark(watched_, StallPlace::kHook);
-    for (std::size_t place = 0; place < hooks_.size(); ++place) {
-      const Hook& hook = hooks_[place];
-      if (!is_for_all && !hook.wants_each_entry) continue;
-      mark.move_to(StallPlace::kHook, place);
-      hook.decoration->on_event(*hook.context, event);
-    }
-  }
-  void show_without_label(const Event& event, bool is_for_all);
   [[nodiscard]] bool one_heeds(EntryStage stage) const;
 
-  compat::OldDecorations old_;
-  WatchedNode* watched_;
+  WatchedNode* watched_ = nullptr;
   std::vector<Hook> hooks_;
   std::vector<std::size_t> attentive_;  // The places of those that want each entry.
   bool want_votes_ = false;

@@ -41,10 +41,6 @@ std::string_view to_string(PassiveReason reason) {
       return "not-member";
     case PassiveReason::kStorage:
       return "storage";
-      SYNOD_OLD_NAMES_BEGIN
-    case PassiveReason::kOtherGenesis:
-      SYNOD_OLD_NAMES_END
-      return "other-genesis";
     case PassiveReason::kRepairing:
       return "repairing";
   }

@@ -70,9 +70,6 @@ class WatchedState final : public StateMachine {
     state_->set_snapshot_round(snapshot_round_ = round);
   }
   bool reset() override { return state_->reset(); }
-  [[nodiscard]] const compat::Labeller* old_labeller() const override {
-    return state_->old_labeller();
-  }
   StateStore* state_store() override { return store_; }
 
   // For a state on disk. `store` must outlive this object. Requires: the node has not started.

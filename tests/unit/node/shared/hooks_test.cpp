@@ -84,9 +84,7 @@ TEST_F(HooksTest, ShowEventsFromFirstToLastAndNotesOnlyByName) {
 TEST_F(HooksTest, OfferAnAppendFromLastToFirstUntilOneKeepsIt) {
   decorations[1]->verdict = AppendVerdict::kHeld;
   AppendRequest request;
-  Hooks::Taker taker = hooks.offer(request, hooks.size());
-  EXPECT_EQ(taker, (Hooks::Taker{std::nullopt, 2}));
-  taker = hooks.offer_to_old_hook(request, taker.place, /*may_have_happened=*/false);
+  const Hooks::Taker taker = hooks.offer(request, hooks.size());
   EXPECT_EQ(calls, "cb");
   EXPECT_EQ(taker.verdict, AppendVerdict::kHeld);
   EXPECT_EQ(taker.place, 1u);

@@ -19,19 +19,15 @@ template <class S>
   entry.kind = EntryKind::kState;
   Bytes bytes;
   bool encoded = false;
-  EntryId own_id;
   const std::string failure = adapter::caught(".entries", [&] {
     const typename S::Entry typed = source(prng);
     encoded = encode_value(typed, bytes);
     entry.tag = version_needed_by<S>(typed);
-    if constexpr (compat::MayBeOld<S>) own_id = typed.id();
   });
   if (!failure.empty()) checker.violation("S4", failure);
   if (failure.empty() && !encoded)
     checker.violation("S4", "an entry that .entries made does not serialise");
-  const compat::Label label{compat::halves_of(own_id), RoundNum::max(), compat::kRememberedRounds};
-  entry.payload = compat::needs_label<S>(own_id, bytes) ? compat::with_label(bytes, label)
-                                                        : Payload::copy_of(bytes);
+  entry.payload = Payload::copy_of(bytes);
   return entry;
 }
 
@@ -40,9 +36,7 @@ template <class S>
   typename S::Entry typed{};
   if (entry.is_upgrade()) return synod::describe(entry);
   const bool is_own = entry.kind == EntryKind::kState;
-  const auto split = compat::labelled<typename S::Entry>(entry.payload.bytes());
-  const auto bytes = split.has_value() ? split->payload : entry.payload.bytes();
-  if (is_own && decode_value(bytes, typed).empty()) return text_of(typed);
+  if (is_own && decode_value(entry.payload.bytes(), typed).empty()) return text_of(typed);
   return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
 }
 

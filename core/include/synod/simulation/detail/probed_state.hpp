@@ -117,9 +117,6 @@ class ProbedState final : public StateMachine {
   }
   void drop() override { adapter_.drop(); }
   void set_snapshot_round(RoundNum round) override { adapter_.set_snapshot_round(round); }
-  [[nodiscard]] const compat::Labeller* old_labeller() const override {
-    return adapter_.old_labeller();
-  }
 
  private:
   NodeId node_;

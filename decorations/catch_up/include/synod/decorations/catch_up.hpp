@@ -6,7 +6,6 @@
 #include <optional>
 #include <vector>
 
-#include <synod/compat/ignored_options.hpp>
 #include <synod/decoration.hpp>
 
 namespace synod {
@@ -19,7 +18,6 @@ namespace synod {
 // range_bytes. A peer that answers late is skipped for 60 times `timeout`.
 class CatchUp final : public Decoration {
  public:
-  SYNOD_OLD_NAMES_BEGIN
   struct Options {
     // The maximum size of one fetch. Keep both at about half of Limits::fetch_entries_max and
     // fetch_bytes_max: the decoration leaves the lowest two ranges to the node.
@@ -30,13 +28,7 @@ class CatchUp final : public Decoration {
     std::uint32_t in_flight_max = 4;  // Fetches without an answer; one for each peer.
     // After this time without an answer, the decoration asks another peer.
     Duration timeout = std::chrono::milliseconds(500);
-
-    compat::IgnoredDuration ask_interval = {};
-    compat::IgnoredDuration patience = {};
-    compat::IgnoredPeers additional_peers = {};
-    SYNOD_BINDS(range_rounds, range_bytes, in_flight_max, timeout);
   };
-  SYNOD_OLD_NAMES_END
 
   CatchUp() : CatchUp(Options{}) {}
   explicit CatchUp(Options options) : options_(std::move(options)) {}
@@ -44,9 +36,6 @@ class CatchUp final : public Decoration {
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options) { options_ = std::move(options); }
   [[nodiscard]] const Options& options() const { return options_; }
-  SYNOD_OLD("count the event PeerProgress instead") [[nodiscard]] std::uint64_t fetches() const {
-    return fetches_;
-  }
 
   [[nodiscard]] std::string_view name() const override { return "catch_up"; }
   [[nodiscard]] bool wants_each_entry() const override { return false; }
@@ -85,9 +74,6 @@ class CatchUp final : public Decoration {
   std::uint64_t sample_entries_ = 0;  // Of the latest commits.
   std::uint64_t sample_bytes_ = 0;
   Timestamp due_ = Timestamp::max();
-  std::uint64_t fetches_ = 0;
 };
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::CatchUp::Options);

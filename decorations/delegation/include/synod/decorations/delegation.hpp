@@ -6,15 +6,9 @@
 
 #include <memory>
 
-#include <synod/compat/ignored_options.hpp>
 #include <synod/decoration.hpp>
-#if __has_include(<synod/decorations/track_leadership.hpp>)  // Programs for release 0.1 expect it.
-#include <synod/decorations/track_leadership.hpp>
-#endif
 
 namespace synod {
-
-class TrackLeadership;
 
 // A follower forwards each kGainLeadership append to the leader. The append completes when the
 // follower applies the entry, so the caller reads its own write. The leader reports refusals with
@@ -26,7 +20,6 @@ class TrackLeadership;
 // leader may succeed. A node dissents at most once in ten seconds.
 class Delegation final : public Decoration {
  public:
-  SYNOD_OLD_NAMES_BEGIN
   struct Options {
     // A forward that is neither answered nor applied is sent again after this. A read waits this
     // long for a quorum before it takes the route to the leader. At least a millisecond.
@@ -39,31 +32,15 @@ class Delegation final : public Decoration {
     // If the leader's voter refuses an entry that this node's voter would accept, this node takes
     // the lead. A retry may then commit the entry, although most voters refuse it.
     bool dissents = false;
-
-    compat::IgnoredDuration turn = {};
-    compat::IgnoredDuration leader_timeout = {};
-    SYNOD_OLD("ignored: use Limits::appends_max") std::size_t waiting_max = 65'536;
-    SYNOD_OLD("instead of false, use message_bytes = 0") bool batch = true;
-
-    // Not for applications.
-    [[nodiscard]] std::size_t bytes_per_message() const { return batch ? message_bytes : 0; }
-    SYNOD_BINDS(resend_after, message_bytes, window_bytes_max, dissents);
   };
-  SYNOD_OLD_NAMES_END
   struct Stats {
     std::uint64_t forwarded = 0;  // Entries sent to another node, each sending counts.
     std::uint64_t served = 0;     // Entries appended here for others.
-    SYNOD_OLD("always 0: use `forwarded`") static constexpr std::uint64_t relayed = 0;
-    SYNOD_OLD("always 0: use the event MandateWon") static constexpr std::uint64_t led_itself = 0;
     SYNOD_PRINTED(forwarded, served);
   };
 
   Delegation() : Delegation(Options{}) {}
   explicit Delegation(Options options);
-  SYNOD_OLD("leave TrackLeadership out: decorate<Delegation>(options)")
-  explicit Delegation(TrackLeadership& /*leadership*/) : Delegation() {}
-  SYNOD_OLD("leave TrackLeadership out: decorate<Delegation>(options)")
-  Delegation(Options options, TrackLeadership& /*leadership*/) : Delegation(options) {}
   ~Delegation() override;
 
   [[nodiscard]] const Stats& stats() const;
@@ -95,5 +72,3 @@ class Delegation final : public Decoration {
 };
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::Delegation::Options);

@@ -7,13 +7,8 @@
 #include <functional>
 
 #include <synod/decoration.hpp>
-#if __has_include(<synod/decorations/track_leadership.hpp>)  // Programs for release 0.1 expect it.
-#include <synod/decorations/track_leadership.hpp>
-#endif
 
 namespace synod {
-
-class TrackLeadership;
 
 // A silence begins when this node applies an entry, asks for a heartbeat, or ends one. Once it has
 // lasted for the node's interval, the leader appends a heartbeat, and any other node asks the
@@ -36,16 +31,9 @@ class Heartbeats final : public Decoration {
 
   Heartbeats() : Heartbeats(Options{}) {}
   explicit Heartbeats(Options options) : options_(std::move(options)) {}
-  SYNOD_OLD("leave TrackLeadership out: decorate<Heartbeats>(options)")
-  explicit Heartbeats(TrackLeadership& /*leadership*/) : Heartbeats(as_in_0_1({})) {}
-  SYNOD_OLD("leave TrackLeadership out: decorate<Heartbeats>(options)")
-  Heartbeats(Options options, TrackLeadership& /*leadership*/)
-      : Heartbeats(as_in_0_1(std::move(options))) {}
 
   // The heartbeats that this node began to append.
   [[nodiscard]] std::uint64_t appended() const { return appended_; }
-  SYNOD_OLD("use appended()") [[nodiscard]] std::uint64_t noops() const { return appended_; }
-  SYNOD_OLD("always 0: use appended()") [[nodiscard]] std::uint64_t fetches() const { return 0; }
 
   // Call it on the node's executor, at any time; see Node::follow_setting().
   void set_options(Options options) { options_ = std::move(options); }
@@ -66,15 +54,6 @@ class Heartbeats final : public Decoration {
   void on_deadline(DecorationContext& context) override;
 
  private:
-  // Only the leader appended heartbeats, by default after 400 ms. The others fetched, as the core
-  // does by itself.
-  [[nodiscard]] static Options as_in_0_1(Options options) {
-    if (options.leader_interval == Options().leader_interval) {
-      options.leader_interval = std::chrono::milliseconds(400);
-    }
-    options.interval = Duration::zero();
-    return options;
-  }
   void begin_silence(DecorationContext& context);
   void append(DecorationContext& context);
   void ask_leader(DecorationContext& context);

@@ -30,25 +30,6 @@ class TrackLeadership final : public Decoration {
     SYNOD_PRINTED(coord, rounds, since, heard_ago);
   };
 
-  // Release 0.1 had these two. The options are ignored: Tuning::quorum_timeout replaces both.
-  struct Options {
-    using AreIgnored = void;
-    Duration silence_max = std::chrono::milliseconds(1500);
-    Duration quorum_age_max = std::chrono::milliseconds(2000);
-  };
-  struct Mandate {
-    NodeId leader;
-    CoordNum coord;
-    RoundNum last_round;
-    Timestamp last_seen;
-    Timestamp quorum_seen;  // For a leader the same as `last_seen`: one without a quorum resigns.
-    bool strict = false;
-  };
-
-  TrackLeadership() = default;
-  SYNOD_OLD("these options are ignored: use NodeOptions::tuning.quorum_timeout")
-  explicit TrackLeadership(Options /*options*/) {}
-
   // The leader; nothing if this node reaches none.
   [[nodiscard]] std::optional<View> strict() const;
   // The same, unless this node has followed a later candidate: then that one.
@@ -61,9 +42,6 @@ class TrackLeadership final : public Decoration {
   [[nodiscard]] bool leading() const { return record_.is_self(); }
   // The leader's coordination number, when this node learned of it, and the route to the leader.
   [[nodiscard]] const Leader& record() const { return record_; }
-  // The last leader, and a later candidate if there is one.
-  SYNOD_OLD("use strict() and lax()") [[nodiscard]] const std::vector<Mandate>& mandates() const;
-  SYNOD_OLD("use strict()->heard_ago") [[nodiscard]] Timestamp last_seen(NodeId node) const;
   // Calls `subscriber` from a hook of this decoration whenever leader() changes. It may queue
   // requests in its own context. What it refers to must outlive this object.
   void subscribe(Subscriber subscriber);
@@ -88,7 +66,6 @@ class TrackLeadership final : public Decoration {
   View last_leader_;  // It stays while this node reaches no leader.
   View latest_;       // The highest number that this node has followed.
   std::vector<Subscriber> subscribers_;
-  mutable std::vector<Mandate> mandates_;  // The last result of mandates().
 };
 
 }  // namespace synod

@@ -1,5 +1,0 @@
-// A header of release 0.1.
-#pragma once
-
-#warning "Synod 0.1: include <synod/simulation/check.hpp> instead of this header"
-#include <synod/simulation/detail/state_ledger.hpp>

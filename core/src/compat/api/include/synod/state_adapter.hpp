@@ -1,5 +1,0 @@
-// A header of release 0.1.
-#pragma once
-
-#warning "Synod 0.1: this header is private: include <synod/node.hpp> instead"
-#include <synod/detail/state_adapter.hpp>
