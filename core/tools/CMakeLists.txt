@@ -12,12 +12,3 @@ endif()
 add_subdirectory(../optional/groups/tools groups)
 add_subdirectory(../optional/sqlite/tools sqlite)
 add_subdirectory(../optional/tls/tools tls)
-
-# Scripts for the release 0.2 look for the programs in these places of a build.
-foreach(link journal/synod-journal simulation/tool/synod-replay simulation/tool/synod-simulate)
-  set(link ${PROJECT_BINARY_DIR}/core/src/${link})
-  cmake_path(GET link FILENAME program)
-  cmake_path(GET link PARENT_PATH folder)
-  file(MAKE_DIRECTORY ${folder})
-  file(CREATE_LINK ${PROJECT_BINARY_DIR}/bin/${program} ${link} SYMBOLIC RESULT ignored)
-endforeach()

@@ -5,7 +5,7 @@ synod_link_decorations(calculator_decorations)
 synod_compile_options(calculator_decorations)
 
 # What does not need a node, for the tests too.
-add_library(calculator_parts STATIC abbreviations.cpp answers.cpp calculator.cpp client_command.cpp
+add_library(calculator_parts STATIC answers.cpp calculator.cpp client_command.cpp
                                     command_line.cpp connection.cpp line_server.cpp lines.cpp
                                     optional_parts.cpp remembered.cpp)
 target_include_directories(calculator_parts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

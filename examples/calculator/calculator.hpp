@@ -30,7 +30,6 @@ constexpr std::array<std::string_view, 4> json_names(OperationKind /*kind*/) {
 class Operation {
  public:
   Operation() = default;
-  // Give an id or a last round only to a cluster of format 8: a node of Synod 0.2 cannot read them.
   Operation(OperationKind kind, double operand, OperationId id = {},
             synod::RoundNum last_round = synod::RoundNum::max())
       : kind_(kind), operand_(operand), id_(id), last_round_(last_round) {}
@@ -40,7 +39,7 @@ class Operation {
   // What `id=` and `before=` said.
   [[nodiscard]] const OperationId& own_id() const { return id_; }
   [[nodiscard]] synod::RoundNum last_round() const { return last_round_; }
-  // The calculator of Synod 0.2 can read only such operations.
+  // Whether it has neither an id nor a last round.
   [[nodiscard]] bool is_plain() const {
     return id_.is_nil() && last_round_ == synod::RoundNum::max();
   }

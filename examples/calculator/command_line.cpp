@@ -5,7 +5,6 @@
 #include <optional>
 #include <utility>
 
-#include "abbreviations.hpp"
 #include "calculator.hpp"
 #include "common/addresses.hpp"
 #include "common/command_line.hpp"
@@ -175,8 +174,7 @@ NodeCommand::NodeCommand() : config(line, default_options()) {
 Command parse_command(const std::vector<std::string>& arguments) {
   const std::string verb = arguments.empty() ? "" : arguments[0];
   if (verb == "node" || verb == "client") {
-    Words words = without_abbreviations(arguments);
-    words.erase(words.begin());
+    Words words(arguments.begin() + 1, arguments.end());
     return verb == "node" ? node_command(std::move(words)) : client_command(std::move(words));
   }
   if (verb == "--help" || verb == "help" || verb == "-h") {

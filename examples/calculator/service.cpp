@@ -14,9 +14,6 @@
 namespace calculator {
 namespace {
 
-// A cluster of this format may have nodes that read only plain operations.
-constexpr std::uint8_t kFormatOf02 = 7;
-
 Reading read_all(const Calculator& state) { return state.answer({}); }
 
 std::string members_line(const synod::ClusterChanged& change) {
@@ -134,14 +131,6 @@ asio::awaitable<std::string> Service::answer(const Calculation& calculation) {
   options.until_certain = calculation.certain;
   options.session = calculation.as;
   const Operation operation = calculation.operation();
-  if (!operation.is_plain()) {
-    const synod::NodeStatus status = co_await node_.async_status(asio::use_awaitable);
-    if (status.cluster_id == synod::ClusterId())
-      co_return "failed passive: this node knows no cluster yet";
-    if (status.version.format <= kFormatOf02) {
-      co_return "failed invalid: id= and before= need a cluster of format 8: run `synod upgrade`";
-    }
-  }
   const absl::StatusOr<Result> result =
       co_await node_.async_append(operation, std::move(options), asio::use_awaitable);
   co_return to_line(operation, result);

@@ -73,20 +73,16 @@ TEST_F(AdminPortTest, ServesANodeOfAnyState) {
   EXPECT_EQ(admin_.async_ask("leader", asio::use_future).get(), "ok leader=1");
 }
 
-TEST(StatusLine, TellsClustersApartAndServesClientsOfTheRelease) {
+TEST(StatusLine, TellsClustersApart) {
   NodeStatus status;
   status.cluster_name = "é\"";
   status.cluster_id = ClusterId(5);
   const std::string line = status_line(status);
-  const std::string old_pair = std::is_signed_v<char> ? R"( cluster="  '" )" : R"( cluster="é'" )";
-  EXPECT_THAT(line, HasSubstr(old_pair + R"(cluster="é\x22" status=)"));
+  EXPECT_THAT(line, HasSubstr(R"(id=0 cluster="é\x22" status=)"));
   EXPECT_TRUE(is_status_of(line, "é\"", {}));
   for (const char* other : {"ü\"", "é'", "  '"}) {
     EXPECT_FALSE(is_status_of(line, other, {}) || is_status_of(line, other, ClusterId(5))) << other;
   }
-  const std::string old_line = "id=1" + old_pair + "status=leading cluster_id=0000000000000005 ";
-  EXPECT_FALSE(is_status_of(old_line, "é\"", {}));
-  EXPECT_TRUE(is_status_of(old_line, "é\"", ClusterId(5)));
 }
 
 TEST_F(AdminPortTest, SaysWhatItUnderstands) {

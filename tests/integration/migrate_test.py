@@ -315,20 +315,8 @@ class OldClients(Case):
             self.assertEqual(cluster[1].ask("add 1 before=1"), "failed expired")
             self.assertRegex(cluster[1].ask(f"add 1 id={two} before=1000000"), "^failed unacceptable")
             self.assertEqual(cluster[1].ask("add 1 id=7"), "error id= needs a UUID")
-            client = (PROGRAM, "client", "--conn", cluster.addresses(), "--t=30s")
+            client = (PROGRAM, "client", "--connect", cluster.addresses(), "--timeout=30s")
             self.assertEqual(self.attempt(*client, f"add 5 id={one}", "sub 1 before=1000", "value"), (0, "5\n9\n9\n"))
-
-    def test_a_cluster_of_0_2_takes_ids_only_after_its_upgrade(self):
-        shutil.unpack_archive(STORED.parents[1] / "0.2/data/calculator-log-stopped.tar.xz", self.folder)
-        self.assertEqual(self.attempt(SYNOD, "journal", "adopt", "data", "--this-is-the-latest")[0], 0)
-        peer, port = free_ports(2)
-        self.spawn(PROGRAM, "node", "--id", 1, "--cluster", f"1=127.0.0.1:{peer}", "--data", "data", "--clients",
-                   f"127.0.0.1:{port}", "--admin", "admin.sock", log=self.folder / "log")
-        wait_until(lambda: ask(port, "mul 0").startswith("ok 0 "), "the node serves")
-        for option in (f"id={uuid.uuid4()}", "before=1000"):
-            self.assertRegex(ask(port, f"add 1 {option}"), "^failed invalid: .*synod upgrade")
-        self.assertEqual(self.attempt(SYNOD, "--admin", "admin.sock", "upgrade")[0], 0)
-        self.assertRegex(ask(port, f"add 1 id={uuid.uuid4()}"), "^ok 1 ")
 
 
 if __name__ == "__main__":

@@ -61,18 +61,8 @@ Answer leases_answer(const std::string& text) {
   return answer;
 }
 
-// One pair a line. Of two names of the cluster, the first is only for old clients.
-std::string status_text(const std::string& text) {
-  Words words = words_of(text);
-  const auto blurred = std::ranges::adjacent_find(words, [](const auto& one, const auto& next) {
-    return one.starts_with("cluster=") && next.starts_with("cluster=");
-  });
-  if (blurred != words.end()) words.erase(blurred);
-  return absl::StrJoin(words, "\n");
-}
-
 Answer pairs_answer(const std::string& text, bool is_status) {
-  Answer answer{kOk, is_status ? status_text(text) : text};
+  Answer answer{kOk, is_status ? absl::StrJoin(words_of(text), "\n") : text};
   if (is_status) answer.fields["peers"] = Json::array();
   for (const std::string& word : words_of(text)) {
     const auto [key, value] = cut_at(word, "=");

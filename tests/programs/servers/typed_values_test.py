@@ -34,8 +34,7 @@ class FlagCase(Case):
         if not value_name:
             slips = [[f"{flag}={value}"] for value in ("", "flase", '"true"', "1x", "{}")]
         else:
-            # Without a value, the calculator's --found is short for --found-alone, as in release 0.1.
-            slips = [] if flag == "--found" else [[flag], [flag, "-h"], [flag, "--mistyped"]]
+            slips = [[flag], [flag, "-h"], [flag, "--mistyped"]]
             if flag not in MAY_BE_EMPTY | ANY_TEXT:
                 slips += [[flag, ""], [f"{flag}=", *(word for word in command if word == "--check-config")]]
             if PATH.match(value_name) and flag != "--config":

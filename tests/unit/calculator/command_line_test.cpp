@@ -38,20 +38,6 @@ TEST(ParseCommand, ReadsANode) {
   EXPECT_EQ(options.node.cluster_id, synod::ClusterId());
 }
 
-TEST(ParseCommand, TakesTheAbbreviationsOfTheFirstRelease) {
-  const auto node =
-      node_of({"node", "--found", "--i", "2", "--clu", kThree, "--d=--i", "--cli", ":0"});
-  EXPECT_EQ(node->config.options().node.id, synod::NodeId(2));
-  EXPECT_EQ(node->config.options().directory, "--i");
-  EXPECT_TRUE(node->config.options().node.found_alone);
-  const auto waiting = node_of(
-      {"node", "--i=2", "--clu", kThree, "--dat", "d", "--cli", ":0", "--found", "on-command"});
-  EXPECT_FALSE(waiting->config.options().node.found_alone);
-  EXPECT_NE(complaint_about({"node", "--id=2", "--cl", kThree, "--data=d", "--clients", ":0"}), "");
-  const Command client = parse_command({"client", "--c", "host:1", "--t", "7s", "add", "-5"});
-  EXPECT_EQ(std::get<ClientCommand>(client).timeout, std::chrono::seconds(7));
-}
-
 TEST(ParseCommand, ReadsTheDecorationsAndRefusesUnknownOnes) {
   std::vector<std::string> words{"node",      "--id=2", "--cluster",  kThree,     "--data=d",
                                  "--clients", ":0",     "--with=all", "--without"};

@@ -27,8 +27,7 @@ void CopyBorrower::watch(std::uint64_t nonce) {
     const std::string why =
         fetch.was_answered
             ? " has stopped answering. Repeat the command when it runs again, or is down"
-            : " does not answer. If it runs release 0.3 or an older one, upgrade it. If it has "
-              "just stopped, repeat the command";
+            : " does not answer. If it has just stopped, repeat the command";
     return end(nonce, absl::UnavailableError(machine_name(fetch.lender) + why));
   }
   if (now.since(fetch.asked_at) >= tuning.retransmit_after) ask(fetch);

@@ -20,13 +20,6 @@ constexpr std::size_t kShownBytesMax = 4096;  // Of an entry, or of what was thr
 // Formats `text` as the value of a key=value pair.
 std::string quoted_value(std::string_view text) { return text.empty() ? "none" : quote_text(text); }
 
-// A cluster's name as Synod 0.2 writes it, and as its clients look for it. Where `char` is
-// unsigned, that release keeps the bytes beyond ASCII.
-std::string blurred_name(std::string name) {
-  for (char& byte : name) byte = byte == '"' ? '\'' : byte >= ' ' && byte != '\x7f' ? byte : ' ';
-  return name.empty() ? "none" : '"' + printable_text(name) + '"';
-}
-
 std::string listed_ids(const std::vector<NodeId>& ids) {
   std::string text;
   for (const NodeId id : ids) text.append(text.empty() ? "" : ",").append(to_string(id));
@@ -176,12 +169,7 @@ std::string failed_entry_line(const NodeStatus& status) {
 std::string status_line(const NodeStatus& status) {
   std::string line;
   add_pair(line, "id", to_string(status.id));
-  const std::string name = quoted_value(status.cluster_name);
-  // First, because a reader that puts the pairs into a map keeps the last one.
-  if (const std::string blurred = blurred_name(status.cluster_name); blurred != name) {
-    add_pair(line, "cluster", blurred);
-  }
-  add_pair(line, "cluster", name);
+  add_pair(line, "cluster", quoted_value(status.cluster_name));
   const bool hangs = status.stall.has_value() && status.stall->stops_node;
   add_pair(line, "status", hangs ? "hangs" : to_string(status.standing));
   line += ' ' + participation_line(status);
@@ -240,11 +228,7 @@ std::string status_line(const NodeStatus& status) {
 
 bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id) {
   const auto says = [&](const std::string& text) { return line.find(text) != line.npos; };
-  // The name of a node of Synod 0.2 may stand for several names, so it needs the identity too.
-  const bool is_named =
-      says(" cluster=" + quoted_value(cluster) + " status=") ||
-      (id != ClusterId() && says(" cluster=" + blurred_name(cluster) + " status="));
-  if (!is_named) return false;
+  if (!says(" cluster=" + quoted_value(cluster) + " status=")) return false;
   return id == ClusterId() ? !says(" cluster_id=none ")
                            : says(" cluster_id=" + to_string(id) + ' ');
 }

@@ -60,12 +60,11 @@ TEST_F(CopiesTest, an_entry_that_another_copy_has_only_accepted_survives) {
   EXPECT_EQ(add(1), 3u);
 }
 
-TEST_F(CopiesTest, a_machine_of_an_older_release_stops_the_recovery_unless_its_copy_is_given_up) {
+TEST_F(CopiesTest, a_machine_that_does_not_answer_stops_the_recovery_unless_its_copy_is_given_up) {
   at(2).lack_courier();
   lose_the_quorum();
   const ClusterId identity = record(1).identity;
-  EXPECT_THAT(recover(), is_error(StatusCode::kUnavailable,
-                                  "machine 2 does not answer. If it runs release 0.3"));
+  EXPECT_THAT(recover(), is_error(StatusCode::kUnavailable, "machine 2 does not answer"));
   EXPECT_EQ(record(1).identity, identity);
   wish_.ignores_other_copies = true;
   ASSERT_EQ(recover(), ok());

@@ -97,7 +97,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
     life_->recoveries->recover(std::move(wish), std::move(done));
   }
   [[nodiscard]] bool has_recovery_file() const { return !recovery_files_->find().empty(); }
-  // From its next start on, it ignores the notes of recoveries, as release 0.3 does.
+  // From its next start on, it stays up, but never answers a request for a copy.
   void lack_courier() { has_courier_ = false; }
   // Meanwhile its linearizable reads of the catalog fail, and all else works.
   void refuse_reads(bool refuses) { refuses_reads_ = refuses; }
