@@ -48,8 +48,8 @@ set(multicast_datagram_fuzz_links synod::wire)
 set(multicast_datagram_fuzz_sources ${core}/host/multicast/multicast_datagram.cpp
                                     ${core}/host/multicast/multicast_parts.cpp)
 set(old_journal_fuzz_links synod::wire)
-set(old_journal_fuzz_sources ${core}/compat/migrate/old_chain.cpp ${core}/compat/migrate/old_format.cpp
-                             ${core}/compat/migrate/old_journal.cpp ${core}/journal/format.cpp
+set(old_journal_fuzz_sources ${core}/old_data/old_chain.cpp ${core}/old_data/old_format.cpp
+                             ${core}/old_data/old_journal.cpp ${core}/journal/format.cpp
                              ${core}/journal/reading/segment_window.cpp ${core}/journal/reuse/sectors.cpp)
 set(shared_items_fuzz_links synod::wire)
 set(shared_items_fuzz_sources ${optional}/groups/journal/group_table.cpp ${optional}/groups/journal/item.cpp

@@ -28,7 +28,7 @@ BELOW = {
     "sqlite": ["base", "node", "wire", "database"], "rocksdb": ["base", "node", "database"],
     "tls": ["base", "protocol", "node", "host"],
     "simulation": ["disk", "follow", "base", "protocol", "node", "wire", "requests", "journal", "state"],
-    "compat": ["base", "protocol", "node", "wire", "journal", "state"],  # Its folder migrate/.
+    "old_data": ["base", "protocol", "node", "wire", "journal", "state"],
     "decorations": ["base", "protocol", "node"],
     "serve": ["base", "protocol", "node", "state", "host", "client", "decorations"],
     "config": ["base", "protocol", "node", "state", "host", "client", "decorations", "serve", "monitor"],
@@ -38,7 +38,7 @@ BELOW = {
     "testing": ["base", "protocol", "node", "wire", "journal", "state"],
     "examples": ["groups", "groups_client", "follow", "base", "protocol", "node", "wire", "journal", "state", "host", "client",
                  "simulation", "decorations", "serve", "config", "testing", "tls", "monitor", "tools", "sqlite", "rocksdb",
-                 "groups_serve", "groups_config", "compat", "database", "disk", "http"],
+                 "groups_serve", "groups_config", "old_data", "database", "disk", "http"],
 }
 # Within these floors, a folder may include only itself and the folders before it. "" is the floor's own folder.
 FOLDER_ORDER = {
@@ -50,21 +50,21 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes payload_owner check deprecated hash ignored_options limits old_program one_of prng probe probe_names recorded cache/"
-            " head_row log_time quad_math query_topic or_silence printing release silence stall stored text tuning types whereabouts",
+    "base": "bytes payload_owner check hash limits one_of prng probe probe_names recorded cache/"
+            " head_row log_time quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt labeller",
+                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
-            " database duration network_status node_link node_status request_options retry run_result runtime status storage storage_adapter"
+            " database duration network_status node_link node_status request_options retry run_result runtime status storage"
             " write_status machine_judge",
-    "wire": "checksum communicator_adapter wire", "requests": "client_options client_service", "journal": "backup journal",
+    "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
-             " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format id_memory old_component own_ids",
+             " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
     "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " pending_appends posix_file_system lifeline leader_term leader_work"
             " node_handles queued_handler typed_query waiting_query"
-            " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users old_append old_calls",
+            " tcp_communicator text_file tls tls_session tracer typed_append typed_appends users",
     "sqlite": "sql sql_state sqlite", "rocksdb": "rocksdb",
     "groups": "groups/", "follow": "feed", "tls": "authority", "monitor": "monitor",
     "groups_client": "groups/group_client groups/group_port",
@@ -79,7 +79,7 @@ FLOOR_OF = {name: floor for floor, names in PUBLIC.items() for name in names.spl
 # The floors that may include each third-party header; a std header has neither dot nor slash.
 THIRD_PARTY = [
     (r"absl/", "groups groups_client follow disk node wire requests journal state host client simulation decorations serve testing"
-               " database sqlite rocksdb tls monitor config compat examples groups_admin groups_monitor groups_serve"
+               " database sqlite rocksdb tls monitor config old_data examples groups_admin groups_monitor groups_serve"
                " http"),
     (r"cereal/", "state groups sqlite http examples"),
     (r"asio", "host groups groups_admin groups_client groups_serve client monitor serve config examples"),
@@ -100,7 +100,7 @@ NO_VALUES = (r"\w*(Options|Hooks|Limits|Kinds)|Tuning|DecorationChoice|TypeLoss|
              r"|TlsFiles|TlsLogin|User|ServerParts|NodeParts|HostContext|AppendRequest|ReadRequest|Command|Setting"
              r"|SettingValue|Number|StateArguments|AnswerOf|LocalOf|ValueFormat|SqlTuple|LoadedSnapshot"
              r"|InProcessParts|JsonFormat|WorkLaunch")
-WITHOUT_VALUES = r"/(detail|compat|testing)/|/replica\.hpp"
+WITHOUT_VALUES = r"/(detail|testing)/|/replica\.hpp"
 # The members that a recording leaves out on purpose: pointers out of the replica, and the buffer of an answer.
 NOT_RECORDED = {"TapedApplication": ("state_", "voter_", "tape_", "text_")}
 SEEDED = "follow base protocol node wire requests journal state disk simulation decorations"

@@ -26,10 +26,6 @@ def floor_of(path):
         return None
     if path.startswith("core/include/synod/"):
         return floor_of_header(path[len("core/include/synod/"):])
-    if path.startswith("core/src/compat/api/include/"):  # These only include their replacements.
-        return None
-    if path.startswith("core/src/compat/api/"):  # Each folder is a part of the floor of its name.
-        return path.split("/")[4]
     if re.match(r"core/(optional/\w+/)?tools/", path):
         return "examples"
     if re.match(r"core/optional/groups/(admin|client|monitor|serve)/", path):
@@ -42,7 +38,7 @@ def floor_of(path):
 
 
 def floor_of_header(name):
-    name = name.removeprefix("detail/").removeprefix("service/").removeprefix("encoding/").removeprefix("compat/")
+    name = name.removeprefix("detail/").removeprefix("service/").removeprefix("encoding/")
     return FLOOR_OF.get(name.removesuffix(".hpp")) or FLOOR_OF.get(name.split("/")[0] + "/")
 
 
@@ -68,10 +64,10 @@ def wrong_include(path, floor, quote, target):
         if found is None:
             return f"<{target}> is of no known floor: add it to PUBLIC in tests/tidy/rules.py"
     elif quote == '"':
-        found = target.removeprefix("compat/api/").split("/")[0]
+        found = target.split("/")[0]
         if path.startswith("core/include/"):
             return f'a public header includes the private "{target}"'
-        if found == floor and floor in FOLDER_ORDER and "compat/api/" not in path + target:
+        if found == floor and floor in FOLDER_ORDER:
             return wrong_order(path.removeprefix("core/src/"), target)
         if path.startswith(("decorations/", "examples/", "core/optional/serve/", "core/optional/groups/serve/")):
             return f'"{target}" is private to the core' if found in BELOW and found != floor else None
@@ -174,7 +170,7 @@ NOT_LISTED = ("_fuzz.cpp", "tests/lint/own_code.cpp", ".ci/huge_pages.cpp")
 
 def is_listed(root, path):
     """Whether a CMakeLists.txt of the file's folder, or of one above, names it or takes the whole folder."""
-    folder = os.path.dirname(path).replace("compat/api/", "")  # These sources belong to their floors.
+    folder = os.path.dirname(path)
     takes_all = re.search(r"synod_add_library\((?![^)]*SOURCES)", read(root, folder, "CMakeLists.txt"))
     if takes_all or re.fullmatch(r"decorations/\w+/src", folder):
         return True

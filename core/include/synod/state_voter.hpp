@@ -7,7 +7,7 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
-#include <synod/compat/labeller.hpp>
+#include <synod/detail/old_data/labelled_entry.hpp>
 #include <synod/state.hpp>
 #include <synod/state_source.hpp>
 #include <synod/typed_voter.hpp>
@@ -51,7 +51,7 @@ class StateVoter : public TypedVoter<Yea, Nay, Abstention> {
   // Empty for what judge_other() gets. Use it in observe_commit().
   [[nodiscard]] static std::optional<typename S::Entry> entry_of(const Proposal& proposal) {
     if (proposal.entry.kind != EntryKind::kState) return std::nullopt;
-    return compat::decode_entry<typename S::Entry>(proposal.entry.payload.bytes());
+    return old_data::decode_entry<typename S::Entry>(proposal.entry.payload.bytes());
   }
 
   // --- Voter, TypedVoter ---

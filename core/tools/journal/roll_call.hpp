@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "compat/migrate/attendance.hpp"
 #include "journal/image.hpp"
+#include "old_data/attendance.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "tools/shared/output.hpp"
 

@@ -7,7 +7,7 @@
 
 #include <absl/status/status.h>
 
-#include "compat/migrate/migration.hpp"
+#include "old_data/migration.hpp"
 #include "tools/migrate/path_lock.hpp"
 #include "tools/shared/output.hpp"
 

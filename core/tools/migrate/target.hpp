@@ -7,7 +7,7 @@
 
 #include <absl/status/statusor.h>
 
-#include "compat/migrate/migration.hpp"
+#include "old_data/migration.hpp"
 
 namespace synod::tools {
 

@@ -98,7 +98,7 @@ Entry entry_with(Payload payload) {
 }
 
 Payload with_a_label(std::string_view text) {
-  return compat::with_label(std::as_bytes(std::span(text)), {.id = {1, 2}});
+  return old_data::with_label(std::as_bytes(std::span(text)), {.id = {1, 2}});
 }
 
 // Takes the bytes through an entry, its kept outcome and a snapshot.
@@ -140,7 +140,7 @@ TEST(ValueFormat, WhatCannotBeReadIsNotWritten) {
 
 TEST(ValueFormat, TheEndOfAnEntryIsNeverTakenForALabel) {
   expect_echo<Payload>(with_a_label("word").text());
-  EXPECT_FALSE(compat::split_label_of<Word>(with_a_label("word").bytes()).has_value());
+  EXPECT_FALSE(old_data::split_label_of<Word>(with_a_label("word").bytes()).has_value());
   StateAdapter<Echo<Word>> adapter(std::make_unique<Echo<Word>>());
   EXPECT_THAT(adapter.apply(RoundNum(1), entry_with(with_a_label("word"))).reason,
               HasSubstr("too long for a word"));

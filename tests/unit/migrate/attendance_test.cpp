@@ -1,4 +1,4 @@
-#include "compat/migrate/attendance.hpp"
+#include "old_data/attendance.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "compat/migrate/migration.hpp"
+#include "old_data/migration.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -43,7 +43,7 @@ OldEntry of_component(std::uint64_t id, RoundNum last_round = RoundNum::max()) {
 TEST(Migration, FillsAHoleAndKeepsTheRoundAndTheLabelOfALaterEntry) {
   OldWriter writer = old_founder(1);
   const Bytes payload = {std::byte{5}};
-  const compat::OldId id{.high = 3, .low = 4};
+  const old_data::OldId id{.high = 3, .low = 4};
   writer.append(OldBody().accepted(
       2, {.kind = kState, .id = id, .last_round = RoundNum(8), .payload = payload}));
   const Migration::Result result = *migrated({writer, old_founder(2)});
@@ -51,7 +51,7 @@ TEST(Migration, FillsAHoleAndKeepsTheRoundAndTheLabelOfALaterEntry) {
   EXPECT_THAT(result.lost, ::testing::IsEmpty());
   EXPECT_EQ(
       std::get<CommittedRecord>(result.salvaged.memory.records.at(3)).placed.entry.payload,
-      compat::with_label(payload, {.id = id, .last_round = RoundNum(8), .remembered_rounds = 100}));
+      old_data::with_label(payload, {.id = id, .last_round = RoundNum(8), .remembered_rounds = 100}));
 }
 
 TEST(Migration, SkipsTheEntriesOfComponentsAsTheOldReleaseDid) {

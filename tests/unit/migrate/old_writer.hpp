@@ -8,7 +8,7 @@
 
 #include <synod/checksum.hpp>
 
-#include "compat/migrate/old_journal.hpp"
+#include "old_data/old_journal.hpp"
 
 namespace synod::testing {
 

@@ -1,5 +1,5 @@
 // Today's states and voters read the labelled entries and the migrated snapshots of release 0.1.
-#include <synod/compat/labeller.hpp>
+#include <synod/detail/old_data/labelled_entry.hpp>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -12,10 +12,10 @@
 namespace synod::test::old_data_test {
 namespace {
 
-constexpr compat::OldId kUuid{.high = 0x0123'4567'89ab'cdef, .low = 0xfedc'ba98'7654'3210};
+constexpr old_data::OldId kUuid{.high = 0x0123'4567'89ab'cdef, .low = 0xfedc'ba98'7654'3210};
 
-Entry labelled(Entry entry, const compat::OldId& id) {
-  compat::attach(entry, {.id = id, .remembered_rounds = 100});
+Entry labelled(Entry entry, const old_data::OldId& id) {
+  old_data::attach(entry, {.id = id, .remembered_rounds = 100});
   return entry;
 }
 
@@ -33,21 +33,21 @@ TEST(LabelledEntry, TakesEffectOnceAndShowsItsOwnId) {
   ASSERT_FALSE(adapter.apply(RoundNum(2), labelled(payment(2, 5), kUuid)).ejected);
   ASSERT_FALSE(adapter.apply(RoundNum(3), labelled(payment(3, 2), {})).ejected);
   EXPECT_EQ(adapter.state()->total, 7);
-  EXPECT_EQ(adapter.state()->ids, (std::vector{compat::entry_id_of(kUuid), id_of(3)}));
+  EXPECT_EQ(adapter.state()->ids, (std::vector{old_data::entry_id_of(kUuid), id_of(3)}));
 }
 
 // Release 0.4 has computed these numbers.
 TEST(LabelledEntry, HasAnIdWhoseHashNeverChanges) {
-  EXPECT_EQ(hash_of(compat::entry_id_of(kUuid)), 0xa783dada004eaa76u);
-  EXPECT_EQ(hash_of(compat::entry_id_of({.high = 5, .low = ~0ull})), 0xb6bf613dbebb45dcu);
-  EXPECT_EQ(hash_of(compat::entry_id_of({.high = 0x1'0000, .low = 1})), 0xbeeb8da1658eec67u);
+  EXPECT_EQ(hash_of(old_data::entry_id_of(kUuid)), 0xa783dada004eaa76u);
+  EXPECT_EQ(hash_of(old_data::entry_id_of({.high = 5, .low = ~0ull})), 0xb6bf613dbebb45dcu);
+  EXPECT_EQ(hash_of(old_data::entry_id_of({.high = 0x1'0000, .low = 1})), 0xbeeb8da1658eec67u);
 }
 
 TEST(LabelledEntry, HasAnIdThatIsNotNilAndIsOrderedByItsHalves) {
   constexpr std::uint64_t kHalves[] = {0, 1, 0xffff, 0x1'0000, 1ull << 47, 1ull << 48, ~0ull};
   std::vector<EntryId> ids;
   for (const std::uint64_t high : kHalves) {
-    for (const std::uint64_t low : kHalves) ids.push_back(compat::entry_id_of({high, low}));
+    for (const std::uint64_t low : kHalves) ids.push_back(old_data::entry_id_of({high, low}));
   }
   for (std::size_t place = 1; place < ids.size(); ++place) {
     EXPECT_LT(ids[place - 1], ids[place]) << place;
@@ -89,7 +89,7 @@ Bytes migrated_sum(const Bytes& list, std::int64_t total) {
   Bytes saved = {std::byte{1}};
   saved.append_range(list);
   EXPECT_TRUE(encode_value(Sum{total}, saved));
-  return compat::migrated_state(100, {}, saved);
+  return old_data::migrated_state(100, {}, saved);
 }
 
 class MigratedSnapshot : public ::testing::Test {

@@ -14,10 +14,10 @@
 #include <utility>
 #include <vector>
 
-#include <synod/compat/id_memory.hpp>
-#include <synod/compat/labeller.hpp>
 #include <synod/detail/cache/footprint.hpp>
 #include <synod/detail/component_set.hpp>
+#include <synod/detail/old_data/id_memory.hpp>
+#include <synod/detail/old_data/labelled_entry.hpp>
 #include <synod/detail/snapshot_trial.hpp>
 #include <synod/detail/state_calls.hpp>
 #include <synod/detail/whereabouts.hpp>
@@ -146,7 +146,7 @@ class StateAdapter final : public StateMachine {
       const Bytes components = components_.save(&host_.clock);
       ByteWriter writer(out);
       if (ids_.is_used()) {
-        writer.u8(compat::kFormatWithIds);
+        writer.u8(old_data::kFormatWithIds);
         ids_.save(writer);
       }
       writer.u8(components.empty() ? kFormat : kFormatWithComponents);
@@ -349,8 +349,8 @@ class StateAdapter final : public StateMachine {
                                          std::unique_ptr<S>& state) {
     ByteReader reader(bytes);
     std::uint8_t format = reader.u8();
-    const bool is_migrated = format == compat::kFormatMigrated;
-    if (is_migrated || format == compat::kFormatWithIds) {
+    const bool is_migrated = format == old_data::kFormatMigrated;
+    if (is_migrated || format == old_data::kFormatWithIds) {
       if (!ids_.load(reader)) return "its table of remembered ids is damaged";
       format = reader.u8();
     }
@@ -436,7 +436,7 @@ class StateAdapter final : public StateMachine {
   }
   [[gnu::noinline]] ApplyResult apply_to_component(const ApplyContext& context,
                                                    const Entry& entry) {
-    const std::optional<compat::Unlabelled> plain = compat::unlabelled_for_component(entry);
+    const std::optional<old_data::Unlabelled> plain = old_data::unlabelled_for_component(entry);
     if (plain.has_value() && !ids_.admit(context.round, plain->label))
       return pass_over(context.round);
     ApplyResult result = components_.apply(context.round, plain.has_value() ? plain->entry : entry);
@@ -457,7 +457,7 @@ class StateAdapter final : public StateMachine {
   // state with entries for cereal obeys labels: the log may be older than the program.
   [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
                                            std::string failure) {
-    const auto split = compat::split_label_of<DecodedEntryOf<S>>(entry.payload.bytes());
+    const auto split = old_data::split_label_of<DecodedEntryOf<S>>(entry.payload.bytes());
     if (!split.has_value()) return {true, std::move(failure)};
     DecodedEntryOf<S> typed{};
     failure = decode_value(split->payload, typed);
@@ -474,13 +474,13 @@ class StateAdapter final : public StateMachine {
   // `own_id` is nil unless the entry has brought one.
   [[gnu::always_inline]] ApplyResult run(const ApplyContext& context,
                                          const DecodedEntryOf<S>& entry,
-                                         const compat::OldId& own_id) {
+                                         const old_data::OldId& own_id) {
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
     ApplyContext shown{context.round, context.id, context.version, ApplyLink(host_)};
     host_.clock.on_entry();
-    if (own_id != compat::OldId()) shown.id = compat::entry_id_of(own_id);
+    if (own_id != old_data::OldId()) shown.id = old_data::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);
     if constexpr (HasSoundEntry<S> && AppliesToOutcome<S>) {
       const auto apply = [&]() -> decltype(auto) {
@@ -547,7 +547,7 @@ class StateAdapter final : public StateMachine {
   bool is_last_own_ = false;
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;
-  compat::IdMemory ids_;
+  old_data::IdMemory ids_;
   RoundNum applied_;
   RoundNum failed_in_;  // If the node applies the rounds before it again, no caller hears of that.
 };

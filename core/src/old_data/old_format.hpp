@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include <synod/compat/stored.hpp>
+#include <synod/detail/old_data/label.hpp>
 #include <synod/record.hpp>
 
 #include "journal/format.hpp"
@@ -30,7 +30,7 @@ struct OldGenesis {
 
 struct OldEntry {
   EntryKind kind = EntryKind::kNoop;  // At most kReadmit.
-  compat::OldId id;
+  old_data::OldId id;
   ComponentTag tag = 0;
   RoundNum last_round = RoundNum::max();
   std::span<const std::byte> payload;
@@ -50,7 +50,7 @@ struct OldSnapshot {
   OldGenesis genesis;
   std::vector<protocol::IncarnationChange> changes;  // In the order in which they were chosen.
   std::uint64_t remembered_rounds = 0;
-  std::vector<compat::RememberedId> ids;
+  std::vector<old_data::RememberedId> ids;
   Payload state;
 };
 

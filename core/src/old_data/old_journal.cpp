@@ -1,4 +1,4 @@
-#include "compat/migrate/old_journal.hpp"
+#include "old_data/old_journal.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -7,8 +7,8 @@
 #include <synod/checksum.hpp>
 
 #include "base/add_once.hpp"
-#include "compat/migrate/old_chain.hpp"
 #include "journal/reading/segment_window.hpp"
+#include "old_data/old_chain.hpp"
 
 namespace synod::migrate {
 namespace {

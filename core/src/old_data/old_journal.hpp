@@ -9,7 +9,7 @@
 
 #include <absl/status/statusor.h>
 
-#include "compat/migrate/old_format.hpp"
+#include "old_data/old_format.hpp"
 
 namespace synod::migrate {
 

@@ -1,10 +1,10 @@
-#include "compat/migrate/migration.hpp"
+#include "old_data/migration.hpp"
 
 #include <algorithm>
 #include <memory>
 
-#include <synod/compat/id_memory.hpp>
-#include <synod/compat/labeller.hpp>
+#include <synod/detail/old_data/id_memory.hpp>
+#include <synod/detail/old_data/labelled_entry.hpp>
 #include <synod/hash.hpp>
 
 #include "protocol/snapshots/snapshot_codec.hpp"
@@ -22,7 +22,7 @@ SnapshotPtr as_todays(const OldSnapshot& old) {
   head.origins = protocol::Origins(old.genesis.map.origins_max);
   Bytes bytes = protocol::begin_snapshot(head);
   ByteWriter out(bytes);
-  const Bytes state = compat::migrated_state(old.remembered_rounds, old.ids, old.state.bytes());
+  const Bytes state = old_data::migrated_state(old.remembered_rounds, old.ids, old.state.bytes());
   out.u64(state.size());
   out.raw(state);
   return std::make_shared<Snapshot>(
@@ -91,7 +91,7 @@ absl::StatusOr<Salvage::Holding> Migration::merge(OldJournal journal) {
 
 // Replaces each carrier with today's form of its entry.
 absl::Status Migration::translate(Result& result) {
-  compat::IdMemory ids;
+  old_data::IdMemory ids;
   for (const auto& [round, id] : newest_.ids) {
     (void)ids.admit(round, {.id = id, .remembered_rounds = genesis_.remembered_rounds});
   }
@@ -106,7 +106,7 @@ absl::Status Migration::translate(Result& result) {
     Entry& entry = committed->placed.entry;
     entry.id = carrier.id;
     if (old.kind != EntryKind::kState && old.kind != EntryKind::kComponent) continue;
-    const compat::Label label{.id = old.id,
+    const old_data::Label label{.id = old.id,
                               .last_round = old.last_round,
                               .remembered_rounds = genesis_.remembered_rounds};
     if (!ids.admit(round, label)) continue;  // Synod 0.1 skipped it, so it stays a no-op.
@@ -118,7 +118,7 @@ absl::Status Migration::translate(Result& result) {
           "round " + to_string(round) + " has an entry for the component " +
           std::to_string(kUpgradeTag) + ", a tag that this release reserves");
     }
-    compat::attach(entry, label);
+    old_data::attach(entry, label);
   }
   return absl::OkStatus();
 }

@@ -1,10 +1,10 @@
-#include <synod/compat/id_memory.hpp>
+#include <synod/detail/old_data/id_memory.hpp>
 
 #include <deque>
 #include <limits>
 #include <set>
 
-namespace synod::compat {
+namespace synod::old_data {
 
 struct IdMemory::Table {
   std::uint64_t remembered_rounds = 0;
@@ -74,4 +74,4 @@ bool IdMemory::load(ByteReader& in) {
   return in.ok();
 }
 
-}  // namespace synod::compat
+}  // namespace synod::old_data

@@ -8,10 +8,10 @@
 #include <memory>
 
 #include <synod/bytes.hpp>
-#include <synod/compat/stored.hpp>
+#include <synod/detail/old_data/label.hpp>
 #include <synod/types.hpp>
 
-namespace synod::compat {
+namespace synod::old_data {
 
 // A part of the replicated state: it depends only on the log. Until the first label it is unused,
 // and takes no memory.
@@ -46,4 +46,4 @@ class IdMemory {
   std::unique_ptr<Table> table_;
 };
 
-}  // namespace synod::compat
+}  // namespace synod::old_data

@@ -1,4 +1,4 @@
-// File: labeller.hpp
+// File: labelled_entry.hpp
 //
 // Finds the labels of stored entries (docs/formats/snapshot.md), and gives them to the entries of a
 // migration. Not for applications.
@@ -9,11 +9,11 @@
 #include <span>
 #include <utility>
 
-#include <synod/compat/stored.hpp>
+#include <synod/detail/old_data/label.hpp>
 #include <synod/entry.hpp>
 #include <synod/guarded_archive.hpp>
 
-namespace synod::compat {
+namespace synod::old_data {
 
 // An entry as it was appended, but with the id that the node gave.
 struct Unlabelled {
@@ -63,4 +63,4 @@ template <class E>
   return std::nullopt;
 }
 
-}  // namespace synod::compat
+}  // namespace synod::old_data

@@ -1,6 +1,6 @@
-#include <synod/compat/stored.hpp>
+#include <synod/detail/old_data/label.hpp>
 
-namespace synod::compat {
+namespace synod::old_data {
 namespace {
 
 constexpr std::uint32_t kLabelEnd = 0x3130'6469;  // "id01"
@@ -48,4 +48,4 @@ Bytes migrated_state(std::uint64_t remembered_rounds, std::span<const Remembered
   return bytes;
 }
 
-}  // namespace synod::compat
+}  // namespace synod::old_data

@@ -1,4 +1,4 @@
-#include "compat/migrate/old_chain.hpp"
+#include "old_data/old_chain.hpp"
 
 #include <algorithm>
 #include <tuple>

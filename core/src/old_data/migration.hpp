@@ -9,8 +9,8 @@
 
 #include <absl/status/statusor.h>
 
-#include "compat/migrate/attendance.hpp"
-#include "compat/migrate/old_journal.hpp"
+#include "old_data/attendance.hpp"
+#include "old_data/old_journal.hpp"
 #include "protocol/members/salvage.hpp"
 
 namespace synod::migrate {

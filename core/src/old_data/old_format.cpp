@@ -1,4 +1,4 @@
-#include "compat/migrate/old_format.hpp"
+#include "old_data/old_format.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -53,7 +53,7 @@ CoordNum read_coord(ByteReader& in) {
           .incarnation = Incarnation(in.u64())};
 }
 
-compat::OldId read_id(ByteReader& in) { return {.high = in.u64(), .low = in.u64()}; }
+old_data::OldId read_id(ByteReader& in) { return {.high = in.u64(), .low = in.u64()}; }
 
 template <class Integer>
 Integer read_small(ByteReader& in) {
@@ -104,7 +104,7 @@ PlacedEntry read_placed(std::span<const std::byte> body, ByteReader& in) {
   PlacedEntry placed{.round = RoundNum(in.varint()), .coord = read_coord(in), .entry = {}};
   if (placed.round == RoundNum(0) || placed.round == RoundNum::max()) in.fail();
   const std::span<const std::byte> rest = body.last(in.left());
-  const compat::OldId id = read_entry(in).id;
+  const old_data::OldId id = read_entry(in).id;
   if (!in.ok()) return placed;
   placed.entry.id.number = std::max<std::uint64_t>(mix(id.high ^ mix(id.low)), 1);
   placed.entry.payload = Payload::copy_of(rest.first(rest.size() - in.left()));
@@ -222,7 +222,7 @@ std::optional<OldSnapshot> decode_old_snapshot(const Payload& body) {
   snapshot.remembered_rounds = in.varint();
   snapshot.ids.resize(in.count(kAnyCount, kIdBytesMin));
   RoundNum last;
-  for (compat::RememberedId& remembered : snapshot.ids) {
+  for (old_data::RememberedId& remembered : snapshot.ids) {
     remembered = {.round = RoundNum(in.varint()), .id = read_id(in)};
     if (remembered.round <= std::exchange(last, remembered.round)) in.fail();
   }

@@ -1,4 +1,4 @@
-// File: stored.hpp
+// File: label.hpp
 //
 // How the ids of release 0.1 appear in the log and in snapshots (docs/formats/snapshot.md). Not for
 // applications.
@@ -12,7 +12,7 @@
 #include <synod/bytes.hpp>
 #include <synod/types.hpp>
 
-namespace synod::compat {
+namespace synod::old_data {
 
 // 128 bits that the application chose.
 struct OldId {
@@ -69,4 +69,4 @@ inline constexpr std::uint8_t kFormatMigrated = 4;  // The rest is as release 0.
                                    std::span<const RememberedId> ids,
                                    std::span<const std::byte> state);
 
-}  // namespace synod::compat
+}  // namespace synod::old_data
