@@ -2,7 +2,6 @@
 """Doxygen's input filter: prints a header with its plain // comments as documentation. comments.py HEADER
 
 The comments are plain text, so whatever Doxygen would take for markup is escaped. Every line keeps its number.
-Deprecated and ignored declarations are left out, so that the reference shows only what a new program should use.
 
 The comment at the top, after `// File: name.hpp`, describes the header. One above a declaration or on its line
 describes that declaration. One before an empty line is a heading.
@@ -25,9 +24,6 @@ LIST_MARK = re.compile(r"^ *(?=([-+*]|\d+\.) )")
 NO_DECLARATION = re.compile(r"\s*(#|}\s*$|namespace\b|(public|protected|private):|(class|struct) \w+;)")
 TYPE = re.compile(r"\s*(?:class|struct|enum class|enum) (?:\[\[\w+\]\] )?(\w+)[^;]*$")
 DEFINITION = re.compile(r"\s*(?:class|struct) (?:\[\[\w+\]\] )?(\w+)\b(?!;|::)")
-OLD = re.compile(r"\bSYNOD_(OLD|GONE)\(|\bcompat::Ignored")
-# The line after one of these begins a declaration.
-COMPLETE = re.compile(r"^\s*(#.*|SYNOD_OLD_NAMES_\w+)?\s*$|[;{}:,]\s*$")
 
 
 @dataclasses.dataclass
@@ -46,32 +42,6 @@ def split(source: str) -> list[Line]:
             line = lines[source.count("\n", 0, token.start())]
             line.code, line.comment = line.code[:-len(token.group())], token.group()[2:]
     return lines
-
-
-def end_of_declaration(lines: list[Line], first: int) -> int:
-    """The number of the line after the declaration that begins at `first`."""
-    endings = (",",) if re.match(r"\s*k[A-Z]\w* ", lines[first].code) else (";", "}")
-    depth = 0
-    for number in range(first, len(lines)):
-        code = TOKEN.sub("", lines[number].code).rstrip()
-        depth += len(re.findall(r"[({]", code)) - len(re.findall(r"[)}]", code))
-        if depth == 0 and code.endswith(endings):
-            return number + 1
-    raise ValueError(f"the declaration in line {first + 1} does not end")
-
-
-def drop_old_names(lines: list[Line]) -> None:
-    """Empties the lines of each deprecated declaration, and of the comment above it."""
-    for number in range(len(lines)):
-        is_ignored_struct = any("using AreIgnored" in line.code for line in lines[number + 1:number + 2])
-        if (OLD.search(lines[number].code) or is_ignored_struct) and not lines[number].code.startswith("#"):
-            first = number
-            while not COMPLETE.search(lines[first - 1].code):
-                first -= 1
-            end = end_of_declaration(lines, first)
-            while lines[first - 1].is_comment():
-                first -= 1
-            lines[first:end] = [Line("") for _ in range(first, end)]
 
 
 def escaped(text: str) -> str:
@@ -152,7 +122,6 @@ def introduce_types(lines: list[Line], output: list[str], path: pathlib.Path, ha
 
 def documented(source: str, path: pathlib.Path) -> str:
     lines = split(source)
-    drop_old_names(lines)
     head = [line.comment or "" for line in itertools.takewhile(Line.is_comment, lines)]
     output = [f"///{text}" for text in prose(head)]
     has_head = len(head) > 2 and head[0].startswith(" File:")

@@ -44,7 +44,7 @@ def warnings_of_doxygen(output: pathlib.Path) -> list[str]:
         for name in ("core/include", "decorations", "docs/reference"):
             shutil.copytree(name, top / name)
         for header in top.rglob("*.hpp"):
-            if not {"compat", "detail", "src"} & set(header.relative_to(top).parts):
+            if not {"detail", "src"} & set(header.relative_to(top).parts):
                 filtered = documented(header.read_text(encoding="utf-8"), header)
                 header.write_text(with_markup(filtered, sections), encoding="utf-8")
         settings = f'@INCLUDE = docs/reference/Doxyfile\nFILTER_PATTERNS =\nOUTPUT_DIRECTORY = "{output}"\n'

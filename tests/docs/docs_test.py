@@ -128,15 +128,6 @@ class DocsTest(unittest.TestCase):
             "a.css: loads //example.org/f.css", "a.html: loads https://example.org/a.js",
             "a.html: dead link: b.html#y", "a.html: dead link: c.svg"])
 
-    def test_the_api_reference_omits_deprecated_names(self):
-        old = ['  kOld SYNOD_OLD("use kNew, or;") =', "      kNew,", "  // Old.", "  template <class T>",
-               '  SYNOD_OLD("use g()")', "  A(T t)", "      : a_(t),", "        b_(t) {", "    g();", "  }",
-               "  compat::IgnoredDuration turn = {};", "  // Ignored.", "  struct Options {",
-               "    using AreIgnored = void;", "  };"]
-        header = "\n".join(["#pragma once", "  kNew,", *old, "  void g();"])
-        shown = runpy.run_path(str(DOCS / "reference/comments.py"))["documented"](header, pathlib.Path("a.hpp"))
-        self.assertEqual(shown.split("\n"), ["#pragma once", "  kNew,", *[""] * len(old), "  void g();"])
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -9,7 +9,7 @@ import sys
 from typing import Collection, Iterator
 
 from reference_headers import Header, public_headers
-from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
+from reference_layout import HEADERS, OPTIONS
 from reference_pages import headers_page, linked, options_page, with_targets
 
 PAGES = {"headers.md": headers_page, "options.md": options_page}
@@ -25,11 +25,11 @@ def obstacles(headers: dict[str, Header]) -> Iterator[str]:
     structs = {struct.name: struct for header in headers.values() for struct in header.structs_of_options()}
     placed = [name for words in HEADERS.values() for name, _ in with_targets(words)]
     yield from differences("reference_layout.py", headers, placed)
-    yield from differences("reference_layout.py", structs, [*" ".join(OPTIONS.values()).split(), *DEPRECATED_OPTIONS])
+    yield from differences("reference_layout.py", structs, " ".join(OPTIONS.values()).split())
     yield from (f"{name} has no comment at its top" for name, header in headers.items() if not header.summary())
-    for name in sorted(structs.keys() - DEPRECATED_OPTIONS):
+    for name in sorted(structs):
         fields = structs[name].fields
-        yield from (f"{name}::{field.name} has no comment" for field in fields if not field.comment + field.advice)
+        yield from (f"{name}::{field.name} has no comment" for field in fields if not field.comment)
 
 
 def complaints(root: pathlib.Path) -> Iterator[str]:
@@ -41,7 +41,7 @@ def complaints(root: pathlib.Path) -> Iterator[str]:
         f"{name} is stale: run tests/docs/reference.py" for name, make in PAGES.items()
         if linked(make(headers), root / "docs") != page(name))
     enums = "".join(re.findall(r"enum class (?:AppendErrorKind|Fate)\b.*?\}", headers["append.hpp"].code, re.S))
-    errors = re.findall(r"\bk[A-Z]\w+\b(?! SYNOD_OLD)", re.sub(r'"[^"]*"|=\s*k\w+', "", enums))
+    errors = re.findall(r"\bk[A-Z]\w+\b", enums)
     errors += re.findall(r"int (kServer\w+|kWrongSettings) =", "".join(header.code for header in headers.values()))
     yield from differences("errors.md", errors, re.findall(r"(?m)^\| `(k\w+)` \|", page("errors.md")))
     # Otherwise the generated pages show an absolute path in their #include lines.

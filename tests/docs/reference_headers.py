@@ -1,4 +1,4 @@
-"""Reads the public headers: their first paragraphs, their structs of options and their deprecated names."""
+"""Reads the public headers: their first paragraphs and their structs of options."""
 import dataclasses
 import pathlib
 import re
@@ -6,9 +6,8 @@ from typing import Iterator
 
 COMMENT = re.compile(r'("(?:\\.|[^"\\\n])*")|//[^\n]*')
 OPTIONS = re.compile(r"(?ms)^( *)struct (\w*(?:Options|Limits|Hooks)|Tuning|QuorumPolicy)\b(?: : (\w+))? \{(.*?)^\1\};")
-MARK = r'SYNOD_(?P<mark>OLD|GONE)\((?P<advice>(?:\s*"[^"]*")+|\w+)\)'
 # At the indentation of a struct's members.
-FIELD = (r"(?m)^{}  (?!static |using |friend |return |template |SYNOD_(?!OLD\())(?:" + MARK + r"\s+)?"
+FIELD = (r"(?m)^{}  (?!static |using |friend |return |template |SYNOD_)"
          r"(?P<type>\w(?:[^=;{{}}(]|\([^=;{{}})]*\))*?)\s(?P<name>\w+)(?: =\s(?P<value>[^;]*))?;")
 BRACE = re.compile(r"(?m)^ *(?:class|struct|enum class) (\w+)[^;{]*\{|[{}]")
 
@@ -19,7 +18,6 @@ class Field:
     type: str
     initializer: str
     comment: str
-    advice: str  # What to write instead; empty unless the field is deprecated or ignored.
 
 
 @dataclasses.dataclass
@@ -29,14 +27,6 @@ class Struct:
     base: str
     comment: str
     fields: list[Field]
-
-
-@dataclasses.dataclass
-class OldName:
-    name: str
-    header: str
-    advice: str
-    compiles: bool
 
 
 def joined(text: str) -> str:
@@ -64,23 +54,14 @@ class Header:
             yield Struct("::".join([*self.scopes_at(start), name]), self.name, base or "",
                          self.comment_above(start), [self.field(member) for member in members])
 
-    def old_names(self) -> Iterator[OldName]:
-        for found in re.finditer(MARK, self.code):
-            enumerator = re.search(r"\b(k\w+) (?:\[\[\w+\]\] )?$", self.code[found.start() - 60:found.start()])
-            declared = re.search(r"(operator\b[^(]*|\w+)\s*[(=;{]", self.code[found.end():])
-            name = enumerator[1] if enumerator else declared[1] + "()" * declared[0].endswith("(") if declared else ""
-            yield OldName("::".join([*self.scopes_at(found.start()), name]), self.name, advice_in(found),
-                          found["mark"] == "OLD")
-
     def field(self, found: re.Match[str]) -> Field:
-        advice = advice_in(found) or "ignored" * found["type"].startswith("compat::Ignored")
         last = self.line_of(found.end())
         parts = [self.comment_above(found.start()), *map(self.comment_on, range(self.line_of(found.start()), last + 1))]
         while self.continues_comment(last + 1):
             last += 1
             parts.append(self.comment_on(last))
         comment = joined(" ".join(parts))
-        return Field(found["name"], joined(found["type"]), joined(found["value"] or ""), comment, advice)
+        return Field(found["name"], joined(found["type"]), joined(found["value"] or ""), comment)
 
     def scopes_at(self, place: int) -> list[str]:
         """The classes and enumerations that are open there, the outermost first."""
@@ -112,14 +93,7 @@ class Header:
         return joined(" ".join(map(self.comment_on, range(first, end))))
 
 
-def advice_in(found: re.Match[str]) -> str:
-    """The message of a SYNOD_OLD or SYNOD_GONE; a macro that stands for one gives a general text."""
-    advice = found["advice"] or ""
-    return "".join(re.findall(r'"([^"]*)"', advice)) or "follow the compiler's warning" * bool(advice)
-
-
 def public_headers(root: pathlib.Path) -> dict[str, Header]:
     paths = sorted([*root.glob("core/include/**/*.hpp"), *root.glob("decorations/*/include/**/*.hpp")])
     named = {path.as_posix().rpartition("/include/synod/")[2]: path for path in paths}
-    return {name: Header(name, path.read_text(encoding="utf-8")) for name, path in named.items()
-            if "detail/" not in name and "compat/" not in name}
+    return {name: Header(name, path.read_text(encoding="utf-8")) for name, path in named.items() if "detail/" not in name}

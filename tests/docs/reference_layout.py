@@ -74,6 +74,3 @@ OPTIONS = {
     "The simulator": "CheckOptions SimulationOptions DiagramOptions",
     "The protocol alone": "ReplicaOptions FieldLimits",
 }
-# Only programs for an older release use these structs. Each has its advice.
-DEPRECATED_OPTIONS = {"InProcessOptions": "use FaultOptions and with_faults()",
-                      "TrackLeadership::Options": "ignored: use Tuning::quorum_timeout"}

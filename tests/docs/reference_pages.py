@@ -5,7 +5,7 @@ import runpy
 from typing import Iterable, Iterator
 
 from reference_headers import Field, Header, Struct
-from reference_layout import DEPRECATED_OPTIONS, HEADERS, OPTIONS
+from reference_layout import HEADERS, OPTIONS
 
 CITATIONS = runpy.run_path(str(pathlib.Path(__file__).resolve().parents[2] / "docs/reference/citations.py"))
 GENERATED = "<!-- Generated from the headers' comments. Edit these, and run tests/docs/reference.py. -->"
@@ -13,12 +13,7 @@ HEADERS_INTRODUCTION = """\
 Include a header as `<synod/NAME>`, and link its target. A target brings those that it needs: `synod::serve` is
 enough for a server with the recommended decorations, `synod::client` for a client, and `synod::synod` for both and
 the simulator. `synod::shared` is the same as one shared library, with all other parts but the databases. The
-headers in `testing/` also need `GTest::gtest`. Headers in folders called `detail` or `compat` are not part of the
-API."""
-OLD_NAMES_INTRODUCTION = """\
-New programs need none of these. The compiler warns at each use, or refuses those that are marked as removed. Where a
-function has several overloads, only the one that warns is meant. The
-[deprecated options](options.md#deprecated-and-ignored-options) have a table of their own."""
+headers in `testing/` also need `GTest::gtest`. Headers in folders called `detail` are not part of the API."""
 OPTIONS_INTRODUCTION = """\
 This page lists every field of every struct of options, with its type and its default. A server can take them from
 [flags and a file](../how-to/deploy.md). `Duration` is `std::chrono::microseconds`, to which values such as
@@ -77,11 +72,6 @@ def headers_page(headers: dict[str, Header]) -> str:
     for title, words in HEADERS.items():
         rows = ((f"`{name}`", f"`{target}`", markdown(headers[name].summary())) for name, target in with_targets(words))
         parts += [f"## {title}", table("header, target, content", rows)]
-    options = {struct.name for header in headers.values() for struct in header.structs_of_options()}
-    old = ((f"`{old.name}`", f"`{old.header}`", ("" if old.compiles else "Removed: ") + markdown(old.advice))
-           for header in headers.values() for old in header.old_names()
-           if old.name.rpartition("::")[0] not in options or old.name.endswith(")") or not old.compiles)
-    parts += ["## Deprecated names", OLD_NAMES_INTRODUCTION, table("name, header, advice", dict.fromkeys(old))]
     return page("The public headers", parts)
 
 
@@ -124,12 +114,6 @@ def options_page(headers: dict[str, Header]) -> str:
             inherits = f"It also has the fields of {link_to(struct.base)}." if struct.base else ""
             about = filter(None, [f"In `<synod/{struct.header}>`.", markdown(struct.comment), inherits])
             rows = ((f"`{field.name}`", type_of(field, structs), default_of(field, structs, constants),
-                     markdown(field.comment)) for field in struct.fields if not field.advice)
+                     markdown(field.comment)) for field in struct.fields)
             parts += [f"### `{struct.name}`", " ".join(about), table("field, type, default, meaning", rows)]
-    old = [(f"`{struct.name}::{field.name}`", markdown(field.advice))
-           for struct in structs.values() for field in struct.fields if field.advice]
-    old += [(f"`{name}`", advice) for name, advice in DEPRECATED_OPTIONS.items()]
-    parts += ["## Deprecated and ignored options",
-              "New programs need none of these. One that is not ignored, and differs from its default, overrides its "
-              "replacement.", table("option, advice", old)]
     return page("Options", parts)

@@ -41,11 +41,9 @@ class Outer {
                                           // and below.
     Duration wait =
         std::chrono::seconds(90);  // Late.
-    SYNOD_OLD("use " "wait") int pause = 0;
+    int pause = 0;
     void reset() { wait = {}; }
   };
-  enum class Kind { kNew, kOld SYNOD_OLD("use kNew") = kNew };
-  SYNOD_GONE("use another") void call(int);
 };
 """
 
@@ -75,18 +73,16 @@ class Pages(unittest.TestCase):
         (root / "core/include/synod/sample.hpp").write_text("// File: sample.hpp\n//\n// New.\n", encoding="utf-8")
         self.assertEqual(reference.generate(root), ["reference_layout.py omits sample.hpp"])
 
-    def test_comments_defaults_and_deprecations_are_read(self):
+    def test_comments_and_defaults_are_read(self):
         header = Header("sample.hpp", SAMPLE)
         self.assertEqual(markdown(header.summary()), r"A &lt;T> \| b, as in [how-to/state.md](../how-to/state.md).")
         [struct] = header.structs_of_options()
         self.assertEqual((struct.name, struct.comment), ("Outer::Options", "Of the struct."))
-        self.assertEqual([(each.name, default_of(each, {}, {}), each.comment, each.advice) for each in struct.fields],
-                         [("size_bytes", "2 MiB", "Above. Beside, and below.", ""), ("wait", "90 s", "Late.", ""),
-                          ("pause", "0", "", "use wait")])
+        self.assertEqual([(each.name, default_of(each, {}, {}), each.comment) for each in struct.fields],
+                         [("size_bytes", "2 MiB", "Above. Beside, and below."), ("wait", "90 s", "Late."),
+                          ("pause", "0", "")])
         self.assertEqual([type_of(each, {"Duration": struct}) for each in struct.fields],
                          ["`std::uint64_t`", "[`Duration`](#duration)", "`int`"])
-        self.assertEqual([(old.name, old.compiles) for old in header.old_names()],
-                         [("Outer::Options::pause", True), ("Outer::Kind::kOld", True), ("Outer::call()", False)])
 
     def test_codes_become_the_linked_titles_of_their_sections(self):
         docs = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -116,9 +116,8 @@ class Calculator(Case):
                   "decorations.heartbeats": "make_entry"}
         for header, parsed in public_headers(ROOT).items():
             for options in parsed.structs_of_options():
-                struct, fields = options.name, [field.name for field in options.fields if not field.advice]
+                struct, fields = options.name, [field.name for field in options.fields]
                 is_decoration = header.startswith("decorations/") and struct.endswith("::Options")
-                is_decoration = is_decoration and "using AreIgnored" not in parsed.code  # Options of release 0.1.
                 if section := sections.get(struct, is_decoration and header.removesuffix(".hpp").replace("/", ".")):
                     self.assertEqual(set(fields) - keys[section], set(others.get(section, "").split()), struct)
 
