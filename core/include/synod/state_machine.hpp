@@ -15,7 +15,6 @@
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
-#include <synod/detail/cache/footprint.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 
@@ -131,8 +130,6 @@ class StateMachine {
 
   // Not for applications. For the marks of the calls of the program; called before the start.
   virtual void set_watched(WatchedNode* /*node*/) {}
-  // Not for applications: the memory that apply() reaches.
-  virtual void list_memory(Footprint& footprint) const { footprint.add(*this); }
   // Return true if cluster() is always null, and no entry changes concurrency(), or causes a
   // fault() unless its apply() fails. The node then asks once for many entries.
   [[nodiscard]] virtual bool has_fixed_window() const { return false; }
