@@ -106,9 +106,8 @@ TEST_F(FeedOfNodesTest, APositionNamesItsClusterAndAWrongOneIsAnError) {
   EXPECT_EQ(parse_feed_position("7@"), std::nullopt);
   deposit_and_compact(2);
   const auto page = async_follow(*nodes_[2], right, kNoWait, asio::use_future).get().value();
-  const auto& [entries, through] = page;
-  EXPECT_EQ(entries.size(), 1U);
-  EXPECT_EQ(page.position(), (FeedPosition{through, right.cluster}));
+  EXPECT_EQ(page.entries.size(), 1U);
+  EXPECT_EQ(page.position(), (FeedPosition{page.through, right.cluster}));
   EXPECT_EQ(client.async_follow(right, asio::use_future).get().value().cluster, right.cluster);
 
   const FeedPosition wrong{right.round, ClusterId(7)};

@@ -1,13 +1,10 @@
 #!/usr/bin/env python3
-"""Upgrades of real processes. Those from format 7 are in tests/released."""
-import os
+"""Upgrades of real processes. Those of mixed releases are in tests/released."""
 import pathlib
 import shutil
 import unittest
 
-from cluster import PROGRAM
 from secure_cluster import AdminCluster
-from support.processes import PATIENCE, wait_until
 
 
 def snapshot_format(cluster, number):
@@ -46,51 +43,6 @@ class LongRemoval(unittest.TestCase):
         cluster.shell("export SYNOD_ADMIN=1.sock; synod members remove 3; synod wait")
         for command in ("versions", "upgrade"):
             self.assertEqual(cluster.synod(1, command)["text"], "version=10/0 node1=10/0 node2=10/0")
-
-
-class OldProgram(unittest.TestCase):
-    """`.ci/run neighbour` builds a calculator of format 6 for this test."""
-
-    def setUp(self):
-        self.old = os.environ["SYNOD_OLD_CALCULATOR"]
-        self.cluster = AdminCluster()
-        self.cluster.program = self.old
-        self.sum = 0
-        self.enterContext(self.cluster)
-
-    def restart(self, program, *numbers, wipe=False):
-        self.cluster.program = program
-        for node in map(self.cluster.__getitem__, numbers):
-            node.stop()
-            if wipe:
-                node.forget()
-            node.start(*self.cluster.options_of(node))
-            self.cluster.shell(f"export SYNOD_ADMIN={node.number}.sock; synod wait; synod snapshot")
-            self.sum += 1
-            self.assertRegex(self.cluster.settle(f"add 1 as={self.cluster.operation()}"), rf"^ok \D*{self.sum}\b")
-
-    def test_a_cluster_goes_forward_and_back_until_its_upgrade(self):
-        self.restart(PROGRAM, 1, wipe=True)
-        self.restart(PROGRAM, 2)
-        self.assertIn("node 3 does not answer", self.cluster.synod(1, "upgrade")["text"])
-        self.restart(PROGRAM, 3)
-        self.restart(self.old, 3, wipe=True)
-        self.restart(self.old, 2, 1)
-        self.restart(PROGRAM, 1, 2, 3)
-        self.assertEqual(self.cluster.synod(2, "upgrade")["version"], "10/0")
-        self.restart(PROGRAM, 3)
-        self.cluster[3].stop()
-        self.cluster.program = self.old
-        self.cluster[3].start()
-        self.assertNotEqual(self.cluster[3].process.wait(PATIENCE), 0)
-        self.restart(PROGRAM, 3)
-
-    def test_old_and_new_founders_choose_the_old_format(self):
-        self.cluster.end()
-        for node, self.cluster.program in zip(self.cluster.nodes, (PROGRAM, PROGRAM, self.old)):
-            node.start()
-        wait_until(self.cluster.all_active, "the founding")
-        self.assertEqual(self.cluster[1].status()["version"], "6/0")
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@
 
 #include "host/database_threads.hpp"
 #include "host/node_options.hpp"
-#include "host/reached_watch.hpp"
+#include "host/shared/reached_watch.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/work/leader_works.hpp"
 

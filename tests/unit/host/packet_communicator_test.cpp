@@ -10,7 +10,7 @@
 #include <synod/communicator_wrapper.hpp>
 #include <synod/testing/communicator_contract.hpp>
 
-#include "host/reached_watch.hpp"
+#include "host/shared/reached_watch.hpp"
 
 namespace synod {
 namespace {

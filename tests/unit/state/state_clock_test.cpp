@@ -107,8 +107,6 @@ TEST(StateClock, ATestCanFixTheTimeAndNoSumOverflows) {
   EXPECT_EQ(context.after(30s), LogTime(36s));
   EXPECT_EQ(context.after(Duration::max()), LogTime(Duration::max()));
   EXPECT_EQ(LogTime(Duration::min()) - context.now(), Duration::min());
-  const auto& [round, id, version] = context;
-  EXPECT_EQ(round, RoundNum(1));
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "host/reached_watch.hpp"
+#include "host/shared/reached_watch.hpp"
 
 #include <algorithm>
 #include <string>
