@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include <synod/compat/deprecated.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -58,15 +57,10 @@ struct ClientOptions {
   bool trust_queries = false;
   // Which further members the client learns from the nodes. It keeps those in `nodes`.
   Discovery discovery = Discovery::kNewMembers;
-
-  SYNOD_BINDS(nodes, cluster, cluster_id, timeout, patience, session_timeout, requests_max, trace,
-              tls);
 };
 
-// Options of one request. Has a constructor because of a bug in g++ 12 (docs/how-to/append.md).
+// Options of one request.
 struct ClientRequestOptions {
-  ClientRequestOptions() {}
-
   Duration timeout = Duration::zero();  // Zero: ClientOptions::timeout.
   // For an append: continues past the time-out until the fate of the entry is certain. The fate is
   // then unknown only if the session ends, the client is closed, or no node of its cluster is left.
@@ -78,5 +72,3 @@ struct ClientRequestOptions {
 SYNOD_PRINTS_NAMES(Discovery);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::ClientOptions);

@@ -10,7 +10,6 @@
 #include <tuple>
 
 #include <synod/append.hpp>
-#include <synod/compat/old_program.hpp>
 #include <synod/retry.hpp>
 #include <synod/types.hpp>
 #include <synod/version.hpp>
@@ -55,8 +54,6 @@ struct SessionOptions {
   // Entry n takes effect only after entry n - 1 has. The session needs format 8, and its numbers
   // must have no gap. See docs/how-to/append.md.
   bool ordered = false;
-
-  SYNOD_BINDS(timeout, nonce, within);
 };
 
 // The appends that name one stream take effect in the order of their calls, and none after one that
@@ -65,11 +62,8 @@ class OrderedStream;
 using OrderedStreamPtr = std::shared_ptr<OrderedStream>;
 [[nodiscard]] OrderedStreamPtr make_ordered_stream();
 
-SYNOD_OLD_NAMES_BEGIN
-// Has a constructor, so g++ 12 compiles it correctly inside a co_await expression.
+// Options of one append.
 struct AppendOptions {
-  AppendOptions() {}
-
   // The rounds in which the entry may be placed. A range of one round asks for exactly this one.
   RoundRange rounds = {};
   // Whether the node may take the lead for the entry: see Importance.
@@ -77,9 +71,9 @@ struct AppendOptions {
   // Counted from when the node begins with the append. Zero: Tuning::append_timeout.
   Duration timeout = Duration::zero();
   // Decides about retries after curable errors. Null: until the time-out, with back-off.
-  std::shared_ptr<RetryPolicy> retry;
+  std::shared_ptr<RetryPolicy> retry = nullptr;
   // For an entry of a client's session. Empty: the entry belongs to this node.
-  std::optional<SessionEntry> session;
+  std::optional<SessionEntry> session = std::nullopt;
   // After the time-out the node asks the log for the entry's fate, however long that takes. The
   // append then ends with Fate::kUnknown only if the node stops or leaves the cluster, or if the
   // cluster has dropped its record of the session or process.
@@ -94,17 +88,9 @@ struct AppendOptions {
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
   }
 
-  // For an entry with its own id(): docs/reference/older-releases.md.
-  SYNOD_OLD("use `rounds`, or `session` for a client that retries")
-  RoundNum last_round = RoundNum::max();
-  SYNOD_OLD("use `session` for a client that retries") compat::MintedHere id_minted_here = {};
-
   // From make_ordered_stream(). Null: the entry may change places with others. Not with `session`.
-  OrderedStreamPtr stream;
-  SYNOD_BINDS(rounds, importance, timeout, retry, session, until_certain, certain_within,
-              needs_version);
+  OrderedStreamPtr stream = nullptr;
 };
-SYNOD_OLD_NAMES_END
 
 enum class Consistency : std::uint8_t {
   kStale,         // What this node has applied, at once.
@@ -129,6 +115,3 @@ struct ReadOptions {
 SYNOD_PRINTS_NAMES(Consistency);
 
 }  // namespace synod
-
-SYNOD_BINDABLE(synod::SessionOptions);
-SYNOD_BINDABLE(synod::AppendOptions);
