@@ -2,8 +2,14 @@
 
 #include <utility>
 
+// NOLINTBEGIN(readability-identifier-naming): Boost chose these names.
+// The linker keeps one copy of each inline function. Under its own name, Boost would be the
+// program's, which may be another release or have other macros.
+#define boost synod_boost
+#define BOOST_NO_USER_CONFIG  // Boost names that empty header in a macro, where the new name applies.
 // Beast asserts more than it needs: a valid last chunk that comes in parts would end the process.
-#define BOOST_DISABLE_ASSERTS  // NOLINT(readability-identifier-naming): Boost chose this name.
+#define BOOST_DISABLE_ASSERTS
+// NOLINTEND(readability-identifier-naming)
 #include <boost/beast/http/basic_parser.hpp>
 
 namespace synod::http_detail {
@@ -43,6 +49,10 @@ class RequestReader::Parser final : public http::basic_parser<true> {
     if (kept->has_value()) error = http::error::bad_field;
     *kept = std::string(value);
   }
+  // Only newer releases of Beast have this function. Older ones give a trailer to on_field_impl().
+  // NOLINTNEXTLINE(modernize-use-override,readability-convert-member-functions-to-static)
+  void on_trailer_field_impl(http::field /*field*/, Text /*name*/, Text /*value*/,
+                             Error& /*error*/) {}
   std::optional<std::string>* place_of(http::field field, Text name) {
     switch (field) {
       case http::field::host:

@@ -2,7 +2,10 @@ if(NOT TARGET synod::http)
   return()
 endif()
 
-synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES json_test.cpp request_test.cpp DEPENDS synod::http)
+synod_add_test(http_unit_test LABEL unit PREFIX Http. SOURCES json_test.cpp own_beast_test.cpp request_test.cpp
+               DEPENDS synod::http Boost::headers)
+# Boost.Beast includes Boost.Asio, which cannot share a source with the stand-alone Asio.
+set_source_files_properties(own_beast_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 find_package(Protobuf QUIET)
 if(Protobuf_FOUND)
   target_sources(http_unit_test PRIVATE json_protobuf_test.cpp)

@@ -42,6 +42,14 @@ TEST(RequestReader, FindsTheEndOfEachRequest) {
               {"ab", "cde", ""});
 }
 
+TEST(RequestReader, IgnoresATrailer) {
+  RequestReader reader(100);
+  reader.add(kChunked + "1\r\na\r\n0\r\nIdempotency-Key: late\r\n\r\n");
+  ASSERT_EQ(reader.read(), Progress::kComplete);
+  EXPECT_EQ(reader.request().body, "a");
+  EXPECT_FALSE(reader.request().idempotency_key.has_value());
+}
+
 TEST(RequestReader, RefusesARequestWhoseEndIsAmbiguous) {
   for (const char* headers :
        {"Content-Length: 1\r\nContent-Length: 2", "Content-Length: -1",
