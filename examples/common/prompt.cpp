@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -11,6 +10,8 @@
 
 #include <synod/text.hpp>
 
+#include "common/exit_status.hpp"
+
 #ifdef EXAMPLES_HAVE_EDITLINE
 #include <editline/readline.h>
 #endif
@@ -18,28 +19,32 @@
 namespace examples {
 namespace {
 
+constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
+
+// No command has run yet, so nothing is left half done.
+[[noreturn]] void refuse_input(const char* why) {
+  std::cerr << "cannot read standard input: " << why << std::endl;
+  std::_Exit(kWrongUsage);
+}
+
 std::optional<std::string> read_plain_line() {
-  static synod::TextDecoder decoder;
-  static std::string unread;  // At the start, the decoder can give more than one line at once.
-  static bool has_newline = false;
+  static bool is_first = true;
   std::string line;
-  for (bool has_ended = false;;) {
-    const std::size_t end = unread.find('\n');
-    line.append(unread, 0, std::min(end, kLineBytesMax + 1 - line.size()));
-    unread.erase(0, end == unread.npos ? end : end + 1);
-    has_newline = has_newline || end != unread.npos;
-    if (end != unread.npos) return line;
-    if (has_ended && !has_newline && !line.empty() && line.size() <= kLineBytesMax) {
-      std::ranges::replace(line, '\r', '\n');  // As synod::decode_text() does.
-      unread = std::exchange(line, {}) + '\n';
-      continue;
-    }
-    if (has_ended) return line.empty() ? std::nullopt : std::optional(line);
-    const int next = std::getchar();
-    const char byte = static_cast<char>(next);
-    has_ended = next == EOF;
-    has_ended ? decoder.finish(unread) : decoder.add({&byte, 1}, unread);
+  int next = 0;
+  while ((next = std::getchar()) != EOF && next != '\n') {
+    if (line.size() <= kLineBytesMax) line += static_cast<char>(next);
   }
+  if (next == EOF && line.empty()) return std::nullopt;
+  if (std::exchange(is_first, false)) {
+    if (line.contains('\0') || line.starts_with("\xff\xfe"))
+      refuse_input("it is not text in UTF-8. If it is text, save it as UTF-8");
+    if (next == EOF && synod::trim_blanks(line).contains('\r'))
+      refuse_input("its lines end with CR alone: save it with LF");
+  }
+  if (line.size() > kLineBytesMax) return line;
+  if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
+  if (line.ends_with('\r')) line.pop_back();
+  return line;
 }
 
 #ifdef EXAMPLES_HAVE_EDITLINE

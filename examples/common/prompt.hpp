@@ -19,7 +19,8 @@ using Completer = std::function<std::vector<std::string_view>(std::string_view l
 [[nodiscard]] bool reads_from_a_terminal();
 
 // Blocks until it has a line, and returns nothing at the end of the input. It shows the prompt only
-// on a terminal, on standard error. Other input passes through a synod::TextDecoder.
+// on a terminal, on standard error. Other input loses a UTF-8 mark before a line, and a "\r" after
+// it. If its first line shows another encoding, the process ends with a message and kWrongUsage.
 [[nodiscard]] std::optional<std::string> read_line(const std::string& prompt,
                                                    Completer completer = nullptr);
 

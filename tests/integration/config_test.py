@@ -61,9 +61,15 @@ class Calculator(Case):
         content = NODE + 'name = "大阪"\n[log]\nlevel = "error"'
         windows = content.replace("\n", "\r\n")
         expected = self.printed(content)
-        for saved in (windows, codecs.BOM_UTF8 + windows.encode(), windows.encode("utf-16"),
+        for saved in (windows, codecs.BOM_UTF8 + windows.encode(),
                       content.replace('["1=a:7101", "2=b:7101"]', '" 1 = a:7101 , 2=b:7101 "')):
             self.assertEqual(self.printed(saved), expected)
+
+    def test_another_encoding_is_named(self):
+        content = NODE + 'name = "Zürich"\n'
+        for saved in content.encode("utf-16"), content.encode("utf-16-le"), content.encode("latin-1"):
+            self.expect_refusal(saved, "save it as UTF-8")
+        self.expect_refusal(content.replace("\n", "\r").encode(), "CR alone")
 
     def test_a_mistake_is_named_with_its_line(self):
         for content, text in (

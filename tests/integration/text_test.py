@@ -22,8 +22,13 @@ def run(*words, **how):
 def saved_forms(text):
     """The text as editors save it."""
     windows = text.replace("\n", "\r\n")
-    return [text.encode(), windows.encode("utf-8-sig"), windows.encode("utf-16"), ("\ufeff" + text).encode("utf-16-be"),
-            text.replace("\n", "\r").encode(), ("\n  " + text.replace("\n", " \n  ")).encode()]
+    return [text.encode(), windows.encode("utf-8-sig"), ("\n  " + text.replace("\n", " \n  ")).encode()]
+
+
+def refused_forms(text):
+    """The text as no program reads it, each with the cause that the program must name."""
+    return [*((text.encode(encoding), "UTF-8") for encoding in ("utf-16", "utf-16-le", "utf-16-be", "utf-32")),
+            (text.replace("\n", "\r").encode(), "CR alone")]
 
 
 class LongText(unittest.TestCase):
@@ -60,8 +65,14 @@ class LongText(unittest.TestCase):
             self.assertTrue(backup.samefile(folder / directory / backup.name))
 
     def test_a_script_loses_no_operation(self):
-        for script in saved_forms("mul 0\nadd 5\nadd\u00a03\n"):
+        for script in saved_forms("mul 0\nadd 5\nadd 3\n"):
             self.assertEqual(self.client(input=script).stdout, b"0\n5\n8\n", script)
+
+    def test_a_script_in_another_encoding_runs_no_operation(self):
+        for script, cause in refused_forms("mul 0\nadd 5\n"):
+            done = self.client(input=script)
+            self.assertEqual((done.returncode, done.stdout), (2, b""), script)
+            self.assertIn(cause.encode(), done.stderr)
 
     def test_both_ports_read_a_line_with_a_mark(self):
         self.assertEqual(self.cluster[1].ask("\ufeffleader\r"), "ok leader=1")

@@ -1,7 +1,7 @@
 // File: text.hpp
 //
-// Text from people and for people: lists as they are typed, files as editors save them, and names
-// that must pass through a line of output unchanged. See docs/reference/command.md.
+// Text from people and for people: lists as they are typed, and names that must pass through a line
+// of output unchanged. See docs/reference/command.md.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +14,7 @@ namespace synod {
 
 // --- Input ---
 
-// Without the blanks at both ends. Blanks are ASCII's white space, Unicode's other spaces, and the
-// byte order mark.
+// Without the blanks at both ends. Blanks are ASCII's white space.
 [[nodiscard]] std::string_view trim_blanks(std::string_view text);
 // The trimmed items between the separators, including empty ones. A blank text has no items.
 [[nodiscard]] std::vector<std::string> split_list(std::string_view text, char separator = ',');
@@ -25,35 +24,6 @@ namespace synod {
 // Why a program should refuse this argument or environment variable, such as "ends with a carriage
 // return: …"; empty if it need not. The shell passes on what an editor has added to a script.
 [[nodiscard]] std::string flaw_in_argument(std::string_view argument);
-
-// Turns a stream of text as an editor saved it into UTF-8 whose lines end with "\n".
-//
-// It recognises UTF-16 and UTF-32 by a byte order mark, and UTF-16 also by two ASCII characters at
-// the start. Any other bytes pass unchanged. It drops the "\r" of "\r\n", and a byte order mark at
-// the start of any line, where `cat` leaves one. It never holds back a complete line.
-class TextDecoder {
- public:
-  // Appends to `text` what `bytes` complete. Half a character of UTF-16 becomes U+FFFD.
-  void add(std::string_view bytes, std::string& text);
-  // Appends the rest, at the end of the stream.
-  void finish(std::string& text);
-
- private:
-  void choose_encoding();
-  void decode(std::string& text);
-  void put_unit(char32_t unit, std::string& text);
-  void put_byte(char byte, std::string& text);
-
-  std::string undecoded_;
-  std::string held_;            // A "\r", or the beginning of a mark.
-  std::size_t unit_bytes_ = 0;  // 0: the encoding is not known yet.
-  char32_t high_surrogate_ = 0;
-  bool is_big_endian_ = false;
-  bool is_at_line_start_ = true;
-};
-
-// The same for a whole text. If that has no "\n" at all, each "\r" ends a line.
-[[nodiscard]] std::string decode_text(std::string_view bytes);
 
 // --- Output ---
 

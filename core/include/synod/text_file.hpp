@@ -10,10 +10,11 @@
 
 namespace synod {
 
-// The content after decode_text() (synod/text.hpp). It blocks, on a pipe until that is closed.
+// The text, without a UTF-8 byte order mark at its start, and with "\n" for each "\r\n". It blocks,
+// on a pipe until that is closed.
 //
 // Fails with kUnavailable if the system refuses, or if the file has more than `bytes_max` bytes,
-// and with kInvalidArgument if it is not text. The message names the file and the cause.
+// and with kInvalidArgument if it is not text in UTF-8. The message names the file and the cause.
 [[nodiscard]] absl::StatusOr<std::string> read_text_file(const std::string& path,
                                                          std::size_t bytes_max = 1u << 20);
 

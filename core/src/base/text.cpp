@@ -2,32 +2,18 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ranges>
 
 #include "base/utf8.hpp"
 
 namespace synod {
 namespace {
 
-bool is_blank_code(char32_t code) {
-  constexpr std::u32string_view kOthers = U" \u00a0\u202f\u205f\u3000\ufeff";
-  return (code >= '\t' && code <= '\r') || (code >= 0x2000 && code <= 0x200b) ||
-         kOthers.find(code) != kOthers.npos;
-}
+constexpr std::string_view kBlanks = " \t\n\v\f\r";
 
 // Some readers end a line at U+2028 and U+2029.
 bool is_control_code(char32_t code) {
   return code < ' ' || (code >= 0x7f && code < 0xa0) || code == 0x2028 || code == 0x2029;
-}
-
-// Removes characters from the front while they are blanks, or while they are not.
-std::string_view take_while_blank_is(bool is_blank, std::string_view& text) {
-  const std::string_view whole = text;
-  while (!text.empty()) {
-    const utf8::Character next = utf8::first_of(text);
-    if (is_blank_code(next.code) != is_blank) break;
-    text.remove_prefix(next.bytes);
-  }
-  return whole.substr(0, whole.size() - text.size());
 }
 
 void append_escapes(std::string_view bytes, std::string& text) {
@@ -60,31 +46,23 @@ std::string with_escapes(std::string_view text, std::string_view reserved, char 
 }  // namespace
 
 std::string_view trim_blanks(std::string_view text) {
-  take_while_blank_is(true, text);
-  std::size_t end = 0;
-  for (std::string_view rest = text; !rest.empty(); take_while_blank_is(true, rest)) {
-    take_while_blank_is(false, rest);
-    end = text.size() - rest.size();
-  }
-  return text.substr(0, end);
+  text.remove_prefix(std::min(text.find_first_not_of(kBlanks), text.size()));
+  return text.substr(0, text.find_last_not_of(kBlanks) + 1);
 }
 
 std::vector<std::string> split_list(std::string_view text, char separator) {
   std::vector<std::string> items;
   if (trim_blanks(text).empty()) return items;
-  for (std::size_t begin = 0; begin <= text.size();) {
-    const std::size_t end = std::min(text.find(separator, begin), text.size());
-    items.emplace_back(trim_blanks(text.substr(begin, end - begin)));
-    begin = end + 1;
-  }
+  for (const auto item : std::views::split(text, separator))
+    items.emplace_back(trim_blanks(std::string_view(item)));
   return items;
 }
 
 std::vector<std::string_view> split_words(std::string_view text, std::size_t count_max) {
   std::vector<std::string_view> words;
-  take_while_blank_is(true, text);
-  for (; !text.empty() && words.size() < count_max; take_while_blank_is(true, text)) {
-    words.push_back(take_while_blank_is(false, text));
+  while (!(text = trim_blanks(text)).empty() && words.size() < count_max) {
+    words.push_back(text.substr(0, text.find_first_of(kBlanks)));
+    text.remove_prefix(words.back().size());
   }
   return words;
 }

@@ -2,13 +2,11 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 #include <string_view>
 
 namespace synod::utf8 {
 
 inline constexpr char32_t kInvalid = 0xffff'ffff;
-inline constexpr char32_t kReplacement = 0xfffd;
 inline constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 struct Character {
@@ -36,16 +34,6 @@ constexpr Character first_of(std::string_view text) {
     code = code << 6 | (next & 0x3f);
   }
   return is_character(code) && bytes_of(code) == bytes ? Character{code, bytes} : Character();
-}
-
-// Requires: is_character(code).
-inline std::string encode(char32_t code) {
-  std::string bytes(bytes_of(code), '\0');
-  for (std::size_t at = bytes.size() - 1; at > 0; --at, code >>= 6) {
-    bytes[at] = static_cast<char>(0x80 | (code & 0x3f));
-  }
-  bytes[0] = static_cast<char>(bytes.size() == 1 ? code : code | 0xff00u >> bytes.size());
-  return bytes;
 }
 
 }  // namespace synod::utf8

@@ -1,55 +1,43 @@
 #include <synod/text_file.hpp>
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
+#include <array>
 #include <cerrno>
+#include <cstdio>
 #include <system_error>
 
 #include <absl/cleanup/cleanup.h>
-#include <absl/strings/str_format.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_replace.h>
 
 #include <synod/text.hpp>
 
+#include "base/utf8.hpp"
+
 namespace synod {
-namespace {
-
-std::string why_unreadable(const std::string& path, int error) {
-  std::string why = std::generic_category().message(error);
-  struct stat file = {};
-  if (error == EACCES && ::stat(path.c_str(), &file) == 0) {
-    why += absl::StrFormat(
-        " (it has the owner %d, the group %d and the mode %o; this process runs as user %d)",
-        file.st_uid, file.st_gid, file.st_mode & 0777, ::geteuid());
-  } else if (error == ENOENT && ::lstat(path.c_str(), &file) == 0) {
-    why += " (it is a link to a file that is missing)";
-  }
-  return why;
-}
-
-}  // namespace
 
 absl::StatusOr<std::string> read_text_file(const std::string& path, std::size_t bytes_max) {
   const std::string subject = "cannot read " + printable_text(path) + ": ";
-  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY);
-  if (const int error = errno; file < 0) {
-    return absl::UnavailableError(subject + why_unreadable(path, error));
+  const auto refusal = [&subject](int error) {
+    return absl::UnavailableError(subject + std::generic_category().message(error));
+  };
+  std::FILE* const file = std::fopen(path.c_str(), "re");  // std::ifstream stays open on exec.
+  if (file == nullptr) return refusal(errno);
+  const absl::Cleanup closer = [file] { (void)std::fclose(file); };
+  std::string text;
+  for (std::array<char, 4096> part{}; std::feof(file) == 0;) {
+    const std::size_t size = std::fread(part.data(), 1, part.size(), file);
+    if (std::ferror(file) != 0) return refusal(errno);
+    if (text.append(part.data(), size).size() > bytes_max)
+      return absl::UnavailableError(absl::StrCat(subject, "it has more than ", bytes_max, " bytes"));
   }
-  const absl::Cleanup closer = [file] { ::close(file); };
-  std::string bytes;
-  char part[4096];
-  while (const ssize_t size = ::read(file, part, sizeof(part))) {
-    const int error = errno;
-    if (size < 0 && error == EINTR) continue;
-    if (size < 0) return absl::UnavailableError(subject + why_unreadable(path, error));
-    if (bytes.append(part, size).size() <= bytes_max) continue;
-    return absl::UnavailableError(subject + "it has more than " + std::to_string(bytes_max) +
-                                  " bytes");
+  if (text.contains('\0') || !is_utf8(text)) {
+    return absl::InvalidArgumentError(subject +
+                                      "it is not text in UTF-8. If it is text, save it as UTF-8");
   }
-  std::string text = decode_text(bytes);
-  if (text.find('\0') == text.npos) return text;
-  return absl::InvalidArgumentError(subject + "it contains zero bytes, so it is not text");
+  if (!text.contains('\n') && trim_blanks(text).contains('\r'))
+    return absl::InvalidArgumentError(subject + "its lines end with CR alone: save it with LF");
+  if (text.starts_with(utf8::kByteOrderMark)) text.erase(0, utf8::kByteOrderMark.size());
+  return absl::StrReplaceAll(text, {{"\r\n", "\n"}});
 }
 
 }  // namespace synod

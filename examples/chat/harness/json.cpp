@@ -1,7 +1,7 @@
 #include "chat/harness/json.hpp"
 
 #include <algorithm>
-#include <fstream>
+#include <ostream>
 #include <set>
 #include <stdexcept>
 
@@ -9,7 +9,7 @@
 #include <absl/strings/str_join.h>
 #include <nlohmann/json.hpp>
 
-#include <synod/text.hpp>
+#include <synod/text_file.hpp>
 
 namespace chat {
 namespace {
@@ -153,14 +153,9 @@ class Sequence {
   std::uint64_t put_bytes_ = 0;
 };
 
-Json read_array(const std::string& path) {
-  std::string content((4u << 20) + 1, '\0');
-  std::ifstream file(path, std::ios::binary);
-  require(!file.read(content.data(), std::ssize(content)), "it is longer than 4 MiB");
-  require(file.eof(), "cannot read this file");
-  content.resize(file.gcount());
+Json read_array(const std::string& content) {
   try {
-    Json steps = Json::parse(synod::decode_text(content));
+    Json steps = Json::parse(content);
     require(steps.is_array(), "it must contain an array of steps");
     return steps;
   } catch (const Json::parse_error& error) {
@@ -191,11 +186,13 @@ Json report_of(std::uint64_t run, const Record& record) {
 }  // namespace
 
 absl::StatusOr<Scenario> read_scenario(const std::string& path) {
+  const absl::StatusOr<std::string> content = synod::read_text_file(path, 4u << 20);
+  if (!content.ok()) return content.status();
   Scenario scenario;
   Sequence sequence;
   std::string place = path;
   try {
-    for (const Json& step : read_array(path)) {
+    for (const Json& step : read_array(*content)) {
       place = absl::StrCat(path, ", step ", scenario.size() + 1);
       sequence.add(scenario.emplace_back(read_step(step)));
     }

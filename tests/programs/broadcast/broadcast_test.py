@@ -68,9 +68,10 @@ class Usage(CommandCase):
     def test_the_configuration_means_the_same_however_it_is_saved(self):
         sound, expected = (self.folder / "paxos.conf").read_text(), self.command("check-config").stdout
         self.assertIn("majority", expected)
-        for encoding in "utf-8-sig", "utf-16":
-            (self.folder / "paxos.conf").write_text("# Groups\n" + sound, encoding=encoding, newline="\r\n")
-            self.assertEqual(self.command("check-config").stdout, expected)
+        (self.folder / "paxos.conf").write_text("# Groups\n" + sound, encoding="utf-8-sig", newline="\r\n")
+        self.assertEqual(self.command("check-config").stdout, expected)
+        (self.folder / "wrong.conf").write_text(sound, encoding="utf-16")
+        self.expect_refusal("check-config wrong.conf", "save it as UTF-8")
 
     def test_an_ipv6_address_needs_no_brackets(self):
         (self.folder / "paxos.conf").write_text("transport tcp\nacceptor ::1 7\nproposer [::1] 6\nlearner [a] 8\n")

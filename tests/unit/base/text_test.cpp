@@ -10,62 +10,16 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
-template <class Unit>
-std::string saved_as(std::basic_string_view<Unit> units, bool is_big_endian) {
-  std::string bytes;
-  for (const Unit unit : units) {
-    for (std::size_t i = 0; i < sizeof(Unit); ++i) {
-      bytes += static_cast<char>(unit >> 8 * (is_big_endian ? sizeof(Unit) - 1 - i : i));
-    }
-  }
-  return bytes;
-}
-
-std::string decoded_byte_by_byte(const std::string& bytes) {
-  TextDecoder decoder;
-  std::string text;
-  for (const char& byte : bytes) decoder.add({&byte, 1}, text);
-  return text;
-}
-
 TEST(TextInput, AListIgnoresTheBlanksAroundItsItems) {
-  EXPECT_THAT(split_list("\ufeff a:1,\u00a0b c\t, 東京\u3000\r\n"),
-              ElementsAre("a:1", "b c", "東京"));
+  EXPECT_THAT(split_list(" a:1, b c\t, 東京\r\n"), ElementsAre("a:1", "b c", "東京"));
   EXPECT_THAT(split_list("a,, ,"), ElementsAre("a", "", "", ""));
   EXPECT_THAT(split_list(" \r"), IsEmpty());
-  EXPECT_EQ(trim_blanks("à"), "à");  // Its second byte is that of a no-break space.
+  EXPECT_EQ(trim_blanks(" \u00a0à\u3000 "), "\u00a0à\u3000");
 }
 
 TEST(TextInput, AnyBlankSeparatesWords) {
-  EXPECT_THAT(split_words(" add\u00a05\t\xff\r"), ElementsAre("add", "5", "\xff"));
+  EXPECT_THAT(split_words(" add  5\t\xff\r"), ElementsAre("add", "5", "\xff"));
   EXPECT_THAT(split_words("a b c", 2), ElementsAre("a", "b"));
-}
-
-TEST(TextInput, EachEncodingGivesTheSameLines) {
-  std::vector<std::string> files = {"add é\n\n東😀\n", "\ufeffadd é\r\n\r\n\ufeff東😀\r\n"};
-  for (const bool is_big_endian : {false, true}) {
-    files.push_back(saved_as<char16_t>(u"\ufeffadd é\r\n\r\n東😀\r\n", is_big_endian));
-    files.push_back(saved_as<char16_t>(u"add é\n\n東😀\n", is_big_endian));
-    files.push_back(saved_as<char32_t>(U"\ufeffadd é\r\n\r\n東😀\r\n", is_big_endian));
-  }
-  for (const std::string& file : files) {
-    EXPECT_EQ(decode_text(file), files.front());
-    EXPECT_EQ(decoded_byte_by_byte(file), files.front());
-  }
-  EXPECT_EQ(decode_text("a\rb\r"), "a\nb");
-}
-
-TEST(TextInput, OtherBytesPassAndAShortLineDoesNotWait) {
-  for (const std::string& bytes : {""s, "\xef\xbb"s, "caf\xe9 a\rb \ufeff\0\n\xef\n"s}) {
-    EXPECT_EQ(decode_text(bytes), bytes);
-  }
-  EXPECT_EQ(decoded_byte_by_byte("g\n"), "g\n");
-  EXPECT_EQ(decoded_byte_by_byte("\xff\xfe\n\0g\0\n\0"s), "\ng\n");
-}
-
-TEST(TextInput, HalfACharacterDoesNotVanish) {
-  EXPECT_EQ(decode_text("\xff\xfe"s + "5\0"s + "0"), "5\ufffd");
-  EXPECT_EQ(decode_text("\xff\xfe\x3d\xd8"s + "5\0\x3d\xd8"s), "\ufffd5\ufffd");
 }
 
 TEST(TextInput, AnArgumentFromAnEditedScriptNamesItsFlaw) {
