@@ -62,7 +62,7 @@ class LongCertificates(unittest.TestCase):
         for contents in zip(*(saved_forms(text.decode()) for text in (self.team, self.node, self.key))):
             self.assert_valid(*contents)
         other, _ = self.shop.issue("other", None, AUTHORITY)
-        for joint in (b"", b"\xef\xbb\xbf", b"\r\n\xef\xbb\xbf", b"\n\t"):
+        for joint in (b"\r\n\r\n", b"\r\n\xef\xbb\xbf", b"\n\t"):
             self.assert_valid(other.strip() + joint + self.team, self.node, self.key)
         self.assert_valid(self.team, self.key + self.node, self.node + self.key)
 
@@ -70,7 +70,9 @@ class LongCertificates(unittest.TestCase):
         team, node, key, openssl = self.team, self.node, self.key, self.shop.openssl
         for contents, said in (
                 ((b"", node, key), "ca.crt: .* it is empty"),
-                ((openssl("x509 -in team.crt -outform DER"), node, key), "ca.crt: .*not text. Convert DER"),
+                ((openssl("x509 -in team.crt -outform DER"), node, key), "ca.crt: .*not text.* Convert DER"),
+                ((team.decode().encode("utf-16"), node, key), "ca.crt: .*save it as UTF-8"),
+                ((self.root.strip() + team, node, key), "ca.crt: .*certificate 1 is cut off or damaged"),
                 ((openssl("base64 -in team.crt"), node, key), "ca.crt: .*Base64 once more"),
                 ((team + self.root[:200], node, key), "ca.crt: .*certificate 2 is cut off"),
                 ((team + b"> " + self.root, node, key), "ca.crt: .*not a line of its own"),

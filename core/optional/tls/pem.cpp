@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <utility>
 
-#include <absl/strings/str_replace.h>
+#include <absl/strings/str_join.h>
 #include <openssl/err.h>
 
 #include <synod/text.hpp>
@@ -14,17 +14,9 @@ namespace {
 
 constexpr std::string_view kPemBegin = "-----BEGIN ";
 
-// OpenSSL silently skips a block whose first line is indented, or follows the end of another block
-// without a newline. It would then miss an authority.
-std::string with_tidy_lines(const std::string& text) {
-  std::string tidy;
-  const std::string parted = absl::StrReplaceAll(
-      text, {{"----------BEGIN ", "-----\n-----BEGIN "}, {"-----\xef\xbb\xbf", "-----\n"}});
-  for (const std::string& line : split_list(parted, '\n')) {
-    // The headers of an encrypted key end with an empty line. Elsewhere, one spoils the block.
-    if (!line.empty()) tidy.append(line).append(line.starts_with("DEK-Info:") ? "\n\n" : "\n");
-  }
-  return tidy;
+// OpenSSL silently skips a block whose first line is indented.
+std::string with_trimmed_lines(const std::string& text) {
+  return absl::StrJoin(split_list(text, '\n'), "\n");
 }
 
 Owned<BIO> reader_of(const std::string& text) {
@@ -73,7 +65,7 @@ absl::StatusOr<std::string> read_small_file(const std::string& path) {
 }
 
 absl::StatusOr<Owned<Chain>> parse_certificates(const std::string& text, const std::string& path) {
-  const std::string tidy = with_tidy_lines(text);
+  const std::string tidy = with_trimmed_lines(text);
   const Owned<BIO> in = reader_of(tidy);
   Owned<Chain> chain(sk_X509_new_null());
   while (X509* const next = PEM_read_bio_X509(in.get(), nullptr, note_password, nullptr)) {
@@ -82,6 +74,7 @@ absl::StatusOr<Owned<Chain>> parse_certificates(const std::string& text, const s
   const bool is_at_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
   const std::string error = take_error();
   const int count = sk_X509_num(chain.get());
+  // OpenSSL also skips a block that follows other text in its line. An authority would be missing.
   const bool has_skipped = count < count_of("BEGIN CERTIFICATE-", tidy);
   if (is_at_end && count > 0 && !has_skipped) return chain;
   const std::string damaged = "certificate " + std::to_string(count + 1) + " is cut off or damaged";
@@ -93,7 +86,7 @@ absl::StatusOr<Owned<Chain>> parse_certificates(const std::string& text, const s
 }
 
 absl::StatusOr<Owned<EVP_PKEY>> parse_key(const std::string& text, const std::string& path) {
-  const std::string tidy = with_tidy_lines(text);
+  const std::string tidy = with_trimmed_lines(text);
   bool wants_password = false;
   Owned<EVP_PKEY> key(
       PEM_read_bio_PrivateKey(reader_of(tidy).get(), nullptr, note_password, &wants_password));

@@ -1,4 +1,4 @@
-// Certificates and keys in the PEM format, as people save, paste and join them.
+// Certificates and keys in the PEM format.
 #pragma once
 
 #include <string>
