@@ -9,6 +9,8 @@
 
 #include <synod/text.hpp>
 
+#include "base/number_text.hpp"
+
 namespace synod::http_detail {
 namespace {
 
@@ -29,18 +31,6 @@ std::string_view take_until(std::string_view& rest, char separator) {
   const std::string_view first = rest.substr(0, rest.find(separator));
   rest.remove_prefix(std::min(rest.size(), first.size() + 1));
   return first;
-}
-
-std::string percent_decoded(std::string_view text) {
-  std::string decoded;
-  while (!text.empty()) {
-    unsigned char code = 0;
-    const bool is_escape = text.size() >= 3 && text[0] == '%' &&
-                           std::from_chars(&text[1], &text[1] + 2, code, 16).ptr == &text[1] + 2;
-    decoded += is_escape ? static_cast<char>(code) : text[0];
-    text.remove_prefix(is_escape ? 3 : 1);
-  }
-  return decoded;
 }
 
 std::optional<Problem> read_path(std::string_view path, bool serves_groups, Route& route) {

@@ -1,10 +1,10 @@
 #include "rocksdb/generations.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <utility>
 
+#include "base/number_text.hpp"
 #include "rocksdb/rocks_options.hpp"
 
 namespace synod::detail {
@@ -15,8 +15,7 @@ constexpr std::string_view kOwnPrefix = "synod-";
 // Zero for the library's other directories.
 std::uint64_t generation_of(std::string_view name) {
   std::uint64_t number = 0;
-  const char* end = name.data() + name.size();
-  return std::from_chars(name.data() + kOwnPrefix.size(), end, number).ptr == end ? number : 0;
+  return parse_whole(name.substr(kOwnPrefix.size()), number) ? number : 0;
 }
 
 bool is_own_name(const std::string& name) {

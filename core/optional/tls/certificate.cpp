@@ -1,7 +1,6 @@
 #include "tls/certificate.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <ctime>
 #include <vector>
 
@@ -12,6 +11,7 @@
 
 #include <synod/text.hpp>
 
+#include "base/number_text.hpp"
 #include "tls/verify_errors.hpp"
 
 namespace synod::tls_detail {
@@ -21,28 +21,13 @@ constexpr std::string_view kUriPrefix = "urn:synod:";
 constexpr std::size_t kUriBytesMax = 1024;
 
 std::string percent_encoded(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string encoded;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     const bool stays = absl::ascii_isalnum(byte) || c == '-' || c == '.' || c == '_';
-    encoded += stays ? std::string{c} : std::string{'%', kDigits[byte / 16], kDigits[byte % 16]};
+    encoded += stays ? std::string{c} : absl::AsciiStrToUpper(hex_text("%", byte, 2));
   }
   return encoded;
-}
-
-// Malformed text gives a result that encodes differently.
-std::string percent_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    auto byte = static_cast<unsigned char>(text[at]);
-    if (byte == '%' && at + 2 < text.size()) {
-      std::from_chars(text.data() + at + 1, text.data() + at + 3, byte, 16);
-      at += 2;
-    }
-    decoded += static_cast<char>(byte);
-  }
-  return decoded;
 }
 
 std::vector<std::string> own_uris_in(const X509* certificate) {

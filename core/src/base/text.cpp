@@ -1,9 +1,9 @@
 #include <synod/text.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <ranges>
 
+#include "base/number_text.hpp"
 #include "base/utf8.hpp"
 
 namespace synod {
@@ -16,14 +16,6 @@ bool is_control_code(char32_t code) {
   return code < ' ' || (code >= 0x7f && code < 0xa0) || code == 0x2028 || code == 0x2029;
 }
 
-void append_escapes(std::string_view bytes, std::string& text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  for (const char each : bytes) {
-    const auto byte = static_cast<unsigned char>(each);
-    text += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
-  }
-}
-
 std::string with_escapes(std::string_view text, std::string_view reserved, char control,
                          bool doubles_backslashes) {
   std::string line;
@@ -34,7 +26,7 @@ std::string with_escapes(std::string_view text, std::string_view reserved, char 
     if (is_control && control != 0) {
       line += control;
     } else if (is_control || code == utf8::kInvalid || reserved.find(text[0]) != reserved.npos) {
-      append_escapes(text.substr(0, bytes), line);
+      for (const unsigned char byte : text.substr(0, bytes)) line += hex_text("\\x", byte, 2);
     } else {
       line += code == '\\' && doubles_backslashes ? "\\\\" : text.substr(0, bytes);
     }
@@ -100,10 +92,9 @@ std::string unescape_text(std::string_view escaped) {
   std::string text;
   while (!escaped.empty()) {
     unsigned char byte = 0;
-    const char* const first = escaped.data();
     const bool is_byte = escaped.size() >= 4 && escaped.starts_with("\\x") &&
-                         std::from_chars(first + 2, first + 4, byte, 16).ptr == first + 4;
-    text += is_byte ? static_cast<char>(byte) : *first;
+                         parse_whole(escaped.substr(2, 2), byte, 16);
+    text += is_byte ? static_cast<char>(byte) : escaped[0];
     escaped.remove_prefix(is_byte ? 4 : escaped.starts_with("\\\\") ? 2 : 1);
   }
   return text;

@@ -7,13 +7,14 @@
 #include <algorithm>
 #include <cstring>
 
+#include "base/number_text.hpp"
+
 namespace synod::journal_format {
 namespace {
 
 constexpr std::size_t kChecked = kHeaderBytes - sizeof(std::uint32_t);
 constexpr std::string_view kSegmentPrefix = "segment-";
 constexpr std::string_view kSnapshotPrefix = "snapshot-";
-constexpr std::string_view kDigits = "0123456789abcdef";
 
 struct FileHeader {
   FileIdentity file;
@@ -153,24 +154,12 @@ std::uint64_t version_of(const SegmentHeader& header) {
   return kPaddedVersion | std::uint64_t{header.sector_bytes} << 32;
 }
 
-std::string numbered(std::string_view prefix, std::uint64_t number) {
-  std::string name;
-  name.reserve(prefix.size() + 16);
-  name += prefix;
-  for (int shift = 60; shift >= 0; shift -= 4) name += kDigits[(number >> shift) & 15];
-  return name;
-}
-
 std::optional<std::uint64_t> number_in(std::string_view prefix, std::string_view name) {
-  if (name.size() != prefix.size() + 16 || !name.starts_with(prefix)) return std::nullopt;
   std::uint64_t number = 0;
-  for (const char digit : name.substr(prefix.size())) {
-    // One name for each number: no upper case.
-    const std::size_t value = kDigits.find(digit);
-    if (value == std::string_view::npos) return std::nullopt;
-    number = number << 4 | value;
-  }
-  return number;
+  if (!name.starts_with(prefix) || !parse_whole(name.substr(prefix.size()), number, 16))
+    return std::nullopt;
+  // One name for each number: 16 digits, and no upper case.
+  return name == hex_text(prefix, number) ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace
@@ -237,8 +226,8 @@ std::optional<Owner> owner_of(std::span<const std::byte> content) {
   return std::nullopt;
 }
 
-std::string segment_name(std::uint64_t sequence) { return numbered(kSegmentPrefix, sequence); }
-std::string snapshot_name(RoundNum round) { return numbered(kSnapshotPrefix, round.value()); }
+std::string segment_name(std::uint64_t sequence) { return hex_text(kSegmentPrefix, sequence); }
+std::string snapshot_name(RoundNum round) { return hex_text(kSnapshotPrefix, round.value()); }
 
 std::optional<std::uint64_t> segment_sequence(std::string_view name) {
   return number_in(kSegmentPrefix, name);

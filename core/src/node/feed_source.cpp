@@ -1,9 +1,10 @@
 #include <synod/detail/feed_source.hpp>
 
-#include <charconv>
 #include <utility>
 
 #include <synod/status.hpp>
+
+#include "base/number_text.hpp"
 
 namespace synod {
 
@@ -13,13 +14,13 @@ std::string to_string(const FeedPosition& position) {
 }
 
 std::optional<FeedPosition> parse_feed_position(std::string_view text) {
+  const std::size_t sign = text.find('@');
   std::uint64_t round = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), round);
-  const std::string_view rest = text.substr(static_cast<std::size_t>(end - text.data()));
+  if (!parse_whole(text.substr(0, sign), round)) return std::nullopt;
   FeedPosition position{RoundNum(round)};
   const bool ends_well =
-      rest.empty() || (rest.front() == '@' && parse_cluster_id(rest.substr(1), position.cluster));
-  return error == std::errc() && ends_well ? std::optional(position) : std::nullopt;
+      sign == text.npos || parse_cluster_id(text.substr(sign + 1), position.cluster);
+  return ends_well ? std::optional(position) : std::nullopt;
 }
 
 absl::Status check_history(ClusterId named, ClusterId own) {

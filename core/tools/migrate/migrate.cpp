@@ -1,6 +1,5 @@
 #include "tools/migrate/migrate.hpp"
 
-#include <charconv>
 #include <optional>
 #include <string>
 #include <utility>
@@ -8,6 +7,7 @@
 #include <synod/text.hpp>
 
 #include "base/add_once.hpp"
+#include "base/number_text.hpp"
 #include "host/shared/system_seed.hpp"
 #include "journal/migration_advice.hpp"
 #include "tools/migrate/sources.hpp"
@@ -28,9 +28,7 @@ struct MigrateCall {
 
 template <class Integer>
 bool read_positive(std::string_view text, Integer& number) {
-  const char* const end = text.data() + text.size();
-  const auto [stopped, error] = std::from_chars(text.data(), end, number);
-  return error == std::errc() && stopped == end && number > 0;
+  return parse_whole(text, number) && number > 0;
 }
 
 bool read_members(std::string_view list, std::vector<Member>& members) {

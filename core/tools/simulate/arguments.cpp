@@ -1,6 +1,5 @@
 #include "tools/simulate/arguments.hpp"
 
-#include <charconv>
 #include <utility>
 
 #include <absl/strings/str_join.h>
@@ -9,6 +8,7 @@
 #include <synod/text.hpp>
 
 #include "base/mutants.hpp"
+#include "base/number_text.hpp"
 #include "tools/simulate/decorate.hpp"
 
 namespace synod::simulation::tool {
@@ -70,12 +70,6 @@ std::string names_of_all_faults() {
   return faults.text();
 }
 
-bool parse_number(std::string_view text, std::uint64_t& number) {
-  const char* const end = text.data() + text.size();
-  const auto [stopped, error] = std::from_chars(text.data(), end, number);
-  return error == std::errc() && stopped == end;
-}
-
 bool parse_time(std::string_view text, Duration& time) {
   // Far from the end of a Timestamp's range, so that adding a time-out does not overflow.
   constexpr std::chrono::seconds kTimeMax(1'000'000'000'000);
@@ -88,14 +82,14 @@ bool parse_time(std::string_view text, Duration& time) {
 bool parse_cluster(std::string_view text, SimulationOptions& options) {
   const std::size_t colon = text.find(':');
   std::uint64_t nodes = 0;
-  if (!parse_number(text.substr(0, colon), nodes) || nodes < 1 || nodes > 60) return false;
+  if (!parse_whole(text.substr(0, colon), nodes) || nodes < 1 || nodes > 60) return false;
   QuorumPolicy policy;
   if (colon != std::string_view::npos) {
     const std::string_view quorums = text.substr(colon + 1);
     const std::size_t slash = quorums.find('/');
     if (slash == std::string_view::npos) return false;
-    if (!parse_number(quorums.substr(0, slash), policy.phase1)) return false;
-    if (!parse_number(quorums.substr(slash + 1), policy.phase2)) return false;
+    if (!parse_whole(quorums.substr(0, slash), policy.phase1)) return false;
+    if (!parse_whole(quorums.substr(slash + 1), policy.phase2)) return false;
     // The quorums of the two phases must intersect.
     if (policy.phase1 + policy.phase2 <= nodes) return false;
     if (policy.phase1 > nodes || policy.phase2 > nodes) return false;
@@ -110,7 +104,7 @@ bool parse_strikes(std::string_view text, SimulationOptions& options) {
   std::vector<std::string> items = split_list(text == "none" ? "" : text);
   if (!items.empty() && items.back().empty()) items.pop_back();  // After a last comma.
   for (const std::string& item : items) {
-    if (!parse_number(item, strikes.emplace_back())) return false;
+    if (!parse_whole(item, strikes.emplace_back())) return false;
   }
   options.strikes = std::move(strikes);
   return true;
@@ -119,7 +113,7 @@ bool parse_strikes(std::string_view text, SimulationOptions& options) {
 tools::Flag number_flag(const char* name, std::uint64_t& number, std::uint64_t least) {
   return {name, least == 0 ? "a number" : "a number from 1 on",
           [&number, least](std::string_view text) {
-            return parse_number(text, number) && number >= least;
+            return parse_whole(text, number) && number >= least;
           }};
 }
 
@@ -135,11 +129,11 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
       {"--entries", "a number",
        [&](std::string_view text) {
          arguments.has_entries = true;
-         return parse_number(text, options.entries);
+         return parse_whole(text, options.entries);
        }},
       {"--groups", "a number from 1 to 10000",
        [&](std::string_view text) {
-         return parse_number(text, options.groups) && options.groups >= 1 &&
+         return parse_whole(text, options.groups) && options.groups >= 1 &&
                 options.groups <= 10'000;
        }},
       number_flag("--concurrency", options.concurrency, 1),

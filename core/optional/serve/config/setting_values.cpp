@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <string_view>
 #include <utility>
@@ -17,6 +16,8 @@
 #include <synod/settings.hpp>
 #include <synod/text.hpp>
 
+#include "base/number_text.hpp"
+
 namespace synod {
 namespace {
 
@@ -26,9 +27,7 @@ constexpr std::array<std::pair<const char*, std::uint64_t>, 3> kByteUnits = {
 
 std::optional<std::uint64_t> whole_number(std::string_view text) {
   std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
+  return parse_whole(text, number) ? std::optional(number) : std::nullopt;
 }
 
 std::optional<std::uint64_t> number_of_bytes(std::string_view text) {

@@ -5,8 +5,9 @@
 #include <atomic>
 #include <cerrno>
 #include <cstdlib>
-#include <ctime>
 #include <utility>
+
+#include <absl/time/time.h>
 
 #include <synod/detail/log_thread.hpp>
 #include <synod/log.hpp>
@@ -20,14 +21,9 @@ namespace {
 std::atomic<LogLevel> lowest_log_level = LogLevel::kWarning;
 
 bool write_plain_record(const LogRecord& record) {
-  using namespace std::chrono;
-  const auto whole = floor<seconds>(record.time);
-  const std::time_t time = system_clock::to_time_t(whole);
-  std::tm parts = {};
-  char text[32];
-  std::string line(text, std::strftime(text, sizeof(text), "%FT%T.", gmtime_r(&time, &parts)));
-  line += std::to_string(1000 + (record.time - whole) / milliseconds(1)).substr(1);
-  return write_to_standard_error(line + "Z " + describe(record) + "\n");
+  const std::string time = absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ ", absl::FromChrono(record.time),
+                                            absl::UTCTimeZone());
+  return write_to_standard_error(time + describe(record) + "\n");
 }
 
 // The child of a fork keeps the writer, and leaves the waiting records to its parent.

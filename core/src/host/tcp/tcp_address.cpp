@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <cstdint>
 #include <system_error>
 #include <vector>
@@ -14,6 +13,7 @@
 #include <synod/destinations.hpp>
 #include <synod/text.hpp>
 
+#include "base/number_text.hpp"
 #include "host/tcp/name_lookup.hpp"
 #include "host/tcp/socket_error.hpp"
 
@@ -22,8 +22,7 @@ namespace {
 
 bool is_port(std::string_view text) {
   std::uint16_t port = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  return error == std::errc() && end == text.data() + text.size();
+  return parse_whole(text, port);
 }
 
 // The system takes 10.0.0.010 for 10.0.0.8.

@@ -11,6 +11,7 @@
 #include <synod/detail/check.hpp>
 #include <synod/simulation/diagram.hpp>
 
+#include "base/number_text.hpp"
 #include "simulation/check/check_progress.hpp"
 #include "simulation/check/crash_report.hpp"
 
@@ -31,10 +32,8 @@ constexpr std::uint64_t kSnapshotDoublings = 6;
 
 std::optional<std::uint64_t> number_in(const char* variable) {
   const char* const text = std::getenv(variable);
-  if (text == nullptr || *text == '\0') return std::nullopt;
-  char* end = nullptr;
-  const std::uint64_t number = std::strtoull(text, &end, 10);
-  return *end == '\0' ? std::optional<std::uint64_t>(number) : std::nullopt;
+  std::uint64_t number = 0;
+  return text != nullptr && parse_whole(text, number) ? std::optional(number) : std::nullopt;
 }
 
 std::string program_name() {

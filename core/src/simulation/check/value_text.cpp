@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "base/number_text.hpp"
+
 namespace synod::simulation {
 
 std::string hexadecimal(std::span<const std::byte> bytes, std::size_t shown_max) {
-  constexpr char kDigits[] = "0123456789abcdef";
   std::string text = "0x";
   for (const std::byte byte : bytes.first(std::min(shown_max, bytes.size()))) {
-    text += kDigits[std::to_integer<unsigned>(byte) >> 4];
-    text += kDigits[std::to_integer<unsigned>(byte) & 15];
+    text += hex_text("", std::to_integer<unsigned>(byte), 2);
   }
   return bytes.size() > shown_max ? text + "…" : text;
 }
