@@ -179,14 +179,13 @@ TEST(DiagramTest, NoTextBecomesMarkup) {
   EXPECT_THAT(html, Not(HasSubstr("<script>alert")));
   EXPECT_THAT(html, Not(HasSubstr("<b>\"")));
   EXPECT_THAT(html, HasSubstr("\\u003c/script\\u003e\\u003cscript\\u003ealert(3)"));
-  EXPECT_THAT(html, HasSubstr("\\u003cb\\u003e\\u0022\\u0026\\u005c"));
+  EXPECT_THAT(html, HasSubstr(R"(\u003cb\u003e\"\u0026\\)"));
 }
 
 TEST(DiagramTest, WhatIsNoTextIsStillDrawn) {
   Diagram diagram({.title = "", .nodes = {NodeId(1)}});
   diagram.add(note(1, std::string("a\0b\n\xff\xc3\xa9\xe2\x82\xed\xa0\x80z", 13)));
-  EXPECT_THAT(diagram.html(), HasSubstr("\"a\\u0000b\\u000a\\ufffd\xc3\xa9"
-                                        "\\ufffd\\ufffd\\ufffd\\ufffd\\ufffdz\""));
+  EXPECT_THAT(diagram.html(), HasSubstr(R"("a\\x00b\\x0a\\xffé\\xe2\\x82\\xed\\xa0\\x80z")"));
 }
 
 TEST(DiagramTest, OfTooManyTheLastAreDrawnAndItSaysSo) {

@@ -9,6 +9,8 @@
 #include <synod/http/detail/json_text.hpp>
 #include <synod/text.hpp>
 
+#include "base/json_string.hpp"
+
 namespace synod::json {
 namespace {
 
@@ -103,21 +105,6 @@ void Writer::raw(std::string_view value) {
       value, std::back_inserter(out_), [](char each) { return each == '\n' || each == '\r'; }, ' ');
 }
 
-void Writer::quote(std::string_view value) {
-  constexpr std::string_view kHexDigits = "0123456789abcdef";
-  out_ += '"';
-  for (const char each : value) {
-    const auto code = static_cast<unsigned char>(each);
-    if (each == '\n') {
-      out_ += "\\n";
-    } else if (code < 0x20) {
-      out_ += {'\\', 'u', '0', '0', kHexDigits[code >> 4], kHexDigits[code & 15]};
-    } else {
-      if (each == '"' || each == '\\') out_ += '\\';
-      out_ += each;
-    }
-  }
-  out_ += '"';
-}
+void Writer::quote(std::string_view value) { append_json_string(out_, value); }
 
 }  // namespace synod::json

@@ -4,9 +4,10 @@
 #include <span>
 
 #include <absl/strings/str_join.h>
-#include <absl/strings/str_replace.h>
 
 #include <synod/text.hpp>
+
+#include "base/json_string.hpp"
 
 namespace synod::groups {
 namespace {
@@ -16,9 +17,7 @@ using JsonItems = std::vector<std::string>;
 constexpr std::size_t kCellsMax = 500;
 constexpr std::size_t kPageRowsMax = 10;
 
-std::string json_text(std::string_view text) {
-  return '"' + absl::StrReplaceAll(printable_text(text), {{"\\", "\\\\"}, {"\"", "\\\""}}) + '"';
-}
+std::string json_text(std::string_view text) { return json_string(printable_text(text)); }
 // A script would round a large number.
 std::string json_id(auto id) { return '"' + std::to_string(id.value()) + '"'; }
 std::string json_list(const JsonItems& items) { return '[' + absl::StrJoin(items, ",") + ']'; }

@@ -11,7 +11,7 @@
 #include <synod/log.hpp>
 #include <synod/settings.hpp>
 
-#include "settings_file.hpp"
+#include "base/json_string.hpp"
 
 namespace synod {
 namespace {
@@ -47,15 +47,14 @@ class StandardErrorSink final : public spdlog::sinks::sink {
 
 // The members of the object, after its time and level.
 std::string json_members(const LogRecord& record) {
-  using settings_detail::string_literal;
   std::string text;
-  if (!record.source.empty()) text += R"("source":)" + string_literal(record.source) + ",";
-  text += R"("message":)" + string_literal(record.text);
+  if (!record.source.empty()) text += R"("source":)" + json_string(record.source) + ",";
+  text += R"("message":)" + json_string(record.text);
   for (const LogField& field : record.fields) {
     const auto* const number = std::get_if<std::uint64_t>(&field.value);
-    text += "," + string_literal(field.name) + ":" +
+    text += "," + json_string(field.name) + ":" +
             (number != nullptr ? std::to_string(*number)
-                               : string_literal(std::get<std::string>(field.value)));
+                               : json_string(std::get<std::string>(field.value)));
   }
   return text;
 }

@@ -8,11 +8,14 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 #include <toml++/toml.h>
 
 #include <synod/text.hpp>
 #include <synod/text_file.hpp>
+
+#include "base/json_string.hpp"
 
 namespace synod::settings_detail {
 namespace {
@@ -96,6 +99,11 @@ std::string why_too_deep(const std::string& text) {
     if (nested > kDotsMax) return absl::StrCat("line ", number, ": the keys nest too deeply");
   }
   return {};
+}
+
+// TOML has the strings of JSON, but forbids a bare DEL in them.
+std::string string_literal(std::string_view text) {
+  return absl::StrReplaceAll(json_string(text), {{"\x7f", "\\u007f"}});
 }
 
 struct FileReader {
@@ -191,20 +199,6 @@ std::string toml_text(SettingType type, const std::string& value) {
   const bool is_bare = type == SettingType::kSwitch ||
                        (type != SettingType::kText && absl::SimpleAtoi(value, &number));
   return is_bare ? value : string_literal(value);
-}
-
-std::string string_literal(std::string_view text) {
-  std::string literal = "\"";
-  for (const char each : is_utf8(text) ? std::string(text) : printable_text(text)) {
-    const auto code = static_cast<unsigned char>(each);
-    if (code < ' ' || code == 0x7f) {
-      absl::StrAppend(&literal, "\\u", absl::Hex(code, absl::kZeroPad4));
-      continue;
-    }
-    if (each == '"' || each == '\\') literal += '\\';
-    literal += each;
-  }
-  return literal + '"';
 }
 
 }  // namespace synod::settings_detail

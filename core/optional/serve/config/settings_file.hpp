@@ -30,7 +30,5 @@ using KeyTypes = std::map<std::string, SettingType>;
 [[nodiscard]] std::optional<std::string> text_of_toml(const std::string& text, SettingType type);
 // A value from SettingValue::show, as the file has it.
 [[nodiscard]] std::string toml_text(SettingType type, const std::string& value);
-// A string for both TOML and JSON. Bytes that are not UTF-8 become \xNN.
-[[nodiscard]] std::string string_literal(std::string_view text);
 
 }  // namespace synod::settings_detail

@@ -26,4 +26,5 @@ set(SYNOD_PAGE_AFTER_MOMENTS "${page}")
 configure_file(page.cpp.in page.cpp @ONLY)
 
 target_sources(synod_simulation PRIVATE
-  diagram.cpp escaped.cpp json.cpp ${CMAKE_CURRENT_BINARY_DIR}/page.cpp)
+  diagram.cpp json.cpp ${CMAKE_CURRENT_BINARY_DIR}/page.cpp)
+target_link_libraries(synod_simulation PRIVATE absl::strings)

@@ -4,6 +4,8 @@
 #include <fstream>
 #include <utility>
 
+#include <absl/strings/str_replace.h>
+
 #include "simulation/diagram/json.hpp"
 #include "simulation/diagram/page.hpp"
 
@@ -133,7 +135,8 @@ std::string Diagram::json() const {
 }
 
 std::string Diagram::html() const {
-  return std::string(page::before_title) + page::escaped(options_.title) +
+  return std::string(page::before_title) +
+         absl::StrReplaceAll(options_.title, {{"<", "&lt;"}, {"&", "&amp;"}}) +
          std::string(page::after_title) + json() + std::string(page::after_moments);
 }
 

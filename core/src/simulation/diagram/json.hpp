@@ -9,7 +9,7 @@
 
 namespace synod::simulation {
 
-// Appends a quoted string. Escapes markup, and replaces invalid UTF-8 with U+FFFD.
+// Appends a quoted string. Escapes markup, and writes bytes that are not UTF-8 as \xNN.
 void append_json(std::string& json, std::string_view text);
 
 // Stores each string once and identifies it by its index.

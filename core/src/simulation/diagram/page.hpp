@@ -2,7 +2,6 @@
 // when the project is configured.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 namespace synod::simulation::page {
@@ -11,8 +10,5 @@ namespace synod::simulation::page {
 extern const std::string_view before_title;
 extern const std::string_view after_title;
 extern const std::string_view after_moments;
-
-// Escapes `text` for use between HTML tags.
-[[nodiscard]] std::string escaped(std::string_view text);
 
 }  // namespace synod::simulation::page
