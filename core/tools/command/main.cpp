@@ -24,11 +24,6 @@ tools::Flag time_flag(const char* name, const std::string& units, Time& time) {
           }};
 }
 
-// An empty value, as from an unset shell variable, must not leave the choice to the environment.
-tools::Flag named_flag(const char* name, const char* wants, std::string& value) {
-  return {name, wants, [&value](std::string_view text) { return !(value = text).empty(); }};
-}
-
 tools::Flag group_flag(std::string& group) {
   return {"--group", "the id of a group", [&group](std::string_view text) {
             std::uint64_t id = 0;
@@ -61,17 +56,14 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
   bool wants_version = false;
   const tools::CommandLine line = tools::parse_flags(
       words,
-      {.flags = {named_flag("--admin", "the path of an admin port", call.admin),
-                 named_flag("--connect", "a node's HOST:PORT for clients", call.connect),
-                 named_flag("--tls", "the directory of a user's certificate", call.tls),
+      {.flags = {tools::text_flag("--admin", "the path of an admin port", call.admin),
+                 tools::text_flag("--connect", "a node's HOST:PORT for clients", call.connect),
+                 tools::text_flag("--tls", "the directory of a user's certificate", call.tls),
                  time_flag<std::chrono::days>("--days", "days", call.days), group_flag(call.group),
                  tools::switch_flag("--help", wants_help), tools::switch_flag("-h", wants_help),
                  tools::switch_flag("--json", call.json),
                  time_flag<std::chrono::seconds>("--timeout", "seconds", call.timeout),
-                 // Scripts may have this abbreviation from before there was --tls.
-                 time_flag<std::chrono::seconds>("--t", "seconds", call.timeout),
                  tools::switch_flag("--version", wants_version)},
-       .has_abbreviations = true,
        .ends_flags = [&](const Words& read) { return !wants_help && has_own_program(read[0]); }});
   call.words = line.operands;
   if (wants_help) call.words.insert(call.words.begin(), "help");

@@ -37,8 +37,7 @@ std::string parse(const tools::Words& words, Request& request) {
   const tools::CommandLine line = tools::parse_flags(
       words, {.flags = {tools::switch_flag("--trace", request.traces),
                         tools::text_flag("--diagram", "the name of a file", request.diagram),
-                        {"--last", "a number of seconds above 0 and below 1e9", read_last}},
-              .has_abbreviations = true});
+                        {"--last", "a number of seconds above 0 and below 1e9", read_last}}});
   request.paths = line.operands;
   return line.mistake.empty() && request.paths.empty() ? "a recording is missing" : line.mistake;
 }

@@ -1,4 +1,4 @@
-// The one parser for the command lines of the programs in core/tools.
+// The flags of the programs in core/tools. CLI11 parses them, as it does those of a server.
 #pragma once
 
 #include <functional>
@@ -28,8 +28,6 @@ struct Flag {
 
 struct Syntax {
   std::vector<Flag> flags;
-  // Whether a beginning that only one flag has, such as --diag, stands for that flag.
-  bool has_abbreviations = false;
   // Asked after each operand. If it says yes, all later words are operands too.
   std::function<bool(const Words& operands)> ends_flags = nullptr;
 };

@@ -224,7 +224,7 @@ class Tools(FlagCase):
     def test_operands(self):
         for words in ("cert", "init", "~/certs", "sums"), ("password", '"file"'), ("backup", "~/backups"):
             self.expect_refusal((SYNOD, "--admin=absent", *words), "write the plain path")
-        self.expect_refusal((SYNOD, "cert", "user", "certs", "ann", "\u2013days", "5"), "two hyphens")
+        self.expect_refusal((SYNOD, "cert", "user", "certs", "ann", "\u2013days", "5"), "not ASCII")
         self.expect_refusal((SYNOD, "cert", "init", "certs", '"sums"'), "quotation mark")
         self.assertEqual(list(self.folder.iterdir()), [])
 

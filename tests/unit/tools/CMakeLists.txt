@@ -1,6 +1,10 @@
 synod_add_test(flags_test LABEL unit
   SOURCES flags_test.cpp
   DEPENDS synod_tools_shared)
+# A program's own copy of CLI11 could replace any function of that name.
+add_test(NAME Flags.ShareNoSymbolWithTheCli11OfAProgram COMMAND ${CMAKE_NM} --demangle $<TARGET_FILE:synod_flags>)
+set_tests_properties(Flags.ShareNoSymbolWithTheCli11OfAProgram PROPERTIES
+  LABELS unit PASS_REGULAR_EXPRESSION "synod_cli::App" FAIL_REGULAR_EXPRESSION "CLI::")
 
 if(TARGET synod_journal_tool)
   synod_add_test(recover_test LABEL unit

@@ -29,7 +29,7 @@ TEST_F(Flags, AlternateWithOperands) {
 }
 
 TEST_F(Flags, TakeAValueInBothSpellings) {
-  for (const std::string value : {"ann", "a=b", "-", "-5", "~ann"}) {
+  for (const std::string value : {"ann", "a=b", "-", "-5", "~ann", "[::1]:7101,[::2]:7101", "[a,b]", "{}", "a="}) {
     for (const Words& words : {Words{"--name", value}, Words{"--name=" + value}}) {
       name = "unread";
       EXPECT_EQ(parse(words).mistake, "");
@@ -43,7 +43,7 @@ TEST_F(Flags, AreAValueOnlyAfterAnEqualsSign) {
   EXPECT_EQ(parse({"--name=--quiet"}).mistake, "");
   EXPECT_EQ(name, "--quiet");
   EXPECT_FALSE(is_quiet);
-  EXPECT_TRUE(parse({"--name", "--quiet"}).mistake.starts_with("--name has no value"));
+  EXPECT_EQ(parse({"--name", "--quiet"}).mistake, "--name needs a name");
   EXPECT_TRUE(is_quiet);
 }
 
@@ -67,6 +67,8 @@ TEST_F(Flags, EndAtTheOperandThatTheSyntaxChooses) {
 
 TEST_F(Flags, NameTheCauseOfEachMistake) {
   EXPECT_EQ(parse({"--loud=1"}).mistake, "unknown flag --loud");
+  EXPECT_EQ(parse({"--qui"}).mistake, "unknown flag --qui");
+  EXPECT_EQ(parse({"--quiet="}).mistake, "--quiet takes no value");
   EXPECT_EQ(parse({"-q"}).mistake, "unknown flag -q");
   EXPECT_EQ(parse({"--quiet=no"}).mistake, "--quiet takes no value");
   EXPECT_EQ(parse({"--digit"}).mistake, "--digit needs a digit");
@@ -79,15 +81,10 @@ TEST_F(Flags, AreStillReadAfterTheFirstMistake) {
   EXPECT_TRUE(is_quiet);
 }
 
-TEST_F(Flags, HaveAbbreviationsOnlyOnRequest) {
-  EXPECT_EQ(parse({"--qui"}).mistake, "unknown flag --qui");
-  syntax.has_abbreviations = true;
-  EXPECT_EQ(parse({"--qui", "--d=7", "--name", "ann"}).mistake, "");
-  EXPECT_TRUE(is_quiet);
-  EXPECT_EQ(name, "ann");
-  EXPECT_EQ(parse({"--na"}).mistake, "--na may mean --names or --name");
-  EXPECT_EQ(parse({"--d=x"}).mistake, "--digit needs a digit, not `x`");
-  EXPECT_EQ(parse({"--=7"}).mistake, "unknown flag --");
+TEST_F(Flags, DoNotTakeTheNextWordForAnEmptyValue) {
+  const CommandLine line = parse({"--name=", "ann", "b="});
+  EXPECT_EQ(line.mistake, "--name needs a name, not ``");
+  EXPECT_EQ(line.operands, (Words{"ann", "b="}));
 }
 
 }  // namespace

@@ -66,9 +66,8 @@ class Spellings(Case):
         for words in (["--nonsense", "--json"], ["--nonsense", "journal", "verify", "a", "--json"]):
             self.assertEqual(json.loads(self.call("synod", *words)[1])["result"], "error")
 
-    def test_synod_and_replay_take_abbreviations(self):
-        self.assertRegex(json.loads(self.call("synod", "--vers", "--j", "--t=5")[1])["text"], r"^synod \d")
-        status, _, err = self.call("synod-replay", "--tr", "--l=0.5", "--", "-absent")
+    def test_two_hyphens_end_the_flags(self):
+        status, _, err = self.call("synod-replay", "--trace", "--last=0.5", "--", "-absent")
         self.assertEqual(status, 1)
         self.assertIn("synod: -absent: ", err)
 

@@ -1,14 +1,19 @@
+# A part of synod::settings that the tools use too. CLI11 has only headers, so a program that links the installed
+# library does not need it. It takes long to compile, and reads a few words once.
+synod_add_library(flags
+  SOURCES flag_parser.cpp
+  DEPENDS synod::base absl::statusor
+  PRIVATE_DEPENDS $<BUILD_INTERFACE:CLI11::CLI11>)
+synod_runs_seldom(synod_flags)
+
 if(NOT SYNOD_CONFIG)
   return()
 endif()
 
-# CLI11 has only headers, so a program that links the installed library does not need it.
 synod_add_library(settings
-  SOURCES flag_parser.cpp log_settings.cpp setting_values.cpp settings.cpp settings_file.cpp
+  SOURCES log_settings.cpp setting_values.cpp settings.cpp settings_file.cpp
   DEPENDS synod::host
-  PRIVATE_DEPENDS $<BUILD_INTERFACE:CLI11::CLI11> spdlog::spdlog tomlplusplus::tomlplusplus absl::strings absl::time)
-# It takes long to compile, reads a few words once, and seldom changes.
-set_source_files_properties(flag_parser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  PRIVATE_DEPENDS synod::flags spdlog::spdlog tomlplusplus::tomlplusplus absl::strings absl::time)
 
 # A part of synod::config. Only this one differs between subsets of the decorations.
 synod_add_library(decoration_settings

@@ -1,6 +1,8 @@
-// Splits a program's arguments by flag. CLI11 does the work, and only this source has its header.
+// Splits a program's arguments by flag, for synod::Settings and for the tools. CLI11 does the work,
+// and only this source has its header.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,16 +14,30 @@ namespace synod::settings_detail {
 
 class FlagParser {
  public:
+  using Words = std::vector<std::string>;
+  // Called at each use of a flag, in order. A switch without a value gets "true", and another flag
+  // nothing. Returns what is wrong; empty if all is well.
+  using Reader = std::function<std::string(const std::optional<std::string>& value)>;
+  // Asked after each operand. If it says yes, all later words are operands too.
+  using EndsFlags = std::function<bool(const Words& operands)>;
+
+  struct Parsed {
+    Words operands;
+    std::string mistake;  // The first one. The flags after it have been read too.
+    std::string help;     // Not empty if --help was given.
+  };
+
+  // Without --help.
+  FlagParser();
   FlagParser(std::string program, std::string description, std::string footer);
   ~FlagParser();
 
-  // parse() puts the flag's values into `given`, which must stay where it is.
-  void add(const Setting& setting, SettingType type, std::vector<std::string>& given);
+  void add(const Setting& setting, bool is_switch, Reader read);
   void heading(std::string text);
-  void rest(std::vector<std::string>& target);
+  // Without this call, a word that no positional setting takes is a mistake.
+  void allow_operands(EndsFlags ends_flags);
 
-  // Returns what is wrong, which is empty if it has printed the help; nothing if all is well.
-  [[nodiscard]] std::optional<std::string> parse(std::vector<std::string> arguments);
+  [[nodiscard]] Parsed parse(Words words);
   [[nodiscard]] const std::string& program() const;
 
  private:

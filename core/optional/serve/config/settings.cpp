@@ -6,6 +6,8 @@
 #include <map>
 #include <utility>
 
+#include <absl/strings/match.h>
+#include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
@@ -110,6 +112,19 @@ std::optional<std::string> text_in(const FileValues& values, const std::string& 
   return found == values.end() ? std::nullopt : std::optional(found->second.text);
 }
 
+// Of several uses the last one counts, unless the flag counts them. Returns what is wrong.
+std::string take_switch(const std::string& flag, bool counts, const std::string& text,
+                        std::vector<std::string>& given) {
+  bool is_on = !absl::EqualsIgnoreCase(text, "off");
+  std::uint32_t more = 1;
+  if (is_on && !absl::EqualsIgnoreCase(text, "on") && !absl::SimpleAtob(text, &is_on) &&
+      !(counts && absl::SimpleAtoi(text, &more)))
+    return flag + " needs " + (counts ? "a number" : "true or false") + ", not " + quote_text(text);
+  const std::uint64_t before = counts && !given.empty() ? std::stoull(given[0]) : 0;
+  given = {counts ? std::to_string(is_on ? before + more : 0) : is_on ? "true" : "false"};
+  return {};
+}
+
 }  // namespace
 
 class Settings::Implementation {
@@ -123,20 +138,20 @@ class Settings::Implementation {
     SYNOD_CHECK(setting.key.empty() || types_.emplace(setting.key, value.type).second,
                 "Two settings have the same key.");
     SettingRow& row = rows_.emplace_back(SettingRow{std::move(setting), std::move(value)});
-    if (!row.setting.flags.empty()) parser.add(row.setting, row.value.type, row.flags);
+    if (!row.setting.flags.empty()) add_flag(row.setting, row.value.type, row.flags);
   }
 
   void allow_file() {
-    parser.add(
+    add_flag(
         {.flags = "--config", .value_name = "FILE", .help = "Read settings from this TOML file"},
         SettingType::kText, path_);
-    parser.add({.flags = "--set",
-                .value_name = "KEY=VALUE",
-                .help = "Override a setting of the file, such as tuning.quorum_timeout=2s",
-                .repeats = true},
-               SettingType::kText, assignments_);
-    parser.add({.flags = "--check-config", .help = "Print all settings that apply, and exit"},
-               SettingType::kSwitch, only_checks_);
+    add_flag({.flags = "--set",
+              .value_name = "KEY=VALUE",
+              .help = "Override a setting of the file, such as tuning.quorum_timeout=2s",
+              .repeats = true},
+             SettingType::kText, assignments_);
+    add_flag({.flags = "--check-config", .help = "Print all settings that apply, and exit"},
+             SettingType::kSwitch, only_checks_);
   }
 
   [[nodiscard]] bool only_checks() const {
@@ -202,8 +217,30 @@ class Settings::Implementation {
 
   settings_detail::FlagParser parser;
   std::vector<Check> checks;
+  std::vector<std::string>* rest = nullptr;
 
  private:
+  // The parser puts the flag's values into `given`, which must stay where it is.
+  void add_flag(const Setting& setting, SettingType type, std::vector<std::string>& given) {
+    const bool is_switch = type == SettingType::kSwitch || type == SettingType::kCount;
+    const std::string flag = setting.flags.substr(setting.flags.rfind(',') + 1);
+    const auto take = [=, this, &given, repeats = setting.repeats](
+                          const std::optional<std::string>& text) -> std::string {
+      if (!text.has_value())
+        return flag + " has no value. If that begins with a hyphen, join the two with =";
+      if (is_switch) return take_switch(flag, type == SettingType::kCount, *text, given);
+      // It is no error, because a later flag may be meant to override that of a script.
+      if (!repeats && !given.empty() && (type == SettingType::kList || &given == &path_)) {
+        std::cerr << parser.program() + ": warning: " + flag +
+                         " is given more than once, and only its last value counts\n";
+      }
+      if (!repeats) given.clear();
+      given.push_back(*text);
+      return {};
+    };
+    parser.add(setting, is_switch, take);
+  }
+
   // A value that a flag overrides is read too, so that a mistake in it shows now.
   std::string read_file() {
     if (path_.empty()) return {};
@@ -300,14 +337,23 @@ void Settings::add(Setting setting, SettingValue value) {
 }
 void Settings::add_check(Check check) { implementation_->checks.push_back(std::move(check)); }
 void Settings::heading(std::string text) { implementation_->parser.heading(std::move(text)); }
-void Settings::rest(std::vector<std::string>& target) { implementation_->parser.rest(target); }
 void Settings::allow_file() { implementation_->allow_file(); }
+
+void Settings::rest(std::vector<std::string>& target) {
+  implementation_->parser.allow_operands([](const auto& /*operands*/) { return true; });
+  implementation_->rest = &target;
+}
 
 std::optional<int> Settings::parse(std::vector<std::string> arguments) {
   const std::string flaw = arguments.empty() ? "" : flaw_in_argument(arguments.back());
   if (!flaw.empty()) return refuse("the last argument " + flaw);
-  if (const auto wrong = implementation_->parser.parse(std::move(arguments)))
-    return wrong->empty() ? 0 : refuse(*wrong);
+  auto [operands, mistake, help] = implementation_->parser.parse(std::move(arguments));
+  if (!mistake.empty()) return refuse(mistake);
+  if (!help.empty()) {
+    std::cout << help;
+    return 0;
+  }
+  if (implementation_->rest != nullptr) *implementation_->rest = std::move(operands);
   const std::string why = implementation_->read_all();
   return why.empty() ? std::nullopt : std::optional(refuse(why));
 }

@@ -1,5 +1,5 @@
-// The slips in what people type that every parser of flags refuses. It needs only synod::base, so
-// the tools use it in a build without synod::settings too.
+// The slips in a path or a name that would start an empty node in the wrong folder or cluster.
+// It needs only synod::base, so the tools use it in a build without synod::settings too.
 #pragma once
 
 #include <algorithm>
@@ -22,22 +22,6 @@ namespace synod::typed_text {
   return std::ranges::any_of(starts, [text](auto start) { return text.starts_with(start); });
 }
 
-// Such a word is no value of the flag before it, even if the program lacks a flag of that name.
-[[nodiscard]] inline bool is_long_flag(std::string_view word) {
-  return word.starts_with("--") && (word.size() == 2 || is_letter(word[2]));
-}
-
-// The complaint about `flag`, which is followed by the flag `next` instead of its value.
-[[nodiscard]] inline std::string missing_value(const std::string& flag, const std::string& next) {
-  return flag + " has no value, because " + next.substr(0, next.find('=')) +
-         " follows it. If that is the value, join the two with =";
-}
-
-// Word processors and web pages turn the hyphens of a flag into these.
-[[nodiscard]] inline bool begins_with_dash(std::string_view word) {
-  return begins_with_one_of(word, {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2212"});
-}
-
 [[nodiscard]] inline bool is_there(std::string_view path) {
   std::error_code error;
   return std::filesystem::exists(path, error);
@@ -55,10 +39,11 @@ namespace synod::typed_text {
 // What a shell would have removed or taken apart. Kubernetes, Docker's files of variables and
 // scripts that quote twice pass it on.
 [[nodiscard]] inline std::string flaw_at_the_ends(std::string_view text) {
-  if (begins_with_one_of(text, {"\"", "'", "\u2018", "\u2019", "\u201c", "\u201d", "\u201e"}))
+  if (begins_with_one_of(text, {"\"", "'"}))
     return "begins with a quotation mark that no shell has removed";
+  // These bytes begin U+2000 to U+203F, Unicode's dashes, quotation marks and spaces.
+  if (text.starts_with("\xe2\x80")) return "begins with punctuation that is not ASCII";
   if (text.starts_with('=')) return "begins with a stray =";
-  if (begins_with_dash(text)) return "begins with a dash where a flag has two hyphens";
   return trim_blanks(text) == text ? "" : "begins or ends with a blank";
 }
 
