@@ -6,10 +6,9 @@
 
 #include <absl/strings/escaping.h>
 
+#include <synod/detail/json_string.hpp>
 #include <synod/http/detail/json_text.hpp>
 #include <synod/text.hpp>
-
-#include "base/json_string.hpp"
 
 namespace synod::json {
 namespace {

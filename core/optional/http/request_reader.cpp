@@ -6,7 +6,8 @@
 // The linker keeps one copy of each inline function. Under its own name, Boost would be the
 // program's, which may be another release or have other macros.
 #define boost synod_boost
-#define BOOST_NO_USER_CONFIG  // Boost names that empty header in a macro, where the new name applies.
+// Boost has the path of that empty header in a macro, where the new name would apply.
+#define BOOST_NO_USER_CONFIG
 // Beast asserts more than it needs: a valid last chunk that comes in parts would end the process.
 #define BOOST_DISABLE_ASSERTS
 // NOLINTEND(readability-identifier-naming)

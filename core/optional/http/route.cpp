@@ -7,9 +7,8 @@
 #include <absl/strings/match.h>
 #include <absl/time/time.h>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
-
-#include "base/number_text.hpp"
 
 namespace synod::http_detail {
 namespace {

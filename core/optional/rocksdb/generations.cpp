@@ -4,7 +4,8 @@
 #include <filesystem>
 #include <utility>
 
-#include "base/number_text.hpp"
+#include <synod/detail/number_text.hpp>
+
 #include "rocksdb/rocks_options.hpp"
 
 namespace synod::detail {

@@ -9,9 +9,9 @@
 #include <absl/strings/str_split.h>
 #include <openssl/err.h>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
 
-#include "base/number_text.hpp"
 #include "tls/verify_errors.hpp"
 
 namespace synod::tls_detail {

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <ranges>
 
-#include "base/number_text.hpp"
+#include <synod/detail/number_text.hpp>
+
 #include "base/utf8.hpp"
 
 namespace synod {

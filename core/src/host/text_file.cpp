@@ -27,8 +27,10 @@ absl::StatusOr<std::string> read_text_file(const std::string& path, std::size_t 
   for (std::array<char, 4096> part{}; std::feof(file) == 0;) {
     const std::size_t size = std::fread(part.data(), 1, part.size(), file);
     if (std::ferror(file) != 0) return refusal(errno);
-    if (text.append(part.data(), size).size() > bytes_max)
-      return absl::UnavailableError(absl::StrCat(subject, "it has more than ", bytes_max, " bytes"));
+    if (text.append(part.data(), size).size() > bytes_max) {
+      return absl::UnavailableError(
+          absl::StrCat(subject, "it has more than ", bytes_max, " bytes"));
+    }
   }
   if (text.contains('\0') || !is_utf8(text)) {
     return absl::InvalidArgumentError(subject +

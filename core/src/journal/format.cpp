@@ -2,12 +2,11 @@
 
 #include <synod/checksum.hpp>
 #include <synod/detail/check.hpp>
+#include <synod/detail/number_text.hpp>
 #include <synod/fields.hpp>
 
 #include <algorithm>
 #include <cstring>
-
-#include "base/number_text.hpp"
 
 namespace synod::journal_format {
 namespace {

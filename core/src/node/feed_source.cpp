@@ -2,9 +2,8 @@
 
 #include <utility>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/status.hpp>
-
-#include "base/number_text.hpp"
 
 namespace synod {
 

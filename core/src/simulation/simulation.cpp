@@ -1,9 +1,9 @@
 #include "simulation/simulation.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/hash.hpp>
 #include <synod/status.hpp>
 
@@ -385,16 +385,6 @@ Report Simulation::report() {
 
 Report simulate(const SimulationOptions& options) { return Simulation(options).run(); }
 
-namespace {
-
-std::string hash_text(std::uint64_t hash) {
-  char text[32];
-  std::snprintf(text, sizeof(text), ", hash %016llx", static_cast<unsigned long long>(hash));
-  return text;
-}
-
-}  // namespace
-
 std::string Report::text() const {
   const char* const verdict = !ok()                    ? " FAILED"
                               : !unrecoverable.empty() ? " beyond recovery"
@@ -416,7 +406,7 @@ std::string Report::text() const {
     text += ", a recovery finds " + std::to_string(read_back.recovered) + " of " +
             std::to_string(read_back.recovered + read_back.destroyed) + " entries";
   }
-  text += hash_text(trace_hash);
+  text += hex_text(", hash ", trace_hash);
   for (const std::string& violation : violations) text += "\n  " + violation;
   if (!ok()) text += "\n  replay: " + replay;
   return text;

@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
 
 #include "base/add_once.hpp"
-#include "base/number_text.hpp"
 #include "host/shared/system_seed.hpp"
 #include "journal/migration_advice.hpp"
 #include "tools/migrate/sources.hpp"

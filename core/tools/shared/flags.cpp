@@ -20,7 +20,8 @@ bool wants_path(const Flag& flag) {
 
 // Returns the mistake, or an empty text.
 std::string read_value(const Flag& flag, const std::optional<std::string>& value) {
-  if (flag.wants.empty()) return value == "true" && flag.read({}) ? "" : flag.name + " takes no value";
+  if (flag.wants.empty())
+    return value == "true" && flag.read({}) ? "" : flag.name + " takes no value";
   if (!value.has_value()) return flag.name + " needs " + flag.wants;
   if (const std::string flaw = wants_path(flag) ? typed_text::flaw_in_path(*value) : "";
       !flaw.empty())

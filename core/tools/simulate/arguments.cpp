@@ -4,11 +4,11 @@
 
 #include <absl/strings/str_join.h>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/duration.hpp>
 #include <synod/text.hpp>
 
 #include "base/mutants.hpp"
-#include "base/number_text.hpp"
 #include "tools/simulate/decorate.hpp"
 
 namespace synod::simulation::tool {

@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+#include <synod/detail/number_text.hpp>
+
 #include "tools/simulate/child.hpp"
 #include "tools/simulate/totals.hpp"
 
@@ -159,8 +161,7 @@ void print_run(const RunReport& report, tools::Output& output) {
   output.print_line(report.text());
   if (report.digest != 0)
     output.print("seed %" PRIu64 " has the digest %016" PRIx64 "\n", report.seed, report.digest);
-  char hash[17];
-  std::snprintf(hash, sizeof(hash), "%016" PRIx64, report.trace_hash);
+  const std::string hash = hex_text("", report.trace_hash);
   const char* const verdict = !report.ok()                   ? "FAILED"
                               : report.unrecoverable.empty() ? "ok"
                                                              : "beyond recovery";

@@ -21,7 +21,7 @@ TEST(ProgramWithBeast, LeavesSynodItsOwnParser) {
 
   // The program's parser would fail an assertion at a last chunk that comes in these parts.
   RequestReader reader(100);
-  for (const std::string_view part : std::initializer_list<std::string_view>{kHead, "0\r\n", "\r"}) {
+  for (const char* const part : {kHead.data(), "0\r\n", "\r"}) {
     reader.add(part);
     ASSERT_EQ(reader.read(), RequestReader::Progress::kInBody);
   }

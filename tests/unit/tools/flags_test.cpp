@@ -29,7 +29,8 @@ TEST_F(Flags, AlternateWithOperands) {
 }
 
 TEST_F(Flags, TakeAValueInBothSpellings) {
-  for (const std::string value : {"ann", "a=b", "-", "-5", "~ann", "[::1]:7101,[::2]:7101", "[a,b]", "{}", "a="}) {
+  for (const std::string value :
+       {"ann", "a=b", "-", "-5", "~ann", "[::1]:7101,[::2]:7101", "[a,b]", "{}", "a="}) {
     for (const Words& words : {Words{"--name", value}, Words{"--name=" + value}}) {
       name = "unread";
       EXPECT_EQ(parse(words).mistake, "");

@@ -5,9 +5,8 @@
 
 #include <absl/strings/str_join.h>
 
+#include <synod/detail/json_string.hpp>
 #include <synod/text.hpp>
-
-#include "base/json_string.hpp"
 
 namespace synod::groups {
 namespace {

@@ -12,7 +12,7 @@ namespace synod::settings_detail {
 namespace {
 
 // CLI11 takes the next word for the value of "--flag=", takes "[a,b]" apart, and takes "" and "{}"
-// for no value. With this byte at its end, which no argument of a process has, a word stays as it is.
+// for no value. With this byte at its end, which no argument of a process has, a word stays whole.
 constexpr char kSeal = '\0';
 
 void seal(std::string& word) {

@@ -8,10 +8,9 @@
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/sink.h>
 
+#include <synod/detail/json_string.hpp>
 #include <synod/log.hpp>
 #include <synod/settings.hpp>
-
-#include "base/json_string.hpp"
 
 namespace synod {
 namespace {

@@ -12,11 +12,10 @@
 #include <absl/strings/str_join.h>
 #include <absl/time/time.h>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/duration.hpp>
 #include <synod/settings.hpp>
 #include <synod/text.hpp>
-
-#include "base/number_text.hpp"
 
 namespace synod {
 namespace {

@@ -12,10 +12,9 @@
 #include <absl/strings/str_split.h>
 #include <toml++/toml.h>
 
+#include <synod/detail/json_string.hpp>
 #include <synod/text.hpp>
 #include <synod/text_file.hpp>
-
-#include "base/json_string.hpp"
 
 namespace synod::settings_detail {
 namespace {

@@ -11,9 +11,9 @@
 #include <asio/ip/v6_only.hpp>
 
 #include <synod/destinations.hpp>
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
 
-#include "base/number_text.hpp"
 #include "host/tcp/name_lookup.hpp"
 #include "host/tcp/socket_error.hpp"
 

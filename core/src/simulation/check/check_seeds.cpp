@@ -9,9 +9,9 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
+#include <synod/detail/number_text.hpp>
 #include <synod/simulation/diagram.hpp>
 
-#include "base/number_text.hpp"
 #include "simulation/check/check_progress.hpp"
 #include "simulation/check/crash_report.hpp"
 

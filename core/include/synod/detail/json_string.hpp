@@ -1,12 +1,13 @@
+// File: json_string.hpp
+//
 // The one writer of strings in JSON. nlohmann/json is optional, and takes twice as long or more.
 #pragma once
 
 #include <string>
 #include <string_view>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
-
-#include "base/number_text.hpp"
 
 namespace synod {
 

@@ -1,3 +1,5 @@
+// File: number_text.hpp
+//
 // Numbers as text, also for the layers that do without Abseil.
 #pragma once
 
