@@ -7,6 +7,7 @@
 #include <absl/strings/match.h>
 #include <absl/time/time.h>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/text.hpp>
 
 namespace synod::http_detail {
@@ -29,18 +30,6 @@ std::string_view take_until(std::string_view& rest, char separator) {
   const std::string_view first = rest.substr(0, rest.find(separator));
   rest.remove_prefix(std::min(rest.size(), first.size() + 1));
   return first;
-}
-
-std::string percent_decoded(std::string_view text) {
-  std::string decoded;
-  while (!text.empty()) {
-    unsigned char code = 0;
-    const bool is_escape = text.size() >= 3 && text[0] == '%' &&
-                           std::from_chars(&text[1], &text[1] + 2, code, 16).ptr == &text[1] + 2;
-    decoded += is_escape ? static_cast<char>(code) : text[0];
-    text.remove_prefix(is_escape ? 3 : 1);
-  }
-  return decoded;
 }
 
 std::optional<Problem> read_path(std::string_view path, bool serves_groups, Route& route) {
