@@ -34,7 +34,7 @@ class Synod(ConanFile):
             linked += ["prometheus-cpp/[>=1.0.1 <2]", "libmicrohttpd/[>=0.9.75 <2]"]
         if self.options.config:
             linked += ["spdlog/[>=1.10.0 <2]", "tomlplusplus/[>=3.3.0 <4]"]
-            self.requires("cli11/[>=2.1.2 <3]")
+        self.requires("cli11/[>=2.1.2 <3]")
         for reference in linked:
             # find_package(synod) looks for all of them, and for their headers.
             self.requires(reference, transitive_headers=True, transitive_libs=True)

@@ -19,7 +19,7 @@ IGNORED = {
         "SYNOD_PROGRAM_FLAGS=-O1 has no effect, because it needs SYNOD_EXAMPLES or SYNOD_TESTS.",
         "SYNOD_SHARED=ON has no effect, because it needs SYNOD_INSTALL."],
     "SYNOD_EXAMPLES=ON SYNOD_CONFIG=OFF SYNOD_UNOPTIMISED=synod_hots SYNOD_TLS=flase SYNOD_WERROR=of": [
-        "SYNOD_EXAMPLES=ON has no effect, because the examples need SYNOD_CONFIG, and so CLI11, spdlog and toml++.",
+        "SYNOD_EXAMPLES=ON has no effect, because the examples need SYNOD_CONFIG, and so spdlog and toml++.",
         "SYNOD_UNOPTIMISED names synod_hots, which is no target of this build.",
         "SYNOD_TLS=flase counts as ON. Give AUTO, ON or OFF.",
         "SYNOD_WERROR=of counts as ON. Give ON or OFF."],

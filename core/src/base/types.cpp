@@ -1,30 +1,12 @@
 #include <synod/types.hpp>
 
-#include <charconv>
 #include <span>
 #include <system_error>
 
+#include <synod/detail/number_text.hpp>
 #include <synod/hash.hpp>
 
 namespace synod {
-namespace {
-
-constexpr std::string_view kDigits = "0123456789abcdef";
-
-std::string hexadecimal(std::uint64_t value, std::size_t digits = 16) {
-  std::string text(digits, '0');
-  for (std::size_t i = text.size(); i-- > 0; value >>= 4) text[i] = kDigits[value & 0xf];
-  return text;
-}
-
-// Fails unless the whole text is a number.
-bool parse_number(std::string_view text, int base, std::uint64_t& number) {
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number, base);
-  return read.ec == std::errc() && read.ptr == end;
-}
-
-}  // namespace
 
 ClusterId ClusterId::of(std::string_view name) {
   const std::uint64_t value = fingerprint(std::as_bytes(std::span(name)));
@@ -33,9 +15,9 @@ ClusterId ClusterId::of(std::string_view name) {
 
 std::string to_string(RoundNum round) { return std::to_string(round.value()); }
 std::string to_string(NodeId node) { return std::to_string(node.value()); }
-std::string to_string(Incarnation incarnation) { return hexadecimal(incarnation.value()); }
+std::string to_string(Incarnation incarnation) { return hex_text("", incarnation.value()); }
 
-std::string to_string(ClusterId cluster) { return hexadecimal(cluster.value()); }
+std::string to_string(ClusterId cluster) { return hex_text("", cluster.value()); }
 
 std::string to_string(const CoordNum& coord) {
   return std::to_string(coord.counter) + "." + to_string(coord.proposer);
@@ -47,7 +29,7 @@ std::string to_string(const EntryId& id) {
 
 std::string to_string(const SessionId& session) {
   return to_string(session.cluster) + "-" + to_string(session.origin.round) + "-" +
-         hexadecimal(session.origin.key, 8);
+         hex_text("", session.origin.key, 8);
 }
 
 bool parse_session_id(std::string_view text, SessionId& session) {
@@ -57,8 +39,8 @@ bool parse_session_id(std::string_view text, SessionId& session) {
   std::uint64_t round = 0;
   std::uint64_t key = 0;
   SessionId read;
-  if (!parse_number(text.substr(first + 1, last - first - 1), 10, round) || round == 0 ||
-      !parse_number(text.substr(last + 1), 16, key) ||
+  if (!parse_whole(text.substr(first + 1, last - first - 1), round) || round == 0 ||
+      !parse_whole(text.substr(last + 1), key, 16) ||
       !parse_cluster_id(text.substr(0, first), read.cluster)) {
     return false;
   }
@@ -69,7 +51,7 @@ bool parse_session_id(std::string_view text, SessionId& session) {
 
 bool parse_cluster_id(std::string_view text, ClusterId& cluster) {
   std::uint64_t value = 0;
-  if (text.size() != 16 || !parse_number(text, 16, value) || value == 0) return false;
+  if (text.size() != 16 || !parse_whole(text, value, 16) || value == 0) return false;
   cluster = ClusterId(value);
   return true;
 }
