@@ -1,6 +1,7 @@
 #include "common/network.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <functional>
 #include <utility>
 #include <variant>
@@ -8,6 +9,7 @@
 
 #include <synod/communicator_wrapper.hpp>
 #include <synod/in_process_communicator.hpp>
+#include <synod/log.hpp>
 #include <synod/multicast_communicator.hpp>
 #include <synod/status_line.hpp>
 #include <synod/tcp_communicator.hpp>
@@ -49,7 +51,13 @@ class Metered final : public synod::CommunicatorWrapper {
 
 // The file is read for each message, so a change applies at once.
 bool lists(const std::string& file, synod::NodeId node) {
-  std::string ids = synod::read_text_file(file).value_or("");
+  static std::atomic_flag has_warned;
+  const absl::StatusOr<std::string> text = synod::read_text_file(file);
+  if (absl::IsInvalidArgument(text.status()) && !has_warned.test_and_set()) {
+    synod::write_log(
+        {.level = synod::LogLevel::kWarning, .text = std::string(text.status().message())});
+  }
+  std::string ids = text.value_or("");
   std::ranges::replace(ids, ',', ' ');
   return std::ranges::any_of(synod::split_words(ids), [node](std::string_view id) {
     return parse_number(id, 0, UINT64_MAX) == node.value();
