@@ -34,7 +34,7 @@ struct Syntax {
 
 struct CommandLine {
   Words operands;
-  std::string mistake;  // The first one, for a person. Empty if there is none.
+  std::string mistake;  // One of them, for a person. Empty if there is none.
 };
 
 // Flags and operands may alternate. A value follows its flag after "=" or as the next word, unless

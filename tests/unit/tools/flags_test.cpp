@@ -78,7 +78,7 @@ TEST_F(Flags, NameTheCauseOfEachMistake) {
 }
 
 TEST_F(Flags, AreStillReadAfterTheFirstMistake) {
-  EXPECT_EQ(parse({"--loud", "--digit=x", "--quiet"}).mistake, "unknown flag --loud");
+  EXPECT_EQ(parse({"--digit=x", "--loud", "--quiet"}).mistake, "--digit needs a digit, not `x`");
   EXPECT_TRUE(is_quiet);
 }
 

@@ -23,7 +23,7 @@ class FlagParser {
 
   struct Parsed {
     Words operands;
-    std::string mistake;  // The first one. The flags after it have been read too.
+    std::string mistake;  // One of them. The flags after it have been read too.
     std::string help;     // Not empty if --help was given.
   };
 
