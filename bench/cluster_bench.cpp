@@ -180,7 +180,7 @@ bool is_wanted(const Options& options, std::string_view name) {
   if (!has_nodes && !options.rates.empty()) return false;
   if (has_one_size && options.load.entry_bytes != kMessageBytes) return false;
   const std::vector<std::string> named = absl::StrSplit(options.only, ',');
-  return options.only.empty() || std::ranges::count(named, name) > 0;
+  return options.only.empty() || std::ranges::contains(named, name);
 }
 
 // Pinned ones run at one outstanding alone: with more, waking is not what is measured.

@@ -412,7 +412,7 @@ void measure_groups(const std::string& directory, std::uint32_t groups, const Pa
   }
 }
 
-bool is_part(const std::string& word) { return std::ranges::count(kParts, word) > 0; }
+bool is_part(const std::string& word) { return std::ranges::contains(kParts, word); }
 
 }  // namespace
 }  // namespace synod::bench

@@ -67,7 +67,7 @@ void run_echo_server(Control& control, int socket) {
   CoalescedSocket peer(adopt(io, socket));
   peer.read(
       [&peer](std::span<const char> bytes) {
-        peer.out().insert(peer.out().end(), bytes.begin(), bytes.end());
+        peer.out().append_range(bytes);
         peer.flush();
         return bytes.size();
       },

@@ -26,7 +26,7 @@ namespace {
 synod::ClientOptions options_of(const ClientCommand& command) {
   synod::ClientOptions options;
   for (const examples::HostAndPort& node : command.nodes) {
-    const bool is_v6 = node.host.find(':') != std::string::npos;
+    const bool is_v6 = node.host.contains(':');
     options.nodes.push_back((is_v6 ? '[' + node.host + ']' : node.host) + ':' + node.port);
   }
   options.cluster = command.cluster.name;
@@ -210,7 +210,7 @@ class Client {
   void report(const std::string& answer) {
     constexpr std::string_view kOk = "ok ";
     const bool ok = answer.starts_with(kOk);
-    if (ok && answer.find(" round=") != std::string::npos) {
+    if (ok && answer.contains(" round=")) {
       const std::size_t end = answer.find(' ', kOk.size());
       return print(answer.substr(kOk.size(), end - kOk.size()), answer);
     }

@@ -25,7 +25,7 @@ namespace {
 std::vector<std::string> addresses_of(const std::vector<examples::HostAndPort>& nodes) {
   std::vector<std::string> addresses;
   for (const auto& [host, port] : nodes) {
-    const bool needs_brackets = host.find(':') != std::string::npos && !host.starts_with('[');
+    const bool needs_brackets = host.contains(':') && !host.starts_with('[');
     addresses.push_back((needs_brackets ? '[' + host + ']' : host) + ':' + port);
   }
   return addresses;

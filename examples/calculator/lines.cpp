@@ -45,7 +45,7 @@ constexpr SecondWords kSecondWords[] = {
     {"lease", "take extend release"}};
 
 bool is_among(std::string_view words, std::string_view word) {
-  return std::ranges::count(synod::split_words(words), word) > 0;
+  return std::ranges::contains(synod::split_words(words), word);
 }
 
 std::optional<OperationKind> operation_of(std::string_view word) {
@@ -210,7 +210,7 @@ void LineBuffer::add(std::string_view bytes) {
     bytes.remove_prefix(end == std::string_view::npos ? bytes.size() : end);
   }
   waiting_ += bytes;
-  if (waiting_.size() > line_bytes_max_ && waiting_.find('\n') == std::string::npos) {
+  if (waiting_.size() > line_bytes_max_ && !waiting_.contains('\n')) {
     too_long_ = true;
     waiting_.clear();
   }

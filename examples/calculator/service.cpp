@@ -32,7 +32,7 @@ std::string members_line(const synod::ClusterChanged& change) {
 Service::Service(synod::Node<Calculator>& node, const ServiceOptions& options)
     : id_(options.id), node_(node), clients_(node, options.clients), admin_(node) {
   const std::vector<std::string>& names = options.decorations;
-  has_leases_ = std::ranges::find(names, "master_leases") != names.end();
+  has_leases_ = std::ranges::contains(names, "master_leases");
   examples::log_of_node(id_, synod::LogLevel::kInfo,
                         "decorations=" + (names.empty() ? "none" : absl::StrJoin(names, ",")));
   node_.on_event([this](const synod::Event& event) { on(event); });

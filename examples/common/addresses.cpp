@@ -14,7 +14,7 @@
 namespace examples {
 
 std::string parse_host(const std::string& text) {
-  const bool needs_brackets = text.find(':') != std::string::npos && !text.starts_with('[');
+  const bool needs_brackets = text.contains(':') && !text.starts_with('[');
   std::string address;
   const std::string host = needs_brackets ? '[' + text + ']' : text;
   if (!synod::address_setting(address).read(host + ":0").empty()) return {};

@@ -83,7 +83,7 @@ void CommandLine::milliseconds(const Option& option, synod::Duration& target) {
 void CommandLine::choice(Option option, std::string& target, std::vector<std::string> choices) {
   option.value = absl::StrJoin(choices, "|");
   add(option, [&target, choices = std::move(choices)](const std::string& value) {
-    if (std::ranges::count(choices, value) == 0) return "one of " + absl::StrJoin(choices, ", ");
+    if (!std::ranges::contains(choices, value)) return "one of " + absl::StrJoin(choices, ", ");
     target = value;
     return std::string();
   });

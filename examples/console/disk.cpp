@@ -63,7 +63,7 @@ std::vector<synod::Record> Disk::load() {
 
 void Disk::write(std::vector<synod::Record> records) {
   if (directory_.empty()) {
-    in_memory_.insert(in_memory_.end(), records.begin(), records.end());
+    in_memory_.append_range(records);
     return;
   }
   synod::WriteBatch batch;

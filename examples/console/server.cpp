@@ -163,7 +163,7 @@ void Server::step(synod::protocol::Input input) {
 bool Server::carry_out(synod::protocol::Output& output) {
   for (const synod::Event& event : output.events) on(event);
   std::vector<synod::Record> records = std::move(output.lazy_records);
-  records.insert(records.end(), output.records.begin(), output.records.end());
+  records.append_range(output.records);
   if (!records.empty()) disk_.write(records);
   for (const synod::Record& record : records) on_durable(record);
   send(std::move(output.messages));

@@ -60,7 +60,7 @@ synod::WriteStart FileStorage::write(const synod::WriteBatch& batch, synod::Writ
     checkpoint_ = batch.checkpoint_round;
     checkpoint_at_ = records_.size();
   }
-  records_.insert(records_.end(), batch.records.begin(), batch.records.end());
+  records_.append_range(batch.records);
   answer(std::move(done), store());
   return synod::WriteStart::kPending;
 }

@@ -55,7 +55,7 @@ class PolicyVoter final : public synod::StateVoter<Board, synod::Silence, Object
       return ProposalAnswer::no({std::to_string(notice.text.size()) +
                                  " bytes exceed the quota of " + std::to_string(policy_.quota)});
     }
-    const bool is_shown = board != nullptr && std::ranges::count(board->shown, notice.text) > 0;
+    const bool is_shown = board != nullptr && std::ranges::contains(board->shown, notice.text);
     return is_shown ? ProposalAnswer::no({"the board shows it already"}) : ProposalAnswer::yes();
   }
 

@@ -42,7 +42,7 @@ constexpr const char* kMoveLargeValuesIn =
 
 bool is_pragma_among(const Statement& statement, std::initializer_list<std::string_view> names) {
   return statement.kind == Statement::Kind::kPragma &&
-         std::ranges::count(names, statement.name) > 0;
+         std::ranges::contains(names, statement.name);
 }
 
 // Whether it sets or reads what lasts for a session in SQLite, but only for an entry here.
@@ -252,7 +252,7 @@ class Shell {
   bool run_entry(const Statements& statements) {
     Statements all;
     for (const auto& [name, pragma] : settings_) all.push_back({pragma});
-    all.insert(all.end(), statements.begin(), statements.end());
+    all.append_range(statements);
     if (!transaction_) settings_.erase(kDeferral);
     Answer answer = append_with_counters(all);
     // The statement that has failed is the first without a result.

@@ -60,7 +60,7 @@ Statement Parser::parse(std::string text) {
   sqlite3_finalize(prepared);
   sqlite3_set_authorizer(handle_.get(), nullptr, nullptr);
   // SQLite would stop at a zero byte. The node names that error, like all others.
-  const bool is_sound = code == SQLITE_OK && text.find('\0') == std::string::npos;
+  const bool is_sound = code == SQLITE_OK && !text.contains('\0');
   if (!found || !is_sound || (is_explained && found->kind != Kind::kQuery)) found.emplace();
   found->text = std::move(text);
   return *std::move(found);

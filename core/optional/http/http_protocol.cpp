@@ -28,7 +28,7 @@ class HttpProtocol final : public client_detail::PortProtocol {
   // This runs after each read, so it only searches, and parses nothing.
   [[nodiscard]] bool is_introduced(std::span<const std::byte> input) const override {
     const std::string_view text(reinterpret_cast<const char*>(input.data()), input.size());
-    return text.find("\r\n\r\n") != std::string_view::npos;
+    return text.contains("\r\n\r\n");
   }
   [[nodiscard]] std::optional<client_detail::Login> login_in(
       std::span<const std::byte> input) const override {

@@ -129,7 +129,7 @@ void Reader::refuse(const std::string& why) { throw std::runtime_error(why); }
 void Reader::parse(std::string_view text) {
   if (text.size() > std::numeric_limits<std::uint32_t>::max()) refuse("the JSON has 4 GiB or more");
   // The parser would take it for the end of the text.
-  if (text.find('\0') != std::string_view::npos) refuse("this is not JSON: it has a zero byte");
+  if (text.contains('\0')) refuse("this is not JSON: it has a zero byte");
   tokens_.reserve(16);
   levels_.reserve(4);
   Parser parser(*this);

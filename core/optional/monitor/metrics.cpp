@@ -89,7 +89,7 @@ class Families {
       family = families_.insert(family, {std::string(name), help, type, {}});
     ClientMetric& made = family->metric.emplace_back();
     made.label = own_;
-    made.label.insert(made.label.end(), labels.begin(), labels.end());
+    made.label.append_range(labels);
     return made;
   }
 
@@ -229,7 +229,7 @@ void add_backups(Families& out, const NodeStatus& status) {
 void add_peers(Families& out, const NodeStatus& status) {
   const auto add_slowness = [&](NodeId member) {
     out.add("synod_member_is_slow", "1 if the member's disk, links or processor are slow.",
-            std::ranges::count(status.slow, member) > 0, {{"member", to_string(member)}});
+            std::ranges::contains(status.slow, member), {{"member", to_string(member)}});
   };
   add_slowness(status.id);
   for (const PeerStatus& peer : status.peers) {

@@ -44,7 +44,7 @@ absl::Status status_of_rocks(const ::rocksdb::Status& status, const std::string&
   if (status.IsBusy() || status.IsTryAgain() || status.IsTimedOut()) {
     return absl::UnavailableError(text);
   }
-  const bool is_unreadable = status.IsIOError() && text.find("read") != std::string::npos &&
+  const bool is_unreadable = status.IsIOError() && text.contains("read") &&
                              text.ends_with(std::generic_category().message(EIO));
   return status.IsCorruption() || is_unreadable ? absl::DataLossError(text)
                                                 : absl::InternalError(text);

@@ -169,7 +169,7 @@ int SqlConnection::check(int code, const SqlSource& source) {
   const bool is_last = (sqlite3_errcode(handle()) & 0xff) == (code & 0xff);
   std::string message = is_last ? sqlite3_errmsg(handle()) : sqlite3_errstr(code);
   // Before format 9, the writer has accepted definitions that other connections cannot read.
-  if (code == SQLITE_CORRUPT && message.find("wrong number of arguments") != std::string::npos) {
+  if (code == SQLITE_CORRUPT && message.contains("wrong number of arguments")) {
     code = SQLITE_ERROR;
   }
   const int primary = code & 0xff;

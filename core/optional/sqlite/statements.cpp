@@ -130,7 +130,7 @@ SqlConnection::Statement SqlConnection::prepare(std::string_view sql) {
 
 SqlConnection::Statement SqlConnection::prepare_next(std::string_view& sql) {
   require_no_trouble();
-  if (!std::in_range<int>(sql.size()) || sql.find('\0') != std::string_view::npos) {
+  if (!std::in_range<int>(sql.size()) || sql.contains('\0')) {
     throw SqlError(SQLITE_MISUSE, "the SQL is too long, or contains a zero byte");
   }
   Statement statement(nullptr, sqlite3_finalize);

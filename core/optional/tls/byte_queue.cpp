@@ -51,7 +51,7 @@ BIO* ByteQueue::make_bio() {
 
 void ByteQueue::push(std::span<const std::byte> bytes) {
   drop_popped();
-  bytes_.insert(bytes_.end(), bytes.begin(), bytes.end());
+  bytes_.append_range(bytes);
 }
 
 std::size_t ByteQueue::pop(std::span<std::byte> room) {
@@ -65,7 +65,7 @@ void ByteQueue::pop_all(Bytes& out) {
   drop_popped();
   if (bytes_.empty()) return;
   if (out.empty()) return out.swap(bytes_);
-  out.insert(out.end(), bytes_.begin(), bytes_.end());
+  out.append_range(bytes_);
   bytes_.clear();
 }
 

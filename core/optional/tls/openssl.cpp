@@ -14,7 +14,7 @@ std::string take_error() {
                                    ? std::generic_category().message(ERR_GET_REASON(code))
                                : known != nullptr ? known
                                                   : "OpenSSL's error " + std::to_string(code);
-    if (text.find(reason) == text.npos) text += (text.empty() ? "" : "; ") + reason;
+    if (!text.contains(reason)) text += (text.empty() ? "" : "; ") + reason;
   }
   return text.empty() ? "OpenSSL gives no reason" : text;
 }

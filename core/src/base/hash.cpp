@@ -63,7 +63,7 @@ void RunningFingerprint::add(std::span<const std::byte> bytes) {
   constexpr std::size_t kBlock = 4096;
   while (!bytes.empty()) {
     const auto taken = bytes.first(std::min(bytes.size(), kBlock - rest_.size()));
-    rest_.insert(rest_.end(), taken.begin(), taken.end());
+    rest_.append_range(taken);
     bytes = bytes.subspan(taken.size());
     if (rest_.size() < kBlock) return;
     blocks_ = value();

@@ -26,7 +26,7 @@ std::string with_escapes(std::string_view text, std::string_view reserved, char 
     const bool is_control = is_control_code(code);
     if (is_control && control != 0) {
       line += control;
-    } else if (is_control || code == utf8::kInvalid || reserved.find(text[0]) != reserved.npos) {
+    } else if (is_control || code == utf8::kInvalid || reserved.contains(text[0])) {
       for (const unsigned char byte : text.substr(0, bytes)) line += hex_text("\\x", byte, 2);
     } else {
       line += code == '\\' && doubles_backslashes ? "\\\\" : text.substr(0, bytes);

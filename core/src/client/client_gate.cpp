@@ -102,7 +102,7 @@ void ClientGate::read(const CallerPtr& caller, std::size_t bytes, Step next) {
 }
 
 void ClientGate::proceed(const CallerPtr& caller, const asio::error_code& error, Step next) {
-  if (std::ranges::count(handshakes_, caller->handshake) == 0) return;
+  if (!std::ranges::contains(handshakes_, caller->handshake)) return;
   if (error) {
     if (const auto refused = caller->handshake.stream->refusal()) report(*caller, *refused);
     drop(caller->handshake);

@@ -91,7 +91,7 @@ LinkOutput::Progress LinkOutput::write_encrypted() {
     while (!frames_.empty() && record.size() < kClientTlsBufferBytes) {
       const auto rest = std::span(frames_.front().bytes).subspan(consumed_);
       const auto part = rest.first(std::min(rest.size(), kClientTlsBufferBytes - record.size()));
-      record.insert(record.end(), part.begin(), part.end());
+      record.append_range(part);
       consume(part.size());
     }
     session_->write(record);

@@ -69,7 +69,7 @@ std::string refusal_of(const NodeOptions& options) {
   if (options.members.empty()) {
     return {};
   }
-  if (std::ranges::count(options.members, options.id, &Member::id) == 0) {
+  if (!std::ranges::contains(options.members, options.id, &Member::id)) {
     return "NodeOptions::members does not contain this node, node " + to_string(options.id) +
            ". To found a cluster, list all founders, including this node. To join a cluster, leave "
            "`members` empty and set `peers`";
@@ -94,7 +94,7 @@ std::string refusal_of(const NodeOptions& options, const Communicator& communica
   if (communicator.shares_addresses()) return {};
   std::vector<std::string> addresses;
   for (const Member& member : options.members) {
-    const bool is_taken = std::ranges::find(addresses, member.address) != addresses.end();
+    const bool is_taken = std::ranges::contains(addresses, member.address);
     if (!member.address.empty() && is_taken) {
       return "NodeOptions::members: two members have the address " + member.address;
     }

@@ -153,7 +153,7 @@ void Loader::plan_freeing_space(bool keeps_last_segment) {
   for (const std::string& name : names_) {
     const auto segment = segment_sequence(name);
     if (!segment.has_value()) continue;
-    if (std::ranges::count(doubts_, name, &Problem::file) > 0) {
+    if (std::ranges::contains(doubts_, name, &Problem::file)) {
       doubtful.push_back(*segment);
     } else {
       plan_freeing_segment(*segment, keeps_last_segment);
@@ -173,7 +173,7 @@ void Loader::plan_freeing_segment(std::uint64_t segment, bool keeps_last_segment
     return plan_removal(name);
   }
   if (keeps_last_segment && segment == last().header.segment) return;
-  if (std::ranges::count(scan_.segments(), segment) == 0 || is_kept_for_recovery(segment)) return;
+  if (!std::ranges::contains(scan_.segments(), segment) || is_kept_for_recovery(segment)) return;
   const std::uint64_t used = size_to_keep(segment);
   if (parts_.segments->files().at(name) <= used) return;
   parts_.segments->add_file(name, used);
@@ -204,7 +204,7 @@ bool Loader::is_kept_for_recovery(std::uint64_t segment) const {
   const bool lacks_snapshot = survey_.loss.has_value() && survey_.loss->snapshot > RoundNum(0);
   if (lacks_snapshot && segment < scan_.chain().stretches().front().segment) return true;
   return !scan_.chain().holes().empty() && segment >= scan_.chain().stretches().front().segment &&
-         std::ranges::count(scan_.problems(), segment_name(segment), &Problem::file) > 0;
+         std::ranges::contains(scan_.problems(), segment_name(segment), &Problem::file);
 }
 
 // If the last batch may exist only in the page cache (H11b), the new segment repeats it. Otherwise
@@ -236,7 +236,7 @@ void Loader::plan_removing_old_files() {
   for (const std::string& name : names_) {
     const auto sequence = segment_sequence(name);
     const bool is_old_segment = sequence.has_value() && *sequence <= last().header.segment &&
-                                std::ranges::count(chain, *sequence) == 0;
+                                !std::ranges::contains(chain, *sequence);
     if (is_old_segment && !is_kept_for_recovery(*sequence)) {
       parts_.has_custodian ? opened_.old_segments.push_back(name) : plan_removal(name);
     }

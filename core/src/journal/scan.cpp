@@ -94,7 +94,7 @@ bool Scan::holds(const Proof& proof) const {
   if (proof.number < chain_.known_from()) return true;
   if (proof.number > last()) return false;
   return chain_.checksum_of(proof.number) == proof.checksum ||
-         std::ranges::find(written_again_, proof) != written_again_.end();
+         std::ranges::contains(written_again_, proof);
 }
 
 // A start rewrites the last batch unless that is proven durable. Proofs for the first copy also
@@ -112,7 +112,7 @@ void Scan::compare_writings(const BatchHeader& again) {
 
 bool Scan::last_is_proven() const {
   const Proof wanted{last(), last_.header.checksum};
-  return std::ranges::find(proofs_, wanted) != proofs_.end();
+  return std::ranges::contains(proofs_, wanted);
 }
 
 bool Scan::knows_its_loss() const {
@@ -307,7 +307,7 @@ void Scan::take(const BatchHeader& header) {
   }
   if (options_.keeps_records) {
     batches_.push_back({header, last_.end, records_.size(), records_.size() + decoded_.size()});
-    records_.insert(records_.end(), decoded_.begin(), decoded_.end());
+    records_.append_range(decoded_);
   }
   std::swap(last_records_, decoded_);
 }
@@ -405,7 +405,7 @@ void read_sound_batches(std::uint64_t sequence, std::span<const std::byte> conte
   while (!window.is_exhausted()) {
     std::vector<Record> batch;
     if (!decode_body(window.next().body, batch)) continue;
-    records.insert(records.end(), batch.begin(), batch.end());
+    records.append_range(batch);
   }
 }
 

@@ -44,7 +44,7 @@ void Survey::run(FileSystem::Done done) {
       if (!listed.ok()) return done(listed.status());
       names = *std::move(listed);
       std::ranges::sort(names);
-      if (std::ranges::count(names, kViolationName) > 0) return done(earlier_violation());
+      if (std::ranges::contains(names, kViolationName)) return done(earlier_violation());
       read_files(std::move(done));
     });
   });

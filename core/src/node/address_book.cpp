@@ -16,18 +16,18 @@ constexpr std::size_t kFormerMembersMax = 128;
 void forget_earliest_leavers(std::vector<Member>& absent, const std::vector<Member>& listed) {
   std::vector<NodeId> leavers;
   for (const Member& member : absent) {
-    if (std::ranges::count(listed, member.id, &Member::id) == 0) add_once(leavers, member.id);
+    if (!std::ranges::contains(listed, member.id, &Member::id)) add_once(leavers, member.id);
   }
   leavers.resize(leavers.size() - std::min(leavers.size(), kFormerMembersMax));
   std::erase_if(absent,
-                [&](const Member& member) { return std::ranges::count(leavers, member.id) > 0; });
+                [&](const Member& member) { return std::ranges::contains(leavers, member.id); });
 }
 
 }  // namespace
 
 AddressBook::AddressBook(std::vector<Member> founders, const std::vector<Member>& peers)
     : listed_(std::move(founders)) {
-  listed_.insert(listed_.end(), peers.begin(), peers.end());
+  listed_.append_range(peers);
   members_ = listed_;
 }
 
@@ -38,7 +38,7 @@ bool AddressBook::follow(const std::shared_ptr<const Cluster>& cluster, const Cl
   wanted_ = wanted != nullptr ? std::optional(*wanted) : std::nullopt;
   // A node that the state wants as a member may not know this one.
   std::vector<Member> reached = wanted != nullptr ? wanted->members : std::vector<Member>();
-  reached.insert(reached.end(), cluster->members.begin(), cluster->members.end());
+  reached.append_range(cluster->members);
   for (const Member& member : reached) {
     std::erase_if(members_, [&](const Member& known) { return known.id == member.id; });
   }

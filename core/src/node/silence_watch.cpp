@@ -7,7 +7,7 @@ namespace synod {
 // Each roll call goes to all peers, so a node that is not among its receivers has left.
 void SilenceWatch::on_roll_call(const std::vector<NodeId>& receivers, Timestamp now) {
   std::erase_if(unanswered_, [&](const Unanswered& each) {
-    return std::ranges::count(receivers, each.node) == 0;
+    return !std::ranges::contains(receivers, each.node);
   });
   for (const NodeId node : receivers) {
     const auto first = std::ranges::find(unanswered_, node, &Unanswered::node);

@@ -74,7 +74,7 @@ Attendance::Standing Attendance::standing_of(NodeId node) const {
   const auto admitted = admitted_.find(node);
   for (; admitted != admitted_.end() && is_of_node(); ++memory) {
     const Incarnation counts = admitted->second.incarnation;
-    if (memory->first.second != counts && std::ranges::count(memory->second.earlier, counts) == 0)
+    if (memory->first.second != counts && !std::ranges::contains(memory->second.earlier, counts))
       continue;
     Standing standing = standing_of(memory->first, admitted->second);
     if (standing.presence >= best.presence) best = std::move(standing);
@@ -88,7 +88,7 @@ Attendance::Standing Attendance::standing_of(const MemoryName& name,
   const Memory& memory = memories_.at(name);
   const auto is_founder = [&](const auto& founder) {
     return founder.member.id == name.first &&
-           std::ranges::count(memory.earlier, founder.incarnation) > 0;
+           std::ranges::contains(memory.earlier, founder.incarnation);
   };
   // A new memory recorded its admission once it held all rounds in which the old one had voted.
   if (admitted.replaces_another && !memory.had_admission &&
@@ -146,7 +146,7 @@ Attendance::Result Attendance::result(const std::optional<Cluster>& members) con
   turnout.is_complete = turnout.voted == total;
   const std::uint64_t spare = spare_weight(members.value_or(genesis_.cluster()));
   if (!turnout.reaches(total - std::min(total, spare))) {
-    result.absences.insert(result.absences.end(), unsure.begin(), unsure.end());
+    result.absences.append_range(unsure);
     return result;
   }
   if (members.has_value()) {

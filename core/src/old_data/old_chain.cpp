@@ -70,7 +70,7 @@ bool OldChain::lacks_a_durable_batch() const {
     if (!batches_.empty() && proof.first < batches_.front().header.number) return false;
     const BatchHeader* const held = find(proof.first);
     return held == nullptr ||
-           (held->checksum != proof.second && std::ranges::count(rewritten_, proof) == 0);
+           (held->checksum != proof.second && !std::ranges::contains(rewritten_, proof));
   });
 }
 

@@ -59,7 +59,7 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> pair_of(std::string_view 
 
 // "pal": proposes, accepts, learns.
 Roles roles_of(std::string_view letters) {
-  const auto has = [letters](char letter) { return letters.find(letter) != letters.npos; };
+  const auto has = [letters](char letter) { return letters.contains(letter); };
   return {has('p'), has('a'), has('l')};
 }
 
@@ -177,7 +177,7 @@ std::optional<std::uint64_t> ListState::digest() const {
 
 bool ListState::save_outcome(Bytes& out) {
   const auto text = std::as_bytes(std::span(items_.back().text));
-  out.insert(out.end(), text.begin(), text.end());
+  out.append_range(text);
   return true;
 }
 

@@ -85,7 +85,7 @@ void Neighbour::demand_life() const {
   if (world_.checker.has_effects() || world_.scheduler.now().since(begun_) < kIdleMax) return;
   const bool says_why = std::any_of(nodes_.begin(), nodes_.end(), [](const auto& node) {
     constexpr std::string_view kRemedy = "to found a new cluster, choose another name";
-    return node->ready() && node->view().participation_detail.find(kRemedy) != std::string::npos;
+    return node->ready() && node->view().participation_detail.contains(kRemedy);
   });
   if (says_why) return;
   home_.checker.violation("I16", "another cluster gets nothing done, and no node says why");

@@ -97,7 +97,7 @@ void SimulatedNode::list_members() {
   }
 }
 
-bool SimulatedNode::lists(NodeId peer) const { return std::ranges::count(peers_, peer) > 0; }
+bool SimulatedNode::lists(NodeId peer) const { return std::ranges::contains(peers_, peer); }
 
 void SimulatedNode::start() {
   if (memory_ == Incarnation(0)) list_members();
@@ -364,7 +364,7 @@ bool SimulatedNode::stopped_for_cause() const {
   const DiskCounts& then = counts_at_start_;
   const std::string text(stopped_.message());
   const auto names = [&text](std::string_view what) {
-    return text.find(what) != std::string::npos;
+    return text.contains(what);
   };
   if (is_on_disk() && database_->is_foreign() && names("the database")) return true;
   // A lock that lasts may be another node's.
@@ -547,7 +547,7 @@ void SimulatedNode::on_event(const Event& event) {
     const bool is_rollback = warning->text.starts_with("this node's disk has lost votes");
     life_->has_found_rollback = life_->has_found_rollback || is_rollback;
     check_alarm();
-    if (warning->text.find("the cluster has stopped") != std::string::npos)
+    if (warning->text.contains("the cluster has stopped"))
       warned_of_losses_ = true;
     if (is_rollback && !forgetful_.has_value()) {
       world_.checker.violation("I19", "node " + to_string(id_) + " wrongly says: " + warning->text);

@@ -153,7 +153,7 @@ Answer ask_node(const Call& call) {
       word = '"' + word + '"';
       continue;
     }
-    if (words[0] == "backup" && word.find('"') != word.npos)
+    if (words[0] == "backup" && word.contains('"'))
       return {kError, "the path of a backup must not contain both a space and a quote: " + word};
     return {kError, "an argument must not be empty or contain white space: \"" + word + '"'};
   }

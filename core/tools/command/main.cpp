@@ -102,7 +102,7 @@ int run(int count, char** arguments) {
   if (early.has_value()) return print(call, *early);
   if (call.words.empty() || !has_own_program(call.words[0])) return print(call, answer_to(call));
   const bool wants_help =
-      call.words[0] != "simulate" && std::ranges::count(call.words, "--help") > 0;
+      call.words[0] != "simulate" && std::ranges::contains(call.words, "--help");
   return wants_help ? print(call, {kOk, help_on(call.words[0])}) : run_program(call);
 }
 

@@ -14,7 +14,7 @@ namespace {
 
 bool wants_path(const Flag& flag) {
   return std::ranges::any_of(std::array{"directory", "file", "path"}, [&flag](const char* word) {
-    return flag.wants.find(word) != std::string::npos;
+    return flag.wants.contains(word);
   });
 }
 

@@ -121,7 +121,7 @@ std::vector<tools::Flag> flags_with_values(Arguments& arguments) {
   RunOptions& options = arguments.options;
   const auto cluster = [&](std::string_view text) { return parse_cluster(text, options); };
   const auto nodes = [&](std::string_view text) {
-    return text.find(':') == std::string_view::npos && parse_cluster(text, options);
+    return !text.contains(':') && parse_cluster(text, options);
   };
   return {
       number_flag("--seed", options.seed, 0),

@@ -90,8 +90,8 @@ void CatchUp::forgive(const std::vector<PeerStatus>& peers, Timestamp now) {
 // Proposals would wait behind the answers of a leader that is at work.
 bool CatchUp::may_ask(const PeerStatus& peer, Timestamp now) const {
   if (peer.id == busy_leader_ && now < busy_until_) return false;
-  return peer.link == PeerLink::kUp && std::ranges::count(late_, peer.id, &Range::peer) == 0 &&
-         std::ranges::count(ranges_, peer.id, &Range::peer) == 0;
+  return peer.link == PeerLink::kUp && !std::ranges::contains(late_, peer.id, &Range::peer) &&
+         !std::ranges::contains(ranges_, peer.id, &Range::peer);
 }
 
 std::optional<RoundRange> CatchUp::highest_unasked(const std::vector<RoundRange>& missing,

@@ -16,7 +16,7 @@ void Delegation::Implementation::on_forward(delegation::Forward forward) {
     for (delegation::ForwardedEntry& forwarded : forward.items) serve(path, std::move(forwarded));
     return;
   }
-  const bool goes_back = std::ranges::count(path, leader.via) > 0;
+  const bool goes_back = std::ranges::contains(path, leader.via);
   if (!leader.is_known() || goes_back || path.size() == Leader::kHopsMax) return;
   SYNOD_MARK("delegation.passes-on");
   path.push_back(self_);

@@ -87,7 +87,7 @@ void Prober::probe(DecorationContext& context, const std::vector<PeerStatus>& pe
     if (peer.link == PeerLink::kUp) reached.push_back(peer.id);
   }
   for (auto each = peers_.begin(); each != peers_.end();) {
-    const bool is_down = std::ranges::count(reached, each->first) == 0;
+    const bool is_down = !std::ranges::contains(reached, each->first);
     if (is_down) each->second.gauge.begin_anew();
     const bool is_gone = is_down && now.since(each->second.probed_at) > kForgetDistanceAfter;
     each = is_gone ? peers_.erase(each) : std::next(each);

@@ -32,7 +32,7 @@ Place place_of(const Leases* state, const leases::Claimant& claimant, bool searc
   if (line->claims.front().id == claimant.claim) return Place::kHolder;
   if (claimant.grant != nullptr) return Place::kGone;
   const bool is_in_line =
-      !searches || std::ranges::count(line->claims, claimant.claim, &Leases::Claim::id) > 0;
+      !searches || std::ranges::contains(line->claims, claimant.claim, &Leases::Claim::id);
   return is_in_line ? Place::kWaiter : Place::kGone;
 }
 

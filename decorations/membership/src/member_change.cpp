@@ -63,7 +63,7 @@ absl::Status check_can_be_replaced(Roster& roster, NodeId old, bool is_repeat) {
   if (member_of(roster, old) == nullptr) {
     return is_repeat ? absl::OkStatus() : no_such_member(roster, old);
   }
-  if (std::ranges::count(roster.swaps, old, &Swap::node) > 0) {
+  if (std::ranges::contains(roster.swaps, old, &Swap::node)) {
     return absl::FailedPreconditionError(node_name(old) +
                                          " is still replacing another node: wait, or remove it");
   }
@@ -107,7 +107,7 @@ absl::Status demote_voter(Roster& roster, NodeId node) {
   Member* const member = member_of(roster, node);
   if (member == nullptr) return no_such_member(roster, node);
   if (!member->roles.accept) return absl::OkStatus();
-  if (std::ranges::count(roster.swaps, node, &Swap::node) > 0) {
+  if (std::ranges::contains(roster.swaps, node, &Swap::node)) {
     return absl::FailedPreconditionError(node_name(node) +
                                          " is still replacing another node: wait, or remove it");
   }
@@ -274,7 +274,7 @@ absl::StatusOr<Roster> MemberChange::applied_to(Roster roster, bool is_repeat,
   }
   for (const auto& [node, weight] : weights_) {
     Member* const member = member_of(roster, node);
-    if (member == nullptr && std::ranges::count(steps_, node, &Step::replaces) > 0) continue;
+    if (member == nullptr && std::ranges::contains(steps_, node, &Step::replaces)) continue;
     if (member == nullptr) return no_such_member(roster, node);
     member->weight = weight;
     for (const Promotion& promotion : roster.promotions) {

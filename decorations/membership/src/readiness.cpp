@@ -134,7 +134,7 @@ std::uint64_t Readiness::most_votes_among(const std::vector<Member>& ready, Node
     std::uint64_t votes = 0;
     for (const Member& voter : ready) {
       const bool counts = leader.id == self || voter.id == leader.id ||
-                          (reach != nullptr && std::ranges::count(reach->nodes, voter.id) > 0);
+                          (reach != nullptr && std::ranges::contains(reach->nodes, voter.id));
       votes += counts ? voter.weight : 0;
     }
     most = std::max(most, votes);
@@ -156,10 +156,10 @@ std::string Readiness::trouble_of_learner(NodeId learner, const Cluster& next,
   if (const Leader leader = context_.leader(); !leader.is_self()) {
     const Reach* const of_leader = reach_of(leader.id());
     if (of_leader == nullptr) return "cannot be checked here, without a note from the leader";
-    running.insert(running.end(), of_leader->nodes.begin(), of_leader->nodes.end());
+    running.append_range(of_leader->nodes);
   }
   for (const NodeId node : running) {
-    if (node == learner || !is_voter(next, node) || std::ranges::count(reach->nodes, node) > 0) {
+    if (node == learner || !is_voter(next, node) || std::ranges::contains(reach->nodes, node)) {
       continue;
     }
     return "does not reach node " + to_string(node) + "; check both addresses and the network";

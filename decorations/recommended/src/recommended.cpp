@@ -60,7 +60,7 @@ Names split_names(std::string_view text) {
 }
 
 bool has_name(const Names& names, std::string_view name) {
-  return std::ranges::count(names, name) > 0;
+  return std::ranges::contains(names, name);
 }
 
 absl::Status refuse_choice(const std::string& why) {

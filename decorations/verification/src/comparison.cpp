@@ -48,7 +48,7 @@ Verification::Result Comparison::result() const {
     if (digest == *own_) {
       result.agreed = nodes.size();
     } else {
-      result.differing.insert(result.differing.end(), nodes.begin(), nodes.end());
+      result.differing.append_range(nodes);
     }
   }
   std::ranges::sort(result.differing);

@@ -203,7 +203,7 @@ void Verification::on_marker(const Applied& applied) {
   verification::Marker marker;
   if (!from_bytes(applied.placed.entry.payload.bytes(), marker)) return;
   std::erase_if(agreed_, [&](const auto& each) {
-    return std::ranges::count(marker.acceptors, each.first) == 0;
+    return !std::ranges::contains(marker.acceptors, each.first);
   });
   last_marker_ = applied_;
   entries_ = 0;

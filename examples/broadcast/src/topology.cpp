@@ -57,7 +57,7 @@ absl::Status Topology::submit(std::string_view value, std::uint64_t client) {
   if (client == 0 || client > clients_.size()) {
     return absl::InvalidArgumentError("there is no client " + std::to_string(client));
   }
-  if (value.size() > kValueBytesMax || value.find('\n') != std::string_view::npos) {
+  if (value.size() > kValueBytesMax || value.contains('\n')) {
     return absl::InvalidArgumentError("a value must have no newline, and at most " +
                                       std::to_string(kValueBytesMax) + " bytes");
   }

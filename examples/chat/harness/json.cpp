@@ -103,7 +103,7 @@ void check_keys(const Json& step) {
   static constexpr const char* kKeys[] = {"type",  "id", "port",   "count",  "args",     "message",
                                           "times", "ms", "groups", "equals", "contains", "timeout"};
   for (const auto& item : step.items()) {
-    require(std::ranges::count(kKeys, item.key()) > 0,
+    require(std::ranges::contains(kKeys, item.key()),
             "the key " + excerpt(item.key()) + " is not one of " + absl::StrJoin(kKeys, ", "));
   }
 }
@@ -197,7 +197,7 @@ absl::StatusOr<Scenario> read_scenario(const std::string& path) {
       sequence.add(scenario.emplace_back(read_step(step)));
     }
     place = path;
-    require(std::ranges::count(scenario, StepType::kStart, &Step::type) > 0,
+    require(std::ranges::contains(scenario, StepType::kStart, &Step::type),
             "it starts no server, so it tests nothing: add a Start");
   } catch (const std::invalid_argument& wrong) {
     return absl::InvalidArgumentError(place + ": " + wrong.what());

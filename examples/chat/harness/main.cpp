@@ -90,7 +90,7 @@ bool is_program(const std::filesystem::path& file) {
 
 // Searches as execvp() does.
 bool can_run(const std::string& binary) {
-  if (binary.find('/') != std::string::npos) return is_program(binary);
+  if (binary.contains('/')) return is_program(binary);
   const char* const path = std::getenv("PATH");
   const std::vector<std::string> folders = absl::StrSplit(path ? path : "/bin:/usr/bin", ':');
   return std::ranges::any_of(folders, [&binary](const std::filesystem::path& folder) {

@@ -35,7 +35,7 @@ void check_expectation(const Step& step, const Messages& list) {
     throw Failure(has + "a different list than expected: " + difference(list, *step.equals));
   }
   for (const std::string& message : step.contains) {
-    if (std::ranges::count(list, message) == 0)
+    if (!std::ranges::contains(list, message))
       throw Failure(has + "no message " + excerpt(message));
   }
 }

@@ -49,7 +49,7 @@ Servers::Servers(asio::io_context& io, const ServersOptions& options, const Scen
       count_(count_of(scenario)),
       ports_(io, 2 * count_),
       directory_(new_directory(options.data_root)),
-      has_partitions_(std::ranges::count(scenario, StepType::kPartition, &Step::type) > 0) {}
+      has_partitions_(std::ranges::contains(scenario, StepType::kPartition, &Step::type)) {}
 
 Servers::~Servers() {
   servers_.clear();
@@ -85,7 +85,7 @@ Command Servers::command(const Step& start) const {
                                   {"SYNOD_PEER_PORT", to_string(ports_.first())}},
                   .log = options_.verbosity > 0 ? "" : path("log", id)};
   if (options_.verbosity > 0) command.words.emplace_back("-").append(options_.verbosity, 'v');
-  command.words.insert(command.words.end(), start.arguments.begin(), start.arguments.end());
+  command.words.append_range(start.arguments);
   // A server reads this file for each message, which takes time.
   if (has_partitions_) command.environment["SYNOD_CUT_FILE"] = path("cut", id);
   return command;
@@ -172,7 +172,7 @@ std::vector<ServerId> Servers::with_majority() const {
 bool Servers::are_linked(ServerId one, ServerId other) const {
   if (one == other || !groups_.has_value()) return true;
   return std::ranges::any_of(*groups_, [one, other](const std::vector<ServerId>& group) {
-    return std::ranges::count(group, one) > 0 && std::ranges::count(group, other) > 0;
+    return std::ranges::contains(group, one) && std::ranges::contains(group, other);
   });
 }
 

@@ -17,7 +17,7 @@ bool is_loopback(Text host) {
 
 // Where another node can send clients. `member` is this node's address in the cluster.
 Address address_for_clients(Address listening, Address member) {
-  if (listening.host == "0.0.0.0" && member.host.find(':') != std::string::npos) return {};
+  if (listening.host == "0.0.0.0" && member.host.contains(':')) return {};
   if (listening.host == "0.0.0.0" || listening.host == "::") return {member.host, listening.port};
   return is_loopback(listening.host) && !is_loopback(member.host) ? Address() : listening;
 }

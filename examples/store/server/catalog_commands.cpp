@@ -48,7 +48,7 @@ std::vector<Text> flags_of(const Handler& handler) {
   } else if (runs_script(name)) {
     flags = {"noscript", "no_mandatory_keys"};
     if (name.ends_with("_ro")) flags.emplace_back("readonly");
-  } else if (handler.in_state != nullptr && std::ranges::count(kWithoutEffect, name) == 0) {
+  } else if (handler.in_state != nullptr && !std::ranges::contains(kWithoutEffect, name)) {
     flags = {handler.in_state->effect == kReads ? "readonly" : "write"};
     if (handler.in_state->effect == kGrows) flags.emplace_back("denyoom");
   }
@@ -178,7 +178,7 @@ void command_getkeys(Request& request) {
     more = count_position != 0 ? counted_keys(words, count_position) : stream_keys(words);
     require(!more.empty() || runs_script(name), "ERR Invalid arguments specified for command");
   }
-  keys.insert(keys.end(), more.begin(), more.end());
+  keys.append_range(more);
   request.reply.strings(keys);
 }
 

@@ -102,7 +102,7 @@ void xread(Call& call) {
   if (!reply_or_wait(call, options, found)) return;
   // "$" means the last id of this moment, and not that of the moment when the wait ends.
   std::vector<Text> words(call.words().begin(), call.words().end() - std::ssize(ids));
-  words.insert(words.end(), ids.begin(), ids.end());
+  words.append_range(ids);
   call.answer.wait.request = encode_request(words);
 }
 

@@ -202,7 +202,7 @@ class DecorationLife {
 
   void check_releases() {
     for (const EntryId& id : node_.conduct().released) {
-      if (std::ranges::count(kept_, id) > 0) continue;
+      if (std::ranges::contains(kept_, id)) continue;
       findings_.appends = "it calls resume() or fail() for an append that it neither held nor took";
     }
   }

@@ -147,7 +147,7 @@ TEST_P(StorageContract, GivesBackEveryRecordInOrder) {
   ASSERT_TRUE(write(first).ok());
   ASSERT_TRUE(write(second).ok());
   std::vector<Record> all = first;
-  all.insert(all.end(), second.begin(), second.end());
+  all.append_range(second);
   expect_after_reopening(all);
 }
 
@@ -189,7 +189,7 @@ TEST_P(StorageContract, ACheckpointReplacesNothingUntilItsSnapshotIsSaved) {
   ASSERT_TRUE(write(before).ok());
   ASSERT_TRUE(write(WriteBatch{needed, true, RoundNum(5)}).ok());
   std::vector<Record> all = before;
-  all.insert(all.end(), needed.begin(), needed.end());
+  all.append_range(needed);
   expect_after_reopening(all);
   if (!GetParam().durable) return;
   ASSERT_TRUE(save(5, "the state after round 5").ok());

@@ -64,7 +64,7 @@ std::string row_of(const Census& census, std::size_t place) {
 std::string condition_elsewhere(const Census& census, const GroupLocation& group) {
   const bool is_heard =
       std::ranges::any_of(census.status.placement.machines, [&](const MachineStatus& machine) {
-        return machine.is_heard && std::ranges::count(group.members, machine.id) > 0;
+        return machine.is_heard && std::ranges::contains(group.members, machine.id);
       });
   return is_heard ? "elsewhere" : "unheard";
 }

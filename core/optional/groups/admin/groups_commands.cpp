@@ -308,7 +308,7 @@ void drain_machine(const HostCorePtr& host, Arguments words, Answer done) {
 
 // A removed machine is listed while it has copies. Without a catalog none is, and nothing is known.
 absl::Status check_is_listed(NodeId machine, const std::vector<MachineStatus>& listed) {
-  if (listed.empty() || std::ranges::count(listed, machine, &MachineStatus::id) > 0) {
+  if (listed.empty() || std::ranges::contains(listed, machine, &MachineStatus::id)) {
     return absl::OkStatus();
   }
   return absl::InvalidArgumentError("node " + to_string(machine) + " is none of the machines");

@@ -26,10 +26,10 @@ std::vector<NodeId> machines_removed_by(const std::vector<std::string>& words) {
 
 void run_member_command(const HostCorePtr& host, std::vector<std::string> words,
                         absl::AnyInvocable<void(std::string)> done) {
-  const bool is_forced = std::ranges::count(words, "force") > 0;
+  const bool is_forced = std::ranges::contains(words, "force");
   // The old machine leaves only when the new one votes. A check now would not hold then, and later
   // checks would count the old machine as staying.
-  if (!is_forced && std::ranges::count(words, "replace") > 0) {
+  if (!is_forced && std::ranges::contains(words, "replace")) {
     return done(
         "failed a host does not replace a machine in one step, because groups could lose their "
         "quorums. Add the new machine, run `groups drain OLD` if the old one runs, and then remove "

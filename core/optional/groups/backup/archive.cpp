@@ -139,7 +139,7 @@ journal_format::Completeness completeness_in_label(std::span<const std::byte> be
 }
 
 journal_format::Completeness completeness_in_blocks(const std::vector<ArchiveBlock>& blocks) {
-  const bool has_flaw = std::ranges::count(blocks, BlockKind::kFlaw, &ArchiveBlock::kind) > 0;
+  const bool has_flaw = std::ranges::contains(blocks, BlockKind::kFlaw, &ArchiveBlock::kind);
   return has_flaw ? journal_format::Completeness::kKnownStale
                   : journal_format::completeness_in_field(blocks.front().round.value());
 }

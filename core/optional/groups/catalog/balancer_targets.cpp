@@ -80,7 +80,7 @@ NodeId Balancer::target_for(GroupId group, const GroupRecord& record, NodeId fro
   NodeId best;
   std::tuple<bool, bool, Crowding, std::int64_t> best_rank;
   for (const auto& [machine, share] : shares_) {
-    const bool is_named = std::ranges::count(record.plan.members, machine, &Member::id) > 0;
+    const bool is_named = std::ranges::contains(record.plan.members, machine, &Member::id);
     if ((takes_only_named && !is_named) || !can_take(machine, group, record)) continue;
     if (is_cut_off(machine, group, record)) continue;
     const std::tuple rank(!is_named, !share.is_open, crowding(machine, record, from), share.weight);

@@ -24,7 +24,7 @@ namespace {
 
 bool are_all_able(const GroupRecord& record) {
   return std::ranges::all_of(record.members, [&record](const Member& member) {
-    return std::ranges::count(record.able, member.id) > 0;
+    return std::ranges::contains(record.able, member.id);
   });
 }
 

@@ -7,7 +7,7 @@ namespace synod::groups {
 bool can_commit(const Cluster& cluster, const std::vector<NodeId>& voting,
                 const Machines& machines) {
   return std::ranges::any_of(cluster.members, [&](const Member& leader) {
-    if (!leader.roles.propose || std::ranges::count(voting, leader.id) == 0) return false;
+    if (!leader.roles.propose || !std::ranges::contains(voting, leader.id)) return false;
     std::vector<NodeId> reached = voting;
     std::erase_if(reached, [&](NodeId id) { return machines.cuts.contains({leader.id, id}); });
     return cluster.has_quorums(reached);

@@ -30,7 +30,7 @@ std::size_t GroupRecord::copies_wanted() const {
 }
 
 bool GroupRecord::has_member(NodeId machine) const {
-  return std::ranges::count(members, machine, &Member::id) > 0;
+  return std::ranges::contains(members, machine, &Member::id);
 }
 
 bool GroupRecord::has_copy_on(NodeId machine) const {
@@ -38,7 +38,7 @@ bool GroupRecord::has_copy_on(NodeId machine) const {
 }
 
 bool GroupRecord::is_uncleared(NodeId machine) const {
-  return std::ranges::count(annex.uncleared, machine) > 0;
+  return std::ranges::contains(annex.uncleared, machine);
 }
 
 std::string GroupRecord::awaited_recovery() const {

@@ -149,7 +149,7 @@ bool has_several_zones(const std::vector<MachineStatus>& machines) {
 bool goes_on_without(const std::vector<NodeId>& going, GroupId group, const Cluster& cluster,
                      const Machines& machines) {
   std::vector<NodeId> staying = working_copies(group, cluster, machines);
-  std::erase_if(staying, [&going](NodeId id) { return std::ranges::count(going, id) > 0; });
+  std::erase_if(staying, [&going](NodeId id) { return std::ranges::contains(going, id); });
   return can_commit(cluster, staying, machines);
 }
 
@@ -159,7 +159,7 @@ bool is_stranded(const std::vector<NodeId>& going, GroupId group, const GroupRec
   const auto loses_copy = [&](NodeId machine) {
     return machines.members.contains(machine) && record.has_copy_on(machine);
   };
-  if (record.awaits_recovery()) return std::ranges::count(going, record.annex.survivor) > 0;
+  if (record.awaits_recovery()) return std::ranges::contains(going, record.annex.survivor);
   if (std::ranges::none_of(going, loses_copy)) return false;
   if (record.identity == ClusterId()) return !machines.is_upgraded;  // It gets other founders.
   return !goes_on_without(going, group, record.present(), machines) ||

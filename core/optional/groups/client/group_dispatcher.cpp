@@ -144,7 +144,7 @@ void GroupDispatcher::on_located(GroupId group, const absl::StatusOr<GroupLocati
         "cannot look " + describe(group) + " up: " + std::string(location.status().message()));
   }
   GroupRoute route = route_to(location->members, location->leader);
-  if (std::ranges::count(location->members, route.from) == 0) {
+  if (!std::ranges::contains(location->members, route.from)) {
     return refuse_all(group, AppendErrorKind::kWrongNode,
                       describe(group) + " does not run on machine " + to_string(route.from),
                       to_payload(route));

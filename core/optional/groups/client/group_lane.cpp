@@ -122,7 +122,7 @@ bool GroupLane::follow(Timestamp now, std::uint64_t number, const GroupRoute& ro
   members_.clear();
   for (const MachineAddress& member : route.machines) members_.push_back(member.id);
   failures_ = 0;
-  const bool is_at_member = std::ranges::count(members_, route.from) > 0;
+  const bool is_at_member = std::ranges::contains(members_, route.from);
   MachineLinkPtr next = machines_.usable(route.leader);
   if (next == nullptr && !is_at_member) next = machines_.next(members_, last_).link;
   const bool goes = next != nullptr && next != at_ && turns_ < kTurnsMax;

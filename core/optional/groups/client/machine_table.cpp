@@ -64,7 +64,7 @@ void MachineTable::learn(const GroupRoute& route) {
 void MachineTable::learn_all(const MachineLinkPtr& link, const GroupRoute& machines) {
   std::erase_if(machines_, [&](const auto& known) {
     const bool is_listed =
-        std::ranges::count(machines.machines, known.first, &MachineAddress::id) > 0;
+        std::ranges::contains(machines.machines, known.first, &MachineAddress::id);
     return known.second == link || (!is_listed && !machines.machines.empty());
   });
   machines_[machines.from] = link;

@@ -66,7 +66,7 @@ NodeRecipe LocalGroup::recipe_of(const GroupRecord& record) const {
   NodeRecipe recipe{
       group_, record.plan.kind, record.name(group_, shared_.options.cluster), record.identity, {},
       {}};
-  if (std::ranges::count(record.founders, self, &Member::id) > 0) {
+  if (std::ranges::contains(record.founders, self, &Member::id)) {
     recipe.founders = record.founding();
   }
   std::vector<NodeId> others = ids_of(record.members);

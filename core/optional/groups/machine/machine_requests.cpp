@@ -71,7 +71,7 @@ absl::Status Machine::check_plan(const std::vector<GroupId>& groups, const Group
     return absl::InvalidArgumentError("one call creates from 1 to " +
                                       std::to_string(kGroupsPerCreationMax) + " groups");
   }
-  if (std::ranges::count(groups, GroupId(0)) > 0) {
+  if (std::ranges::contains(groups, GroupId(0))) {
     return absl::InvalidArgumentError("group 0 is that of the machines: choose another id");
   }
   const std::string wrong = refusal_of_plan(plan, shared_.options.limits.members_max);

@@ -134,7 +134,7 @@ void MachineShared::look_at_machines() {
 }
 
 void MachineShared::judge_speed(const std::vector<NodeId>& slow, Timestamp moment) {
-  const bool is_on_probation = probation_.look(std::ranges::count(slow, options.id) > 0, moment);
+  const bool is_on_probation = probation_.look(std::ranges::contains(slow, options.id), moment);
   if (std::exchange(slow_, slow) != slow && is_on_probation) have_changed_ = true;
   if (std::exchange(is_on_probation_, is_on_probation) == is_on_probation) return;
   have_changed_ = true;
@@ -145,7 +145,7 @@ void MachineShared::judge_speed(const std::vector<NodeId>& slow, Timestamp momen
 }
 
 bool MachineShared::is_fit(NodeId machine) const {
-  return machines_.heard.contains(machine) && std::ranges::count(slow_, machine) == 0;
+  return machines_.heard.contains(machine) && !std::ranges::contains(slow_, machine);
 }
 
 void MachineShared::judge_silences(Timestamp moment) {

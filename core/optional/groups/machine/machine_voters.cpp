@@ -68,7 +68,7 @@ void Machine::demote_dead_machine() {
 void Machine::pass_lead_of_machines() {
   const Machines& machines = shared_.machines();
   const NodeId self = shared_.options.id;
-  if (std::ranges::count(machines.lasting_cuts, self, &std::pair<NodeId, NodeId>::first) == 0)
+  if (!std::ranges::contains(machines.lasting_cuts, self, &std::pair<NodeId, NodeId>::first))
     return;
   if (shared_.now() < may_pass_lead_at_ || shared_.catalog() == nullptr) return;
   for (const PeerStatus& peer : shared_.environment.status_of_machines().peers) {

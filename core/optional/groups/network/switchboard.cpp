@@ -117,7 +117,7 @@ void Switchboard::close() {
 void Switchboard::reach(const std::vector<NodeId>& machines) {
   const std::lock_guard lock(mutex_);
   for (const auto& [machine, link] : links_) {
-    if (std::ranges::count(machines, machine) > 0) continue;
+    if (std::ranges::contains(machines, machine)) continue;
     unlinked_.insert(machine);
     if (unheard_.erase(machine) == 0) tell_groups(machine, Presence::kUnheard);
   }

@@ -57,7 +57,7 @@ void CopyBorrower::on(NodeId lender, const CopyPiece& piece) {
   }
   if (std::exchange(fetch->edition, piece.edition) != piece.edition) fetch->bytes.clear();
   if (piece.offset != fetch->bytes.size()) return;
-  fetch->bytes.insert(fetch->bytes.end(), piece.bytes.bytes().begin(), piece.bytes.bytes().end());
+  fetch->bytes.append_range(piece.bytes.bytes());
   if (fetch->bytes.size() < piece.size) return ask(*fetch);
   end(piece.nonce, FetchedPortion{piece.head, std::move(fetch->bytes)});
 }

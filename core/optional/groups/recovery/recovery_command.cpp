@@ -168,7 +168,7 @@ void RecoveryCommand::begin_group() {
   const GroupRecord& record = *catalog->find(group);
   case_ = RecoveryCase{group, record, shared.options.id, shared.machines()};
   if (wish_.uses_own_copy && record.annex.is_suspended) return take_over_suspension();
-  if (std::ranges::count(case_.holders(), case_.self) == 0) return plan(case_);
+  if (!std::ranges::contains(case_.holders(), case_.self)) return plan(case_);
   parts_.machine.inspect(group, then(&RecoveryCommand::on_node));
 }
 
@@ -329,7 +329,7 @@ void RecoveryCommand::resume_group(Reply<absl::Status> reply) {
 }
 
 void RecoveryCommand::note_passed_over(const std::vector<std::string>& reasons) {
-  passed_over_.insert(passed_over_.end(), reasons.begin(), reasons.end());
+  passed_over_.append_range(reasons);
 }
 
 std::string RecoveryCommand::sentence_on_passed_over() const {

@@ -94,7 +94,7 @@ std::string sentences_on_log(const RecoveryCase& given, const Salvage::Result& l
     text += " This machine's copy does not vote, so it may be far behind.";
   }
   const std::vector<NodeId> named = ids_of(given.record.plan.members);
-  if (!named.empty() && std::ranges::count(named, given.self) == 0 &&
+  if (!named.empty() && !std::ranges::contains(named, given.self) &&
       !given.record.has_member(given.self)) {
     text += " The group was created on " + machine_names(named) +
             ", and this machine takes the place of one of them.";

@@ -26,7 +26,7 @@ SettingValue names_setting(std::string& names) {
 }
 
 bool names(const std::string& list, std::string_view name) {
-  return std::ranges::count(split_list(list), name) > 0;
+  return std::ranges::contains(split_list(list), name);
 }
 
 auto find_decoration(DecorationList& list, std::string_view name) {

@@ -28,7 +28,7 @@ bool is_weight(const std::string& text) { return positive_number<std::uint32_t>(
 
 Roles roles_in(const std::string& text) {
   const std::vector<std::string> names = split_list(text, '+');
-  const auto has = [&names](const char* name) { return std::ranges::count(names, name) > 0; };
+  const auto has = [&names](const char* name) { return std::ranges::contains(names, name); };
   return {.propose = has("propose"), .accept = has("accept"), .learn = has("learn")};
 }
 

@@ -51,7 +51,7 @@ struct SettingRow {
   // A shell turns ["a","b"] into [a,b]. The brackets of IPv6 stay.
   [[nodiscard]] std::string without_brackets(const std::string& text) const {
     const bool is_array = value.type == SettingType::kList && text.starts_with('[') &&
-                          text.find(']') == text.size() - 1 && text.find("::") == text.npos;
+                          text.find(']') == text.size() - 1 && !text.contains("::");
     return is_array ? text.substr(1, text.size() - 2) : text;
   }
 
@@ -183,7 +183,7 @@ class Settings::Implementation {
       if (key.empty() || (row.setting.applies && !row.setting.applies())) continue;
       const std::size_t dot = key.rfind('.');
       const std::string section = dot == std::string::npos ? "" : key.substr(0, dot);
-      if (std::ranges::count(order, section) == 0) order.push_back(section);
+      if (!std::ranges::contains(order, section)) order.push_back(section);
       sections[section] += row.line();
     }
     std::string all;

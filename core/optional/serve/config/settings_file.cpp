@@ -94,7 +94,7 @@ std::string why_too_deep(const std::string& text) {
     const std::ptrdiff_t dots = std::ranges::count(line, '.');
     if (dots > kDotsMax) return absl::StrCat("line ", number, " has too many dots: break it up");
     const std::string_view opener = line.substr(0, line.find_last_of("[{") + 1);
-    if (opener.find('=') != opener.npos) nested += std::ranges::count(opener, '.');
+    if (opener.contains('=')) nested += std::ranges::count(opener, '.');
     if (nested > kDotsMax) return absl::StrCat("line ", number, ": the keys nest too deeply");
   }
   return {};

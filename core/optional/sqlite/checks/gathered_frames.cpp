@@ -14,7 +14,7 @@ int GatheredFrames::write(sqlite3_file* log, std::span<const std::byte> bytes,
     offset_ = offset;
   }
   if (!is_gathering_) return log->pMethods->xWrite(log, bytes.data(), int(bytes.size()), offset);
-  bytes_.insert(bytes_.end(), bytes.begin(), bytes.end());
+  bytes_.append_range(bytes);
   return SQLITE_OK;
 }
 

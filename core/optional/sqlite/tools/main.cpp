@@ -53,8 +53,8 @@ bool read_members(std::string_view list, std::vector<Member>& members) {
     if (sign == std::string::npos || !absl::SimpleAtoi(each.substr(0, sign), &id)) return false;
     const std::string address = each.substr(sign + 1);
     if (id == 0 || !tcp_detail::refusal_to_dial(address).empty()) return false;
-    if (std::ranges::count(members, NodeId(id), &Member::id) > 0) return false;
-    if (std::ranges::count(members, address, &Member::address) > 0) return false;
+    if (std::ranges::contains(members, NodeId(id), &Member::id)) return false;
+    if (std::ranges::contains(members, address, &Member::address)) return false;
     members.push_back({.id = NodeId(id), .address = address});
   }
   return !members.empty() && members.size() <= Limits().members_max;

@@ -192,7 +192,7 @@ void offer_command(NodeLink::Decorations decorations, std::vector<std::string> w
     if (const Forms fitting = forms_of(words.front(), forms); !fitting.empty()) {
       return decoration->on_command(command_of(std::move(words), fitting, std::move(done)));
     }
-    all.insert(all.end(), forms.begin(), forms.end());
+    all.append_range(forms);
   }
   if (words.front() == "group" || words.front() == "groups") {
     return done("error this is one node, and no host of groups: `groups` and --group need a host");

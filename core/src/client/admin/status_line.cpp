@@ -227,7 +227,7 @@ std::string status_line(const NodeStatus& status) {
 }
 
 bool is_status_of(std::string_view line, const std::string& cluster, ClusterId id) {
-  const auto says = [&](const std::string& text) { return line.find(text) != line.npos; };
+  const auto says = [&](const std::string& text) { return line.contains(text); };
   if (!says(" cluster=" + quoted_value(cluster) + " status=")) return false;
   return id == ClusterId() ? !says(" cluster_id=none ")
                            : says(" cluster_id=" + to_string(id) + ' ');

@@ -108,7 +108,7 @@ LogRecord log_record(NodeId node, const Event& event) {
                    .source = "node " + to_string(node),
                    .text = warning != nullptr ? warning->text : describe(event),
                    .fields = {{"node", node.value()}, {"event", meaning.kind}}};
-  record.fields.insert(record.fields.end(), meaning.fields.begin(), meaning.fields.end());
+  record.fields.append_range(meaning.fields);
   return record;
 }
 

@@ -204,7 +204,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
   }
 
   bool is_for_this_node(const Datagram& datagram) const {
-    return std::ranges::count(datagram.to, out_.from) > 0;
+    return std::ranges::contains(datagram.to, out_.from);
   }
 
   void answer(const Datagram& request, const Want& want) {
@@ -276,7 +276,7 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     notice_other_cluster(sender.cluster);
     const auto listed = listed_.find(sender.from);
     const bool reached =
-        listed != listed_.end() && std::ranges::count(listed->second, datagram.home) > 0;
+        listed != listed_.end() && std::ranges::contains(listed->second, datagram.home);
     return Received{sender.from, sender.incarnation, std::move(decoded->second), sender.cluster,
                     reached};
   }

@@ -13,7 +13,7 @@ namespace synod::posix {
 bool is_refusal(int code) {
   constexpr std::array kRefusals = {EINVAL, EOPNOTSUPP, ENOSYS, EPERM,     EACCES,
                                     EAGAIN, EINTR,      ENOMEM, ECANCELED, EFAULT};
-  return std::ranges::find(kRefusals, code) != kRefusals.end();
+  return std::ranges::contains(kRefusals, code);
 }
 
 int write_directly(int file, std::uint64_t offset, std::span<const std::byte> bytes) {

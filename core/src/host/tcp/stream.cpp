@@ -138,7 +138,7 @@ void Stream::stage(const void* plain, std::size_t size) {
                         std::min(size, input_.size() - taken_));
   taken_ += piece.size();
   if (piece.size() < kOwnRecordBytesMin) {
-    staged_.insert(staged_.end(), piece.begin(), piece.end());
+    staged_.append_range(piece);
     return;
   }
   if (!staged_.empty()) session_->write(staged_);

@@ -64,7 +64,7 @@ std::optional<HostAndPort> parse_address(std::string_view address) {
   std::string_view host = address.substr(0, colon);
   const bool bracketed = host.size() > 2 && host.front() == '[' && host.back() == ']';
   if (bracketed) host = host.substr(1, host.size() - 2);
-  const bool has_colon = host.find(':') != std::string_view::npos;
+  const bool has_colon = host.contains(':');
   if (has_colon != bracketed) return std::nullopt;
   // A slip in a list, such as " b:1", would otherwise show only when this address is needed.
   const auto is_stray = [](unsigned char byte) { return byte <= ' ' || byte > '~'; };

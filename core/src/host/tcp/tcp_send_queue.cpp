@@ -176,7 +176,7 @@ std::vector<Transit> TcpSendQueue::transits(NodeId node) const {
   std::vector<Transit> transits;
   for (const Item& item : ordered_.items) {
     const std::optional<Cargo>& cargo = item.label.cargo;
-    if (!cargo.has_value() || std::ranges::count(transits, *cargo, &Transit::cargo) > 0) continue;
+    if (!cargo.has_value() || std::ranges::contains(transits, *cargo, &Transit::cargo)) continue;
     transits.push_back({.node = node, .cargo = *cargo, .round = item.label.round});
   }
   return transits;

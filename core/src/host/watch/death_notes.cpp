@@ -87,7 +87,7 @@ std::vector<std::uint64_t> take_places(Whereabouts& whereabouts) {
   std::vector<std::uint64_t> places;
   for (std::atomic<std::uint64_t>& lane : whereabouts.places) {
     const std::uint64_t place = lane.exchange(0);
-    if (place != 0 && std::ranges::count(places, place) == 0) places.push_back(place);
+    if (place != 0 && !std::ranges::contains(places, place)) places.push_back(place);
   }
   return places;
 }

@@ -209,7 +209,7 @@ Stall NodeWatch::stall_of(const Sightings& stays) const {
   Stall stall = stall_at(stay.place);
   stall.cause = cause_of(stay.thread, caller_ == stay.thread);
   stall.since = stay.since;
-  stall.stops_node = std::ranges::count(stays, Whereabouts::kStrand, &Stay::lane) > 0;
+  stall.stops_node = std::ranges::contains(stays, Whereabouts::kStrand, &Stay::lane);
   stall.text = stall_text(stall, options_.watch.group);
   return stall;
 }

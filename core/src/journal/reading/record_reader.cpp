@@ -32,7 +32,7 @@ void RecordReader::read(std::uint64_t size_min, RecordPartDone done) {
     if (*needed > 0) return self->read(*needed, std::move(done));
     part.is_last = self->stretches_.empty() && self->holes_.empty();
     if (part.is_last) {
-      part.records.insert(part.records.end(), self->closing_.begin(), self->closing_.end());
+      part.records.append_range(self->closing_);
     }
     done(std::move(part));
   };

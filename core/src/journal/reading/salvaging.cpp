@@ -76,12 +76,12 @@ SalvagedJournal salvage_journal(const Image& image, const Image::Places& places,
   // Salvage checks only the first founding of a memory, so the stub's is also added by itself.
   journal.holding = salvage.add({founding, nullptr});
   if (!journal.holding.refusal.empty()) return journal;
-  scan.records().insert(scan.records().end(), founding.begin(), founding.end());
+  scan.records().append_range(founding);
   journal.holding = salvage.add({std::move(scan.records()), whole}, journal.needed);
   if (!journal.is_damaged || !journal.holding.refusal.empty()) return journal;
   std::vector<Record> strays = sound_records(image, places);
   protocol::drop_commit_marks(strays, marked);
-  strays.insert(strays.end(), founding.begin(), founding.end());
+  strays.append_range(founding);
   const protocol::Salvage::Holding rest = salvage.add({std::move(strays), whole});
   journal.holding.refusal = rest.refusal;
   journal.holding.last = std::max(journal.holding.last, rest.last);

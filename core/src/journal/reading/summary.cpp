@@ -114,7 +114,7 @@ void Summary::add(const Summary& later) {
 
 std::vector<Record> Summary::records() const {
   std::vector<Record> records = {PromiseRecord{promised_}};
-  records.insert(records.end(), latest_.begin(), latest_.end());
+  records.append_range(latest_);
   return records;
 }
 

@@ -87,7 +87,7 @@ bool gather_body(const BatchHeader& header, std::span<const std::byte> stored, B
       place.offset += kStampBytes;
     }
     const auto piece = in.raw(std::min<std::uint64_t>(in.left(), place.rest_of_sector()));
-    body.insert(body.end(), piece.begin(), piece.end());
+    body.append_range(piece);
     place.offset += piece.size();
   }
   return true;

@@ -194,7 +194,7 @@ void AcceptorRole::answer(const Propose& propose, Accepting&& answer,
   for (Acceptance& acceptance : answer.accepted) {
     // A member that only learns keeps the entry for its commit, but has no vote to send.
     const ElectoratePtr& voters = electorates.at(acceptance.first);
-    const bool only_learns = voters != nullptr ? std::ranges::count(voters->acceptors(), self) == 0
+    const bool only_learns = voters != nullptr ? !std::ranges::contains(voters->acceptors(), self)
                                                : electorates.needs_no_memory(self);
     if (only_learns) continue;
     // A repeated proposal writes nothing, so a held vote would wait for ever.

@@ -89,7 +89,7 @@ void Doubts::heard(NodeId node, Incarnation incarnation) {
 
 void Doubts::on(NodeId from, Incarnation incarnation, const Waiver& /*waiver*/) {
   std::vector<NodeMemory>& waived = shared_.assurances.waived;
-  if (std::ranges::count(waived, from, &NodeMemory::node) == 0)
+  if (!std::ranges::contains(waived, from, &NodeMemory::node))
     waived.push_back({from, incarnation});
 }
 

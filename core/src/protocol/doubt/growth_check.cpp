@@ -192,7 +192,7 @@ void GrowthCheck::on(NodeId from, const PeerReport& report, bool votes) {
   if (!report.may_campaign || lone_electorate() == nullptr) return;
   // A node that has only missed its removal has not applied that far.
   if (!electorates_.is_outside_from(from, report.applied.next())) return;
-  if (electorates_.welcomes(from) || std::ranges::count(listed(), from) > 0) {
+  if (electorates_.welcomes(from) || std::ranges::contains(listed(), from)) {
     judge(from, report.applied, votes);
     if (phase_ == Phase::kAsking && report.applied > learner_.applied())
       answers_[from] = report.applied;

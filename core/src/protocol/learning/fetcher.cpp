@@ -88,7 +88,7 @@ NodeId Fetcher::choose(RoundNum round, const std::vector<NodeId>& peers) {
   if (const NodeId sender = receiver_.sender(); sender != NodeId(0)) {
     // Time alone proves nothing: this node may have spent it loading the state.
     const bool is_silent = attempts_ >= 3 && receiver_.has_waited_in_vain();
-    if (std::ranges::count(peers, sender) > 0 && !is_silent) return sender;
+    if (std::ranges::contains(peers, sender) && !is_silent) return sender;
     receiver_.end();
   }
   if (ask_next_ != NodeId(0)) return std::exchange(ask_next_, {});

@@ -74,7 +74,7 @@ std::string ClusterSearch::detail(bool has_lost_journal) const {
   }
   std::string text;
   for (const auto& [cluster, ids] : clusters) {
-    const bool one = ids.find(',') == std::string::npos;
+    const bool one = !ids.contains(',');
     text += (text.empty() ? "" : "; ") + std::string(one ? "node " : "nodes ") + ids +
             (one ? " belongs" : " belong") + " to cluster " + to_string(cluster);
   }

@@ -52,7 +52,7 @@ bool Founding::may_found() const {
 }
 
 bool Founding::votes_on_the_map(NodeId id) const {
-  return std::ranges::count(voting_founders(shared_.options), id) > 0;
+  return std::ranges::contains(voting_founders(shared_.options), id);
 }
 
 bool Founding::names_enough(const GenesisMap& map) const {

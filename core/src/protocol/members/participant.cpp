@@ -93,7 +93,7 @@ Participant::Verdict Participant::exclusion() const {
         "this node is a member, but votes only after a leader has admitted it: make sure that a "
         "proposer and a quorum of the other nodes run");
   }
-  if (std::ranges::count(electorates_.missing(), shared_.options.id) > 0) {
+  if (std::ranges::contains(electorates_.missing(), shared_.options.id)) {
     return because(
         "the state wants this node as a member. It can vote once all new members are running and "
         "have caught up with the log");

@@ -95,7 +95,7 @@ std::vector<NodeId> Readmission::silent(std::vector<NodeId> nodes) const {
 
 void Readmission::ask(const std::vector<NodeId>& nodes) {
   for (Candidate& each : candidates_) {
-    if (std::ranges::find(nodes, each.node) != nodes.end()) ask(each);
+    if (std::ranges::contains(nodes, each.node)) ask(each);
   }
 }
 
@@ -103,7 +103,7 @@ std::optional<std::vector<MembersChange::Admission>> Readmission::newcomers(
     const std::vector<NodeId>& nodes, Timestamp since) const {
   std::vector<MembersChange::Admission> admissions;
   for (const Candidate& each : candidates_) {
-    const bool is_new = std::ranges::find(nodes, each.node) != nodes.end();
+    const bool is_new = std::ranges::contains(nodes, each.node);
     const bool is_ready = each.answered_at >= since && each.applied >= each.goal;
     if (is_new && is_ready) admissions.push_back({each.node, each.incarnation});
   }

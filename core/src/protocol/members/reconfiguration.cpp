@@ -116,7 +116,7 @@ std::optional<MembersChange> Reconfiguration::due(bool leads) {
   // Without a proposer no lost memory could be replaced, nor the change be taken back.
   const bool has_proposer = std::ranges::any_of(wanted->members, [&](const Member& member) {
     const Incarnation counts = next.incarnation_of(member.id);
-    const bool is_new = std::ranges::find(missing, member.id) != missing.end();
+    const bool is_new = std::ranges::contains(missing, member.id);
     const bool can_start_empty = electorates_.needs_no_memory(member);
     return member.roles.propose &&
            (is_new || can_start_empty || peers_.has_heard(member.id, counts, asked_at_));

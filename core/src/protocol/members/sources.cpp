@@ -10,7 +10,7 @@ bool Sources::knows(NodeId id) {
   const std::vector<NodeId>& others = all();
   return std::find(others.begin(), others.end(), id) != others.end() ||
          electorates_.last_chosen(id) != Incarnation(0) ||
-         std::ranges::count(electorates_.members_known(), id) > 0;
+         std::ranges::contains(electorates_.members_known(), id);
 }
 
 std::vector<NodeId> Sources::find() const {

@@ -17,7 +17,7 @@ void Strangers::called_by(NodeId caller) {
 
   // Each caller gets a question of its own: one that talks much must not drown out a member.
   const Limits& limits = shared_.options.limits;
-  const bool was_asked = std::ranges::find(asked_, caller) != asked_.end();
+  const bool was_asked = std::ranges::contains(asked_, caller);
   if (!is_stranded() || was_asked || asked_.size() >= limits.members_max) return;
   SYNOD_MARK("replica.asks-one-it-does-not-know");
   asked_.push_back(caller);
@@ -54,7 +54,7 @@ bool Strangers::trusts(NodeId caller) const {
 }
 
 std::vector<NodeId> Strangers::with_trusted(std::vector<NodeId> known) const {
-  if (is_stranded()) known.insert(known.end(), asked_.begin(), asked_.end());
+  if (is_stranded()) known.append_range(asked_);
   return known;
 }
 

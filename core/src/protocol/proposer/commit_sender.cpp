@@ -67,7 +67,7 @@ void CommitSender::ride_on(Propose& propose, const ElectoratePtr& electorate,
                            const std::vector<NodeId>& to) {
   if (electorate_ != nullptr && electorate_ != electorate) flush();
   if (SYNOD_BUGGIFY("proposer.commits-do-not-ride") || by_id_.empty() || to.empty()) return;
-  std::erase_if(origins_, [&to](NodeId origin) { return std::ranges::count(to, origin) > 0; });
+  std::erase_if(origins_, [&to](NodeId origin) { return std::ranges::contains(to, origin); });
   tell_origins();
   propose.commits = std::exchange(by_id_, {});
   if (whole_.empty()) flush_at_ = Timestamp::max();

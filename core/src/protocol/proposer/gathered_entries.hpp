@@ -46,7 +46,7 @@ class GatheredEntries {
  private:
   [[gnu::noinline]] void copy_whole() {
     const EntryRun whole = std::exchange(whole_, {});
-    copies_.insert(copies_.end(), whole.begin(), whole.end());
+    copies_.append_range(whole);
   }
 
   // At most one of them has entries.

@@ -129,7 +129,7 @@ void Retransmitter::send_copy(std::span<OwnProposal> joined, Duration trust, boo
   for (OwnProposal& proposal : joined) {
     const EntryRun& more = proposal.run().entries;
     ProposalNotes& notes = proposal.notes();
-    entries.insert(entries.end(), more.begin(), more.end());
+    entries.append_range(more);
     have_all &= proposal.accepted_by().all;
     if (notes.provenance.is_bound) propose.bound += static_cast<std::uint32_t>(more.size());
     sent_at = std::max(sent_at, notes.sent_at);

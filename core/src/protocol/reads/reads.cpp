@@ -74,7 +74,7 @@ void Reads::settle(RoundNum applied, std::optional<RoundNum> own) {
   if (asking_.empty()) return;
   // The first answer of this node is the one that counts, as for all others: a leader under load
   // would touch a higher round with every turn.
-  const bool answered = std::ranges::count(answers_, shared_.options.id, &Answer::id) > 0;
+  const bool answered = std::ranges::contains(answers_, shared_.options.id, &Answer::id);
   if (own.has_value() && !answered) {
     answers_.push_back({shared_.options.id, shared_.options.incarnation, *own});
   }

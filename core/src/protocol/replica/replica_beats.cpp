@@ -112,7 +112,7 @@ void Replica::Implementation::heed(From from, const Beat& beat) {
   if (recency_.admit({from.first, from.second, cluster_id_}, beat)) {
     leadership_.on(from.first, from.second, beat.report);
     // A leader that has rested names no member, so only its echo shows that it hears this node.
-    const bool is_named = std::ranges::count(beat.unheard, shared_.options.id) > 0;
+    const bool is_named = std::ranges::contains(beat.unheard, shared_.options.id);
     if (is_named || !shared_.options.rests) leadership_.heard_by(from.first, !is_named);
   } else if (from.first == leader().id() && beat.report.leader.proposer != from.first) {
     // The leader may have restarted with another clock or memory. Its echo will tell.

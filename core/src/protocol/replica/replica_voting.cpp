@@ -55,7 +55,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
     return;
   }
 
-  const bool listens = std::ranges::count(propose.listeners, shared_.options.id) > 0;
+  const bool listens = std::ranges::contains(propose.listeners, shared_.options.id);
   if (may_vote()) {
     AcceptorRole::Accepting vote =
         acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);

@@ -105,7 +105,7 @@ void Rest::reclaim_lead() {
   const Electorate& electorate = *electorates_.newest();
   AcceptorSet unmoved = 0;
   for (const NodeId node : electorate.acceptors()) {
-    if (node == self || (start_.has_value() && std::ranges::count(start_->unmoved, node) > 0)) {
+    if (node == self || (start_.has_value() && std::ranges::contains(start_->unmoved, node))) {
       unmoved |= electorate.bit_of(node);
     } else if (roll_call_.hears(node)) {
       return;

@@ -84,7 +84,7 @@ bool Electorate::has_spare(const Votes& votes, const Assurances& assurances,
 
 std::vector<NodeId> Electorate::non_acceptors() const {
   std::vector<NodeId> others = members_;
-  std::erase_if(others, [this](NodeId id) { return std::ranges::count(acceptors_, id) > 0; });
+  std::erase_if(others, [this](NodeId id) { return std::ranges::contains(acceptors_, id); });
   return others;
 }
 

@@ -21,7 +21,7 @@ void Peers::hear(NodeId node, Incarnation memory, const Message& message) {
   auto known = rows_.find(node);
   if (known == rows_.end() || known->second.memory != memory) {
     const bool is_member =
-        electorates_.welcomes(node) || std::ranges::count(electorates_.members_known(), node) > 0;
+        electorates_.welcomes(node) || std::ranges::contains(electorates_.members_known(), node);
     if (!is_member) return;
     known = rows_.insert_or_assign(node, Row{memory, shared_.now}).first;
     ++version_;

@@ -40,7 +40,7 @@ std::optional<SkipAnswer> Pledges::answer(const SkipAttempt& attempt,
 void Pledges::on(NodeId from, const SkipAnswer& answer) {
   const SkipAttempt* const attempt = voids_.pledge_to(answer.attempt);
   if (attempt == nullptr ||
-      std::ranges::count(attempt->parties, from, &SkipAttempt::Party::node) == 0)
+      !std::ranges::contains(attempt->parties, from, &SkipAttempt::Party::node))
     return;
   if (answer.stance == SkipStance::kPledged) pledged_[answer.attempt].insert(from);
   if (answer.stance != SkipStance::kNever) return;
@@ -51,7 +51,7 @@ void Pledges::on(NodeId from, const SkipAnswer& answer) {
 
 bool Pledges::has_party(NodeId node) const {
   return std::ranges::any_of(shared_.skips.pledges, [node](const SkipAttempt& attempt) {
-    return std::ranges::count(attempt.parties, node, &SkipAttempt::Party::node) > 0;
+    return std::ranges::contains(attempt.parties, node, &SkipAttempt::Party::node);
   });
 }
 

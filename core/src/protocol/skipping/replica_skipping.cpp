@@ -163,7 +163,7 @@ std::optional<SkipStance> Replica::Implementation::stance_on(const SkipAttempt& 
   if (shared_.is_on_disk && feeder_.is_working() && feeder_.handed_to() >= round)
     return std::nullopt;
   const bool has_proof = shared_.options.knows_all_applied ||
-                         std::ranges::count(shared_.skips.pledges, round, &SkipAttempt::round) > 0;
+                         std::ranges::contains(shared_.skips.pledges, round, &SkipAttempt::round);
   return has_proof ? SkipStance::kFailed : SkipStance::kBehind;
 }
 

@@ -27,7 +27,7 @@ void SkipCommand::begin(const Skip& skip) {
 
 void SkipCommand::on(NodeId from, Incarnation incarnation, const SkipAnswer& answer) {
   if (stage_ != Stage::kAsking || answer.attempt != attempt_.id) return;
-  if (answer.stance > SkipStance::kApplied || std::ranges::count(members_, from) == 0) return;
+  if (answer.stance > SkipStance::kApplied || !std::ranges::contains(members_, from)) return;
   heard_[from] = {incarnation, answer};
 }
 
@@ -115,7 +115,7 @@ std::string SkipCommand::refusal() const {
     const std::string doubt = doubt_about(node);
     if (doubt.empty()) continue;
     doubted.push_back(node);
-    if (std::ranges::count(vouched_, node) > 0) continue;
+    if (std::ranges::contains(vouched_, node)) continue;
     doubts += (doubts.empty() ? "node " : ", and node ") + to_string(node) + " " + doubt;
   }
   if (!has_quorums()) {

@@ -54,7 +54,7 @@ bool Cluster::has_quorums(const std::vector<NodeId>& ids) const {
   for (const Member& member : members) {
     if (!member.roles.accept) continue;
     total += member.weight;
-    if (std::ranges::count(ids, member.id) > 0) present += member.weight;
+    if (std::ranges::contains(ids, member.id)) present += member.weight;
   }
   const QuorumPolicy sizes = policy.sizes(total);
   return present >= std::max(sizes.phase1, sizes.phase2);

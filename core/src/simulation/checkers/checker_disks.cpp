@@ -208,8 +208,8 @@ bool Checker::can_settle(const Cluster& cluster, Has has) const {
 
 bool Checker::is_chosen(const Cluster& cluster, const Accepted& accepted) const {
   return is_quorum(cluster, cluster.policy.phase2, [&](NodeId id) {
-    return std::ranges::count(accepted.by, id) > 0 &&
-           std::ranges::count(accepted.forgetful, id) == 0;
+    return std::ranges::contains(accepted.by, id) &&
+           !std::ranges::contains(accepted.forgetful, id);
   });
 }
 
@@ -219,7 +219,7 @@ bool Checker::is_held_by_a_quorum(RoundNum round, std::uint64_t entry) {
   const Cluster& cluster = cluster_at(round);
   return at(round).chosen == entry ||
          std::ranges::any_of(at(round).accepted, [&](const Accepted& each) {
-           const auto has = [&](NodeId id) { return std::ranges::count(each.by, id) > 0; };
+           const auto has = [&](NodeId id) { return std::ranges::contains(each.by, id); };
            return each.entry == entry && !each.forgetful.empty() &&
                   is_quorum(cluster, cluster.policy.phase2, has);
          });

@@ -44,7 +44,7 @@ std::optional<CoordNum> Checker::last_vote(NodeId node, Incarnation incarnation,
   std::optional<CoordNum> last;
   for (const Accepted& each : at(round).accepted) {
     if (below.has_value() && each.coord >= *below) continue;
-    if (std::ranges::count(each.by, node) > 0) last = std::max(last, std::optional(each.coord));
+    if (std::ranges::contains(each.by, node)) last = std::max(last, std::optional(each.coord));
   }
   if (!last.has_value() || nodes_[node].rolled_back.contains(incarnation)) return std::nullopt;
   return journal_at(node, round) == incarnation ? last : std::nullopt;

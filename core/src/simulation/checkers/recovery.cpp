@@ -515,7 +515,7 @@ void Simulation::judge_calm(std::uint64_t leads_taken) {
   }
   for (const auto& node : nodes_) {
     if (in_core(*node) && node->ready() &&
-        node->view().participation_detail.find("has stopped") != std::string::npos) {
+        node->view().participation_detail.contains("has stopped")) {
       world_.checker.violation("I19", "node " + to_string(node->id()) +
                                           " says that the cluster has stopped: " + standings());
     }

@@ -135,7 +135,7 @@ absl::Status WatchedDatabase::commit(std::span<const HeadRow> rows) {
   files_.bytes_kept_for_views = views_ > 0 ? files_.bytes_kept_for_views + kBytesOfCommit : 0;
   if (std::exchange(has_cleared_, false)) {
     rows_.clear();
-    is_restoring_ = is_restoring_ && std::ranges::count(rows, kFieldsRow, &HeadRow::key) > 0;
+    is_restoring_ = is_restoring_ && std::ranges::contains(rows, kFieldsRow, &HeadRow::key);
     files_.cleared();
     // The node has emptied a wrong database, because it could not mark it.
     if (rows.empty() && files_.has_failed) files_.may_not_fit = true;

@@ -124,7 +124,7 @@ void Nemesis::join_as_told(NodeId id) {
     const ReplicaView view = node.view();
     const std::string told = " to cluster " + to_string(stage_.founded());
     if (view.passive_reason != PassiveReason::kGenesis) return;
-    if (view.participation_detail.find(told) == std::string::npos) return;
+    if (!view.participation_detail.contains(told)) return;
     node.join(stage_.founded());
     stage_.crash(node);
     FaultStage::start(node);

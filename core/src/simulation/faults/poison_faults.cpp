@@ -35,7 +35,7 @@ class PoisonFaults final : public FaultFamily {
   void on_event(NodeId id, const Event& event) override {
     if (const auto* const ended = std::get_if<SkipEnded>(&event)) {
       if (ended->failure.empty()) poison().on_void(ended->round);
-      const bool lacks_quorum = ended->failure.find("are no quorum") != std::string::npos;
+      const bool lacks_quorum = ended->failure.contains("are no quorum");
       lacks_quorum_[id] = lacks_quorum && !stage_.on ? ended->round : RoundNum(0);
     } else if (const auto* const warning = std::get_if<Warning>(&event)) {
       if (warning->text.starts_with("this node cannot rebuild")) on_lost_state(id, warning->text);

@@ -125,7 +125,7 @@ void WriteLedger::note_rename(const std::string& from, const std::string& to) {
 
 void WriteLedger::keep_only(const std::vector<std::string>& names) {
   std::erase_if(files_,
-                [&](const auto& each) { return std::ranges::count(names, each.first) == 0; });
+                [&](const auto& each) { return !std::ranges::contains(names, each.first); });
 }
 
 const WrittenFile& WriteLedger::file(const std::string& name) const {

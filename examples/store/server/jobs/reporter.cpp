@@ -92,7 +92,7 @@ void Reporter::on_sent(const absl::StatusOr<Answer>& answer, std::uint64_t editi
                        const std::vector<std::uint64_t>& left) {
   is_sending_ = false;
   if (!answer.ok()) {  // The next tick tries again.
-    left_.insert(left_.end(), left.begin(), left.end());
+    left_.append_range(left);
     left_.resize(std::min(left_.size(), kTicketsPerReport));
     is_due_ = true;
     return release(edition_, true);

@@ -88,7 +88,7 @@ void SiteNemesis::strike() {
   const Fault fault = choice_[prng_.below(choice_.size())];
   SimulatedMachine& victim = *machines_[any_machine().value() - 1];
   ++attempts_;
-  if (options_.strikes.has_value() && std::ranges::count(*options_.strikes, attempts_) == 0) return;
+  if (options_.strikes.has_value() && !std::ranges::contains(*options_.strikes, attempts_)) return;
   site_.tell(victim.id(), GroupId(0),
              "strike " + std::to_string(attempts_) + ": " + std::string(to_string(fault)));
   if (strike_links(fault, victim.id()) || strike_process(fault, victim) ||

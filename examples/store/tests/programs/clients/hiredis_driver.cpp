@@ -72,7 +72,7 @@ void expect(const std::string& reply, const std::string& expected) {
 }
 
 void expect_part(const std::string& reply, const std::string& part) {
-  if (reply.find(part) == std::string::npos) expect(reply, part);
+  if (!reply.contains(part)) expect(reply, part);
 }
 
 void tour(Client client, Client other) {
