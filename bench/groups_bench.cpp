@@ -99,7 +99,7 @@ double resident_kib(const Machines& machines) {
   return machines.sum(std::mem_fn(&Process::resident_bytes)) / Machines::kCount / 1024;
 }
 
-double total(const Machines::Samples& samples, std::uint64_t Sample::*counter) {
+double total(const Machines::Samples& samples, std::uint64_t Sample::* counter) {
   std::uint64_t sum = 0;
   for (const Sample& sample : samples) sum += sample.*counter;
   return static_cast<double>(sum);
@@ -283,7 +283,7 @@ void measure_burst(const Machines& hosts) {
       [&hosts] { hosts.tell_all({Order::kBurst}); });
   print_settling(hosts);
   const Machines::Samples after = settle(hosts);
-  const auto growth = [&](std::uint64_t Sample::*counter) {
+  const auto growth = [&](std::uint64_t Sample::* counter) {
     return total(after, counter) - total(before, counter);
   };
   print_row("  changes of the leader that nodes saw", growth(&Sample::elections));
@@ -372,7 +372,7 @@ void measure_spread_load(const Machines& hosts, double lone_rate, double seconds
   for (std::size_t place = 0; place < Machines::kCount; ++place) {
     rate += rate_between(first[place], last[place]);
   }
-  const auto growth = [&](std::uint64_t Sample::*counter) {
+  const auto growth = [&](std::uint64_t Sample::* counter) {
     return total(after, counter) - total(before, counter);
   };
   const double appends = growth(&Sample::completed);

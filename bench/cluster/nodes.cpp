@@ -123,7 +123,7 @@ class LoadedNode {
   template <class Caller = BlobNode>
   void fill() {
     if (schedule_.has_value()) return fill_on_schedule();
-    if constexpr (requires(Caller & node) { node.async_append_all(blobs_, asio::detached); }) {
+    if constexpr (requires(Caller& node) { node.async_append_all(blobs_, asio::detached); }) {
       if (entries_per_call_ > 1) return fill_with_many<Caller>(node_);
     }
     fill_one_by_one();

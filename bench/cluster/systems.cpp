@@ -104,7 +104,7 @@ Window System::measure(const Driver& driver, std::uint32_t outstanding, double w
 
 Window System::between(const Driver& driver, const Moment& begin, const Moment& end) const {
   Window window;
-  const auto grown = [&](std::size_t index, std::uint64_t Sample::*counter) {
+  const auto grown = [&](std::size_t index, std::uint64_t Sample::* counter) {
     return static_cast<double>(end.samples[index].*counter - begin.samples[index].*counter);
   };
   for (const std::size_t index : driver.processes) {
@@ -116,7 +116,7 @@ Window System::between(const Driver& driver, const Moment& begin, const Moment& 
     window.p50 += static_cast<double>(last.p50) / 1000 / count;
     window.p99 += static_cast<double>(last.p99) / 1000 / count;
   }
-  const auto over_nodes = [&](std::uint64_t Sample::*counter) {
+  const auto over_nodes = [&](std::uint64_t Sample::* counter) {
     double sum = 0;
     for (std::size_t index = 0; index < nodes_; ++index) sum += grown(index, counter);
     return sum;

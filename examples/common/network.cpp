@@ -120,7 +120,7 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
     }
   }
 
-  std::uint64_t sum(std::uint64_t Tally::*figure) const {
+  std::uint64_t sum(std::uint64_t Tally::* figure) const {
     std::uint64_t total = 0;
     for (const Meter& meter : meters) total += (*meter)().*figure;
     return total;

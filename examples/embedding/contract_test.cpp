@@ -62,10 +62,7 @@ synod::Payload payload_of(const Notice& notice) {
 INSTANTIATE_TEST_SUITE_P(
     Policy, VoterContract,
     testing::Values(synod::testing::VoterFactory{
-        .make =
-            [] {
-              return std::make_unique<PolicyVoter>(Policy{5, {synod::NodeId(1)}});
-            },
+        .make = [] { return std::make_unique<PolicyVoter>(Policy{5, {synod::NodeId(1)}}); },
         .payloads = {payload_of({"short"}), payload_of({"longer"})}}));
 
 // --- The decoration ---

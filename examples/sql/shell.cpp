@@ -41,8 +41,7 @@ constexpr const char* kMoveLargeValuesIn =
     "For larger values, use `synod-sqlite found` with a file that sqlite3 has loaded";
 
 bool is_pragma_among(const Statement& statement, std::initializer_list<std::string_view> names) {
-  return statement.kind == Statement::Kind::kPragma &&
-         std::ranges::contains(names, statement.name);
+  return statement.kind == Statement::Kind::kPragma && std::ranges::contains(names, statement.name);
 }
 
 // Whether it sets or reads what lasts for a session in SQLite, but only for an entry here.

@@ -46,9 +46,7 @@ std::vector<DecorationFactory> built_decorations() {
   for (const auto& decoration : all) {
     const std::string name(decoration->name());
     factories.push_back(
-        {[name] {
-           return std::move(choose_decorations({name, "all"}).value().at(0));
-         },
+        {[name] { return std::move(choose_decorations({name, "all"}).value().at(0)); },
          [] { return std::make_unique<simulation::ListState>(1, built_components); },
          commands.contains(name) ? commands.at(name) : std::vector<std::string>()});
   }

@@ -43,13 +43,12 @@ class Fingerprint {
   void add(const Value& value) {
     if constexpr (std::is_integral_v<Value>) {
       add_number(static_cast<std::uint64_t>(value));
-    } else if constexpr (
-        requires { value[0].asked_for; } || requires { value[0].pages_seen; }) {
+    } else if constexpr (requires { value[0].asked_for; } || requires { value[0].pages_seen; }) {
       add_in_any_order(value);
     } else if constexpr (std::ranges::range<Value>) {
       add_number(value.size());
       for (const auto& item : value) add(item);
-    } else if constexpr (requires(Value & changeable) { changeable.record_on(*this); }) {
+    } else if constexpr (requires(Value& changeable) { changeable.record_on(*this); }) {
       const_cast<Value&>(value).record_on(*this);
     } else if constexpr (!std::is_empty_v<Value>) {
       protocol::visit_members(const_cast<Value&>(value), *this);

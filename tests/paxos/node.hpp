@@ -164,7 +164,7 @@ class Node {
     // The pages of one answer share a `telling`, so that no page of another answer joins them.
     const std::size_t telling =
         instance_.has_pages ? std::hash<std::string>()(fingerprint_of(pages)) : 0;
-    for (std::uint32_t number = 0; Promise & page : pages) {
+    for (std::uint32_t number = 0; Promise& page : pages) {
       page.coord = prepare.ballot;
       page.round = prepare.round;
       page.speaks_from = commits(Breach::kSpeaksForSettledRounds) ? prepare.round : from;

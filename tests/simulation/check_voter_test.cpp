@@ -49,10 +49,7 @@ TEST(CheckVoter, SeesTheStateOfItsOwnNode) {
       .seeds = 3,
       .entries = [](Prng& /*prng*/) { return std::uint64_t{7}; },
       .read = [](const Pile& /*pile*/) {},
-      .state =
-          [&sights] {
-            return std::make_unique<Pile>(Pile{0, ++sights.starts});
-          },
+      .state = [&sights] { return std::make_unique<Pile>(Pile{0, ++sights.starts}); },
       .voter = [&sights](NodeId /*node*/) { return std::make_unique<Onlooker>(sights); },
   });
   EXPECT_TRUE(result) << result;

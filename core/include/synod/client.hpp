@@ -136,8 +136,8 @@ class Client {
 
  public:
   template <class Executor>
-  requires std::convertible_to<Executor, asio::any_io_executor> Client(const Executor& executor,
-                                                                       ClientOptions options)
+    requires std::convertible_to<Executor, asio::any_io_executor>
+  Client(const Executor& executor, ClientOptions options)
       : core_(client_calls::make(executor, std::move(options))) {}
   template <std::derived_from<asio::execution_context> Context>
   Client(Context& context, ClientOptions options)
@@ -159,7 +159,7 @@ class Client {
   // ClientOptions::ordered. A cancellation stops the retries, but cannot recall an entry that has
   // left.
   template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S>
+    requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
     using What = std::remove_cvref_t<Request>;
     using Result = AppendEnding<What, S>;
@@ -183,13 +183,13 @@ class Client {
         std::move(entry.payload), entry.tag, wrong, options);
   }
   template <class Request, class Token>
-  requires ConvertsToEntry<Request, S>
+    requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, const ClientRequestOptions& options, Token&& token) {
     const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, options, std::forward<Token>(token));
   }
   template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S> || ConvertsToEntry<Request, S>
+    requires Appendable<std::remove_cvref_t<Request>, S> || ConvertsToEntry<Request, S>
   auto async_append(Request&& request, Token&& token) {
     return async_append(std::forward<Request>(request), ClientRequestOptions(),
                         std::forward<Token>(token));
@@ -229,16 +229,17 @@ class Client {
   // Completes with what S::answer(query) returns on a node: void(absl::StatusOr<that>). If the
   // state has waits_for(), the query waits until that allows, or fails at its time-out.
   template <class State = S, class Query = typename State::Query, class Token>
-  requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
-  typename State::Query >
-      auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
+    requires AnswersQueries<State> &&
+             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+  auto async_ask(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = typename AnswerOf<S>::Type;
     return ask<Value, client_calls::ask, client_calls::decoded_answer<Value>, Token>(query, options,
                                                                                      token);
   }
   template <class State = S, class Query = typename State::Query, class Token>
-  requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
-  typename State::Query > auto async_ask(Query&& query, Token&& token) {
+    requires AnswersQueries<State> &&
+             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+  auto async_ask(Query&& query, Token&& token) {
     return async_ask<State>(std::forward<Query>(query), ClientRequestOptions(),
                             std::forward<Token>(token));
   }
@@ -246,9 +247,9 @@ class Client {
   // As async_ask(), and tells which round the answer has seen:
   // void(absl::StatusOr<WithRound<the answer, or Silence for void>>).
   template <class State = S, class Query = typename State::Query, class Token>
-  requires AnswersQueries<State> && std::same_as < std::remove_cvref_t<Query>,
-  typename State::Query >
-      auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
+    requires AnswersQueries<State> &&
+             std::same_as<std::remove_cvref_t<Query>, typename State::Query>
+  auto async_ask_with_round(Query&& query, const ClientRequestOptions& options, Token&& token) {
     using Value = OrSilence<typename AnswerOf<S>::Type>;
     return ask<WithRound<Value>, client_calls::ask_with_round,
                client_calls::decoded_with_round<Value>, Token>(query, options, token);

@@ -144,7 +144,8 @@ auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function
 // it.
 void release_feed(NodeLink& node, RoundNum through);
 template <class AnyNode>
-requires(!std::is_base_of_v<NodeLink, AnyNode>) void release_feed(AnyNode& node, RoundNum through) {
+  requires(!std::is_base_of_v<NodeLink, AnyNode>)
+void release_feed(AnyNode& node, RoundNum through) {
   release_feed(*link_to(node.core()), through);
 }
 

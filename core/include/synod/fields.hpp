@@ -59,9 +59,7 @@ inline constexpr std::uint8_t kMapWindowBit = 4;
 inline constexpr std::size_t kLoanBytesMin = 16u << 10;
 
 template <class Struct>
-concept Listed = requires(Struct& value) {
-  Struct::fields(value);
-};
+concept Listed = requires(Struct& value) { Struct::fields(value); };
 
 // An origin with its encoding. A run has few origins, so each is encoded and decoded once.
 class LastOrigin {
@@ -101,7 +99,7 @@ class FieldWriter {
     std::apply([this](const auto&... fields) { (this->put(fields), ...); }, Struct::fields(value));
   }
   template <std::size_t kSize>
-  void put(const char (&/*words*/)[kSize]) {}
+  void put(const char (& /*words*/)[kSize]) {}
 
   template <std::unsigned_integral Integer>
   void put(Integer value) {
@@ -114,8 +112,10 @@ class FieldWriter {
   void put(Incarnation incarnation) { out_.u64(incarnation.value()); }  // Random: no var-int.
   void put(bool value) { out_.u8(value ? 1 : 0); }
   template <class Enum>
-  requires std::is_enum_v<Enum>
-  void put(Enum value) { out_.u8(static_cast<std::uint8_t>(value)); }
+    requires std::is_enum_v<Enum>
+  void put(Enum value) {
+    out_.u8(static_cast<std::uint8_t>(value));
+  }
   // Encodes max() as 0, and other ages as microseconds plus one. A negative age counts as zero.
   void put(Duration age) {
     if (age == Duration::max()) return out_.u8(0);
@@ -294,7 +294,7 @@ class FieldReader {
     std::apply([this](auto&... fields) { (this->get(fields), ...); }, Struct::fields(value));
   }
   template <std::size_t kSize>
-  void get(const char (&/*words*/)[kSize]) {}
+  void get(const char (& /*words*/)[kSize]) {}
   // Makes `value` the alternative of that number, and reads it.
   template <class... Kinds>
   void get(std::uint8_t kind, std::variant<Kinds...>& value) {
@@ -331,7 +331,7 @@ class FieldReader {
   void get(bool& value) { value = in_.boolean(); }
   // Requires: an overload of `last_of` for the enumeration.
   template <class Enum>
-  requires std::is_enum_v<Enum>
+    requires std::is_enum_v<Enum>
   void get(Enum& value) {
     const std::uint8_t read = in_.u8();
     if (read > static_cast<std::uint8_t>(last_of(value))) in_.fail();

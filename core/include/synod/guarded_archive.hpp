@@ -346,7 +346,7 @@ void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, T& value) {
 }
 
 template <class Archive, class T>
-requires std::same_as<Archive, GuardedOutputArchive> || std::same_as<Archive, GuardedInputArchive>
+  requires std::same_as<Archive, GuardedOutputArchive> || std::same_as<Archive, GuardedInputArchive>
 void CEREAL_SERIALIZE_FUNCTION_NAME(Archive& archive, cereal::NameValuePair<T>& pair) {
   archive(pair.value);
 }
@@ -367,13 +367,13 @@ template <class T>
 using BinaryElement = std::remove_cv_t<std::remove_pointer_t<std::remove_reference_t<T>>>;
 
 template <class T>
-requires PortableNumber<BinaryElement<T>>
+  requires PortableNumber<BinaryElement<T>>
 void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive& archive, const cereal::BinaryData<T>& whole) {
   archive.numbers(static_cast<const BinaryElement<T>*>(whole.data),
                   static_cast<std::size_t>(whole.size / sizeof(BinaryElement<T>)));
 }
 template <class T>
-requires PortableNumber<BinaryElement<T>>
+  requires PortableNumber<BinaryElement<T>>
 void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive& archive, cereal::BinaryData<T>& whole) {
   archive.numbers(static_cast<BinaryElement<T>*>(whole.data),
                   static_cast<std::size_t>(whole.size / sizeof(BinaryElement<T>)));
@@ -475,17 +475,17 @@ void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive&, const std::weak_ptr<T>&) =
 template <class T>
 void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::weak_ptr<T>&) = delete;
 template <class T, class D>
-requires std::is_polymorphic_v<T>
+  requires std::is_polymorphic_v<T>
 void CEREAL_SAVE_FUNCTION_NAME(GuardedOutputArchive&, const std::unique_ptr<T, D>&) = delete;
 template <class T, class D>
-requires std::is_polymorphic_v<T>
+  requires std::is_polymorphic_v<T>
 void CEREAL_LOAD_FUNCTION_NAME(GuardedInputArchive&, std::unique_ptr<T, D>&) = delete;
 
 // Whether these archives can write and read a T.
 template <class T>
-concept Serializable = UsesValueFormat<T> ||
-    (cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value&&
-         cereal::traits::is_input_serializable<T, GuardedInputArchive>::value);
+concept Serializable =
+    UsesValueFormat<T> || (cereal::traits::is_output_serializable<T, GuardedOutputArchive>::value &&
+                           cereal::traits::is_input_serializable<T, GuardedInputArchive>::value);
 
 // --- Whole values --------------------------------------------------------------------------------
 

@@ -34,7 +34,7 @@ using LeaderWorkResult = std::invoke_result_t<Work&, Node<S>&, const LeaderTerm&
 // A function that work_at_leader() accepts.
 template <class Work, class S>
 concept LeaderWorkFor = std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitable<void>> ||
-    std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitable<absl::Status>>;
+                        std::is_same_v<LeaderWorkResult<Work, S>, asio::awaitable<absl::Status>>;
 
 // Runs `work(node, term)` in each term of this node. The coroutine starts when the node leads, and
 // has applied all entries of earlier leaders. It runs on the node's strand, so it must not block.

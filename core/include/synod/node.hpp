@@ -49,14 +49,12 @@ namespace synod {
 
 // A decoration with a type T::Options.
 template <class T>
-concept HasOptions = requires {
-  typename T::Options;
-};
+concept HasOptions = requires { typename T::Options; };
 
 // Where a node can run: an executor, or a context that has one.
 template <class T>
 concept ExecutorOrContext = std::convertible_to<T, asio::any_io_executor> ||
-    std::derived_from<std::remove_cvref_t<T>, asio::execution_context>;
+                            std::derived_from<std::remove_cvref_t<T>, asio::execution_context>;
 
 class NodeHandles;
 
@@ -73,9 +71,9 @@ class Node {
 
   // The node runs on a strand of its own on `executor`. Before the first entry the state is S().
   template <class Executor>
-  requires std::convertible_to<Executor, asio::any_io_executor> Node(
-      const Executor& executor, NodeOptions options, CommunicatorFactory communicator,
-      StorageFactory storage)
+    requires std::convertible_to<Executor, asio::any_io_executor>
+  Node(const Executor& executor, NodeOptions options, CommunicatorFactory communicator,
+       StorageFactory storage)
       : Node(Made{}, in_memory(arguments()), executor, std::move(options), std::move(communicator),
              std::move(storage)) {}
   // The same, on the executor of an io_context, a thread_pool or another context.
@@ -120,7 +118,8 @@ class Node {
     return decorate(std::make_unique<T>(std::move(options), std::forward<Args>(args)...));
   }
   template <class T, class... Args>
-  requires(!HasOptions<T>) T& decorate(Args&&... args) {
+    requires(!HasOptions<T>)
+  T& decorate(Args&&... args) {
     return decorate(std::make_unique<T>(std::forward<Args>(args)...));
   }
   // The same for a decoration that is already made.
@@ -165,7 +164,11 @@ class Node {
   }
 
   // The state's Local. Prepare it before the start; afterwards use it only on get_executor().
-  [[nodiscard]] auto& local() requires HasLocal<S> { return adapter_->local(); }
+  [[nodiscard]] auto& local()
+    requires HasLocal<S>
+  {
+    return adapter_->local();
+  }
 
   // --- Life --------------------------------------------------------------------------------------
 
@@ -201,18 +204,18 @@ class Node {
   // same time may take effect in any order. If the order matters, set AppendOptions::stream.
   // A cancellation stops the retries, but cannot recall an entry that has left.
   template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S>
+    requires Appendable<std::remove_cvref_t<Request>, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
     return append<Token>(std::forward<Request>(request), std::move(options), token);
   }
   template <class Request, class Token>
-  requires ConvertsToEntry<Request, S>
+    requires ConvertsToEntry<Request, S>
   auto async_append(Request&& request, AppendOptions options, Token&& token) {
     const EntryOf<S> entry(std::forward<Request>(request));
     return async_append(entry, std::move(options), std::forward<Token>(token));
   }
   template <class Request, class Token>
-  requires Appendable<std::remove_cvref_t<Request>, S> || ConvertsToEntry<Request, S>
+    requires Appendable<std::remove_cvref_t<Request>, S> || ConvertsToEntry<Request, S>
   auto async_append(Request&& request, Token&& token) {
     return async_append(std::forward<Request>(request), AppendOptions(),
                         std::forward<Token>(token));
@@ -268,12 +271,12 @@ class Node {
   // of what it reads. For a state on disk, `function(const S&, View&)` reads the database. It runs
   // on another thread, perhaps after a cancellation, so it must own what it uses.
   template <class Function, class Token>
-  requires ReaderFor<Function, S>
+    requires ReaderFor<Function, S>
   auto async_read(ReadOptions options, Function&& function, Token&& token) {
     return read<Token>(options, std::forward<Function>(function), token);
   }
   template <class Function, class Token>
-  requires ReaderFor<Function, S>
+    requires ReaderFor<Function, S>
   auto async_read(Function&& function, Token&& token) {
     return async_read(ReadOptions(), std::forward<Function>(function), std::forward<Token>(token));
   }

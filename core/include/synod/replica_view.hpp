@@ -126,7 +126,7 @@ struct ReplicaView : ReplicaStatus {
   RoundNum mandate_from;
   const GenesisMap* genesis = nullptr;  // Null before the founding.
   const Cluster* wanted = nullptr;      // The members that the state wants, until they apply.
-  bool is_on_disk = false;  // The state is in a database.
+  bool is_on_disk = false;              // The state is in a database.
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);
   SYNOD_PRINTED_AFTER(ReplicaStatus, mandate_from, genesis, wanted, is_on_disk, settled_to);

@@ -116,8 +116,7 @@ class SqlRow {
     expect_size(sizeof...(Columns));
     return [this]<int... kColumns>(std::integer_sequence<int, kColumns...>) {
       return typename detail::SqlTuple<Columns...>::Type{this->get<Columns>(kColumns)...};
-    }
-    (std::make_integer_sequence<int, sizeof...(Columns)>());
+    }(std::make_integer_sequence<int, sizeof...(Columns)>());
   }
 
  private:

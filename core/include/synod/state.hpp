@@ -107,17 +107,11 @@ inline constexpr std::uint64_t kDefaultConcurrency = 1024;
 // --- The pieces, each with a name that shows up in messages --------------------------------------
 
 template <class S>
-concept NamesEntryType = requires {
-  typename S::Entry;
-};
+concept NamesEntryType = requires { typename S::Entry; };
 template <class S>
-concept NamesOutcomeType = requires {
-  typename S::Outcome;
-};
+concept NamesOutcomeType = requires { typename S::Outcome; };
 template <class S>
-concept HasLocal = requires {
-  typename S::Local;
-};
+concept HasLocal = requires { typename S::Local; };
 template <class S>
 struct LocalOf {
   using Type = std::monostate;
@@ -129,38 +123,35 @@ struct LocalOf<S> {
 
 // A state on disk: docs/how-to/databases.md.
 template <class S>
-concept OnDisk = requires {
-  typename S::Database::View;
-}
-&&std::is_base_of_v<Database, typename S::Database>;
+concept OnDisk =
+    requires { typename S::Database::View; } && std::is_base_of_v<Database, typename S::Database>;
 // The database takes the place of the Local. Only the object that applies the entries has one.
 template <OnDisk S>
-requires(!HasLocal<S>) struct LocalOf<S> {
+  requires(!HasLocal<S>)
+struct LocalOf<S> {
   using Type = typename S::Database*;
 };
 template <class S>
-concept HasCreate = requires(const S& state, typename S::Database& database) {
-  state.create(database);
-};
+concept HasCreate =
+    requires(const S& state, typename S::Database& database) { state.create(database); };
 template <class S>
-concept HasPrevious = requires(S& state, const typename S::Previous& previous,
-                               typename S::Database& database) {
-  state.import(previous, database);
-};
+concept HasPrevious =
+    requires(S& state, const typename S::Previous& previous, typename S::Database& database) {
+      state.import(previous, database);
+    };
 template <class S>
-concept UpgradesDatabase = OnDisk<S> &&
-    requires(const S& state, StateVersion to, typename S::Database& database) {
-  state.upgrade(to, database);
-};
+concept UpgradesDatabase =
+    OnDisk<S> && requires(const S& state, StateVersion to, typename S::Database& database) {
+      state.upgrade(to, database);
+    };
 template <class S>
 concept DigestsDatabase = OnDisk<S> && requires(const S& state, typename S::Database& database) {
   { state.digest(database) } -> std::convertible_to<std::uint64_t>;
 };
 template <class S>
-concept AnswersFromDatabase = OnDisk<S> &&
-    requires(const S& state, const typename S::Query& query, typename S::Database::View& view) {
-  state.answer(query, view);
-};
+concept AnswersFromDatabase =
+    OnDisk<S> && requires(const S& state, const typename S::Query& query,
+                          typename S::Database::View& view) { state.answer(query, view); };
 
 template <OnDisk S>
 auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
@@ -174,9 +165,9 @@ auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& 
   return state.apply(context, entry, local);
 }
 template <class S>
-requires(!HasLocal<S>) auto call_apply(S& state, const ApplyContext& context,
-                                       const typename S::Entry& entry, std::monostate&)
-    -> decltype(state.apply(context, entry)) {
+  requires(!HasLocal<S>)
+auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
+                std::monostate&) -> decltype(state.apply(context, entry)) {
   return state.apply(context, entry);
 }
 template <class S>
@@ -184,13 +175,12 @@ using ApplyReturn = decltype(call_apply(std::declval<S&>(), std::declval<const A
                                         std::declval<const typename S::Entry&>(),
                                         std::declval<typename LocalOf<S>::Type&>()));
 template <class S>
-concept AppliesEntries = requires {
-  typename ApplyReturn<S>;
-};
+concept AppliesEntries = requires { typename ApplyReturn<S>; };
 
 // A client only writes entries, while a node also reads them.
 template <class S>
-concept HasWritableEntry = Serializable<typename S::Entry> ||
+concept HasWritableEntry =
+    Serializable<typename S::Entry> ||
     cereal::traits::is_output_serializable<typename S::Entry, GuardedOutputArchive>::value;
 template <class S>
 concept HasSoundEntry =
@@ -208,12 +198,14 @@ template <class S>
 using OutcomeValue = OrSilence<OutcomeOf<S>>;
 
 template <class S>
-concept ApplyCanEject = AppliesEntries<S> &&
+concept ApplyCanEject =
+    AppliesEntries<S> &&
     std::same_as<ApplyReturn<S>,
                  std::conditional_t<std::is_void_v<typename S::Outcome>, std::optional<Eject>,
                                     std::variant<OutcomeValue<S>, Eject>>>;
 template <class S>
-concept AppliesToOutcome = AppliesEntries<S> &&
+concept AppliesToOutcome =
+    AppliesEntries<S> &&
     (ApplyCanEject<S> || std::convertible_to<ApplyReturn<S>, typename S::Outcome>);
 
 template <class S>
@@ -225,9 +217,7 @@ concept HasConcurrency = requires(const S& state) {
   { state.concurrency() } -> std::convertible_to<std::uint64_t>;
 };
 template <class S>
-concept HasSkip = requires(S& state, RoundNum round) {
-  state.skip(round);
-};
+concept HasSkip = requires(S& state, RoundNum round) { state.skip(round); };
 template <class S>
 concept HasDigest = requires(const S& state) {
   { state.digest() } -> std::convertible_to<std::uint64_t>;
@@ -237,53 +227,43 @@ concept HasWakeAt = requires(const S& state) {
   { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
 };
 template <class S>
-concept HasOnTime = requires(S& state, const ApplyContext& context) {
-  state.on_time(context);
-};
+concept HasOnTime = requires(S& state, const ApplyContext& context) { state.on_time(context); };
 template <class S>
-concept HasOnTimeWithLocal =
-    requires(S& state, const ApplyContext& context,
-             std::conditional_t<OnDisk<S>, std::remove_pointer_t<typename LocalOf<S>::Type>,
-                                typename LocalOf<S>::Type>& local) {
-  state.on_time(context, local);
-};
+concept HasOnTimeWithLocal = requires(
+    S& state, const ApplyContext& context,
+    std::conditional_t<OnDisk<S>, std::remove_pointer_t<typename LocalOf<S>::Type>,
+                       typename LocalOf<S>::Type>& local) { state.on_time(context, local); };
 template <class S>
-concept TiesComponents = requires(S& state) {
-  std::tuple_size<decltype(state.components())>::value;
-};
+concept TiesComponents =
+    requires(S& state) { std::tuple_size<decltype(state.components())>::value; };
 // A program that chooses its components at run time returns a vector.
 template <class S>
 concept HasComponents = TiesComponents<S> || requires(S& state) {
   { state.components() } -> std::same_as<std::vector<Component*>>;
 };
 template <class S>
-concept HasOnLoaded = requires(const S& state, typename S::Local& local) {
-  state.on_loaded(local);
-};
+concept HasOnLoaded =
+    requires(const S& state, typename S::Local& local) { state.on_loaded(local); };
 // The function that freeze() returns may read the live state instead of a copy. In that case,
 // apply() must save the old value whenever it changes data that the function has not returned yet.
 // To set that up, freeze() may change the state, so it need not be const. Several such functions
 // may exist at once, and the node may destroy one early. None outlives the state.
 template <class S>
-concept HasPieces = Serializable<typename S::Piece> &&
-    std::default_initializable<typename S::Piece> &&
+concept HasPieces =
+    Serializable<typename S::Piece> && std::default_initializable<typename S::Piece> &&
     requires(S& state, typename S::Piece piece, std::decay_t<decltype(state.freeze())> next) {
-  { next() } -> std::same_as<std::optional<typename S::Piece>>;
-  state.restore(std::move(piece));
-};
+      { next() } -> std::same_as<std::optional<typename S::Piece>>;
+      state.restore(std::move(piece));
+    };
 
 template <class S>
-concept HasVersion = requires {
-  S::kVersion;
-};
+concept HasVersion = requires { S::kVersion; };
 template <class S>
 concept HasVersionOf = requires(const typename S::Entry& entry) {
   { S::version_of(entry) } -> std::same_as<StateVersion>;
 };
 template <class S>
-concept HasUpgrade = requires(S& state, StateVersion to) {
-  state.upgrade(to);
-};
+concept HasUpgrade = requires(S& state, StateVersion to) { state.upgrade(to); };
 
 template <class S>
 consteval VersionRange versions_of() {
@@ -314,55 +294,37 @@ template <class S>
 
 // These detect a member with the right name but a wrong signature, which the node would ignore.
 template <class S>
-concept MentionsCluster = requires {
-  &S::cluster;
-};
+concept MentionsCluster = requires { &S::cluster; };
 template <class S>
-concept MentionsClusterAt = requires {
-  &S::cluster_at;
-}
-|| requires(S& state, RoundNum round) { state.cluster_at(round); };
+concept MentionsClusterAt =
+    requires { &S::cluster_at; } || requires(S& state, RoundNum round) { state.cluster_at(round); };
 template <class S>
-concept MentionsConcurrency = requires {
-  &S::concurrency;
-};
+concept MentionsConcurrency = requires { &S::concurrency; };
 template <class S>
-concept MentionsSkip = requires {
-  &S::skip;
-};
+concept MentionsSkip = requires { &S::skip; };
 template <class S>
 concept MentionsPieces = requires(S& state) {
   state.freeze();
-}
-|| requires(S& state, typename S::Piece piece) { state.restore(std::move(piece)); };
+} || requires(S& state, typename S::Piece piece) { state.restore(std::move(piece)); };
 template <class S>
-concept MentionsDigest = requires {
-  &S::digest;
-};
+concept MentionsDigest = requires { &S::digest; };
 template <class S>
 concept MentionsWakeAt = requires(S& state) {
   { state.wake_at() } -> std::convertible_to<std::optional<LogTime>>;
 };
 template <class S>
-concept MentionsComponents = requires {
-  &S::components;
-};
+concept MentionsComponents = requires { &S::components; };
 template <class S>
-concept MentionsUpgrade = HasVersion<S> && requires {
-  &S::upgrade;
-};
+concept MentionsUpgrade = HasVersion<S> && requires { &S::upgrade; };
 template <class S>
-concept MentionsVersionOfQuery = requires {
-  &S::version_of_query;
-};
+concept MentionsVersionOfQuery = requires { &S::version_of_query; };
 template <class S>
-concept MentionsOnLoaded = HasLocal<S> && requires {
-  &S::on_loaded;
-};
+concept MentionsOnLoaded = HasLocal<S> && requires { &S::on_loaded; };
 
 template <class S>
-concept State = NamesEntryType<S> && NamesOutcomeType<S> && HasSoundEntry<S> &&
-    std::copyable<OutcomeValue<S>> && AppliesToOutcome<S> &&(Serializable<S> || OnDisk<S>);
+concept State =
+    NamesEntryType<S> && NamesOutcomeType<S> && HasSoundEntry<S> &&
+    std::copyable<OutcomeValue<S>> && AppliesToOutcome<S> && (Serializable<S> || OnDisk<S>);
 
 // These two parts of check_state() also concern a client.
 template <class S>
@@ -392,7 +354,7 @@ consteval bool check_outcome() {
 // Sessions need it: the cluster keeps outcomes for retries, and sends them to other processes.
 template <class S>
 concept KeepsOutcomes = NamesOutcomeType<S> && Serializable<OutcomeValue<S>> &&
-    std::default_initializable<OutcomeValue<S>>;
+                        std::default_initializable<OutcomeValue<S>>;
 template <class S>
 consteval bool check_kept_outcomes() {
   static_assert(KeepsOutcomes<S> || !NamesOutcomeType<S>,
@@ -403,14 +365,11 @@ consteval bool check_kept_outcomes() {
 
 // Whether clients in other processes can ask the state (synod/client.hpp).
 template <class S>
-concept AnswersQueries = AnswersFromDatabase<S> ||
-    requires(const S& state, const typename S::Query& query) {
-  state.answer(query);
-};
+concept AnswersQueries =
+    AnswersFromDatabase<S> ||
+    requires(const S& state, const typename S::Query& query) { state.answer(query); };
 template <class S>
-concept MentionsQuery = requires {
-  typename S::Query;
-};
+concept MentionsQuery = requires { typename S::Query; };
 
 // The type of a state's answers to queries.
 template <class S>
@@ -425,20 +384,20 @@ struct AnswerOf<S> {
 };
 
 template <class S>
-concept WaitsInDatabase = OnDisk<S> &&
-    requires(const S& state, const typename S::Query& query, typename S::Database::View& view) {
+concept WaitsInDatabase = OnDisk<S> && requires(const S& state, const typename S::Query& query,
+                                                typename S::Database::View& view) {
   { state.waits_for(query, view) } -> std::same_as<std::optional<QueryTopic>>;
 };
 // Whether a query may have to wait until the state is ready for it.
 template <class S>
-concept LetsQueriesWait = WaitsInDatabase<S> ||
-    requires(const S& state, const typename S::Query& query) {
-  { state.waits_for(query) } -> std::same_as<std::optional<QueryTopic>>;
-};
+concept LetsQueriesWait =
+    WaitsInDatabase<S> || requires(const S& state, const typename S::Query& query) {
+      { state.waits_for(query) } -> std::same_as<std::optional<QueryTopic>>;
+    };
 template <class S>
 concept MentionsWaitsFor = requires(S& state, const typename S::Query& query) {
   requires std::same_as<decltype(state.waits_for(query)), std::optional<QueryTopic>> ||
-      std::same_as<decltype(state.waits_for(query)), QueryTopic>;
+               std::same_as<decltype(state.waits_for(query)), QueryTopic>;
 };
 
 template <class S>
@@ -475,7 +434,7 @@ consteval bool check_versions() {
 template <class S>
 consteval bool check_disk_state() {
   if constexpr (OnDisk<S>) {
-    static_assert((AppliesEntries<S> || !NamesEntryType<S>)&&!HasLocal<S>,
+    static_assert((AppliesEntries<S> || !NamesEntryType<S>) && !HasLocal<S>,
                   "synod::State: a state on disk has no Local, and needs "
                   "`Outcome apply(const synod::ApplyContext&, const Entry&, Database&)`");
     static_assert(check_kept_outcomes<S>());

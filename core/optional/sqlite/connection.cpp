@@ -43,8 +43,7 @@ SqlConnection::~SqlConnection() {
   sqlite3_set_authorizer(handle(), nullptr, nullptr);
   sqlite3_progress_handler(handle(), 0, nullptr, nullptr);
   report_damage_to(handle(), nullptr);
-  sqlite3_commit_hook(
-      handle(), [](void*) { return 1; }, nullptr);
+  sqlite3_commit_hook(handle(), [](void*) { return 1; }, nullptr);
 }
 
 void SqlConnection::set_up(const SqliteOptions& options) {

@@ -38,8 +38,7 @@ void check_opened_file(SqlConnection& writer, PageVersions& versions) {
   const std::string& path = writer.path();
   const OpenedCommit commit{read_log_state(writer.handle(), path),
                             has_sql_head_table(writer) ? read_sql_round(writer) : 0};
-  versions.adopt(
-      VersionFile::find(path), path, [&] { return commit; }, writer.damage());
+  versions.adopt(VersionFile::find(path), path, [&] { return commit; }, writer.damage());
   versions.load_log(path, commit.log, checked_page_bytes(writer.handle()), writer.damage());
   // The pages that SQLite has read so far were not compared with their versions.
   writer.check(sqlite3_db_release_memory(writer.handle()));

@@ -29,7 +29,8 @@ inline void prefetch_line_to_write(std::uintptr_t address) {
 
 inline void prefetch_bytes(const void* first, std::size_t bytes) {
   const auto begin = std::bit_cast<std::uintptr_t>(first);
-  for (std::uintptr_t at = begin - begin % kCacheLineBytes; at < begin + bytes; at += kCacheLineBytes)
+  for (std::uintptr_t at = begin - begin % kCacheLineBytes; at < begin + bytes;
+       at += kCacheLineBytes)
     prefetch_line(at);
 }
 

@@ -192,8 +192,7 @@ void HostedNode::queue_handler(absl::AnyInvocable<void()> handler) {
 }
 
 NodeCore::Poster HostedNode::poster() const {
-  return
-      [to = strand_](absl::AnyInvocable<void()> work) { to->post(std::move(work)); };
+  return [to = strand_](absl::AnyInvocable<void()> work) { to->post(std::move(work)); };
 }
 
 void HostedNode::deliver_later() {

@@ -178,7 +178,7 @@ class HostedNode final : public NodeCore,
   AsioRuntime runtime_;
   // Any thread may post to it.
   const std::shared_ptr<const QuickStrand> strand_ = runtime_.quick_strand();
-  watch::NodeWatch watch_{options_};                          // Any thread may use it.
+  watch::NodeWatch watch_{options_};  // Any thread may use it.
   std::unique_ptr<StateMachine> state_;
   std::unique_ptr<Storage> storage_;
   std::unique_ptr<Communicator> communicator_;
@@ -200,8 +200,8 @@ class HostedNode final : public NodeCore,
   absl::Status stop_reason_;
   ActivityRecord record_;
   std::vector<Completed> completed_;
-  std::size_t delivered_ = 0;           // Of completed_.
-  std::size_t waiting_ = 0;             // Appends that have not ended.
+  std::size_t delivered_ = 0;  // Of completed_.
+  std::size_t waiting_ = 0;    // Appends that have not ended.
   std::optional<Timestamp> taken_at_;
   TurnShares turns_;                          // Of the appends of this drain.
   std::optional<QuickStrand::Hold> at_work_;  // While appends are pending.

@@ -23,9 +23,9 @@ struct OwnFiles {
 class JournalInDirectory final : private OwnFiles, public Journal, public watch::InDirectory {
  public:
   JournalInDirectory(std::string directory, Copies copies, const HostContext& context)
-      : OwnFiles{PosixFileSystem(
-            directory, std::bind_front(&Runtime::post, &context.runtime),
-            {.fastest = context.write_path, .watch = watch_on(context.strand)})},
+      : OwnFiles{
+            PosixFileSystem(directory, std::bind_front(&Runtime::post, &context.runtime),
+                            {.fastest = context.write_path, .watch = watch_on(context.strand)})},
         Journal(files, {.cluster = context.cluster, .node = context.id, .copies = copies}),
         directory_(std::move(directory)) {}
 

@@ -107,8 +107,8 @@ absl::Status Migration::translate(Result& result) {
     entry.id = carrier.id;
     if (old.kind != EntryKind::kState && old.kind != EntryKind::kComponent) continue;
     const old_data::Label label{.id = old.id,
-                              .last_round = old.last_round,
-                              .remembered_rounds = genesis_.remembered_rounds};
+                                .last_round = old.last_round,
+                                .remembered_rounds = genesis_.remembered_rounds};
     if (!ids.admit(round, label)) continue;  // Synod 0.1 skipped it, so it stays a no-op.
     entry.kind = old.kind;
     entry.tag = old.kind == EntryKind::kComponent ? old.tag : 0;

@@ -363,9 +363,7 @@ bool SimulatedNode::stopped_for_cause() const {
   const DiskCounts& now = disk_.counts();
   const DiskCounts& then = counts_at_start_;
   const std::string text(stopped_.message());
-  const auto names = [&text](std::string_view what) {
-    return text.contains(what);
-  };
+  const auto names = [&text](std::string_view what) { return text.contains(what); };
   if (is_on_disk() && database_->is_foreign() && names("the database")) return true;
   // A lock that lasts may be another node's.
   if (names("the database does not open") && names(kPassingError)) return true;
@@ -547,8 +545,7 @@ void SimulatedNode::on_event(const Event& event) {
     const bool is_rollback = warning->text.starts_with("this node's disk has lost votes");
     life_->has_found_rollback = life_->has_found_rollback || is_rollback;
     check_alarm();
-    if (warning->text.contains("the cluster has stopped"))
-      warned_of_losses_ = true;
+    if (warning->text.contains("the cluster has stopped")) warned_of_losses_ = true;
     if (is_rollback && !forgetful_.has_value()) {
       world_.checker.violation("I19", "node " + to_string(id_) + " wrongly says: " + warning->text);
     }

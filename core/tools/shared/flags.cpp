@@ -13,9 +13,8 @@ namespace synod::tools {
 namespace {
 
 bool wants_path(const Flag& flag) {
-  return std::ranges::any_of(std::array{"directory", "file", "path"}, [&flag](const char* word) {
-    return flag.wants.contains(word);
-  });
+  return std::ranges::any_of(std::array{"directory", "file", "path"},
+                             [&flag](const char* word) { return flag.wants.contains(word); });
 }
 
 // Returns the mistake, or an empty text.

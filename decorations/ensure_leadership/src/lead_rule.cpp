@@ -66,7 +66,7 @@ std::optional<Duration> quorum_time(const Survey& survey, NodeId proposer, TripT
 
 // By one of the figures of the links that are measured.
 std::optional<Duration> measured_time(const Survey& survey, NodeId proposer,
-                                      Duration Link::*figure) {
+                                      Duration Link::* figure) {
   return quorum_time(survey, proposer, [&](const Profile& acceptor) {
     const Link* const link = link_between(survey, proposer, acceptor.id);
     return link == nullptr ? std::nullopt : std::optional(link->*figure);

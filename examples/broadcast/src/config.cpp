@@ -107,7 +107,7 @@ absl::StatusOr<Config> Config::parse(std::string_view text) {
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     const std::vector<std::string_view> words = synod::split_words(line.substr(0, line.find('#')));
     const std::string wrong = line.size() > 1023 ? "it is longer than 1023 bytes"
-                              : words.empty()    ? ""
+                              : words.empty() ? ""
                                               : read_setting({words.begin(), words.end()}, config);
     if (wrong.empty()) continue;
     return absl::InvalidArgumentError("line " + std::to_string(number) + ": " + wrong);

@@ -84,7 +84,9 @@ class Edit : public BasicEdit<T> {
   bool erase(Text name) {
     return (!this->is_in_place() || take_note_of(name)) && this->value().erase(name);
   }
-  auto take(std::size_t rank) requires kHasScores {
+  auto take(std::size_t rank)
+    requires kHasScores
+  {
     auto taken = *this->value().at_rank(rank);
     erase(taken.second);
     return taken;

@@ -187,8 +187,7 @@ void Setup::add_sentinel() {
 
 void Setup::leave_out_leases() {
   const std::string without = line_.get("decorations.without");
-  if (without.contains("master_leases") && line_.get("tuning.lease_max") == "0s")
-    return;
+  if (without.contains("master_leases") && line_.get("tuning.lease_max") == "0s") return;
   (void)line_.set("decorations.without", without + (without.empty() ? "" : ",") + "master_leases");
   (void)line_.set("tuning.lease_max", "0s");
 }

@@ -26,8 +26,7 @@ void push_aggregate(lua_State* lua, char kind, int count, Text& replies) {
 
 std::string on_one_line(Text text) {
   std::string line(text);
-  std::ranges::replace_if(
-      line, [](char each) { return each == '\r' || each == '\n'; }, ' ');
+  std::ranges::replace_if(line, [](char each) { return each == '\r' || each == '\n'; }, ' ');
   return line;
 }
 

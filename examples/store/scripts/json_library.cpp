@@ -32,13 +32,13 @@ JsonSettings& settings_with_arguments(lua_State* lua, int count) {
   return running->json;
 }
 
-template <int JsonSettings::*kSetting, int kMax>
+template <int JsonSettings::* kSetting, int kMax>
 int json_number(lua_State* lua) {
   number_setting(lua, 1, settings_with_arguments(lua, 1).*kSetting, 1, kMax);
   return 1;
 }
 
-template <int JsonSettings::*kSetting, bool kAllowsNull = false>
+template <int JsonSettings::* kSetting, bool kAllowsNull = false>
 int json_switch(lua_State* lua) {
   switch_setting(lua, settings_with_arguments(lua, 1).*kSetting, kAllowsNull ? "null" : nullptr);
   return 1;

@@ -166,7 +166,7 @@ Filter type_filter(Text word) {
   return [type](const Client& client) { return type == type_name_of(client); };
 }
 
-Filter field_filter(std::string Client::*field, Text value) {
+Filter field_filter(std::string Client::* field, Text value) {
   return [field, value](const Client& client) { return client.*field == value; };
 }
 

@@ -142,9 +142,7 @@ fuse_lowlevel_ops operations() {
     disk_of(request).read(request, at, count);
   };
   all.write = [](fuse_req_t request, fuse_ino_t, const char* bytes, std::size_t count, off_t at,
-                 fuse_file_info*) {
-    disk_of(request).write(request, at, {bytes, count});
-  };
+                 fuse_file_info*) { disk_of(request).write(request, at, {bytes, count}); };
   all.fsync = [](fuse_req_t request, fuse_ino_t, int, fuse_file_info*) {
     disk_of(request).flush(request);
   };

@@ -44,10 +44,14 @@ TEST_F(InboxTest, AnItemThatArrivesDuringADrainAsksForTheNext) {
 }
 
 TEST_F(InboxTest, AfterHandlersNobodyAsksForTheNextDrain) {
-  { const Inbox::Handling handling(inbox_); }
+  {
+    const Inbox::Handling handling(inbox_);
+  }
   EXPECT_FALSE(put('a'));
   EXPECT_TRUE(drain());
-  { const Inbox::Handling handling(inbox_); }
+  {
+    const Inbox::Handling handling(inbox_);
+  }
   EXPECT_FALSE(drain());
   EXPECT_TRUE(put('b'));
 }

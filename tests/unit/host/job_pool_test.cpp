@@ -68,8 +68,7 @@ TEST(JobPool, ADatabaseThatHangsKeepsOnlyTheThreadsOfItsLanes) {
     EXPECT_LE(begun, 2);
     gate.count_down();
   };
-  other.run(
-      Lane::kWrite, Duration::zero(), [] {}, go_on);
+  other.run(Lane::kWrite, Duration::zero(), [] {}, go_on);
   io.run();
   EXPECT_EQ(begun, 10);
 }
@@ -80,15 +79,12 @@ TEST(JobPool, AHaltDropsTheJobsThatWaitWithoutWaitingForOtherDatabases) {
   std::latch gate(1);
   DatabaseThreads hung(io.get_executor(), 2, pool);
   DatabaseThreads halted(io.get_executor(), 2, pool);
-  hung.run(
-      Lane::kWrite, Duration::zero(), [&] { gate.wait(); }, [] {});
-  halted.run(
-      Lane::kWrite, Duration::zero(), [] { ADD_FAILURE(); }, [] { ADD_FAILURE(); });
+  hung.run(Lane::kWrite, Duration::zero(), [&] { gate.wait(); }, [] {});
+  halted.run(Lane::kWrite, Duration::zero(), [] { ADD_FAILURE(); }, [] { ADD_FAILURE(); });
   halted.halt();
   gate.count_down();
   bool has_ended = false;
-  hung.run(
-      Lane::kRead, Duration::zero(), [] {}, [&] { has_ended = true; });
+  hung.run(Lane::kRead, Duration::zero(), [] {}, [&] { has_ended = true; });
   io.run();
   EXPECT_TRUE(has_ended);
 }

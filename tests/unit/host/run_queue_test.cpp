@@ -20,8 +20,7 @@ namespace {
 class Task final : public NodeTask {
  public:
   Task(const Strand& strand, std::function<void()> work)
-      : NodeTask({.strand = std::make_shared<QuickStrand>(strand)}),
-        work_(std::move(work)) {}
+      : NodeTask({.strand = std::make_shared<QuickStrand>(strand)}), work_(std::move(work)) {}
 
  private:
   void run() override { work_(); }

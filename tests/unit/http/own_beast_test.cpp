@@ -3,9 +3,9 @@
 
 #include <string_view>
 
+#include <gtest/gtest.h>
 #include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/parser.hpp>
-#include <gtest/gtest.h>
 
 #include "http/request_reader.hpp"
 

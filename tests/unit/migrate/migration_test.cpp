@@ -49,9 +49,9 @@ TEST(Migration, FillsAHoleAndKeepsTheRoundAndTheLabelOfALaterEntry) {
   const Migration::Result result = *migrated({writer, old_founder(2)});
   EXPECT_THAT(kinds_in(result), ElementsAre(kNoop, kState));
   EXPECT_THAT(result.lost, ::testing::IsEmpty());
-  EXPECT_EQ(
-      std::get<CommittedRecord>(result.salvaged.memory.records.at(3)).placed.entry.payload,
-      old_data::with_label(payload, {.id = id, .last_round = RoundNum(8), .remembered_rounds = 100}));
+  EXPECT_EQ(std::get<CommittedRecord>(result.salvaged.memory.records.at(3)).placed.entry.payload,
+            old_data::with_label(payload,
+                                 {.id = id, .last_round = RoundNum(8), .remembered_rounds = 100}));
 }
 
 TEST(Migration, SkipsTheEntriesOfComponentsAsTheOldReleaseDid) {

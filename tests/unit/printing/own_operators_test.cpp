@@ -20,8 +20,9 @@ std::ostream& operator<<(std::ostream& out, Number<Tag> /*number*/) {
   return out << "any number";
 }
 template <class Stream>
-Stream& operator<<(Stream& out,
-                   const RoundRange& /*range*/) requires(std::derived_from<Stream, std::ostream>) {
+Stream& operator<<(Stream& out, const RoundRange& /*range*/)
+  requires(std::derived_from<Stream, std::ostream>)
+{
   out << "any stream";
   return out;
 }

@@ -31,9 +31,7 @@ void expect_printed(const T& value) {
 
 // Outside namespace synod, so it finds the operator only as a program does.
 template <class T>
-concept PrintsAnywhere = requires(std::ostream& out, const T& value) {
-  out << value;
-};
+concept PrintsAnywhere = requires(std::ostream& out, const T& value) { out << value; };
 
 // Prints a default value of each type that has one.
 template <class... Types>

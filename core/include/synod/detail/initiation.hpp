@@ -16,10 +16,8 @@ namespace synod {
 // Whether the token is a callback that cannot take the result. Callbacks with `auto` parameters are
 // not checked.
 template <class Token, class Result>
-concept TakesSomethingElse = requires {
-  &std::remove_cvref_t<Token>::operator();
-}
-&&!std::invocable<std::remove_cvref_t<Token>, Result>;
+concept TakesSomethingElse = requires { &std::remove_cvref_t<Token>::operator(); } &&
+                             !std::invocable<std::remove_cvref_t<Token>, Result>;
 
 // Calls `start(handler, core, arguments...)`. It names the core's executor, on which tokens such as
 // asio::cancel_after make their timer.

@@ -31,7 +31,8 @@ class OneOf : public Kinds::List {
 
   OneOf();
   template <class Kind>
-  requires(kPlace<Kind> < kKinds) OneOf(Kind kind) : OneOf(kPlace<Kind>, &kind) {}
+    requires(kPlace<Kind> < kKinds)
+  OneOf(Kind kind) : OneOf(kPlace<Kind>, &kind) {}
   // Runs faster than the constructor above, but takes longer to compile.
   template <class Kind, class... Arguments>
   explicit OneOf(std::in_place_type_t<Kind> type, Arguments&&... arguments)
@@ -48,7 +49,8 @@ class OneOf : public Kinds::List {
 
 // A OneOf<Kinds>, or one of its kinds.
 template <class T, class Kinds>
-concept KindOrOneOf = std::same_as<T, OneOf<Kinds>> ||
+concept KindOrOneOf =
+    std::same_as<T, OneOf<Kinds>> ||
     (place_in<T>(static_cast<const typename Kinds::List*>(nullptr)) < OneOf<Kinds>::kKinds);
 
 }  // namespace synod

@@ -18,13 +18,9 @@ namespace synod::printing {
 class Printer;
 
 template <class T>
-concept HasText = requires(Printer& printer, const T& value) {
-  print_value(printer, value);
-};
+concept HasText = requires(Printer& printer, const T& value) { print_value(printer, value); };
 template <class T>
-concept HasFields = requires(Printer& printer, const T& value) {
-  value.print_fields(printer);
-};
+concept HasFields = requires(Printer& printer, const T& value) { value.print_fields(printer); };
 template <class T>
 concept Printable = HasText<T> || HasFields<T>;
 
@@ -92,7 +88,7 @@ class Printer {
       value ? add(*value) : put("none");
     } else if constexpr (requires { value.valueless_by_exception(); }) {
       visit([this](const auto& kind) { this->add(kind); }, value);
-    } else if constexpr (requires(std::ostream & out) { out << value; }) {
+    } else if constexpr (requires(std::ostream& out) { out << value; }) {
       out_ << value;
     } else if constexpr (requires { value.begin() != value.end(); }) {
       add_each(value);
@@ -141,8 +137,7 @@ template <class Enum>
   return [number]<std::size_t... kEach>(std::index_sequence<kEach...>) {
     const char* const signatures[] = {signature_with<static_cast<Enum>(kEach)>()...};
     return enumerator_in(number < sizeof...(kEach) ? signatures[number] : "", number);
-  }
-  (std::make_index_sequence<16>());
+  }(std::make_index_sequence<16>());
 }
 
 }  // namespace synod::printing

@@ -40,7 +40,7 @@ struct ResultOf {
   using Type = typename R::Result;
 };
 template <class R, class S>
-requires std::same_as<R, EntryOf<S>>
+  requires std::same_as<R, EntryOf<S>>
 struct ResultOf<R, S> {
   using Type = OutcomeOf<S>;
 };
@@ -215,10 +215,9 @@ concept ReadsDatabase =
 template <class Function, class S>
 struct ReadResultOf : std::invoke_result<Function&, const S&> {};
 template <class Function, class S>
-requires ReadsDatabase<Function, S>
+  requires ReadsDatabase<Function, S>
 struct ReadResultOf<Function, S>
-    : std::invoke_result<Function&, const S&, typename S::Database::View&> {
-};
+    : std::invoke_result<Function&, const S&, typename S::Database::View&> {};
 template <class Function, class S>
 using ReadValue = std::decay_t<typename ReadResultOf<Function, S>::type>;
 // What a read completes with.
@@ -231,7 +230,8 @@ absl::Status result_of_reading(Call call) {
   return failure.empty() ? absl::OkStatus() : absl::InternalError(failure);
 }
 template <class Value, class Call>
-requires(!std::is_void_v<Value>) absl::StatusOr<Value> result_of_reading(Call call) {
+  requires(!std::is_void_v<Value>)
+absl::StatusOr<Value> result_of_reading(Call call) {
   std::optional<Value> value;
   const std::string failure =
       adapter::caught("the reading function", [&] { value.emplace(call()); });

@@ -59,30 +59,30 @@ using HistoryOf = std::vector<OperationOf<M>>;
 
 // step() returns at most one successor state …
 template <class M>
-concept StepsToOne = requires(const M& model, const typename M::State& state,
-                              const typename M::Input& input,
-                              const std::optional<typename M::Output>& output) {
-  { model.step(state, input, output) } -> std::same_as<std::optional<typename M::State>>;
-};
+concept StepsToOne =
+    requires(const M& model, const typename M::State& state, const typename M::Input& input,
+             const std::optional<typename M::Output>& output) {
+      { model.step(state, input, output) } -> std::same_as<std::optional<typename M::State>>;
+    };
 // … or any number of them.
 template <class M>
-concept StepsToMany = requires(const M& model, const typename M::State& state,
-                               const typename M::Input& input,
-                               const std::optional<typename M::Output>& output) {
-  { *model.step(state, input, output).begin() } -> std::convertible_to<typename M::State>;
-};
+concept StepsToMany =
+    requires(const M& model, const typename M::State& state, const typename M::Input& input,
+             const std::optional<typename M::Output>& output) {
+      { *model.step(state, input, output).begin() } -> std::convertible_to<typename M::State>;
+    };
 template <class M>
 concept Steps = StepsToOne<M> || StepsToMany<M>;
 template <class M>
 concept SequentialModel = std::equality_comparable<typename M::State> &&
-    std::copyable<typename M::State> && Steps<M> && requires(const M& model) {
-  { model.initial() } -> std::convertible_to<typename M::State>;
-};
+                          std::copyable<typename M::State> && Steps<M> && requires(const M& model) {
+                            { model.initial() } -> std::convertible_to<typename M::State>;
+                          };
 template <class M>
-concept PartitionedModel = SequentialModel<M> &&
-    requires(const M& model, const typename M::Input& input) {
-  { model.key(input) } -> std::totally_ordered;
-};
+concept PartitionedModel =
+    SequentialModel<M> && requires(const M& model, const typename M::Input& input) {
+      { model.key(input) } -> std::totally_ordered;
+    };
 
 // Every state that may follow; none: `output` is wrong.
 template <SequentialModel M>

@@ -31,7 +31,7 @@ class Filler {
 
  private:
   template <std::size_t kSize>
-  void fill(const char (&/*words*/)[kSize]) {}
+  void fill(const char (& /*words*/)[kSize]) {}
   template <std::unsigned_integral Integer>
   void fill(Integer& value) {
     value = static_cast<Integer>(any_number(prng_));
@@ -41,7 +41,7 @@ class Filler {
     value = Number<Tag>(any_number(prng_));
   }
   template <class Enum>
-  requires std::is_enum_v<Enum>
+    requires std::is_enum_v<Enum>
   void fill(Enum& value) {
     value = static_cast<Enum>(prng_.below(static_cast<std::uint64_t>(last_of(value)) + 1));
   }

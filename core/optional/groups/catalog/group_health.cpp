@@ -87,9 +87,8 @@ Flaw flaw_of(NodeId machine, GroupId group, const GroupRecord& record, const Cat
 Margin margin_of(GroupId group, const GroupRecord& record, const Machines& machines) {
   const std::vector<NodeId> working = working_copies(group, record.present(), machines);
   const bool has_dead_link = std::ranges::any_of(working, [&](NodeId one) {
-    return std::ranges::any_of(working, [&](NodeId other) {
-      return machines.cuts.contains({one, other});
-    });
+    return std::ranges::any_of(working,
+                               [&](NodeId other) { return machines.cuts.contains({one, other}); });
   });
   const std::int64_t majority = std::ssize(record.members) / 2 + 1;
   return {std::ssize(working) - majority - (has_dead_link ? 1 : 0), working.size()};

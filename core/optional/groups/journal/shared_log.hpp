@@ -46,7 +46,7 @@ class SharedLog : public std::enable_shared_from_this<SharedLog> {
     bool frees_space = false;  // It helps a compaction to free some, so it may use the reserve.
     // These two are for a write.
     GroupFacts facts = {};
-    StoredGroup* group = nullptr;                     // It is not removed during a write.
+    StoredGroup* group = nullptr;  // It is not removed during a write.
   };
 
   // Called inside the log's own work, so it must not close the journal.

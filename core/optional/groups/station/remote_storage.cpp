@@ -8,9 +8,7 @@ namespace synod::groups {
 // takes the end of a write to the node.
 struct RemoteStorage::Channel final : NodeTask {
   Channel(Route to, Way back, RemoteStorage* near)
-      : NodeTask(std::move(back)),
-        owner(near),
-        route(std::move(to)) {}
+      : NodeTask(std::move(back)), owner(near), route(std::move(to)) {}
 
   [[nodiscard]] std::shared_ptr<Channel> shared() {
     return std::static_pointer_cast<Channel>(shared_from_this());
@@ -24,8 +22,8 @@ struct RemoteStorage::Channel final : NodeTask {
     if (storage == nullptr)
       return end_write(absl::FailedPreconditionError("the group is not open"));
     storage->keep_free(write.free_bytes_wanted);
-    storage->write(
-        std::move(write.encoded), [this](const absl::Status& status) { end_write(status); });
+    storage->write(std::move(write.encoded),
+                   [this](const absl::Status& status) { end_write(status); });
   }
   void end_write(const absl::Status& status) {
     write.status = status;
@@ -78,8 +76,8 @@ void RemoteStorage::tell(Work work) {
 template <class Result>
 auto RemoteStorage::reply_to(absl::AnyInvocable<void(Result)> done) {
   return [far = channel_.get(), done = std::move(done)](Result result) mutable {
-    far->post([channel = far->shared(), gauges = far->measure(),
-               done = std::move(done), kept = std::move(result)]() mutable {
+    far->post([channel = far->shared(), gauges = far->measure(), done = std::move(done),
+               kept = std::move(result)]() mutable {
       if (channel->owner == nullptr) return;
       channel->owner->gauges_ = gauges;
       done(std::move(kept));

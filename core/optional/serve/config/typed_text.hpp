@@ -49,8 +49,7 @@ namespace synod::typed_text {
 
 // Why `name` is hardly what its author meant; empty if it may be.
 [[nodiscard]] inline std::string flaw_in_name(std::string_view name) {
-  if (name.contains("$(") || name.contains("${"))
-    return "has a variable that nothing has replaced";
+  if (name.contains("$(") || name.contains("${")) return "has a variable that nothing has replaced";
   return flaw_at_the_ends(name);
 }
 

@@ -21,8 +21,8 @@ namespace {
 std::atomic<LogLevel> lowest_log_level = LogLevel::kWarning;
 
 bool write_plain_record(const LogRecord& record) {
-  const std::string time = absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ ", absl::FromChrono(record.time),
-                                            absl::UTCTimeZone());
+  const std::string time =
+      absl::FormatTime("%Y-%m-%dT%H:%M:%E3SZ ", absl::FromChrono(record.time), absl::UTCTimeZone());
   return write_to_standard_error(time + describe(record) + "\n");
 }
 

@@ -10,7 +10,8 @@
 namespace synod {
 
 NodeTask::Way NodeTask::Way::to(Runtime& runtime) {
-  if (auto* const own = dynamic_cast<AsioRuntime*>(&runtime)) return {.strand = own->quick_strand()};
+  if (auto* const own = dynamic_cast<AsioRuntime*>(&runtime))
+    return {.strand = own->quick_strand()};
   return {.post = [&runtime](absl::AnyInvocable<void()> work) { runtime.post(std::move(work)); }};
 }
 

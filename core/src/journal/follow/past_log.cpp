@@ -15,8 +15,7 @@ absl::StatusOr<std::vector<PlacedEntry>> PastLog::read(RoundNum first, std::uint
   }
   age_ = 0;
   if (!readers_.has_value()) {
-    readers_.emplace(
-        kept_, kReadersMax, [this] { tell_progress(); }, Selection::kAllRounds);
+    readers_.emplace(kept_, kReadersMax, [this] { tell_progress(); }, Selection::kAllRounds);
   }
   const absl::StatusOr<const EntryWindow*> found = readers_->look(first.previous());
   if (!found.ok()) return found.status();

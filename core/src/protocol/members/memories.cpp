@@ -13,8 +13,7 @@ void Memories::look_for_silent() {
   look_at_ = shared_.now.after(idle);
   if (silence_from_ == Timestamp()) silence_from_ = shared_.now;
   const std::vector<NodeId>& voters = electorates_.newest()->acceptors();
-  std::erase_if(silent_,
-                [&](NodeId node) { return !std::ranges::contains(voters, node); });
+  std::erase_if(silent_, [&](NodeId node) { return !std::ranges::contains(voters, node); });
   for (const NodeId voter : voters) {
     if (voter == shared_.options.id) continue;
     const auto known = peers_.rows().find(voter);

@@ -302,7 +302,7 @@ class Replica::Implementation {
   void hear(From from, const Message& message);
   // These never arrive here: on(Deliver) handles founding messages, and the runner handles notes.
   template <class Kind>
-  requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
+    requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
   void on(From /*from*/, const Kind& /*message*/) {}
   void on(From from, const Announcement& announcement);
   void on(From from, const Challenge& challenge);

@@ -93,7 +93,7 @@ class Outbox {
   void event(Event&& event) { with_room(output_.events).push_back(std::move(event)); }
   // For those that come with each batch. Calls `make` only if somebody listens.
   template <class Make>
-  requires kIsFrequent<std::invoke_result_t<Make>>
+    requires kIsFrequent<std::invoke_result_t<Make>>
   void frequent_event(Make make) {
     using Kind = std::invoke_result_t<Make>;
     if (listeners_ >=

@@ -24,11 +24,10 @@ class Line {
   void add_each(const std::tuple<Fields...>& fields, const std::tuple<Fields...>& blank) {
     [&]<std::size_t... kAt>(std::index_sequence<kAt...>) {
       (add(std::get<kAt>(fields), std::get<kAt>(blank)), ...);
-    }
-    (std::index_sequence_for<Fields...>());
+    }(std::index_sequence_for<Fields...>());
   }
   template <std::size_t kSize>
-  void add(const char (&words)[kSize], const char (&/*same*/)[kSize]) {
+  void add(const char (&words)[kSize], const char (& /*same*/)[kSize]) {
     if (line_.empty()) {
       line_ = words;
     } else {

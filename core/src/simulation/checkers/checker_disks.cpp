@@ -208,8 +208,7 @@ bool Checker::can_settle(const Cluster& cluster, Has has) const {
 
 bool Checker::is_chosen(const Cluster& cluster, const Accepted& accepted) const {
   return is_quorum(cluster, cluster.policy.phase2, [&](NodeId id) {
-    return std::ranges::contains(accepted.by, id) &&
-           !std::ranges::contains(accepted.forgetful, id);
+    return std::ranges::contains(accepted.by, id) && !std::ranges::contains(accepted.forgetful, id);
   });
 }
 

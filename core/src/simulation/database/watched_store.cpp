@@ -145,9 +145,7 @@ void WatchedStore::on_sent(const Message& message) {
 
 // Neither a crash nor an error that will pass may cost the state.
 void WatchedStore::on(const Ejected& ejected, bool may_be_damaged) {
-  const auto says = [&](std::string_view words) {
-    return ejected.reason.contains(words);
-  };
+  const auto says = [&](std::string_view words) { return ejected.reason.contains(words); };
   const bool does_not_fit = says("needs a database") || (says("is not whole") && !was_distrusted_);
   const bool has_failed = says("has failed") || says("cannot read") || says("database is damaged");
   // An entry that lacks space for seconds fails, but the database stays as it was before the entry.

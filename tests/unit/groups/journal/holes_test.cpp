@@ -29,7 +29,7 @@ class SharedJournalHoles : public ::testing::Test, public Machine {
   void lose(const Change& change) {
     const auto [name, offset] = next_batch();
     ASSERT_TRUE(change().ok());
-    ASSERT_EQ((*disk.content(name))[offset], std::byte{'S'});
+    ASSERT_EQ((*disk.content(name)) [offset], std::byte { 'S' });
     disk.make_unreadable(name, offset);
   }
   // With a hole as an identity of no memory.

@@ -219,7 +219,7 @@ class Fleet {
     return status(1).placement.first_incomplete;
   }
   // By machine, for those with copies.
-  Ids loads(std::int64_t Load::*what) {
+  Ids loads(std::int64_t Load::* what) {
     Ids counts;
     for (const auto& [machine, load] : catalog().loads()) counts.push_back(load.*what);
     return counts;

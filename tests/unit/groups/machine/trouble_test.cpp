@@ -31,8 +31,7 @@ TEST_F(TroubleTest, a_hung_group_is_shown_as_failed_and_a_drain_goes_on_past_it)
 TEST_F(TroubleTest, a_group_that_throws_is_shown_as_failed_until_its_entry_is_skipped) {
   found(4);
   populate(1, 2, on({1, 2, 3}));
-  begin_add(
-      *at(1).node(GroupId(1)), [](const auto& /*receipt*/) {}, 0);
+  begin_add(*at(1).node(GroupId(1)), [](const auto& /*receipt*/) {}, 0);
   EXPECT_THAT(lack(), StartsWith("group 1 has failed on machine 1. "));
   at(3).crash();
   start(3);

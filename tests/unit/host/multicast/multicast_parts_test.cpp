@@ -197,7 +197,7 @@ TEST(MulticastSeniority, the_later_process_is_silent_as_long_as_the_earlier_one_
     EXPECT_EQ(are_silent(milliseconds(300), drew, never), std::pair(false, true));
     EXPECT_EQ(are_silent(milliseconds(300), drew, std::chrono::seconds(5)),
               std::pair(false, false));
-    EXPECT_EQ(are_silent(milliseconds(3), drew, never), std::pair(drew<5, drew> 5));
+    EXPECT_EQ(are_silent(milliseconds(3), drew, never), std::pair(drew < 5, drew > 5));
   }
 }
 

@@ -248,8 +248,7 @@ TEST(AppendRuns, EndBeforeAnEntryThatFails) {
 
 // The sampler wants the first thousand outcomes, and then ever fewer.
 TEST(AppendRuns, HaveTheSameOutcomesHashedWhetherAppliedOneByOneOrTogether) {
-  Nodes nodes(
-      2, [](ReplicaOptions& options) { options.hashes_outcomes = true; }, /*window=*/1024);
+  Nodes nodes(2, [](ReplicaOptions& options) { options.hashes_outcomes = true; }, /*window=*/1024);
   nodes.at(2).state.is_window_fixed = true;
   nodes.at(1).state.has_outcomes = nodes.at(2).state.has_outcomes = true;
   constexpr std::size_t kEntries = 4000;

@@ -22,8 +22,9 @@ struct OldId {
   friend auto operator<=>(const OldId&, const OldId&) = default;
 };
 
-// The id as a state sees it in ApplyContext::id. Different ids stay different, and keep their order.
-// States may have stored the order or the hashes of such ids, so the result must never change.
+// The id as a state sees it in ApplyContext::id. Different ids stay different, and keep their
+// order. States may have stored the order or the hashes of such ids, so the result must never
+// change.
 [[nodiscard]] constexpr EntryId entry_id_of(const OldId& id) {
   if (id.high >> 16 == 0) return {{RoundNum(), static_cast<std::uint32_t>(id.high)}, id.low};
   const auto key = static_cast<std::uint32_t>((id.high & 0xffff) << 16 | id.low >> 48);

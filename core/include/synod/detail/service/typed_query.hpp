@@ -147,9 +147,8 @@ using AskEnding = StatusOrValue<typename AnswerOf<S>::Type>;
 
 // A function that async_read accepts.
 template <class F, class S>
-concept ReaderFor = ReadsDatabase<std::decay_t<F>, S> ||
-    requires(std::decay_t<F>& function, const S& state) {
-  std::invoke(function, state);
-};
+concept ReaderFor =
+    ReadsDatabase<std::decay_t<F>, S> ||
+    requires(std::decay_t<F>& function, const S& state) { std::invoke(function, state); };
 
 }  // namespace synod

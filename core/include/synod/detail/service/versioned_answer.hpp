@@ -12,11 +12,12 @@ namespace synod {
 
 // Whether a test can ask the state as a client would, without a database.
 template <class S>
-concept AnswersBytesFromMemory = !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
-                                 std::default_initializable<typename S::Query> &&
-                                 requires(const S& state, const typename S::Query& query) {
-  requires Serializable<OrSilence<std::decay_t<decltype(state.answer(query))>>>;
-};
+concept AnswersBytesFromMemory =
+    !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
+    std::default_initializable<typename S::Query> &&
+    requires(const S& state, const typename S::Query& query) {
+      requires Serializable<OrSilence<std::decay_t<decltype(state.answer(query))>>>;
+    };
 
 // A client does not know the cluster's version, so snapshot_version() cannot hide a new field of an
 // answer from it. Until the upgrade, an answer that relies on that is refused: the operator can

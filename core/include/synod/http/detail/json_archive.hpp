@@ -57,19 +57,17 @@ template <class T>
 concept Sequence = is_a<T, std::vector> || is_a<T, std::deque> || is_a<T, std::list>;
 // A map of the standard, or one with the same interface.
 template <class T>
-concept Map = requires(T& map, typename T::key_type key) {
-  { map.try_emplace(std::move(key)).first->second } -> std::same_as<typename T::mapped_type&>;
-}
-&&!cereal::traits::has_member_serialize<T, GuardedOutputArchive>::value &&
+concept Map =
+    requires(T& map, typename T::key_type key) {
+      { map.try_emplace(std::move(key)).first->second } -> std::same_as<typename T::mapped_type&>;
+    } && !cereal::traits::has_member_serialize<T, GuardedOutputArchive>::value &&
     !cereal::traits::has_member_save<T, GuardedOutputArchive>::value;
 // It stands for nothing.
 template <class T>
 concept Nothing = std::same_as<T, std::monostate> || std::same_as<T, Silence>;
 // An enumeration whose values have names.
 template <class T>
-concept NamedEnum = std::is_enum_v<T> && requires(T value) {
-  json_names(value);
-};
+concept NamedEnum = std::is_enum_v<T> && requires(T value) { json_names(value); };
 // Whether a T passes as the bytes of its ValueFormat.
 template <class T>
 concept PlainBytes = UsesValueFormat<T> && !HasJsonFormat<T>;

@@ -48,7 +48,8 @@ class EntrySource {
  public:
   EntrySource() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, EntrySource>) EntrySource(F source) {
+    requires(!std::same_as<std::decay_t<F>, EntrySource>)
+  EntrySource(F source) {
     constexpr bool kFits = std::is_invocable_r_v<EntryOf<S>, F&, Prng&>;
     static_assert(
         kFits,
@@ -70,7 +71,8 @@ class StateRule {
  public:
   StateRule() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, StateRule>) StateRule(F rule) {
+    requires(!std::same_as<std::decay_t<F>, StateRule>)
+  StateRule(F rule) {
     static_assert(
         Rule<F, const S&>,
         "synod::simulation::check: .invariant must be callable with `const State&` and return a "
@@ -95,7 +97,8 @@ class ClusterRule {
   using States = std::vector<NodeState<S>>;
   ClusterRule() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, ClusterRule>) ClusterRule(F rule) {
+    requires(!std::same_as<std::decay_t<F>, ClusterRule>)
+  ClusterRule(F rule) {
     static_assert(Rule<F, const States&>,
                   "synod::simulation::check: .across_nodes must be callable with "
                   "`const std::vector<synod::simulation::NodeState<State>>&` and return a bool, or "
@@ -120,7 +123,8 @@ class StateReading {
  public:
   StateReading() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, StateReading>) StateReading(F reading) {
+    requires(!std::same_as<std::decay_t<F>, StateReading>)
+  StateReading(F reading) {
     constexpr bool kDraws = std::is_invocable_v<F&, const S&, Prng&>;
     static_assert(kDraws || std::is_invocable_v<F&, const S&>,
                   "synod::simulation::check: .read must be callable with `const State&`, or with "
@@ -161,7 +165,8 @@ class StateRule<S> {
   using View = typename S::Database::View;
   StateRule() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, StateRule>) StateRule(F rule) {
+    requires(!std::same_as<std::decay_t<F>, StateRule>)
+  StateRule(F rule) {
     static_assert(Rule<F, const S&, View&>,
                   "synod::simulation::check: for a state on disk, .invariant must be callable with "
                   "`(const State&, State::Database::View&)` and return a bool, or a "
@@ -187,7 +192,8 @@ class StateReading<S> {
   using View = typename S::Database::View;
   StateReading() = default;
   template <class F>
-  requires(!std::same_as<std::decay_t<F>, StateReading>) StateReading(F reading) {
+    requires(!std::same_as<std::decay_t<F>, StateReading>)
+  StateReading(F reading) {
     constexpr bool kDraws = std::is_invocable_v<F&, const S&, View&, Prng&>;
     static_assert(kDraws || std::is_invocable_v<F&, const S&, View&>,
                   "synod::simulation::check: for a state on disk, .read must be callable with "
@@ -226,7 +232,8 @@ struct QuerySourceOf {
   using Type = std::nullptr_t;
 };
 template <AnswersBytesFromMemory S>
-requires(!OnDisk<S>) struct QuerySourceOf<S> {
+  requires(!OnDisk<S>)
+struct QuerySourceOf<S> {
   using Type = std::function<typename S::Query(Prng&)>;
 };
 
