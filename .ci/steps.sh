@@ -311,11 +311,11 @@ step_applications() (
   cd build/dev/tests/store/programs/applications && python3 -B "$test" -v
 )
 
-# A cluster of the store of Synod 0.2 is upgraded node by node. It needs the history, and compiles that library.
+# A cluster of the store of the last release is upgraded node by node. It needs the history, and compiles that library.
 step_store_upgrade() {
   local old=build/released-store store=build/dev/examples/store/synod-store
-  mkdir -p "$old" && git archive 10fef325 | tar -x -C "$old" &&
-    (cd "$old" && CCACHE_BASEDIR=$PWD CXX=g++-12 build dev synod-store) && build dev synod-store synod-command || return 1
+  mkdir -p "$old" && git archive 10221981 | tar -x -C "$old" &&
+    (cd "$old" && CCACHE_BASEDIR=$PWD build dev synod-store) && build dev synod-store synod-command || return 1
   SYNOD_RELEASED_STORE=$PWD/$old/$store run_ctest build/dev -R store_cluster_test.Upgrade
 }
 

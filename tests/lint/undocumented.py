@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from xml.etree import ElementTree
 
-PUBLIC_HEADER = re.compile(r"(core|decorations/\w+)/include/(?!.*\b(detail|compat)/).*\.h(pp)?")
+PUBLIC_HEADER = re.compile(r"(core|decorations/\w+)/include/(?!.*\bdetail/).*\.h(pp)?")
 SETTINGS = """
 @INCLUDE = docs/reference/Doxyfile
 INPUT = {headers}

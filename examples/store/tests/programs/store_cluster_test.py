@@ -1,6 +1,6 @@
 """The store's clients at several nodes, while nodes die, stop and are upgraded.
 
-SYNOD_RELEASED_STORE names the store of Synod 0.2 (commit 10fef325). Without it, the mixed cluster is skipped.
+SYNOD_RELEASED_STORE names the store of Synod 0.4 (commit 10221981). Without it, the mixed cluster is skipped.
 """
 import contextlib
 import json
@@ -211,12 +211,9 @@ class Upgrade(ClusterCase):
 
         serve()
         replace(nodes[0], new)
-        self.refuse_new_commands(nodes[0])
-        self.refuses("supports only", nodes[0], "SYNOD", "UPGRADE")
         replace(nodes[0], old)
         for node in nodes:
             replace(node, new)
-        nodes[0]("SYNOD", "UPGRADE")
         for node in nodes:
             self.use_new_commands(node)
         replace(nodes[1], new)
