@@ -2,15 +2,14 @@
 
 #include <utility>
 
-// NOLINTBEGIN(readability-identifier-naming): Boost chose these names.
-// The linker keeps one copy of each inline function. Under its own name, Boost would be the
-// program's, which may be another release or have other macros.
-#define boost synod_boost
-// Boost has the path of that empty header in a macro, where the new name would apply.
-#define BOOST_NO_USER_CONFIG
+// The linker keeps one copy of each inline function, and the program's Boost may be another release
+// or have other macros. Boost's headers extend this namespace instead, which has other symbols.
+inline namespace synod_private {
+namespace boost {}
+}  // namespace synod_private
+
 // Beast asserts more than it needs: a valid last chunk that comes in parts would end the process.
-#define BOOST_DISABLE_ASSERTS
-// NOLINTEND(readability-identifier-naming)
+#define BOOST_DISABLE_ASSERTS  // NOLINT(readability-identifier-naming): Boost chose this name.
 #include <boost/beast/http/basic_parser.hpp>
 
 namespace synod::http_detail {
