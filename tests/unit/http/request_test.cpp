@@ -62,7 +62,11 @@ TEST(RequestReader, RefusesARequestWhoseEndIsAmbiguous) {
 TEST(RequestReader, RefusesTooMuchBeforeItHasAllOfIt) {
   expect_read(kPost + "Content-Length: 101\r\n\r\n", {"413"});
   expect_read(kChunked + "40\r\n" + std::string(64, 'a') + "\r\n40\r\n", {"413"});
-  expect_read(kChunked + "1;" + std::string(kHeadBytesMax, 'a'), {"431"});
+  // Newer releases of Beast refuse this line first, by a limit of their own.
+  for (const std::size_t step : {1, 4096}) {
+    EXPECT_THAT(read_in_steps(kChunked + "1;" + std::string(kHeadBytesMax, 'a'), step),
+                ::testing::ElementsAre(::testing::AnyOf("431", "400")));
+  }
   expect_read("GET /" + std::string(kHeadBytesMax, 'a'), {"431"});
   std::string many = kPost;
   while (many.size() < 2 * kHeadBytesMax) many += "A: b\r\n";
