@@ -6,7 +6,7 @@
 
 #include <absl/strings/escaping.h>
 
-#include <synod/detail/json_string.hpp>
+#include <synod/detail/encoding/json_string.hpp>
 #include <synod/http/detail/json_text.hpp>
 #include <synod/text.hpp>
 

@@ -7,7 +7,7 @@
 #include <absl/strings/match.h>
 #include <absl/time/time.h>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
 namespace synod::http_detail {

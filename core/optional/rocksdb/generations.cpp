@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <utility>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 
 #include "rocksdb/rocks_options.hpp"
 

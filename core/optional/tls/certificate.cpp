@@ -9,7 +9,7 @@
 #include <absl/strings/str_split.h>
 #include <openssl/err.h>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
 #include "tls/verify_errors.hpp"

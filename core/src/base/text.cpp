@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 
 #include "base/utf8.hpp"
 

@@ -3,7 +3,7 @@
 #include <span>
 #include <system_error>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/hash.hpp>
 
 namespace synod {

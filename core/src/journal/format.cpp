@@ -2,7 +2,7 @@
 
 #include <synod/checksum.hpp>
 #include <synod/detail/check.hpp>
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/fields.hpp>
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/status.hpp>
 
 namespace synod {

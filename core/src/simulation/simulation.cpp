@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/hash.hpp>
 #include <synod/status.hpp>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
 #include "base/add_once.hpp"

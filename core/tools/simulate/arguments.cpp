@@ -4,7 +4,7 @@
 
 #include <absl/strings/str_join.h>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/duration.hpp>
 #include <synod/text.hpp>
 

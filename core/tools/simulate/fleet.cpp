@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 
 #include "tools/simulate/child.hpp"
 #include "tools/simulate/totals.hpp"

@@ -5,7 +5,7 @@
 
 #include <absl/strings/str_join.h>
 
-#include <synod/detail/json_string.hpp>
+#include <synod/detail/encoding/json_string.hpp>
 #include <synod/text.hpp>
 
 namespace synod::groups {

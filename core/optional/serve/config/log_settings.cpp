@@ -8,7 +8,7 @@
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/sink.h>
 
-#include <synod/detail/json_string.hpp>
+#include <synod/detail/encoding/json_string.hpp>
 #include <synod/log.hpp>
 #include <synod/settings.hpp>
 

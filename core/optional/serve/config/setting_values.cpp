@@ -12,7 +12,7 @@
 #include <absl/strings/str_join.h>
 #include <absl/time/time.h>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/duration.hpp>
 #include <synod/settings.hpp>
 #include <synod/text.hpp>

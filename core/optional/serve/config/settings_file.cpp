@@ -12,7 +12,7 @@
 #include <absl/strings/str_split.h>
 #include <toml++/toml.h>
 
-#include <synod/detail/json_string.hpp>
+#include <synod/detail/encoding/json_string.hpp>
 #include <synod/text.hpp>
 #include <synod/text_file.hpp>
 

@@ -11,7 +11,7 @@
 #include <asio/ip/v6_only.hpp>
 
 #include <synod/destinations.hpp>
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
 #include "host/tcp/name_lookup.hpp"

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include <synod/detail/check.hpp>
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/simulation/diagram.hpp>
 
 #include "simulation/check/check_progress.hpp"

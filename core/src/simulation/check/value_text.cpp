@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 
 namespace synod::simulation {
 

@@ -2,7 +2,7 @@
 
 #include <absl/strings/str_replace.h>
 
-#include <synod/detail/json_string.hpp>
+#include <synod/detail/encoding/json_string.hpp>
 
 namespace synod::simulation {
 

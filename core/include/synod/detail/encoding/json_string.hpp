@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include <synod/detail/number_text.hpp>
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
 namespace synod {
