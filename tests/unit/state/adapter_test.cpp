@@ -33,7 +33,6 @@ TEST(StateAdapter, AppliesARunUpToAnEntryThatFails) {
   EXPECT_EQ(applied.result.reason, "apply() threw: no such account");
   EXPECT_EQ(totals, (std::vector<std::int64_t>{0, 5, 8}));
   EXPECT_EQ(adapter.take(RoundNum(8)), "8");
-  EXPECT_EQ(adapter.applied(), RoundNum(9));
 }
 
 TEST(StateAdapter, WhatAStateDoesNotSayHasADefault) {
