@@ -69,6 +69,10 @@ struct WaiterHandle {
   std::uint32_t generation = 0;
 };
 
+// What a waiting append counts in a budget of memory, besides its payload. It is no sizeof, so that
+// a change of a type's layout does not change what a node does.
+inline constexpr std::uint64_t kWaiterBytes = 280;
+
 // Slots are reused. To visit all waiters, go by slot. A split leaves the later appends in their
 // slot. Adding and splitting invalidate all references to waiters.
 class AppendWaiters {

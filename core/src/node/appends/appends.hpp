@@ -52,7 +52,7 @@ class Appends {
   [[nodiscard]] bool has_any() const { return waiters_.size() > 0; }
   // About the memory of the appends that hand_over() has taken.
   [[nodiscard]] std::uint64_t held_bytes() const {
-    return waiters_.payload_bytes() + waiters_.size() * sizeof(AppendWaiter);
+    return waiters_.payload_bytes() + waiters_.size() * kWaiterBytes;
   }
   // If either is true, hand_over() has work.
   [[nodiscard]] bool has_queued() const { return !queued_.empty(); }

@@ -96,7 +96,7 @@ void Appends::hand_over(DiskLoad disk) {
 }
 
 inline Appends::Overload Appends::lack_of_room(std::size_t count, std::uint64_t bytes) const {
-  if (held_bytes() + count * sizeof(AppendWaiter) + bytes >= shared_.memory.bytes_max) {
+  if (held_bytes() + count * kWaiterBytes + bytes >= shared_.memory.bytes_max) {
     return {
         "this node has used up its share of a budget of memory: wait for earlier appends, or raise "
         "the budget"};
