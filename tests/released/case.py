@@ -23,40 +23,26 @@ WORK = pathlib.Path(os.environ.get("SYNOD_RELEASED_WORK", BUILD / "released")).r
 EXAMPLES = {"synod-calculator": "calculator", "synod-store": "store", "synod-abcast": "broadcast",
             "synod-console": "console", "synod-chat-server": "chat", "synod-chat-client": "chat",
             "synod-chat-harness": "chat", "synod-ledger": "ledger", "synod-shards-server": "shards",
-            "synod-shards-client": "shards", "synod-sql": "sql"}
+            "synod-shards-client": "shards", "synod-sql": "sql", "synod-jobs": "jobs"}
 
 
 @dataclasses.dataclass(frozen=True)
 class Release:
     name: str
     commit: str
-    format: int  # The newest one that it writes.
-    options: tuple = ("-DSYNOD_TLS=ON", "-DSYNOD_MONITOR=ON")  # With which the tests of mixed clusters build it.
 
     @property
     def folder(self):
         return HERE / self.name
 
 
-V0_2 = Release("0.2", "10fef325", 7)
-EC18C245 = Release("ec18c245", "ec18c245", 8, ("-DSYNOD_TLS=OFF", "-DSYNOD_MONITOR=OFF"))
-V0_3 = Release("0.3", "9df0711b", 9)
-RELEASES = (V0_2, EC18C245, V0_3)  # The oldest first. 0.1 has tests of its own.
+V0_2 = Release("0.2", "10fef325")
+EC18C245 = Release("ec18c245", "ec18c245")
+V0_3 = Release("0.3", "9df0711b")
+V0_4 = Release("0.4", "10221981")
+RELEASES = (V0_2, EC18C245, V0_3, V0_4)  # The oldest first. The data of 0.1 needs a migration, and has its own tests.
 LATEST = RELEASES[-1]
-
-
-def since(release):
-    return RELEASES[RELEASES.index(release):]
-
-
-def for_each(*releases):
-    """Replaces a class of tests by one for each release, such as `Name_0_3`, which has the attribute `release`."""
-    def replace(tests):
-        for release in releases:
-            name = f"{tests.__name__}_{release.name.replace('.', '_')}"
-            own = type(name, (tests,), {"release": release, "__module__": tests.__module__})
-            setattr(sys.modules[tests.__module__], name, own)
-    return replace
+CCACHE = ["ccache"] if shutil.which("ccache") else []
 
 
 def path_of(program):
@@ -70,11 +56,13 @@ def local(port):
     return f"127.0.0.1:{port}"
 
 
-def fetch(port, route, method="GET"):
-    """The status, the media type and the text of a monitor's answer."""
+def fetch(port, route, body=None, headers=None):
+    """The status, the media type and the text of an answer over HTTP. With a body of JSON, the request is a POST."""
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    request = urllib.request.Request(f"http://{local(port)}{route}", body and body.encode(),
+                                     {"Content-Type": "application/json"} | (headers or {}))
     try:
-        answer = direct.open(urllib.request.Request(f"http://{local(port)}{route}", method=method), timeout=PATIENCE)
+        answer = direct.open(request, timeout=2 * PATIENCE)
     except urllib.error.HTTPError as refusal:
         answer = refusal
     with answer:
@@ -122,28 +110,34 @@ class Case(ProcessCase):
         """Configures and builds a CMake project as cheaply as possible, once in each run."""
         if (folder, options, *targets) in Case.built:
             return
-        cache = ["-DCMAKE_CXX_COMPILER_LAUNCHER=ccache"] if shutil.which("ccache") else []
-        # With the map, ccache finds what another clone compiled. With the parameter, g++ collects less garbage.
+        # With the map and the variables, ccache finds what another clone compiled. With the parameter, g++ collects
+        # less garbage.
         flags = f'-O0 -g0 "-fmacro-prefix-map={ROOT}/=" --param=ggc-min-heapsize=1000000'
+        shared = {"CCACHE_BASEDIR": ROOT, "CCACHE_NOHASHDIR": 1}
         self.call("cmake", "-S", source, "-B", folder, "-G", "Ninja", "-Wno-author", f"-DCMAKE_CXX_FLAGS={flags}",
-                  *cache, *options)
+                  *(f"-DCMAKE_CXX_COMPILER_LAUNCHER={each}" for each in CCACHE), *options)
         self.call("cmake", "--build", folder, "--parallel", os.environ.get("SYNOD_JOBS", os.cpu_count()), "--",
-                  *targets, patience=1800, group=True)
+                  *targets, patience=3600, group=True, environment=shared)
         Case.built.add((folder, options, *targets))
 
-    def build_release(self, release, *targets):
-        """Builds these targets from the Git history, and returns the build folder, unless a variable names one."""
-        commit = release.commit
+    def program(self):
+        """Builds programs/ with the installed package, and returns the path of the result."""
+        folder = WORK / "programs"
+        self.build(HERE / "programs", folder, "-Usynod_DIR", f"-DCMAKE_PREFIX_PATH={PREFIX}")
+        self.assertIn(f"synod_DIR:PATH={PREFIX}/", (folder / "CMakeCache.txt").read_text())
+        return str(folder / "program")
+
+    def build_latest(self, *targets):
+        """Builds these targets of the latest release, and returns the build folder, unless a variable names one."""
+        commit = LATEST.commit
         if given := os.environ.get(f"SYNOD_BUILD_{commit}"):
             return pathlib.Path(given).resolve()
-        # Without optimisation, clang takes two thirds of the time of g++.
-        compiler = "clang++-16" if shutil.which("clang++-16") else "c++"
-        source, build = WORK / commit / "source", WORK / commit / compiler
+        source, build = WORK / commit / "source", WORK / commit / "build"
         if not source.exists():
             status, _, errors = self.attempt("git", "-C", ROOT, "archive", "-o", self.folder / "source.tar", commit)
             self.assertEqual(status, 0, f"this clone lacks the commit {commit}: run `git fetch --unshallow`\n{errors}")
             shutil.unpack_archive(self.folder / "source.tar", source.with_suffix(".new"))
             source.with_suffix(".new").rename(source)
-        self.build(source, build, f"-DCMAKE_CXX_COMPILER={compiler}", "-DSYNOD_TESTS=OFF", "-DSYNOD_INSTALL=OFF",
-                   *release.options, targets=targets)
+        options = ("TESTS=OFF", "INSTALL=OFF", "HTTP=OFF", "ROCKSDB=OFF", "TLS=ON", "MONITOR=ON", "SQLITE=ON")
+        self.build(source, build, *(f"-DSYNOD_{each}" for each in options), targets=targets)
         return build

@@ -4,10 +4,7 @@ import unittest
 
 from case import HERE
 
-BUILDS = ["api_test.Programs.build_0_2", "api_test.WithProgram.build_programs",
-          "programs_0_1_test.Samples.build_samples", "programs_0_1_test.Shipped.build_shipped"]
-
-names = BUILDS if sys.argv[1:] == ["--compile"] else sys.argv[1:]
+names = ["pages_test.Listings.compile_all"] if sys.argv[1:] == ["--compile"] else sys.argv[1:]
 suite = unittest.defaultTestLoader.loadTestsFromNames(names or sorted(each.stem for each in HERE.glob("*_test.py")))
 result = unittest.TextTestRunner(sys.stdout, verbosity=2).run(suite)
 failed = {getattr(test, "test_case", test).id() for test, _ in result.failures + result.errors}

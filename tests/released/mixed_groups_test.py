@@ -1,15 +1,14 @@
-"""A cluster of many groups goes from a release to today's tree, machine by machine, and serves meanwhile."""
-from case import EC18C245, NEWEST_FORMAT, Case, for_each, free_ports, local, path_of, since
+"""A cluster of many groups goes from the latest release to today's tree, machine by machine, and serves meanwhile."""
+from case import NEWEST_FORMAT, Case, free_ports, local, path_of
 
 NEW = path_of("synod-shards-server").parent
 MACHINES = (1, 2, 3, 4)
 
 
-@for_each(*since(EC18C245))
 class MixedGroups(Case):
     def setUp(self):
         super().setUp()
-        self.old = self.build_release(self.release, "synod-shards-server", "synod-shards-client") / "examples/shards"
+        self.old = self.build_latest("synod-shards-server", "synod-shards-client") / "examples/shards"
         ports = free_ports(8)
         self.peers, self.clients = (dict(zip(MACHINES, ports[at::2])) for at in range(2))
         self.machines, self.counts = {}, []
@@ -69,9 +68,6 @@ class MixedGroups(Case):
         self.replace(2, NEW)
         for number in (1, 3):
             self.move_all_copies(number)
-        if self.release.format < NEWEST_FORMAT:
-            self.assertIn(f"stays at version {self.release.format}/0",
-                          self.synod("--admin", "1.sock", "upgrade", status=1)["text"])
         self.replace(2, self.old)
         for number in (2, 3, 4):
             self.replace(number, NEW)

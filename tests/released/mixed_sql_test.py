@@ -1,14 +1,14 @@
-"""SQL nodes of a release and of today's tree give each entry the same result, until the cluster is upgraded."""
+"""SQL nodes of the latest release and of today's tree give each entry the same result, through an upgrade."""
 import contextlib
 import sqlite3
 
-from case import V0_3, Case, for_each, free_ports, local, path_of
+from case import Case, free_ports, local, path_of
 
 NEW = path_of("synod-sql")
 SCHEMA = """CREATE TABLE t (id INTEGER PRIMARY KEY, a); CREATE TABLE last (id INTEGER PRIMARY KEY);
             CREATE TABLE items (parent DEFAULT (last_insert_rowid()));"""
-# Format 10 changes the result of each of these.
-CHANGED = ["INSERT INTO t (a) VALUES (length(zeroblob(9e8)))",
+# The result of each of these depends on Synod's own rules for SQL.
+SPECIAL = ["INSERT INTO t (a) VALUES (length(zeroblob(9e8)))",
            "INSERT INTO t (a) VALUES (sqlite_compileoption_used('x'))",
            "BEGIN; CREATE TEMP TABLE u (a); INSERT INTO t (a) VALUES ('temporary'); COMMIT",
            "BEGIN; PRAGMA synchronous = OFF; DROP TABLE synod_head; INSERT INTO t (a) VALUES ('habits'); COMMIT",
@@ -16,11 +16,10 @@ CHANGED = ["INSERT INTO t (a) VALUES (length(zeroblob(9e8)))",
            "BEGIN; SELECT quote(log10(1000)), quote(sinh(4098 / 4096.0)); COMMIT"]
 
 
-@for_each(V0_3)
 class MixedSql(Case):
     def setUp(self):
         super().setUp()
-        self.old = self.build_release(self.release, "synod-sql") / "examples/sql/synod-sql"
+        self.old = self.build_latest("synod-sql") / "examples/sql/synod-sql"
         ports, self.nodes = free_ports(6), {}
         self.peers, self.clients = (dict(zip((1, 2, 3), ports[at::2])) for at in range(2))
 
@@ -45,13 +44,14 @@ class MixedSql(Case):
                 dumps.append([file.execute(f"SELECT * FROM {name}").fetchall() for name in ("t", "last", "items")])
         self.assertEqual(dumps, dumps[:1] * 3)
 
-    def test_the_rules_change_only_with_the_upgrade(self):
+    def test_an_upgrade_node_by_node(self):
         for number, program in enumerate((NEW, self.old, self.old), 1):
             self.start_node(number, program)
         self.wait_for_all()
         self.assertEqual(self.sql(self.old, 1, SCHEMA), (0, "", ""))
-        before = [self.sql(self.old, 2, text) for text in CHANGED]
-        self.assertEqual([self.sql(self.old, 1, text) for text in CHANGED], before)
+        before = [self.sql(self.old, 2, text) for text in SPECIAL]
+        self.assertEqual([status == 0 for status, _, _ in before], [False, False, True, True, True, True])
+        self.assertEqual([self.sql(self.old, 1, text) for text in SPECIAL], before)
         session = """INSERT INTO t VALUES (40, 0), (41, 0); INSERT INTO items DEFAULT VALUES;
                      UPDATE t SET a = 1 WHERE id > 39; INSERT INTO items VALUES (changes()); SELECT * FROM items"""
         self.assertEqual(self.sql(NEW, 2, session), (0, "41\n2\n", ""))
@@ -65,7 +65,5 @@ class MixedSql(Case):
             self.start_node(number, NEW)
             self.wait_for_all()
         self.expect_equal_databases()
-        self.synod("--admin", "1.sock", "upgrade")
-        for text, earlier in zip(CHANGED, before):
-            self.assertNotEqual(self.sql(self.old, 3, text), earlier, text)
+        self.assertEqual([self.sql(self.old, 3, text) for text in SPECIAL], before)
         self.expect_equal_databases()

@@ -1,16 +1,14 @@
-"""Calculators of a release and of today's tree form one cluster, and serve each other's clients."""
+"""Calculators of the latest release and of today's tree form one cluster, and serve each other's clients."""
 # They talk over TCP, TLS and multicast, and each leads. Over TCP, each installs the other's snapshot, and takes over
-# the other's directory in place. If today's tree has a newer format, `synod upgrade` waits for the last old program,
-# which cannot return after it.
+# the other's directory in place. Both have the same format.
 import re
 import shutil
 import socket
 import struct
 
-from case import (NEWEST_FORMAT, PATIENCE, V0_2, V0_3, Case, fetch, for_each, free_ports, local, multicast_group,
-                  path_of, since)
+from case import NEWEST_FORMAT, PATIENCE, Case, fetch, free_ports, local, multicast_group, path_of
 
-NEW, NEW_VERSION = path_of("synod-calculator"), f"{NEWEST_FORMAT}/0"
+NEW, VERSION = path_of("synod-calculator"), f"{NEWEST_FORMAT}/0"
 
 
 def crc32c(body):
@@ -22,12 +20,11 @@ def crc32c(body):
     return crc ^ 0xFFFFFFFF
 
 
-@for_each(V0_2, *since(V0_3))
 class MixedCluster(Case):
     def setUp(self):
         super().setUp()
-        self.old = self.build_release(self.release, "synod-calculator") / "examples/calculator/synod-calculator"
-        self.old_version, self.nodes, self.sum = f"{self.release.format}/0", {}, 0
+        self.old = self.build_latest("synod-calculator") / "examples/calculator/synod-calculator"
+        self.nodes, self.sum = {}, 0
         ports = free_ports(9)
         self.peers, self.clients, self.monitors = (dict(zip((1, 2, 3), ports[at::3])) for at in range(3))
         self.addresses = {number: local(port) for number, port in self.peers.items()}
@@ -81,10 +78,10 @@ class MixedCluster(Case):
                 self.assertEqual(self.calculate(program, number, "add", 1, "value"), f"{self.sum}\n" * 2)
             self.until_ok(number, "ask", "verify")
 
-    def expect_version(self, version):
+    def expect_version(self):
         for number in self.nodes:
             self.calculate(NEW, number, "value")  # The node catches up for this read.
-            self.assertEqual(self.synod("--admin", f"{number}.sock", "status")["version"], version)
+            self.assertEqual(self.synod("--admin", f"{number}.sock", "status")["version"], VERSION)
 
     def has_installed_a_snapshot(self, number):
         installed = r'(?m)^synod_snapshots_total\{.*outcome="installed".*\} [1-9]'
@@ -106,15 +103,15 @@ class MixedCluster(Case):
 
     def test_an_upgrade_node_by_node(self):
         self.found(NEW, self.old, self.old)
-        self.expect_version(self.old_version)
+        self.expect_version()
         self.serve_under(1)
-        self.assertIn(b"needs version 1", self.answer_to_a_query_of_version_1(1))
-        self.assertEqual(b"needs version" in self.answer_to_a_query_of_version_1(2), self.release != V0_2)
+        for number in (1, 2):
+            self.assertIn(b"needs version 1", self.answer_to_a_query_of_version_1(number))
         self.serve_under(2)
         self.lose_disk(1, NEW)
         self.replace(2, NEW)
         for number in (1, 3):
-            self.upgrade_beside_old_node_3(number)
+            self.assertEqual(self.synod("--admin", f"{number}.sock", "upgrade")["version"], VERSION)
         self.serve_under(3)
         self.lose_disk(3, self.old)
         self.serve_under(2)
@@ -122,16 +119,8 @@ class MixedCluster(Case):
         self.serve_under(3)
         self.go_back(1)
         self.replace(1, NEW)
-        self.upgrade()
+        self.expect_version()
         self.serve_under(1)
-
-    def upgrade_beside_old_node_3(self, number):
-        command, old = ("--admin", f"{number}.sock", "upgrade"), self.old_version
-        if old == NEW_VERSION:
-            self.assertEqual(self.synod(*command)["version"], old)
-        else:
-            self.assertIn(f"the cluster stays at version {old}: node 3 supports only {old}.",
-                          self.synod(*command, status=1)["text"])
 
     def go_back(self, number):
         """The old program continues with a snapshot and a log that the new one wrote, and keeps its memory."""
@@ -145,26 +134,7 @@ class MixedCluster(Case):
         self.assertEqual(memory(), before)
         self.assertEqual(self.calculate(self.old, number, "value"), f"{self.sum}\n")
         self.assertFalse(self.has_installed_a_snapshot(number))
-        self.expect_version(self.old_version)
-
-    def upgrade(self):
-        self.assertEqual(self.synod("--admin", "2.sock", "upgrade")["version"], NEW_VERSION)
-        self.expect_version(NEW_VERSION)
-        if self.old_version == NEW_VERSION:
-            self.go_back(1)
-        else:
-            self.fail_to_go_back()
-
-    def fail_to_go_back(self):
-        """The old program stops at a node's directory, and the new one continues there."""
-        self.synod("--admin", "3.sock", "snapshot")
-        self.nodes[3].close()
-        self.start_node(3, self.old)
-        self.assertNotEqual(self.nodes[3].wait(PATIENCE), 0, self.nodes[3].output())
-        self.assertRegex(self.nodes[3].output(),
-                         "of another version of Synod|a record that this version cannot read|has another format")
-        self.replace(3, NEW)
-        self.expect_version(NEW_VERSION)
+        self.expect_version()
 
     def answer_to_a_query_of_version_1(self, number):
         """The calculator has no such query, so these are the bytes of docs/formats/client.md."""
@@ -189,6 +159,6 @@ class MixedCluster(Case):
         self.addresses = dict.fromkeys(self.peers, f"{multicast_group(self.peers[1])}:{self.peers[1]}")
         self.node_options = ("--transport", "multicast", "--interface", "127.0.0.1")
         self.found(self.old, NEW, NEW)
-        self.expect_version(self.old_version)
+        self.expect_version()
         self.serve_under(1)
         self.serve_under(2)

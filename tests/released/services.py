@@ -1,8 +1,9 @@
 """The example servers, each as a cluster of one node with its data in the folder `data`."""
+import json
 import shutil
 import socket
 
-from case import PATIENCE, Connection, free_ports, local
+from case import PATIENCE, Connection, fetch, free_ports, local
 
 FOUND = ("--found-alone", "--set", "founding_delay=0s")
 
@@ -10,15 +11,16 @@ FOUND = ("--found-alone", "--set", "founding_delay=0s")
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
     version, journals, restores_with = "10/0", ("data",), "restore"
+    has_http = True
 
     def __init__(self, case):
         self.case, self.process = case, None
-        self.peer, self.port = free_ports(2)
+        self.peer, self.port, self.http = free_ports(3)
 
     def start(self, *options):
         self.process = self.case.start(f"synod-{self.name}", *self.words(), "--id", 1, "--data", "data", "--cluster",
                                        f"1={local(self.peer)}", "--clients", local(self.port), "--admin", "admin.sock",
-                                       *options)
+                                       *(("--http", local(self.http)) if self.has_http else ()), *options)
         self.case.wait_until_healthy("admin.sock", self.process)
         self.process.wait_for("serving clients")
 
@@ -43,10 +45,17 @@ class Calculator:
         return self.case.synod("--admin", "admin.sock", *words)
 
     def ask(self, question):
-        """A question that begins with `status` asks for one field."""
+        """A question that begins with `status` asks for one field. `post ROUTE JSON [KEY]` goes over HTTP."""
         if question[0] == "status":
             return self.admin("status")[question[1]]
+        if question[0] == "post":
+            return self.post(*question[1:])
         return self.ask_as_client(question)
+
+    def post(self, route, body, key=None):
+        """The status, and the body of a success."""
+        status, _, text = fetch(self.http, f"{route}?timeout=60s", body, key and {"Idempotency-Key": key})
+        return [status, json.loads(text) if status == 200 and text else None]
 
     def ask_as_client(self, question):
         with socket.create_connection(("127.0.0.1", self.port), PATIENCE) as client, client.makefile() as answers:
@@ -55,7 +64,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name, version = "store", "10/2"
+    name, version, has_http = "store", "10/2", False
 
     def words(self):
         return ("--timeout", 60_000)
@@ -90,6 +99,14 @@ class Sql(Calculator):
 
     def ask_as_client(self, question):
         return self.case.call("synod-sql", "--connect", local(self.port), "--timeout", "60s", given=" ".join(question))
+
+
+class Jobs(Calculator):
+    """Nobody listens at the address of its receiver, so the outbox stays as it is."""
+    name = "jobs"
+
+    def words(self):
+        return ("--receiver", local(free_ports(1)[0]))
 
 
 class Shards(Calculator):

@@ -1,74 +1,144 @@
-"""Directories and backups that the programs of 0.2 wrote open whole. freeze/data.py made them."""
+"""What the releases after 0.2 wrote opens whole, and takes new writes. The scripts in freeze/ made it.
+
+Each archive gets a test. Its name chooses the program, and the way in which it is opened.
+"""
 import json
 import shutil
 
-from case import V0_2, Case
-from services import Calculator, Chat, Store
+from case import RELEASES, Case, free_ports, local
+from services import Calculator, Jobs, Ledger, Shards, Sql, Store
+from tallies import DyingTally, OldTally, Racks, Tally, TallyInRocksDb
+
+SERVERS = (Calculator, Store, Ledger, Shards, Sql, Jobs, TallyInRocksDb, Tally, OldTally, DyingTally, Racks)
 
 
-class Opening:
-    """For each archive, expected.json has questions, and what the release's own program answers."""
-    kind = None
+class Unpacking(Case):
+    def unpack(self, release, name):
+        """Returns questions, with what the release's own program answers."""
+        shutil.unpack_archive(release.folder / f"data/{name}.tar.xz", self.folder)
+        return json.loads((release.folder / "data/expected.json").read_text())[name]
 
-    def unpack(self, name):
-        shutil.unpack_archive(V0_2.folder / f"data/{self.kind.name}-{name}.tar.xz", self.folder)
-        self.expected = json.loads((V0_2.folder / "data/expected.json").read_text())[f"{self.kind.name}-{name}"]
-
-    def open_directory(self, name):
-        self.unpack(name)
-        # A node takes unpacked files for a copy, and would set them aside.
-        self.synod("journal", "adopt", self.kind.journal, "--this-is-the-latest")
-        found = self.synod("journal", "inspect", self.kind.journal)
-        self.assertEqual((found["condition"], bool(found.get("snapshots"))), ("whole", "snapshot" in name))
-        self.serve(self.expected["contents"] + self.expected["identity"])
-
-    def serve(self, answers):
-        """The old contents are there, and so is a new write after an upgrade and kill -9."""
-        service = self.kind(self)
-        service.start()
-        self.compare(service, answers)
-        write, *later = self.expected["then"]
-        self.compare(service, [write])
-        if service.has_backups:  # The chat has no admin port.
-            self.assertEqual(service.admin("versions")["text"], f"version=7/0 node1={service.version}")
-            self.assertEqual(service.admin("upgrade")["version"], service.version)
-        service.process.close()
-        service.start()
-        self.compare(service, later)
-        self.assertEqual(service.process.stop(), 0)
-
-    def compare(self, service, answers):
-        self.assertEqual([[question, service.ask(question)] for question, _ in answers], answers)
-
-    def test_log_after_a_clean_stop(self):
-        self.open_directory("log-stopped")
-
-    def test_log_after_a_kill(self):
-        self.open_directory("log-killed")
-
-    def test_snapshot_and_log_after_a_clean_stop(self):
-        self.open_directory("snapshot-stopped")
-
-    def test_snapshot_and_log_after_a_kill(self):
-        self.open_directory("snapshot-killed")
+    def adopt(self, *journals):
+        """A node takes unpacked files for a copy, and would set them aside."""
+        for journal in journals:
+            self.synod("journal", "adopt", journal, "--this-is-the-latest")
+            self.assertEqual(self.synod("journal", "verify", journal)["condition"], "whole")
 
 
-class Restoring(Opening):
-    def test_backup(self):
-        self.unpack("backup")
-        self.assertEqual(self.synod("journal", "verify", "backup")["condition"], "whole")
-        self.assertEqual(self.synod("journal", "verify", "backup")["completeness"], "unknown")
-        self.synod("restore", "backup", "--into", "data")
-        self.serve(self.expected["contents"])
+class Archives(Unpacking):
+    def choose_server(self, name):
+        self.service = next(kind for kind in SERVERS if name.startswith(f"{kind.name}-"))(self)
+
+    def unpack_directory(self, release, name):
+        self.choose_server(name)
+        expected = self.unpack(release, name)
+        self.adopt(*self.service.journals)
+        return expected
+
+    def compare(self, answers):
+        self.assertTrue(answers)
+        self.assertEqual([[question, self.service.ask(question)] for question, _ in answers], answers)
+
+    def serve(self, answers, then):
+        """The old contents are there, and so is a new write after kill -9. A tally first skips a write."""
+        self.service.start()
+        self.compare(answers + then[:1])
+        self.service.kill()
+        self.service.start()
+        self.compare(then[1:])
+        self.service.stop()
+
+    def open_directory(self, release, name):
+        expected = self.unpack_directory(release, name)
+        if name.endswith("killed") and isinstance(self.service, Tally):
+            self.service.expect_no_notes()
+        self.serve(expected["contents"] + expected["identity"], expected["then"])
+
+    def open_backup(self, release, name):
+        self.choose_server(name)
+        expected = self.unpack(release, name)
+        self.service.restore()
+        self.serve(expected["contents"], expected["then"])
+
+    def open_with_a_machine_down(self, release, name):
+        """The catalog knows the rack of that machine."""
+        self.unpack_directory(release, name)
+        for number in (1, 2, 3):
+            self.service.start_node(number)
+        self.service.nodes[1].wait_for("serving clients")
+        self.assertEqual(self.service.talk(1, 1, "new"), ["ok"])  # So the machine has read the catalog.
+        self.assertEqual(self.service.ask(["machines", "zone", "rack"]), list(map(list, Racks.places.values())))
+
+    def open_suspended(self, release, name):
+        """The group stays suspended, and keeps its data."""
+        expected = self.unpack_directory(release, name)
+        for number in self.service.numbers:
+            self.service.start_node(number)
+        self.service.wait_until_suspended(expected["group"])
+        self.service.admin("groups", "resume", expected["group"], number=4)  # The others may still be starting.
+        self.service.settle()
+        self.compare(expected["contents"])
+
+    def open_with_a_corrected_program(self, release, name):
+        expected = self.unpack_directory(release, name)
+        self.service.start(environment={"TALLY_CORRECTED": 1})
+        self.compare(expected["corrected"])
+
+    def open_and_skip(self, release, name):
+        """The program still dies in the entry."""
+        expected = self.unpack_directory(release, name)
+        self.assertEqual(self.service.start_until_it_holds(), expected["round"])
+        self.service.admin("skip", expected["round"])
+        self.service.settle()
+        self.compare(expected["skipped"])
+
+    def run_alone(self, part, *words):
+        """The lines of a part of the program that runs one node."""
+        return self.call(self.program(), part, local(free_ports(1)[0]), *words,
+                         status=-9 if "kill" in words else 0).splitlines()
+
+    def open_words(self, release, name):
+        counts = self.unpack(release, name)
+        self.adopt("data/journal")
+        questions = [f"?{word}" for word in counts]
+        self.assertEqual(self.run_alone("words", *questions, *counts, "kill"),
+                         [str(count + more) for more in (0, 1) for count in counts.values()])
+        self.assertEqual(self.run_alone("words", *questions), [str(count + 1) for count in counts.values()])
+
+    def open_steps(self, release, name):
+        """A ported program gets the state that the program for 0.1 got with 0.4, also from its own snapshot."""
+        expected = self.unpack(release, name)
+        if name.endswith("unmigrated"):
+            self.synod("migrate", "data", "--into", "new")
+            directory = "new/node-1"
+        else:
+            self.adopt(directory := "data")
+        before, after = (f"sum={expected['sum'] + more} {expected['rest']}" for more in (0, 7))
+        self.assertEqual(self.run_alone("steps", directory, "show", 7, "kill"), [before])
+        self.assertEqual(self.run_alone("steps", directory, "show", "snapshot"), [after])
+        self.assertEqual(self.run_alone("steps", directory, "show"), [after])
 
 
-class OfTheCalculator(Restoring, Case):
-    kind = Calculator
+def openers_of(name):
+    if name.startswith("rocksdb-"):
+        return [Archives.open_words]
+    if name.startswith("steps-"):
+        return [Archives.open_steps]
+    if name == "racks-stopped":
+        return [Archives.open_directory, Archives.open_with_a_machine_down]
+    return {"backup": [Archives.open_backup], "suspended": [Archives.open_suspended],
+            "held": [Archives.open_with_a_corrected_program, Archives.open_and_skip]
+            }.get(name.rpartition("-")[2], [Archives.open_directory])
 
 
-class OfTheStore(Restoring, Case):
-    kind = Store
+def add_test(opener, release, name):
+    """Such as Archives.test_0_4_jobs_killed_open_directory."""
+    title = f"test_{release.name}_{name}_{opener.__name__}".replace(".", "_").replace("-", "_")
+    setattr(Archives, title, lambda case: opener(case, release, name))
 
 
-class OfTheChat(Opening, Case):
-    kind = Chat
+for release in RELEASES[1:]:
+    for archive in release.folder.glob("data/*.tar.xz"):
+        name = archive.name.removesuffix(".tar.xz")
+        for opener in openers_of(name):
+            add_test(opener, release, name)

@@ -1,9 +1,9 @@
-"""Clusters of the program of 0.3, whose states count words. Node N has its data in the folder `data/N`."""
+"""Clusters of programs/tally.cpp, whose states count words. Node N has its data in the folder `data/N`."""
 import json
 import shutil
 import subprocess
 
-from case import PATIENCE, V0_3, free_ports, local
+from case import PATIENCE, free_ports, local
 from support.processes import exclusive
 
 FIRST_PORT = 17420  # The stored directories name the members' addresses.
@@ -14,7 +14,7 @@ class Tally:
     name, mode, numbers, restores_with = "tally", "memory", (1, 2, 3), "restore"
 
     def __init__(self, case):
-        self.case, self.program, self.nodes, self.options = case, case.program_of(V0_3), {}, ()
+        self.case, self.program, self.nodes, self.options = case, case.program(), {}, ()
         case.enterContext(exclusive("stored-0.3"))
         self.clients, self.monitors = (dict(zip(self.numbers, free_ports(len(self.numbers)))) for _ in range(2))
         self.journals = [f"data/{number}" for number in self.numbers]
@@ -127,7 +127,7 @@ class Tally:
 
 
 class OldTally(Tally):
-    """Its stored directories have so many skipped rounds that 0.3 wrote their marks without a summary."""
+    """Its stored directories have so many skipped rounds that their marks have no summary."""
     name = "old-tally"
 
 
