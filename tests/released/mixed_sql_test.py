@@ -50,7 +50,7 @@ class MixedSql(Case):
         self.wait_for_all()
         self.assertEqual(self.sql(self.old, 1, SCHEMA), (0, "", ""))
         before = [self.sql(self.old, 2, text) for text in SPECIAL]
-        self.assertEqual([status == 0 for status, _, _ in before], [False, False, True, True, True, True])
+        self.assertEqual([status == 0 for status, _, _ in before], [False, False, True, True, False, True])
         self.assertEqual([self.sql(self.old, 1, text) for text in SPECIAL], before)
         session = """INSERT INTO t VALUES (40, 0), (41, 0); INSERT INTO items DEFAULT VALUES;
                      UPDATE t SET a = 1 WHERE id > 39; INSERT INTO items VALUES (changes()); SELECT * FROM items"""

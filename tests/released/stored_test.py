@@ -88,7 +88,7 @@ class Archives(Unpacking):
         """The program still dies in the entry."""
         expected = self.unpack_directory(release, name)
         self.assertEqual(self.service.start_until_it_holds(), expected["round"])
-        self.service.admin("skip", expected["round"])
+        self.service.admin("skip", expected["round"], *expected.get("vouch", ()))
         self.service.settle()
         self.compare(expected["skipped"])
 

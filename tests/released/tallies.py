@@ -127,7 +127,7 @@ class Tally:
 
 
 class OldTally(Tally):
-    """Its stored directories have so many skipped rounds that their marks have no summary."""
+    """Its stored directories have so many skipped rounds that their marks have no summary (0.3), or an abridged one."""
     name = "old-tally"
 
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Writes the clusters of tallies.py into data/ of the latest release, which SYNOD_PREFIX and SYNOD_BUILD name."""
 import pathlib
+import shutil
 import signal
 import struct
 import sys
@@ -19,10 +20,10 @@ IDENTITY = data.lines("status cluster_id", "status incarnation")
 SKIPS = data.lines("status skipped_rounds", "status last_skipped_round")
 
 
-def has_summary(mark):
-    """By docs/formats/journal.md, the slot with the higher number of a batch counts."""
-    slots = (struct.unpack_from("<40xQ120xI", mark.read_bytes(), at) for at in (0, 512))
-    return max(slots)[1] > 0
+def is_abridged(mark):
+    """By docs/formats/journal.md, the slot with the higher number of a batch counts. A round takes two bytes here."""
+    _, size, sign = max(struct.unpack_from("<40xQ120xI22xB", mark.read_bytes(), at) for at in (0, 512))
+    return size > 0 and sign == 0xff
 
 
 def then_in(group):
@@ -60,8 +61,8 @@ class Write(Keeping):
             self.add(cluster, 0, *["padding"] * 130)  # From here on, a round takes two bytes in a summary.
             self.fill(cluster, 0, skips)
             self.assertEqual(cluster.ask(SKIPS[0]), [skips + 1] * 3)
-            self.assertEqual([has_summary(self.folder / each / "mark") for each in cluster.journals],
-                             [kind is not OldTally] * 3)
+            self.assertEqual([is_abridged(self.folder / each / "mark") for each in cluster.journals],
+                             [kind is OldTally] * 3)
             questions = {"identity": IDENTITY + SKIPS, "contents": data.lines(f"count 0 {WORDS}"), "then": then_in(0)}
             self.finish(cluster, name, questions, [[COUNTS] * 3])
 
@@ -118,13 +119,21 @@ class Write(Keeping):
         caller = tally.append_in_background(0, "abort")
         self.assertEqual(tally.nodes[1].wait(PATIENCE), -signal.SIGABRT)
         caller.close()
-        tally.start_node(1)
-        self.assertEqual(tally.nodes[1].wait(PATIENCE), -signal.SIGABRT)
-        held, deaths, *_ = map(int, (self.folder / "data/1/deaths").read_text().split())
-        self.assertEqual(deaths, 2)
+        # The notes in shared memory do not follow a directory to another place, so the node then uses the file `calls`.
+        (self.folder / "data").rename(self.folder / "first")
+        shutil.copytree(self.folder / "first", self.folder / "data")
+        self.synod("journal", "adopt", "data/1", "--this-is-the-latest")
+        for _ in range(2):
+            tally.start_node(1)
+            self.assertEqual(tally.nodes[1].wait(PATIENCE), -signal.SIGABRT)
+        self.assertTrue((self.folder / "data/1/calls").stat().st_size)
         self.keep(name, "data")
+        held = tally.start_until_it_holds()
+        tally.kill()
         count = "count 0 ann abort".split()
-        self.expect(name, {"round": held, "corrected": [[count, [["2", "1"]]]], "skipped": [[count, [["2", "0"]]]]})
+        # The node has lost its first notes, so it cannot prove that it has not applied the entry.
+        self.expect(name, {"round": held, "vouch": ["without", 1], "corrected": [[count, [["2", "1"]]]],
+                           "skipped": [[count, [["2", "0"]]]]})
         pathlib.Path(tally.program).touch()  # The note counts for this program file. Users will have another one.
 
 
