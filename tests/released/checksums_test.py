@@ -2,14 +2,14 @@
 import hashlib
 import unittest
 
-from case import RELEASES
+from case import HERE, RELEASES
 
 
 class Checksums(unittest.TestCase):
     def test_no_frozen_file_is_changed_added_or_removed(self):
-        for release in RELEASES:
-            with self.subTest(release.name):
-                self.compare(release.folder)
+        for folder in (HERE / "0.1/stored", *(release.folder for release in RELEASES)):
+            with self.subTest(str(folder)):
+                self.compare(folder)
 
     def compare(self, release):
         found = {f"{hashlib.sha256(each.read_bytes()).hexdigest()}  {each.relative_to(release)}"
