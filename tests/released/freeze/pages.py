@@ -21,7 +21,8 @@ GUIDES = [path for pattern in ("README.md", "docs/tutorial*.md", "docs/how-to/*.
 GUIDE_TEXT = "\n".join(path.read_text() for path in GUIDES)
 OPTIONS = (SOURCE / "docs/reference/options.md").read_text().partition("\n## Deprecated")[0]
 SHOWN = GUIDE_TEXT + OPTIONS + "".join(path.read_text() for path in sorted(SOURCE.glob("docs/operations/*")))
-METRICS = {each for name in re.findall(r"synod_\w+", SHOWN) for each in (name, re.sub("_(bucket|sum|count)$", "", name))}
+METRICS = {each for name in re.findall(r"synod_\w+", SHOWN)
+           for each in (name, re.sub("_(bucket|sum|count)$", "", name))}
 CODE = "\n".join(re.findall(r"(?s)```.*?```|`[^`]*`", GUIDE_TEXT + OPTIONS))
 WORDS = {word for pattern in (r"[-\w]+", r"synod::\w+", r"synod/[\w/.]+", r"(?<=`)/\w*")
          for word in re.findall(pattern, CODE)}
