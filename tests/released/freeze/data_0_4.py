@@ -1,6 +1,13 @@
 #!/usr/bin/env python3
 """Writes the archives of 0.4 that began with an older release. SYNOD_PREFIX and SYNOD_BUILD name 0.4.
 
+*-format-9-killed          A cluster of 0.3 that 0.4 has continued without an upgrade.
+sql-format-9-to-10-behind  A SQL log that crosses the upgrade, with statements whose results differ between the formats.
+steps-labelled-*           Entries with labels, which a program for 0.1 wrote through 0.4. Some are repeats, one has
+                           expired, and some are for a component.
+steps-unmigrated           A directory of 0.1 whose state has a component.
+steps-migrated             That directory after the migration of 0.4, with further entries but the snapshot of 0.1.
+
 STEPS_0_1 and STEPS_0_4 name freeze/steps_0_1.cpp of the Git history, built with 0.1 and with 0.4.
 """
 import json
