@@ -44,7 +44,7 @@ STEPS = {
     "build-library": build(11.6),
     "build-tests": build(10.7, "build-library"),
     "build-examples": build(2.6, "build-library"),
-    "build-released": build(7, "build-examples"),
+    "build-released": build(1.5, "build-examples"),
     "format": Step(0.2),
     "site": Step(0.3),
     "seeds-third": Step(5.6, "build-library"),
@@ -92,6 +92,7 @@ STEPS = {
     "packaging": Step(8.3, "build-library"),
     "guest": Step(0.2, "build-examples"),
     "headers": build(3.5, "build-library"),
+    "listings": build(5, "build-examples"),
     "syntax": build(2.7),
     "subsets": Step(10.3, "build-library"),
     # Before a release.
@@ -134,7 +135,7 @@ ASAN_FLAGS = "CMakePresets.json tests/toolchains/clang.cmake tests/toolchains/ub
 PIECES = {
     "package": Group("packaging", "CMakeLists.txt core/cmake core/include/synod/release.hpp tests/packaging"
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
-    "variants": Group("subsets headers syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
+    "variants": Group("subsets headers listings syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
                                                 " tests/toolchains tests/tidy/headers.py"),
     "guest": Group("guest", f"tests/guest core/src/host core/src/client {headers('detail/bound_handler')}"),
     "long-core": Group("long-core tutorial",

@@ -15,7 +15,7 @@ long_store_cases+='|store_import_test|store_applications_test|store_sentinel_tes
 step_build_library() { build dev synod_installed; }
 step_build_tests() { build dev tests_quick; }
 step_build_examples() {
-  build dev synod-{store,console,abcast,ledger,sql,shards} synod-chat-{server,client,harness} forgetful_disk || return 1
+  build dev synod-{store,console,abcast,ledger,sql,shards,jobs} synod-chat-{server,client,harness} forgetful_disk || return 1
   (synod_lock build/dev && rm -rf build/released-prefix &&
     cmake --install build/dev --prefix "$PWD/build/released-prefix" >/dev/null)
 }
@@ -34,7 +34,7 @@ step_seeds_third() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs" -
 
 step_tests() { ./tests/run; }
 
-# Programs, scripts and data of the releases work with the installed package.
+# The last release's manual, and the data of all releases, work with the installed package.
 step_build_released() { tests/released/run build/released-prefix build/dev --compile; }
 step_released() {
   basename -s .py tests/released/*_test.py | grep -v ^mixed_ | xargs tests/released/run build/released-prefix build/dev
@@ -107,8 +107,11 @@ step_judge_http() {
   grep -q 'FAILED.*has taken effect twice' <<<"$report"
 }
 
-# Nodes of a release and of today in one cluster. It builds the releases.
+# Nodes of the last release and of today in one cluster. It builds that release.
 step_mixed() { tests/released/run build/released-prefix build/dev mixed_test mixed_groups_test mixed_sql_test; }
+
+# Each listing of the last release's manual compiles with only its own includes.
+step_listings() { tests/released/run build/released-prefix build/dev pages_test.Listings.compile_each_alone; }
 
 step_pairs() { ./tests/simulation/play_pairs.py build/dev --jobs "$jobs"; }
 step_seeds() { ./tests/simulation/play_seeds.py build/dev --jobs "$jobs"; }

@@ -7,6 +7,8 @@ function(synod_compile_options target)
   set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF)
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
                                            -Wno-sign-conversion -Wnon-virtual-dtor)
+  # Where g++ moves an optional or a variant that holds no value, it warns that the value is not initialised.
+  target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
   # Debian 12's Abseil includes the empty header <ciso646>, which libstdc++ warns of. This is that header's include
   # guard. Unlike -Wno-cpp, it hides no other warning from the programs that use Synod.
   target_compile_definitions(${target} PUBLIC _GLIBCXX_CISO646)

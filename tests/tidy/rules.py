@@ -2,7 +2,7 @@
 import re
 
 SHIPPED = ("core/", "decorations/", "examples/")
-FROZEN = "tests/released/0.1/programs/"  # As users wrote them.
+FROZEN = "tests/released/0.4/pages/"  # As the manual printed them.
 SKIPPED_FOLDERS = {".git", ".cache", "build", "__pycache__", "third_party"}
 TEXT_ENDINGS = (".hpp", ".cpp", ".py", ".md", ".txt", ".cmake", ".in", ".sh", ".json", ".pml",
                 "run")

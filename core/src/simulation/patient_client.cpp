@@ -82,7 +82,7 @@ void ReachedNode::append(const Payload& /*entry*/, AppendOptions options, Done d
   request.done = [&world = world_, call = call_, entry = request.entry,
                   is_allowed = entry_.tag <= world_.upgraded_to,
                   done = std::move(done)](const absl::StatusOr<AppendReceipt>& result) mutable {
-    if (is_allowed && result.status().message().contains("needs version"))
+    if (is_allowed && result.status().message().find("needs version") != std::string::npos)
       world.checker.violation("I23", "a node refuses a new kind of entry after the upgrade");
     world.observer->on_append_answer(call, entry, result);
     done(result.ok() ? absl::StatusOr<Payload>(Payload()) : result.status());

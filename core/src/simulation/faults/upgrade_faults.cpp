@@ -51,7 +51,7 @@ class UpgradeFaults final : public FaultFamily {
   }
 
   void before_restart(SimulatedNode& node) override {
-    if (!node.stopped().message().contains("newer program")) return;
+    if (node.stopped().message().find("newer program") == std::string::npos) return;
     if (attempts_ == 0) report(node.id(), " stopped for its version, but there was no upgrade");
     new_ |= set_of(node.id());
   }
