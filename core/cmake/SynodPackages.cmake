@@ -21,6 +21,11 @@ foreach(name libstdc++.so.6 libgcc_s.so.1)
     COMPONENT runtime EXCLUDE_FROM_ALL)
   install(FILES ${gcc_runtime}/${name} DESTINATION ${private_folder} COMPONENT runtime EXCLUDE_FROM_ALL)
 endforeach()
+file(CONFIGURE OUTPUT NOTICE CONTENT [[
+These libraries are part of GCC ${CMAKE_CXX_COMPILER_VERSION}, whose sources are at https://gcc.gnu.org. Their copyright belongs to the Free
+Software Foundation. Their licence is the GNU GPL, version 3 or later, with the GCC Runtime Library Exception 3.1.
+]])
+install(FILES ${PROJECT_BINARY_DIR}/NOTICE DESTINATION ${private_folder} COMPONENT runtime EXCLUDE_FROM_ALL)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${gcc_runtime})
 file(RELATIVE_PATH bin_to_lib ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})
 set(programs ${installed})

@@ -21,27 +21,27 @@ namespace {
 
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-// No command has run yet, so nothing is left half done.
-[[noreturn]] void refuse_input(const char* why) {
-  std::cerr << "cannot read standard input: " << why << std::endl;
+// The lines before this one have run, so the message says where to go on.
+[[noreturn]] void refuse_line(std::size_t number, const char* why) {
+  std::cout.flush();
+  std::cerr << "cannot read standard input: line " << number << why << std::endl;
   std::_Exit(kWrongUsage);
 }
 
 std::optional<std::string> read_plain_line() {
-  static bool is_first = true;
+  static std::size_t number = 0;
   std::string line;
   int next = 0;
   while ((next = std::getchar()) != EOF && next != '\n') {
     if (line.size() <= kLineBytesMax) line += static_cast<char>(next);
   }
   if (next == EOF && line.empty()) return std::nullopt;
-  if (std::exchange(is_first, false)) {
-    if (line.contains('\0') || line.starts_with("\xff\xfe"))
-      refuse_input("it is not text in UTF-8. If it is text, save it as UTF-8");
-    if (next == EOF && synod::trim_blanks(line).contains('\r'))
-      refuse_input("its lines end with CR alone: save it with LF");
-  }
+  ++number;
   if (line.size() > kLineBytesMax) return line;
+  if (line.contains('\0') || !synod::is_utf8(line))
+    refuse_line(number, " is not text in UTF-8. If it is text, save it as UTF-8");
+  if (synod::trim_blanks(line).contains('\r'))
+    refuse_line(number, " has a CR alone: save the file with LF");
   if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
   if (line.ends_with('\r')) line.pop_back();
   return line;

@@ -22,13 +22,16 @@ def run(*words, **how):
 def saved_forms(text):
     """The text as editors save it."""
     windows = text.replace("\n", "\r\n")
-    return [text.encode(), windows.encode("utf-8-sig"), ("\n  " + text.replace("\n", " \n  ")).encode()]
+    return [text.encode(), windows.encode("utf-8-sig"), ("\n  " + text.replace("\n", " \n  ")).encode(),
+            text.replace("\n", "\n\n").encode()]
 
 
 def refused_forms(text):
     """The text as no program reads it, each with the cause that the program must name."""
     return [*((text.encode(encoding), "UTF-8") for encoding in ("utf-16", "utf-16-le", "utf-16-be", "utf-32")),
-            (text.replace("\n", "\r").encode(), "CR alone")]
+            (("# Zürich\n" + text).encode("latin-1"), "line 1 is not text in UTF-8"),
+            (text.replace("\n", "\r").encode(), "CR alone"),
+            (("\n" + text.replace("\n", "\r") + "\n").encode(), "line 2 has a CR alone")]
 
 
 class LongText(unittest.TestCase):
@@ -73,6 +76,11 @@ class LongText(unittest.TestCase):
             done = self.client(input=script)
             self.assertEqual((done.returncode, done.stdout), (2, b""), script)
             self.assertIn(cause.encode(), done.stderr)
+
+    def test_a_script_stops_at_its_first_line_in_another_encoding(self):
+        done = self.client(input="mul 0\nadd 5\n# Zürich\nadd 3\n".encode("latin-1"))
+        self.assertEqual((done.returncode, done.stdout), (2, b"0\n5\n"))
+        self.assertIn(b"line 3 is not text in UTF-8", done.stderr)
 
     def test_both_ports_read_a_line_with_a_mark(self):
         self.assertEqual(self.cluster[1].ask("\ufeffleader\r"), "ok leader=1")

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <utility>
+#include <vector>
 
 #include <absl/strings/str_join.h>
 #include <openssl/err.h>
@@ -14,9 +15,12 @@ namespace {
 
 constexpr std::string_view kPemBegin = "-----BEGIN ";
 
-// OpenSSL silently skips a block whose first line is indented.
+// OpenSSL silently skips a block whose first line is indented, and takes an empty line for the end
+// of a block's headers.
 std::string with_trimmed_lines(const std::string& text) {
-  return absl::StrJoin(split_list(text, '\n'), "\n");
+  std::vector<std::string> lines = split_list(text, '\n');
+  std::erase(lines, "");
+  return absl::StrJoin(lines, "\n");
 }
 
 Owned<BIO> reader_of(const std::string& text) {
@@ -92,7 +96,8 @@ absl::StatusOr<Owned<EVP_PKEY>> parse_key(const std::string& text, const std::st
       PEM_read_bio_PrivateKey(reader_of(tidy).get(), nullptr, note_password, &wants_password));
   const std::string error = take_error();
   if (key != nullptr) return key;
-  if (wants_password) {
+  // Only a key that is encrypted in the old way has headers.
+  if (wants_password || tidy.contains("Proc-Type: 4,ENCRYPTED")) {
     return wrong_file(path, "the key is encrypted with a password: remove it with `openssl pkey`");
   }
   const std::string cause = count_of("PRIVATE KEY-----", tidy) > 0

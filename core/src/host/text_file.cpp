@@ -32,12 +32,16 @@ absl::StatusOr<std::string> read_text_file(const std::string& path, std::size_t 
           absl::StrCat(subject, "it has more than ", bytes_max, " bytes"));
     }
   }
-  if (text.contains('\0') || !is_utf8(text)) {
-    return absl::InvalidArgumentError(subject +
-                                      "it is not text in UTF-8. If it is text, save it as UTF-8");
+  std::size_t number = 0;
+  for (const std::string& line : split_list(text, '\n')) {
+    const std::string place = absl::StrCat(subject, "line ", ++number);
+    if (line.contains('\0') || !is_utf8(line)) {
+      return absl::InvalidArgumentError(place +
+                                        " is not text in UTF-8. If it is text, save it as UTF-8");
+    }
+    if (line.contains('\r'))
+      return absl::InvalidArgumentError(place + " has a CR alone: save the file with LF");
   }
-  if (!text.contains('\n') && trim_blanks(text).contains('\r'))
-    return absl::InvalidArgumentError(subject + "its lines end with CR alone: save it with LF");
   if (text.starts_with(utf8::kByteOrderMark)) text.erase(0, utf8::kByteOrderMark.size());
   return absl::StrReplaceAll(text, {{"\r\n", "\n"}});
 }

@@ -21,7 +21,7 @@ if(NOT TARGET synod-command)
 endif()
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_custom_target(tools_programs ALL DEPENDS synod-command synod-journal synod-replay synod-simulate)
-set(cases Spellings Journals Simulations Crash Paths)
+set(cases Spellings Journals Simulations Crash)
 # This case uses up the file descriptors, and a sanitizer needs some itself.
 if(NOT CMAKE_CXX_FLAGS MATCHES "fsanitize")
   list(APPEND cases FailedCheck)

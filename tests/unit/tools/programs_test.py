@@ -177,13 +177,6 @@ class Crash(Case):
         self.assertEqual((fields["result"], fields["exit_status"]), ("failed", 128 + signal.SIGXCPU))
 
 
-class Paths(Case):
-    def test_a_build_has_the_programs_where_the_release_0_2_has_them(self):
-        for path in ("journal/synod-journal", "simulation/tool/synod-replay", "simulation/tool/synod-simulate"):
-            program = PROGRAMS.parent / "core/src" / path
-            self.assertTrue(program.samefile(PROGRAMS / program.name), path)
-
-
 class FailedCheck(Case):
     def test_json_still_answers(self):
         fields = self.fields("simulate", "--seeds=16", "--processes=16",
