@@ -38,10 +38,14 @@ class EntryWindow {
   [[nodiscard]] FeedPage<Payload> page(RoundNum after, std::uint64_t bytes_max) const;
 
   [[nodiscard]] static std::uint64_t cost(const Followed<Payload>& each) {
-    return each.entry.size() + sizeof(each);
+    return each.entry.size() + kEntryBytes;
   }
 
  private:
+  // What an entry counts besides its payload. It is no sizeof, so that a change of a type's layout
+  // does not change what a node does.
+  static constexpr std::uint64_t kEntryBytes = 72;
+
   void drop_first();
 
   RoundNum after_;
