@@ -135,8 +135,8 @@ ASAN_FLAGS = "CMakePresets.json tests/toolchains/clang.cmake tests/toolchains/ub
 PIECES = {
     "package": Group("packaging", "CMakeLists.txt core/cmake core/include/synod/release.hpp tests/packaging"
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
-    "variants": Group("subsets headers listings syntax", "decorations/CMakeLists.txt core/optional/CMakeLists.txt"
-                                                " tests/toolchains tests/tidy/headers.py"),
+    "variants": Group("subsets headers listings syntax",
+                      "decorations/CMakeLists.txt core/optional/CMakeLists.txt tests/toolchains tests/tidy/headers.py"),
     "guest": Group("guest", f"tests/guest core/src/host core/src/client {headers('detail/bound_handler')}"),
     "long-core": Group("long-core tutorial",
                        "docs/tutorial*.md examples/jobs tests/docs tests/integration/*.py tests/support"),

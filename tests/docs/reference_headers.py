@@ -96,4 +96,5 @@ class Header:
 def public_headers(root: pathlib.Path) -> dict[str, Header]:
     paths = sorted([*root.glob("core/include/**/*.hpp"), *root.glob("decorations/*/include/**/*.hpp")])
     named = {path.as_posix().rpartition("/include/synod/")[2]: path for path in paths}
-    return {name: Header(name, path.read_text(encoding="utf-8")) for name, path in named.items() if "detail/" not in name}
+    return {name: Header(name, path.read_text(encoding="utf-8"))
+            for name, path in named.items() if "detail/" not in name}

@@ -157,7 +157,8 @@ class LongRemoteAdmin(unittest.TestCase):
             silent.bind(("127.0.0.1", 0))
             self.assert_refused(self.synod("status", port=silent.getsockname()[1]), "Connection refused")
             silent.listen()
-            self.assert_refused(self.synod("status", "--timeout", "1", port=silent.getsockname()[1]), "no answer within")
+            self.assert_refused(self.synod("status", "--timeout", "1", port=silent.getsockname()[1]),
+                                "no answer within")
 
     def test_a_password_means_the_same_however_it_is_saved(self):
         file = self.cluster.folder / "certs/user-carl/password"
