@@ -24,7 +24,7 @@ std::string in_script(Text fate, Text requests) {
   while (!requests.empty()) {
     requests.remove_prefix(parser.parse(requests));
     words.push_back(std::to_string(parser.words().size()));
-    words.append_range(parser.words());
+    words.insert(words.end(), parser.words().begin(), parser.words().end());
   }
   return encode_request(std::vector<Text>(words.begin(), words.end()));
 }
