@@ -241,7 +241,7 @@ int run_client(const ClientCommand& command, std::ostream& out, std::ostream& lo
   if (command.requests.empty() && examples::reads_from_a_terminal())
     log << help_line() << std::endl;
   while (command.requests.empty()) {
-    const std::optional<std::string> line = examples::read_line("> ", completions);
+    const std::optional<std::string> line = examples::read_text_line("> ", completions);
     if (!line.has_value()) break;
     if (!synod::trim_blanks(*line).empty()) client.take(*line);
   }

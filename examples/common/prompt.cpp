@@ -21,27 +21,30 @@ namespace {
 
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
+constexpr const char* kNotUtf8 = " is not text in UTF-8. If it is text, save it as UTF-8";
+constexpr const char* kHasCr = " has a CR alone: save the file with LF";
+
+std::size_t lines_read = 0;
+
 // The lines before this one have run, so the message says where to go on.
-[[noreturn]] void refuse_line(std::size_t number, const char* why) {
+[[noreturn]] void refuse_line(const char* why) {
   std::cout.flush();
-  std::cerr << "cannot read standard input: line " << number << why << std::endl;
+  std::cerr << "cannot read standard input: line " << lines_read << why << std::endl;
   std::_Exit(kWrongUsage);
 }
 
 std::optional<std::string> read_plain_line() {
-  static std::size_t number = 0;
   std::string line;
   int next = 0;
   while ((next = std::getchar()) != EOF && next != '\n') {
     if (line.size() <= kLineBytesMax) line += static_cast<char>(next);
   }
   if (next == EOF && line.empty()) return std::nullopt;
-  ++number;
+  if (++lines_read == 1) {
+    if (line.contains('\0') || line.starts_with("\xff\xfe")) refuse_line(kNotUtf8);
+    if (next == EOF && synod::trim_blanks(line).contains('\r')) refuse_line(kHasCr);
+  }
   if (line.size() > kLineBytesMax) return line;
-  if (line.contains('\0') || !synod::is_utf8(line))
-    refuse_line(number, " is not text in UTF-8. If it is text, save it as UTF-8");
-  if (synod::trim_blanks(line).contains('\r'))
-    refuse_line(number, " has a CR alone: save the file with LF");
   if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
   if (line.ends_with('\r')) line.pop_back();
   return line;
@@ -88,6 +91,14 @@ std::optional<std::string> read_line(const std::string& prompt, Completer comple
   if (!reads_from_a_terminal()) return read_plain_line();
   std::optional<std::string> line = read_edited_line(prompt, std::move(completer));
   if (!line.has_value()) std::cerr << std::endl;
+  return line;
+}
+
+std::optional<std::string> read_text_line(const std::string& prompt, Completer completer) {
+  std::optional<std::string> line = read_line(prompt, std::move(completer));
+  if (!line.has_value() || line->size() > kLineBytesMax || reads_from_a_terminal()) return line;
+  if (line->contains('\0') || !synod::is_utf8(*line)) refuse_line(kNotUtf8);
+  if (synod::trim_blanks(*line).contains('\r')) refuse_line(kHasCr);
   return line;
 }
 

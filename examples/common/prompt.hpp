@@ -23,5 +23,9 @@ using Completer = std::function<std::vector<std::string_view>(std::string_view l
 // it. If its first line shows another encoding, the process ends with a message and kWrongUsage.
 [[nodiscard]] std::optional<std::string> read_line(const std::string& prompt,
                                                    Completer completer = nullptr);
+// The same for a program that must not store or skip other bytes: the process ends in that way at
+// any line of a script that is not UTF-8, or that has a CR alone.
+[[nodiscard]] std::optional<std::string> read_text_line(const std::string& prompt,
+                                                        Completer completer = nullptr);
 
 }  // namespace examples

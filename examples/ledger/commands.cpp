@@ -153,7 +153,7 @@ int run_command(Connection& connection, const std::vector<std::string>& words) {
 
 int run_commands_from_input(Connection& connection) {
   int last_failure = kDone;
-  while (const std::optional<std::string> line = examples::read_line("ledger> ")) {
+  while (const std::optional<std::string> line = examples::read_text_line("ledger> ")) {
     if (line->size() > examples::kLineBytesMax) return complain(kWrongUsage, "a line is too long");
     const std::vector<std::string> words = words_in(*line);
     const int status = words.empty() ? kDone : run_command(connection, words);

@@ -108,7 +108,7 @@ class Shell {
   int run() {
     while (reads_on()) {
       const std::optional<std::string> line =
-          examples::read_line(splitter_.rest().empty() ? "sql> " : "...> ");
+          examples::read_text_line(splitter_.rest().empty() ? "sql> " : "...> ");
       if (!line.has_value()) break;
       take_line(*line);
     }
