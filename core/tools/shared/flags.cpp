@@ -29,6 +29,19 @@ std::string read_value(const Flag& flag, const std::optional<std::string>& value
   return flag.name + " needs " + flag.wants + ", not `" + *value + "`";
 }
 
+// Word processors and web pages turn the hyphens of a flag into a dash. Such a flag and its value
+// must not count as operands, such as the names of two users.
+std::string flaw_in_operands(const Words& operands, const Syntax& syntax) {
+  Words seen;
+  for (const std::string& word : operands) {
+    if (word >= "\u2010" && word < "\u2016" && !typed_text::is_there(word))
+      return quote_text(word) + ' ' + typed_text::flaw_at_the_ends(word);
+    seen.push_back(word);
+    if (syntax.ends_flags && syntax.ends_flags(seen)) break;
+  }
+  return {};
+}
+
 }  // namespace
 
 Flag switch_flag(std::string name, bool& is_given) {
@@ -55,6 +68,7 @@ CommandLine parse_flags(std::span<const std::string> words, const Syntax& syntax
     if (const std::string flaw = flaw_in_argument(word); !flaw.empty())
       return {std::move(parsed.operands), quote_text(word) + ' ' + flaw};
   }
+  if (parsed.mistake.empty()) parsed.mistake = flaw_in_operands(parsed.operands, syntax);
   return {std::move(parsed.operands), std::move(parsed.mistake)};
 }
 

@@ -19,6 +19,10 @@ void seal(std::string& word) {
   if (word.empty() || std::string_view("=]}").contains(word.back())) word += kSeal;
 }
 
+bool looks_like_a_flag(const std::string& word) {
+  return word.size() > 1 && word[0] == '-' && !std::string_view("0123456789.").contains(word[1]);
+}
+
 std::string unsealed(std::string word) {
   if (word.ends_with(kSeal)) word.pop_back();
   return word;
@@ -70,9 +74,14 @@ FlagParser::FlagParser(std::string program, std::string description, std::string
 FlagParser::~FlagParser() = default;
 
 void FlagParser::add(const Setting& setting, bool is_switch, Reader read) {
-  const auto take = [parser = parser_.get(), reader = std::move(read)](const Words& values) {
-    for (const std::string& value : values)
-      parser->note(reader(value.empty() ? std::nullopt : std::optional(unsealed(value))));
+  // CLI11 insists on a value for a flag that may also be an operand, and takes even the next flag.
+  const bool is_operand = !setting.flags.starts_with('-');
+  const auto take = [parser = parser_.get(), is_operand,
+                     reader = std::move(read)](const Words& values) {
+    for (const std::string& value : values) {
+      const bool is_missing = value.empty() || (is_operand && looks_like_a_flag(value));
+      parser->note(reader(is_missing ? std::nullopt : std::optional(unsealed(value))));
+    }
     return true;
   };
   // The file may give a setting that has a key.
