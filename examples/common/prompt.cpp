@@ -41,7 +41,7 @@ std::optional<std::string> read_plain_line() {
   }
   if (next == EOF && line.empty()) return std::nullopt;
   if (++lines_read == 1) {
-    if (line.contains('\0') || line.starts_with("\xff\xfe")) refuse_line(kNotUtf8);
+    if (line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff")) refuse_line(kNotUtf8);
     if (next == EOF && synod::trim_blanks(line).contains('\r')) refuse_line(kHasCr);
   }
   if (line.size() > kLineBytesMax) return line;

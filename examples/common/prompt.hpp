@@ -20,7 +20,8 @@ using Completer = std::function<std::vector<std::string_view>(std::string_view l
 
 // Blocks until it has a line, and returns nothing at the end of the input. It shows the prompt only
 // on a terminal, on standard error. Other input loses a UTF-8 mark before a line, and a "\r" after
-// it. If its first line shows another encoding, the process ends with a message and kWrongUsage.
+// it. If it has the mark of UTF-16, or ends its lines with CR alone, the process ends with a
+// message and kWrongUsage.
 [[nodiscard]] std::optional<std::string> read_line(const std::string& prompt,
                                                    Completer completer = nullptr);
 // The same for a program that must not store or skip other bytes: the process ends in that way at
