@@ -86,6 +86,13 @@ struct WithClusterAt : Sound {  // error: instead of cluster_at(round), return t
 struct WithGenericClusterAt : Sound {  // error: instead of cluster_at(round), return the members
   std::shared_ptr<const synod::Cluster> cluster_at(auto) const { return nullptr; }
 };
+struct WithOwnId : Sound {  // error: the node ignores an entry's id()
+  struct Entry {
+    const synod::EntryId& id() const;
+    void serialize(auto& /*archive*/) {}
+  };
+  Outcome apply(const synod::ApplyContext&, const Entry&);
+};
 struct WrongDigest : Sound {  // error: digest() must have the signature
   std::uint64_t digest();
 };
@@ -124,6 +131,7 @@ void use_all() {
   use<LocalIsUnused>();
   use<WithClusterAt>();
   use<WithGenericClusterAt>();
+  use<WithOwnId>();
   use<WrongDigest>();
   use<HalfVersioned>();
   use<OpaqueEntry>(Opaque());

@@ -76,7 +76,6 @@ class Journal : public Storage {
   // Requires: the first record of all, and of each checkpoint, is an IdentityRecord.
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
-  using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
   void hold(const std::set<RoundNum>& rounds) override;
   [[nodiscard]] std::uint64_t size() const override;

@@ -20,7 +20,6 @@ class MemoryStorage final : public Storage {
   void load(LoadDone done) override;
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
-  using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
   void hold(const std::set<RoundNum>& rounds) override { snapshots_.hold(rounds); }
   [[nodiscard]] std::uint64_t size() const override { return 0; }

@@ -299,6 +299,10 @@ template <class S>
 concept MentionsClusterAt =
     requires { &S::cluster_at; } || requires(S& state, RoundNum round) { state.cluster_at(round); };
 template <class S>
+concept EntryBringsId = requires(const typename S::Entry& entry) {
+  { auto(entry.id()) } -> std::same_as<EntryId>;
+};
+template <class S>
 concept MentionsConcurrency = requires { &S::concurrency; };
 template <class S>
 concept MentionsSkip = requires { &S::skip; };
@@ -472,6 +476,9 @@ consteval bool check_state() {
   static_assert(
       Serializable<S> || OnDisk<S>,
       "synod::State: the state needs cereal's serialize(), or save() and load(), for snapshots");
+  static_assert(!EntryBringsId<S>,
+                "synod::State: the node ignores an entry's id(), so a retry would take effect "
+                "twice: remove it, and use sessions for retries");
   static_assert(!MentionsClusterAt<S>,
                 "synod::State: instead of cluster_at(round), return the members that the state "
                 "wants from `std::shared_ptr<const synod::Cluster> cluster() const`");

@@ -31,7 +31,6 @@ class GroupStorage final : public Storage {
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void write(EncodedWrite encoded, WriteDone done);
   void save(const SnapshotPart& part, WriteDone done) override;
-  using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
   void hold(const std::set<RoundNum>& rounds) override;
   [[nodiscard]] std::uint64_t size() const override;

@@ -40,7 +40,6 @@ class RemoteStorage final : public SelfMarkingStorage {
   [[nodiscard]] bool rewind_records() override { return true; }
   [[nodiscard]] WriteStart write(const WriteBatch& batch, WriteDone done) override;
   void save(const SnapshotPart& part, WriteDone done) override;
-  using Storage::save;
   void read(const SnapshotRange& range, SnapshotReadDone done) override;
   void hold(const std::set<RoundNum>& rounds) override;
   void keep_free(std::uint64_t bytes) override { free_bytes_wanted_ = bytes; }

@@ -22,7 +22,7 @@ void IdMemory::clear() { table_.reset(); }
 bool IdMemory::admit(RoundNum round, const Label& label) {
   if (!is_used()) table_ = std::make_unique<Table>(Table{label.remembered_rounds});
   forget_before(round);
-  if (has_expired(round, label)) return false;
+  if (label.has_expired(round, table_->remembered_rounds)) return false;
   if (label.id == OldId()) return true;
   if (!table_->ids.insert(label.id).second) return false;
   table_->by_round.push_back({round, label.id});
@@ -36,16 +36,6 @@ void IdMemory::forget_before(RoundNum round) {
     table_->ids.erase(by_round.front().id);
     by_round.pop_front();
   }
-}
-
-bool IdMemory::has(const OldId& id) const { return is_used() && table_->ids.contains(id); }
-
-bool IdMemory::has_expired(RoundNum round, const Label& label) const {
-  return label.has_expired(round, remembered_rounds(label.remembered_rounds));
-}
-
-std::uint64_t IdMemory::remembered_rounds(std::uint64_t proposed) const {
-  return is_used() ? table_->remembered_rounds : proposed;
 }
 
 void IdMemory::save(ByteWriter& out) const {

@@ -15,9 +15,6 @@ namespace synod::old_data {
 
 // A part of the replicated state: it depends only on the log. Until the first label it is unused,
 // and takes no memory.
-//
-// A fresh id expires after half the remembered rounds, so a late first append cannot follow a
-// forgotten repeat.
 class IdMemory {
  public:
   IdMemory();
@@ -30,10 +27,6 @@ class IdMemory {
   // rise.
   [[nodiscard]] bool admit(RoundNum round, const Label& label);
   void forget_before(RoundNum round);
-  [[nodiscard]] bool has(const OldId& id) const;
-  [[nodiscard]] bool has_expired(RoundNum round, const Label& label) const;
-  // What the first label has fixed; before that, `proposed`.
-  [[nodiscard]] std::uint64_t remembered_rounds(std::uint64_t proposed) const;
   void clear();
 
   // Requires: is_used().
