@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <initializer_list>
 #include <iostream>
 #include <map>
@@ -62,7 +63,7 @@ bool only_reads(const Statement& statement) {
 }
 
 struct Transaction {
-  enum class Parts { kNone, kSomeHaveRun, kOneHasFailed };
+  enum class Parts : std::uint8_t { kNone, kSomeHaveRun, kOneHasFailed };
 
   bool has_begin = true;       // Or else a SAVEPOINT has begun it.
   Parts parts = Parts::kNone;  // With --in-parts.

@@ -131,7 +131,7 @@ void use_all() {
   use<LocalIsUnused>();
   use<WithClusterAt>();
   use<WithGenericClusterAt>();
-  use<WithOwnId>();
+  use<WithOwnId>(WithOwnId::Entry());
   use<WrongDigest>();
   use<HalfVersioned>();
   use<OpaqueEntry>(Opaque());
