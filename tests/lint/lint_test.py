@@ -22,6 +22,7 @@ project(scratch CXX)
 file(GLOB sources core/src/*.cpp)
 add_library(scratch OBJECT ${sources})
 target_include_directories(scratch PRIVATE core/include)
+target_compile_definitions(scratch PRIVATE _GLIBCXX_CISO646)
 target_compile_options(scratch PRIVATE -std=c++23)
 """
 # Every one of them has a fault.
@@ -45,7 +46,7 @@ struct Hinge {};
 }  // namespace detail
 
 // Where the door is.
-enum class Position {
+enum class Position : unsigned char {
   kOpen,  // One can pass.
   kShut,  // One cannot.
 };
@@ -87,7 +88,7 @@ NEW = {
     "core/src/fresh.cpp": STYLE,
     "core/src/joined.cpp": "int joined() { return 1; }\n",  # It is checked in one run with fresh.cpp.
     "core/src/aliased.cpp": "namespace first {}\n",
-    "core/src/declared.cpp": "#include <exception>\nnamespace own {}\n",
+    "core/src/declared.cpp": "namespace other {\nclass Thing {};\n}\nnamespace own {}\n",
     # It reads precompiled headers, and only a function of these instantiates its template.
     "tests/boxed.cpp": "#include <absl/status/statusor.h>\n#include <memory>\n#include <string>\n"
                        "template <class T>\nstruct Box {\n  explicit Box(T given) : one(std::move(given)) {}\n"
@@ -108,7 +109,7 @@ FAULTS = [
     ("clang-tidy core/src/fresh.cpp", "fresh()", "Fresh()", "function 'Fresh'"),
     ("clang-tidy core/src/joined.cpp", "joined()", "joined(int unused)", "'unused' is unused"),
     ("clang-tidy core/src/aliased.cpp", "{}", "{}\nnamespace second = first;", "'second' is unused"),
-    ("clang-tidy core/src/declared.cpp", "{}", "{\nclass exception;\n}", "in another namespace 'std'"),
+    ("clang-tidy core/src/declared.cpp", "own {}", "own {\nclass Thing;\n}", "in another namespace 'other'"),
     ("clang-tidy tests/boxed.cpp", ": one(std::move(given)) {}", "{ one = std::move(given); other = given; }",
      "used after it was moved"),
     ("clang-tidy core/src/shared.hpp", "return 1", "int* none = 0; return !none", "use nullptr"),
