@@ -172,7 +172,7 @@ std::vector<std::string_view> completions(std::string_view line) {
 
 Request parse_request(std::string_view line) {
   // A file that is sent to the port may begin with a byte order mark.
-  if (line.starts_with("\xef\xbb\xbf")) line.remove_prefix(3);
+  line = synod::without_byte_order_mark(line);
   const std::vector<std::string_view> words = synod::split_words(line, kWordsMax + 1);
   if (words.empty()) return NotUnderstood{"the line is empty"};
   const std::optional<OperationKind> kind = operation_of(words[0]);

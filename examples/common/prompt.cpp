@@ -19,17 +19,14 @@
 namespace examples {
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
-
-constexpr const char* kNotUtf8 = " is not text in UTF-8. If it is text, save it as UTF-8";
-constexpr const char* kHasCr = " has a CR alone: save the file with LF";
-
 std::size_t lines_read = 0;
 
 // The lines before this one have run, so the message says where to go on.
-[[noreturn]] void refuse_line(const char* why) {
+void exit_unless_text(std::string_view line) {
+  const std::string flaw = synod::flaw_in_line(line);
+  if (flaw.empty()) return;
   std::cout.flush();
-  std::cerr << "cannot read standard input: line " << lines_read << why << std::endl;
+  std::cerr << "cannot read standard input: line " << lines_read << ' ' << flaw << std::endl;
   std::_Exit(kWrongUsage);
 }
 
@@ -40,12 +37,13 @@ std::optional<std::string> read_plain_line() {
     if (line.size() <= kLineBytesMax) line += static_cast<char>(next);
   }
   if (next == EOF && line.empty()) return std::nullopt;
+  // A caller that takes any bytes still refuses a whole file of UTF-16, or of lines that end in CR.
   if (++lines_read == 1) {
-    if (line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff")) refuse_line(kNotUtf8);
-    if (next == EOF && synod::trim_blanks(line).contains('\r')) refuse_line(kHasCr);
+    const bool is_utf16 = line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff");
+    if (is_utf16 || (next == EOF && line.contains('\r'))) exit_unless_text(line);
   }
   if (line.size() > kLineBytesMax) return line;
-  if (line.starts_with(kByteOrderMark)) line.erase(0, kByteOrderMark.size());
+  line = synod::without_byte_order_mark(line);
   if (line.ends_with('\r')) line.pop_back();
   return line;
 }
@@ -97,8 +95,7 @@ std::optional<std::string> read_line(const std::string& prompt, Completer comple
 std::optional<std::string> read_text_line(const std::string& prompt, Completer completer) {
   std::optional<std::string> line = read_line(prompt, std::move(completer));
   if (!line.has_value() || line->size() > kLineBytesMax || reads_from_a_terminal()) return line;
-  if (line->contains('\0') || !synod::is_utf8(*line)) refuse_line(kNotUtf8);
-  if (synod::trim_blanks(*line).contains('\r')) refuse_line(kHasCr);
+  exit_unless_text(*line);
   return line;
 }
 

@@ -7,10 +7,10 @@
 
 #include <absl/strings/ascii.h>
 
+#include <synod/text.hpp>
+
 namespace sql {
 namespace {
-
-constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 // Of the quote or comment at the beginning of `text`; empty if there is none.
 std::string_view closing_of(std::string_view text) {
@@ -60,8 +60,8 @@ void Splitter::take_part(std::string_view& line) {
     size = end == std::string_view::npos ? line.size() : end + std::exchange(closing_, {}).size();
   } else if (line.starts_with("--")) {
     size = line.size();
-  } else if (line.starts_with(kByteOrderMark)) {
-    size = kByteOrderMark.size();
+  } else if (line.starts_with(synod::kByteOrderMark)) {
+    size = synod::kByteOrderMark.size();
   } else {
     closing_ = closing_of(line);
     opened_in_ = lines_;

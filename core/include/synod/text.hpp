@@ -14,6 +14,9 @@ namespace synod {
 
 // --- Input ---
 
+// Some editors begin a file of UTF-8 with this. It is no part of the text.
+inline constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
+[[nodiscard]] std::string_view without_byte_order_mark(std::string_view text);
 // Without the blanks at both ends. Blanks are ASCII's white space.
 [[nodiscard]] std::string_view trim_blanks(std::string_view text);
 // The trimmed items between the separators, including empty ones. A blank text has no items.
@@ -24,6 +27,9 @@ namespace synod {
 // Why a program should refuse this argument or environment variable, such as "ends with a carriage
 // return: …"; empty if it need not. The shell passes on what an editor has added to a script.
 [[nodiscard]] std::string flaw_in_argument(std::string_view argument);
+// Why a program should refuse this line of a file, such as "is not text in UTF-8. …"; empty if it
+// need not.
+[[nodiscard]] std::string flaw_in_line(std::string_view line);
 
 // --- Output ---
 

@@ -4,6 +4,8 @@
 
 #include <absl/strings/ascii.h>
 
+#include <synod/text.hpp>
+
 namespace synod::detail {
 namespace {
 
@@ -28,8 +30,8 @@ std::string_view take_token(std::string_view& sql) {
     return at == std::string_view::npos ? sql.size() : at + end.size();
   };
   const bool is_comment = sql.starts_with("--") || sql.starts_with("/*");
-  const bool is_mark = sql.starts_with("\xef\xbb\xbf");  // SQLite skips byte order marks.
-  std::size_t size = is_mark ? 3 : 1;
+  const bool is_mark = sql.starts_with(kByteOrderMark);  // SQLite skips byte order marks.
+  std::size_t size = is_mark ? kByteOrderMark.size() : 1;
   if (is_comment) {
     size = size_through(sql[0] == '-' ? "\n" : "*/", 2);
   } else if (sql[0] == '\'' || sql[0] == '"' || sql[0] == '`' || sql[0] == '[') {

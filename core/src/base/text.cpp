@@ -38,6 +38,10 @@ std::string with_escapes(std::string_view text, std::string_view reserved, char 
 
 }  // namespace
 
+std::string_view without_byte_order_mark(std::string_view text) {
+  return text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
+}
+
 std::string_view trim_blanks(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(kBlanks), text.size()));
   return text.substr(0, text.find_last_not_of(kBlanks) + 1);
@@ -64,9 +68,17 @@ std::string flaw_in_argument(std::string_view argument) {
   if (argument.ends_with('\r')) {
     return "ends with a carriage return: save the script or file that sets it with LF, not CRLF";
   }
-  if (argument.starts_with(utf8::kByteOrderMark)) {
+  if (argument.starts_with(kByteOrderMark)) {
     return "begins with a byte order mark: save the file that it comes from without one";
   }
+  return {};
+}
+
+std::string flaw_in_line(std::string_view line) {
+  if (line.contains('\0') || !is_utf8(line)) {
+    return "is not text in UTF-8. If it is text, save it as UTF-8";
+  }
+  if (trim_blanks(line).contains('\r')) return "has a CR alone: save the file with LF";
   return {};
 }
 

@@ -7,7 +7,6 @@
 namespace synod::utf8 {
 
 inline constexpr char32_t kInvalid = 0xffff'ffff;
-inline constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 struct Character {
   char32_t code = kInvalid;

@@ -11,8 +11,6 @@
 
 #include <synod/text.hpp>
 
-#include "base/utf8.hpp"
-
 namespace synod {
 
 absl::StatusOr<std::string> read_text_file(const std::string& path, std::size_t bytes_max) {
@@ -34,16 +32,12 @@ absl::StatusOr<std::string> read_text_file(const std::string& path, std::size_t 
   }
   std::size_t number = 0;
   for (const std::string& line : split_list(text, '\n')) {
-    const std::string place = absl::StrCat(subject, "line ", ++number);
-    if (line.contains('\0') || !is_utf8(line)) {
-      return absl::InvalidArgumentError(place +
-                                        " is not text in UTF-8. If it is text, save it as UTF-8");
+    ++number;
+    if (const std::string flaw = flaw_in_line(line); !flaw.empty()) {
+      return absl::InvalidArgumentError(absl::StrCat(subject, "line ", number, " ", flaw));
     }
-    if (line.contains('\r'))
-      return absl::InvalidArgumentError(place + " has a CR alone: save the file with LF");
   }
-  if (text.starts_with(utf8::kByteOrderMark)) text.erase(0, utf8::kByteOrderMark.size());
-  return absl::StrReplaceAll(text, {{"\r\n", "\n"}});
+  return absl::StrReplaceAll(std::string(without_byte_order_mark(text)), {{"\r\n", "\n"}});
 }
 
 }  // namespace synod

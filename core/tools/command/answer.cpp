@@ -1,5 +1,4 @@
 // Turns the admin port's lines into text for people, and into JSON.
-#include <algorithm>
 #include <cstdio>
 #include <iostream>
 #include <set>

@@ -19,7 +19,7 @@ constexpr std::pair<Text, Text> kLeftOut[] = {
 
 std::string unknown_command(Words words) {
   const std::string name = excerpt(words[0]);
-  if (name.starts_with("\xef\xbb\xbf") || name.starts_with("\xff\xfe") ||
+  if (name.starts_with(synod::kByteOrderMark) || name.starts_with("\xff\xfe") ||
       name.starts_with("\xfe\xff")) {
     return "ERR unknown command '" + synod::printable_text(name) +
            "': it begins with a byte order mark. Save the file as UTF-8 without one";

@@ -28,6 +28,13 @@ TEST(TextInput, AnArgumentFromAnEditedScriptNamesItsFlaw) {
   EXPECT_EQ(flaw_in_argument(" 東京 "), "");
 }
 
+TEST(TextInput, ALineOfAFileNamesItsFlaw) {
+  EXPECT_THAT(flaw_in_line("caf\xe9"), HasSubstr("UTF-8"));
+  EXPECT_THAT(flaw_in_line(std::string("a\0", 2)), HasSubstr("UTF-8"));
+  EXPECT_THAT(flaw_in_line("add 1\radd 2"), HasSubstr("CR alone"));
+  EXPECT_EQ(flaw_in_line("\ufeff 東京\r"), "");
+}
+
 TEST(TextOutput, LettersStayAndTheRestIsEscaped) {
   EXPECT_EQ(quote_text("東京 \"a\\\n\xe9"), R"("東京 \x22a\\\x0a\xe9")");
   EXPECT_EQ(printable_text("é\\\t\u2028"), R"(é\\x09\xe2\x80\xa8)");

@@ -235,7 +235,7 @@ std::size_t place_of_directory(const std::string& head) {
 // Only the directory of a backup may stand in quotes. Elsewhere, a quote is part of its word.
 std::vector<std::string> words_of_command(const std::string& typed) {
   // A file that `nc` sends may begin with a byte order mark.
-  const std::string line = typed.substr(typed.starts_with("\xef\xbb\xbf") ? 3 : 0);
+  const std::string line(without_byte_order_mark(typed));
   const bool has_quotes = std::ranges::count(line, '"') == 2;
   const std::size_t place = has_quotes ? place_of_directory(line.substr(0, line.find('"'))) : 0;
   if (place == 0) return admin_words(line);
