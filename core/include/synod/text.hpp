@@ -16,6 +16,7 @@ namespace synod {
 
 // Some editors begin a file of UTF-8 with this. It is no part of the text.
 inline constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
+// The text after a kByteOrderMark at its beginning, or all of it.
 [[nodiscard]] std::string_view without_byte_order_mark(std::string_view text);
 // Without the blanks at both ends. Blanks are ASCII's white space.
 [[nodiscard]] std::string_view trim_blanks(std::string_view text);
