@@ -72,7 +72,7 @@ STEPS = {
     "mixed": Step(12.8, "build-examples"),
     "seeds": Step(14.5, "build-library"),
     "pairs": Step(1.7, "build-library"),
-    "lint": build(18.5),
+    "lint": build(33),
     # The sanitizers.
     "build-asan-library": build(11.2),
     "build-asan-unit": build(9.9, "build-asan-library"),

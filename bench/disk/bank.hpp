@@ -125,7 +125,7 @@ struct RocksDbTables {
 
 template <class Tables>
 struct Bank {
-  using Database = typename Tables::Database;
+  using Database = Tables::Database;
   using Entry = Payload;
   using Outcome = bool;
   using Query = bool;  // True: read everything. False: read the first account.
@@ -151,7 +151,7 @@ struct Bank {
     return true;
   }
 
-  Audit answer(const bool& reads_all, typename Database::View& view) const {
+  Audit answer(const bool& reads_all, Database::View& view) const {
     return reads_all ? Tables::audit(view) : Audit{.accounts = Tables::has(view, 0) ? 1 : 0};
   }
 

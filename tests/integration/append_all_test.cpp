@@ -75,7 +75,7 @@ class AppendAllTest : public ::testing::Test {
   template <class Caller, class Requests, class... Options>
   Values append(Caller& caller, Requests requests, Options... options) {
     WatchedCall<Results> call;
-    caller.async_append_all(requests, options..., call.token());
+    caller.async_append_all(requests, std::move(options)..., call.token());
     EXPECT_FALSE(call.result.has_value()) << "never inside the call";
     return await(call);
   }

@@ -154,6 +154,7 @@ TEST_F(WaitingQueries, TenThousandCostOtherAppendsNoCheckAndTakeNoneOfThePortsLi
   found(1, {.requests_max = 64});
   std::vector<Answer> answers;
   Client<Counters>& client = connect();
+  answers.reserve(kWaiters);
   for (std::int64_t counter = 0; counter < kWaiters; ++counter)
     answers.push_back(client.async_ask(Reaches{counter}, asio::use_future));
   ASSERT_TRUE(has_checked(2 * kWaiters));  // For the query, and for the request to wait.
@@ -193,7 +194,7 @@ TEST_F(WaitingQueries, TheNodeFreesThoseWhoseCallersHaveGone) {
       asio::bind_cancellation_slot(signal.slot(), [&](const absl::StatusOr<std::int64_t>& answer) {
         cancelled.set_value(answer.status());
       }));
-  Answer closed = connect().async_ask(Reaches{7}, asio::use_future);
+  [[maybe_unused]] Answer closed = connect().async_ask(Reaches{7}, asio::use_future);
   ASSERT_TRUE(has_checked(4));
   EXPECT_GE(Reaches::alive(), 3);
 

@@ -28,8 +28,8 @@ using Trail = std::vector<Id>;
 template <class Process>
 class Steps {
  public:
-  using Input = typename Process::Input;
-  using Output = typename Process::Output;
+  using Input = Process::Input;
+  using Output = Process::Output;
 
   struct Step {
     Id from = 0;

@@ -86,7 +86,7 @@ class Feed final : public FeedSource {
 // does not decode. After any other error, call again.
 template <class AnyNode, class Token>
 auto async_follow(AnyNode& node, RoundNum after, FollowOptions options, Token&& token) {
-  using Typed = typename AnyNode::Entry;
+  using Typed = AnyNode::Entry;
   const auto start = [after, options](const std::shared_ptr<NodeLink>& link, auto done,
                                       const auto& /*cancellation*/) {
     follow_at(*link, after, options,
@@ -124,7 +124,7 @@ template <template <class> class AnyNode, class S, class Function, class Token>
 auto async_read_with_round(AnyNode<S>& node, ReadOptions options, const Function& function,
                            Token&& token) {
   if constexpr (OnDisk<S>) {
-    auto read = [own = function](const S& state, typename S::Database::View& view) mutable {
+    auto read = [own = function](const S& state, S::Database::View& view) mutable {
       using Value = OrSilence<std::decay_t<decltype(own(state, view))>>;
       return WithRound<Value>{view.round(), call_or_silence(own, state, view)};
     };

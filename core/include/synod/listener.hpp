@@ -31,9 +31,9 @@ template <class Socket>
 class BasicListener {
  public:
   // Runs the listener's handlers, and those of the sockets that it accepts.
-  using Executor = typename Socket::executor_type;
+  using Executor = Socket::executor_type;
   // An IP address with a port, or a path.
-  using Endpoint = typename Socket::endpoint_type;
+  using Endpoint = Socket::endpoint_type;
 
   explicit BasicListener(Executor executor) : executor_(std::move(executor)) {}
   ~BasicListener() { close(); }

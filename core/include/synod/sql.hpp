@@ -112,7 +112,7 @@ class SqlRow {
   }
   // All columns: a tuple, or the value itself if there is one.
   template <class... Columns>
-  [[nodiscard]] typename detail::SqlTuple<Columns...>::Type as() const {
+  [[nodiscard]] detail::SqlTuple<Columns...>::Type as() const {
     expect_size(sizeof...(Columns));
     return [this]<int... kColumns>(std::integer_sequence<int, kColumns...>) {
       return typename detail::SqlTuple<Columns...>::Type{this->get<Columns>(kColumns)...};

@@ -37,8 +37,7 @@ class StateVoter : public TypedVoter<Yea, Nay, Abstention> {
   }
   // Whether this node accepts an entry for the state.
   [[nodiscard]] virtual ProposalAnswer judge_entry(const Proposal& /*proposal*/,
-                                                   const typename S::Entry& /*entry*/,
-                                                   const S* /*state*/) {
+                                                   const S::Entry& /*entry*/, const S* /*state*/) {
     return ProposalAnswer::yes();
   }
   // The same for any other entry: one of the library or of a decoration, or one that this program

@@ -34,7 +34,7 @@ namespace synod::detail {
 // big-endian bytes. One thread writes; any may read. Errors throw database::Failure.
 class RocksInstance {
  public:
-  enum class Mode { kCreate, kOpen };
+  enum class Mode : std::uint8_t { kCreate, kOpen };
 
   RocksInstance(std::string path, const ::rocksdb::Options& options, bool is_simulated, Mode mode);
   RocksInstance(const RocksInstance&) = delete;

@@ -20,7 +20,7 @@ namespace synod::detail {
 // It remembers its first error, and throws each as database::Failure. One thread uses it at a time.
 class RocksSession {
  public:
-  enum class Role { kWriter, kReader };
+  enum class Role : std::uint8_t { kWriter, kReader };
 
   RocksSession(std::shared_ptr<RocksInstance> instance, Role role);
   RocksSession(const RocksSession&) = delete;

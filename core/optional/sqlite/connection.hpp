@@ -54,7 +54,7 @@ struct SqlSource {
 // SqlError. One thread uses it at a time.
 class SqlConnection {
  public:
-  enum class Role { kWriter, kReader, kCheckpointer };
+  enum class Role : std::uint8_t { kWriter, kReader, kCheckpointer };
   using Visit = absl::FunctionRef<bool(const SqlRow&)>;
   using Statement = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
 

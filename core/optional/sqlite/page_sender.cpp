@@ -88,7 +88,7 @@ void check_structure(SqlConnection& reader) {
   };
   try {
     reader.scan_own("PRAGMA quick_check(1)", {}, look);
-  } catch (const SqlError&) {
+  } catch (const SqlError&) {  // NOLINT(bugprone-empty-catch)
     // Such as a function that fails in a constraint. What matters is in trouble().
   }
   database::require(reader.trouble());
@@ -124,7 +124,8 @@ SqlitePageSender::SqlitePageSender(SqlConnection& reader) : reader_(reader) {
   target_.reset(target);
   reader_.check(code);
   SinkFile* file = nullptr;
-  reader_.check(sqlite3_file_control(target, "main", SQLITE_FCNTL_FILE_POINTER, &file));
+  reader_.check(
+      sqlite3_file_control(target, "main", SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file)));
   file->sender = this;
   // With a small cache, the pages leave soon after they have come.
   reader_.check(sqlite3_exec(target, "PRAGMA journal_mode = OFF; PRAGMA cache_size = -64", nullptr,

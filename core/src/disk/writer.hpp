@@ -35,7 +35,7 @@ class Writer {
 
  private:
   // Of the snapshot that is being loaded (writer_loading.cpp).
-  enum class Source {
+  enum class Source : std::uint8_t {
     kMemory,        // Unless kFirstPiece comes: a state in memory, whose pieces go to `previous_`.
     kLoadedMemory,  // `previous_` has all of it.
     kPieces,        // A database, whose pieces go into the emptied one.

@@ -42,12 +42,12 @@ StateRebuild::~StateRebuild() = default;
 
 template <class Work>
 auto StateRebuild::while_needed(Work work) {
-  return [this, weak = std::weak_ptr(job_), work = std::move(work)](auto... result) mutable {
+  return [this, weak = std::weak_ptr(job_), work = std::move(work)](auto&&... result) mutable {
     if (weak.expired()) return;
     if (!shared_.active()) return job_.reset();
     const ReplicaView view = shared_.replica->view();
     if (lacks_its_state(view) && view.failure->round == job_->failed)
-      return work(std::move(result)...);
+      return work(std::forward<decltype(result)>(result)...);
     start_over();  // For a snapshot that is owed, or for another failure.
   };
 }

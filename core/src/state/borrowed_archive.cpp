@@ -74,7 +74,7 @@ KeptArchive<Archive>& kept_archive() {
 // A value may write or read another one in its own serialize().
 template <class Archive, class Medium>
 [[gnu::noinline]] Archive* make_archive(Medium medium, StateVersion version) {
-  using Room = typename KeptArchive<Archive>::Room;
+  using Room = KeptArchive<Archive>::Room;
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   if (kept.room == Room::kLent) return new Archive(medium, version);
   auto* const made = new (kept.bytes.data()) Archive(medium, version);
@@ -97,7 +97,7 @@ template <class Archive>
 
 template <class Archive, class Medium>
 Archive* Borrowed<Archive, Medium>::borrow(Medium medium, StateVersion version) {
-  using Room = typename KeptArchive<Archive>::Room;
+  using Room = KeptArchive<Archive>::Room;
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   if (kept.room != Room::kReady) return make_archive<Archive, Medium>(medium, version);
   kept.room = Room::kLent;

@@ -11,7 +11,7 @@ constexpr std::size_t kKeptBufferBytesMax = 64u << 10;
 // It has no destructor, so entries can be encoded while the thread or the program ends.
 struct ThreadMemory {
   Bytes* spare = nullptr;  // Null while it is in use.
-  enum class Life { kUnused, kOpen, kClosed } life = Life::kUnused;
+  enum class Life : std::uint8_t { kUnused, kOpen, kClosed } life = Life::kUnused;
 };
 constinit thread_local ThreadMemory t_memory;
 

@@ -14,7 +14,7 @@ template <class V>
 class CompactDictionary {
   static constexpr bool kHasValues = std::same_as<V, std::string>;
   using Tree = Dictionary<V>;
-  using TreeIterator = typename absl::btree_set<typename Tree::Element, ByHash>::const_iterator;
+  using TreeIterator = absl::btree_set<typename Tree::Element, ByHash>::const_iterator;
 
  public:
   // Valid until the dictionary changes.

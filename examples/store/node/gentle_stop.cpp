@@ -46,7 +46,7 @@ GentleStop::GentleStop(const asio::any_io_executor& executor, Server& server, Po
 
 void GentleStop::cancel() {
   asio::error_code ignored;
-  pending_.close(ignored);
+  (void)pending_.close(ignored);
   timer_.cancel();
 }
 

@@ -165,7 +165,7 @@ void leave_mounts_under(const std::filesystem::path& folder) {
 
 // Until the input ends. A command comes only after the answer to the one before.
 void serve(fuse_session* session, Disk& disk) {
-  fuse_buf request = {};
+  fuse_buf request = {};  // NOLINT(bugprone-invalid-enum-default-initialization): no flags.
   while (true) {
     const int requests = disk.answers() ? fuse_session_fd(session) : -1;
     std::array<pollfd, 2> inputs = {{{STDIN_FILENO, POLLIN, 0}, {requests, POLLIN, 0}}};

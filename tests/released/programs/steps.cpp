@@ -105,7 +105,9 @@ int run_steps(const Words& words) {
       const auto read = [](const Steps& steps) { return text_of(steps); };
       std::cout << must(node.async_read(synod::kLinearizable, read, asio::use_future).get()) << '\n'
                 << std::flush;
-    } else if (word == "snapshot") {
+      continue;
+    }
+    if (word == "snapshot") {
       must(node.async_take_snapshot(asio::use_future).get());
     } else {
       must(node.async_append(Step{.by = std::stoll(word)}, asio::use_future).get());

@@ -20,10 +20,10 @@ TEST(FifoTest, BehavesLikeADeque) {
     const auto at = model.begin() + static_cast<std::ptrdiff_t>(place);
     const std::uint64_t action = prng.below(model.empty() ? 2 : 4);
     if (action == 0) {
-      fifo.push_back(int{i});
+      fifo.push_back(auto(i));
       model.push_back(i);
     } else if (action == 1) {
-      fifo.insert(place, int{i});
+      fifo.insert(place, auto(i));
       model.insert(at, i);
     } else if (action == 2 && place < model.size()) {
       const std::size_t count = prng.below(std::min<std::size_t>(model.size() - place, 2) + 1);
@@ -53,7 +53,7 @@ TEST(FifoTest, ReleasesAnItemWhenItLeaves) {
 
 TEST(FifoTest, AQueueThatIsNeverEmptyStaysInOneBuffer) {
   Fifo<int> fifo;
-  for (int i = 0; i < 3; ++i) fifo.push_back(int{i});
+  for (int i = 0; i < 3; ++i) fifo.push_back(auto(i));
   const auto turn = [&fifo] {
     fifo.push_back(0);
     fifo.pop_front();

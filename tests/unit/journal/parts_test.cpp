@@ -176,7 +176,7 @@ TEST(JournalHoles, SurviveACrashAtEveryStepOfAStart) {
 }
 
 TEST(JournalHoles, WhatTheSummaryCannotTellIsDamage) {
-  enum Case { kAboveTheMark, kEndOfAnOpenJournal, kGenesis, kNoSummary };
+  enum Case : std::uint8_t { kAboveTheMark, kEndOfAnOpenJournal, kGenesis, kNoSummary };
   for (const Case which : {kAboveTheMark, kEndOfAnOpenJournal, kGenesis, kNoSummary}) {
     JournalOnDisk node;
     if (which == kGenesis) {

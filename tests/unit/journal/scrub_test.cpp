@@ -67,7 +67,8 @@ class JournalScrub : public ::testing::Test {
   // Through a second handle, as another program would.
   void cut_off(const std::string& name, bool removes) {
     const auto files = node.disk.make_file_system([](Duration, auto) {});
-    removes ? files->remove(name, [](auto) {}) : files->shrink(name, 200, [](auto) {});
+    removes ? files->remove(name, [](const auto&) {})
+            : files->shrink(name, 200, [](const auto&) {});
   }
   bool restarts_without_a_warning() {
     node.close();

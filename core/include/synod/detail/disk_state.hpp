@@ -20,12 +20,12 @@ class DiskState final : public DiskStateType {
 
   [[nodiscard]] std::unique_ptr<StateMachine> make(Database* database) const override {
     auto state = std::make_unique<StateAdapter<S>>(maker_);
-    state->local() = static_cast<typename S::Database*>(database);
+    state->local() = static_cast<S::Database*>(database);
     return state;
   }
   [[nodiscard]] std::unique_ptr<StateMachine> make_previous() const override {
     if constexpr (HasPrevious<S>) {
-      using Previous = typename S::Previous;
+      using Previous = S::Previous;
       static_assert(std::default_initializable<Previous>,
                     "synod::State: Previous needs a default constructor");
       return std::make_unique<StateAdapter<Previous>>(std::make_unique<Previous>());

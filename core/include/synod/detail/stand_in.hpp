@@ -18,7 +18,7 @@ struct Anything {
 
 template <class S, bool kIsSound>
 struct Entry {
-  using Type = typename S::Entry;
+  using Type = S::Entry;
 };
 template <class S>
 struct Entry<S, false> {
@@ -27,7 +27,7 @@ struct Entry<S, false> {
 
 template <class S, bool kIsSound>
 struct Outcome {
-  using Type = typename S::Outcome;
+  using Type = S::Outcome;
 };
 template <class S>
 struct Outcome<S, false> {

@@ -226,7 +226,7 @@ class Host {
  private:
   template <class Result, class Token, class Start>
   auto begin(Token& token, Start start) {
-    const auto with_handler = [start](auto handler, const HostCorePtr& core) {
+    const auto with_handler = [start = std::move(start)](auto handler, const HostCorePtr& core) {
       start(*core, bind_handler<Result>(std::move(handler), strand_of_host(core)));
     };
     return initiate<Result, Token>(

@@ -17,7 +17,7 @@
 
 namespace synod::groups {
 
-enum class BlockKind : std::uint32_t {
+enum class BlockKind : std::uint32_t {  // NOLINT(performance-enum-size): it is stored.
   kBackupLabel = 1,
   kImportLabel,
   kSnapshot,

@@ -37,9 +37,10 @@ BackupRun::BackupRun(HostParts host, ArchiveFile& file, BackupWish wish)
 template <class Result, class... Given>
 Reply<Result> BackupRun::then(void (BackupRun::*method)(const Result&, const Given&...),
                               Given... given) {
-  return back_at_host<Result>(host_, weak_from_this(), [this, method, given...](const Result& got) {
-    (this->*method)(got, given...);
-  });
+  return back_at_host<Result>(host_, weak_from_this(),
+                              [this, method, ... given = std::move(given)](const Result& got) {
+                                (this->*method)(got, given...);
+                              });
 }
 
 Reply<absl::Status> BackupRun::if_ok(void (BackupRun::*method)()) {

@@ -63,7 +63,7 @@ absl::StatusOr<BackupShelf> BackupShelf::read(const std::vector<std::string>& pa
   BackupShelf shelf;
   shelf.on_bad_ = on_bad;
   for (const std::string& path : paths) {
-    const absl::Status status = shelf.add(path, hosts);
+    absl::Status status = shelf.add(path, hosts);
     if (status.ok()) continue;
     if (on_bad == OnBadBackup::kFail) return status;
     shelf.passed_over_.emplace_back(status.message());

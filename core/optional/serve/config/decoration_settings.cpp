@@ -98,7 +98,7 @@ class DecorationSettings::Section {
     });
   }
 
-  typename T::Options* operator->() const { return options_.get(); }
+  T::Options* operator->() const { return options_.get(); }
 
   void add(const char* option, const SettingValue& value) const {
     if (is_replaced_) return;

@@ -146,7 +146,7 @@ absl::StatusOr<FileValues> read_settings_file(const std::string& path, const Key
     return absl::InvalidArgumentError(path + ", " + why);
   try {
     FileReader reader{path, keys};
-    const absl::Status status = reader.read(toml::parse(*text), "");
+    absl::Status status = reader.read(toml::parse(*text), "");
     if (!status.ok()) return status;
     return std::move(reader.values);
   } catch (const toml::parse_error& error) {

@@ -31,9 +31,9 @@ struct VersionIdentities {
 
 // Says which state of the database the versions describe.
 struct VersionHeader {
-  enum class State : std::uint32_t {
-    kWhole = 1,      // The file has all commits, and the last one has `round`.
-    kBesideLog = 2,  // Only the pages that are in the log with `salts` can differ.
+  enum class State : std::uint32_t {  // NOLINT(performance-enum-size): it is stored.
+    kWhole = 1,                       // The file has all commits, and the last one has `round`.
+    kBesideLog = 2,                   // Only the pages that are in the log with `salts` can differ.
   };
 
   State state = State::kWhole;

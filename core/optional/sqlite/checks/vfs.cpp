@@ -23,7 +23,7 @@ CheckedFile& checked(sqlite3_file* file) { return *reinterpret_cast<CheckedFile*
 
 CheckedFile& main_file_of(sqlite3* handle) {
   sqlite3_file* file = nullptr;
-  sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+  sqlite3_file_control(handle, "main", SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
   return checked(file);
 }
 

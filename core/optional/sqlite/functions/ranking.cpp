@@ -119,7 +119,7 @@ int replace_ranking_function(sqlite3* handle, const SqlEntryPointer* writer) {
   int code = sqlite3_prepare_v2(handle, "SELECT fts5(?)", -1, &prepared, nullptr);
   if (code != SQLITE_OK) return code;
   fts5_api* api = nullptr;
-  sqlite3_bind_pointer(prepared, 1, &api, "fts5_api_ptr", nullptr);
+  sqlite3_bind_pointer(prepared, 1, static_cast<void*>(&api), "fts5_api_ptr", nullptr);
   sqlite3_step(prepared);
   code = sqlite3_finalize(prepared);
   if (api == nullptr) return code;

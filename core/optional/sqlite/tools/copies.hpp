@@ -18,7 +18,7 @@ namespace synod::sqlite_tool {
 // A connection without the guards of a node.
 class PlainConnection {
  public:
-  enum class Use {
+  enum class Use : std::uint8_t {
     kReadForeign,  // A file of another program, beside which nothing may be left.
     kRead,
     kReadChecked,

@@ -44,9 +44,9 @@ class AdminWireOn final : public AdminWire {
  private:
   static void end(asio::local::stream_protocol::socket& socket, std::string& line) {
     asio::error_code ignored;
-    socket.non_blocking(true, ignored);
+    (void)socket.non_blocking(true, ignored);
     socket.write_some(asio::buffer(line), ignored);
-    socket.close(ignored);
+    (void)socket.close(ignored);
   }
   static void end(tcp_detail::Stream& stream, std::string& line) {
     iovec all = {line.data(), line.size()};

@@ -51,17 +51,17 @@ bool is_abandoned_socket(const std::string& path, const asio::any_io_executor& e
   if (lstat(path.c_str(), &file) != 0 || !S_ISSOCK(file.st_mode)) return false;
   UnixProtocol::socket probe(executor);
   asio::error_code error = open_socket(probe, UnixProtocol());
-  if (!error) probe.connect(UnixProtocol::endpoint(path), error);
+  if (!error) (void)probe.connect(UnixProtocol::endpoint(path), error);
   return error == asio::error::connection_refused;
 }
 
 // The permissions are set between bind and listen, when nobody can connect yet.
 asio::error_code listen_privately(const std::string& path, UnixProtocol::acceptor& acceptor) {
   asio::error_code error = open_socket(acceptor, UnixProtocol());
-  if (!error) acceptor.bind(UnixProtocol::endpoint(path), error);
+  if (!error) (void)acceptor.bind(UnixProtocol::endpoint(path), error);
   if (error) return error;
   if (chmod(path.c_str(), S_IRUSR | S_IWUSR) != 0) error.assign(errno, asio::system_category());
-  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (!error) (void)acceptor.listen(asio::socket_base::max_listen_connections, error);
   if (error) unlink(path.c_str());
   return error;
 }
@@ -102,7 +102,7 @@ struct BasicListener<Socket>::Opening {
     return failure;
   }
 
-  asio::basic_socket_acceptor<typename Socket::protocol_type, Executor> acceptor;
+  asio::basic_socket_acceptor<Socket::protocol_type, Executor> acceptor;
   asio::basic_waitable_timer<Clock, asio::wait_traits<Clock>, Executor> pause;
   asio::error_code error;  // Of the last accept that failed.
 };

@@ -14,7 +14,7 @@ void Custody::open_late(const JournalParts& parts, const Tail& tail,
                         std::optional<SavedSnapshot> snapshot, Custodian::Done done) {
   opening_ = Opening{};
   // The custodian drops this call if it is closed before.
-  open(parts, tail, std::move(snapshot), [this, done = std::move(done)]() mutable {
+  open(parts, tail, snapshot, [this, done = std::move(done)]() mutable {
     Opening missed = *std::exchange(opening_, std::nullopt);
     for (const auto& [after, checkpoint] : missed.batches)
       custodian_->on_durable(after, checkpoint);

@@ -22,7 +22,7 @@ class Custody : public std::enable_shared_from_this<Custody> {
 
   void open(const JournalParts& parts, const Tail& tail, std::optional<SavedSnapshot> snapshot,
             Custodian::Done done) {
-    custodian_->open(parts, tail, std::move(snapshot), std::move(done));
+    custodian_->open(parts, tail, snapshot, std::move(done));
   }
   // The same for a journal that runs already. Until `done`, the journal must remove no segment,
   // and a save waits. Requires: no save is under way.

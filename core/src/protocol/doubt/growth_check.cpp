@@ -93,7 +93,7 @@ std::vector<NodeId> GrowthCheck::awaited() {
     if (claim.heard_at >= shared_.lately()) add_once(nodes, node);
   }
   for (const auto& [node, settled_to] : answers_) {
-    settled_to > learner_.applied() ? (void)add_once(nodes, node) : (void)std::erase(nodes, node);
+    settled_to > learner_.applied() ? add_once(nodes, node) : (void)std::erase(nodes, node);
   }
   return nodes;
 }

@@ -31,7 +31,7 @@ class Drafter {
         if (draft_.gap_requests.size() >= kPublishesPerPipeline) break;
         size_ = parser_.parse(input_.substr(draft_.bytes));
       }
-    } catch (const Error&) {
+    } catch (const Error&) {  // NOLINT(bugprone-empty-catch)
       // The parser meets the error again when the requests before it have their replies.
     }
     parser_.restart();

@@ -66,9 +66,9 @@ class StoreUndo : public ::testing::Test {
  protected:
   // The twin's script fails before its first command. SCRIPT FLUSH ends the probation.
   void expect_no_trace(const std::string& requests) {
-    EXPECT_THAT(node.apply(Batch{in_script("fails", requests), {}, now}).replies,
+    EXPECT_THAT(node.apply(Batch{in_script("fails", requests), Protocol::kResp2, now}).replies,
                 HasSubstr(kUndone));
-    twin.apply(Batch{in_script("fails", ""), {}, now});
+    twin.apply(Batch{in_script("fails", ""), Protocol::kResp2, now});
     on_both("SCRIPT FLUSH\n");
     EXPECT_TRUE(snapshot_of(node.state) == snapshot_of(twin.state)) << requests.substr(0, 2000);
     EXPECT_EQ(node.state.digest(), twin.state.digest());

@@ -394,7 +394,8 @@ TEST_F(HostBackup, ItHasAFailedGroupAsItWasBeforeItsEntry) {
   start(1);
   create(1, "fixed", {1});
   add(1, 1, "one");
-  const auto failing = node(1, 1)->async_append(std::string("throw"), asio::use_future);
+  [[maybe_unused]] const auto failing =
+      node(1, 1)->async_append(std::string("throw"), asio::use_future);
   await([&] { return node(1, 1)->async_status(asio::use_future).get().failure != nullptr; });
   const std::string text(back_up(1).status().message());
   EXPECT_THAT(text, HasSubstr("a mistake"));

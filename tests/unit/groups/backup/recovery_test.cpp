@@ -199,7 +199,8 @@ TEST_F(GroupRecovery, ARecoveryKeepsTheEntriesBehindTheStateAndARestoreDropsThem
   create(1, "fixed", {1});
   add(1, 1, "one");
   const std::string backup = back_up(1).value().path;
-  const auto failing = node(1, 1)->async_append(std::string("throw"), asio::use_future);
+  [[maybe_unused]] const auto failing =
+      node(1, 1)->async_append(std::string("throw"), asio::use_future);
   await_lack(1, "has failed");
   const RoundNum applied = node(1, 1)->async_status(asio::use_future).get().applied;
   EXPECT_THAT(ask(1, "recover 1"), is_refused("up to round " + to_string(applied.next())));
@@ -225,7 +226,7 @@ TEST_F(LongGroupRecovery, ItGoesOnAfterAStopAndMeanwhileItsFileStandsForTheGroup
 
 TEST_F(LongGroupRecovery, AnotherMachineTakesOverAndTheFirstOneThenGivesWay) {
   std::string backup;
-  const std::future<std::string> answer = begin_a_restore_that_waits(backup);
+  [[maybe_unused]] const std::future<std::string> answer = begin_a_restore_that_waits(backup);
   stop(1);
   *stubborn_ = 0;
   await_unheard(3, 1);

@@ -21,6 +21,7 @@ TEST_F(GroupWaitingTest, ManyQueriesWaitBesideAppendsAndOutliveTheirMachine) {
   Client<Counters> counters = connect(options).group<Counters>(GroupId(7));
   ASSERT_EQ(counters.async_append(Count{-1}, asio::use_future).get(), absl::OkStatus());
   std::vector<std::future<absl::StatusOr<std::int64_t>>> answers;
+  answers.reserve(kWaiters);
   for (std::int64_t i = 0; i < kWaiters; ++i)
     answers.push_back(counters.async_ask(Reaches{i % 2}, asio::use_future));
   ASSERT_TRUE(comes_to_hold([] { return Counters::checks >= 2 * kWaiters; }));

@@ -1,6 +1,7 @@
 // A shared journal on a simulated disk, through one life of a process after the other.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -41,11 +42,12 @@ class Machine {
   // Makes the call with a callback, and runs until nothing is left to do.
   template <class Result = absl::Status, class Call>
   Result await(const Call& call) {
-    const auto result = std::make_shared<std::optional<Result>>();
+    static std::deque<std::optional<Result>> results;  // An answer may come after the return.
+    std::optional<Result>* const result = &results.emplace_back();
     call([result](Result answer) { *result = std::move(answer); });
     EXPECT_FALSE(result->has_value()) << "the answer came inside the call";
     loop.run();
-    if (result->has_value()) return **std::move(result);
+    if (result->has_value()) return *std::exchange(*result, std::nullopt);
     if constexpr (std::is_constructible_v<Result, absl::Status>) {
       return absl::AbortedError("no answer");
     } else {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <optional>
 #include <stdexcept>
 
@@ -139,7 +140,8 @@ class Fleet {
   }
   template <class Result = absl::Status, class Call>
   Result await(const Call& call) {
-    const auto result = std::make_shared<std::optional<Result>>();
+    static std::deque<std::optional<Result>> results;  // An answer may come after the return.
+    std::optional<Result>* const result = &results.emplace_back();
     call([result](Result answer) { *result = std::move(answer); });
     EXPECT_TRUE(becomes([&] { return result->has_value(); }, seconds(120))) << "no reply";
     return result->value_or(Result());

@@ -49,7 +49,7 @@ class HostMonitorTest : public OperatedHosts {
       asio::io_context io;
       asio::ip::tcp::socket socket(io);
       asio::error_code ended;
-      socket.connect({asio::ip::address_v4::loopback(), port_}, ended);
+      (void)socket.connect({asio::ip::address_v4::loopback(), port_}, ended);
       asio::write(socket, asio::buffer("GET " + path + " HTTP/1.0\r\n\r\n"), ended);
       answer.clear();
       asio::read(socket, asio::dynamic_buffer(answer), ended);

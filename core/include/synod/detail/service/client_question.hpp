@@ -44,7 +44,7 @@ struct ClientQuestion {
   [[nodiscard]] RoundNum round() const { return core->view().applied; }
   [[nodiscard]] static RoundNum round(const auto& view) { return view.round(); }
 
-  typename S::Query query;
+  S::Query query;
   bool with_round = false;
   QueryObserverPtr observer;  // May be null.
   const NodeCore* core;       // It calls put(), so it lives.

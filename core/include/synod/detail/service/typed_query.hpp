@@ -36,7 +36,7 @@ template <class S, class... View>
 template <class S, class Function>
 [[nodiscard]] auto reader_of(Function function) {
   if constexpr (AnswersFromDatabase<S>) {
-    return [own = std::move(function)](const S& state, typename S::Database::View& view) {
+    return [own = std::move(function)](const S& state, S::Database::View& view) {
       return own(state, view);
     };
   } else {
@@ -85,7 +85,7 @@ class Waiter final : public WaitingQuery,
   [[nodiscard]] std::size_t bytes() const override { return bytes_; }
 
  private:
-  using Result = typename Question::Result;
+  using Result = Question::Result;
 
   const StateAdapter<S>& adapter_;
   std::shared_ptr<const Question> question_;
@@ -105,7 +105,7 @@ void begin_waiting(NodeCore& core, const StateAdapter<S>& adapter, ReadOptions o
 // The question of a program at the node itself.
 template <class S>
 struct OwnQuestion {
-  using Value = typename AnswerOf<S>::Type;
+  using Value = AnswerOf<S>::Type;
   using Result = StatusOrValue<Value>;
 
   [[nodiscard]] bool has_caller() const {
@@ -119,7 +119,7 @@ struct OwnQuestion {
         [&]() -> decltype(auto) { return state.answer(query, view...); });
   }
 
-  typename S::Query query;
+  S::Query query;
   CancellationPtr cancellation;
 };
 
@@ -127,8 +127,8 @@ struct OwnQuestion {
 struct BeginAsk {
   template <class Handler, class S>
   void operator()(Handler handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
-                  ReadOptions options, typename S::Query query) const {
-    using Result = typename OwnQuestion<S>::Result;
+                  ReadOptions options, S::Query query) const {
+    using Result = OwnQuestion<S>::Result;
     const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
     auto done = bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation,
                                              Fate::kDidNotHappen);

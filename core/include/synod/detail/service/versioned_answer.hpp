@@ -15,7 +15,7 @@ template <class S>
 concept AnswersBytesFromMemory =
     !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
     std::default_initializable<typename S::Query> &&
-    requires(const S& state, const typename S::Query& query) {
+    requires(const S& state, const S::Query& query) {
       requires Serializable<OrSilence<std::decay_t<decltype(state.answer(query))>>>;
     };
 

@@ -58,7 +58,7 @@ concept Sequence = is_a<T, std::vector> || is_a<T, std::deque> || is_a<T, std::l
 // A map of the standard, or one with the same interface.
 template <class T>
 concept Map =
-    requires(T& map, typename T::key_type key) {
+    requires(T& map, T::key_type key) {
       { map.try_emplace(std::move(key)).first->second } -> std::same_as<typename T::mapped_type&>;
     } && !cereal::traits::has_member_serialize<T, GuardedOutputArchive>::value &&
     !cereal::traits::has_member_save<T, GuardedOutputArchive>::value;
@@ -157,8 +157,7 @@ class OutputArchive : public cereal::OutputArchive<OutputArchive, cereal::AllowE
     } else if constexpr (std::same_as<T, Bytes>) {
       writer_.bytes(value);
     } else if constexpr (is_a<T, cereal::BinaryData>) {
-      writer_.bytes(
-          {static_cast<const std::byte*>(static_cast<const void*>(value.data)), value.size});
+      writer_.bytes({reinterpret_cast<const std::byte*>(value.data), value.size});
     } else if constexpr (Nullable<T>) {
       value ? write(*value) : writer_.null();
     } else if constexpr (is_a<T, std::variant>) {
@@ -354,7 +353,7 @@ class InputArchive : public cereal::InputArchive<InputArchive, cereal::AllowEmpt
   }
   template <class T>
   void read_map(T& map) {
-    const auto place_for = [&map](typename T::key_type key) -> auto& {
+    const auto place_for = [&map](T::key_type key) -> auto& {
       const auto [item, is_new] = map.try_emplace(std::move(key));
       if (!is_new) Reader::refuse("this key comes twice");
       return item->second;

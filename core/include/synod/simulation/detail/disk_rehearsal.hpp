@@ -34,7 +34,7 @@ struct DiskCheck {
 // `options` must outlive the result. So must `newest`, which gets the mirror of each state.
 template <OnDisk S>
 [[nodiscard]] DiskCheck disk_check_of(const CheckOptions<S>& options, StateSource& newest) {
-  using View = typename S::Database::View;
+  using View = S::Database::View;
   constexpr auto kStateOf = [](const DiskReading& at) -> const S& {
     return *static_cast<const StateAdapter<S>&>(at.state).state();
   };

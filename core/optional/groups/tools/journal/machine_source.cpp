@@ -271,9 +271,9 @@ absl::StatusOr<MachineSource> read_machine(const std::string& path, Survivors& m
                                            Output& output) {
   MachineSource source{path};
   std::error_code error;
-  const absl::Status status = std::filesystem::is_regular_file(path, error)
-                                  ? read_backup_of_groups(source, machines, output)
-                                  : read_host_directory(source, machines, output);
+  absl::Status status = std::filesystem::is_regular_file(path, error)
+                            ? read_backup_of_groups(source, machines, output)
+                            : read_host_directory(source, machines, output);
   if (!status.ok()) return status;
   return source;
 }

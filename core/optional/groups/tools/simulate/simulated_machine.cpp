@@ -336,7 +336,7 @@ absl::StatusOr<GroupNodePtr> SimulatedMachine::make_node(const NodeRecipe& recip
   if (!state.ok()) return state.status();
   if (node_lanes_.size() == life_->nodes.size()) node_lanes_.emplace_back();
   simulation::Lane& lane = node_lanes_.at(life_->nodes.size());
-  const auto made = std::make_shared<RunnerNode>(site_.scheduler, lane, drift_);
+  auto made = std::make_shared<RunnerNode>(site_.scheduler, lane, drift_);
   RunnerParts parts{
       *std::move(state),
       life_->station->storage(recipe.group, recipe.cluster_id != ClusterId(), way_to(lane)),
