@@ -165,6 +165,7 @@ NodeOptions counted_options(const CountPlan& plan, NodeId id) {
   options.cluster = "bench";
   options.members = plan.members;
   options.founding_delay = Duration(0);
+  options.found = Found::kAutomatically;
   options.log = [](const LogRecord& /*about_the_founding*/) {};
   // A node that has run for long forgets an entry for each new one.
   options.limits.retained_entries_max = plan.entries / 2;

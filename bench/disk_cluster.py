@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 
 PATIENCE = 600  # Seconds.
 # All other settings have their defaults.
-SETTINGS = ["founding_delay=0s", "limits.backlog_bytes_max=64MiB"]
+SETTINGS = ["found=automatically", "founding_delay=0s", "limits.backlog_bytes_max=64MiB"]
 
 
 class Failure(Exception):

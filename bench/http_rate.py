@@ -35,6 +35,7 @@ def start_synod(servers: Servers, program: str) -> Ports:
     ports = [Ports(*free_ports(2)) for _ in range(3)]
     for number, own in enumerate(ports, 1):
         command = [program, "--id", number, "--cluster", members, "--data", servers.folder / f"node-{number}",
+                   "--found", "automatically",
                    "--clients", f"127.0.0.1:{own.native}", "--http", f"127.0.0.1:{own.http}"]
         servers.nodes.append(Server(command, own.native, servers.folder / f"node-{number}.log", "serving clients"))
         servers.nodes[-1].start()

@@ -69,7 +69,8 @@ std::uint64_t bytes_in(const std::string& directory) {
   asio::io_context io;
   const auto work = asio::make_work_guard(io);
   std::thread([&io] { io.run(); }).detach();
-  NodeOptions options{.id = NodeId(id), .cluster = "large", .founding_delay = 0s};
+  NodeOptions options{
+      .id = NodeId(id), .cluster = "large", .founding_delay = 0s, .found = Found::kAutomatically};
   (id == 4 ? options.peers : options.members) = std::vector{member(1), member(2), member(3)};
   Node<Pages> node(io, std::move(options), tcp(member(id).address), journal(directory));
   if (const absl::Status started = node.async_start(asio::use_future).get(); !started.ok()) {

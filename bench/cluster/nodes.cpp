@@ -45,6 +45,7 @@ NodeOptions options_of(const NodePlan& plan) {
   options.cluster = "bench";
   options.members = plan.members;
   options.founding_delay = Duration(0);
+  options.found = Found::kAutomatically;
   return options;
 }
 

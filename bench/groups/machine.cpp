@@ -79,6 +79,7 @@ NodeOptions machine_options(const MachinePlan& plan) {
   options.cluster = "bench";
   options.members = plan.machines;
   options.founding_delay = Duration(0);
+  options.found = Found::kAutomatically;
   options.tuning.append_timeout = std::chrono::seconds(30);
   options.log = [](const LogRecord& record) {
     if (record.level < LogLevel::kError) return;

@@ -32,7 +32,9 @@ synod::NodeOptions alone_at(const std::string& address) {
   return {.id = synod::NodeId(1),
           .cluster = "counter",
           .members = {{.id = synod::NodeId(1), .address = address}},
-          .found_alone = true};
+          .found_alone = true,
+          // An empty directory begins a new count. A service calls async_found() at its set-up.
+          .found = synod::Found::kAutomatically};
 }
 
 }  // namespace

@@ -122,10 +122,10 @@ start_cluster() {
     cluster+=${cluster:+,}$id=127.0.0.1:$(peer_port "$id")
     clients+=${clients:+,}127.0.0.1:$(client_port "$id")
   done
-  options=()
-  [ "$nodes" -eq 1 ] && options=(--found-alone)
-  # Without it, nodes whose directories are missing would found another cluster.
-  [ -s "$folder/cluster-id" ] && options+=(--cluster-id "$(<"$folder/cluster-id")")
+  # Only a new folder gets a new cluster. Later, nodes whose directories are missing must wait.
+  options=(--found automatically)
+  [ "$nodes" -eq 1 ] && options+=(--found-alone)
+  [ -s "$folder/cluster-id" ] && options=(--cluster-id "$(<"$folder/cluster-id")")
   for ((id = 1; id <= nodes; ++id)); do
     log=$folder/node-$id.log
     [ -e "$folder/node-$id/lock" ] && ! flock -n "$folder/node-$id/lock" true &&

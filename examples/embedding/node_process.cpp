@@ -36,7 +36,9 @@ synod::NodeOptions options_of(synod::NodeId id, const Settings& settings) {
     const synod::NodeId each(member);
     options.members.push_back({.id = each, .address = path_of(each, settings) + ".pipe"});
   }
-  options.founding_delay = {};  // The directory is new, so there is no older cluster to wait for.
+  // The directory is new, so there is no older cluster that a founding could hide.
+  options.founding_delay = {};
+  options.found = synod::Found::kAutomatically;
   options.limits = pipe_limits();
   options.tuning.snapshot_every_bytes = 16 << 10;  // This keeps the file small.
   // Node 3 claims a licence that the other nodes do not know of.

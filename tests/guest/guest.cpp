@@ -51,8 +51,11 @@ struct Sum {
 };
 
 synod::NodeOptions options_of_only_node() {
-  synod::NodeOptions options{
-      .id = kId, .cluster = "guest", .found_alone = true, .founding_delay = {}};
+  synod::NodeOptions options{.id = kId,
+                             .cluster = "guest",
+                             .found_alone = true,
+                             .founding_delay = {},
+                             .found = synod::Found::kAutomatically};
   options.members = {{.id = kId, .address = "127.0.0.1:1"}};  // A node never dials itself.
   return options;
 }

@@ -122,7 +122,8 @@ inline NodeOptions options_of(NodeId id, const std::vector<Member>& members) {
           .cluster = "accounts",
           .members = members,
           .found_alone = members.size() == 1,
-          .founding_delay = Duration(0)};
+          .founding_delay = Duration(0),
+          .found = Found::kAutomatically};
 }
 
 inline std::unique_ptr<AccountNode> make_node(asio::io_context& io, NodeId id,

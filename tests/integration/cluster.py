@@ -63,6 +63,8 @@ class Node:
 
     def start(self, *options, descriptors=None, **environment):
         limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
+        if "--found" not in options and self.cluster.founds_automatically:
+            options = ("--found", "automatically", *options)
         self.process = Process(
             *limit, self.cluster.program, "node", "--id", self.number, "--cluster", self.members or self.cluster.members,
             "--data", self.directory, "--clients", f"127.0.0.1:{self.port}", *options, log=self.log, environment=environment)
@@ -104,6 +106,7 @@ class Node:
 class Cluster:
     """Nodes 1..count, started and taking part; a context manager that leaves nothing behind."""
     program = PROGRAM  # For the next start of a node.
+    founds_automatically = True
 
     def __init__(self, count=3, options=()):
         self.count, self.options = count, options

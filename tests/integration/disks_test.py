@@ -10,14 +10,12 @@ from volumes import flip_bit_in_batch
 
 
 class CommandedCluster(Cluster):
-    """Its nodes have admin ports, and found only on command. Entering it does not found it."""
+    """Its nodes have the default settings. Entering it does not found it."""
+    founds_automatically = False
 
     def __enter__(self):
         self.make_nodes()
         return self
-
-    def options_of(self, node):
-        return ["--found", "on-command", "--admin", self.folder / f"{node.number}.sock"]
 
     def start(self, *numbers):
         for number in numbers:
@@ -25,8 +23,11 @@ class CommandedCluster(Cluster):
         for number in numbers:
             wait_until(self[number].status, "the node answers")
 
-    def found(self, number):
-        return subprocess.run([os.environ["SYNOD_COMMAND"], "--admin", self.folder / f"{number}.sock", "found"],
+    def found(self, number, *words):
+        return self.synod(number, "found", *words)
+
+    def synod(self, number, *words):
+        return subprocess.run([os.environ["SYNOD_COMMAND"], "--admin", self[number].directory, *words],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=PATIENCE,
                               check=False)
 
@@ -40,7 +41,7 @@ class LongUnsure(unittest.TestCase):
     def test_wait_says_for_whom_the_cluster_waits_and_ends_when_the_node_is_sure(self):
         with CommandedCluster() as cluster:
             def wait(number, seconds):
-                command = [os.environ["SYNOD_COMMAND"], "--admin", cluster.folder / f"{number}.sock"]
+                command = [os.environ["SYNOD_COMMAND"], "--admin", cluster[number].directory]
                 return subprocess.run([*command, "--timeout", str(seconds), "wait"], stdout=subprocess.PIPE,
                                       stderr=subprocess.STDOUT, text=True, timeout=2 * PATIENCE, check=False)
 
@@ -63,11 +64,12 @@ class LongUnsure(unittest.TestCase):
 class Founding(unittest.TestCase):
     def test_nodes_without_their_volumes_wait_and_a_failed_command_names_the_missing_founder(self):
         with CommandedCluster() as cluster:
-            cluster.start(1, 2, 3)
+            for node in cluster.nodes:
+                node.start()
             founded = cluster.found(2)
             self.assertEqual(founded.returncode, 0, founded.stdout)
             self.assertEqual(cluster.settle(f"add 7 as={cluster.operation()}").split()[:2], ["ok", "7"])
-            wait_until(cluster.all_active, "all nodes vote")
+            self.assertTrue(cluster.all_active())
             identity = cluster[1].status()["cluster_id"]
             self.assertIn(identity, founded.stdout)
             for node in cluster.nodes:
@@ -79,7 +81,7 @@ class Founding(unittest.TestCase):
 
             cluster.move_volumes("", ".unmounted")
             cluster.start(1, 2)
-            expired = cluster.found(1)
+            expired = cluster.synod(1, "ask", "found")
             self.assertEqual(expired.returncode, 1)
             self.assertIn("waiting to hear from node 3", expired.stdout)
             cluster.start(3)
@@ -98,6 +100,15 @@ class Founding(unittest.TestCase):
             wait_until(cluster.all_active, "the empty node joins")
             self.assertEqual(cluster[3].status()["cluster_id"], identity)
             self.assertEqual(cluster.settle("value").split()[:2], ["ok", "7"])
+
+    def test_a_single_founder_needs_the_word_alone(self):
+        with CommandedCluster(1) as cluster:
+            cluster.start(1)
+            refused = cluster.found(1)
+            self.assertEqual(refused.returncode, 1)
+            self.assertIn("`synod found alone`", refused.stdout)
+            self.assertEqual(cluster.found(1, "alone").returncode, 0)
+            self.assertRegex(cluster[1].ask("add 2"), "^ok 2 ")
 
 
 class Scrubbing(unittest.TestCase):

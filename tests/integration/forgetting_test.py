@@ -10,8 +10,6 @@ import unittest
 from cluster import Cluster, wait_until
 from volumes import Directory, batches_in, flip_bit, flip_bit_in_batch, last_batches, overwrite, segments_in
 
-STRICT = ("--doubt", "every-start")
-
 
 def add(cluster, amount):
     return cluster.settle(f"add {amount} as={cluster.operation()}").split()[1]
@@ -95,8 +93,8 @@ class LongBadTail(ForgettingTest):
 
 
 class LongRollback(ForgettingTest):
-    def test_the_strictest_setting_loses_nothing(self):
-        with Cluster(options=STRICT) as cluster:
+    def test_it_loses_nothing(self):
+        with Cluster() as cluster:
             add(cluster, 1)
             volume = take_snapshot(Directory(cluster[2]))
             cluster[3].stop()
@@ -104,10 +102,10 @@ class LongRollback(ForgettingTest):
             cluster[1].stop()
             cluster[2].stop()
             volume.roll_back()
-            cluster[2].start(*STRICT)
+            cluster[2].start()
             cluster[3].start()
             self.check_waits(cluster, cluster[2], cluster[1])
-            cluster[1].start(*STRICT)
+            cluster[1].start()
             wait_until_sure(cluster)
             self.assertRegex(cluster.settle("value"), "^ok 101 ")
 
@@ -122,7 +120,7 @@ class LongRollback(ForgettingTest):
             other.start()
             victim.kill()
             volume.roll_back()
-            victim.start()
+            victim.start("--doubt", "never")
             wait_until(lambda: "this node's disk has lost votes" in victim.says(), "the alarm")
             wait_until_sure(cluster)
             self.assertNotEqual(victim.status()["incarnation"], before)
@@ -151,7 +149,7 @@ class LongHoleBesideARollback(ForgettingTest):
                 if struct.pack("<d", amount) in content[begin:end]:
                     flip_bit(path, end - 1)
         leader.start()
-        volume.node.start(*STRICT)
+        volume.node.start()
         follower.start()
 
     def test_each_entry_has_a_copy_and_no_person_is_needed(self):
@@ -189,7 +187,7 @@ class LongFilesAside(ForgettingTest):
             volume.roll_back()
             flip_bit_in_batch(cluster[1].directory, 1)
             cluster[1].start()
-            cluster[2].start(*STRICT)
+            cluster[2].start()
             cluster[3].start()
             cluster[3].wait_to_say("the files that node 1 has set aside may hold the only copy .* run `synod recover`")
             for node in cluster.nodes:
@@ -206,7 +204,7 @@ class LongOnceAlone(ForgettingTest):
         add(cluster, 1)
         for node in cluster.nodes:
             node.stop()
-        self.flags = (*STRICT, *recover(cluster, cluster.nodes))
+        self.flags = recover(cluster, cluster.nodes)
         volume = Directory(cluster[1])
         if not has_served:
             volume.take_snapshot()
@@ -240,7 +238,7 @@ class LongOnceAlone(ForgettingTest):
             self.grow_and_roll_back(cluster, has_served=False)
             self.assertEqual(add(cluster, 10), "11")
             for node in cluster.nodes[1:]:
-                node.start(*self.flags[len(STRICT):])
+                node.start(*self.flags)
             wait_until(lambda: not cluster[1].is_running(), "node 1 stops")
             self.assertIn("a quorum alone", (cluster[1].directory / "violation").read_text())
             self.assertRegex(cluster.settle("value"), "^ok 101 ")

@@ -207,7 +207,8 @@ TEST(LeaderWorkUnderServe, TwoWorksAndASubscriberRunAndTheServerEnds) {
                                 .cluster = "served",
                                 .members = members_at({"127.0.0.1:0"}),
                                 .found_alone = true,
-                                .founding_delay = Duration::zero()},
+                                .founding_delay = Duration::zero(),
+                                .found = Found::kAutomatically},
                        .clients = "127.0.0.1:0",
                        .storage = memory(),
                        .log = [](const std::string& /*line*/) {}};

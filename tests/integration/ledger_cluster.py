@@ -11,7 +11,8 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support.processes import PATIENCE, Process, free_ports, wait_until  # noqa: E402
 
 PROGRAM = os.path.abspath(os.environ.get("SYNOD_LEDGER", "synod-ledger"))
-QUICK = {"founding_delay": "0s", "tuning.quorum_timeout": "400ms", "tuning.idle_interval": "100ms",
+QUICK = {"found": "automatically", "founding_delay": "0s",
+         "tuning.quorum_timeout": "400ms", "tuning.idle_interval": "100ms",
          "tuning.retransmit_after": "30ms", "tuning.campaign_timeout": "200ms"}
 
 

@@ -30,6 +30,7 @@ class Case(machines.MachinesCase):
 
     def start(self, machine, number, members=MEMBERS, *options):
         return machine.spawn(*self.program, "--id", number, "--cluster", members, "--data", f"data{number}",
+                             "--found", "automatically",
                              "--clients", "0.0.0.0:7201", *options, log=self.folder / f"{number}.log")
 
     def found(self, hosts, lists=(MEMBERS,) * 3):

@@ -39,6 +39,7 @@ NodeOptions alone() {
   options.members = {Member{.id = NodeId(1)}};
   options.found_alone = true;
   options.founding_delay = Duration(0);
+  options.found = Found::kAutomatically;
   return options;
 }
 

@@ -169,6 +169,7 @@ TEST(NodeMembers, AWarningAndAStatusHaveTheirTime) {
   NodeOptions options = first(members);
   options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
+  options.found = Found::kAutomatically;
   options.found = Found::kOnCommand;  // Otherwise the founding is the first warning.
   std::promise<Clock::time_point> warned;
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
@@ -195,6 +196,7 @@ TEST(NodeMembers, AWarningThatNoObserverHearsIsPrinted) {
   NodeOptions options = first(members);
   options.tuning.idle_interval = std::chrono::milliseconds(10);
   options.founding_delay = Duration::zero();
+  options.found = Found::kAutomatically;
   options.found = Found::kOnCommand;  // Otherwise the founding is the first warning.
   Node<Registry> node(threads.io, std::move(options), tcp(members[0].address), memory());
   HearsWarnings& hears = node.decorate<HearsWarnings>();

@@ -59,6 +59,7 @@ class ServeTest : public ::testing::Test {
     options.node = {.id = NodeId(1), .cluster = "served", .members = members_at({"127.0.0.1:0"})};
     options.node.found_alone = true;
     options.node.founding_delay = Duration::zero();
+    options.node.found = Found::kAutomatically;
     options.clients = "127.0.0.1:0";
     options.directory = directory;
     options.log = [this](const std::string& line) { log.push_back(line); };

@@ -25,6 +25,7 @@ void while_serving(NodeOptions node, const std::function<void(Node<S>&, Client<S
   node.members = members_at({"127.0.0.1:0"});
   node.found_alone = true;
   node.founding_delay = Duration::zero();
+  node.found = Found::kAutomatically;
   ServeOptions options{.node = std::move(node), .clients = "127.0.0.1:0", .storage = memory()};
   options.log = [](const std::string& /*line*/) {};
 

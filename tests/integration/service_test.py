@@ -34,7 +34,7 @@ class Case(ProcessCase):
         (self.folder / "node.toml").write_text(
             f'id = 1\nname = "sums"\nmembers = ["1=127.0.0.1:{self.peer_port}"]\nclients = "127.0.0.1:{self.port}"\n'
             f'monitor = "127.0.0.1:{self.monitor}"\ndata_dir = "data"\nadmin = "admin.sock"\nfound_alone = true\n'
-            f'founding_delay = "0s"\n{more}')
+            f'found = "automatically"\nfounding_delay = "0s"\n{more}')
 
     def start(self, *flags, **options):
         self.node = self.spawn(*self.program, "--config", "node.toml", *flags, log=self.folder / "log", **options)

@@ -4,6 +4,7 @@ import pathlib
 import shutil
 import unittest
 
+from cluster import wait_until
 from secure_cluster import AdminCluster
 
 
@@ -16,7 +17,7 @@ def snapshot_format(cluster, number):
 class LongOldFiles(unittest.TestCase):
     """A calculator of format 6 wrote the journal in format6.tar.xz: `add 5`, a snapshot, and `mul 3`."""
 
-    def test_the_format_changes_only_with_the_upgrade(self):
+    def test_the_format_rises_by_itself(self):
         cluster = AdminCluster(1)
         self.addCleanup(cluster.__exit__, None)
         cluster.make_nodes()
@@ -25,14 +26,12 @@ class LongOldFiles(unittest.TestCase):
         self.assertEqual(cluster.synod(1, "recover", "old", "--into", node.directory)["exit"], 0)
         node.start(*cluster.options_of(node))
         cluster.shell("synod --admin 1.sock wait")
-        self.assertEqual(cluster.synod(1, "versions")["text"], "version=6/0 node1=10/0")
-        self.assertEqual(snapshot_format(cluster, 1), 6)
-        self.assertEqual(cluster.synod(1, "upgrade")["version"], "10/0")
-        self.assertEqual(snapshot_format(cluster, 1), 10)
+        wait_until(lambda: node.status()["version"] == "11/0", "the format rises")
+        self.assertEqual(snapshot_format(cluster, 1), 11)
         node.kill()
         node.start(*cluster.options_of(node))
         self.assertRegex(cluster.settle("value"), r"^ok \D*15\b")
-        self.assertEqual(node.status()["version"], "10/0")
+        self.assertEqual(node.status()["version"], "11/0")
 
 
 class LongRemoval(unittest.TestCase):
@@ -42,7 +41,7 @@ class LongRemoval(unittest.TestCase):
         cluster.settle("add 1")
         cluster.shell("export SYNOD_ADMIN=1.sock; synod members remove 3; synod wait")
         for command in ("versions", "upgrade"):
-            self.assertEqual(cluster.synod(1, command)["text"], "version=10/0 node1=10/0 node2=10/0")
+            self.assertEqual(cluster.synod(1, command)["text"], "version=11/0 node1=11/0 node2=11/0")
 
 
 if __name__ == "__main__":

@@ -18,7 +18,8 @@ add_test(NAME models.recovery COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SO
 add_test(NAME models.recovery_reading COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery_reading.py)
 add_test(NAME models.skip COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/skip.py)
 add_test(NAME models.growth COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/growth.py)
+add_test(NAME models.outside_mark COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/outside_mark.py)
 list(TRANSFORM models PREPEND models.)
 set_tests_properties(${models} models.self_test models.state_on_disk models.reused_segment models.rest
                      models.placement models.refounding models.recovery models.recovery_reading models.skip models.growth
-                     models.page_versions PROPERTIES LABELS models TIMEOUT 600)
+                     models.page_versions models.outside_mark PROPERTIES LABELS models TIMEOUT 600)

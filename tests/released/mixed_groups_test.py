@@ -17,7 +17,7 @@ class MixedGroups(Case):
         members = ",".join(f"{each}={local(port)}" for each, port in self.peers.items())
         self.machines[number] = self.start(
             release / "synod-shards-server", "--id", number, "--cluster", members, "--data", f"data-{number}",
-            "--clients", local(self.clients[number]), "--admin", f"{number}.sock")
+            "--clients", local(self.clients[number]), "--admin", f"{number}.sock", "--found", "automatically")
 
     def until_ok(self, number, *words):
         self.wait(f"machine {number} answers {words}",

@@ -26,7 +26,8 @@ class MixedSql(Case):
     def start_node(self, number, program):
         members = ",".join(f"{each}={local(port)}" for each, port in self.peers.items())
         self.nodes[number] = self.start(program, "node", "--id", number, "--cluster", members, "--data", number,
-                                        "--clients", local(self.clients[number]), "--admin", f"{number}.sock")
+                                        "--clients", local(self.clients[number]), "--admin", f"{number}.sock",
+                                        "--found", "automatically")
 
     def wait_for_all(self):
         for number in self.nodes:

@@ -35,7 +35,8 @@ class MixedCluster(Case):
         self.nodes[number] = self.start(
             program, "node", "--id", number, "--cluster", members, "--data", f"data-{number}", "--name", "mixed",
             "--clients", local(self.clients[number]), "--monitor", local(self.monitors[number]), "--admin",
-            f"{number}.sock", "--with", "verification", *(word.format(number) for word in self.node_options))
+            f"{number}.sock", "--found", "automatically", "--with", "verification",
+            *(word.format(number) for word in self.node_options))
 
     def found(self, *programs):
         for number, program in enumerate(programs, 1):

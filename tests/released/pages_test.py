@@ -207,7 +207,7 @@ class Names(Case):
 
     def test_cluster(self):
         tally = Tally(self)
-        tally.start("--set", "founding_delay=0s", "--log-format", "json")
+        tally.start("--found", "automatically", "--set", "founding_delay=0s", "--log-format", "json")
         tally.admin("snapshot")
         self.note_log(tally.nodes[1], "listening", "serving", "monitor", "started", "participation", "leader",
                       "snapshot")
@@ -222,7 +222,7 @@ class Names(Case):
 
     def test_groups(self):
         racks = Racks(self)
-        racks.start("--set", "founding_delay=0s")
+        racks.start("--found", "automatically", "--set", "founding_delay=0s")
         racks.admin("groups", "create", 1, "memory", "copies", 3)
         racks.settle()
         self.note_json("groups", {key: [] if isinstance(value, list) else value

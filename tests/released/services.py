@@ -5,7 +5,7 @@ import socket
 
 from case import PATIENCE, Connection, fetch, free_ports, local
 
-FOUND = ("--found-alone", "--set", "founding_delay=0s")
+FOUND = ("--found", "automatically", "--found-alone", "--set", "founding_delay=0s")
 
 
 class Calculator:

@@ -168,8 +168,8 @@ TEST(RestingStart, ARollbackIsFoundAlsoIfTheLeaderMissesTheFirstSummary) {
     ASSERT_TRUE(cluster.count_at(1));
     ASSERT_TRUE(cluster.falls_silent());
     cluster.stop(3);
-    cluster.node(3).need_doubt(Doubt::kEveryStart);
-    cluster.node(3).need_doubt(std::nullopt);  // The operator does not know of the rollback.
+    cluster.node(3).need_doubt(true);
+    cluster.node(3).need_doubt(false);  // The operator does not know of the rollback.
     cluster.world.checker.on_rolled_back(NodeId(3));
     cluster.node(3).roll_back(volume);
     bool is_lost = misses;

@@ -32,6 +32,32 @@ Entry encoded(const Second::Entry& typed) {
           .payload = Payload::of(bytes)};
 }
 
+TEST(FormatUpgrade, HappensByItselfOnceTheLastMemberHasTheNewProgram) {
+  ScriptedCluster cluster{SimulationOptions()};
+  std::set<NodeId> upgraded;
+  cluster.world.program = [&upgraded](NodeId node, VersionRange own) {
+    if (!upgraded.contains(node)) own.newest.format = kNewestFormat - 1;
+    return own;
+  };
+  const auto restart = [&cluster](std::uint64_t id) {
+    if (cluster.node(id).up()) cluster.node(id).kill();
+    cluster.node(id).start();
+  };
+  for (const std::uint64_t id : {1, 2, 3}) restart(id);
+  for (const std::uint64_t id : {1, 2, 3}) {
+    cluster.run(10s);
+    (void)cluster.ask(id, {});
+    cluster.run(10s);
+    ASSERT_EQ(cluster.node(id).view().version.format, kNewestFormat - 1) << id;
+    upgraded.emplace(id);
+    restart(id);
+  }
+  cluster.run(10s);
+  for (const std::uint64_t id : {1, 2, 3})
+    EXPECT_EQ(cluster.node(id).view().version, (Version{kNewestFormat, 0})) << id;
+  EXPECT_EQ(cluster.violations(), "");
+}
+
 class UpgradeTest : public ::testing::Test {
  protected:
   void TearDown() override { EXPECT_EQ(cluster.violations(), ""); }
@@ -124,7 +150,7 @@ TEST_F(UpgradeTest, NamesTheMembersThatPreventIt) {
   start<Second>({1});
   cluster.isolate(3);
   EXPECT_THAT(upgrade(1).ToString(),
-              HasSubstr("node 2 supports only 10/0; node 3 does not answer"));
+              HasSubstr("node 2 supports only 11/0; node 3 does not answer"));
   EXPECT_EQ(cluster.node(1).view().version.state, 0);
 }
 
@@ -167,7 +193,7 @@ TEST_F(UpgradeTest, AnOldProgramStopsAtTheEntryAndANewOneContinues) {
   start<Second>({1, 2, 3});
   upgrade_without(3);
   start<First>({3});
-  EXPECT_THAT(stopped(3), HasSubstr("version 10/1, but this program supports at most 10/0"));
+  EXPECT_THAT(stopped(3), HasSubstr("version 11/1, but this program supports at most 11/0"));
   start<Second>({3});
   expect_everywhere(5, 5);
   start<First>({3});

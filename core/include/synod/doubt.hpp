@@ -15,15 +15,16 @@ namespace synod {
 // A node in doubt is *unsure*: it keeps its data and votes, but a quorum that includes it needs a
 // vote to spare, until the cluster has admitted the node again. Each setting includes the earlier.
 enum class Doubt : std::uint8_t {
-  kNever,       // The node trusts its disk. An unsure node lets its votes count in full.
-  kBadTail,     // If the end of the journal is damaged, as after a power failure.
-  kAnyCrash,    // Unless the node shut down cleanly. Covers a lost end that leaves no trace.
-  kEveryStart,  // Always. Covers a volume that was rolled back.
+  kNever,  // The node trusts its disk. An unsure node lets its votes count in full.
+  // Unless a mark in the machine's memory proves that the journal has every write. So the node
+  // doubts after a reboot, in a new container, and after its volume was rolled back or moved.
+  kUnlessFresh,
+  kEveryStart,  // Always.
 };
 // For synod/fields.hpp, which checks the range.
 constexpr Doubt last_of(Doubt /*any*/) { return Doubt::kEveryStart; }
 
-// "never", "bad-tail", "any-crash" or "every-start".
+// "never", "unless-fresh" or "every-start".
 [[nodiscard]] std::string_view to_string(Doubt doubt);
 // Empty if `name` is none of these.
 [[nodiscard]] std::optional<Doubt> parse_doubt(std::string_view name);

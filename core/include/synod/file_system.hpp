@@ -4,6 +4,7 @@
 // simulated one injects torn writes, corruption, full disks and stalls.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -61,11 +62,20 @@ class FileSystem {
   // Gets the answer of is_held_by_others().
   using HeldDone = absl::AnyInvocable<void(bool)>;
 
+  // A word of the machine's memory that outlasts the process. No copy or snapshot of the directory
+  // includes it. It is 0 after a reboot, and after the directory has been used elsewhere.
+  using OutsideMark = std::shared_ptr<std::atomic<std::uint64_t>>;
+  // Gets the answer of find_outside_mark().
+  using OutsideMarkDone = absl::AnyInvocable<void(absl::StatusOr<OutsideMark>)>;
+
   virtual ~FileSystem() = default;
 
   // Locks the directory until this object is destroyed, and creates it if necessary. Fails with
   // FailedPrecondition if another process holds the lock.
   virtual void lock(Done done) = 0;
+  // The journal calls this once, after lock(). Null: there is no such memory, so no start can prove
+  // that the journal is fresh. Unlike the other operations, it may complete inside the call.
+  virtual void find_outside_mark(OutsideMarkDone done) { done(OutsideMark()); }
   virtual void list(ListDone done) = 0;
   // Fewer than `size` bytes only at the end of the file.
   virtual void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,

@@ -12,6 +12,9 @@
 // the mark, those of the last second before a crash, they look like a torn write. load()
 // then reports Loaded::is_doubtful, unless the loss has left only zeros or what was there before.
 //
+// Nothing inside a volume shows that it was rolled back. So the journal also notes each durable
+// batch in FileSystem::OutsideMark, and load() reports Loaded::is_fresh only if it ends there.
+//
 // From format 8 on, a batch fills whole sectors, and the journal reuses its segments (ADR 60).
 //
 // docs/formats/journal.md shows the files byte by byte; docs/how-to/disks.md says how to use it.

@@ -301,13 +301,21 @@ class Node {
   }
 
   // Founds the cluster, with the other founders: void(absl::StatusOr<ClusterId>). Call it once, at
-  // any founder, if NodeOptions::found is kOnCommand. FailedPrecondition: the node has a cluster,
-  // is no founder, or hears of a cluster. DeadlineExceeded: the founders that the error names did
-  // not take part within Tuning::append_timeout, counted from the end of the founding delay. After
-  // both errors the command has no later effect. Unknown: the node stopped meanwhile.
+  // any founder, when a person sets the cluster up, and never at each start. FailedPrecondition:
+  // the node has a cluster, is no founder, or hears of a cluster. DeadlineExceeded: the founders
+  // that the error names did not take part within Tuning::append_timeout, counted from the end of
+  // the founding delay. After both errors the command has no later effect. Unknown: the node
+  // stopped meanwhile.
   template <class Token>
   auto async_found(Token&& token) {
-    return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found);
+    return post<absl::StatusOr<ClusterId>>(std::forward<Token>(token), &NodeCore::found, false);
+  }
+  // Ends the wait of a cluster for one more node, which this unsure node has caused
+  // (synod/doubt.hpp): void(absl::Status). If its disk has really lost votes, acknowledged entries
+  // can be lost. FailedPrecondition: the node is not unsure.
+  template <class Token>
+  auto async_waive(Token&& token) {
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::waive);
   }
 
   // Voids an entry that no node has applied or can apply, so that all go on: void(absl::Status). If

@@ -75,22 +75,20 @@ struct NodeOptions {
   NodeId id = {};            // Required, and not 0.
   std::string cluster = {};  // The cluster's name: not empty, the same on every node.
   // The identity that the cluster got at its founding (NodeStatus::cluster_id). Set it for every
-  // later start: the node then joins this cluster or none, even with an empty directory. Without
-  // it or `found`, nodes whose volumes are all missing after a restart found a second cluster.
+  // later start: the node then joins this cluster or none, even with an empty directory.
   ClusterId cluster_id = {};
   // The founders with their addresses: the same list on each founder. After the founding the
   // replicated state determines the members. The list then gives addresses, and tells a node with
   // an empty directory which cluster is its own. Leave it empty on a node that joins.
   std::vector<Member> members = {};
   QuorumPolicy policy = {};  // The quorums at the founding.
-  // Set this to found a cluster of one node. Without it, a node whose list names only itself,
-  // perhaps by mistake, founds nothing. Remove it once the cluster has grown: if the node then
-  // loses its directory, it could found a second cluster.
+  // Lets a node whose list names only itself found a cluster, as `synod found alone` does. Such a
+  // list may be a mistake, so without either the node founds nothing.
   bool found_alone = false;
-  // Set this at all members to found the cluster as soon as a quorum of the acceptors runs. The
-  // other members join when they start, and those that do not accept need no durable storage. The
-  // risk: if a quorum of the acceptors has empty directories and hears no other member during
-  // `founding_delay`, it founds a second cluster. The state must not change the members. An
+  // Set this at all members if the founding shall need only a quorum of the acceptors. The other
+  // members join when they start, and those that do not accept need no durable storage. The risk:
+  // if a quorum of the acceptors has empty directories and hears no other member during
+  // `founding_delay`, it can found a second cluster. The state must not change the members. An
   // acceptor that starts later votes only after a leader has admitted it, so losing another one
   // before then can leave the cluster without a quorum.
   bool found_by_quorum = false;
@@ -116,12 +114,11 @@ struct NodeOptions {
   std::uint64_t recording_bytes = 8u << 20;  // See `recording_directory`.
 
   // When the node assumes at its start that its disk may have lost votes.
-  Doubt doubt = Doubt::kBadTail;
-  // With kOnCommand, the node takes part in a founding only after `synod found` or async_found() at
-  // a founder. Use kOnCommand for every start of a cluster that matters: nodes whose volumes are
-  // missing then wait, and do not found a second cluster. Nothing needs to change after the
-  // founding.
-  Found found = Found::kAutomatically;
+  Doubt doubt = Doubt::kUnlessFresh;
+  // By default, a node with a disk takes part in a founding only after `synod found` or
+  // async_found() at a founder. It cannot tell its first start from one without its volume, so with
+  // kAutomatically, nodes whose volumes are missing found a second, empty cluster.
+  Found found = Found::kWithoutDisk;
 
   // Gets the records that the node writes by itself: of backups, and of warnings while it has no
   // observer. It runs on the node's strand, and must not block. Null: the log of the process.

@@ -54,6 +54,8 @@ class PosixFileSystem final : public FileSystem {
   PosixFileSystem& operator=(const PosixFileSystem&) = delete;
 
   void lock(Done done) override;
+  // The mark is a file in /dev/shm. A random number in the file `lock` names it.
+  void find_outside_mark(OutsideMarkDone done) override;
   void list(ListDone done) override;
   void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
                  ReadDone done) override;

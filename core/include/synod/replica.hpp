@@ -66,9 +66,11 @@ struct ReplicaOptions : Tuning {
   std::uint64_t seed = 1;
   Limits limits = {};                 // As in NodeOptions.
   std::uint64_t recording_bytes = 0;  // As in NodeOptions; 0: the replica records nothing.
-  Doubt doubt = Doubt::kBadTail;      // As in NodeOptions.
+  Doubt doubt = Doubt::kUnlessFresh;  // As in NodeOptions.
   // By `doubt`, and by what the storage found. The replica then starts with a new incarnation.
   bool may_have_forgotten = false;
+  // Only Loaded::is_fresh speaks for the journal, so the replica doubts before kOutsideMarkFormat.
+  bool relies_on_freshness = false;
   // Whether the host follows Replica::incarnation() if it changes later. If not, a replica that
   // needs a new one stops voting until its next start.
   bool may_change_incarnation = false;
@@ -184,7 +186,11 @@ struct Tick {};
 struct AskVersions {};
 // Founds the cluster, if that is possible within `append_timeout` after the `founding_delay`.
 // Answered by FoundingEnded.
-struct FoundCluster {};
+struct FoundCluster {
+  bool may_be_alone = false;  // As NodeOptions::found_alone.
+};
+// An unsure node lets its votes count in full, as after Tuning::doubt_patience.
+struct Waive {};
 
 // A backup of a state on disk begins or ends reading the newest whole snapshot.
 struct SnapshotLent {
@@ -229,7 +235,7 @@ struct InputKinds {
       std::variant<Deliver, Append, Read, FetchRange, Written, StorageTrouble, TakeSnapshot,
                    InstallSnapshot, PartSaved, SnapshotRead, Eject, ShutDown, Tick, PeerGone,
                    Transfer, StepDown, AskVersions, FoundCluster, Transit, SnapshotLent, PeerSeen,
-                   Demand, MemoryLimits, Skip, StateRebuilt, RetryEntry, CaughtUp>;
+                   Demand, MemoryLimits, Skip, StateRebuilt, RetryEntry, CaughtUp, Waive>;
 };
 using Input = OneOf<InputKinds>;
 

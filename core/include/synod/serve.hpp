@@ -44,7 +44,8 @@ struct ServeOptions {
   std::string clients = {};
   // For the journal. Required unless `storage` is set.
   std::string directory = {};
-  // Not empty: the path of an admin port (synod/admin_port.hpp).
+  // The path of the admin port (synod/admin_port.hpp). Empty: `admin.sock` in `directory`, if that
+  // is set.
   std::string admin = {};
   // Not null: the default communicator and the client port use TLS (synod/tls.hpp). To exempt
   // the clients, set `client_port.allow_plain`.

@@ -62,8 +62,12 @@ struct Loaded {
   // With `has_more_records`: the storage has lost entries, and knows which. Every load says so
   // again, until a checkpoint or a snapshot has replaced them.
   std::optional<KnownLoss> loss = std::nullopt;
+  // kIntact: something outside the volume proves that no acknowledged write is missing, so the
+  // volume was not rolled back. Otherwise the node starts unsure (synod/doubt.hpp). Once a load has
+  // lacked the proof, every load must, until a later write() is durable.
+  bool is_fresh = false;
   SYNOD_PRINTED(memory, records, snapshot, detail, wants_checkpoint, is_doubtful, was_closed,
-                has_more_records, loss);
+                has_more_records, loss, is_fresh);
 };
 
 enum class WriteStart : std::uint8_t {

@@ -21,8 +21,11 @@ inline constexpr Duration kDefaultFoundingDelay = std::chrono::seconds(3);
 
 // When founders with empty directories found a cluster.
 enum class Found : std::uint8_t {
-  kAutomatically,  // As soon as they reach each other.
+  kAutomatically,  // As soon as they reach each other. For tests.
   kOnCommand,      // Only during `synod found` or Node::async_found(), at any one of them.
+  // kAutomatically for a node whose storage is synod::memory(), which has no volume that could be
+  // missing. Otherwise kOnCommand.
+  kWithoutDisk,
 };
 
 // Nodes may have different values, except that all founders need the same `origins_max`.

@@ -17,13 +17,16 @@ namespace synod {
 
 // The formats of messages, records and snapshots that this release reads and writes.
 inline constexpr std::uint8_t kOldestFormat = 6;
-inline constexpr std::uint8_t kNewestFormat = 10;
+inline constexpr std::uint8_t kNewestFormat = 11;
 // From this format on, nodes can be unsure of their votes (synod/doubt.hpp).
 inline constexpr std::uint8_t kDoubtFormat = 8;
 // From this format on, an origin can be ordered (synod/origin.hpp).
 inline constexpr std::uint8_t kOrderFormat = 8;
 // From this format on, an entry that no node can apply can be skipped (docs/protocol/skipping.md).
 inline constexpr std::uint8_t kSkipFormat = 9;
+// Every program of this format keeps the mark outside its volume (Loaded::is_fresh). An older one
+// could run unnoticed, so the mark proves nothing before.
+inline constexpr std::uint8_t kOutsideMarkFormat = 11;
 
 using StateVersion = std::uint16_t;
 

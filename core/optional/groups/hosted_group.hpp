@@ -20,7 +20,7 @@ class HostedGroup final : public GroupNode {
 
   void start(Reply<absl::Status> reply) override { node_.core->start(std::move(reply)); }
   void found(Reply<absl::StatusOr<ClusterId>> reply) override {
-    node_.core->post(&NodeCore::found, std::move(reply));
+    node_.core->post(&NodeCore::found, false, std::move(reply));
   }
   void wait_stopped(Reply<absl::Status> reply) override {
     node_.core->post(&NodeCore::wait_stopped, std::move(reply));

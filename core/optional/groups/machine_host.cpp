@@ -296,6 +296,15 @@ void MachineHost::undrain(NodeId machine, Done<absl::Status> done) {
   ask(&Machine::undrain, std::move(done), machine);
 }
 
+// A node that is sure refuses, which is no failure here.
+void MachineHost::waive(Done<absl::Status> done) {
+  run([this, done = std::move(done)]() mutable {
+    workshop_.waive();
+    machines()->waive([](const absl::Status& /*refusal*/) {});
+    done(absl::OkStatus());
+  });
+}
+
 void MachineHost::suspend(GroupId group, bool is_suspended, Done<absl::Status> done) {
   run([this, group, is_suspended, done = std::move(done)]() mutable {
     if (absl::Status running = check_running(); !running.ok()) return done(std::move(running));

@@ -51,6 +51,7 @@ class MachineHost final : public HostCore,
   void move(GroupId group, NodeId from, NodeId to, Duration wait, Done<absl::Status> done) override;
   void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) override;
   void undrain(NodeId machine, Done<absl::Status> done) override;
+  void waive(Done<absl::Status> done) override;
   void back_up(std::string directory, BackupOptions options, Consistency consistency,
                Done<absl::StatusOr<Backup>> done) override;
   void wait_stopped(Done<absl::Status> done) override;

@@ -67,13 +67,22 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
     AnyNode node = makers_.at(recipe.kind)(std::move(parts));
     node.core->add(std::make_unique<BudgetShare>(budget_, recipe.group,
                                                  std::bind_front(post_to, node.core->executor())));
+    made_[recipe.group] = NodeCorePtr(node.node, node.core);
     return node;
   } catch (const std::exception& thrown) {
     return absl::UnknownError(std::string("the definition of its kind threw: ") + thrown.what());
   }
 }
 
-void NodeWorkshop::erase_notes(GroupId group) const {
+void NodeWorkshop::waive() {
+  inherited_.tuning.doubt_patience = Duration::zero();
+  for (const auto& [group, made] : made_) {
+    if (const NodeCorePtr node = made.lock()) node->post(&NodeCore::waive, [](const auto&) {});
+  }
+}
+
+void NodeWorkshop::erase_notes(GroupId group) {
+  made_.erase(group);
   const std::string& folder = inherited_.watch.notes_directory;
   if (!folder.empty()) watch::DeathNotes::erase(folder, group.value());
 }

@@ -34,8 +34,10 @@ class NodeWorkshop {
   // The node calls `on_stall` before the program's own WatchOptions::on_stall.
   [[nodiscard]] absl::StatusOr<AnyNode> make(const NodeRecipe& recipe, GroupStorages& storages,
                                              std::function<void(const Stall*)> on_stall);
+  // For the nodes that it has made, and those that it will make.
+  void waive();
   // Removes what the watchdog has noted of the group's deaths.
-  void erase_notes(GroupId group) const;
+  void erase_notes(GroupId group);
   // Writes to the log of the group's node.
   void log(GroupId group, LogLevel level, std::string text) const;
 
@@ -53,6 +55,7 @@ class NodeWorkshop {
   std::shared_ptr<MemoryBudget> budget_;
   std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
+  std::map<GroupId, std::weak_ptr<NodeCore>> made_;
   HeapHints heap_{fetcher_of_main_heap()};
 };
 

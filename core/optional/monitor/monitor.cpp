@@ -38,6 +38,7 @@ HttpResponse readiness_of(const Sample& sample) {
   if (sample.status.pledged != RoundNum(0)) return unavailable(sample.status.participation_detail);
   if (sample.status.standing == Standing::kNoState) return {503, "the node has no state\n"};
   if (sample.status.participation != Participation::kActive) return {503, "the node is passive\n"};
+  if (sample.status.is_unsure) return {503, "the node waits to be admitted again\n"};
   if (!sample.status.leader.is_known()) return {503, "the node reaches no leader\n"};
   if (sample.status.standing == Standing::kLagging) return {503, "the node is behind\n"};
   return {200, "ready\n"};

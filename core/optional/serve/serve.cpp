@@ -85,7 +85,8 @@ class ServerLife::Implementation {
       : io_(io),
         complete_(check_complete(options)),
         clients_address_(options.clients),
-        admin_path_(options.admin),
+        has_default_admin_(options.admin.empty() && !options.directory.empty()),
+        admin_path_(has_default_admin_ ? options.directory + "/admin.sock" : options.admin),
         id_(options.node.id),
         log_(options.log),
         log_source_(options.log_source.empty() ? "node " + to_string(id_) : options.log_source),
@@ -268,8 +269,14 @@ class ServerLife::Implementation {
 
   void open(absl::Status status) {
     if (is_stopping_) return;
-    if (status.ok()) lifeline_->on_started([&] { status = open_admin(); });
     if (!status.ok()) return refuse(status);
+    lifeline_->on_started([&] { status = open_admin(); });
+    if (!status.ok() && !has_default_admin_) return refuse(status);
+    // The directory's path may be too long for a socket, or its file system may have none.
+    if (!status.ok()) {
+      log(LogLevel::kWarning, "warning",
+          std::string(status.message()) + ". The command `synod` needs one: name it with --admin");
+    }
     const absl::StatusOr<std::string> address = subject_.open_port(clients_address_);
     if (!address.ok()) return refuse(address.status());
     const std::string bound = subject_.node->status_without_digest().network.listens_at;
@@ -340,6 +347,7 @@ class ServerLife::Implementation {
   asio::io_context& io_;
   absl::Status complete_;
   std::string clients_address_;
+  bool has_default_admin_;
   std::string admin_path_;
   NodeId id_;
   std::function<void(const std::string&)> log_;

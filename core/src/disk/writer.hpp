@@ -1,6 +1,7 @@
 // The writer of a database: it applies entries and loads snapshots, in transactions.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <vector>

@@ -13,6 +13,7 @@
 #include <synod/detail/check.hpp>
 #include <synod/detail/feed_source.hpp>
 #include <synod/hash.hpp>
+#include <synod/memory_storage.hpp>
 #include <synod/status.hpp>
 
 #include "host/database_threads.hpp"
@@ -163,6 +164,10 @@ absl::Status HostedNode::build() {
   for (Decoration* const each : added_) {
     if (each->name() != FeedSource::kName) continue;  // A cast that fails is slow.
     if (auto* const feed = dynamic_cast<FeedSource*>(each)) feed->attach(**storage);
+  }
+  if (options_.found == Found::kWithoutDisk) {
+    const bool has_disk = dynamic_cast<const MemoryStorage*>(storage->get()) == nullptr;
+    options_.found = has_disk ? Found::kOnCommand : Found::kAutomatically;
   }
   RunnerOptions wanted = watched_runner_options(**storage);
   // A second seed would cost a system call.

@@ -85,7 +85,8 @@ class HostedNode final : public NodeCore,
   void transfer_leadership(NodeId successor, Done<absl::Status> done) override;
   void ask_versions(Upgrades::Done done) override;
   void upgrade(Upgrades::Done done) override;
-  void found(Done<absl::StatusOr<ClusterId>> done) override;
+  void found(bool may_be_alone, Done<absl::StatusOr<ClusterId>> done) override;
+  void waive(Done<absl::Status> done) override;
   void scrub_database(std::uint64_t bytes, Done<std::uint64_t> done) override;
   void save_recording(RecordingFiles::Done done) override;
   void on_event(absl::AnyInvocable<void(const Event&)> observer) override;

@@ -143,10 +143,21 @@ void HostedNode::upgrade(Upgrades::Done done) {
   upgrades_->upgrade(std::move(done));
 }
 
-void HostedNode::found(Done<absl::StatusOr<ClusterId>> done) {
+void HostedNode::waive(Done<absl::Status> done) {
+  if (!takes_requests() || reported_) return done(to_status(why_not_running()));
+  if (!view().is_unsure) {
+    return done(absl::FailedPreconditionError(
+        "this node is sure of its votes. If the cluster waits, `detail` in the status names the "
+        "nodes that need this command"));
+  }
+  runner_->waive();
+  done(absl::OkStatus());
+}
+
+void HostedNode::found(bool may_be_alone, Done<absl::StatusOr<ClusterId>> done) {
   if (!takes_requests() || reported_) return done(to_status(why_not_running()));
   founding_waiters_.push_back(std::move(done));
-  runner_->found();
+  runner_->found(may_be_alone);
 }
 
 void HostedNode::on(const FoundingEnded& ended) {

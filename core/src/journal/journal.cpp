@@ -15,6 +15,13 @@ namespace synod {
 using journal_format::Opened;
 using journal_format::WrittenCheckpoint;
 
+namespace {
+
+// The checksum tells apart the batches that get one number before and after a rollback.
+std::uint64_t word_of(journal_format::ChainLink link) { return link.batch << 32 | link.checksum; }
+
+}  // namespace
+
 void Journal::Implementation::load(journal_format::Loading loading, LoadDone done,
                                    std::shared_ptr<journal_format::LossFinder> finder) {
   is_read_in_parts_ = loading == journal_format::Loading::kInParts;
@@ -38,9 +45,36 @@ void Journal::Implementation::load(journal_format::Loading loading, LoadDone don
         summary_ = std::move(opened->summary);
         reader_ = std::move(opened->reader);
         unusable_snapshots_ = std::move(opened->unusable_snapshots);
-        if (custody_ != nullptr) return open_custody(*std::move(opened), std::move(done));
-        done(std::move(opened->loaded));
+        check_freshness(*std::move(opened), std::move(done));
       }));
+}
+
+// The last process may have died between a sync and mark_outside(). It has not answered for that
+// batch, so the mark may name the one before. A journal that fails the check gets no mark until it
+// writes, because only that write records the node's doubt.
+void Journal::Implementation::check_freshness(Opened opened, LoadDone done) {
+  auto check = [this, opened = std::move(opened),
+                done = std::move(done)](absl::StatusOr<FileSystem::OutsideMark> mark) mutable {
+    if (!mark.ok()) {
+      fail(mark.status());
+      return done(mark.status());
+    }
+    outside_mark_ = *std::move(mark);
+    const std::uint64_t marked = outside_mark_ != nullptr ? outside_mark_->load() : 0;
+    const journal_format::BatchHeader& end = opened.found_end;
+    opened.loaded.is_fresh = marked != 0 && (marked == word_of({end.number, end.checksum}) ||
+                                             marked == word_of({end.number - 1, end.chain}));
+    if (opened.loaded.is_fresh) mark_outside();
+    if (!opened.loaded.is_fresh && marked != 0) outside_mark_->store(0);
+    if (custody_ != nullptr) return open_custody(std::move(opened), std::move(done));
+    done(std::move(opened.loaded));
+  };
+  files_.find_outside_mark(guarded(std::move(check)));
+}
+
+void Journal::Implementation::mark_outside() {
+  if (outside_mark_ != nullptr)
+    outside_mark_->store(word_of(last_link()), std::memory_order_release);
 }
 
 void Journal::Implementation::open_custody(Opened opened, LoadDone done) {

@@ -108,6 +108,7 @@ absl::Status Loader::plan_new_journal() {
 
 absl::Status Loader::plan_continuation() {
   const BatchHeader& header = last().header;
+  opened_.found_end = header;
   Tail& tail = opened_.tail;
   tail.incarnation = scan_.incarnation();
   tail.batch = header.number;

@@ -25,7 +25,8 @@ struct WrittenCheckpoint {
 struct Opened {
   Loaded loaded;
   Tail tail;
-  std::uint16_t sector_bytes = 0;              // For new segments.
+  BatchHeader found_end;           // The last batch, before the start has written one of its own.
+  std::uint16_t sector_bytes = 0;  // For new segments.
   std::vector<WrittenCheckpoint> checkpoints;  // Of the chain, in order.
   bool has_doubt_file = false;                 // It must go once a write is durable.
   Summary summary;

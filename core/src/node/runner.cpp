@@ -17,13 +17,6 @@ const IdentityRecord* identity_of(const std::vector<Record>& records) {
   return records.empty() ? nullptr : std::get_if<IdentityRecord>(&records.front());
 }
 
-bool calls_for_doubt(const Loaded& loaded, Doubt doubt) {
-  const Doubt needed = loaded.is_doubtful   ? Doubt::kBadTail
-                       : !loaded.was_closed ? Doubt::kAnyCrash
-                                            : Doubt::kEveryStart;
-  return doubt >= needed;
-}
-
 }  // namespace
 
 Runner::Runner(RunnerOptions options, Runtime& runtime, Storage& storage,
@@ -85,8 +78,9 @@ void Runner::loaded(absl::StatusOr<Loaded> loaded) {
 void Runner::recall_earlier_runs(const Loaded& loaded) {
   const IdentityRecord* const identity =
       loaded.memory == MemoryKind::kIntact ? identity_of(loaded.records) : nullptr;
-  EarlierRuns earlier = options_.recall(
-      {identity != nullptr ? identity->incarnation : Incarnation(), loaded.was_closed});
+  EarlierRuns earlier =
+      options_.recall({identity != nullptr ? identity->incarnation : Incarnation(),
+                       loaded.was_closed, loaded.is_fresh});
   options_.replica.hold = std::move(earlier.hold);
   options_.replica.applied_before = earlier.applied_before;
   options_.replica.knows_all_applied = earlier.knows_all_applied;
@@ -113,7 +107,10 @@ void Runner::recover(Loaded loaded, protocol::Recovered recovered) {
     return;
   }
   options_.replica.incarnation = identity->incarnation;
-  options_.replica.may_have_forgotten = calls_for_doubt(loaded, options_.replica.doubt);
+  const Doubt doubt = options_.replica.doubt;
+  options_.replica.relies_on_freshness = doubt == Doubt::kUnlessFresh && loaded.is_fresh;
+  options_.replica.may_have_forgotten =
+      doubt != Doubt::kNever && !options_.replica.relies_on_freshness;
   storage_work_.recover(loaded);
   recovered.records = std::move(loaded.records);
   recovered.has_more_records = loaded.has_more_records;

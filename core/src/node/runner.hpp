@@ -101,7 +101,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // The event VersionsHeard follows.
   void ask_versions() { queue(protocol::AskVersions{}); }
   // The event FoundingEnded follows.
-  void found() { queue(protocol::FoundCluster{}); }
+  void found(bool may_be_alone = false) { queue(protocol::FoundCluster{may_be_alone}); }
+  void waive() { queue(protocol::Waive{}); }
   // Voids the entry of `round`, at which this node has failed (docs/protocol/skipping.md). The
   // operator vouches that the members in `vouched` have not applied it. `done` runs after a turn.
   // Ok: the round is void. FailedPrecondition: nothing has changed. Unknown: it may become void.

@@ -8,9 +8,10 @@
 namespace synod {
 
 AppendError knows_no_cluster() {
-  return {.kind = AppendErrorKind::kNoState,
-          .fate = Fate::kDidNotHappen,
-          .detail = "the node does not know its cluster yet"};
+  return {
+      .kind = AppendErrorKind::kNoState,
+      .fate = Fate::kDidNotHappen,
+      .detail = "the node does not know its cluster yet. If the cluster is new, run `synod found`"};
 }
 
 void Sessions::open(SessionOptions options, Timestamp deadline,

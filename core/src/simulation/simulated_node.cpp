@@ -72,7 +72,7 @@ RunnerOptions SimulatedNode::runner_options() {
   if (world_.founds_on_command) options.replica.found = Found::kOnCommand;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
-  options.replica.doubt = needed_doubt_.value_or(options.replica.doubt);
+  if (needs_doubt_) options.replica.doubt = Doubt::kUnlessFresh;
   // In most runs a node that has lost nothing waives, as its operator would have it do: the
   // liveness checks leave it without a vote to spare.
   options.replica.doubt_patience =
@@ -80,6 +80,7 @@ RunnerOptions SimulatedNode::runner_options() {
   options.replica.snapshot_every_bytes = world_.options.snapshot_every_bytes;
   options.recall = [this, held = std::exchange(held_, {})](const FoundStorage& found) {
     if (found.is_new()) notes_ = {.knows_all_applied = true};
+    if (!found.is_new() && !found.is_fresh) notes_.knows_all_applied = false;
     EarlierRuns earlier = notes_;
     if (held != RoundNum(0)) earlier.hold = {held, FailureKind::kDied, "simulated death"};
     return earlier;

@@ -76,12 +76,12 @@ class SimulatedNode {
     founds_alone_ = false;
     world_.poison.take_correction_from(id_);
   }
-  // The node has lost votes, which this setting covers. Empty: it has made up for them.
-  void need_doubt(std::optional<Doubt> needed) {
-    needed_doubt_ = needed;
-    if (needed.has_value()) forgetful_ = memory();
+  // The node has lost votes, which the default setting must cover. False: it has made up for them.
+  void need_doubt(bool is_needed) {
+    needs_doubt_ = is_needed;
+    if (is_needed) forgetful_ = memory();
   }
-  [[nodiscard]] bool needs_doubt() const { return needed_doubt_.has_value(); }
+  [[nodiscard]] bool needs_doubt() const { return needs_doubt_; }
   // Records that a fault changed this many durable bytes.
   void note_damage(std::uint64_t bytes) {
     world_.damage.bytes += bytes;
@@ -298,7 +298,7 @@ class SimulatedNode {
   NodeId disk_owner_;                 // Whose directory it has.
   bool has_memory_ = false;           // The disk has durable records.
   bool loss_expected_ = false;
-  std::optional<Doubt> needed_doubt_;
+  bool needs_doubt_ = false;
   std::optional<Incarnation> forgetful_;  // The last incarnation that lost votes.
   enum class Damage : std::uint8_t { kNone, kUnseen, kDetected } damage_ = Damage::kNone;
   bool has_late_feed_ = false;  // It has run without one, and taken no snapshot with one since.

@@ -1,6 +1,7 @@
 #include <synod/detail/entry_buffer.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <utility>
 
 namespace synod {

@@ -9,6 +9,7 @@
 #include <thread>
 
 #include <absl/cleanup/cleanup.h>
+#include <absl/functional/function_ref.h>
 #include <absl/strings/str_join.h>
 
 #include "serve/config/typed_text.hpp"
@@ -37,13 +38,17 @@ Answer ask(const Call& call, const Words& words) {
   if (!call.connect.empty()) return ask_over_tls(call, words.front(), request);
   sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
   if (call.admin.empty()) {
-    return {kError,
-            "name the node's admin port with --admin SOCKET, or in SYNOD_ADMIN. For a node on "
-            "another machine, use --connect and --tls"};
+    return {
+        kError,
+        "name the node's directory or admin port with --admin, or in SYNOD_ADMIN. For a node on "
+        "another machine, use --connect and --tls"};
   }
-  if (call.admin.size() >= sizeof(address.sun_path))
+  std::error_code ignored;
+  const std::string path =
+      std::filesystem::is_directory(call.admin, ignored) ? call.admin + "/admin.sock" : call.admin;
+  if (path.size() >= sizeof(address.sun_path))
     return {kError, "the path of the admin port is too long: use a relative one"};
-  call.admin.copy(address.sun_path, call.admin.size());
+  path.copy(address.sun_path, path.size());
   const int port = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (port < 0) return {kFailed, std::string("cannot open a socket: ") + std::strerror(errno)};
   const absl::Cleanup closer = [port] { ::close(port); };
@@ -54,7 +59,7 @@ Answer ask(const Call& call, const Words& words) {
       ::send(port, request.data(), request.size(), MSG_NOSIGNAL) != std::ssize(request)) {
     const int error = errno;
     return {kFailed,
-            "cannot reach " + call.admin + " (" + std::strerror(error) + "): " +
+            "cannot reach " + path + " (" + std::strerror(error) + "): " +
                 (error == EACCES ? "run this command as the node's user"
                                  : "check that the node runs, and has its admin port there")};
   }
@@ -131,6 +136,26 @@ Answer check_health(const Call& call) {
   return trouble.empty() ? Answer{kOk, "healthy"} : Answer{kFailed, trouble};
 }
 
+// The last answer: one that `is_final`, a mistake in the command, or the one at the deadline.
+Answer repeat_until(std::chrono::steady_clock::time_point deadline,
+                    absl::FunctionRef<Answer()> attempt,
+                    absl::FunctionRef<bool(const Answer&)> is_final) {
+  while (true) {
+    Answer answer = attempt();
+    if (is_final(answer) || answer.result == kError) return answer;
+    if (std::chrono::steady_clock::now() >= deadline) return answer;
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+  }
+}
+
+bool is_ok(const Answer& answer) { return answer.result == kOk; }
+
+Answer await_health(const Call& call, std::chrono::steady_clock::time_point deadline) {
+  const Answer health = repeat_until(deadline, [&] { return check_health(call); }, is_ok);
+  if (health.result == kOk || health.result == kError) return health;
+  return {kFailed, "not healthy within --timeout: " + health.text};
+}
+
 }  // namespace
 
 Answer without_answer(const std::string& cause) {
@@ -162,14 +187,21 @@ Answer ask_node(const Call& call) {
 
 Answer wait_until_healthy(const Call& call) {
   if (call.words.size() > 1) return {kError, "`wait` takes no arguments. Did you mean --timeout?"};
+  return await_health(call, std::chrono::steady_clock::now() + call.timeout);
+}
+
+// The nodes may have been started a moment ago, so it waits for the port and for the founders.
+Answer found_cluster(const Call& call) {
   const auto deadline = std::chrono::steady_clock::now() + call.timeout;
-  while (true) {
-    const Answer health = check_health(call);
-    if (health.result == kOk || health.result == kError) return health;
-    if (std::chrono::steady_clock::now() >= deadline)
-      return {kFailed, "not healthy within --timeout: " + health.text};
-    std::this_thread::sleep_for(std::chrono::milliseconds(200));
-  }
+  const Answer status = repeat_until(deadline, [&] { return ask(call, {"status"}); }, is_ok);
+  if (status.result != kOk) return status;
+  const Answer founded = repeat_until(
+      deadline, [&] { return ask_node(call); },
+      [](const Answer& answer) { return !answer.text.contains("the command has expired"); });
+  if (founded.result != kOk) return founded;
+  const Answer health = await_health(call, deadline);
+  if (health.result == kOk) return founded;
+  return {kFailed, founded.text + " was founded, but is " + health.text};
 }
 
 }  // namespace synod::command

@@ -51,6 +51,7 @@ inline constexpr std::size_t kAnswerBytesMax = 1u << 20;
 [[nodiscard]] Answer without_answer(const std::string& cause);
 [[nodiscard]] Answer ask_node(const Call& call);
 [[nodiscard]] Answer wait_until_healthy(const Call& call);
+[[nodiscard]] Answer found_cluster(const Call& call);
 
 // --- groups.cpp ---
 // `synod groups …`

@@ -30,11 +30,11 @@ const std::vector<Section> kSections = {
      {{"status", "Show what this node knows.",
        "It needs no quorum. Look at participation, leader and further_losses first; on a host of "
        "groups, also at groups_trouble."},
-      {"found", "Found a new cluster.",
-       "Start all founders with `--found on-command`, and run this once, at one of them. It waits "
-       "for the others for about ten seconds, and prints the cluster's identity. If the node "
-       "answers with a failure, the command has no later effect. Never put it into a script that "
-       "starts a node."},
+      {"found [alone]", "Found a new cluster.",
+       "Run this once, at one of the founders. It waits for that node and for the others, prints "
+       "the cluster's identity, and returns when the cluster is healthy. A cluster of one node "
+       "needs `alone`. If the node answers with a failure, the command has no later effect. Never "
+       "put it into a script that starts a node, which also runs when the volumes are missing."},
       {"wait", "Wait until the cluster is healthy.",
        "That is: this node votes, has caught up and reaches a leader; all members answer and have "
        "a state that has not failed; and no change of members is pending. A state on disk that "
@@ -65,8 +65,14 @@ const std::vector<Section> kSections = {
        "state. The command prints the cluster's version, and the newest one of each member's "
        "program."},
       {"upgrade", "Raise the cluster's version.",
-       "Run it when all members have the new program. Older programs cannot run afterwards, so "
-       "make a backup first. If the result is unknown, repeat the command."},
+       "Run it when all members have a program with a new version of the state; Synod's format "
+       "rises by itself. Older programs cannot run afterwards, so make a backup first. If the "
+       "result is unknown, repeat the command."},
+      {"waive", "Stop waiting for a missing node.",
+       "After a reboot or in a new container, a node cannot tell whether its volume was rolled "
+       "back, so the cluster may wait for one more node. Run this at each node that `detail` in "
+       "the status names. If its disk has really lost votes, acknowledged entries can be lost. On "
+       "a host, it covers all groups."},
       {"failure", "Show the entry that this node cannot apply.",
        "It prints the round, the cause, and the entry's id, size and first bytes."},
       {"skip ROUND [without N...]", "Void an entry that no node can apply.",
@@ -156,7 +162,8 @@ const std::vector<Section> kSections = {
       {"manual", "Print the manual page."},
       {"completion", "Print the completion script for bash."}}},
     {"Options",
-     {{"--admin SOCKET", "The node's admin port (default: $SYNOD_ADMIN)."},
+     {{"--admin DIR|SOCKET", "The node (default: $SYNOD_ADMIN).",
+       "Name its data directory, or its admin port if it was started with another one."},
       {"--connect HOST:PORT", "A remote node (default: $SYNOD_CONNECT).",
        "Name its client port, which must use TLS. The node must list you as a user with the "
        "right `admin`. All commands for a running node work, except `backup`."},

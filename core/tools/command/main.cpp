@@ -56,7 +56,7 @@ std::optional<Answer> read_call(const Words& words, Call& call) {
   bool wants_version = false;
   const tools::CommandLine line = tools::parse_flags(
       words,
-      {.flags = {tools::text_flag("--admin", "the path of an admin port", call.admin),
+      {.flags = {tools::text_flag("--admin", "a node's directory or admin port", call.admin),
                  tools::text_flag("--connect", "a node's HOST:PORT for clients", call.connect),
                  tools::text_flag("--tls", "the directory of a user's certificate", call.tls),
                  time_flag<std::chrono::days>("--days", "days", call.days), group_flag(call.group),
@@ -93,6 +93,7 @@ Answer answer_to(Call call) {
   if (verb == "password") return run_password(call);
   if (const std::string mistake = choose_node(call); !mistake.empty()) return {kError, mistake};
   if (verb == "groups") return run_groups(call);
+  if (verb == "found") return found_cluster(call);
   return verb == "wait" ? wait_until_healthy(call) : ask_node(call);
 }
 

@@ -26,6 +26,7 @@ synod::NodeOptions node_options(const Process& process, const Config& config,
   options.found_by_quorum = true;                 // Some processes of the list never start.
   options.tuning.acceptances_to_learners = true;  // 2B goes straight to the learners.
   options.founding_delay = own.founding_delay;
+  options.found = synod::Found::kAutomatically;
   options.tuning.quorum_timeout = options.tuning.campaign_timeout = options.tuning.idle_interval =
       own.election;
   options.tuning.retransmit_after = options.tuning.back_off = own.election / 10;

@@ -1,9 +1,11 @@
 # Three calculators on one machine, to try Synod. docs/how-to/deploy.md shows how to use them.
 # They use no TLS, so their ports are published on the loopback address only.
+# After the first `docker compose up`, found the cluster once: docker compose exec sums-1 synod found
 x-calculator: &calculator
   image: synod-calculator
   build: {context: ../../.., target: run}
   restart: unless-stopped
+  environment: {SYNOD_ADMIN: /tmp/admin.sock}
   entrypoint:
     - synod-calculator
     - node

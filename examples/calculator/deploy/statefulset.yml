@@ -55,7 +55,6 @@ spec:
             - --clients=:7201
             - --monitor=:7301
             - --admin=$(SYNOD_ADMIN)
-            - --found=on-command
             - --log-format=json
           readinessProbe: {httpGet: {path: /ready, port: 7301}, periodSeconds: 2, failureThreshold: 1}
           volumeMounts: [{name: journal, mountPath: /volume}]

@@ -31,7 +31,8 @@ synod::SettingValue host_setting(std::string& host) {
 
 synod::ServeOptions default_options() {
   // README.md says why this delay is enough here.
-  return {.node = {.founding_delay = std::chrono::milliseconds(100)},
+  return {.node = {.founding_delay = std::chrono::milliseconds(100),
+                   .found = synod::Found::kAutomatically},
           .decorations = synod::choose_decorations({.with = "snapshots"}).value()};
 }
 

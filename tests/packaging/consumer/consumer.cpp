@@ -65,6 +65,7 @@ int main() {
   options.members = {synod::Member{.id = synod::NodeId(1)}};
   options.found_alone = true;
   options.founding_delay = std::chrono::seconds(0);
+  options.found = synod::Found::kAutomatically;
   synod::Node<Sum> node(
       io, std::move(options),
       [&network](const synod::HostContext& context)

@@ -127,6 +127,7 @@ int run_server(const Words& words, ForState... for_state) {
   options.node.cluster = "mistakes";
   options.node.members = synod::members_at({words.begin() + 5, words.end()});
   options.node.founding_delay = {};
+  options.node.found = synod::Found::kAutomatically;
   if (const char* const round = std::getenv("HOLD_BEFORE"))
     options.node.watch.hold_before = std::stoul(round);
   if (std::getenv("LATE_MARKS") != nullptr) {

@@ -47,7 +47,8 @@ class Pods(Case):
         members = ",".join(f"{number}=[::1]:{own['listen']}" for number, own in ports.items())
         for number, own in ports.items():
             node = self.spawn(CALCULATOR, "node", f"--id={number}", f"--cluster={members}", f"--data={number}",
-                              f"--admin={number}.sock", "--set=founding_delay=0", log=self.folder / f"{number}.log",
+                              f"--admin={number}.sock", "--found=automatically", "--set=founding_delay=0",
+                              log=self.folder / f"{number}.log",
                               *(f"--{flag}={hosts[flag]}:{port}" for flag, port in own.items()))
             node.wait_for("serving clients")
         self.assertEqual(self.call(SYNOD, "--admin=1.sock", "wait").returncode, 0)

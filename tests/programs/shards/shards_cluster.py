@@ -12,7 +12,7 @@ from support.processes import PATIENCE, free_ports, wait_until  # noqa: E402
 PROGRAMS = pathlib.Path(os.environ["SYNOD_SHARDS"]).resolve()
 COMMAND = os.path.abspath(os.environ["SYNOD_COMMAND"])
 SERVER, CLIENT = PROGRAMS / "synod-shards-server", PROGRAMS / "synod-shards-client"
-SETTINGS = ("founding_delay=0s", "groups.threads=2", f"shutdown_max={PATIENCE}s")
+SETTINGS = ("found=automatically", "founding_delay=0s", "groups.threads=2", f"shutdown_max={PATIENCE}s")
 
 
 def pairs_in(answer):

@@ -9,7 +9,6 @@ from shards_repair_test import HASTY, Operated
 from integration.volumes import Directory
 from support.processes import wait_until
 
-STRICT = ["--doubt", "every-start"]
 
 
 class LongOnceAlone(Operated):
@@ -26,7 +25,7 @@ class LongOnceAlone(Operated):
             shutil.rmtree(machine.directory)
         made = self.succeed("restore", backup, "--into", first.directory)
         for machine in cluster.machines:
-            machine.flags = [*STRICT, "--cluster-id", made["cluster_id"]]
+            machine.flags = ["--cluster-id", made["cluster_id"]]
 
         first.start()
         self.assertEqual(cluster.run("add", 1), (0, "2\n"))

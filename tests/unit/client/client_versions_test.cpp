@@ -75,6 +75,7 @@ class ClientVersions : public ::testing::Test {
     options.members = {{.id = NodeId(1), .address = "127.0.0.1:1"}};
     options.found_alone = true;
     options.founding_delay = Duration::zero();
+    options.found = Found::kAutomatically;
     Node<S> node(io_, std::move(options), tcp("127.0.0.1:0"), journal(directory_.path()));
     ASSERT_EQ(await<absl::Status>([&](auto done) { node.async_start(done); }), absl::OkStatus());
     ClientPort port(node);

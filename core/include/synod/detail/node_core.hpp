@@ -123,9 +123,8 @@ class NodeCore {
   virtual void transfer_leadership(NodeId successor, Done<absl::Status> done) = 0;
   virtual void ask_versions(Done<absl::StatusOr<VersionReport>> done) = 0;
   virtual void upgrade(Done<absl::StatusOr<VersionReport>> done) = 0;
-  virtual void found(Done<absl::StatusOr<ClusterId>> done) {
-    done(absl::UnimplementedError("this node cannot found a cluster"));
-  }
+  virtual void found(bool may_be_alone, Done<absl::StatusOr<ClusterId>> done) = 0;
+  virtual void waive(Done<absl::Status> done) = 0;
   // As Database::scrub(), for a host that paces many databases.
   virtual void scrub_database(std::uint64_t /*bytes*/, Done<std::uint64_t> done) { done(0); }
   virtual void save_recording(Done<absl::StatusOr<std::string>> done) = 0;

@@ -75,7 +75,7 @@ class SharedJournal {
   using Post = absl::AnyInvocable<void(absl::AnyInvocable<void()>)>;
   // Gets the result of a change.
   using Done = absl::AnyInvocable<void(absl::Status)>;
-  // Of Loaded, only `memory`, `detail`, `is_doubtful` and `was_closed` are set.
+  // Of Loaded, only `memory`, `detail`, `is_doubtful`, `was_closed` and `is_fresh` are set.
   using LoadDone = synod::LoadDone;
 
   // `files` must outlive the journal and its storages.

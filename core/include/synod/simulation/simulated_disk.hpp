@@ -217,6 +217,8 @@ class SimulatedDisk {
   bool tells_identities_ = true;
   std::uint32_t sector_bytes_ = 512;
   std::uint64_t written_bytes_ = 0;
+  // A power failure clears it.
+  FileSystem::OutsideMark outside_mark_ = std::make_shared<std::atomic<std::uint64_t>>();
 };
 
 SYNOD_PRINTS_NAMES(TrapMoment);

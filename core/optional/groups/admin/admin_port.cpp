@@ -48,6 +48,12 @@ void run_at_host(const HostCorePtr& host, std::vector<std::string> words, LineDo
   if (verb == "groups") return run_groups_command(host, std::move(words), std::move(done));
   if (verb == "status" && words.size() == 1) return tell_host_status(host, std::move(done));
   if (verb == "member") return run_member_command(host, std::move(words), std::move(done));
+  if (verb == "waive" && words.size() == 1) {
+    return host->waive([command = command_of(std::move(words), {"waive"}, std::move(done))](
+                           const absl::Status& status) mutable {
+      status.ok() ? command.done(std::string("waived")) : command.done(status);
+    });
+  }
   if (verb == "help") return tell_host_commands(host, std::move(done));
   if (verb == "backup") {
     return back_up_host(host, command_of(std::move(words), {kBackupForm}, std::move(done)));

@@ -74,7 +74,7 @@ absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) {
   }
   if (!group_.facts.has_value()) group_.facts = std::move(facts);
   loaded.memory = MemoryKind::kIntact;
-  loaded.is_doubtful = group_.writes.back().number < log_->header().doubted_at;
+  loaded.is_fresh = group_.writes.back().number > log_->header().doubted_at;
   loaded.was_closed = group_.writes.back().number > log_->header().crashed_at;
   if (history->snapshot <= group_.saved_round()) loaded.snapshot = group_.snapshot();
   if (group_.lost_round() == RoundNum(0)) {

@@ -58,7 +58,7 @@ struct Item : ItemLabel {
 struct JournalHeader {
   std::uint64_t epoch = 0;   // Counts the compactions that have begun.
   std::uint64_t copied = 0;  // Every live item lies in this epoch, or in a later one.
-  // The last starts that found a doubt, and a journal that was not closed, as numbers of items.
+  // The last starts that found the journal not fresh, and not closed, as numbers of items.
   std::uint64_t doubted_at = 0;
   std::uint64_t crashed_at = 0;
   bool has_lost_groups = false;

@@ -139,7 +139,7 @@ absl::Status SharedLog::recover(Loaded& loaded, const InventorySearch& search) {
   }
   // The underlying journal forgets these two with its next batch, but each group must hear of them
   // until it has written itself. So that batch carries them in its header.
-  if (loaded.is_doubtful) header_.doubted_at = take_number();
+  if (!loaded.is_fresh) header_.doubted_at = take_number();
   if (!loaded.was_closed) header_.crashed_at = take_number();
   return absl::OkStatus();
 }

@@ -91,17 +91,18 @@ SettingValue quorum_timeout_setting(NodeOptions& node) {
 void add_founding(Settings& settings, NodeOptions& node) {
   settings.add({"cluster_id", "--cluster-id", "ID", "Refuse every cluster with another identity"},
                cluster_id_setting(node.cluster_id));
-  settings.add({"found", "--found", "automatically|on-command",
-                "When to found a new cluster. The command is `synod found`"},
-               choice_setting(node.found, {"automatically", "on-command"}));
-  settings.add({"found_alone", "--found-alone", "", "Found a cluster of one node"},
+  settings.add({"found", "--found", "WHEN",
+                "When to found a cluster without `synod found`: automatically (for tests), "
+                "on-command (never) or without-disk (default)"},
+               choice_setting(node.found, {"automatically", "on-command", "without-disk"}));
+  settings.add({"found_alone", "--found-alone", "", "Let this node be the only founder"},
                switch_setting(node.found_alone));
   settings.add({"found_by_quorum"}, switch_setting(node.found_by_quorum));
   settings.add({"founding_delay"}, time_setting(node.founding_delay));
   settings.add({"doubt", "--doubt", "WHEN",
-                "When a start assumes that the disk may have lost votes: never, bad-tail "
-                "(default), any-crash or every-start"},
-               choice_setting(node.doubt, {"never", "bad-tail", "any-crash", "every-start"}));
+                "When a start assumes that the disk may have lost votes: never, unless-fresh "
+                "(default) or every-start"},
+               choice_setting(node.doubt, {"never", "unless-fresh", "every-start"}));
   settings.add({"database_readers"}, number_setting(node.database_readers, 1));
   settings.add({"quorum.phase1"}, number_setting(node.policy.phase1));
   settings.add({"quorum.phase2"}, number_setting(node.policy.phase2));

@@ -118,7 +118,8 @@ class ServerConfig::Implementation {
  private:
   void add_watching() {
     settings_.heading("Operation");
-    settings_.add({"admin", "--admin", "SOCKET", "Open an admin port at this path"},
+    settings_.add({"admin", "--admin", "SOCKET",
+                   "The admin port (default: admin.sock in the data directory)"},
                   text_setting(options.admin));
     settings_.add({"monitor", "--monitor", "HOST:PORT", "Serve metrics and a live page over HTTP"},
                   address_setting(monitor_));

@@ -20,7 +20,7 @@ namespace {
 using Forms = std::vector<std::string_view>;
 
 constexpr std::string_view kLeaderForm = "leader [transfer N]";
-constexpr std::string_view kFoundForm = "found";
+constexpr std::string_view kFoundForm = "found [alone]";
 constexpr std::string_view kSkipForm = "skip ROUND [without N...]";
 
 absl::Status wrong_arguments() { return absl::InvalidArgumentError("wrong arguments"); }
@@ -79,9 +79,18 @@ void tell_leader(const NodeCorePtr& core, Command command) {
 }
 
 void found_cluster(const NodeCorePtr& core, Command command) {
+  const bool is_alone = command.words.size() == 2 && command.words[1] == "alone";
+  if (command.words.size() > 1 && !is_alone) return command.done(wrong_arguments());
+  core->post(&NodeCore::found, is_alone,
+             [done = std::move(command.done)](const auto& cluster) mutable {
+               cluster.ok() ? done("cluster_id=" + to_string(*cluster)) : done(cluster.status());
+             });
+}
+
+void waive_doubt(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
-  core->post(&NodeCore::found, [done = std::move(command.done)](const auto& cluster) mutable {
-    cluster.ok() ? done("cluster_id=" + to_string(*cluster)) : done(cluster.status());
+  core->post(&NodeCore::waive, [done = std::move(command.done)](absl::Status status) mutable {
+    status.ok() ? done(std::string("waived")) : done(std::move(status));
   });
 }
 
@@ -153,6 +162,7 @@ constexpr OwnCommand kOwnCommands[] = {
     {"versions", tell_versions<&NodeCore::ask_versions>},
     {"upgrade", tell_versions<&NodeCore::upgrade>},
     {kFoundForm, found_cluster},
+    {"waive", waive_doubt},
     {"failure", tell_failed_entry},
     {kSkipForm, skip_entry},
 };

@@ -321,6 +321,11 @@ PosixFileSystem::~PosixFileSystem() = default;
 
 void PosixFileSystem::lock(Done done) { implementation_->lock(std::move(done)); }
 
+void PosixFileSystem::find_outside_mark(OutsideMarkDone done) {
+  implementation_->run_on_disk(
+      std::move(done), [](posix::Directory& directory) { return directory.find_outside_mark(); });
+}
+
 void PosixFileSystem::list(ListDone done) {
   implementation_->run_on_disk(std::move(done),
                                [](posix::Directory& directory) { return directory.list(); });

@@ -17,6 +17,7 @@
 
 #include "base/dangling_link.hpp"
 #include "host/posix/holders.hpp"
+#include "host/posix/outside_mark.hpp"
 #include "host/posix/retried.hpp"
 #include "host/posix/sector_size.hpp"
 #include "node/shared/descriptors.hpp"
@@ -24,7 +25,6 @@
 namespace synod::posix {
 namespace {
 
-constexpr const char* kLockName = "lock";
 // Open descriptors kept; a journal writes to two or three files at a time.
 constexpr std::size_t kOpenMax = 16;
 constexpr std::size_t kLargeWriteBytes = 256u << 10;
@@ -220,6 +220,10 @@ absl::Status Directory::lock() {
   sector_bytes_ = sector.value_or(sector_bytes_);
   writes_directly_ = writes_directly_ && sector.has_value();
   return sync_names();
+}
+
+absl::StatusOr<FileSystem::OutsideMark> Directory::find_outside_mark() {
+  return posix::find_outside_mark(directory_.number(), lock_.number(), path_);
 }
 
 // Goes by the descriptor, not by the path: the program may have changed its working directory.

@@ -20,6 +20,8 @@
 
 namespace synod::posix {
 
+inline constexpr const char* kLockName = "lock";
+
 // A file descriptor that is closed with its owner.
 class Descriptor {
  public:
@@ -57,6 +59,7 @@ class Directory {
   [[nodiscard]] std::string path_of(const std::string& name) const;
 
   absl::Status lock();
+  absl::StatusOr<FileSystem::OutsideMark> find_outside_mark();
   absl::StatusOr<std::vector<std::string>> list();
   absl::StatusOr<Bytes> read(const std::string& name, std::uint64_t offset, std::uint64_t size);
   // A descriptor for read_uncached() alone.

@@ -18,10 +18,13 @@
 #include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_cat.h>
 
+#include <synod/detail/encoding/number_text.hpp>
 #include <synod/hash.hpp>
+#include <synod/text_file.hpp>
 
 #include "base/per_process.hpp"
-#include "host/shared/system_seed.hpp"
+#include "host/posix/outside_mark.hpp"
+#include "host/posix/posix_operations.hpp"
 
 namespace synod::watch {
 namespace {
@@ -29,6 +32,7 @@ namespace {
 constexpr std::size_t kSlotsOfStep = 32;     // The file grows by 4 KiB.
 constexpr std::size_t kSlotsOfWindow = 512;  // A mapping begins at a multiple of any page size.
 constexpr std::size_t kSlotsMax = std::size_t{1} << 21;
+constexpr std::size_t kNumberBytesMax = 64;
 
 struct OpenCallFiles {
   std::mutex mutex;  // Also guards the members of all files.
@@ -88,7 +92,10 @@ void make_empty_file(const std::string& path) {
 absl::StatusOr<std::string> CallFile::shared_path_of(const std::string& directory) {
   const absl::StatusOr<std::uint64_t> digest = digest_of_inode(directory);
   if (!digest.ok()) return digest.status();
-  return absl::StrCat("/dev/shm/synod-calls-", absl::Hex(*digest, absl::kZeroPad16));
+  // The roots of two volumes can have one inode number and one time of birth.
+  const std::string number =
+      read_text_file(directory + '/' + posix::kLockName, kNumberBytesMax).value_or("");
+  return hex_text("/dev/shm/synod-calls-", *digest ^ digest_of_text(number));
 }
 
 absl::StatusOr<CallFile::Claim> CallFile::claim(const std::string& directory, std::uint64_t group,
@@ -124,8 +131,7 @@ absl::StatusOr<std::shared_ptr<CallFile>> CallFile::open(const std::string& dire
                                                          bool follows_crash) {
   std::error_code ignored;
   const std::string own_path = std::filesystem::absolute(directory, ignored) / "calls";
-  const std::string boot = id_of_boot();
-  const bool expects_shared_file = stamp_with_boot(directory, boot) && follows_crash;
+  const bool expects_shared_file = stamp_with_boot(directory, id_of_boot()) && follows_crash;
   const bool has_own_file = std::filesystem::exists(own_path, ignored);
   std::array paths = {shared_path, own_path};
   // Beside slots in the directory, a shared file is one that the last process could not use.
@@ -144,9 +150,7 @@ absl::StatusOr<std::shared_ptr<CallFile>> CallFile::open(const std::string& dire
       if (has_own_file) make_empty_file(own_path);
       continue;
     }
-    const bool may_hide_reboot = boot.empty() && path == own_path;
-    const std::uint64_t era = may_hide_reboot ? system_seed() : digest_of_text(boot);
-    file->identity_ = (digest_of_inode(path).value_or(0) ^ era) | 1;
+    file->identity_ = digest_of_inode(path).value_or(0) | 1;
     file->may_have_lost_slots_ = has_own_file && (path == own_path || paths.front() == own_path);
     return file;
   }
@@ -160,8 +164,7 @@ absl::Status CallFile::map_more() {
   const absl::Cleanup closing = [descriptor] { ::close(descriptor); };
   struct stat found = {};
   if (::fstat(descriptor, &found) != 0) return failure_of_call("read", path_);
-  // Every user can make files in shared memory.
-  if (!S_ISREG(found.st_mode) || found.st_uid != ::geteuid() || found.st_nlink != 1)
+  if (!posix::is_own_plain_file(descriptor))
     return absl::PermissionDeniedError(path_ + " is not a plain file of this process's user");
   std::size_t count = static_cast<std::size_t>(found.st_size) / sizeof(CallSlot);
   if (count <= slots_) count = slots_ + kSlotsOfStep;

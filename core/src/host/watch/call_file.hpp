@@ -74,7 +74,7 @@ class CallFile {
   // directory, so that a start after a reboot does not take the lost slot for a released one.
   void leave_trace() const;
   [[nodiscard]] bool may_have_lost_slots() const { return may_have_lost_slots_; }
-  // Never 0. It differs for a copy of the file and after a reboot, because both may lack stores.
+  // Never 0. It differs for a copy of the file, which may lack stores.
   [[nodiscard]] std::uint64_t identity() const { return identity_; }
 
  private:

@@ -44,24 +44,16 @@ std::uint64_t program_digest() {
   return kDigest;
 }
 
-// Release 0.3 wrote the round in which its processes died, and how many did, into a file of text.
-struct ReleasedNote {
-  std::uint64_t round = 0;
-  int deaths = 0;
-
-  // Each start lowered the count to one, so with two no later process has run.
-  [[nodiscard]] bool is_of_last_process() const { return deaths >= 2; }
-};
-
-// Reads and removes the file.
-ReleasedNote take_released_note(const std::string& directory, std::optional<std::uint64_t> group) {
+// Release 0.3 wrote the round in which its processes died into a file of text. This reads and
+// removes the file. 0: there is none.
+RoundNum take_released_note(const std::string& directory, std::optional<std::uint64_t> group) {
   const std::string path = directory + "/deaths" + (group ? '-' + std::to_string(*group) : "");
   std::ifstream file(path);
   if (!file.is_open()) return {};
   ::unlink(path.c_str());
   file.imbue(std::locale::classic());
-  ReleasedNote note;
-  return file >> note.round >> note.deaths ? note : ReleasedNote();
+  std::uint64_t round = 0;
+  return file >> round ? RoundNum(round) : RoundNum(0);
 }
 
 // The strand applies entries in order, so a mark in one round shows that it has applied the
@@ -77,6 +69,8 @@ RoundNum last_applied_in(const Whereabouts& marks) {
 bool shows_all_applied(const CallFile::Claim& claim, bool is_of_journal,
                        const FoundStorage& storage) {
   if (storage.is_new()) return true;
+  // The volume may have run elsewhere or been rolled back, or a reboot may have cost stores.
+  if (!storage.is_fresh) return false;
   // A node that stops in order gives its slot up only if the storage says as much.
   if (!is_of_journal) return storage.was_closed && !claim.file->may_have_lost_slots();
   const std::uint64_t complete_in = claim.slot->complete_in;
@@ -113,12 +107,9 @@ absl::StatusOr<DeathNotes::Findings> DeathNotes::open(const std::string& directo
   const bool is_of_journal =
       !storage.is_new() && slot_->journal == journal && marks.applied == ~marks.applied_complement;
   RoundNum applied = is_of_journal ? last_applied_in(marks) : RoundNum(0);
-  bool is_complete = shows_all_applied(*claim, is_of_journal, storage);
-  const ReleasedNote released = take_released_note(directory, group);
-  if (released.round > applied.value() && !storage.is_new()) {
-    applied = RoundNum(released.round - 1);
-    is_complete = is_complete || released.is_of_last_process();
-  }
+  const bool is_complete = shows_all_applied(*claim, is_of_journal, storage);
+  const RoundNum died_in = take_released_note(directory, group);
+  if (died_in > applied && !storage.is_new()) applied = died_in.previous();
   slot_->complete_in = is_complete ? file_->identity() : 0;
   marks.set_applied(applied);
   slot_->journal = journal;

@@ -179,6 +179,7 @@ void Journal::Implementation::on_durable(const journal_format::Tail& after) {
   const auto round = batch_->checkpoint ? std::optional(batch_->checkpoint_round) : std::nullopt;
   summary_.add(after.batch, round, batch_->records);
   tail_ = after;
+  mark_outside();
   if (custody_ != nullptr) custody_->on_durable(after, round, new_segment && is_nearly_full());
   may_say_closed_ = true;
   if (std::exchange(has_doubt_file_, false)) {

@@ -99,6 +99,8 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   [[nodiscard]] journal_format::JournalParts parts() const {
     return {files_, owner_, segments_, mark_, snapshots_, custody_ != nullptr};
   }
+  void check_freshness(journal_format::Opened opened, LoadDone done);
+  void mark_outside();
   void open_custody(journal_format::Opened opened, LoadDone done);
   void begin_custody();
   void check_batch(const WriteBatch& batch);
@@ -179,6 +181,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   std::uint64_t touched_to_ = 0;  // In the segment: up to here, its blocks have been written.
   bool began_next_ = false;       // The next segment may hold a batch that found no space.
   std::uint64_t checkpoint_segment_ = 0;  // Of the last one, or the first that a batch has begun.
+  FileSystem::OutsideMark outside_mark_;  // May be null.
   bool has_doubt_file_ = false;
   // If the start found the journal open, the node must have had its chance to record that.
   bool may_say_closed_ = false;

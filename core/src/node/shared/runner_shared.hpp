@@ -18,6 +18,7 @@ namespace synod {
 struct FoundStorage {
   Incarnation incarnation;  // 0 if the storage is empty or lost.
   bool was_closed = false;
+  bool is_fresh = false;
 
   [[nodiscard]] bool is_new() const { return incarnation == Incarnation(); }
 };

@@ -23,15 +23,14 @@ void Doubts::start() {
   // whether that incarnation has counted meanwhile.
   const bool has_founded = genesis.has_value() && genesis->incarnation_of(options.id) == recorded_;
   if (recorded_ != first_ && !participant_.was_admitted() && !has_founded) return draw_successor();
-  if (!options.may_have_forgotten) return;
-  // A program of an older format cannot read the record. The default setting does without it if the
-  // journal shows that format. The others assume that it may have been rolled back past an upgrade.
-  const bool knows_format = genesis.has_value() && !learner_.is_below_floor();
-  const bool is_old = knows_format && learner_.version().format < kDoubtFormat;
-  if (!is_old || options.doubt > Doubt::kBadTail) return draw_successor();
-  shared_.outbox.event(Warning{
-      "this node may have lost votes, but the cluster can allow for that only from format 8 on: "
-      "run `synod upgrade` when all members have this release"});
+  const bool is_unproven =
+      options.relies_on_freshness && learner_.version().format < kOutsideMarkFormat;
+  if (options.may_have_forgotten || is_unproven) draw_successor();
+}
+
+// A process draws at most one successor, so the waiver cannot cover a later doubt.
+void Doubts::on(const Waive& /*waive*/) {
+  if (participant_.is_unsure()) shared_.options.doubt_patience = Duration::zero();
 }
 
 // The record need not be durable before the first message. Votes and the admission wait for it,
@@ -67,8 +66,7 @@ bool Doubts::take_proof(const std::string& proof) {
   shared_.outbox.event(Warning{
       "this node's disk has lost votes, probably because its volume was rolled back: " + proof +
       (is_news ? ". The node asks to be admitted again. If it has formed a quorum with nodes that "
-                 "lacked these entries, they are lost: compare the nodes' states. With `--doubt "
-                 "every-start` a rollback is safe"
+                 "lacked these entries, they are lost: compare the nodes' states"
                : ". The node allowed for that when it started")});
   if (!is_news) return false;
   const Incarnation before = shared_.options.incarnation;
@@ -191,8 +189,8 @@ std::string Doubts::explain(const Wait& wait) const {
                        "(docs/how-to/groups-backups.md)"
                      : recover) +
            ". To go on without those files instead, start " + owners +
-           " with an empty directory, or restart " + unsure +
-           " with `--doubt never`: either can lose acknowledged entries";
+           " with an empty directory, or run `synod waive` at " + unsure +
+           ": either can lose acknowledged entries";
   }
   if (!others.empty() && std::ranges::all_of(others, repairs)) {
     return "the cluster waits for the entry of round " + to_string(open_floor_of(others[0])) +
@@ -203,8 +201,8 @@ std::string Doubts::explain(const Wait& wait) const {
   }
   return "the cluster waits for " + list_of_nodes(others, " or ") + ", because " + unsure +
          " may have lost votes before starting. Start the missing node. Only if its disk is gone "
-         "for good, start it with an empty directory, or restart " +
-         unsure + " with `--doubt never`: either can lose acknowledged entries";
+         "for good, start it with an empty directory, or run `synod waive` at " +
+         unsure + ": either can lose acknowledged entries";
 }
 
 void Doubts::follow(const std::optional<Wait>& wait) {
@@ -232,8 +230,8 @@ void Doubts::waive_if_due(bool has_quorum) {
     waives_ = true;
     shared_.assurances.waived.push_back({options.id, options.incarnation});
     shared_.outbox.event(
-        Warning{"this node may have lost votes, but stops waiting for more nodes, as its options "
-                "say. Acknowledged entries that only the missing nodes hold can now be lost"});
+        Warning{"this node may have lost votes, but stops waiting for more nodes, as it was told. "
+                "Acknowledged entries that only the missing nodes hold can now be lost"});
   }
 }
 

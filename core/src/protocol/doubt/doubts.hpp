@@ -32,6 +32,7 @@ class Doubts {
   void restore(const SuccessorRecord& record);
   // Call it after the replay, before anything is sent.
   void start();
+  void on(const Waive& waive);
   // The first records of a checkpoint.
   void write_anew();
 

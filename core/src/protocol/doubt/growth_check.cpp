@@ -36,7 +36,7 @@ std::string GrowthCheck::review() {
     phase_ = Phase::kOver;
     shared_.outbox.event(
         Warning{"this node may have lost votes, but acts alone without hearing from other nodes, "
-                "as its options say. If the cluster has grown, this makes a second cluster"});
+                "as it was told. If the cluster has grown, this makes a second cluster"});
     return {};
   }
   if (shared_.now >= ask_at_) {
@@ -140,7 +140,7 @@ std::string GrowthCheck::explain(const std::vector<NodeId>& awaited) const {
   }
   return wait +
          "In that case, recover from all directories (docs/how-to/recover.md). Only if you are "
-         "certain that the cluster has not grown, restart this node once with `--doubt never`: "
+         "certain that the cluster has not grown, run `synod waive` at this node: "
          "otherwise that makes a second cluster";
 }
 

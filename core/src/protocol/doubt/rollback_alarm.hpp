@@ -19,7 +19,7 @@ namespace synod::protocol {
 
 // A vote leaves a node only when it is durable. So a peer that knows of a vote which this node
 // neither found at its start nor cast since has proof of a rollback. There are no false alarms, but
-// the proof may be missing or late: only Doubt::kEveryStart makes a rollback safe.
+// the proof may be missing or late: only the doubt at the start makes a rollback safe.
 class RollbackAlarm {
  public:
   RollbackAlarm(Shared& shared, const Electorates& electorates, const Learner& learner,

@@ -178,7 +178,8 @@ void Founding::complete_founding(GenesisMap map) {
       "before, stop them and check their volumes. `--found on-command` prevents such a founding"});
 }
 
-void Founding::on(const FoundCluster& /*command*/) {
+void Founding::on(const FoundCluster& command) {
+  if (command.may_be_alone) shared_.options.found_alone = true;
   if (command_.is_about_to_succeed()) return;
   if (std::string why = refusal(); !why.empty()) return command_.fail(std::move(why));
   command_.begin(std::max(shared_.now, listens_until_).after(shared_.options.append_timeout));
@@ -393,7 +394,7 @@ std::string Founding::wait_for_command() const {
   }
   if (bids_by_itself_ != NodeId()) {
     text += ". Node " + to_string(bids_by_itself_) +
-            " has tried to found one by itself: start it with `--found on-command` too";
+            " has tried to found one by itself: start it with `--found on-command`";
   }
   const std::string missing = obstacle();
   return missing.empty() ? text : text + ". Besides, " + missing;
@@ -430,8 +431,8 @@ std::string Founding::detail() const {
                ? "founding a cluster of one node, unless another node answers that it belongs to "
                  "one"
                : "this node is the only founder in its list. If it belongs to a cluster, start it "
-                 "with all members of that cluster. Only to found a new cluster of one node, set "
-                 "`found_alone`";
+                 "with all members of that cluster. Only to found a new cluster of one node, run "
+                 "`synod found alone`";
   }
   if (std::string missing = obstacle(); !missing.empty()) return missing;
   return "all founders have answered this node. The founding takes a few seconds. If it takes "

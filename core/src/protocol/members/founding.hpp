@@ -92,7 +92,9 @@ class Founding {
   void complete(GenesisMap map);
   // As complete(), for a map that this node has helped to decide.
   void complete_founding(GenesisMap map);
-  [[nodiscard]] bool needs_command() const { return shared_.options.found == Found::kOnCommand; }
+  [[nodiscard]] bool needs_command() const {
+    return shared_.options.found != Found::kAutomatically;
+  }
   // Why no command can succeed; empty if one can.
   [[nodiscard]] std::string refusal() const;
   void watch_command();

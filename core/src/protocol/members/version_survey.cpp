@@ -1,11 +1,23 @@
 #include "protocol/members/version_survey.hpp"
 
+#include <functional>
+
 #include "base/add_once.hpp"
 
 namespace synod::protocol {
 
 void VersionSurvey::begin() {
-  if (runs()) return;
+  if (runs() && was_asked_) return;
+  was_asked_ = true;
+  restart();
+}
+
+void VersionSurvey::begin_unasked() {
+  was_asked_ = false;
+  restart();
+}
+
+void VersionSurvey::restart() {
   nonce_ = shared_.prng.next();
   answers_.clear();
   ask_at_ = shared_.now;
@@ -27,7 +39,12 @@ std::vector<NodeId> VersionSurvey::members() const {
   return members;
 }
 
-void VersionSurvey::settle(Version cluster, StateHealth own) {
+bool VersionSurvey::is_ready(const VersionReport::Program& program) const {
+  return program.newest.has_value() && program.newest->format >= shared_.versions.newest.format &&
+         program.health == StateHealth::kSound;
+}
+
+bool VersionSurvey::settle(Version cluster, StateHealth own) {
   answers_[shared_.options.id] = {nonce_, shared_.versions.newest, own};
   VersionReport report{cluster, {}};
   std::vector<NodeId> silent;
@@ -41,11 +58,17 @@ void VersionSurvey::settle(Version cluster, StateHealth own) {
   }
   if (silent.empty() || shared_.now >= give_up_at_) {
     ask_at_ = Timestamp::max();
+    if (!was_asked_) {
+      // The pause lets an idle cluster rest.
+      unasked_at_ = shared_.now.after(2 * shared_.options.idle_interval);
+      return std::ranges::all_of(report.programs, std::bind_front(&VersionSurvey::is_ready, this));
+    }
     shared_.outbox.event(VersionsHeard{std::move(report)});
   } else if (shared_.now >= ask_at_) {
     ask_at_ = shared_.now.after(shared_.options.retransmit_after);
     shared_.outbox.send(std::move(silent), VersionQuery{nonce_});
   }
+  return false;
 }
 
 }  // namespace synod::protocol

@@ -22,10 +22,13 @@ bool Waiting::try_to_enqueue(QueuedRun& run) {
 }
 
 void Waiting::enqueue_built_in(EntryKind kind, Payload payload) {
+  enqueue_built_in({.id = {}, .kind = kind, .payload = std::move(payload)});
+}
+
+void Waiting::enqueue_built_in(Entry entry) {
   Append append;
+  append.entry = std::move(entry);
   append.entry.id = shared_.prng.entry_id();
-  append.entry.kind = kind;
-  append.entry.payload = std::move(payload);
   append.deadline = shared_.now.after(shared_.options.campaign_timeout * 4);
   appends_.push_front({std::move(append)});
 }

@@ -24,6 +24,7 @@ class Waiting {
   // A new entry of the protocol itself, which no load of clients may hold up. No caller waits for
   // it, so if it is lost, its sender must try again.
   void enqueue_built_in(EntryKind kind, Payload payload);
+  void enqueue_built_in(Entry entry);
   void fail_all(const AppendError& error);
   // Fails the appends whose deadline has passed.
   void expire();

@@ -228,6 +228,7 @@ void Replica::Implementation::settle() {
   if (!reads_.empty()) read_server_.settle(leader());
   repair_.settle();
   if (!calm_.has_value()) resign_if_unfit();
+  if (may_be_due()) survey_versions();
   if (!timekeeper_.holds_proposals()) propose();
   settle_requests_.ask(leader());
   if (!calm_.has_value() && !shared_.is_shut_down) snapshots_.settle();
@@ -258,7 +259,6 @@ void Replica::Implementation::speak_if_due() {
     greeter_.greet();
   }
   alarm_.settle();
-  if (survey_.runs()) survey_.settle(learner_.version(), learner_.health());
 }
 
 void Replica::Implementation::on(const MemoryLimits& lower) {
@@ -403,6 +403,7 @@ Timestamp Replica::Implementation::task_deadline() const {
   if (proposer_.leads()) {
     deadline = earliest_of(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
   }
+  if (wants_newer_format()) deadline = earliest_of(deadline, survey_.unasked_at());
   if (participant_.seeks_admission()) deadline = earliest_of(deadline, readmission_.announce_at());
   return deadline;
 }

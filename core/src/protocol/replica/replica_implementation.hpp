@@ -259,6 +259,7 @@ class Replica::Implementation {
   void on(const Skip& skip);
   void on(const StateRebuilt& rebuilt);
   void on(const RetryEntry& retry);
+  void on(const Waive& waive) { doubts_.on(waive); }
   void on(const CaughtUp& /*caught_up*/) { shared_.options.knows_all_applied = true; }
   void on(From from, const SkipQuery& query);
   void on(From from, const SkipAnswer& answer);
@@ -312,6 +313,8 @@ class Replica::Implementation {
     survey_.on(from.first, query, learner_.health());
   }
   void on(From from, const VersionAnswer& answer) { survey_.on(from.first, answer); }
+  [[nodiscard]] bool wants_newer_format() const;
+  void survey_versions();
   void found();
   void update_participation();
   void admit_others();

@@ -125,6 +125,25 @@ void Replica::Implementation::change_members() {
   }
 }
 
+bool Replica::Implementation::wants_newer_format() const {
+  return learner_.version().format < shared_.versions.newest.format && proposer_.leads() &&
+         !rest_.is_resting();
+}
+
+// An old format keeps the faults that later ones have mended, so the leader raises it as soon as
+// every member can follow. The state's version stays with the operator.
+void Replica::Implementation::survey_versions() {
+  if (wants_newer_format() && shared_.now >= survey_.unasked_at()) {
+    calm_.reset();
+    survey_.begin_unasked();
+  }
+  if (!survey_.runs()) return;
+  const bool are_ready = survey_.settle(learner_.version(), learner_.health());
+  if (!are_ready || !wants_newer_format()) return;
+  proposer_.waiting().enqueue_built_in(
+      upgrade_to({shared_.versions.newest.format, learner_.version().state}));
+}
+
 // --- Votes that a node may have forgotten: the routes between Doubts and the RollbackAlarm.
 
 void Replica::Implementation::begin_doubts() {

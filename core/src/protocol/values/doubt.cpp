@@ -7,8 +7,7 @@
 namespace synod {
 namespace {
 
-constexpr std::array<std::string_view, 4> kDoubtNames = {"never", "bad-tail", "any-crash",
-                                                         "every-start"};
+constexpr std::array<std::string_view, 3> kDoubtNames = {"never", "unless-fresh", "every-start"};
 
 }  // namespace
 

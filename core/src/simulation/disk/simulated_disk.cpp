@@ -87,6 +87,7 @@ void SimulatedDisk::crash_with(Survives survives) {
 }
 
 void SimulatedDisk::lose_power(Survives survives) {
+  outside_mark_->store(0);
   for (auto& [name, file] : files_) {
     for (const Unsynced& unsynced : file.unsynced) {
       for (std::size_t i = 0; i < unsynced.bytes.size(); ++i) {
@@ -99,6 +100,7 @@ void SimulatedDisk::lose_power(Survives survives) {
 }
 
 void SimulatedDisk::lose_power(Prng& prng) {
+  outside_mark_->store(0);
   bool lost_one = false;
   for (auto& [name, file] : files_) {
     for (const Unsynced& unsynced : file.unsynced) {
@@ -213,6 +215,7 @@ SimulatedDisk::Image SimulatedDisk::image() const {
 }
 
 void SimulatedDisk::become(const Image& image) {
+  outside_mark_->store(0);
   files_.clear();
   misread_ = {};
   for (const auto& [name, content] : image) put(name, content);

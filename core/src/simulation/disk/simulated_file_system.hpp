@@ -19,6 +19,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   ~Handle() override;
 
   void lock(Done done) override;
+  void find_outside_mark(OutsideMarkDone done) override { done(disk_->outside_mark_); }
   void list(ListDone done) override;
   void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
                  ReadDone done) override;

@@ -263,7 +263,7 @@ class DiskFaultFamily final : public FaultFamily {
     if (!is_noticed(was, found)) {
       // A running node's next mark would reveal the damage.
       if (node.up() || !was.sound || !stage_.atlas.may_forget(node)) return false;
-      stage_.atlas.forget(node, Doubt::kEveryStart);
+      stage_.atlas.forget(node);
     }
     // A running node keeps writing to its segment, even if a restart would resume in another.
     const bool loses_the_rest = node.up() && was.sound && found.segment != was.segment;

@@ -18,11 +18,9 @@ bool FaultAtlas::may_forget(const SimulatedNode& node) {
   return world_.checker.genesis().has_value() && none_at_risk() && may_lose(node);
 }
 
-void FaultAtlas::forget(SimulatedNode& node, Doubt needed) {
+void FaultAtlas::forget(SimulatedNode& node) {
   lose(node);
-  // The default setting has no effect before format 8, and the node may not know of an upgrade.
-  const bool is_old = world_.checker.genesis()->version.format < kDoubtFormat;
-  node.need_doubt(is_old ? std::max(needed, Doubt::kAnyCrash) : needed);
+  node.need_doubt(true);
   world_.checker.on_rolled_back(node.id());
 }
 
@@ -50,7 +48,7 @@ void FaultAtlas::look_again() {
     if (!is_another && !node->audit().whole) continue;
     at_risk_.erase(lost);
     needs_state_.erase(node->id());
-    node->need_doubt(std::nullopt);
+    node->need_doubt(false);
   }
 }
 

@@ -35,8 +35,9 @@ class FaultAtlas {
   // Whether the node may lose votes without noticing. Synod survives that at one node at a time,
   // and only while no other memory is lost. Other journals may get holes afterwards.
   [[nodiscard]] bool may_forget(const SimulatedNode& node);
-  // It has lost votes. Until it is sure again, it starts with `needed`, and does not waive.
-  void forget(SimulatedNode& node, Doubt needed);
+  // It has lost votes. Until it is sure again, it has the default setting for doubt, and does not
+  // waive.
+  void forget(SimulatedNode& node);
   // Whether further damage to the node could exceed that limit: it has forgotten votes, or its
   // journal has a hole while another node has.
   [[nodiscard]] bool must_keep_its_journal(const SimulatedNode& node);

@@ -32,8 +32,14 @@ class ForgettingFaults final : public FaultFamily {
       return;
     }
     if (!stage_.atlas.may_forget(node)) return;
-    stage_.cut_power(node);
-    stage_.atlas.forget(node, Doubt::kEveryStart);
+    // If only the process ends, the machine keeps the mark outside the volume.
+    if (node.up() && stage_.prng.chance(0.5)) {
+      stage_.kill(node);
+      stage_.start_later(node);
+    } else {
+      stage_.cut_power(node);
+    }
+    stage_.atlas.forget(node);
     stage_.count(Fault::kVolumeRollback);
     node.roll_back(volume->second);
     if (stage_.prng.chance(0.5)) volumes_.erase(volume);
@@ -58,7 +64,7 @@ class ForgettingFaults final : public FaultFamily {
         flips ? Bytes{content[damage.offset] ^ std::byte{1}} : Bytes(used - damage.offset);
     simulation::apply(damage, image);
     if (is_noticed(was, audit(node.ledger(), image))) return;
-    stage_.atlas.forget(node, flips ? Doubt::kBadTail : Doubt::kAnyCrash);
+    stage_.atlas.forget(node);
     stage_.count(Fault::kBadTail);
     stage_.world.tell(Happening::kDiskFault, node.id(), "loses the end of " + damage.name);
     node.disk().overwrite(damage.name, damage.offset, damage.bytes);

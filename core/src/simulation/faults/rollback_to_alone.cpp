@@ -65,7 +65,7 @@ class RollbackToAlone final : public FaultFamily {
   // The operator has kept the node's list up to date, and that list is not on the volume.
   void roll_back(SimulatedNode& node, const SimulatedNode::OwnVolume& volume) {
     stage_.cut_power(node);
-    stage_.atlas.forget(node, Doubt::kEveryStart);
+    stage_.atlas.forget(node);
     stage_.count(Fault::kRollbackToAlone);
     node.roll_back(volume);
     node.list_members();

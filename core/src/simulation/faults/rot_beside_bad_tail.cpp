@@ -94,7 +94,7 @@ class RotBesideBadTail final : public FaultFamily {
                             : Damage{vote->file, offset, Bytes(image[vote->file].size() - offset)};
     simulation::apply(tail, image);
     if (is_noticed(was, audit(node.ledger(), image))) return false;
-    stage_.atlas.forget(node, flips ? Doubt::kBadTail : Doubt::kAnyCrash);
+    stage_.atlas.forget(node);
     stage_.world.tell(Happening::kDiskFault, node.id(), "loses its vote for r" + to_string(round));
     simulation::apply(tail, node.disk());
     return true;

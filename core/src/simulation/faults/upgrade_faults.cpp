@@ -3,21 +3,22 @@
 //
 // The run fails if the old program gets an entry or a snapshot of a later version to decode. It
 // also fails if the upgrade happens while a member has run only the old program, or a failed state,
-// since the operator asked. A node that became a member after the question is exempt.
+// since the operator asked. A node that became a member after the question is exempt. The format
+// may also rise unasked, but only if all members have run the new program.
 #include <algorithm>
 
 #include <synod/status.hpp>
 
+#include "base/add_once.hpp"
 #include "simulation/faults/fault_family.hpp"
 #include "simulation/simulation.hpp"
 
 namespace synod::simulation {
 namespace {
 
-// Half of the runs begin at the last format before the protocol's newest change, the others at any
-// earlier one. Later formats differ only in their rules for SQL.
+// Half of the runs begin at the last format before the newest, the others at any earlier one.
 std::uint8_t draw_old_format(Prng& prng) {
-  constexpr std::uint64_t kEarlier = kSkipFormat - 1 - kOldestFormat;
+  constexpr std::uint64_t kEarlier = kNewestFormat - 1 - kOldestFormat;
   return static_cast<std::uint8_t>(kOldestFormat + std::min(prng.below(2 * kEarlier), kEarlier));
 }
 
@@ -31,6 +32,7 @@ class UpgradeFaults final : public FaultFamily {
     // One old founder keeps the cluster at its version, unless a quorum may found it.
     if (!stage_.world.options.replica.found_by_quorum && stage_.prng.chance(0.3))
       new_ = stage_.prng.next() & ~set_of(stage_.any_node().id());
+    clusters_ = {members_of(stage_.world.cluster)};
     old_format_ = draw_old_format(stage_.prng);
     stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
   }
@@ -42,7 +44,7 @@ class UpgradeFaults final : public FaultFamily {
 
   // If no upgrade can be in the log, the cluster must work with its mix of programs.
   void heal() override {
-    if (attempts_ == 0) return;
+    if (!may_have_upgraded()) return;
     new_ = ~NodeSet{0};
     for (const auto& node : stage_.nodes) {
       const bool is_new = node->ready() && node->view().supported.newest == newest_;
@@ -52,16 +54,20 @@ class UpgradeFaults final : public FaultFamily {
 
   void before_restart(SimulatedNode& node) override {
     if (node.stopped().message().find("newer program") == std::string::npos) return;
-    if (attempts_ == 0) report(node.id(), " stopped for its version, but there was no upgrade");
+    if (!may_have_upgraded())
+      report(node.id(), " stopped for its version, but there was no upgrade");
     new_ |= set_of(node.id());
   }
 
   void on_event(NodeId node, const Event& event) override {
     if (const auto* const change = std::get_if<ClusterChanged>(&event)) {
+      add_once(clusters_, members_of(*change->cluster));
       if (change->from > settled_at_attempt_) obstacles_ &= members_of(*change->cluster);
     }
     const auto* const upgraded = std::get_if<Upgraded>(&event);
     if (upgraded == nullptr) return;
+    const bool may_be_unasked = may_rise_unasked() && upgraded->version.state == old_state_;
+    if (may_be_unasked) return;
     if (round_ != RoundNum() && round_ != upgraded->round)
       report(node, " upgrades in another round");
     round_ = upgraded->round;
@@ -72,9 +78,15 @@ class UpgradeFaults final : public FaultFamily {
   }
 
  private:
+  [[nodiscard]] bool may_rise_unasked() const {
+    return std::ranges::any_of(clusters_, [this](NodeSet all) { return (all & ~ran_new_) == 0; });
+  }
+  [[nodiscard]] bool may_have_upgraded() const { return attempts_ > 0 || may_rise_unasked(); }
+
   VersionRange program_of(NodeId node, VersionRange own) {
     if (!brings_its_own_state(stage_.world.options)) own.newest.state = 1;
     newest_ = own.newest;
+    old_state_ = own.oldest.state;
     if (has(new_, node)) {
       ran_new_ |= set_of(node);
       obstacles_ &= ~set_of(node);
@@ -144,7 +156,9 @@ class UpgradeFaults final : public FaultFamily {
 
   std::uint8_t old_format_ = kOldestFormat;
   Version newest_;
-  NodeSet new_ = 0;  // These get the new program at their next start.
+  StateVersion old_state_ = 0;
+  std::vector<NodeSet> clusters_;  // The members of each that a node has known.
+  NodeSet new_ = 0;                // These get the new program at their next start.
   NodeSet ran_new_ = 0;
   std::uint64_t attempts_ = 0;  // Of upgrades that may take effect.
   // Since the first of these attempts, these nodes have been members without a break, and none has

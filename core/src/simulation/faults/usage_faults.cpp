@@ -54,7 +54,7 @@ class UsageFaults final : public FaultFamily {
     }
     if (is_on(Fault::kDoubt)) {
       stage_.count(Fault::kDoubt);
-      options.doubt = static_cast<Doubt>(mix(options.seed + 1) % 4);
+      options.doubt = static_cast<Doubt>(mix(options.seed + 1) % 3);
     }
     if (!is_on(Fault::kMixedOptions)) return;
     stage_.count(Fault::kMixedOptions);

@@ -36,6 +36,9 @@ class WatchedFiles final : public FileSystem {
   void remove(const std::string& name, Done done) override;
 
   void lock(Done done) override { files_->lock(std::move(done)); }
+  void find_outside_mark(OutsideMarkDone done) override {
+    files_->find_outside_mark(std::move(done));
+  }
   void list(ListDone done) override { files_->list(std::move(done)); }
   void read_part(const std::string& name, std::uint64_t offset, std::uint64_t size,
                  ReadDone done) override {

@@ -75,7 +75,7 @@ class Servers:
 
     def found_cluster(self, count=3, *options):
         """As start_cluster(), but the nodes do not first listen three seconds for an older cluster."""
-        return self.start_cluster(count, *options, "--set", "founding_delay=100ms")
+        return self.start_cluster(count, *options, "--found", "automatically", "--set", "founding_delay=100ms")
 
     def start_cluster(self, count=3, *options):
         """Returns the nodes once they all follow a leader. In `options`, {id} stands for each node's id."""

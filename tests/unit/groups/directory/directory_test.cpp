@@ -78,6 +78,7 @@ class HostDirectories : public ::testing::Test {
     options.machines.cluster = "directories";
     options.machines.members = machines_;
     options.machines.founding_delay = Duration::zero();
+    options.machines.found = Found::kAutomatically;
     options.machines.tuning.append_timeout = std::chrono::seconds(60);
     options.machines.log = [](const LogRecord& /*record*/) {};
     fs::create_directories(folder(id, "databases"));

@@ -177,6 +177,7 @@ TEST(HostInAContextThatEnds, is_freed_without_another_run) {
     options.machines.members = synod::test::members_on_free_ports(1);
     options.machines.found_alone = true;
     options.machines.founding_delay = Duration::zero();
+    options.machines.found = Found::kAutomatically;
     options.machines.log = [token](const LogRecord& /*record*/) {};
     const std::string address = options.machines.members[0].address;
     Host host(io.get_executor(), std::move(options), tcp(address), memories());

@@ -72,6 +72,7 @@ class ThreeHosts : public ::testing::Test {
     (id <= founders_ ? options.machines.members : options.machines.peers) =
         std::vector(machines_.begin(), machines_.begin() + static_cast<std::ptrdiff_t>(founders_));
     options.machines.founding_delay = Duration::zero();
+    options.machines.found = Found::kAutomatically;
     options.machines.tuning.append_timeout = std::chrono::seconds(60);
     options.machines.log = [](const LogRecord& /*record*/) {};
     adjust_(options);

@@ -134,17 +134,17 @@ TEST_F(SharedJournalFaults, EachGroupIsInDoubtUntilItHasWritten) {
   cut_power();
   rot_entry('z', 40);
   EXPECT_TRUE(restart().is_doubtful);
-  EXPECT_TRUE(load(1).is_doubtful);
+  EXPECT_FALSE(load(1).is_fresh);
   EXPECT_TRUE(load(1).records == records_);
   ASSERT_TRUE(write(1, batch_of({promise(1)})).ok());
-  EXPECT_FALSE(restart().is_doubtful);
-  EXPECT_FALSE(load(1).is_doubtful);
-  EXPECT_TRUE(load(2).is_doubtful);
+  EXPECT_TRUE(restart().is_fresh);
+  EXPECT_TRUE(load(1).is_fresh);
+  EXPECT_FALSE(load(2).is_fresh);
   churn_until_compacted(1);
   restart();
-  EXPECT_TRUE(load(2).is_doubtful);
+  EXPECT_FALSE(load(2).is_fresh);
   ASSERT_TRUE(write(2, batch_of({promise(1)})).ok());
-  EXPECT_FALSE(load(2).is_doubtful);
+  EXPECT_TRUE(load(2).is_fresh);
 }
 
 TEST_F(SharedJournalFaults, EachGroupHearsOfACrashUntilItHasWritten) {
@@ -153,7 +153,6 @@ TEST_F(SharedJournalFaults, EachGroupHearsOfACrashUntilItHasWritten) {
   cut_power();
   restart();
   EXPECT_FALSE(load(1).was_closed);
-  EXPECT_FALSE(load(1).is_doubtful);
   ASSERT_TRUE(write(1, batch_of({promise(1)})).ok());
   EXPECT_TRUE(restart().was_closed);
   EXPECT_TRUE(load(1).was_closed);

@@ -111,6 +111,7 @@ class NodesOnSharedJournals : public ::testing::Test {
     options.cluster = "group " + std::to_string(group);
     for (std::uint64_t id = 1; id <= kMachines; ++id) options.members.push_back({.id = NodeId(id)});
     options.founding_delay = Duration::zero();
+    options.found = Found::kAutomatically;
     options.log = [](const LogRecord& /*record*/) {};
     nodes_[{group, machine}] = std::make_unique<Node<Text>>(
         io_, std::move(options),

@@ -13,8 +13,8 @@ namespace synod::watch {
 namespace {
 
 constexpr Incarnation kNotedJournal(std::uint64_t{7} << 48);
-constexpr FoundStorage kAfterCrash{kNotedJournal, false};
-constexpr FoundStorage kAfterStop{kNotedJournal, true};
+constexpr FoundStorage kAfterCrash{kNotedJournal, false, true};
+constexpr FoundStorage kAfterStop{kNotedJournal, true, true};
 
 class DeathNotesTest : public ::testing::Test {
  protected:
@@ -107,6 +107,20 @@ TEST_F(DeathNotesTest, NotesThatWereAheadOfTheJournalAreMissedAfterAReboot) {
   std::filesystem::remove(shared_path_);
   start(kAfterStop);
   EXPECT_FALSE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, NotesProveNothingBesideAJournalThatIsNotFresh) {
+  start();
+  ASSERT_TRUE(found_.earlier.knows_all_applied);
+  start({.incarnation = kNotedJournal, .was_closed = false, .is_fresh = false});
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+  start();
+  EXPECT_FALSE(found_.earlier.knows_all_applied);
+}
+
+TEST_F(DeathNotesTest, VolumesThatDifferOnlyInTheirNumbersShareNoNotes) {
+  std::ofstream(folder_ + "/lock") << "0123456789abcdef\n";
+  EXPECT_NE(CallFile::shared_path_of(folder_).value(), shared_path_);
 }
 
 TEST_F(DeathNotesTest, LostNotesProveNothingUntilTheNodeHasCaughtUp) {

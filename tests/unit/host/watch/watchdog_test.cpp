@@ -68,6 +68,7 @@ class WatchdogTest : public ::testing::Test {
     NodeOptions made{.id = NodeId(1), .cluster = "watched", .members = {{.id = NodeId(1)}}};
     made.found_alone = true;
     made.founding_delay = {};
+    made.found = Found::kAutomatically;
     made.watch.stall_after = Duration(1);
     made.watch.group = 9;
     made.watch.on_stall = [this](const Stall* stall) {

@@ -89,6 +89,8 @@ class HostCore {
                     Done<absl::Status> done) = 0;
   virtual void drain(NodeId machine, Duration wait, Done<absl::StatusOr<Remainder>> done) = 0;
   virtual void undrain(NodeId machine, Done<absl::Status> done) = 0;
+  // As Node::async_waive(), for each unsure node of this machine, and each that has yet to start.
+  virtual void waive(Done<absl::Status> done) = 0;
   // As groups::back_up().
   virtual void back_up(std::string directory, BackupOptions options, Consistency consistency,
                        Done<absl::StatusOr<Backup>> done) = 0;

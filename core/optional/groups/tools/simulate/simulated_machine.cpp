@@ -322,10 +322,7 @@ RunnerOptions SimulatedMachine::options_of(const NodeRecipe& recipe) {
     replica.command = "synod --group " + std::to_string(recipe.group.value());
   replica.seed = site_.prng.next();
   replica.limits = site_.limits;
-  if (doubts_) {
-    replica.doubt = Doubt::kEveryStart;
-    replica.doubt_patience = Duration::max();
-  }
+  if (doubts_) replica.doubt_patience = Duration::max();
   return options;
 }
 

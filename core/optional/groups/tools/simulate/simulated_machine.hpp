@@ -53,7 +53,7 @@ class SimulatedMachine final : private Environment, private MachineLife::Parts {
   // Requires: it is down.
   void lose(JournalOf journal);
   [[nodiscard]] Volume volume() const;
-  // Its nodes doubt every start from now on, until end_doubt(). Requires: it is down.
+  // Its nodes do not waive from now on, until end_doubt(). Requires: it is down.
   void roll_back(const Volume& volume);
   void end_doubt() { doubts_ = false; }
   // One strand gets no thread, or none does. Call resume() outside the scheduler's work, so that
