@@ -353,26 +353,13 @@ TEST_F(Backups, BadArgumentsAreRefused) {
   EXPECT_THAT(refusal(path("backups")), HasSubstr("does not run"));
 }
 
-// Backups run in order, so a caller's backup ends after the automatic one.
-TEST_F(Backups, TheNodeKeepsItsLastSnapshotsAndWarnsIfItCannot) {
+TEST_F(Backups, TheNodeWarnsIfARegularBackupFails) {
   automatic = path("automatic");
   awaited_words = "backup";
-  found(1);
   before_next_backup([] { return ENOSPC; });
-  std::vector<RoundNum> rounds;
-  for (int i = 0; i < 4; ++i) {
-    deposit(1, 1);
-    rounds.push_back(back_up().value().round);
-  }
-  ASSERT_EQ(warnings, 1);
+  found(1);
+  deposit(1, 1);
   EXPECT_THAT(warning.get_future().get(), HasSubstr("No space"));
-  const std::vector<std::string> kept = files_in("automatic");
-  ASSERT_EQ(kept.size(), 2u);
-  EXPECT_TRUE(kept[0].ends_with("0" + std::to_string(rounds[2].value()))) << kept[0];
-  EXPECT_THAT(journal_command("verify " + kept[1]).output, HasSubstr("  stale: "));
-  stop(1);
-  start(1, path("new"), recover(kept[1], "new"));
-  EXPECT_EQ(total(1), 14);
 }
 
 }  // namespace

@@ -144,12 +144,12 @@ class LongStore(Case):
     program = (os.environ.get("SYNOD_STORE"),)
 
     def test_its_own_flags_override_the_keys_that_they_stand_for(self):
-        applied = self.applied("store.max_memory_mib = 7\ntuning.quorum_timeout = '3s'", "--leader-timeout", "200",
-                               "--no-lease")
-        self.assertEqual((applied["store"]["max_memory_mib"], applied["tuning"]["quorum_timeout"],
-                          applied["tuning"]["lease_max"]),
-                         (7, "200ms", "0s"))
-        self.assertNotIn("master_leases", applied["decorations"])
+        applied = self.applied("store.max_memory_mib = 7\ntuning.quorum_timeout = '3s'", "--leader-timeout", "200")
+        self.assertEqual((applied["store"]["max_memory_mib"], applied["tuning"]["quorum_timeout"]), (7, "200ms"))
+
+    def test_it_reads_by_a_lease_only_if_it_is_told_to(self):
+        self.assertNotIn("master_leases", self.applied("")["decorations"])
+        self.assertIn("master_leases", self.applied("", "--with", "master_leases")["decorations"])
         self.assertIn("master_leases", self.applied("")["decorations"])
 
 

@@ -189,19 +189,21 @@ class Backups(Case):
 
     def test_they_follow_the_schedule_and_old_ones_go(self):
         self.start("--backups", "saved", "--backup-interval", "1s", "--backup-keep", "2")
+        self.ask("add 1")
+        manual = pathlib.Path(re.search(r"backup=(\S+)", self.synod("backup", "saved").stdout)[1]).name
 
-        def made_three():
+        def made_four():
             self.ask("add 1")
-            return self.node.output().count("backed up") >= 3
+            return self.node.output().count("backed up") >= 5
 
-        wait_until(made_three, "three backups", pause=0.1)
+        wait_until(made_four, "four regular backups", pause=0.1)
         self.assertEqual(self.node.stop(), 0)
         made = re.findall(r"backed up round \d+ as saved/(\S+)", self.node.output())
-        self.assertEqual(self.files(), sorted(set(made))[-2:])
+        self.assertEqual(self.files(), [manual, *sorted(set(made))[-2:]])
         self.assertEqual(self.synod("journal", "verify", f"saved/{self.files()[-1]}").returncode, 0)
 
     def test_the_metrics_show_the_age_of_the_newest_even_after_a_restart(self):
-        flags = ("--backups", "saved", "--backup-interval", "1h")
+        flags = ("--backups", "saved")
         self.start(*flags)
         wait_until(lambda: self.metric("synod_backups_total", '"ok"') == 1, "a backup")
         self.assertEqual(self.metric("synod_backup_interval_seconds"), 3600)

@@ -65,9 +65,9 @@ struct WatchOptions {
   std::uint64_t hold_before = 0;
   // In a host of groups, the group to which `hold_before` applies.
   std::uint64_t hold_group = 0;
-  // A state in memory loads each snapshot of up to this size into a second object, before the
-  // snapshot may replace the log. Of a larger snapshot it only decodes the pieces, if there are
-  // any. 0: it checks nothing, and makes no second object.
+  // A state in memory loads each snapshot into a second object, before the snapshot may replace the
+  // log. A state with pieces does so only up to this size, and beyond it decodes each piece. 0: it
+  // checks nothing, and makes no second object.
   std::uint64_t trial_bytes_max = std::uint64_t{16} << 20;
 };
 
@@ -103,8 +103,8 @@ struct NodeOptions {
   // Can refuse promises and acceptances. Null: the node gives every vote that is safe.
   std::unique_ptr<Voter> voter = nullptr;
 
-  // Not empty: the node copies each snapshot that it takes into this directory, as a stale backup.
-  // It warns if that fails. See docs/how-to/recover.md.
+  // Not empty: the node makes a complete backup in this directory at each `backup_interval`, and
+  // removes the oldest of those. It warns if that fails. See docs/how-to/recover.md.
   std::string backup_directory = {};
   BackupOptions backup = {};  // For the backups in `backup_directory`.
 
@@ -123,8 +123,8 @@ struct NodeOptions {
   // Gets the records that the node writes by itself: of backups, and of warnings while it has no
   // observer. It runs on the node's strand, and must not block. Null: the log of the process.
   std::function<void(const LogRecord&)> log = nullptr;
-  // Not 0: the node makes a complete backup in `backup_directory` this often, and does not copy its
-  // other snapshots. It counts from the newest complete backup there. At least a second.
+  // The time between the backups in `backup_directory`, counted from the newest complete one there.
+  // At least a second. 0: an hour.
   Duration backup_interval = Duration::zero();
 
   // The threads that read the database of a state on disk; from 1 to 32.

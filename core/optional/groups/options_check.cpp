@@ -4,7 +4,7 @@
 
 #include <absl/strings/ascii.h>
 
-#include "groups/backup/host_backups.hpp"
+#include "host/node_options.hpp"
 
 namespace synod::groups {
 namespace {
@@ -50,7 +50,7 @@ std::string refusal_of_host(const HostOptions& options) {
     return "HostOptions::zone and rack (--zone, --rack) have up to 64 letters, digits and "
            "characters of \"-_.\"";
   }
-  return RegularBackups::refusal_of(options.machines);
+  return refusal_of_backups(options.machines);
 }
 
 }  // namespace synod::groups

@@ -1,4 +1,4 @@
-// Decides when a node with NodeOptions::backup_interval makes a backup.
+// Decides when a node with NodeOptions::backup_directory makes a backup.
 #pragma once
 
 #include <chrono>

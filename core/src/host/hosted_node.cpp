@@ -150,13 +150,6 @@ absl::Status HostedNode::build() {
   if (const std::string wrong = refusal_of(options_, **communicator, *state_); !wrong.empty()) {
     return absl::InvalidArgumentError(wrong);
   }
-  const bool backs_up_each =
-      !options_.backup_directory.empty() && options_.backup_interval == Duration::zero();
-  if (backs_up_each && state_->state_store() != nullptr) {
-    return absl::InvalidArgumentError(
-        "a state on disk takes no snapshots by itself, so NodeOptions::backup_directory needs a "
-        "backup_interval");
-  }
   auto storage = call_factory(make_storage_, context, "storage");
   if (!storage.ok()) {
     return storage.status();
@@ -347,7 +340,6 @@ void HostedNode::show(const Event& event) {
     watch_.notes().acquit(skip->round);
   }
   if (const auto* const heard = std::get_if<VersionsHeard>(&event)) upgrades_->on(*heard);
-  if (const auto* const taken = std::get_if<SnapshotTaken>(&event)) backups_->on(*taken);
   if (const auto* const changed = std::get_if<ClusterChanged>(&event)) on(*changed);
   if (const auto* const led = std::get_if<LeaderChanged>(&event); led && works_ != nullptr) {
     works_->on(led->leader);

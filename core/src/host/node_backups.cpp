@@ -39,9 +39,9 @@ NodeBackups::NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runne
       runner_(runner),
       storage_(storage),
       warn_(std::move(warn)),
-      status_{.interval = options.backup_interval},
-      schedule_(options.backup_interval) {
-  if (options.backup_interval == Duration::zero()) return;
+      status_{.interval = backup_interval_of(options)},
+      schedule_(status_.interval) {
+  if (options.backup_directory.empty()) return;
   timer_ = std::make_shared<asio::steady_timer>(runtime.strand());
   wait_for_turn();
 }
@@ -125,14 +125,6 @@ void NodeBackups::snapshot_and_add(Request request) {
       /*needs_state=*/true);
 }
 
-// If an automatic backup is already waiting, it will use the newest snapshot.
-void NodeBackups::on(const SnapshotTaken& taken) {
-  if (options_.backup_directory.empty() || !taken.snapshot.has_value()) return;
-  if (options_.backup_interval != Duration::zero() || taken.snapshot->is_stub) return;
-  if (std::ranges::any_of(waiting_, [](const Request& each) { return !each.done; })) return;
-  add({options_.backup_directory, options_.backup, nullptr});
-}
-
 void NodeBackups::add(Request request) {
   if (is_stopping_) return answer(std::move(request), stopped_before_backup());
   waiting_.push_back(std::move(request));
@@ -151,7 +143,8 @@ void NodeBackups::start_next() {
                                         .snapshot = *snapshot,
                                         .keep = waiting_.front().options.keep,
                                         .part_bytes = options_.limits.snapshot_part_bytes,
-                                        .completeness = waiting_.front().completeness};
+                                        .completeness = waiting_.front().completeness,
+                                        .is_regular = !waiting_.front().done};
   auto files = std::make_unique<PosixFileSystem>(waiting_.front().directory, runtime_);
   const auto writer = std::make_shared<journal_format::BackupWriter>(storage_, *files, plan);
   running_.emplace(
@@ -184,8 +177,7 @@ void NodeBackups::answer(Request request, absl::StatusOr<Backup> result) {
   schedule_.on_ended(result.ok(), runtime_.now());
   const bool had_warned = std::exchange(has_warned_, !result.ok());
   if (result.ok() || had_warned || is_stopping_) return;
-  warn_(std::string(result.status().message()) + ". The node tries again " +
-        (timer_ != nullptr ? "within a minute" : "with its next snapshot"));
+  warn_(std::string(result.status().message()) + ". The node tries again within a minute");
 }
 
 // The failure of an automatic backup is an event instead, because no caller hears of it.

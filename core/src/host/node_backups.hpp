@@ -32,9 +32,6 @@ class NodeBackups {
 
   // Reads if `demand` asks for that, takes a snapshot, and backs it up.
   void back_up(std::string directory, BackupOptions options, BackupDemand demand, Done done);
-  // Backs the snapshot up, if NodeOptions::backup_directory is set without an interval. No read has
-  // preceded that snapshot, so the backup is stale.
-  void on(const SnapshotTaken& taken);
   // Makes no more scheduled backups. Until then, the schedule keeps the executor at work.
   void end_schedule() { timer_.reset(); }
   [[nodiscard]] const BackupStatus& status() const { return status_; }

@@ -48,12 +48,7 @@ std::string refusal_of(const NodeOptions& options) {
   for (const auto& [name, size] : sizes) {
     if (size == 0) return "Limits::" + std::string(name) + " must be greater than zero";
   }
-  if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
-  if (options.backup_interval != Duration::zero() &&
-      (options.backup_directory.empty() || options.backup_interval < std::chrono::seconds(1))) {
-    return "NodeOptions::backup_interval (backup.interval) needs a backup_directory "
-           "(backup.directory), and must be at least a second";
-  }
+  if (std::string wrong = refusal_of_backups(options); !wrong.empty()) return wrong;
   if (options.database_readers == 0 || options.database_readers > 32) {
     return "NodeOptions::database_readers must be from 1 to 32";
   }
@@ -137,6 +132,22 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.limits = options.limits;
   if (!options.recording_directory.empty()) replica.recording_bytes = options.recording_bytes;
   return runner;
+}
+
+std::string refusal_of_backups(const NodeOptions& options) {
+  if (options.backup.keep == 0) return "NodeOptions::backup.keep must be at least 1";
+  if (options.backup_interval != Duration::zero() &&
+      (options.backup_directory.empty() || options.backup_interval < std::chrono::seconds(1))) {
+    return "NodeOptions::backup_interval (backup.interval) needs a backup_directory "
+           "(backup.directory), and must be at least a second";
+  }
+  return {};
+}
+
+Duration backup_interval_of(const NodeOptions& options) {
+  if (options.backup_directory.empty()) return Duration::zero();
+  return options.backup_interval != Duration::zero() ? options.backup_interval
+                                                     : std::chrono::hours(1);
 }
 
 }  // namespace synod

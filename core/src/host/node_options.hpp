@@ -18,4 +18,9 @@ namespace synod {
 // Writes to NodeOptions::log, or to the log of the process.
 void log_for(const NodeOptions& options, LogRecord record);
 
+// Why the options for regular backups are wrong; empty if they are not.
+[[nodiscard]] std::string refusal_of_backups(const NodeOptions& options);
+// Zero without a NodeOptions::backup_directory.
+[[nodiscard]] Duration backup_interval_of(const NodeOptions& options);
+
 }  // namespace synod

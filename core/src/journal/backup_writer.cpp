@@ -16,9 +16,10 @@ constexpr const char* kUnfinishedBackup = "backup.new";
 constexpr std::size_t kRoundDigits = 20;
 constexpr std::string_view kStaleSuffix = ".stale";
 
-// A recovered cluster uses the rounds of the old one again, so each cluster has its own names.
+// A recovered cluster uses the rounds of the old one again, so each cluster has its own names. So
+// has the schedule, because it must not remove a backup that a person has made.
 std::string backup_prefix(const BackupPlan& plan) {
-  return "backup-" + to_string(plan.identity) + "-";
+  return "backup-" + to_string(plan.identity) + (plan.is_regular ? "-regular-" : "-");
 }
 
 // The names sort like their rounds.

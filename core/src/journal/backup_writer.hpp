@@ -24,6 +24,7 @@ struct BackupPlan {
   std::uint32_t keep = 1;
   std::uint64_t part_bytes = 0;
   Completeness completeness = Completeness::kKnownStale;
+  bool is_regular = false;  // The schedule has asked for it.
 };
 
 // Holds one part in memory. A file gets a backup's name only when it is whole and synced, and older

@@ -65,7 +65,7 @@ class SnapshotTrial::TriedPieces final : public FrozenState {
 
 std::string SnapshotTrial::try_whole(std::span<const std::byte> saved,
                                      const MakeSpare& make) const {
-  if (saved.size() > bytes_max_) return {};
+  if (bytes_max_ == 0) return {};
   const std::unique_ptr<StateMachine> spare = make();
   return spare->load(saved) ? "" : does_not_load(spare->snapshot_failure());
 }

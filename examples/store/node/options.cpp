@@ -89,9 +89,8 @@ void log_line(const std::string& source, const std::string& line) {
 }
 
 synod::ServeOptions default_options() {
-  synod::ServeOptions options{
-      .node = {.cluster = "synod-store"},
-      .decorations = *synod::choose_decorations({.with = "master_leases,verification"})};
+  synod::ServeOptions options{.node = {.cluster = "synod-store"},
+                              .decorations = *synod::choose_decorations({.with = "verification"})};
   // A digest costs the store next to nothing.
   synod::set_options<synod::Verification>(options.decorations,
                                           {.interval = std::chrono::seconds(10)});
@@ -167,12 +166,6 @@ void Setup::add_limits() {
   line_.add({"store.gather_us", "--gather", "MICROSECONDS",
              "How long a write may wait for others (default 1000)"},
             synod::number_setting(options_.gather_microseconds, 0, 100'000));
-  line_.add({"store.no_lease", "--no-lease", "", "Ask a quorum for reads at the leader too"},
-            synod::switch_setting(options_.no_lease));
-  line_.add_check([this] {
-    if (options_.no_lease) leave_out_leases();
-    return "";
-  });
 }
 
 void Setup::add_sentinel() {
@@ -183,13 +176,6 @@ void Setup::add_sentinel() {
   line_.add({"store.announce", "--announce", "HOST:PORT",
              "This node's address for them (default: where it listens for clients)"},
             announced_setting(options_.settings.announced_address));
-}
-
-void Setup::leave_out_leases() {
-  const std::string without = line_.get("decorations.without");
-  if (without.contains("master_leases") && line_.get("tuning.lease_max") == "0s") return;
-  (void)line_.set("decorations.without", without + (without.empty() ? "" : ",") + "master_leases");
-  (void)line_.set("tuning.lease_max", "0s");
 }
 
 Accounts Setup::accounts() const {

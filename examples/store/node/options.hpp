@@ -9,7 +9,6 @@ namespace store {
 
 struct Options {
   synod::NodeId id;
-  bool no_lease = false;
   synod::Duration timeout = std::chrono::seconds(10);
   std::uint64_t gather_microseconds = 1000;
   Settings settings;
@@ -31,7 +30,6 @@ class Setup {
   void add_admins();
   void add_limits();
   void add_sentinel();
-  void leave_out_leases();
 
   Options options_;
   std::set<std::string> admins_;

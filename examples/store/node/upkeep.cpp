@@ -92,7 +92,7 @@ void Upkeep::sweep() {
   const bool is_ahead = clock_.is_confirmed() && local.time > *now + kLogAheadMax;
   // A machine that was paused with its clocks stamps entries with an old time. This bounds the
   // error.
-  const bool is_behind = options_.no_lease && local.time < *now - kLogBehindMax;
+  const bool is_behind = local.time < *now - kLogBehindMax;
   if (!(is_ahead || is_behind || local.totals.has_expired(*now)) || !node_.view().leader.is_self())
     return;
   is_sweeping_ = true;

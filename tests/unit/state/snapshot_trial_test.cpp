@@ -67,8 +67,12 @@ TEST(SnapshotTrial, ASnapshotThatDoesNotLoadIsNotSaved) {
   EXPECT_THAT(failure_of_saving(PiecedShelf{{{1}}, {1, 0}}, 100), ContainsRegex("zero"));
 }
 
+TEST(SnapshotTrial, AStateWithoutPiecesIsTriedAtAnySize) {
+  EXPECT_THAT(failure_of_saving(WholeShelf{{-1}}, 2), ::testing::HasSubstr("negative"));
+  EXPECT_EQ(failure_of_saving(WholeShelf{{-1}}, 0), "");
+}
+
 TEST(SnapshotTrial, AboveItsLimitItOnlyDecodesThePieces) {
-  EXPECT_EQ(failure_of_saving(WholeShelf{{-1}}, 2), "");
   PiecedShelf large{{{1}}, std::vector<int>(100, 1)};
   large.pieces.back() = 0;
   EXPECT_EQ(failure_of_saving(large, 50), "");

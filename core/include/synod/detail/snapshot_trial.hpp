@@ -14,8 +14,8 @@
 
 namespace synod::adapter {
 
-// The spare state never gets more than a limit of bytes. Of a larger snapshot, only the pieces are
-// checked, by decoding one after the other.
+// A state with pieces exists so that no snapshot doubles its memory. So its spare state gets no
+// more than a limit of bytes, and further pieces are only decoded, one after the other.
 class SnapshotTrial {
  public:
   // Makes a machine that has no state yet, and the version of the state that is being saved.

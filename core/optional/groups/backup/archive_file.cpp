@@ -161,11 +161,13 @@ void ArchiveFile::clear_scratch(Done done) {
       });
 }
 
-void ArchiveFile::finish(ClusterId cluster, const std::optional<std::set<GroupId>>& missing,
-                         std::uint32_t keep, Done done) {
+void ArchiveFile::finish(ClusterId cluster, bool is_regular,
+                         const std::optional<std::set<GroupId>>& missing, std::uint32_t keep,
+                         Done done) {
   done = as_operation(std::move(done));
   encoder_.add({BlockKind::kEnd});
-  const std::string whole = "backup-" + to_string(cluster) + "-groups-";
+  const std::string whole =
+      "backup-" + to_string(cluster) + (is_regular ? "-regular-groups-" : "-groups-");
   const std::string partial = "partial-" + whole;
   if (!missing.has_value() && best_ != journal_format::Completeness::kKnownStale) {
     done = [this, partial, keep, end = std::move(done)](const absl::Status& status) mutable {

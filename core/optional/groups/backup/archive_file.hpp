@@ -41,7 +41,8 @@ class ArchiveFile {
   // A partial backup has a set of `missing` groups, which may be empty. It pushes out only partial
   // ones that miss the same groups, because any other may be the last to hold some group. A
   // complete backup leaves `keep` - 1 partial ones, which may hold a group that is gone since.
-  void finish(ClusterId cluster, const std::optional<std::set<GroupId>>& missing,
+  // Regular backups have names of their own, so that the schedule removes no others.
+  void finish(ClusterId cluster, bool is_regular, const std::optional<std::set<GroupId>>& missing,
               std::uint32_t keep, Done done);
   // The last call, also during an operation. It lets that end, and removes an unfinished file.
   void close(Done done);

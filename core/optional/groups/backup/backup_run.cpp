@@ -93,8 +93,9 @@ void BackupRun::on_catalog(const absl::StatusOr<SnapshotPtr>& snapshot) {
 
 void BackupRun::begin_jobs() {
   if (left_.empty()) {
-    return file_.finish(identity_, flaws_.empty() ? std::nullopt : std::optional(missing_),
-                        wish_.options.keep, if_ok(&BackupRun::finish));
+    return file_.finish(identity_, wish_.is_regular,
+                        flaws_.empty() ? std::nullopt : std::optional(missing_), wish_.options.keep,
+                        if_ok(&BackupRun::finish));
   }
   for (; open_.size() < kBackupJobsMax && !left_.empty(); left_.pop_back()) {
     open_.insert(left_.back());

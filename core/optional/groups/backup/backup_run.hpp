@@ -17,6 +17,7 @@ struct BackupWish {
   std::string directory;
   BackupOptions options;
   Consistency consistency = Consistency::kLinearizable;
+  bool is_regular = false;  // The schedule has asked for it.
 
   [[nodiscard]] bool is_stale() const { return consistency == Consistency::kStale; }
 };

@@ -4,21 +4,14 @@
 #include <chrono>
 #include <utility>
 
+#include "host/node_options.hpp"
+
 namespace synod::groups {
 
 RegularBackups RegularBackups::take_from(NodeOptions& machines) {
-  return {std::exchange(machines.backup_directory, {}), machines.backup,
-          std::exchange(machines.backup_interval, Duration::zero())};
-}
-
-std::string RegularBackups::refusal_of(const NodeOptions& machines) {
-  const bool is_valid = machines.backup_directory.empty()
-                            ? machines.backup_interval == Duration::zero()
-                            : machines.backup_interval >= std::chrono::seconds(1);
-  return is_valid ? ""
-                  : "regular backups of groups need both NodeOptions::backup_directory "
-                    "(backup.directory) and a backup_interval (backup.interval) of at least a "
-                    "second";
+  const Duration interval = backup_interval_of(machines);
+  machines.backup_interval = Duration::zero();
+  return {std::exchange(machines.backup_directory, {}), machines.backup, interval};
 }
 
 HostBackups::HostBackups(HostParts host, RegularBackups regular)
@@ -46,7 +39,9 @@ void HostBackups::follow_schedule() {
     schedule_.begin(found, now, runtime_.now());
   }
   if (!schedule_.take_turn(view, runtime_.now())) return;
-  requests_.push_back({{regular_.directory, regular_.options}, nullptr});
+  requests_.push_back(
+      {{.directory = regular_.directory, .options = regular_.options, .is_regular = true},
+       nullptr});
   start_next();
 }
 

@@ -20,8 +20,6 @@ struct RegularBackups {
 
   // Takes them out, because the node of group 0 would back up only the catalog.
   [[nodiscard]] static RegularBackups take_from(NodeOptions& machines);
-  // Empty if they are valid.
-  [[nodiscard]] static std::string refusal_of(const NodeOptions& machines);
 };
 
 // Makes one backup at a time. The destructor drops the completions.

@@ -110,12 +110,11 @@ void add_founding(Settings& settings, NodeOptions& node) {
 
 void add_files(Settings& settings, NodeOptions& node) {
   settings.add({"write_path"}, write_path_setting(node.write_path));
-  settings.add({"backup.directory", "--backups", "DIR", "Make automatic backups there"},
+  settings.add({"backup.directory", "--backups", "DIR", "Make regular backups there"},
                text_setting(node.backup_directory));
-  settings.add(
-      {"backup.interval", "--backup-interval", "TIME",
-       "Make a backup this often, such as 1h (default: with each snapshot; required with groups)"},
-      time_setting(node.backup_interval));
+  settings.add({"backup.interval", "--backup-interval", "TIME",
+                "Make a backup this often, such as 10m (default: 1h)"},
+               time_setting(node.backup_interval));
   settings.add({"backup.keep", "--backup-keep", "N", "Keep this many backups (default 3)"},
                number_setting(node.backup.keep, 1));
   settings.add({"recordings.directory", "--recordings", "DIR",

@@ -73,11 +73,11 @@ class Replication(StoreCase):
         wait_until(lambda: all(node("DBSIZE") == 3 for node in nodes), "the leader removes an expired key")
 
     def test_a_node_without_a_quorum_says_what_it_knows(self):
-        first, *others = self.servers.start_cluster(3, "--no-lease")
+        first, *others = self.servers.start_cluster(3)
         first("SET", "k", "old")
         applied = lambda: int(re.search(r" round=(\d+)", first("SYNOD", "STATUS"))[1])
         idle_from = applied()
-        wait_until(lambda: applied() > idle_from + 3, "with --no-lease, an idle log keeps time")
+        wait_until(lambda: applied() > idle_from + 3, "an idle log keeps time")
         first("SYNOD", "SNAPSHOT")
         session = first("SYNOD", "SESSION")
         for node in first, *others:

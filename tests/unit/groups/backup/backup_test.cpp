@@ -430,17 +430,12 @@ TEST_F(HostBackup, TheScheduleCoversTheGroups) {
   create(1, "fixed", {1});
   add(1, 1, "one");
   stop(1);
-  Duration interval = Duration::zero();
-  adjust_ = [&](NodeOptions& options) {
-    options.backup_directory = path(1, "regular");
-    options.backup_interval = interval;
-  };
-  EXPECT_THAT(try_start(1).ToString(), HasSubstr("backup_interval"));
-  interval = std::chrono::hours(1);
+  adjust_ = [&](NodeOptions& options) { options.backup_directory = path(1, "regular"); };
   start(1);
   await([&] { return host(1).async_status(asio::use_future).get().machines.backups.made == 1; });
   const ClusterId cluster = host(1).async_status(asio::use_future).get().machines.cluster_id;
-  const std::string file = path(1, "regular/backup-" + to_string(cluster) + "-groups-0000000001");
+  const std::string file =
+      path(1, "regular/backup-" + to_string(cluster) + "-regular-groups-0000000001");
   EXPECT_TRUE(tool_says({"verify", file}, 0, "with 1 groups"));
 }
 
