@@ -33,15 +33,6 @@ class _DiskFault(Fault):
             self.tell(f"the write of the {write}, made {when}, is dropped")
 
 
-class _Forgetting(_DiskFault):
-    """Only `--doubt every-start` covers it."""
-    harm = Harm.FORGETTING
-
-    @staticmethod
-    def fits(setup: Setup) -> bool:
-        return setup.is_production
-
-
 class _DatabaseFault(_DiskFault):
     harm = Harm.LOSS
 
@@ -83,12 +74,15 @@ class DamagedLastWrite(_DiskFault):
         self.flip_bit(self.scene.last_writes(self.victim), self.victim.volume.journal, "last")
 
 
-class DroppedLastWrite(_Forgetting):
+class DroppedLastWrite(_DiskFault):
+    harm = Harm.FORGETTING
+
     def spoil(self) -> None:
         self.drop(self.scene.last_writes(self.victim), self.victim.volume.journal, "last")
 
 
-class Rollback(_Forgetting):
+class Rollback(_DiskFault):
+    harm = Harm.FORGETTING
     weight = 4
 
     def begin(self) -> None:

@@ -151,7 +151,8 @@ def heal(scene: Scene, workload: Workload, faults: list[Fault], replicas: list[M
 
 
 def _may_refuse(cluster: Cluster, faults: list[Fault]) -> bool:
-    needs_spare_vote = cluster.setup.is_production and any(upkeep.files_set_aside(each.victim) for each in faults)
+    has_unsure_node = any(each.raises_doubt for each in faults)
+    needs_spare_vote = has_unsure_node and any(upkeep.files_set_aside(each.victim) for each in faults)
     return table.may_need_recovery(_blows_of(faults), cluster.minority, needs_spare_vote)
 
 

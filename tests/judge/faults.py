@@ -25,6 +25,25 @@ class CrashOfAll(Fault):
         self.tell("is killed, with all others")
 
 
+class Reboot(Fault):
+    raises_doubt = True
+
+    def strike(self) -> None:
+        self.victim.reboot()
+        self.tell("reboots")
+
+
+class RebootOfAll(Fault):
+    raises_doubt = True
+
+    def strike(self) -> None:
+        for machine in self.cluster.members:
+            machine.freeze()
+        for machine in self.cluster.members:
+            machine.reboot()
+        self.tell("reboots, with all others")
+
+
 class Hang(Fault):
     def strike(self) -> None:
         self.victim.freeze()
@@ -36,10 +55,7 @@ class Hang(Fault):
 
 class MissingVolumes(CrashOfAll):
     """All nodes start without their volumes. If they found a cluster, the clients will see its history."""
-
-    @staticmethod
-    def fits(setup: Setup) -> bool:
-        return setup.is_production
+    raises_doubt = True
 
     def end(self) -> None:
         members = self.cluster.members
@@ -152,5 +168,6 @@ class ChangeOfMembers(Fault):
 # These end without any work of the operator.
 PASSING_FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, Isolation, PartialCut, LossyLinks, SlowLinks,
                                      ForgottenConnections, WedgedProxy]
-FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, MissingVolumes, Isolation, PartialCut, LossyLinks, SlowLinks,
+FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Reboot, RebootOfAll, Hang, MissingVolumes,
+                             Isolation, PartialCut, LossyLinks, SlowLinks,
                              ForgottenConnections, WedgedProxy, FailingEntry, FaultyProgram, ChangeOfMembers]

@@ -91,6 +91,12 @@ class Machine:
     def kill(self) -> None:
         self._end(signal.SIGKILL)
 
+    def reboot(self) -> None:
+        memory = self.shared_memory()
+        self.kill()
+        for path in memory:
+            path.unlink(missing_ok=True)
+
     def stop(self) -> None:
         self.thaw()
         if self._process and self.grace:

@@ -162,6 +162,7 @@ def check_deliveries(cluster: Cluster, calls: list[Call], results: pathlib.Path)
 
 def judge(cluster: Cluster, seed: str, seconds: float, sends_keys: bool, folder: pathlib.Path) -> None:
     cluster.start(*cluster.members)
+    cluster.insist(cluster.members[0], "found")
     for machine in cluster.members:
         cluster.insist(machine, "wait")
     clients = [Client(cluster, f"client{number}", random.Random(f"{seed}/{number}"), sends_keys)

@@ -40,6 +40,7 @@ class Fault:
     """One class of faults. An episode calls these methods in their order here; each is optional."""
     harm = Harm.NONE
     weight = 1  # How often it is drawn, among those that fit the set-up.
+    raises_doubt = False  # Whether a node with a sound disk starts unsure after it.
 
     def __init__(self, scene: Scene, victim: Machine) -> None:
         self.scene, self.cluster, self.chance, self.victim = scene, scene.cluster, scene.chance, victim

@@ -16,13 +16,9 @@ def found(cluster: Cluster) -> None:
     first = cluster.members[0]
     cluster.story.tell(f"{cluster.size} machines found a cluster, with {cluster.copies} copies of each log")
     cluster.start(*cluster.members)
-    if cluster.setup.is_production:
-        cluster.until(lambda: all(each.status() for each in cluster.members), "all founders run")
-        cluster.insist(first, "found")
+    cluster.insist(first, "found")
     for machine in cluster.members:
         cluster.insist(machine, "wait")
-    if cluster.setup.is_production:
-        cluster.id = first.status()["cluster_id"]
     if cluster.setup.has_groups:
         cluster.insist(first, "groups", "create", f"1..{cluster.logs[-1]}", "lists", "copies", cluster.copies)
     wait_until_healthy(cluster)

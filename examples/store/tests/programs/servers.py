@@ -75,13 +75,13 @@ class Servers:
 
     def found_cluster(self, count=3, *options):
         """As start_cluster(), but the nodes do not first listen three seconds for an older cluster."""
-        return self.start_cluster(count, *options, "--found", "automatically", "--set", "founding_delay=100ms")
+        return self.start_cluster(count, *options, "--set", "founding_delay=100ms")
 
     def start_cluster(self, count=3, *options):
         """Returns the nodes once they all follow a leader. In `options`, {id} stands for each node's id."""
         self.addresses = {id: f"127.0.0.1:{port}" for id, port in enumerate(free_ports(count), 1)}
         for id in range(1, count + 1):
-            self.start_node(id, *options, *(["--found-alone"] if count == 1 else []))
+            self.start_node(id, *options, "--found", "automatically", *(["--found-alone"] if count == 1 else []))
         wait_until(lambda: all(" leads at " in node.log() for node in self.nodes), "a leader")
         return list(self.nodes)
 
