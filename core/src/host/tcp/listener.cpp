@@ -102,7 +102,8 @@ struct BasicListener<Socket>::Opening {
     return failure;
   }
 
-  asio::basic_socket_acceptor<Socket::protocol_type, Executor> acceptor;
+  // NOLINTNEXTLINE(readability-redundant-typename): g++ needs it in a template argument.
+  asio::basic_socket_acceptor<typename Socket::protocol_type, Executor> acceptor;
   asio::basic_waitable_timer<Clock, asio::wait_traits<Clock>, Executor> pause;
   asio::error_code error;  // Of the last accept that failed.
 };
