@@ -53,14 +53,20 @@ struct SqliteOptions {
 // A statement of an entry fails with SQLITE_INTERRUPT after this many steps of SQLite's virtual
 // machine, unless the entry has run `PRAGMA synod_steps_max = N`. create(), import() and upgrade()
 // have no such budget.
+//
+// From format 11 on, a statement also fails if the large values that it makes, as with || or
+// replace(), have more than 64 bytes for each step of that budget in sum. Large means eight pages,
+// and at least 32 KiB. To count them, the library wraps SQLite's allocator when the program starts.
+// Stay far below, because the release of SQLite changes the count, and a node's cache changes that
+// of a large sort. Statements that run through handle() are not counted.
 inline constexpr std::uint64_t kSqlStepsMax = 100'000'000;
 // From format 10 on, a statement of an entry fails with SQLITE_TOOBIG if it adds more than this to
 // the tables, or reads or makes a larger value or row, unless the entry has run
 // `PRAGMA synod_bytes_max = N`. create(), import() and upgrade() have no such budget.
 //
-// The budget counts the sizes of inserted values, and the growth of updated rows, but not their
-// indexes. For the count, CREATE TABLE AS runs its query twice, and a DELETE without WHERE takes
-// steps for each row.
+// The budget counts all values of each inserted or updated row, alike in all releases of SQLite,
+// but not their indexes. In format 10, an updated row counts only by its growth. For the count,
+// CREATE TABLE AS runs its query twice, and a DELETE without WHERE takes steps for each row.
 //
 // Each sort, also that of CREATE INDEX, and each table or index that SQLite makes for one statement
 // may take the budget plus 512 MiB; beyond that, the statement fails with SQLITE_INTERRUPT. With a

@@ -8,6 +8,7 @@
 
 #include "sqlite/checks/temporary_file.hpp"
 #include "sqlite/connection.hpp"
+#include "sqlite/entry/copy_meter.hpp"
 #include "sqlite/entry/entry.hpp"
 #include "sqlite/stand_ins.hpp"
 
@@ -218,8 +219,13 @@ void SqlConnection::count_rows_to_store(const SqlCommand& command,
 int SqlConnection::step(sqlite3_stmt* statement) {
   const bool is_watched = !is_own_ && entry_ != nullptr;
   const TemporaryFileLimit limit(is_watched ? entry_->temporary_bytes_max() : 0);
+  const auto count = [&](std::size_t bytes) {
+    if (is_watched) entry_->count_allocation(bytes);
+  };
+  const SqlCopyMeter meter(count);
   const int code = sqlite3_step(statement);
   if (limit.has_refused()) entry_->note_full_temporary_file();
+  if (is_watched) entry_->after_step(code);
   // After an objection, the statement has ended with any code, and check() throws the objection.
   return is_watched && entry_->rows().has_objection() ? SQLITE_TOOBIG : code;
 }

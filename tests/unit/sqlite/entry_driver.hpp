@@ -17,7 +17,7 @@ class EntryDriver : public SqliteDriver {
  public:
   // It is in a transaction, and the schema is committed.
   explicit EntryDriver(const std::string& schema, SqliteOptions options = {.simulated = true},
-                       std::uint8_t format = 10)
+                       std::uint8_t format = 11)
       : SqliteDriver(std::move(options)), format_(format) {
     open();
     sql().set_format(format_);

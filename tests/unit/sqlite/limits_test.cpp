@@ -55,11 +55,114 @@ TEST(SqliteLimits, AStatementThatAddsTooMuchFailsAloneHoweverItWrites) {
             "2000000");
 }
 
+TEST(SqliteLimits, AnUpdateCountsItsWholeRowsButInFormat10TheirGrowth) {
+  EntryDriver own(
+      "CREATE TABLE t(a);" + numbers_to(30) + "INSERT INTO t SELECT zeroblob(1e5) FROM n",
+      {.simulated = true}, 10);
+  const std::string update = kSmallBudget + "UPDATE t SET a = randomblob(1e5)";
+  EXPECT_EQ(own.run(update), "");
+  own.upgrade_to(11);
+  EXPECT_THAT(own.run(update), HasSubstr("adds more than"));
+}
+
+// The hooks of SQLite 3.40 and 3.54 show other values for each of these.
+TEST(SqliteLimits, TheBudgetEndsAtTheSameByteInAnyReleaseOfSqlite) {
+  struct Case {
+    std::string schema;
+    std::string sql;  // It writes two rows, whose column `data` has ?1 bytes.
+    int other_bytes;  // Of each row.
+  };
+  const std::string insert = "INSERT INTO t(id, data) VALUES(1, zeroblob(?1)), (2, zeroblob(?1))";
+  const std::string update = "UPDATE t SET data = zeroblob(?1)";
+  const std::string rows = "; INSERT INTO t(id) VALUES(1), (2)";
+  const std::string hiding = "CREATE TABLE t(size AS (length(data)), id INTEGER PRIMARY KEY, data)";
+  const std::string keyed =
+      "CREATE TABLE t(size AS (length(data)), id INTEGER PRIMARY KEY, data) WITHOUT ROWID";
+  for (const auto& [schema, sql, other_bytes] : std::vector<Case>{
+           {"CREATE TABLE t(id REAL, data)", insert, 9 + 2},
+           {"CREATE TABLE t(id, data)" + rows + "; ALTER TABLE t ADD added DEFAULT 'four'", update,
+            9 + 2 + 6},
+           {hiding, insert, 8 + 8},
+           {hiding + rows, update, 8 + 8},
+           {hiding + rows, update + ", id = id + 2", 8 + 8},
+           {"CREATE TABLE t(size AS (length(data)), data, id INTEGER PRIMARY KEY)", insert, 8 + 8},
+           {"CREATE TABLE t(id INTEGER PRIMARY KEY, size AS (length(data)), data)", insert, 9 + 2},
+           {keyed, insert, 9 + 2},
+           {keyed + rows, update, 9 + 2}}) {
+    SCOPED_TRACE(schema + "; " + sql);
+    EntryDriver own(schema);
+    const auto write = [&](int bytes) {
+      return own.apply([sql, bytes](Sqlite& db) {
+        return db.execute(kSmallBudget), std::to_string(db.execute(sql, bytes));
+      });
+    };
+    const int most = (1 << 19) - other_bytes;
+    EXPECT_THAT(write(most + 1), HasSubstr("adds more than"));
+    EXPECT_EQ(write(most), "2");
+  }
+}
+
+TEST(SqliteLimits, ARowThatWaitsForItsCountMayLoseItsTable) {
+  EntryDriver own("CREATE TABLE t(v AS (1), id INTEGER PRIMARY KEY, a); CREATE TABLE other(a)");
+  own.apply([](Sqlite& db) {
+    EXPECT_EQ(sqlite3_exec(db.handle(),
+                           "INSERT INTO t(a) VALUES(1); DROP TABLE t; INSERT INTO other VALUES(1)",
+                           nullptr, nullptr, nullptr),
+              SQLITE_OK);
+    return "";
+  });
+  EXPECT_EQ(own.value("SELECT count(*) FROM other"), "1");
+}
+
+const std::string kFewSteps = "PRAGMA synod_steps_max = 10000000;";
+
+TEST(SqliteLimits, AStatementThatCopiesTooMuchFailsAlone) {
+  EntryDriver own(
+      "CREATE TABLE folders(id INTEGER PRIMARY KEY, parent, name); CREATE TABLE log(a);"
+      "INSERT INTO folders VALUES(1, 2, hex(zeroblob(50))), (2, 1, 'b');"
+      "CREATE VIEW paths AS WITH RECURSIVE up(id, path) AS (VALUES(1, '') UNION ALL "
+      "SELECT f.parent, f.name || '/' || up.path FROM folders f JOIN up ON f.id = up.id) "
+      "SELECT path FROM up WHERE id IS NULL");
+  int kept = 0;
+  for (const std::string& sql :
+       std::vector<std::string>{"SELECT * FROM paths", "INSERT INTO log SELECT * FROM paths",
+                                "CREATE TABLE copy AS SELECT * FROM paths",
+                                numbers_to(1000) + "SELECT count(i || zeroblob(1e6)) FROM n"}) {
+    EXPECT_THAT(
+        own.apply([sql](Sqlite& db) { return db.execute(kFewSteps), between_two_writes(db, sql); }),
+        HasSubstr("more than 640000000 bytes for copies"))
+        << sql;
+    EXPECT_EQ(own.value("SELECT count(*) FROM log"), std::to_string(2 * ++kept)) << sql;
+    own.next_transaction();
+  }
+}
+
+TEST(SqliteLimits, CopiesCountForEachStatementAndNotInFormat10) {
+  const auto copies = [](int megabytes) {
+    return numbers_to(megabytes) + "SELECT count(i || b) FROM n, t;";
+  };
+  EntryDriver own("CREATE TABLE t(b); INSERT INTO t VALUES(hex(zeroblob(5e5)))",
+                  {.simulated = true}, 10);
+  EXPECT_EQ(own.run(kFewSteps + copies(700)), "");
+  own.upgrade_to(11);
+  EXPECT_THAT(own.run(kFewSteps + copies(700)), HasSubstr("for copies"));
+  EXPECT_EQ(own.run(kFewSteps + copies(250) + copies(250) + copies(250)), "");
+  EXPECT_EQ(own.run("PRAGMA synod_steps_max = 0;" + copies(700)), "");
+}
+
+TEST(SqliteLimits, TemporaryTablesAndIndexesAreNoCopies) {
+  EntryDriver own(
+      "CREATE TABLE t(a UNIQUE); CREATE TRIGGER r AFTER INSERT ON t BEGIN "
+      "SELECT count(*) FROM (SELECT new.a UNION SELECT 1); END");
+  EXPECT_EQ(own.run(kFewSteps + numbers_to(20'000) + "INSERT INTO t SELECT randomblob(200) FROM n"),
+            "");
+}
+
 TEST(SqliteLimits, WhatAddsLittleRunsAndThePragmaEndsWithItsEntry) {
   EntryDriver own("CREATE TABLE t(a);" + numbers_to(30) +
                   "INSERT INTO t SELECT zeroblob(1e5) FROM n");
   EXPECT_EQ(own.run(kSmallBudget +
-                    "UPDATE t SET a = randomblob(1e5);"
+                    "UPDATE t SET a = randomblob(1e5) WHERE rowid <= 10;"
                     "INSERT INTO t VALUES(zeroblob(9e5)); INSERT INTO t VALUES(zeroblob(9e5));"
                     "CREATE TABLE IF NOT EXISTS t AS SELECT * FROM t;"
                     "CREATE TABLE sizes AS SELECT length(a) AS size FROM t"),

@@ -1,5 +1,7 @@
 #include "sqlite/entry/entry.hpp"
 
+#include <algorithm>
+
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 
@@ -15,6 +17,12 @@ namespace {
 // SQLite counts for each statement by itself. So those that it runs to read the schema, which only
 // some nodes do, never get this far.
 constexpr int kStepsPerCount = 100'000;
+// SQLite copies about this much in the time of a step.
+constexpr std::uint64_t kCopiedBytesPerStep = 64;
+// What SQLite allocates for pages depends on a node's cache and file. The most, six pages, is for
+// balancing a tree. Temporary tables have pages of the default size.
+constexpr std::int64_t kPagesPerLargeValue = 8;
+constexpr std::int64_t kDefaultPageBytes = 4096;
 // Each verdict costs a repeat of the transaction.
 constexpr std::size_t kVerdictsMax = 3;
 constexpr std::int64_t kDefaultPagesMaxMin = 1'073'741'823;
@@ -35,6 +43,8 @@ std::uint64_t steps_max_in(const std::string& text) {
 SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
     : writer_(writer), is_simulated_(is_simulated) {
   has_size_limit_ = first_number(writer_, "PRAGMA max_page_count") < kDefaultPagesMaxMin;
+  large_bytes_min_ =
+      kPagesPerLargeValue * std::max(*first_number(writer_, "PRAGMA page_size"), kDefaultPageBytes);
   sorts_in_threads_ = sqlite3_limit(writer_.handle(), SQLITE_LIMIT_WORKER_THREADS, -1) > 0;
   for (const std::string_view name : kSqlSwitches) {
     const std::string pragma = "PRAGMA " + std::string(name);
@@ -68,7 +78,9 @@ void SqlEntry::begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts) {
     load_stamp();
     if (has_limits()) writer_.rounding().convert();
     counters_.begin(/*requires_insert=*/has_limits());
-    if (has_limits()) rows_.begin(is_migration ? 0 : kSqlBytesMax);
+    if (has_limits())
+      rows_.begin(is_migration ? 0 : kSqlBytesMax,
+                  /*counts_whole_rows=*/format_ >= kEntryCopiesFormat);
     if (now_.ban) writer_.run_own("PRAGMA query_only = ON");
   });
   verdicts_ = &verdicts;
@@ -215,7 +227,7 @@ bool SqlEntry::is_used_by_schema(const std::string& function) {
 std::uint64_t SqlEntry::begin_statement(sqlite3_stmt* statement, bool is_nested) {
   // SQLite would count on from the statement's earlier runs.
   sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, /*resetFlg=*/1);
-  if (!is_nested) now_.steps = 0;
+  if (!is_nested) forget_steps();
   if (!is_nested) rows_.begin_statement();
   const std::uint64_t number = ++now_.statements;
   const auto earlier = verdicts_->find(now_.round);
@@ -279,11 +291,36 @@ void SqlEntry::check_foreign_keys() {
 // ANALYZE ends by itself, and reads tables that differ between nodes.
 bool SqlEntry::has_spent_budget() {
   if (!is_open() || writer_.is_own()) return false;
-  if (rows_.has_objection()) return true;
+  if (rows_.has_objection() || has_copied_too_much()) return true;
   if (now_.is_analyzing || now_.steps_max == 0) return false;
   now_.steps += kStepsPerCount;
   now_.is_over_budget = now_.steps > now_.steps_max;
   return now_.is_over_budget;
+}
+
+bool SqlEntry::has_copied_too_much() const {
+  return now_.steps_max != 0 && now_.copied_bytes / kCopiedBytesPerStep > now_.steps_max;
+}
+
+void SqlEntry::count_allocation(std::size_t bytes) {
+  if (bytes < large_bytes_min_ || format_ < kEntryCopiesFormat || !is_open() || now_.is_analyzing)
+    return;
+  now_.copied_bytes += bytes;
+  if (has_copied_too_much()) rows_.refuse_large_values();
+}
+
+void SqlEntry::after_step(int code) {
+  if (!is_open()) return;
+  if (has_copied_too_much()) {
+    now_.copied_bytes = 0;
+    return rows_.object(
+        SqlError(SQLITE_INTERRUPT,
+                 absl::StrCat("the statement took more than ", now_.steps_max * kCopiedBytesPerStep,
+                              " bytes for copies of large values: if it does end, run PRAGMA "
+                              "synod_steps_max = N before it in the same entry. Each step allows ",
+                              kCopiedBytesPerStep, " bytes")));
+  }
+  if (code == SQLITE_ROW || code == SQLITE_DONE) rows_.count_written_row();
 }
 
 // A smaller limit would depend on whether a node's cache holds the sort. With further threads, a

@@ -25,6 +25,8 @@ inline constexpr std::uint8_t kEntryRulesFormat = 9;
 // It adds the limit on bytes, and all other rules that release 0.3 lacks. Before it, each result
 // and each error's text must stay as in that release, whose nodes may apply the same entries.
 inline constexpr std::uint8_t kEntryLimitsFormat = 10;
+// It counts what a statement copies, and counts rows alike in all releases of SQLite.
+inline constexpr std::uint8_t kEntryCopiesFormat = 11;
 
 // What an earlier attempt has shown: when its entry runs again, this statement throws this error.
 struct SqlVerdict {
@@ -64,7 +66,11 @@ class SqlEntry {
   [[nodiscard]] bool run(const SqlCommand& command, std::uint64_t statement);
   void end_write(const SqlCommand& command, std::uint64_t statement, std::string_view sql);
   // After a trial of the statement's query, which does not count towards its steps.
-  void forget_steps() { now_.steps = 0; }
+  void forget_steps() { now_.steps = now_.copied_bytes = 0; }
+  // As SqlCopyMeter::Count, during a step of the state's statement.
+  void count_allocation(std::size_t bytes);
+  // `code` is the result of that step.
+  void after_step(int code);
   // For each temporary file of the state's statement; 0: no limit.
   [[nodiscard]] std::uint64_t temporary_bytes_max() const;
   // Such a file has interrupted the statement.
@@ -102,8 +108,9 @@ class SqlEntry {
   struct Progress {
     RoundNum round = {};
     std::uint64_t statements = 0;
-    std::uint64_t steps_max = 0;  // 0: no limit.
-    std::uint64_t steps = 0;      // Of the outermost statement.
+    std::uint64_t steps_max = 0;     // 0: no limit.
+    std::uint64_t steps = 0;         // Of the outermost statement.
+    std::uint64_t copied_bytes = 0;  // Likewise.
     std::uint64_t writes_without_space = 0;
     // The statement that has made the first temporary object; 0 if that is not known.
     std::optional<std::uint64_t> temporary_by = {};
@@ -123,6 +130,7 @@ class SqlEntry {
   void guarded(Work work);
   void load_stamp();
   [[nodiscard]] bool has_spent_budget();
+  [[nodiscard]] bool has_copied_too_much() const;
   [[nodiscard]] bool is_of_the_data(int code) const;
   // Asks for a repeat, unless all writes are banned already.
   void condemn(SqlVerdict verdict);
@@ -138,6 +146,7 @@ class SqlEntry {
   SqlConnection& writer_;
   const bool is_simulated_;
   std::uint8_t format_ = 0;
+  std::size_t large_bytes_min_ = 0;  // A smaller allocation is no copy of a large value.
   bool has_size_limit_ = false;
   bool sorts_in_threads_ = false;
   std::string switches_as_configured_;  // Pragmas.

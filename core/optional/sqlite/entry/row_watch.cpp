@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <bit>
 #include <utility>
+#include <vector>
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include "sqlite/connection.hpp"
 #include "sqlite/errors.hpp"
@@ -20,20 +22,6 @@ constexpr int kValueLimitAfterObjection = 512;
 // smaller ids need no search for the largest one.
 constexpr std::int64_t kRandomRowIdMin = std::int64_t{1} << 24;
 constexpr std::int64_t kRandomRowIdMax = std::int64_t{1} << 62;
-
-// About what it takes in a record.
-std::uint64_t stored_size_of(sqlite3_value* value) {
-  switch (sqlite3_value_type(value)) {
-    case SQLITE_NULL:
-      return 1;
-    case SQLITE_INTEGER:
-      return 2 + std::bit_width(std::uint64_t(sqlite3_value_int64(value))) / 8;
-    case SQLITE_FLOAT:
-      return 9;
-    default:
-      return 2 + sqlite3_value_bytes(value);
-  }
-}
 
 // A column may have taken any of the row id's three names.
 std::string name_of_row_id(SqlConnection& writer, const char* schema, const char* table) {
@@ -58,7 +46,8 @@ SqlRowWatch::SqlRowWatch(SqlConnection& writer)
     : writer_(writer),
       configured_value_limit_(sqlite3_limit(writer.handle(), SQLITE_LIMIT_LENGTH, -1)) {}
 
-void SqlRowWatch::begin(std::uint64_t bytes_max) {
+void SqlRowWatch::begin(std::uint64_t bytes_max, bool counts_whole_rows) {
+  counts_whole_rows_ = counts_whole_rows;
   bytes_max_ = bytes_max;
   limit_values();
   begin_statement();
@@ -67,6 +56,7 @@ void SqlRowWatch::begin(std::uint64_t bytes_max) {
     auto& watch = *static_cast<SqlRowWatch*>(self);
     if (watch.writer_.is_own() || watch.has_objection()) return;
     watch.writer_.add_trouble(catch_sql_errors(watch.writer_.path(), [&] {
+      watch.count_written_row();
       // REPLACE and triggers can remove the largest id after SQLite has drawn a random one.
       if (operation != SQLITE_INSERT) watch.note_row_id(schema, table, old_id);
       if (operation != SQLITE_DELETE) watch.on_row(operation, schema, table, row_id);
@@ -87,6 +77,8 @@ void SqlRowWatch::end() {
 void SqlRowWatch::begin_statement() {
   bytes_ = 0;
   has_largest_row_id_.clear();
+  uncounted_.reset();
+  queries_of_rows_.clear();
 }
 
 void SqlRowWatch::set_bytes_max(const std::string& value) {
@@ -102,8 +94,12 @@ void SqlRowWatch::set_bytes_max(const std::string& value) {
 void SqlRowWatch::limit_values() {
   std::uint64_t limit = configured_value_limit_;
   if (bytes_max_ != 0) limit = std::min(limit, bytes_max_);
-  if (has_objection()) limit = kValueLimitAfterObjection;
   sqlite3_limit(writer_.handle(), SQLITE_LIMIT_LENGTH, int(limit));
+  if (has_objection()) refuse_large_values();
+}
+
+void SqlRowWatch::refuse_large_values() {
+  sqlite3_limit(writer_.handle(), SQLITE_LIMIT_LENGTH, kValueLimitAfterObjection);
 }
 
 // It keeps the names that it has, because a savepoint may bring them back.
@@ -137,23 +133,82 @@ void SqlRowWatch::on_row(int operation, const char* schema, const char* table,
                                   kRandomRowIdMin)));
   }
   if (bytes_max_ == 0 || is_index_of_module(table)) return;
-  const std::uint64_t before =
-      operation == SQLITE_UPDATE ? stored_size_of_row(sqlite3_preupdate_old) : 0;
-  bytes_ += std::max(stored_size_of_row(sqlite3_preupdate_new), before) - before;
+  const RowSize row = stored_size_of_row(sqlite3_preupdate_new);
+  if (counts_whole_rows_ && row.has_virtual_column && !query_of_row(schema, table).empty()) {
+    uncounted_ = {query_of_row(schema, table), row_id};
+    return;
+  }
+  const bool counts_growth = !counts_whole_rows_ && operation == SQLITE_UPDATE;
+  const std::uint64_t before = counts_growth ? stored_size_of_row(sqlite3_preupdate_old).bytes : 0;
+  bytes_ += std::max(row.bytes, before) - before;
   if (is_over_limit()) object(error_of_limit());
 }
 
-std::uint64_t SqlRowWatch::stored_size_of_row(ReadValue read) {
-  std::uint64_t bytes = 0;
+// If a virtual column comes before the INTEGER PRIMARY KEY, the hook of SQLite 3.40 shows the row
+// id in place of another value. So with any release, such a row is read once it has been written.
+const std::string& SqlRowWatch::query_of_row(const char* schema, const char* table) {
+  const auto [known, is_new] = queries_of_rows_.try_emplace(absl::StrCat(schema, ".", table));
+  if (!is_new) return known->second;
+  std::vector<std::string> stored;
+  std::string key;
+  bool has_seen_virtual = false;
+  writer_.scan_own(
+      "SELECT name, hidden = 2, pk FROM pragma_table_xinfo(?1, ?2) WHERE NOT EXISTS "
+      "(SELECT 1 FROM pragma_index_list(?1, ?2) WHERE origin = 'pk')",
+      {SqlParameter(std::string_view(table)), SqlParameter(std::string_view(schema))},
+      [&](const SqlRow& row) {
+        const auto [name, is_virtual, is_key] = row.as<std::string, int, int>();
+        if (is_virtual == 0) stored.push_back(quoted_name(name));
+        if (is_key != 0 && has_seen_virtual) key = quoted_name(name);
+        has_seen_virtual = has_seen_virtual || is_virtual != 0;
+        return true;
+      });
+  if (key.empty()) return known->second;
+  return known->second = absl::StrCat("SELECT ", absl::StrJoin(stored, ","), " FROM ", schema, ".",
+                                      quoted_name(table), " WHERE ", key, " = ?");
+}
+
+void SqlRowWatch::count_written_row() {
+  if (!uncounted_) return;
+  const UncountedRow written = *std::exchange(uncounted_, std::nullopt);
+  try {
+    writer_.scan_own(written.query, {SqlParameter(written.id)}, [&](const SqlRow& row) {
+      for (int column = 0; column < row.size(); ++column) {
+        bytes_ += size_in_result(row.get<SqlValue>(column));
+      }
+      return false;
+    });
+  } catch (const SqlError& error) {
+    // Through the handle, the state may have dropped the table since.
+    if (error.code() != SQLITE_ERROR) throw;
+  }
+  if (is_over_limit()) object(error_of_limit());
+}
+
+// About what it takes in a record. Whether the hook shows a whole number in a REAL column as an
+// integer depends on the release.
+std::uint64_t SqlRowWatch::stored_size_of(sqlite3_value* value) const {
+  const int type = sqlite3_value_type(value);
+  if (type == SQLITE_NULL) return 1;
+  if (type == SQLITE_TEXT || type == SQLITE_BLOB) return 2 + sqlite3_value_bytes(value);
+  if (type == SQLITE_FLOAT || counts_whole_rows_) return 9;
+  return 2 + std::bit_width(std::uint64_t(sqlite3_value_int64(value))) / 8;
+}
+
+SqlRowWatch::RowSize SqlRowWatch::stored_size_of_row(ReadValue read) {
+  RowSize size;
   for (int column = 0; column < sqlite3_preupdate_count(writer_.handle()); ++column) {
     sqlite3_value* value = nullptr;
     const int code = read(writer_.handle(), column, &value);
     // A generated column that is not stored has no value.
-    if (code == SQLITE_RANGE) continue;
+    if (code == SQLITE_RANGE) {
+      size.has_virtual_column = true;
+      continue;
+    }
     if (code != SQLITE_OK) throw SqlError(code, sqlite3_errstr(code));
-    bytes += stored_size_of(value);
+    size.bytes += stored_size_of(value);
   }
-  return bytes;
+  return size;
 }
 
 // What a module writes into its index depends on where this node's transactions have ended.
