@@ -7,7 +7,8 @@ that it has had since its file's last sync. While the node is down, a program th
 """
 # Checked: a start raises no alarm. Unless another program has written, it keeps the versions, and each page outside
 # the log has exactly its recorded version, so any older one would be found.
-# Not covered: readers, truncation, replaced files, and the frames' own versions.
+# And if the log is lost, cut short or replaced by the one before it, a start finds that, or sees a whole commit.
+# Not covered: readers, truncation, other replaced files, and the frames' own versions.
 import collections
 import itertools
 import sys
@@ -15,7 +16,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 ROUNDS_MAX, LOGS_MAX = 2, 2
-STATES = 109_913
+STATES = 156_339
 
 
 class Log(NamedTuple):
@@ -43,6 +44,7 @@ class World(NamedTuple):
     steps: tuple[Step, ...] = ()
     logs: int = 0
     has_foreign_write: bool = False
+    earlier_log: Log = Log()  # The one that has ended last.
     fault: str = ""
 
 
@@ -100,8 +102,12 @@ def end_log(w: World, broken: str) -> tuple[Step, ...]:
 def checkpoint(w: World, broken: str) -> tuple[Step, ...]:
     writes = [("write", cell, number) for page, number in logged_pages(w).items() for cell in (page, VERSIONS[page])]
     note: Step = ("write", HEADER, header_of(w)._replace(copied=len(log_of(w).commits)))
-    steps = (sync(LOG), *writes, sync(0))
-    return (note, *steps) if broken == "frames count as copied too early" else (*steps, note)
+    if broken == "frames count as copied too early":
+        return note, sync(HEADER), sync(LOG), *writes, sync(0)
+    if broken == "frames count as copied too late":
+        return sync(LOG), *writes, sync(0), note, sync(HEADER)
+    durable = () if broken == "that count is not synced" else (sync(HEADER),)
+    return sync(LOG), note, *durable, *writes, sync(0)
 
 
 def start_log(w: World, broken: str) -> tuple[Step, ...]:
@@ -119,9 +125,24 @@ def verdict_of(w: World, broken: str) -> str:
         return "older" if round_of(w) < header.round else "fits"
     if log.salt == header.salt:
         return "older" if len(log.commits) < header.copied else "fits"
-    if 0 < log.salt < header.salt <= LOGS_MAX:
+    if log.commits or (header.copied and broken != "a missing log does not count"):
         return "older"
     return "fits" if broken == "another log does not count" else "foreign"
+
+
+def passes_a_mixture(w: World, broken: str) -> bool:
+    """Whether a start would take pages of two commits for sound, if only the log were lost or older."""
+    log = log_of(w)
+    # The version of page 1 after each round that the file or a log can have.
+    known = dict(w.earlier_log.commits) | dict(log.commits)
+    for older in (Log(), w.earlier_log, *(Log(log.salt, log.commits[:count]) for count in range(len(log.commits)))):
+        hit = perform(w, ("write", LOG, older))
+        last, other = round_of(hit), logged_pages(hit).get(1, hit.cells[1][-1])
+        assert isinstance(other, int)
+        is_whole = other <= last and not any(both and other < number <= last for number, both in known.items())
+        if not is_whole and verdict_of(hit, broken) != "older":
+            return True
+    return False
 
 
 def start(w: World, broken: str) -> World:
@@ -129,16 +150,21 @@ def start(w: World, broken: str) -> World:
     outside = [page for page in PAGES if page not in logged_pages(w)]
     if verdict == "foreign" and not w.has_foreign_write:
         return w._replace(fault=FORGOTTEN)
+    if not w.has_foreign_write and passes_a_mixture(w, broken):
+        return w._replace(fault=MIXTURE)
+    header = header_of(w)
+    if verdict == "older" and w.has_foreign_write and header.salt not in (0, log.salt):
+        return w  # Nothing tells this from a lost log.
     if verdict == "older" or (verdict == "fits" and any(
             w.cells[VERSIONS[page]][-1] not in (UNKNOWN, w.cells[page][-1]) for page in outside)):
         return w._replace(fault=ALARM)
-    header = header_of(w)
     if verdict == "foreign":
         w = perform(w, *(("write", cell, UNKNOWN) for cell in VERSIONS), sync(HEADER))
     if not log.commits:
         return w._replace(phase="copied", steps=end_log(w, broken))
-    copied = header.copied if verdict == "fits" else 0
-    return w._replace(phase="ahead", steps=set_header(Header(log.salt, copied=copied), broken))
+    if verdict == "fits" and header.salt == log.salt:
+        return w._replace(phase="ahead", steps=set_header(header, broken))
+    return w._replace(phase="ahead", steps=(sync(LOG), *set_header(Header(log.salt, copied=len(log.commits)), broken)))
 
 
 def foreign_writes(w: World) -> Moves:
@@ -167,7 +193,8 @@ def moves_of_node(w: World, broken: str) -> Moves:
             yield "commit", w._replace(phase="ahead", steps=(("write", LOG, Log(log.salt, (*log.commits, commit))),))
         if w.phase == "copied" and w.logs < LOGS_MAX:
             steps = (*start_log(w, broken), ("write", LOG, Log(w.logs + 1, (commit,))))
-            yield "commit in a new log", w._replace(phase="ahead", steps=steps, logs=w.logs + 1)
+            yield "commit in a new log", w._replace(phase="ahead", steps=steps, logs=w.logs + 1,
+                                                    earlier_log=log)
 
 
 def moves(w: World, broken: str) -> Moves:
@@ -196,11 +223,14 @@ def explore(broken: str) -> tuple[str, int]:
 
 
 ALARM, FORGOTTEN = "a false alarm", "a crash alone costs the versions"
+MIXTURE = "a mixture of two commits passes"
 VARIANTS = {
-    "the versions are not synced first": ALARM, "a whole file's header is not synced": FORGOTTEN,
+    "the versions are not synced first": ALARM, "a whole file's header is not synced": ALARM,
     "a log's header is not synced": FORGOTTEN, "frames count as copied too early": ALARM,
-    "a log ends without a header": FORGOTTEN, "a log is named before it exists": FORGOTTEN,
+    "a log ends without a header": ALARM, "a log is named before it exists": FORGOTTEN,
     "a later round does not count": ALARM, "another log does not count": ALARM,
+    "frames count as copied too late": MIXTURE, "that count is not synced": MIXTURE,
+    "a missing log does not count": MIXTURE,
 }
 
 if __name__ == "__main__":

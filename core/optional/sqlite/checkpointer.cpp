@@ -69,33 +69,34 @@ void SqliteCheckpointer::on_commit(std::int64_t frames) {
   }
 }
 
-void SqliteCheckpointer::before_close() {
-  if (connection_.versions() == nullptr) return;
+bool SqliteCheckpointer::before_close() {
+  if (connection_.versions() == nullptr) return true;
   if (pass_.valid()) pass_.wait();
   int frames_left = 0;
-  if (!note(checkpoint(SQLITE_CHECKPOINT_PASSIVE, &frames_left)) || frames_left != 0) return;
-  update_versions([](PageVersions& versions) { versions.end_log(); });
+  if (!note(checkpoint(SQLITE_CHECKPOINT_PASSIVE, &frames_left)) || frames_left != 0) return false;
+  return update_versions([](PageVersions& versions) { versions.end_log(); });
 }
 
 int SqliteCheckpointer::checkpoint(int mode, int* frames_left) {
   int frames = 0;
   int copied = 0;
+  if (PageVersions* const versions = connection_.versions()) versions->before_checkpoint();
   const int code = watch_.exclude_checks([&] {
     return sqlite3_wal_checkpoint_v2(connection_.handle(), "main", mode, &frames, &copied);
   });
   if (frames_left != nullptr) *frames_left = frames - copied;
-  update_versions([](PageVersions& versions) { versions.after_checkpoint(); });
   return code;
 }
 
-void SqliteCheckpointer::update_versions(absl::FunctionRef<void(PageVersions&)> update) {
-  if (connection_.versions() == nullptr) return;
+bool SqliteCheckpointer::update_versions(absl::FunctionRef<void(PageVersions&)> update) {
+  if (connection_.versions() == nullptr) return true;
   const absl::Status status = catch_sql_errors(connection_.path(), [&] {
     update(*connection_.versions());
     return absl::OkStatus();
   });
   const std::lock_guard lock(mutex_);
   if (!will_pass(status)) failure_.Update(status);
+  return status.ok();
 }
 
 void SqliteCheckpointer::run_pass() {

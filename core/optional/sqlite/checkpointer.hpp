@@ -43,7 +43,8 @@ class SqliteCheckpointer {
   void after_shrinking() { std::ignore = restart_log(false); }
 
   // Copies the whole log if no reader is in the way, and then records that the file is whole.
-  void before_close();
+  // Returns whether the log may go: otherwise the next start would take it for lost.
+  [[nodiscard]] bool before_close();
 
   // Of the log, beyond twice its limit.
   [[nodiscard]] std::uint64_t bytes_beyond_bound() const {
@@ -60,8 +61,8 @@ class SqliteCheckpointer {
   void on_commit(std::int64_t frames);
   void run_pass();
   [[nodiscard]] int checkpoint(int mode, int* frames_left = nullptr);
-  // Does nothing if the file has no versions. Remembers a lasting error.
-  void update_versions(absl::FunctionRef<void(PageVersions&)> update);
+  // Does nothing if the file has no versions. Remembers a lasting error. False after any error.
+  bool update_versions(absl::FunctionRef<void(PageVersions&)> update);
   [[nodiscard]] bool is_idle() const;
   // Returns SQLite's result code.
   [[nodiscard]] int restart_log(bool waits_for_views);

@@ -1,17 +1,23 @@
 #include "sqlite/files.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <thread>
 #include <utility>
 
 #include "sqlite/checks/log_check.hpp"
 #include "sqlite/checks/page_trailer.hpp"
 #include "sqlite/checks/vfs.hpp"
+#include "sqlite/entry/copy_meter.hpp"
 #include "sqlite/errors.hpp"
 #include "sqlite/tables.hpp"
 
 namespace synod::detail {
 namespace {
+
+constexpr const char* kUncountedCopies =
+    "this node cannot count the bytes that a statement copies, so it may go on with one that fails "
+    "at other nodes: load Synod before any use of SQLite, and leave SQLite's allocator in place";
 
 // The next two open a descriptor, so no connection may have the file.
 bool has_trailers(const std::string& path) {
@@ -38,8 +44,10 @@ void check_opened_file(SqlConnection& writer, PageVersions& versions) {
   const std::string& path = writer.path();
   const OpenedCommit commit{read_log_state(writer.handle(), path),
                             has_sql_head_table(writer) ? read_sql_round(writer) : 0};
-  versions.adopt(VersionFile::find(path), path, [&] { return commit; }, writer.damage());
+  const auto read_page = std::bind_front(read_intact_page, writer.handle());
+  versions.adopt(VersionFile::find(path), path, [&] { return commit; }, read_page, writer.damage());
   versions.load_log(path, commit.log, checked_page_bytes(writer.handle()), writer.damage());
+  versions.compare_log_with_file(path, read_page, writer.damage());
   // The pages that SQLite has read so far were not compared with their versions.
   writer.check(sqlite3_db_release_memory(writer.handle()));
   writer.run_own("SELECT sum(length(sql)) FROM sqlite_schema");
@@ -77,6 +85,7 @@ std::vector<HeadRow> SqliteFiles::open() {
   if (std::filesystem::is_directory(path_)) {
     database::refuse_call(path_ + " is a directory: name a file in it");
   }
+  if (!SqlCopyMeter::works()) warn(kUncountedCopies);
   used_at_ = SqliteOpenFiles::Clock::now();
   try {
     lock_files();
@@ -133,6 +142,12 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
     database::refuse_call(path_ +
                           " has data that no node wrote: move it away, or use another path. "
                           "`synod-sqlite found` begins a cluster with it");
+  }
+  // Damage would make the node overwrite the file, so it first gets the rows to refuse a stranger.
+  if (versions != nullptr && versions->may_be_older_copy()) {
+    damage_at_open_ = absl::DataLossError("an older file has replaced " + path_);
+    is_damage_deferred_ = !rows.empty();
+    return rows;
   }
   remove_with_logs(path_ + "-empty");
   remove_with_logs(path_ + "-incoming");
@@ -317,6 +332,7 @@ void SqliteFiles::sync() {
 absl::Status SqliteFiles::known_damage() {
   const std::lock_guard lock(mutex_);
   if (closed_.has_value()) return check_closed_file();
+  if (std::exchange(is_damage_deferred_, false)) return absl::OkStatus();
   return live_ == nullptr ? damage_at_open_ : live_->check_files();
 }
 

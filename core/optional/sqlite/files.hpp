@@ -143,7 +143,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   std::atomic<SqliteOpenFiles::Clock::time_point> used_at_ = SqliteOpenFiles::Clock::now();
   std::mutex warning_mutex_;
   std::string warning_;
-  // Other threads hold it to use the next seven, and to open a connection by the file's name. The
+  // Other threads hold it to use the next eight, and to open a connection by the file's name. The
   // writer needs it only to change them, or while it does not hold the files.
   std::mutex mutex_;
   bool is_held_ = false;
@@ -152,8 +152,9 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   absl::Status sync_failure_;  // Of an attempt to close.
   std::shared_ptr<SqliteLiveFile> live_;
   absl::Status damage_at_open_;
-  absl::Status failure_;     // A promotion failed halfway, so only a new open() can go on.
-  bool is_cleared_ = false;  // restore() may be called.
+  bool is_damage_deferred_ = false;  // Past the known_damage() that follows open().
+  absl::Status failure_;             // A promotion failed halfway, so only a new open() can go on.
+  bool is_cleared_ = false;          // restore() may be called.
   std::optional<SqlitePageReceiver> receiver_;
   std::unique_ptr<SqlConnection> successor_;
   std::future<void> closing_;  // Closing a removed file frees its blocks, which takes long.

@@ -34,6 +34,11 @@ SqliteLiveFile::SqliteLiveFile(std::unique_ptr<SqlConnection> writer, const Sqli
 void SqliteLiveFile::begin() {
   if (checkpointer_) checkpointer_->before_begin();
   writer_->begin();
+  // SQLite believes the index of the log, even if an older copy was written over it.
+  const PageVersions* const versions = writer_->versions();
+  if (versions == nullptr || read_sql_round(*writer_) == versions->committed_round()) return;
+  writer_->damage().note(writer_->path() + "-shm shows another commit than the node's last",
+                         database::Damage::Kind::kLasts);
 }
 
 void SqliteLiveFile::commit() {
@@ -44,8 +49,7 @@ void SqliteLiveFile::commit() {
 }
 
 void SqliteLiveFile::tidy_on_close() {
-  if (checkpointer_) checkpointer_->before_close();
-  writer_->tidy_on_close();
+  if (!checkpointer_ || checkpointer_->before_close()) writer_->tidy_on_close();
 }
 
 // No statement can tell where a row lies, so each node does this when it likes.

@@ -5,6 +5,7 @@
 #include <future>
 #include <utility>
 
+#include "sqlite/checks/version_file.hpp"
 #include "unit/sqlite/damage_probes.hpp"
 #include "unit/sqlite/entry_driver.hpp"
 
@@ -223,7 +224,7 @@ TEST(SqliteLostWrite, AnInstalledSnapshotIsProtected) {
 TEST(SqliteLostWrite, AnEarlierReleaseMayWriteBetweenTwoRunsAndTheProtectionReturns) {
   for (const bool was_killed : {false, true}) {
     Accounts first;
-    first.commit_and_checkpoint("UPDATE accounts SET cents = 9");
+    first.commit_script("UPDATE accounts SET cents = 9");
     if (!was_killed) first.close();
     SqliteDriver own({}, first.folder().copy());
     commit_without_versions(own.path(), "UPDATE accounts SET cents = 8", 10);
@@ -363,6 +364,146 @@ TEST(SqliteLostWrite, WritesCheckpointsAndViewsDuringTheScrubCauseNoAlarm) {
   expect_sound(own);
 }
 
+// --- One file is lost, or replaced by an older copy.
+
+using Fingerprint = std::pair<std::uint64_t, std::uint64_t>;  // The round, and the digest.
+
+Fingerprint fingerprint_of(SqliteDriver& own) {
+  const auto view = own.view();
+  return {ByteReader(view->row(0)->bytes()).u64(), view->digest().value()};
+}
+
+// Its files at several moments of two runs, and all its commits.
+struct History {
+  History() {
+    const auto step = [&](const std::string& script, bool checkpoints) {
+      checkpoints ? own.commit_and_checkpoint(script) : own.commit_script(script);
+      commits.push_back(fingerprint_of(own));
+      images.push_back(own.folder().copy());
+    };
+    own.stop_and_start();
+    commits.push_back(fingerprint_of(own));
+    for (int run = 0; run < 2; ++run) {
+      step("UPDATE accounts SET cents = cents + 1", false);
+      {
+        const auto view = own.view();  // So the checkpoint copies only a part of the log.
+        step("INSERT INTO notes VALUES(1)", true);
+      }
+      step("UPDATE accounts SET cents = cents + 1", true);
+      own.close();
+      images.push_back(own.folder().copy());
+      own.open();
+      own->set_format(9);
+    }
+  }
+
+  Accounts own;
+  std::vector<std::unique_ptr<DatabaseFolder>> images;
+  std::vector<Fingerprint> commits;
+};
+
+// A copy of `older` takes the name, as a new file or in the old one. Without `older`, it is lost.
+void replace_file(const std::string& path, const std::string& older, bool is_new_file) {
+  if (!std::filesystem::exists(older)) {
+    std::filesystem::remove(path);
+    return;
+  }
+  std::ofstream(is_new_file ? path + "-copy" : path, std::ios::binary) << content_of(older);
+  if (is_new_file) std::filesystem::rename(path + "-copy", path);
+}
+
+// The versions of a copied folder name the files from which they were copied.
+void claim_files(const std::string& path) {
+  const detail::VersionFile versions(path, O_RDWR);
+  detail::VersionHeader header = versions.header().value();
+  header.identities = versions.identities();
+  versions.set_header(header);
+}
+
+TEST(SqliteLostFile, AnyOneThatIsLostOrOlderLeavesAWholeCommitOrIsFound) {
+  const History history;
+  for (std::size_t now = 0; now < history.images.size(); ++now) {
+    for (std::size_t then = 0; then <= now; ++then) {
+      for (const auto& [suffix, is_new_file] : std::vector<std::pair<std::string, bool>>{
+               {"", false}, {"", true}, {"-wal", true}, {"-shm", true}, {"-versions", true}}) {
+        SCOPED_TRACE(::testing::Message() << now << " " << then << " " << suffix << is_new_file);
+        SqliteDriver own({}, history.images[now]->copy());
+        claim_files(own.path());
+        const std::string older = history.images[then]->path() / ("state.db" + suffix);
+        replace_file(own.path() + suffix, then == now ? "" : older, is_new_file);
+        const bool has_rows = !own.open().empty();
+        // As a node does, it asks once after open(), and again later.
+        if (!has_rows || !own->known_damage().ok() || !own->view().ok() || !scrub_all(own).ok()) {
+          EXPECT_TRUE(absl::IsDataLoss(own->known_damage()) || (suffix.empty() && then == now));
+          EXPECT_NE(suffix, "-shm");
+        } else {
+          EXPECT_THAT(history.commits, ::testing::Contains(fingerprint_of(own)));
+        }
+      }
+    }
+  }
+}
+
+TEST(SqliteLostFile, AnOlderFileThatMayBeAnotherClustersShowsItsRowsAndThenIsDamaged) {
+  Accounts own;
+  Accounts other;
+  own.commit_script("UPDATE accounts SET cents = 7");
+  other.close();
+  own.close();
+  const std::string content = content_of(other.path());
+  std::filesystem::rename(other.path(), own.path());
+  for (int start = 0; start < 2; ++start) {
+    EXPECT_FALSE((start == 0 ? own.open() : own.reopen()).empty());
+    EXPECT_EQ(own->known_damage(), absl::OkStatus());
+    EXPECT_TRUE(absl::IsDataLoss(own->view().status()));
+    EXPECT_TRUE(absl::IsDataLoss(own->known_damage()));
+  }
+  EXPECT_TRUE(content_of(own.path()) == content);
+  own.load(Accounts().pieces(), Accounts::rows_of(2));
+  expect_sound(own);
+}
+
+TEST(SqliteLostFile, TheLogThatEndedLastMayReturnButNoEarlierOneWithItsRound) {
+  Accounts own;
+  own.commit_script("UPDATE accounts SET cents = 8");
+  const std::string earlier = content_of(own.path() + "-wal");
+  own.begin();
+  own.sql().execute("UPDATE accounts SET cents = 7");
+  own.commit();
+  const std::string last = content_of(own.path() + "-wal");
+  own.close();
+  for (const std::string& log : {earlier, last}) {
+    SqliteDriver stopped({}, own.folder().copy());
+    std::ofstream(stopped.path() + "-wal", std::ios::binary) << log;
+    stopped.open();
+    EXPECT_EQ(cents_in(stopped), log == last ? std::optional(7) : std::nullopt);
+  }
+}
+
+TEST(SqliteLostFile, TheFileFromBeforeASnapshotDoesNotGoWithALaterLog) {
+  Accounts source;
+  source.commit_script("UPDATE accounts SET cents = 7");
+  Accounts own;
+  own.stop_and_start();
+  const std::string older = content_of(own.path());
+  own.load(source.pieces(), Accounts::rows_of(2));
+  own.begin();
+  own.commit(Accounts::rows_of(3));
+  SqliteDriver killed({}, own.folder().copy());
+  std::ofstream(killed.path(), std::ios::binary) << older;
+  EXPECT_TRUE(killed.open().empty());
+  expect_lost_write(killed);
+}
+
+TEST(SqliteLostFile, AnOlderIndexOfTheLogIsFoundWhileTheNodeRuns) {
+  Accounts own;
+  const std::string older = content_of(own.path() + "-shm");
+  own.commit_script("UPDATE accounts SET cents = 7");
+  overwrite_silently(own.path() + "-shm", 0, older);
+  own.begin();
+  EXPECT_TRUE(absl::IsDataLoss(own->commit(Accounts::rows_of(9))));
+}
+
 // --- A crash at each write of SQLite, and at each sync of the versions.
 
 struct CrashImage {
@@ -428,6 +569,28 @@ TEST(SqliteLostWrite, NoCrashCausesAnAlarmOrHidesAnOlderPage) {
     damaged.open();
     EXPECT_EQ(cents_in(damaged), std::nullopt);
   }
+}
+
+TEST(SqliteLostFile, ALogIsMissedFromTheFirstPageThatACheckpointWrites) {
+  Accounts own;
+  own.stop_and_start();
+  own.commit_script("UPDATE accounts SET cents = 7");
+  own.stop_and_start();
+  const std::string before = content_of(own.path());
+  int mixtures = 0;
+  for (const CrashImage& image : crash_images_of(own)) {
+    SqliteDriver crashed({}, image.folder->copy());
+    if (content_of(crashed.path()) == before) continue;
+    std::ofstream(crashed.path() + "-versions") << image.synced_versions;
+    const detail::VersionHeader header =
+        detail::VersionFile::find(crashed.path())->header().value();
+    if (header.state == detail::VersionHeader::State::kWhole) break;
+    std::filesystem::remove(crashed.path() + "-wal");
+    crashed.open();
+    EXPECT_TRUE(absl::IsDataLoss(crashed->known_damage()));
+    ++mixtures;
+  }
+  EXPECT_GT(mixtures, 3);
 }
 
 }  // namespace

@@ -170,6 +170,7 @@ int write_checked(CheckedFile& file, std::span<const std::byte> bytes, std::int6
   if (file.is_log()) return write_to_log(file, bytes, offset);
   if (std::ssize(bytes) != page_bytes || offset % page_bytes != 0) return SQLITE_IOERR_WRITE;
   const auto number = std::uint32_t(offset / page_bytes + 1);
+  if (file.versions != nullptr) file.versions->before_copy(bytes);
   const int code = write_page(file, bytes, offset, number, birth_of(bytes));
   if (code == SQLITE_OK && file.versions != nullptr) file.versions->on_copy(*file.buffer);
   return code;

@@ -42,6 +42,15 @@ LogState read_log_state(sqlite3* handle, const std::string& path) {
   return {salts, frames_in_index(handle, salts)};
 }
 
+Bytes read_intact_page(sqlite3* handle, std::uint32_t number) {
+  sqlite3_file* const file = unchecked_file(handle);
+  Bytes page(checked_page_bytes(handle));
+  const int code =
+      file->pMethods->xRead(file, page.data(), int(page.size()), (number - 1) * std::ssize(page));
+  if (code != SQLITE_OK || number_of_intact(page) != number) page.clear();
+  return page;
+}
+
 void check_recovered_log(SqlConnection& writer) {
   const std::string path = writer.path() + "-wal";
   if (!database::exists(path)) return;

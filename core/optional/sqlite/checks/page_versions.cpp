@@ -4,29 +4,41 @@
 #include <array>
 #include <utility>
 
-#include <synod/bytes.hpp>
-
 namespace synod::detail {
 namespace {
 
 // How a database relates to the versions that were found beside it.
-enum class VersionsFit : std::uint8_t { kFits, kChangedByOthers, kOlderFile, kOlderLog };
+enum class VersionsFit : std::uint8_t {
+  kFits,
+  kChangedByOthers,
+  kOlderFile,
+  kOlderLog,
+  kOlderOrOther
+};
 
-// SQLite adds one to the first salt when a log starts again. Another program's new log has a random
-// one, so only a short distance counts.
-bool is_earlier_log(std::uint64_t salts, std::uint64_t later) {
-  constexpr std::uint32_t kDistanceMax = 16;
-  const auto distance = std::uint32_t((later >> 32) - (salts >> 32));
-  return salts != 0 && distance >= 1 && distance <= kDistanceMax;
-}
-
-VersionsFit fit_of(const VersionFile& file, const VersionHeader& header,
-                   const OpenedCommit& commit) {
-  using enum VersionsFit;
+// Whether a file that shares no page with the database has taken its name. That is another
+// database, because the salts of logs are random, or a copy whose pages have all changed since.
+bool is_unknown_file(const VersionFile& file, const VersionHeader& header, ReadPage read_page) {
   // If both files are new, they were copied together, and still belong to each other.
   const VersionIdentities now = file.identities();
-  if (now.database != header.identities.database && now.versions == header.identities.versions) {
-    return kChangedByOthers;
+  if (now.database == header.identities.database || now.versions != header.identities.versions) {
+    return false;
+  }
+  for (std::uint32_t number = 1;; ++number) {
+    const Bytes page = read_page(number);
+    if (page.empty()) return true;
+    if (version_of(page).checksum == file.checksum_of(number)) return false;
+  }
+}
+
+VersionsFit fit_of(const VersionFile& file, const VersionHeader& header, const OpenedCommit& commit,
+                   ReadPage read_page) {
+  using enum VersionsFit;
+  // SQLite lays a log over any file.
+  const bool has_frames = commit.log.frames != 0U;
+  if (is_unknown_file(file, header, read_page)) {
+    if (has_frames) return kOlderFile;
+    return commit.round < header.round ? kOlderOrOther : kChangedByOthers;
   }
   if (header.state == VersionHeader::State::kWhole) {
     if (commit.round == header.round) return kFits;
@@ -35,11 +47,18 @@ VersionsFit fit_of(const VersionFile& file, const VersionHeader& header,
   if (commit.log.salts == header.salts) {
     return commit.log.frames.value_or(UINT32_MAX) < header.copied_frames ? kOlderLog : kFits;
   }
-  return is_earlier_log(commit.log.salts, header.salts) ? kOlderLog : kChangedByOthers;
+  // The log is gone. If no checkpoint of the node has begun, the file has none of its commits, or
+  // all of them from another program's checkpoint. Otherwise it may be a mixture of two.
+  return has_frames || header.copied_frames > 0 ? kOlderLog : kChangedByOthers;
 }
 
 std::string lost_write_in(const std::string& what) {
   return what + " is not the version that was last written: the disk has lost a write";
+}
+
+void note_older_file(const std::string& path, database::Damage& damage) {
+  damage.note(lost_write_in(path) + ", or the file was removed, or replaced by an older copy",
+              database::Damage::Kind::kLasts);
 }
 
 }  // namespace
@@ -59,7 +78,8 @@ std::string outdated_frame(const std::string& log_path, std::uint32_t frame) {
 // --- Opening.
 
 void PageVersions::adopt(std::unique_ptr<VersionFile> found, const std::string& path,
-                         absl::FunctionRef<OpenedCommit()> last_commit, database::Damage& damage) {
+                         absl::FunctionRef<OpenedCommit()> last_commit, ReadPage read_page,
+                         database::Damage& damage) {
   if (found == nullptr) return;
   std::optional<VersionHeader> header;
   OpenedCommit commit;
@@ -69,12 +89,11 @@ void PageVersions::adopt(std::unique_ptr<VersionFile> found, const std::string& 
     commit = last_commit();
   } while (found->header() != header);
   if (!header.has_value()) return;
-  const VersionsFit fit = fit_of(*found, *header, commit);
-  if (fit == VersionsFit::kChangedByOthers) return;
+  const VersionsFit fit = fit_of(*found, *header, commit, read_page);
+  may_be_older_copy_ = fit == VersionsFit::kOlderOrOther;
+  if (fit == VersionsFit::kChangedByOthers || may_be_older_copy_) return;
   if (fit != VersionsFit::kFits) {
-    return damage.note(lost_write_in(fit == VersionsFit::kOlderLog ? path + "-wal" : path) +
-                           ", or an older copy was written over the file",
-                       database::Damage::Kind::kLasts);
+    return note_older_file(fit == VersionsFit::kOlderLog ? path + "-wal" : path, damage);
   }
   file_ = std::move(found);
   header_ = *header;
@@ -97,6 +116,24 @@ void PageVersions::load_log(const std::string& path, const LogState& log, std::s
   }
 }
 
+void PageVersions::compare_log_with_file(const std::string& path, ReadPage read_page,
+                                         database::Damage& damage) const {
+  constexpr int kSamples = 16;
+  if (file_ == nullptr || header_.copied_frames > 0) return;
+  int samples = 0;
+  for (const Frame& frame : last_frames(last_commit_frame_)) {
+    const std::uint32_t recorded = file_->checksum_of(frame.version.number);
+    if (header_.state == VersionHeader::State::kWhole) {
+      // Only the log that has ended last may still be there, and the file has all its pages.
+      if (recorded != frame.version.checksum) return note_older_file(path + "-wal", damage);
+    } else if (recorded != 0 && ++samples <= kSamples) {
+      // No read would meet these pages, and after a snapshot they alone may have versions.
+      const Bytes page = read_page(frame.version.number);
+      if (!page.empty() && !is_current(page)) return note_older_file(path, damage);
+    }
+  }
+}
+
 void PageVersions::keep(const std::string& path, const OpenedCommit& commit) {
   auto file = std::make_unique<VersionFile>(path, O_RDWR | O_CREAT);
   if (file_ == nullptr) file->clear();
@@ -105,8 +142,10 @@ void PageVersions::keep(const std::string& path, const OpenedCommit& commit) {
   is_kept_ = true;
   on_commit(commit.round);
   if (commit.log.frames.value_or(0) == 0) return end_log();
-  if (header_.salts == commit.log.salts) copied_frames_ = header_.copied_frames;
-  begin_log(commit.log.salts);
+  if (header_.salts == commit.log.salts) return begin_log(commit.log.salts, header_.copied_frames);
+  // The file may have any frame of a log that the header does not name.
+  database::File(path + "-wal", O_RDONLY).sync();
+  begin_log(commit.log.salts, *commit.log.frames);
 }
 
 // --- Checks.
@@ -138,6 +177,11 @@ std::uint32_t PageVersions::committed_frames() const {
   return committed_frames_;
 }
 
+std::uint64_t PageVersions::committed_round() const {
+  const std::lock_guard lock(mutex_);
+  return round_;
+}
+
 bool PageVersions::awaits_copy(std::uint32_t number) const {
   const std::lock_guard lock(mutex_);
   const auto last = std::find_if(frames_.rbegin(), frames_.rend(),
@@ -155,7 +199,7 @@ void PageVersions::learn(PageVersion version) {
 void PageVersions::on_frame(std::uint32_t frame, PageVersion version, bool ends_commit) {
   const std::lock_guard lock(mutex_);
   if (frames_.size() < frame) frames_.resize(frame);
-  frames_[frame - 1] = {version};
+  frames_[frame - 1] = {.version = version, .ends_commit = ends_commit};
   if (ends_commit) last_commit_frame_ = frame;
 }
 
@@ -170,6 +214,23 @@ void PageVersions::on_roll_back() {
   frames_.resize(last_commit_frame_ = committed_frames_);
 }
 
+void PageVersions::before_checkpoint() {
+  const std::lock_guard lock(mutex_);
+  checkpoint_frames_ = committed_frames_;
+}
+
+// SQLite has synced the log up to the commit that its checkpoint sees. That is the one of this
+// page or a later one, and none before the checkpoint began. So one or two headers serve all pages.
+void PageVersions::before_copy(std::span<const std::byte> page) {
+  const std::lock_guard lock(mutex_);
+  std::uint32_t frame = birth_of(page).frame;
+  if (!is_kept_ || frame <= header_.copied_frames) return;
+  while (frame < frames_.size() && !frames_[frame - 1].ends_commit) ++frame;
+  VersionHeader header = header_;
+  header.copied_frames = std::max(frame, checkpoint_frames_);
+  set_state(header);
+}
+
 void PageVersions::on_copy(std::span<const std::byte> page) {
   if (!is_kept_) return;
   const PageVersion version = version_of(page);
@@ -178,15 +239,6 @@ void PageVersions::on_copy(std::span<const std::byte> page) {
   const std::lock_guard lock(mutex_);
   if (frame == 0 || frame > frames_.size() || frames_[frame - 1].version != version) return;
   frames_[frame - 1].is_copied = true;
-  copied_frames_ = std::max(copied_frames_, frame);
-}
-
-// This needs no sync, because a smaller number only checks less.
-void PageVersions::after_checkpoint() {
-  const std::lock_guard lock(mutex_);
-  if (!is_kept_ || copied_frames_ <= header_.copied_frames) return;
-  header_.copied_frames = copied_frames_;
-  file_->set_header(header_);
 }
 
 void PageVersions::sync() const {
@@ -196,32 +248,33 @@ void PageVersions::sync() const {
 void PageVersions::end_log() {
   const std::lock_guard lock(mutex_);
   if (is_kept_) {
-    record_uncopied_frames();
+    // Another program may have copied frames, or the node before keep().
+    for (const Frame& frame : last_frames(committed_frames_)) {
+      if (!frame.is_copied) file_->set(frame.version);
+    }
     if (committed_frames_ > 0 || header_.state == VersionHeader::State::kBesideLog) file_->sync();
     set_state({.state = VersionHeader::State::kWhole, .round = round_});
   }
   frames_ = std::vector<Frame>();
-  committed_frames_ = last_commit_frame_ = copied_frames_ = 0;
+  committed_frames_ = last_commit_frame_ = checkpoint_frames_ = 0;
 }
 
-void PageVersions::begin_log(std::uint64_t salts) {
+void PageVersions::begin_log(std::uint64_t salts, std::uint32_t copied_frames) {
   const std::lock_guard lock(mutex_);
   if (!is_kept_) return;
-  set_state(
-      {.state = VersionHeader::State::kBesideLog, .copied_frames = copied_frames_, .salts = salts});
+  set_state({.state = VersionHeader::State::kBesideLog,
+             .copied_frames = copied_frames,
+             .round = round_,
+             .salts = salts});
 }
 
-// Those are the frames that another program has copied, or that were copied before keep().
-void PageVersions::record_uncopied_frames() const {
-  std::vector<Frame> by_page(frames_.begin(), frames_.begin() + committed_frames_);
+std::vector<PageVersions::Frame> PageVersions::last_frames(std::uint32_t count) const {
+  std::vector<Frame> frames(frames_.rend() - count, frames_.rend());
   const auto page_of = [](const Frame& frame) { return frame.version.number; };
-  std::ranges::stable_sort(by_page, {}, page_of);
-  for (std::size_t place = 0; place < by_page.size(); ++place) {
-    const Frame& frame = by_page[place];
-    const bool is_last =
-        place + 1 == by_page.size() || page_of(by_page[place + 1]) != page_of(frame);
-    if (is_last && !frame.is_copied && page_of(frame) != 0) file_->set(frame.version);
-  }
+  std::erase_if(frames, [&](const Frame& frame) { return page_of(frame) == 0; });
+  std::ranges::stable_sort(frames, {}, page_of);
+  frames.erase(std::ranges::unique(frames, {}, page_of).begin(), frames.end());
+  return frames;
 }
 
 void PageVersions::set_state(VersionHeader header) {

@@ -37,7 +37,7 @@ struct VersionHeader {
   };
 
   State state = State::kWhole;
-  std::uint32_t copied_frames = 0;  // A checkpoint has copied this frame, so the log must reach it.
+  std::uint32_t copied_frames = 0;  // The file may have frames up to this, so the log must too.
   std::uint64_t round = 0;
   std::uint64_t salts = 0;
   VersionIdentities identities = {};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <utility>
 
 #include <absl/strings/str_replace.h>
@@ -62,7 +63,8 @@ void PlainConnection::compare_with(std::unique_ptr<detail::VersionFile> found) {
                                 detail::round_in_head_row(std::as_bytes(std::span(row)))};
   };
   const auto versions = std::make_shared<detail::PageVersions>();
-  versions->adopt(std::move(found), path, last_commit, damage_);
+  versions->adopt(std::move(found), path, last_commit,
+                  std::bind_front(detail::read_intact_page, handle_.get()), damage_);
   detail::check_versions_with(handle_.get(), versions);
   // The pages that SQLite has read so far were not compared with their versions.
   check(sqlite3_db_release_memory(handle_.get()));
