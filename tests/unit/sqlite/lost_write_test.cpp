@@ -463,6 +463,16 @@ TEST(SqliteLostFile, AnOlderFileThatMayBeAnotherClustersShowsItsRowsAndThenIsDam
   expect_sound(own);
 }
 
+TEST(SqliteLostFile, AStopBesideAViewCausesNoAlarm) {
+  Accounts own;
+  auto view = own.view();
+  own.commit_script("INSERT INTO notes VALUES(1)");
+  own.close();
+  view.reset();
+  own.open();
+  expect_sound(own);
+}
+
 TEST(SqliteLostFile, TheLogThatEndedLastMayReturnButNoEarlierOneWithItsRound) {
   Accounts own;
   own.commit_script("UPDATE accounts SET cents = 8");
