@@ -45,7 +45,7 @@ class LaggingCluster : public ScriptedCluster {
 
   // The others append as fast as they can meanwhile. Returns how long they took.
   Duration miss(std::uint64_t entries) {
-    laggard().crash();
+    laggard().kill();
     const Timestamp began = now();
     const std::uint64_t goal = appended + entries;
     for (std::uint64_t asked = appended; appended < goal; run(1ms)) {

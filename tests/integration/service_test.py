@@ -118,7 +118,7 @@ class Logs(Case):
         self.reload("doubt = 'never'", "reloaded log.level")
         self.assertIn("warning: these settings have changed, but need a restart: doubt", self.node.output())
         self.reload("log.level = 'error'\nlog.format = 'xml'",
-                    "cannot reload, so the old settings stay: node.toml, line 11")
+                    "cannot reload, so the old settings stay: node.toml, line 12")
         self.assertEqual(self.node.stop(), 0)
         self.assertIn("node 1: stopped", self.node.output())
 

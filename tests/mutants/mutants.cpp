@@ -105,6 +105,8 @@ constexpr Mutant kMutantList[] = {
     {"alarm-for-own-votes", "H30", "a node takes its own new votes for forgotten ones"},
     {"bad-tail-is-trusted", "H30", "a node does not doubt after a bad tail",
      "--faults bad-tail --exactly"},
+    {"any-outside-mark-is-proof", "H30", "a node trusts a rolled-back journal beside its mark",
+     "--faults volume-rollback,partition --exactly"},
     // --- Space.
     {"start-keeps-reserved-space", "I22", "each crash leaves a segment of full size"},
     {"saved-snapshot-frees-nothing", "I22", "old segments stay when their snapshot is saved"},

@@ -289,7 +289,9 @@ struct Forgetful {
 };
 
 TEST(CheckTest, FindsAMemberThatSerializeForgets) {
-  const CheckResult result = check_few<Forgetful>();
+  CheckOptions<Forgetful> options = few_seeds<Forgetful>();
+  options.first_seed = 2;  // In seed 1, a restarted node shows another outcome first.
+  const CheckResult result = check<Forgetful>(options);
   expect_found(result, {"S3"}, "serialize() forgets or changes something");
   EXPECT_NE(result.text().find("in the object of 16 bytes, byte 8 on held 0x"), std::string::npos)
       << result;

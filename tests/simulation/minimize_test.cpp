@@ -28,6 +28,8 @@ std::optional<Report> play(const SimulationOptions& options) {
 SimulationOptions failing() {
   SimulationOptions options = exactly("loss,duplication,crash,pause,slow-disk", 2, 300);
   options.nodes = 5;
+  // Not every seed restarts a node before the last entry.
+  while (options.seed < 20 && play(options)->ok()) ++options.seed;
   return options;
 }
 

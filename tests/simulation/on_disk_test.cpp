@@ -35,7 +35,7 @@ TEST(OnDiskSeeds, KeepEveryInvariant) {
 
 TEST(OnDiskSeeds, ReachTheRareStarts) {
   ProbeCounts counts;
-  for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 48; ++seed) {
     const Report report = simulate(on_disk(seed, "swapped-database,busy-database,kill,upgrade"));
     EXPECT_TRUE(report.ok()) << report.text();
     counts.add(report.probes);

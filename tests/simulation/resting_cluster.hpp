@@ -60,7 +60,7 @@ class RestingCluster : public ComponentCluster<Locked> {
 
   // The others hear of the end and of the return, as from a host.
   void stop(std::uint64_t id) {
-    node(id).crash();
+    node(id).kill();
     world.network.close_connections(NodeId(id), NodeId(id));
     report(id, Presence::kUnheard);
     run(1s);

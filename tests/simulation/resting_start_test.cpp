@@ -39,7 +39,7 @@ TEST(RestingStart, ASummaryDoesNotSpeakForALaterProcess) {
   cluster.stop(3);
   cluster.node(3).start();
   cluster.run(1s);
-  cluster.node(3).crash();
+  cluster.node(3).kill();
   cluster.world.network.close_connections(NodeId(3), NodeId(3));
   cluster.run(1s);
   cluster.report(3, Presence::kAnew);
@@ -201,7 +201,7 @@ TEST(RestingStart, AllMembersMayStartInAnyOrder) {
   for (const auto& order :
        {std::array{1u, 2u, 3u}, std::array{3u, 1u, 2u}, std::array{2u, 3u, 1u}}) {
     RestingCluster cluster;
-    for (const std::uint64_t id : order) cluster.node(id).crash();
+    for (const std::uint64_t id : order) cluster.node(id).kill();
     cluster.count_kinds();
     for (const std::uint64_t id : order) {
       cluster.node(id).start();
@@ -215,7 +215,7 @@ TEST(RestingStart, AllMembersMayStartInAnyOrder) {
 
 TEST(RestingStart, ASingleMemberLeadsAtOnce) {
   RestingCluster cluster(1);
-  cluster.node(1).crash();
+  cluster.node(1).kill();
   cluster.node(1).start();
   EXPECT_TRUE(cluster.run_until(200ms, [&] { return cluster.leader() == 1; }));
 }
@@ -241,7 +241,7 @@ TEST(RestingStart, ADeadLeaderIsReplacedAsSoonAsEver) {
 
 TEST(RestingStart, AnAppendDoesNotWaitForALeaderThatStaysDown) {
   RestingCluster cluster;
-  for (const std::uint64_t id : {1, 2, 3}) cluster.node(id).crash();
+  for (const std::uint64_t id : {1, 2, 3}) cluster.node(id).kill();
   for (const std::uint64_t id : {2, 3}) cluster.node(id).start();
   cluster.run(500ms);
   EXPECT_LT(cluster.time_of_append(3), 200ms);

@@ -123,8 +123,12 @@ TEST(TimelineTest, ChangesNothingAndNeitherDoTheLines) {
 
 TEST(TimelineTest, TellsOfAViolationWhenItHappens) {
   SimulationOptions options = harsh();
-  options.state = broken_state(Wrong::kAfterRestart, options.nodes);
-  const Looked looked = look(options);
+  Looked looked;
+  // Not every seed restarts a node before the last entry.
+  do {
+    options.state = broken_state(Wrong::kAfterRestart, options.nodes);
+    looked = look(options);
+  } while (looked.report.ok() && ++options.seed < 30);
   ASSERT_FALSE(looked.report.ok());
   ASSERT_EQ(looked.moments.back().happening, Happening::kViolation);
   EXPECT_EQ(looked.moments.back().text, looked.report.violations.back());

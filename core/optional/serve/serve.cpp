@@ -4,6 +4,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <filesystem>
 #include <optional>
 #include <system_error>
 #include <thread>
@@ -224,6 +225,10 @@ class ServerLife::Implementation {
   // On the lifeline's thread.
   absl::Status open_admin() {
     if (admin_path_.empty() || has_admin_) return absl::OkStatus();
+    // The program's own storage need not make the directory.
+    std::error_code ignored;
+    const std::filesystem::path folder = std::filesystem::path(admin_path_).parent_path();
+    if (has_default_admin_ && !std::filesystem::exists(folder, ignored)) return absl::OkStatus();
     absl::Status status = subject_.open_admin(admin_path_);
     has_admin_ = status.ok();
     return status;

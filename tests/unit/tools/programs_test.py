@@ -40,7 +40,7 @@ class Spellings(Case):
     def test_each_mistake_is_named(self):
         for words, message in [
                 ("synod status --nonsense", "unknown flag --nonsense"),
-                ("synod status --admin", "--admin needs the path of an admin port"),
+                ("synod status --admin", "--admin needs a node's directory or admin port"),
                 ("synod --timeout 0 status", "--timeout needs a number of seconds from 1 to 36500, not `0`"),
                 ("synod --days=x cert", "--days needs a number of days from 1 to 36500, not `x`"),
                 ("synod restore", "recover needs a directory or a backup"),

@@ -39,7 +39,7 @@ class JournalStation final : public std::enable_shared_from_this<JournalStation>
   // `post` and the completions of `files` reach the strand of `runtime`. `name` is for messages.
   JournalStation(std::unique_ptr<Runtime> runtime, std::unique_ptr<FileSystem> files, Post post,
                  const SharedJournalOptions& options, std::string name);
-  virtual ~JournalStation();
+  ~JournalStation();
   JournalStation(const JournalStation&) = delete;
   JournalStation& operator=(const JournalStation&) = delete;
 

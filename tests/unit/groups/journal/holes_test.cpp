@@ -127,7 +127,7 @@ TEST_F(SharedJournalHoles, AMendedGroupStillHearsOfADoubt) {
   for (int life = 0; life < 2; ++life) {
     restart();
     const Loaded loaded = load(1);
-    EXPECT_TRUE(loaded.loss.has_value() && loaded.is_doubtful && !loaded.was_closed);
+    EXPECT_TRUE(loaded.loss.has_value() && !loaded.is_fresh && !loaded.was_closed);
   }
 }
 

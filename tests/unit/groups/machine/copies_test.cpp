@@ -15,14 +15,14 @@ class CopiesTest : public FleetTest {
     found(7);
     populate(1, 1, on({1, 2, 5, 6, 7}));
     ASSERT_TRUE(calms_down());
-    at(1).crash();
-    at(5).crash();
+    at(1).kill();
+    at(5).kill();
     run(seconds(3));
     ASSERT_EQ(open(6, 1), ok());
     ASSERT_TRUE(await<absl::StatusOr<AppendReceipt>>([&](auto reply) {
                   begin_add(*at(6).node(kGroup), reply);
                 }).ok());
-    for (const std::uint64_t id : {2u, 6u, 7u}) at(id).crash();
+    for (const std::uint64_t id : {2u, 6u, 7u}) at(id).kill();
     start(1);
     start(2);
     run(seconds(5));

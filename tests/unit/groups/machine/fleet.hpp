@@ -144,7 +144,7 @@ class Fleet {
     std::optional<Result>* const result = &results.emplace_back();
     call([result](Result answer) { *result = std::move(answer); });
     EXPECT_TRUE(becomes([&] { return result->has_value(); }, seconds(120))) << "no reply";
-    return result->value_or(Result());
+    return std::exchange(*result, std::nullopt).value_or(Result());
   }
 
   // --- Calls, at machine 1 unless they name another ---

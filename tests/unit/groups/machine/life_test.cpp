@@ -77,7 +77,7 @@ TEST_F(LifeTest, a_group_rests_although_a_member_is_on_a_machine_that_was_remove
   at(4).crash();
   ASSERT_EQ(change_machines(MemberChange().remove(NodeId(4))), ok());
   run(seconds(10));
-  for (const std::uint64_t id : {1u, 2u}) at(id).crash();
+  for (const std::uint64_t id : {1u, 2u}) at(id).kill();
   for (const std::uint64_t id : {1u, 2u}) start(id);
   EXPECT_TRUE(calms_down());
 }

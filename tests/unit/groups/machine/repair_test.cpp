@@ -214,7 +214,7 @@ TEST_F(RepairTest, nothing_is_replaced_while_many_machines_are_gone_nor_right_af
   populate(6, 6, on({1, 2, 5}));
   ASSERT_TRUE(calms_down());
   const Ids before = loads(&Load::copies);
-  for (const std::uint64_t id : {4u, 5u}) at(id).crash();
+  for (const std::uint64_t id : {4u, 5u}) at(id).kill();
   run(seconds(30));
   EXPECT_EQ(loads(&Load::copies), before);
   start(4);

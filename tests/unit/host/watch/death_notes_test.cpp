@@ -214,7 +214,7 @@ TEST_F(DeathNotesTest, ANoteOfRelease03SaysWhatWasApplied) {
   EXPECT_EQ(start(), 0u) << "Another program wrote it.";
   start();
   EXPECT_EQ(found_.earlier.applied_before, RoundNum(6));
-  EXPECT_TRUE(found_.earlier.knows_all_applied);
+  EXPECT_FALSE(found_.earlier.knows_all_applied) << "No mark vouches for that release's runs.";
   EXPECT_FALSE(std::filesystem::exists(folder_ + "/deaths"));
 }
 
