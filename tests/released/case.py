@@ -17,7 +17,7 @@ from support.processes import PATIENCE, ProcessCase, free_ports, multicast_group
 __all__ = ["Connection", "PATIENCE", "free_ports", "multicast_group", "wait_until"]
 
 ROOT = HERE.parents[1]
-NEWEST_FORMAT = 10  # Of today's tree.
+NEWEST_FORMAT = 11  # Of today's tree.
 PREFIX, BUILD = (pathlib.Path(os.environ[name]) for name in ("SYNOD_PREFIX", "SYNOD_BUILD"))
 WORK = pathlib.Path(os.environ.get("SYNOD_RELEASED_WORK", BUILD / "released")).resolve()
 EXAMPLES = {"synod-calculator": "calculator", "synod-store": "store", "synod-abcast": "broadcast",

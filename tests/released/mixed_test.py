@@ -9,6 +9,7 @@ import struct
 from case import NEWEST_FORMAT, PATIENCE, Case, fetch, free_ports, local, multicast_group, path_of
 
 NEW, VERSION = path_of("synod-calculator"), f"{NEWEST_FORMAT}/0"
+OLD_VERSION = "10/0"
 
 
 def crc32c(body):
@@ -79,10 +80,10 @@ class MixedCluster(Case):
                 self.assertEqual(self.calculate(program, number, "add", 1, "value"), f"{self.sum}\n" * 2)
             self.until_ok(number, "ask", "verify")
 
-    def expect_version(self):
+    def expect_version(self, version=OLD_VERSION):
         for number in self.nodes:
             self.calculate(NEW, number, "value")  # The node catches up for this read.
-            self.assertEqual(self.synod("--admin", f"{number}.sock", "status")["version"], VERSION)
+            self.assertEqual(self.synod("--admin", f"{number}.sock", "status")["version"], version)
 
     def has_installed_a_snapshot(self, number):
         installed = r'(?m)^synod_snapshots_total\{.*outcome="installed".*\} [1-9]'
@@ -96,6 +97,7 @@ class MixedCluster(Case):
         for each in others:
             self.assertEqual(self.calculate(program, each, "value"), f"{self.sum}\n")
             self.synod("--admin", f"{each}.sock", "snapshot")
+        for each in others:
             self.nodes[each].close()  # Until it restarts, a node keeps the entries below its snapshot in memory.
             self.start_node(each, self.nodes[each].args[0])
         self.replace(number, program)
@@ -112,16 +114,18 @@ class MixedCluster(Case):
         self.lose_disk(1, NEW)
         self.replace(2, NEW)
         for number in (1, 3):
-            self.assertEqual(self.synod("--admin", f"{number}.sock", "upgrade")["version"], VERSION)
+            self.assertNotEqual(self.attempt("synod", "--admin", f"{number}.sock", "upgrade")[0], 0)
         self.serve_under(3)
         self.lose_disk(3, self.old)
         self.serve_under(2)
-        self.replace(3, NEW)
-        self.serve_under(3)
         self.go_back(1)
         self.replace(1, NEW)
-        self.expect_version()
         self.serve_under(1)
+        self.expect_version()
+        self.replace(3, NEW)
+        self.wait("the format rises", lambda: self.synod("--admin", "1.sock", "status")["version"] == VERSION)
+        self.expect_version(VERSION)
+        self.serve_under(3)
 
     def go_back(self, number):
         """The old program continues with a snapshot and a log that the new one wrote, and keeps its memory."""

@@ -10,7 +10,7 @@ FOUND = ("--found", "automatically", "--found-alone", "--set", "founding_delay=0
 
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
-    version, journals, restores_with = "10/0", ("data",), "restore"
+    version, journals, restores_with = "11/0", ("data",), "restore"
     has_http = True
 
     def __init__(self, case):
@@ -64,7 +64,7 @@ class Calculator:
 
 
 class Store(Calculator):
-    name, version, has_http = "store", "10/2", False
+    name, version, has_http = "store", "11/2", False
 
     def words(self):
         return ("--timeout", 60_000)

@@ -30,7 +30,8 @@ class Opening:
         write, *later = self.expected["then"]
         self.compare(service, [write])
         if service.has_backups:  # The chat has no admin port.
-            self.assertEqual(service.admin("versions")["text"], f"version=7/0 node1={service.version}")
+            newest = service.version.partition("/")[0]
+            self.wait("the format rises", lambda: service.admin("versions")["version"] == f"{newest}/0")
             self.assertEqual(service.admin("upgrade")["version"], service.version)
         service.process.close()
         service.start()

@@ -125,9 +125,10 @@ void Replica::Implementation::change_members() {
   }
 }
 
+// A group's members are only some of the machines, and it may have to move to any other.
 bool Replica::Implementation::wants_newer_format() const {
   return learner_.version().format < shared_.versions.newest.format && proposer_.leads() &&
-         !rest_.is_resting();
+         !rest_.is_resting() && !shared_.options.is_one_of_many;
 }
 
 // An old format keeps the faults that later ones have mended, so the leader raises it as soon as

@@ -96,7 +96,7 @@ TEST_F(CopiesTest, a_machine_that_dies_meanwhile_ends_the_recovery_and_the_suspe
 TEST_F(CopiesTest, a_machine_that_restarts_meanwhile_is_awaited) {
   lose_the_quorum();
   recover_until_suspended();
-  at(2).crash();
+  at(2).kill();
   run(seconds(2));
   start(2);
   ASSERT_EQ(outcome(), ok());
@@ -106,7 +106,7 @@ TEST_F(CopiesTest, a_machine_that_restarts_meanwhile_is_awaited) {
 TEST_F(CopiesTest, a_copy_that_returns_meanwhile_is_not_erased_unread) {
   lose_the_quorum();
   recover_until_suspended();
-  at(2).crash();
+  at(2).kill();
   start(6);
   run(seconds(2));
   start(2);
