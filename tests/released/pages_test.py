@@ -103,6 +103,10 @@ def keys_of(table, path=""):
         yield from keys_of(value, f"{path}{key}.") if isinstance(value, dict) else [path + key]
 
 
+# The changelog gives the upgrade step for each of these.
+WITHDRAWN = {"flags: flag of synod-store --no-lease", "keys: key of synod-store store.no_lease"}
+
+
 class Names(Case):
     """test_AREA collects facts about today's programs. It must find each line of names.txt that begins with `AREA:`.
 
@@ -119,7 +123,7 @@ class Names(Case):
     def compare(self):
         frozen = {line for line in (PAGES / "names.txt").read_text().splitlines() if line.startswith(f"{self.area}:")}
         self.assertTrue(frozen)
-        missing = sorted(frozen - self.facts)
+        missing = sorted(frozen - self.facts - WITHDRAWN)
         self.assertFalse(missing, "\n".join(["the release's pages show these, and they are gone:", *missing]))
 
     def note_json(self, source, value):

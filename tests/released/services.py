@@ -8,6 +8,14 @@ from case import PATIENCE, Connection, fetch, free_ports, local
 FOUND = ("--found", "automatically", "--found-alone", "--set", "founding_delay=0s")
 
 
+def lasting_parts(answers):
+    """An unpacked journal has no mark, so its node draws a successor. The upper half still names the journal."""
+    def upper_half(answer):
+        return answer[:8] if isinstance(answer, str) else [each[:8] for each in answer]
+    return [[question, upper_half(answer) if question == ["status", "incarnation"] else answer]
+            for question, answer in answers]
+
+
 class Calculator:
     name, journal, has_backups = "calculator", "data", True
     version, journals, restores_with = "11/0", ("data",), "restore"

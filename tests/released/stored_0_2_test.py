@@ -3,7 +3,7 @@ import json
 import shutil
 
 from case import V0_2, Case
-from services import Calculator, Chat, Store
+from services import Calculator, Chat, Store, lasting_parts
 
 
 class Opening:
@@ -39,7 +39,8 @@ class Opening:
         self.assertEqual(service.process.stop(), 0)
 
     def compare(self, service, answers):
-        self.assertEqual([[question, service.ask(question)] for question, _ in answers], answers)
+        found = [[question, service.ask(question)] for question, _ in answers]
+        self.assertEqual(lasting_parts(found), lasting_parts(answers))
 
     def test_log_after_a_clean_stop(self):
         self.open_directory("log-stopped")

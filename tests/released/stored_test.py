@@ -6,7 +6,7 @@ import json
 import shutil
 
 from case import RELEASES, Case, free_ports, local
-from services import Calculator, Jobs, Ledger, Shards, Sql, Store
+from services import Calculator, Jobs, Ledger, Shards, Sql, Store, lasting_parts
 from tallies import DyingTally, OldTally, Racks, Tally, TallyInRocksDb
 
 SERVERS = (Calculator, Store, Ledger, Shards, Sql, Jobs, TallyInRocksDb, Tally, OldTally, DyingTally, Racks)
@@ -37,7 +37,8 @@ class Archives(Unpacking):
 
     def compare(self, answers):
         self.assertTrue(answers)
-        self.assertEqual([[question, self.service.ask(question)] for question, _ in answers], answers)
+        found = [[question, self.service.ask(question)] for question, _ in answers]
+        self.assertEqual(lasting_parts(found), lasting_parts(answers))
 
     def serve(self, answers, then):
         """The old contents are there, and so is a new write after kill -9. A tally first skips a write."""
@@ -61,11 +62,13 @@ class Archives(Unpacking):
         self.serve(expected["contents"], expected["then"])
 
     def open_with_a_machine_down(self, release, name):
-        """The catalog knows the rack of that machine."""
+        """The catalog knows the rack of that machine. The others start unsure, so the operator ends their wait."""
         self.unpack_directory(release, name)
         for number in (1, 2, 3):
             self.service.start_node(number)
-        self.service.nodes[1].wait_for("serving clients")
+        for number in (1, 2, 3):
+            self.service.nodes[number].wait_for("serving clients")
+            self.service.admin("waive", number=number)
         self.assertEqual(self.service.talk(1, 1, "new"), ["ok"])  # So the machine has read the catalog.
         self.assertEqual(self.service.ask(["machines", "zone", "rack"]), list(map(list, Racks.places.values())))
 
@@ -85,10 +88,10 @@ class Archives(Unpacking):
         self.compare(expected["corrected"])
 
     def open_and_skip(self, release, name):
-        """The program still dies in the entry."""
+        """The program still dies in the entry. No mark vouches for unpacked journals, so the operator does."""
         expected = self.unpack_directory(release, name)
         self.assertEqual(self.service.start_until_it_holds(), expected["round"])
-        self.service.admin("skip", expected["round"], *expected.get("vouch", ()))
+        self.service.admin("skip", expected["round"], "without", *self.service.numbers)
         self.service.settle()
         self.compare(expected["skipped"])
 
