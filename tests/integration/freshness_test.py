@@ -95,5 +95,18 @@ class Freshness(unittest.TestCase):
         wait_until(lambda: readiness(monitor) == "ready\n", "the node is admitted")
 
 
+class OnceAlone(unittest.TestCase):
+    def test_a_mark_does_not_vouch_for_a_lone_voter_whose_list_has_grown(self):
+        """Its volume may have run on another machine meanwhile, and have returned rolled back."""
+        with Cluster(1, options=("--found-alone",)) as cluster:
+            node = cluster[1]
+            self.assertEqual(add(cluster, 1), "1")
+            node.stop()
+            node.members = f"{cluster.members},2=127.0.0.1:{free_ports(1)[0]}"
+            node.start()
+            node.wait_to_say("does not vote until node 2 has answered")
+            self.assertRegex(node.ask("value within=300ms"), "^failed ")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -21,7 +21,8 @@ PAGES = LATEST.folder / "pages"
 INCLUDE = re.compile(r'(?m)^#include (?:<(.*)>|"(.*)").*$')
 # No port is opened: --check-config only reads.
 MEMBER = ("--id", 1, "--cluster", "1=127.0.0.1:7101", "--clients", "127.0.0.1:7201", "--data", "data")
-SERVERS = {"synod-calculator node": (*MEMBER, "--with", "verification", "--lease", "2s"), "synod-store": MEMBER,
+SERVERS = {"synod-calculator node": (*MEMBER, "--with", "verification", "--lease", "2s"),
+           "synod-store": (*MEMBER, "--with", "master_leases"),
            "synod-ledger node": MEMBER, "synod-shards-server": MEMBER, "synod-sql node": MEMBER, "synod-jobs": MEMBER}
 OTHER_PROGRAMS = ("synod", "synod-journal", "synod-sqlite", "synod-replay", "synod-simulate", "synod-calculator client",
                   "synod-ledger", "synod-shards-client", "synod-sql", "synod-console", "synod-chat-server",
@@ -103,8 +104,8 @@ def keys_of(table, path=""):
         yield from keys_of(value, f"{path}{key}.") if isinstance(value, dict) else [path + key]
 
 
-# The changelog gives the upgrade step for each of these.
-WITHDRAWN = {"flags: flag of synod-store --no-lease", "keys: key of synod-store store.no_lease"}
+# The changelog gives the upgrade step for this one.
+WITHDRAWN = {"flags: flag of synod-store --no-lease"}
 
 
 class Names(Case):

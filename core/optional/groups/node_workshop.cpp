@@ -75,7 +75,7 @@ absl::StatusOr<AnyNode> NodeWorkshop::make(const NodeRecipe& recipe, GroupStorag
 }
 
 void NodeWorkshop::waive() {
-  inherited_.tuning.doubt_patience = Duration::zero();
+  waives_until_ = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   for (const auto& [group, made] : made_) {
     if (const NodeCorePtr node = made.lock()) node->post(&NodeCore::waive, [](const auto&) {});
   }
@@ -102,6 +102,8 @@ NodeOptions NodeWorkshop::options_of(const NodeRecipe& recipe) const {
   options.found = Found::kOnCommand;
   options.found_alone = options.members.size() == 1;
   options.founding_delay = Duration::zero();  // The catalog knows whether the group exists.
+  if (std::chrono::steady_clock::now() < waives_until_)
+    options.tuning.doubt_patience = Duration::zero();
   options.log = log_of(recipe.group);
   options.watch.group = recipe.group.value();
   return options;

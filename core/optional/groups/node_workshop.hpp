@@ -1,6 +1,7 @@
 // Makes the nodes of the groups, from the application's definitions.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <map>
 #include <memory>
@@ -34,7 +35,8 @@ class NodeWorkshop {
   // The node calls `on_stall` before the program's own WatchOptions::on_stall.
   [[nodiscard]] absl::StatusOr<AnyNode> make(const NodeRecipe& recipe, GroupStorages& storages,
                                              std::function<void(const Stall*)> on_stall);
-  // For the nodes that it has made, and those that it will make.
+  // For the nodes that it has made, and those that it makes within a minute: they may have waited
+  // for the catalog.
   void waive();
   // Removes what the watchdog has noted of the group's deaths.
   void erase_notes(GroupId group);
@@ -56,6 +58,7 @@ class NodeWorkshop {
   std::shared_ptr<LogThinner> thinner_ = std::make_shared<LogThinner>();
   std::map<std::string, NodeMaker> makers_;
   std::map<GroupId, std::weak_ptr<NodeCore>> made_;
+  std::chrono::steady_clock::time_point waives_until_;
   HeapHints heap_{fetcher_of_main_heap()};
 };
 

@@ -10,6 +10,23 @@
 #include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
+namespace {
+
+// A volume may run on another machine, and return rolled back to one whose mark still matches. Any
+// later quorum then meets the admission that the other machine has needed, except a quorum of this
+// node alone. So the mark is no proof if the node's list suggests that the cluster has grown.
+bool may_have_grown(const ReplicaOptions& options, const Electorates& electorates, RoundNum next) {
+  const ElectoratePtr& electorate = electorates.at_or_newest(next);
+  if (electorate == nullptr || !electorate->is_quorum_of_both(electorate->bit_of(options.id)))
+    return false;
+  const auto is_unknown = [&](NodeId node) {
+    return !electorate->has_member(node) && !electorates.was_dismissed(node);
+  };
+  return std::ranges::any_of(options.founders.members, is_unknown, &Member::id) ||
+         std::ranges::any_of(options.peers, is_unknown);
+}
+
+}  // namespace
 
 void Doubts::restore(const SuccessorRecord& record) {
   recorded_ = shared_.options.incarnation = record.incarnation;
@@ -23,8 +40,9 @@ void Doubts::start() {
   // whether that incarnation has counted meanwhile.
   const bool has_founded = genesis.has_value() && genesis->incarnation_of(options.id) == recorded_;
   if (recorded_ != first_ && !participant_.was_admitted() && !has_founded) return draw_successor();
-  const bool is_unproven =
-      options.relies_on_freshness && learner_.version().format < kOutsideMarkFormat;
+  const bool is_unproven = options.relies_on_freshness &&
+                           (learner_.version().format < kOutsideMarkFormat ||
+                            may_have_grown(options, electorates_, learner_.applied().next()));
   if (options.may_have_forgotten || is_unproven) draw_successor();
 }
 
