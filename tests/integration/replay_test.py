@@ -17,7 +17,9 @@ class LongReplay(unittest.TestCase):
         with RecordedCluster() as cluster:
             cluster.settle(f"add 5 as={cluster.operation()}")
             cluster.shell("export SYNOD_ADMIN=1.sock; for id in 2 3; do synod wait; synod leader transfer $id; done")
-            said = cluster.shell("".join(blocks_of("symptoms.md")))
+            # The nodes of the page have their admin ports in their directories.
+            ports = "for id in 1 2 3; do mkdir -p data/$id; ln -s ../../$id.sock data/$id/admin.sock; done\n"
+            said = cluster.shell(ports + "".join(blocks_of("symptoms.md")))
             self.assertEqual(re.findall(r"node=(\d) .* output=same", said), ["1", "2", "3"] * 2)
             self.assertRegex(said, "hand-over .* to 3")
             self.assertIn("hand-over", (cluster.folder / "cluster.html").read_text())

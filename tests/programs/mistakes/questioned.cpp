@@ -76,6 +76,7 @@ int run_server(const Words& words) {
   options.node.id = synod::NodeId(std::stoul(words[2]));
   options.node.cluster = "questioned";
   options.node.members = synod::members_at({words.begin() + 4, words.end()});
+  options.node.found = synod::Found::kAutomatically;
   options.directory = words[2];
   options.clients = words[3];
   options.tls = certificates();

@@ -105,6 +105,9 @@ class LongCuts(Strikes):
 
 
 class LongDamage(Strikes):
+    # After a power failure, files that another node sets aside make the cluster wait for a person. This stands for one.
+    settings = Strikes.settings | {"tuning.doubt_patience": "5s"}
+
     def test_each_answer_is_right_or_refused_and_the_nodes_repair_themselves(self):
         kinds = os.environ.get("SYNOD_DAMAGE", USUAL_DAMAGE).split(",")
         self.assertLessEqual(set(kinds), set(KINDS), "SYNOD_DAMAGE")

@@ -72,6 +72,7 @@ def round_needed_by(node):
 
 class StrikesCase(DisksCase):
     """`found()` makes a cluster, and `strike()` raises an AssertionError if that does not survive."""
+    settings = SETTINGS
 
     def run(self, result=None):
         self.draw, self.counts = random.Random(int(os.environ.get("SYNOD_SEED", "1"))), collections.Counter()
@@ -81,7 +82,7 @@ class StrikesCase(DisksCase):
         self.doCleanups()
         self.setUp()
         disks = [Disk(self, f"disk-{number}", each) for number, each in enumerate(chosen_file_systems(), 1)]
-        self.cluster, self.story, self.ever_damaged = Cluster(self, SETTINGS), [], set()
+        self.cluster, self.story, self.ever_damaged = Cluster(self, self.settings), [], set()
         self.nodes = self.cluster.nodes
         for node, disk in zip(self.nodes, disks):
             disk.mount()

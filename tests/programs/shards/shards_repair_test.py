@@ -42,6 +42,7 @@ class LongRecovery(Operated):
         self.disk.lose_unsynced(random.Random(syncs))
         has_file = any(survivor.directory.glob("imports/recovery-*"))
         survivor.start()
+        survivor.insist("waive")  # After a power cut, it would wait for one of the lost machines.
         wait_until(lambda: survivor.groups() and not any(survivor.directory.glob("imports/*recovery-*")),
                    "the file is gone")
         if answer.startswith("ok"):

@@ -6,15 +6,18 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <bit>
 #include <cerrno>
-#include <climits>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <random>
+#include <ranges>
 #include <system_error>
+#include <utility>
 #include <vector>
 
 #include <synod/detail/encoding/number_text.hpp>
@@ -25,17 +28,15 @@
 namespace synod::posix {
 namespace {
 
-// A mark's file has this word, and then the path of its directory.
-using Word = std::atomic<std::uint64_t>;
+using Word = std::atomic<std::uint64_t>;  // All that a mark's file holds.
 
 constexpr const char* kSharedMemory = "/dev/shm";
 constexpr const char* kMarkPrefix = "/dev/shm/synod-mark-";
-// A volume that is not mounted looks like one that is gone, so so many marks are never removed.
-constexpr std::size_t kMarksKept = 64;
+constexpr std::size_t kMarksKept = 1024;  // Each takes a page.
 
-std::string read_short_text(int file, std::size_t offset) {
-  std::array<char, PATH_MAX> text = {};
-  const ssize_t size = ::pread(file, text.data(), text.size(), static_cast<off_t>(offset));
+std::string read_short_text(int file) {
+  std::array<char, 64> text = {};
+  const ssize_t size = ::pread(file, text.data(), text.size(), 0);
   return {text.data(), size > 0 ? static_cast<std::size_t>(size) : 0};
 }
 
@@ -59,46 +60,37 @@ Descriptor open_mark(const std::string& path, int flags = 0) {
 FileSystem::OutsideMark map_mark(const Descriptor& mark) {
   if (!mark.is_open() || ::flock(mark.number(), LOCK_SH) != 0) return nullptr;
   // A store beyond the file's end would end the process.
-  if (read_short_text(mark.number(), sizeof(Word)).empty()) return nullptr;
+  if (read_short_text(mark.number()).size() != sizeof(Word)) return nullptr;
+  (void)::futimens(mark.number(), nullptr);
   void* const word =
       ::mmap(nullptr, sizeof(Word), PROT_READ | PROT_WRITE, MAP_SHARED, mark.number(), 0);
   if (word == MAP_FAILED) return nullptr;
   return {static_cast<Word*>(word), [](Word* mapped) { ::munmap(mapped, sizeof(Word)); }};
 }
 
-bool is_abandoned_mark(const std::string& path) {
-  const Descriptor mark = open_mark(path);
-  if (!mark.is_open()) return false;
-  const std::string owner = read_short_text(mark.number(), sizeof(Word));
-  if (owner.empty() || ::flock(mark.number(), LOCK_EX | LOCK_NB) != 0) return false;
-  const Descriptor directory(::open(owner.c_str(), O_PATH | O_CLOEXEC));
-  const Descriptor lock_file(::openat(directory.number(), kLockName, O_RDONLY | O_CLOEXEC));
-  return path_of_mark(directory.number(), read_short_text(lock_file.number(), 0)) != path;
-}
-
-// A mark outlasts a clean stop, so those of deleted directories would fill the shared memory. To
-// remove one too many is safe: its node then starts unsure.
-void remove_abandoned_marks() {
-  std::vector<std::string> marks;
+// A mark outlasts a clean stop, so those of deleted directories would fill the shared memory. It
+// goes by age, because a look at another node's volume could hang, or keep it from being unmounted.
+// To remove one too many is safe: its node then starts unsure.
+void remove_oldest_marks() {
+  std::vector<std::pair<std::filesystem::file_time_type, std::string>> marks;
   std::error_code error;
   for (std::filesystem::directory_iterator at(kSharedMemory, error), end; !error && at != end;
        at.increment(error)) {
-    if (at->path().native().starts_with(kMarkPrefix)) marks.push_back(at->path());
+    if (std::error_code gone; at->path().native().starts_with(kMarkPrefix))
+      marks.emplace_back(at->last_write_time(gone), at->path());
   }
-  if (marks.size() <= kMarksKept) return;
-  for (const std::string& mark : marks) {
-    if (is_abandoned_mark(mark)) ::unlink(mark.c_str());
+  std::ranges::sort(marks, std::greater());
+  for (const auto& [time, path] : marks | std::views::drop(kMarksKept)) {
+    const Descriptor mark = open_mark(path);
+    if (mark.is_open() && ::flock(mark.number(), LOCK_EX | LOCK_NB) == 0) ::unlink(path.c_str());
   }
 }
 
-FileSystem::OutsideMark make_mark(int directory, int lock_file, const std::string& path) {
+FileSystem::OutsideMark make_mark(int directory, int lock_file) {
   // A process with many directories must not look at all marks for each of them.
   static constinit std::atomic<unsigned> marks_made = 0;
-  if (std::has_single_bit(++marks_made)) remove_abandoned_marks();
+  if (std::has_single_bit(++marks_made)) remove_oldest_marks();
 
-  std::error_code ignored;
-  const std::string content =
-      std::string(sizeof(Word), '\0') + std::filesystem::absolute(path, ignored).string();
   std::random_device entropy;
   const std::string number =
       hex_text("", std::uniform_int_distribution<std::uint64_t>()(entropy)) + '\n';
@@ -106,7 +98,7 @@ FileSystem::OutsideMark make_mark(int directory, int lock_file, const std::strin
   const std::string name = path_of_mark(directory, number);
   const Descriptor mark = open_mark(name, O_CREAT | O_EXCL);
   if (!mark.is_open()) return nullptr;
-  if (write_whole_file(mark.number(), content)) return map_mark(mark);
+  if (write_whole_file(mark.number(), std::string(sizeof(Word), '\0'))) return map_mark(mark);
   ::unlink(name.c_str());
   return nullptr;
 }
@@ -115,7 +107,7 @@ FileSystem::OutsideMark make_mark(int directory, int lock_file, const std::strin
 
 absl::StatusOr<FileSystem::OutsideMark> find_outside_mark(int directory, int lock_file,
                                                           const std::string& path) {
-  if (const std::string number = read_short_text(lock_file, 0); !number.empty()) {
+  if (const std::string number = read_short_text(lock_file); !number.empty()) {
     if (auto mark = map_mark(open_mark(path_of_mark(directory, number)))) return mark;
     // Another machine may have the mark, and would trust it although it misses this run.
     if (::ftruncate(lock_file, 0) != 0 || ::fsync(lock_file) != 0) {
@@ -123,7 +115,7 @@ absl::StatusOr<FileSystem::OutsideMark> find_outside_mark(int directory, int loc
                                 "/lock: " + std::generic_category().message(errno));
     }
   }
-  return make_mark(directory, lock_file, path);
+  return make_mark(directory, lock_file);
 }
 
 bool is_own_plain_file(int descriptor) {
