@@ -150,7 +150,6 @@ class LongStore(Case):
     def test_it_reads_by_a_lease_only_if_it_is_told_to(self):
         self.assertNotIn("master_leases", self.applied("")["decorations"])
         self.assertIn("master_leases", self.applied("", "--with", "master_leases")["decorations"])
-        self.assertIn("master_leases", self.applied("")["decorations"])
 
 
 class LongChat(Case):

@@ -4,7 +4,6 @@ from middlebox import Treatment
 from network import CLIENTS, Impairment, between
 from poison import Poisoner
 from scene import Fault
-from setups import Setup
 from table import Harm
 
 

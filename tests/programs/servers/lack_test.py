@@ -35,7 +35,8 @@ class LackCase(Case):
         """Returns when the node serves, or has ended."""
         node = self.spawn(*program, "--id=1", f"--cluster=1={self.peers}", "--clients", self.clients, "--monitor",
                           self.monitor, "--data=node/data", "--admin=admin.sock", "--found-alone", "--set",
-                          "founding_delay=0", "--found=automatically", log=self.folder / "log", environment=self.lacking)
+                          "founding_delay=0", "--found=automatically", log=self.folder / "log",
+                          environment=self.lacking)
         wait_until(lambda: "serving clients" in node.output() or not node.is_running(), "the node serves or ends")
         return node
 

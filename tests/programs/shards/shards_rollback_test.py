@@ -10,7 +10,6 @@ from integration.volumes import Directory
 from support.processes import wait_until
 
 
-
 class LongOnceAlone(Operated):
     def test_a_rollback_to_just_after_a_restore_makes_no_second_cluster(self):
         cluster = Cluster(self, 3, HASTY)
