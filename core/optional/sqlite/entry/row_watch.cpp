@@ -173,9 +173,8 @@ void SqlRowWatch::count_written_row() {
   const UncountedRow written = *std::exchange(uncounted_, std::nullopt);
   try {
     writer_.scan_own(written.query, {SqlParameter(written.id)}, [&](const SqlRow& row) {
-      for (int column = 0; column < row.size(); ++column) {
+      for (int column = 0; column < row.size(); ++column)
         bytes_ += size_in_result(row.get<SqlValue>(column));
-      }
       return false;
     });
   } catch (const SqlError& error) {
