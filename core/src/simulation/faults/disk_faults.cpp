@@ -357,7 +357,8 @@ class DiskFaultFamily final : public FaultFamily {
     stage_.settle_disk(node);
     const SimulatedDisk::Image image = node.disk().image();
     const DiskVerdict was = audit(node.ledger(), image);
-    for (int draw = 0; draw < kDrawsMax; ++draw) {
+    // Beside stray bytes the audit has no verdict, so it could not tell a lost end from damage.
+    for (int draw = 0; draw < kDrawsMax && was.is_kept(); ++draw) {
       const Damage other = draw_misread(stage_.prng, image);
       if (other.name.empty()) break;
       SimulatedDisk::Image seen = image;
