@@ -260,3 +260,7 @@ class Load:
         for operation in list(self.under_way.values()):
             self.acknowledged[operation] = self.cluster.settle(f"add 1 as={operation}")
         self.under_way.clear()
+
+
+def add(cluster, amount):
+    return cluster.settle(f"add {amount} as={cluster.operation()}").split()[1]

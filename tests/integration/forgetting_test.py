@@ -7,12 +7,8 @@ import struct
 import subprocess
 import unittest
 
-from cluster import Cluster, wait_until
+from cluster import Cluster, add, wait_until
 from volumes import Directory, batches_in, flip_bit, flip_bit_in_batch, last_batches, overwrite, segments_in
-
-
-def add(cluster, amount):
-    return cluster.settle(f"add {amount} as={cluster.operation()}").split()[1]
 
 
 def take_snapshot(volume):

@@ -9,7 +9,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from cluster import Cluster, wait_until
+from cluster import Cluster, add, wait_until
 from support.processes import PATIENCE, free_ports
 
 
@@ -21,10 +21,6 @@ def mark_of(node):
 def synod(node, *words):
     return subprocess.run([os.environ["SYNOD_COMMAND"], "--admin", node.directory, *words], stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, text=True, timeout=2 * PATIENCE, check=False)
-
-
-def add(cluster, amount):
-    return cluster.settle(f"add {amount} as={cluster.operation()}").split()[1]
 
 
 def readiness(port):
