@@ -12,8 +12,8 @@ which links these two programs without link-time optimisation.
 #   lone     one append outstanding, with journals
 #   batched  512 outstanding, in memory
 #   joint    the same as four calls of async_append_all, with 128 entries each
-#   checked  as batched, with the decoration outcome_check, against the same without. It has more entries, because the
-#            decoration hashes all of the first thousand outcomes of each five seconds, and ever fewer of the others.
+#   checked  as batched, with the decoration outcome_check, against the same without. It has more entries, because a
+#            difference varies more than a count.
 # The instructions are those of all threads of the leader, with the load and without the kernel. The allocations are the
 # calls of operator new at all nodes; Asio's own handlers do not use it. A node's clock advances only when it is read, so
 # timers expire equally often on any machine. The order of the votes still changes a lone append by a few percent.

@@ -82,7 +82,7 @@ struct Ledger {
     }
   }
 
-  // For verification. It reads all tables, so a large ledger should verify seldom.
+  // For verification. It reads all tables.
   [[nodiscard]] std::uint64_t digest(synod::Sqlite& db) const { return db.digest() + total; }
 
   static bool is_name(const std::string& text) { return !text.empty() && text.size() <= 100; }

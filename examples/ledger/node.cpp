@@ -17,9 +17,6 @@ int run_node(std::vector<std::string> arguments) {
   synod::SqliteOptions sqlite;
   synod::Settings settings("synod-ledger node", "Runs one node of the ledger.");
   synod::ServeOptions defaults{.node = {.cluster = kClusterName}};
-  if (auto verified = synod::choose_decorations({.with = "verification"}); verified.ok()) {
-    defaults.decorations = *std::move(verified);
-  }
 #ifdef SYNOD_HAS_HTTP
   defaults.client_port.http = synod::http_for<Ledger>();
 #endif

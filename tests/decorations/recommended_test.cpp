@@ -47,9 +47,9 @@ TEST(RecommendedTest, OneCallGivesANodeTheSetInItsOrder) {
     DecorationNames names;
   } node;
   decorate_recommended(node);
-  EXPECT_EQ(node.names,
-            those_built({"track_leadership", "heartbeats", "catch_up", "ensure_leadership",
-                         "outcome_check", "delegation", "membership", "window", "leases"}));
+  EXPECT_EQ(node.names, those_built({"track_leadership", "heartbeats", "catch_up",
+                                     "ensure_leadership", "verification", "outcome_check",
+                                     "delegation", "membership", "window", "leases"}));
   EXPECT_EQ(node.names, names_chosen_by({}));
 }
 

@@ -50,10 +50,10 @@ if(TARGET synod::delegation)
   synod_add_refused(refused_states.cpp)
 endif()
 
-if(TARGET synod::delegation AND TARGET synod::track_leadership)
+if(TARGET synod::delegation AND TARGET synod::track_leadership AND TARGET synod::verification)
   synod_add_test(in_process_test LABEL integration
                  SOURCES in_process_cluster_test.cpp leader_terms_test.cpp leader_work_test.cpp
-                 DEPENDS synod::serve synod::delegation synod::track_leadership)
+                 DEPENDS synod::serve synod::delegation synod::track_leadership synod::verification)
   # g++ takes Asio's memory for coroutines for a mismatch, and the sources of a unity build for headers.
   target_compile_options(in_process_test PRIVATE
                          "$<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete;-Wno-subobject-linkage>")

@@ -3,12 +3,14 @@
 
 #include <atomic>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include <gmock/gmock.h>
 #include <cereal/types/string.hpp>
 
 #include <synod/decorations/packet_size.hpp>
+#include <synod/decorations/verification.hpp>
 #include <synod/log.hpp>
 #include <synod/tracer.hpp>
 #include <synod/wire.hpp>
@@ -55,6 +57,36 @@ TEST(InProcessClusterTest, EachCallNamesWhyItHasNotStarted) {
   EXPECT_EQ(cluster.append(Deposit{1}).status(), cluster.status());
   EXPECT_EQ(cluster.leader(), 0u);
   EXPECT_TRUE(absl::IsInvalidArgument(InProcessCluster<Account>({.nodes = 0}).status()));
+}
+
+// Each node adds its own bias, which no snapshot has.
+struct Biased : Account {
+  Outcome apply(const ApplyContext& /*context*/, const Deposit& deposit) {
+    total += bias;
+    return deposit.amount;
+  }
+
+  mutable std::int64_t bias = 0;
+};
+
+std::unique_ptr<Decoration> own_verification() {
+  return std::make_unique<Verification>(Verification::Options{.entries = 1});
+}
+
+TEST(InProcessClusterTest, AProgramsOwnVerificationReplacesTheRecommendedOneAndRepairsAState) {
+  InProcessCluster<Biased> cluster(
+      {.adjust = [](InProcessParts& parts) { parts.options.log = [](const LogRecord&) {}; },
+       .before_start = [](Node<Biased>& node) { node.decorate(own_verification()); }});
+  ASSERT_EQ(cluster.status(), absl::OkStatus());
+  const auto read_at_3 = [&](auto function) {
+    return cluster.node(3).async_read(function, asio::use_future).get();
+  };
+  ASSERT_TRUE(read_at_3([](const Biased& state) { return state.bias = 7; }).ok());
+  ASSERT_TRUE(cluster.append(Deposit{1}).ok());
+  // Only the program's own instance appends a marker within a minute.
+  for (int tries = 0; tries < 3000 && read_at_3(&total_of).value_or(-1) != 0; ++tries)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  EXPECT_EQ(read_at_3(&total_of).value_or(-1), 0);
 }
 
 struct Scroll {

@@ -216,9 +216,26 @@ class Moving(SqlCase):
         for words in (("rewrite", file), ("export", file, self.folder / "plain.db")):
             self.assertIn("does not match its checksum", tool(*words)[1])
         self.assertEqual(tool("rewrite", file, "--trust"), (0, ""))
+        self.cluster.settings["decorations.without"] = "verification"  # The nodes now differ.
         for node in self.nodes:
             node.start()
         self.assertEqual(self.sql("SELECT rowid, a FROM t", nodes=self.nodes[:1]), (0, "7|edited\n", ""))
+
+    def test_a_node_that_writes_other_rows_takes_the_database_of_the_majority(self):
+        self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('first')")
+        self.found({"decorations.without": "verification"})
+        odd = self.nodes[1]
+        self.dumps()
+        odd.process.stop()
+        with contextlib.closing(sqlite3.connect(odd.directory / "sql.db")) as database:
+            database.executescript("UPDATE t SET a = 'edited'")
+        self.assertEqual(tool("rewrite", odd.directory / "sql.db", "--trust"), (0, ""))
+        odd.start()
+        self.cluster.wait_until_well()
+        self.assertEqual(self.sql("SELECT a FROM t", nodes=[odd]), (0, "edited\n", ""))
+        self.assertEqual(self.sql("UPDATE t SET a = a || '!'"), (0, "", ""))  # Its outcome is alike at all nodes.
+        odd.process.wait_for("the outcomes differ")
+        wait_until(lambda: self.sql("SELECT a FROM t", nodes=[odd])[1] == "first!\n", "the node has the right row")
 
     def test_a_node_is_healthy_again_after_it_has_replaced_a_damaged_database(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('balance 100')")

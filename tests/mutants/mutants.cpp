@@ -399,6 +399,7 @@ constexpr Mutant kMutantList[] = {
      "a node that only campaigns is reported as the leader"},
     {"copy-is-a-witness", "verification", "a copied state counts as an independent one"},
     {"old-marker-ejects", "verification", "a node ejects its state for an earlier marker"},
+    {"odd-node-fetches-for-ever", "outcome_check", "a node that keeps differing keeps answering"},
     // The feed.
     {"feed-leaps-over-a-gap", "I31", "an error sends the consumer on behind the gap",
      "--faults feed,wipe --exactly --entries 200"},

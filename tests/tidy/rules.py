@@ -54,13 +54,14 @@ PUBLIC = {
             " head_row json_string log_time number_text"
             " quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt",
+                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt"
+                " outcomes/outcome_sums",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage"
             " write_status machine_judge",
     "wire": "checksum wire", "requests": "client_options client_service", "journal": "backup journal",
     "state": "typed_page component_set entry_buffer guarded_archive guarded_types snapshot_trial state state_adapter state_arguments state_calls typed_voter disk_machine disk_state"
-             " apply_link versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
+             " apply_link outcomes/outcome_hash versioned_answer stand_in state_source state_voter protobuf_message value_format old_data/",
     "host": "asio_runtime initiation bound_handler cancellable fault_injector heap in_process_communicator"
             " destinations listener log log_thread multicast_communicator node node_core node_options packet_communicator"
             " pending_appends posix_file_system lifeline leader_term leader_work"
@@ -125,7 +126,7 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
      "knows a decoration's option: the core serves every subset"),
 ]
 # The decorations that need each entry, are a base of others, or are short for teaching.
-SEE_EACH_ENTRY = ("/clerk.hpp", "/verification.hpp", "/snapshots.hpp", "/feed_source.hpp", "/roll_call.hpp")
+SEE_EACH_ENTRY = ("/clerk.hpp", "/snapshots.hpp", "/feed_source.hpp", "/roll_call.hpp")
 HASHED = re.compile(r"(?:unordered|flat_hash|node_hash)_(?:map|set)<[^;]*>\s+(\w+)\s*[;={]")
 EVERYWHERE = [  # in every text file
     (r"[ \t]+$", "trailing white space"), (r"\t", "a tab"),

@@ -142,6 +142,8 @@ class Database {
   // False: the node must roll back and repeat the transaction at once, in which this entry will
   // take another course. Every node must answer alike, and true in the end.
   [[nodiscard]] virtual bool end_entry() { return true; }
+  // Of what the entry that has just ended has written; 0 if unknown. The nodes compare it.
+  [[nodiscard]] virtual std::uint64_t hash_of_writes() { return 0; }
   // A stamp brings into the log what a state must not ask its machine for, such as the time. The
   // node calls this on its own thread before an append, and appends the result first, unless that
   // is empty. It must not block.

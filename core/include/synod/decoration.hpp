@@ -166,11 +166,11 @@ class Decoration {
   virtual void on_command(Command /*command*/) {}
   // The node stops, and ends its appends itself.
   virtual void on_shut_down(DecorationContext& /*context*/) {}
-  // Whether it needs Applied::outcome_hash. The node asks once, before its start.
+  // Whether it needs the state's sums of outcomes. The node asks once, before its start.
   [[nodiscard]] virtual bool wants_outcomes() const { return false; }
   // Return false to cost nothing for each entry. The node then does not call on_append(). Of the
-  // entries of the state that take effect together, it shows only the last one and those with an
-  // Applied::outcome_hash. The node asks once, before its start.
+  // entries of the state that take effect together, it shows only the last one. The node asks
+  // once, before its start.
   [[nodiscard]] virtual bool wants_each_entry() const { return true; }
   // For one that wants each entry: whether it would ignore them now. The node asks before each run
   // of entries, and may then treat it as one that does not want them.
@@ -184,6 +184,8 @@ class Decoration {
   // Return true if it only watches: it sends no messages, and takes no commands. A node refuses to
   // start if it has any other decoration twice.
   [[nodiscard]] virtual bool may_repeat() const { return false; }
+  // Not for applications. Whether a node does without it if it has another of the same name.
+  [[nodiscard]] virtual bool gives_way() const { return false; }
 };
 
 SYNOD_PRINTS_NAMES(AppendVerdict);

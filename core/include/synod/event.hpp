@@ -70,7 +70,7 @@ struct StateFailure {
 
 // An entry had another outcome at other nodes than at this one, so their states may differ.
 struct Divergence {
-  RoundNum round;                  // The first such round that the node has found.
+  RoundNum round;                  // The difference lies in this round or before it.
   std::vector<NodeId> nodes = {};  // Ascending.
   std::string detail = {};         // For a person.
   SYNOD_PRINTED(round, nodes, detail);
@@ -121,9 +121,6 @@ struct Applied {
   std::optional<Payload> outcome = {};
   // The state's digest after this round, if the entry is a marker and the state gives one.
   std::optional<std::uint64_t> digest = {};
-  // A hash of the outcome that ignores the order of its bytes, if a decoration wants_outcomes().
-  // Under load only some rounds have one.
-  std::optional<std::uint32_t> outcome_hash = {};
 };
 // Rounds first..last are missing below a committed one, since `since`.
 struct GapRange {

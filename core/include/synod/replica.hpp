@@ -76,7 +76,7 @@ struct ReplicaOptions : Tuning {
   bool may_change_incarnation = false;
   Found found = Found::kAutomatically;           // As in NodeOptions.
   std::optional<EntryHold> hold = std::nullopt;  // For an entry that has killed earlier processes.
-  bool hashes_outcomes = false;                  // Whether to set Applied::outcome_hash.
+  bool hashes_outcomes = false;                  // Whether the state sums up its outcomes.
   std::string command = "synod";  // In messages, what comes before an admin command's words.
   // Whether the node is a group's. It then shares its directory and its process with other groups,
   // which no advice may put at risk, and its list of nodes is from the catalog.

@@ -178,6 +178,7 @@ class Sqlite final : public Database, public SqlQueries {
   void set_format(std::uint8_t format) override;
   void begin_entry(RoundNum round, bool is_migration) override;
   [[nodiscard]] bool end_entry() override;
+  [[nodiscard]] std::uint64_t hash_of_writes() override;
   [[nodiscard]] Payload make_stamp() override;
   void apply_stamp(std::span<const std::byte> stamp) override;
   [[nodiscard]] std::string status_word() const override;

@@ -15,6 +15,7 @@
 #include <synod/bytes.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
+#include <synod/detail/outcomes/outcome_sums.hpp>
 #include <synod/entry.hpp>
 #include <synod/types.hpp>
 
@@ -44,7 +45,11 @@ struct Eject {
   // For decorations: the nodes whose states are known to be right, while this one is wrong. If
   // there are any, the node fetches its next state from one of them, and serves no snapshot before.
   std::vector<NodeId> sources = {};
-  SYNOD_PRINTED(reason, sources);
+  // For decorations: no majority has found the state wrong, so its database is not marked.
+  bool may_be_right = false;
+  // For decorations: the node fetches no state, and serves no snapshot, until a further Eject.
+  bool waits = false;
+  SYNOD_PRINTED(reason, sources, may_be_right, waits);
 };
 
 enum class SkipReason : std::uint8_t {
@@ -90,6 +95,8 @@ class StateMachine {
   [[nodiscard]] virtual std::string_view fault() const { return {}; }
   // Equal states have equal digests. Empty if there is no state, or if it gives no digest.
   [[nodiscard]] virtual std::optional<std::uint64_t> digest() const { return std::nullopt; }
+  // Whether digest() is meant to give one. The answer never changes.
+  [[nodiscard]] virtual bool has_digest() const { return false; }
   // Null if there is no state, or if it has no such component.
   [[nodiscard]] virtual const Component* component(ComponentTag /*tag*/) const { return nullptr; }
   // The shortest time-out of the components' running countdowns, or of the state's clock; max() if
@@ -149,6 +156,15 @@ class StateMachine {
   [[nodiscard]] virtual bool reads_time() const { return false; }
   // Not for applications. From now on, tell the listener what the state notifies; null: nobody.
   virtual void set_topic_listener(TopicListener* /*listener*/) {}
+  // Not for applications. From now on, add the hash of each round to outcome_sums().
+  virtual void sum_outcomes() {}
+  // Not for applications. Null before sum_outcomes(), and if the state does not take part.
+  [[nodiscard]] virtual const OutcomeSums* outcome_sums() const { return nullptr; }
+  // Not for applications. Of the entry that was applied last; 0 if it has none to compare.
+  [[nodiscard]] virtual std::uint64_t hash_outcome() {
+    Bytes bytes;
+    return save_outcome(bytes) ? hash_of_outcome(bytes) : 0;
+  }
 };
 
 SYNOD_PRINTS_NAMES(SkipReason);

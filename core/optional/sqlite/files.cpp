@@ -284,6 +284,11 @@ bool SqliteFiles::end_entry() {
   return connection == nullptr || connection->entry().end();
 }
 
+std::uint64_t SqliteFiles::hash_of_writes() {
+  SqlConnection* const connection = active_writer();
+  return connection != nullptr ? connection->entry().hash_of_writes() : 0;
+}
+
 void SqliteFiles::apply_stamp(std::span<const std::byte> bytes) {
   const std::optional<SqlStamp> stamp = SqlStamp::decode(bytes);
   SqlConnection* const connection = active_writer();

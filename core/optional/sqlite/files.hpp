@@ -61,6 +61,7 @@ class SqliteFiles final : private SqliteOpenFiles::Member {
   void set_format(std::uint8_t format) { format_ = format; }
   void begin_entry(RoundNum round, bool is_migration);
   [[nodiscard]] bool end_entry();
+  [[nodiscard]] std::uint64_t hash_of_writes();
   [[nodiscard]] Payload make_stamp() { return stamper_.make(); }
   void apply_stamp(std::span<const std::byte> bytes);
   [[nodiscard]] Checksums checksums() const { return checksums_; }

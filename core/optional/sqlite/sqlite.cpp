@@ -127,6 +127,8 @@ void Sqlite::begin_entry(RoundNum round, bool is_migration) {
 
 bool Sqlite::end_entry() { return files_->end_entry(); }
 
+std::uint64_t Sqlite::hash_of_writes() { return files_->hash_of_writes(); }
+
 Payload Sqlite::make_stamp() { return files_->make_stamp(); }
 
 void Sqlite::apply_stamp(std::span<const std::byte> stamp) { files_->apply_stamp(stamp); }

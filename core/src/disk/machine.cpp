@@ -267,6 +267,7 @@ const Answers& Machine::take_answers(RoundNum round) {
   applied_ = round;
   last_ = std::move(answers_.front());
   answers_.pop_front();
+  if (sums_ != nullptr && !last_->result.ejected) sums_->add(round, last_->hash);
   if (listener_ == nullptr) return *last_;
   for (const QueryTopic topic : last_->topics) listener_->on_notified(topic);
   return *last_;
@@ -324,6 +325,7 @@ void Machine::drop() {
   tasks_.emplace_front(Discard{});
   staged_ = 0;
   mirror_.drop();
+  if (sums_ != nullptr) sums_->clear();
   is_initial_ = waits_for_sync_ = false;
   prepared_to_ = RoundNum(0);
   answers_.clear();

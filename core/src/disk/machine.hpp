@@ -54,6 +54,11 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   [[nodiscard]] std::optional<std::uint64_t> digest() const override {
     return last_.has_value() ? last_->digest : std::nullopt;
   }
+  [[nodiscard]] bool has_digest() const override { return mirror_.has_digest(); }
+  void sum_outcomes() override {
+    if (sums_ == nullptr) sums_ = std::make_unique<OutcomeSums>();
+  }
+  [[nodiscard]] const OutcomeSums* outcome_sums() const override { return sums_.get(); }
   [[nodiscard]] const Component* component(ComponentTag tag) const override {
     return mirror_.component(tag);
   }
@@ -150,6 +155,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   std::optional<Answers> last_;  // Of `applied_`, unless the mirror is at that round anyway.
   Payload fields_;               // The mirror's.
   Payload next_fields_;
+  std::unique_ptr<OutcomeSums> sums_;
   bool is_initial_ = true;       // The database has never had a state.
   bool waits_for_sync_ = false;  // Of the start, or of distrust().
 

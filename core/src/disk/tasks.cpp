@@ -30,6 +30,10 @@ std::uint8_t format_at(const StoreStep& step, std::uint8_t before) {
   return std::max(before, version_of(step.entry).format);
 }
 
+bool may_write(const StateMachine& state, const StoreStep& step) {
+  return !step.skipped.has_value() || (step.skipped == SkipReason::kTime && state.reads_time());
+}
+
 std::optional<std::string> migrate(Database& database, absl::FunctionRef<std::string()> work) {
   database.begin_entry(RoundNum(0), /*is_migration=*/true);
   std::string failure = work();
@@ -43,11 +47,10 @@ std::optional<ApplyResult> take_step(StateMachine& state, Database& database,
     if (entry.kind == EntryKind::kNoop && entry.tag == kStampTag) {
       database.apply_stamp(entry.payload.bytes());
     }
-    // The state's on_time() may write, so it has the rules of an entry.
-    const bool may_write = step.skipped == SkipReason::kTime && state.reads_time();
-    if (may_write) database.begin_entry(step.round, /*is_migration=*/false);
+    const bool writes = may_write(state, step);
+    if (writes) database.begin_entry(step.round, /*is_migration=*/false);
     state.skip(step.round, entry, *step.skipped);
-    return !may_write || database.end_entry() ? std::optional(ApplyResult()) : std::nullopt;
+    return !writes || database.end_entry() ? std::optional(ApplyResult()) : std::nullopt;
   }
   database.begin_entry(step.round, entry.tag != 0 && version_of(entry).state > state.version());
   ApplyResult result = state.apply(step.round, entry);

@@ -29,6 +29,8 @@ inline constexpr std::string_view kFirstPiece = "Synod state on disk";
 // The cluster's format in the round of `step`, if it was `before` in the previous one.
 [[nodiscard]] std::uint8_t format_at(const StoreStep& step, std::uint8_t before);
 
+// Whether the step has the rules of an entry. The state's on_time() may write, too.
+[[nodiscard]] bool may_write(const StateMachine& state, const StoreStep& step);
 // These two let `state` use `database`, between its begin_entry() and end_entry(). Nothing: that
 // wants the transaction repeated, and `state` is of no use. This one runs `work`, such as create().
 [[nodiscard]] std::optional<std::string> migrate(Database& database,
@@ -94,6 +96,7 @@ struct Answers {
   std::uint64_t concurrency = 0;
   std::optional<std::uint64_t> digest = {};
   std::vector<QueryTopic> topics = {};  // Those that the state has notified.
+  std::uint64_t hash = 0;               // Of the outcome, and of what was written.
 };
 
 struct Reached {

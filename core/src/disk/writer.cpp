@@ -256,12 +256,15 @@ absl::Status Writer::on(const Apply& apply, Job& job) {
 std::optional<Answers> Writer::answer(const StoreStep& step) {
   const ThreadMark mark(watched_, StallPlace::kApply, step.round.value(), Whereabouts::kWriter);
   NotifiedTopics notified(*state_);
+  const bool writes = may_write(*state_, step);
   std::optional<ApplyResult> result = take_step(*state_, database_, step);
   if (!result.has_value()) return std::nullopt;
   Answers answers{.result = *std::move(result), .topics = notified.take()};
-  Bytes outcome;
-  if (!step.skipped.has_value() && !answers.result.ejected && state_->save_outcome(outcome)) {
-    answers.outcome = Payload::of(std::move(outcome));
+  if (writes) answers.hash = database_.hash_of_writes();
+  if (!step.skipped.has_value() && !answers.result.ejected) {
+    answers.hash += state_->hash_outcome();
+    if (Bytes outcome; state_->save_outcome(outcome))
+      answers.outcome = Payload::of(std::move(outcome));
   }
   if (step.wants_digest && !avoids(StallPlace::kDigest)) {
     const ThreadMark inner(watched_, StallPlace::kDigest, 0, Whereabouts::kWriter);

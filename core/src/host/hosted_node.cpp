@@ -101,7 +101,10 @@ Timestamp HostedNode::deadline_after(Duration timeout) {
 // --- Life ----------------------------------------------------------------------------------------
 
 void HostedNode::start(Done<absl::Status> done) {
-  if (!start_begun_.exchange(true)) begin_watch();
+  if (!start_begun_.exchange(true)) {
+    leave_out_replaced_decorations();
+    begin_watch();
+  }
   run([this, done = std::move(done)]() mutable { start_on_strand(std::move(done)); });
 }
 
@@ -124,6 +127,17 @@ void HostedNode::start_on_strand(Done<absl::Status> done) {
     status.ok() ? watch_.on_started(view().incarnation) : stopped(status);
     done(std::move(status));
   });
+}
+
+// A program may add its own instance of a decoration that the recommended set has by now.
+void HostedNode::leave_out_replaced_decorations() {
+  for (std::size_t place = added_.size(); place-- > 0;) {
+    const Decoration& each = *added_[place];
+    if (!each.gives_way() || std::ranges::count(added_, each.name(), &Decoration::name) == 1)
+      continue;
+    added_.erase(added_.begin() + static_cast<std::ptrdiff_t>(place));
+    decorations_.erase(decorations_.begin() + static_cast<std::ptrdiff_t>(place));
+  }
 }
 
 absl::Status HostedNode::build() {

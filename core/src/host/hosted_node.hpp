@@ -156,6 +156,7 @@ class HostedNode final : public NodeCore,
   [[nodiscard]] Timestamp deadline_after(Duration timeout);
 
   void start_on_strand(Done<absl::Status> done);
+  void leave_out_replaced_decorations();
   [[nodiscard]] absl::Status build();
   void show(const Event& event);
   void on(const ClusterChanged& changed);

@@ -18,21 +18,12 @@ void Runner::show(const Event& event) {
 void Runner::show(const protocol::AppliedRun& applied) {
   const bool hooks_want_each = hooks_.want_each_entry(EntryStage::kApplied);
   const bool shows_each = hooks_want_each || (observes_each_entry_ && observer_);
-  RoundNum next = applied.first;
-  const auto show_up_to = [&](RoundNum round) {
-    for (; shows_each && next < round; next = next.next()) {
-      hooks_want_each ? show_applied(applied, next, false)
-                      : observer_(Event(std::in_place_type<Applied>, applied.event_of(next)));
-    }
-    show_applied(applied, round, true);
-    next = round.next();
-  };
-  if (shows_each || hooks_.size() > 0) {
-    for (const protocol::AppliedRun::Detail& detail : applied.details) {
-      if (detail.outcome_hash.has_value()) show_up_to(detail.round);
-    }
-    if (next < applied.end) show_up_to(applied.end.previous());
+  const RoundNum last = applied.end.previous();
+  for (RoundNum round = applied.first; shows_each && round < last; round = round.next()) {
+    hooks_want_each ? show_applied(applied, round, false)
+                    : observer_(Event(std::in_place_type<Applied>, applied.event_of(round)));
   }
+  if (shows_each || hooks_.size() > 0) show_applied(applied, last, true);
   membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
   appends_.on(applied);
 }

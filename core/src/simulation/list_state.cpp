@@ -157,7 +157,9 @@ void ListState::obey(std::string_view text) {
 
 ApplyResult ListState::apply(RoundNum round, const Entry& entry) {
   applied_ = round;
-  if (entry.kind == EntryKind::kComponent) return components_.apply(round, entry);
+  const bool is_for_component = entry.kind == EntryKind::kComponent;
+  sums_.add(round, is_for_component ? 0 : hash_of(entry.id));
+  if (is_for_component) return components_.apply(round, entry);
   items_.push_back({round, entry.id, std::string(entry.payload.text())});
   obey(entry.payload.text());
   return {};
@@ -165,6 +167,7 @@ ApplyResult ListState::apply(RoundNum round, const Entry& entry) {
 
 void ListState::skip(RoundNum round, const Entry& entry, SkipReason reason) {
   if (reason == SkipReason::kTime) components_.pass(round, entry);
+  sums_.add(round, 0);
   applied_ = round;
 }
 
@@ -227,6 +230,7 @@ void ListState::drop() {
   window_ = initial_;
   cluster_.reset();
   items_.clear();
+  sums_.clear();
   components_ = {};
 }
 

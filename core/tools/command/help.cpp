@@ -73,6 +73,9 @@ const std::vector<Section> kSections = {
        "back, so the cluster may wait for one more node. Run this at each node that `detail` in "
        "the status names. If its disk has really lost votes, acknowledged entries can be lost. On "
        "a host, it covers all groups."},
+      {"eject", "Replace this node's state by another's.",
+       "The node drops its state, and fetches that of any node that has one. Run it at a node that "
+       "has stopped answering because the states differed."},
       {"failure", "Show the entry that this node cannot apply.",
        "It prints the round, the cause, and the entry's id, size and first bytes."},
       {"skip ROUND [without N...]", "Void an entry that no node can apply.",

@@ -1,142 +1,159 @@
 #include <synod/decorations/outcome_check.hpp>
 
 #include <algorithm>
-#include <memory>
 #include <string>
-#include <tuple>
 #include <utility>
 
 #include <synod/fields.hpp>
 
+#include "outcome_report.hpp"
+#include "relations.hpp"
+
 namespace synod {
-namespace outcome_check {
+namespace {
 
-struct Sample {
-  RoundNum round;
-  std::uint32_t hash = 0;
+// A node waits this many intervals for a majority that agrees with it.
+constexpr int kIntervalsOfPatience = 5;
 
-  static auto fields(auto& m) { return std::tie(m.round, m.hash); }
-};
+std::vector<NodeId> other_members(DecorationContext& context) {
+  std::vector<NodeId> members;
+  for (const PeerStatus& peer : context.peers()) members.push_back(peer.id);
+  return members;
+}
 
-// The samples of one interval, by ascending round. It has at least one.
-struct Batch {
-  std::vector<Sample> samples;
-  Timestamp due;  // To be sent then, or forgotten if it was sent.
-  bool is_sent = false;
-};
+std::string describe_difference(const Divergence& divergence) {
+  std::string text = "the outcomes differ in round " + to_string(divergence.round) +
+                     " or before, between this node and node" +
+                     (divergence.nodes.size() == 1 ? "" : "s");
+  for (const NodeId node : divergence.nodes) text.append(" ").append(to_string(node));
+  return text;
+}
 
-// The only note. It may be lost, and may come twice or late.
-struct Report {
-  std::vector<Sample> samples;
-  bool is_answer = false;  // To a report that had another hash for this round.
-  std::uint64_t state = 0;
-  StateVersion state_version = 0;
-  std::uint32_t outcome_version = 0;
-
-  static auto fields(auto& m) {
-    return std::tie(m.samples, m.is_answer, m.state, m.state_version, m.outcome_version);
-  }
-};
-
-// A node that lags sends its hashes later, so the others must keep theirs.
-constexpr Duration kKeptFor = std::chrono::minutes(1);
-constexpr std::size_t kBatchSamplesMax = 16'384;
-
-}  // namespace outcome_check
+}  // namespace
 
 OutcomeCheck::OutcomeCheck() : OutcomeCheck(Options{}) {}
 OutcomeCheck::OutcomeCheck(Options options) : options_(options) {}
 OutcomeCheck::~OutcomeCheck() = default;
 
+// --- Reports -------------------------------------------------------------------------------------
+
+// The rounds that a start replays count too, so a wrong snapshot shows without a further entry.
 void OutcomeCheck::on_event(DecorationContext& context, const Event& event) {
-  if (const auto* const applied = std::get_if<Applied>(&event)) {
-    if (!applied->outcome_hash.has_value()) return;
-    if (batches_.empty() || batches_.back().is_sent) {
-      batches_.push_back({{}, context.now().after(options_.interval)});
-    }
-    std::vector<outcome_check::Sample>& samples = batches_.back().samples;
-    if (samples.size() < outcome_check::kBatchSamplesMax) {
-      samples.push_back({applied->placed.round, *applied->outcome_hash});
-    }
-  } else if (const auto* const installed = std::get_if<Installed>(&event)) {
-    if (installed->is_resumed) return;
-    batches_.clear();
-    state_ = 0;
-    if (!std::exchange(differences_, {}).empty()) show(context, false);
-  }
+  const bool is_installed = std::holds_alternative<Installed>(event);
+  if (!is_installed && !std::holds_alternative<Applied>(event) &&
+      !std::holds_alternative<Started>(event))
+    return;
+  const OutcomeSums* const sums = context.state().outcome_sums();
+  if (sums == nullptr) return;
+  if (is_installed) follow_state(context);
+  if (report_at_ == Timestamp::max() && sums->last().value != reported_sum_)
+    report_at_ = context.now().after(options_.interval);
 }
 
-Timestamp OutcomeCheck::deadline() const {
-  return batches_.empty() ? Timestamp::max() : std::min(batches_.front().due, batches_.back().due);
+// A state that was dropped keeps its name, so that the others go on telling it their verdict.
+void OutcomeCheck::follow_state(DecorationContext& context) {
+  const std::uint64_t series = context.state().outcome_sums()->series();
+  if (state_ != 0 && (series == series_ || context.replica().standing == Standing::kNoState))
+    return;
+  series_ = series;
+  state_ = draw_id(context) | 1;
+  reported_round_ = RoundNum(0);
+  reported_sum_ = 0;
+  give_up_at_ = Timestamp::max();
+  const auto earlier = std::exchange(relations_, std::make_unique<outcome_check::Relations>());
+  if (earlier != nullptr && earlier->has_difference()) show(context, false);
 }
 
 void OutcomeCheck::on_deadline(DecorationContext& context) {
-  const Timestamp now = context.now();
-  std::erase_if(batches_, [now](const auto& batch) { return batch.is_sent && batch.due <= now; });
-  if (batches_.empty() || batches_.back().due > now) return;
-  outcome_check::Batch& batch = batches_.back();
-  batch.is_sent = true;
-  batch.due = now.after(outcome_check::kKeptFor);
-  std::vector<NodeId> members;
-  for (const PeerStatus& peer : context.peers()) members.push_back(peer.id);
-  if (!members.empty()) send(context, members, {batch.samples});
+  follow_state(context);
+  const std::shared_ptr<const Cluster> cluster = context.replica().cluster;
+  if (cluster != nullptr && relations_->keep_only(*cluster)) show(context, false);
+  const bool is_disputed = relations_->has_difference();
+  report_at_ = is_disputed ? context.now().after(options_.interval) : Timestamp::max();
+  report(context, other_members(context), is_disputed ? RoundNum(0) : reported_round_, is_disputed);
+  const OutcomeSums::Sum last = context.state().outcome_sums()->last();
+  reported_round_ = last.round;
+  reported_sum_ = last.value;
+  judge(context);
 }
 
-void OutcomeCheck::send(DecorationContext& context, std::span<const NodeId> to,
-                        outcome_check::Report report) {
-  if (state_ == 0) state_ = draw_id(context) | 1;
-  report.state = state_;
-  report.state_version = context.replica().supported.newest.state;
-  report.outcome_version = options_.outcome_version;
-  context.send(to, to_payload(report).bytes());
-}
-
-const outcome_check::Sample* OutcomeCheck::find(RoundNum round) const {
-  const auto batch = std::ranges::find_if(
-      batches_, [round](const auto& each) { return each.samples.back().round >= round; });
-  if (batch == batches_.end()) return nullptr;
-  const auto sample =
-      std::ranges::lower_bound(batch->samples, round, {}, &outcome_check::Sample::round);
-  return sample->round == round ? &*sample : nullptr;
+void OutcomeCheck::report(DecorationContext& context, std::span<const NodeId> to, RoundNum since,
+                          bool wants_answer) {
+  const ReplicaView view = context.replica();
+  if (to.empty() || view.cluster == nullptr) return;
+  const outcome_check::Report note{context.state().outcome_sums()->since(since),
+                                   wants_answer,
+                                   state_,
+                                   view.supported.newest.state,
+                                   options_.outcome_version,
+                                   relations_->accusations(view.id, *view.cluster)};
+  context.send(to, to_payload(note).bytes());
 }
 
 void OutcomeCheck::on_message(DecorationContext& context, NodeId from,
                               std::span<const std::byte> bytes) {
-  outcome_check::Report report;
-  if (!from_bytes(bytes, report)) return;
-  const auto known = differences_.find(from);
-  if (known != differences_.end() && known->second.state != report.state) {
-    differences_.erase(known);
-    show(context, false);
-  }
-  const bool is_comparable = report.outcome_version == options_.outcome_version &&
-                             report.state_version == context.replica().supported.newest.state;
-  const auto differing = std::ranges::find_if(report.samples, [this](const auto& theirs) {
-    const outcome_check::Sample* const own = find(theirs.round);
-    return own != nullptr && own->hash != theirs.hash;
-  });
-  if (!is_comparable || differing == report.samples.end()) return;
-  // The other node may have got this one's report before it had applied the round.
-  if (!report.is_answer) send(context, std::span(&from, 1), {{*find(differing->round)}, true});
-  if (differences_.try_emplace(from, Difference{differing->round, report.state}).second)
+  outcome_check::Report note;
+  const OutcomeSums* const sums = context.state().outcome_sums();
+  if (sums == nullptr || !from_bytes(bytes, note)) return;
+  follow_state(context);
+  if (relations_->meet(from, note.state)) show(context, false);
+  const bool is_comparable = note.outcome_version == options_.outcome_version &&
+                             note.state_version == context.replica().supported.newest.state;
+  bool is_news = is_comparable && relations_->compare(from, note.sums, *sums);
+  const auto accusation =
+      std::ranges::find(note.accusations, state_, &outcome_check::Accusation::state);
+  const bool is_accused = accusation != note.accusations.end();
+  if (is_accused && relations_->believe(from, accusation->rounds)) is_news = true;
+  if (is_news) {
     show(context, true);
+    report_at_ = context.now();
+  }
+  if (note.wants_answer) report(context, std::span(&from, 1), RoundNum(0), false);
+  const bool is_outvoted = is_accused && !accusation->majority.empty();
+  if (is_outvoted && std::exchange(outvoted_, state_) != state_) {
+    eject(context, {.reason = "the majority is against it", .sources = accusation->majority});
+  } else if (!is_news) {
+    judge(context);
+  }
+}
+
+// --- Verdicts ------------------------------------------------------------------------------------
+
+// Only a majority can tell that a state is wrong. Without one, no state is known to be right.
+void OutcomeCheck::judge(DecorationContext& context) {
+  if (!relations_->has_difference()) return (void)(give_up_at_ = Timestamp::max());
+  const ReplicaView view = context.replica();
+  if (view.cluster == nullptr || view.standing == Standing::kNoState || outvoted_ == state_) return;
+  if (relations_->is_backed(view.id, *view.cluster)) {
+    // The other node may be waiting for this verdict.
+    if (std::exchange(give_up_at_, Timestamp::max()) != Timestamp::max())
+      report_at_ = context.now();
+    return;
+  }
+  give_up_at_ =
+      std::min(give_up_at_, context.now().after(kIntervalsOfPatience * options_.interval));
+  std::vector<NodeId> allies = relations_->possible_allies(*view.cluster);
+  if (outcome_check::is_majority(allies, *view.cluster) && context.now() < give_up_at_) return;
+  std::erase(allies, view.id);
+  eject(context, {.reason = "no majority agrees with this node",
+                  .sources = allies,
+                  .may_be_right = true,
+                  .waits = allies.empty()});
+}
+
+void OutcomeCheck::eject(DecorationContext& context, Eject eject) {
+  if (first_ejected_ == 0) first_ejected_ = state_;
+  eject.reason = describe_difference(relations_->divergence()) + ", and " + eject.reason;
+  eject.waits = eject.waits || first_ejected_ != state_;
+  context.eject(std::move(eject));
 }
 
 void OutcomeCheck::show(DecorationContext& context, bool warns) const {
-  if (differences_.empty()) return context.show_divergence(nullptr);
-  Divergence divergence{RoundNum::max()};
-  std::string nodes = differences_.size() == 1 ? "node" : "nodes";
-  for (const auto& [node, difference] : differences_) {
-    divergence.round = std::min(divergence.round, difference.round);
-    divergence.nodes.push_back(node);
-    nodes.append(" ").append(to_string(node));
-  }
-  divergence.detail =
-      "the outcomes differ from round " + to_string(divergence.round) +
-      " on, between this node and " + nodes +
-      ". Make apply() depend only on the state and the entry, and check that serialize() omits "
-      "nothing. Then keep one state, and start the other nodes with empty directories, one at a "
-      "time";
+  if (!relations_->has_difference()) return context.show_divergence(nullptr);
+  Divergence divergence = relations_->divergence();
+  divergence.detail = describe_difference(divergence) +
+                      ". Make apply() depend only on the state and the entry, and check that "
+                      "serialize() omits nothing";
   if (warns) context.warn(divergence.detail);
   context.show_divergence(std::make_shared<const Divergence>(std::move(divergence)));
 }

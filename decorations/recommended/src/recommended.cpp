@@ -22,7 +22,9 @@ struct Row {
 // incomplete.
 template <class T>
 constexpr Row row(std::string_view name, Advice advice) {
-  if constexpr (requires { sizeof(T); }) {
+  if constexpr (requires { T::recommended(); }) {
+    return {name, advice, []() -> std::unique_ptr<Decoration> { return T::recommended(); }};
+  } else if constexpr (requires { sizeof(T); }) {
     return {name, advice, []() -> std::unique_ptr<Decoration> { return std::make_unique<T>(); }};
   } else {
     return {name, advice};
@@ -38,7 +40,7 @@ constexpr Row kRows[] = {
     row<class EnsureLeadership>("ensure_leadership", Advice::kRecommended),
     row<class MasterLeases>("master_leases", Advice::kOnRequest),
     row<class Snapshots>("snapshots", Advice::kOnRequest),
-    row<class Verification>("verification", Advice::kOnRequest),
+    row<class Verification>("verification", Advice::kRecommended),
     row<class OutcomeCheck>("outcome_check", Advice::kRecommended),
     row<class Delegation>("delegation", Advice::kRecommended),
     // These do nothing unless the state has their components.

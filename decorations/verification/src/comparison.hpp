@@ -32,6 +32,7 @@ class Comparison {
   [[nodiscard]] Timestamp began_at() const { return began_at_; }
   [[nodiscard]] Timestamp ask_at() const { return is_complete() ? Timestamp::max() : ask_at_; }
   [[nodiscard]] bool is_complete() const { return silent_.empty(); }
+  [[nodiscard]] const std::vector<NodeId>& silent() const { return silent_; }
   // The acceptors that agree, if they are more than half of all; otherwise none.
   [[nodiscard]] std::vector<NodeId> majority() const;
   // The same, counting only states that cannot be copies of a wrong one.

@@ -16,6 +16,8 @@ namespace {
 constexpr std::size_t kComparisonsMax = 8;
 // A node waits this many repeat_afters for silent acceptors, then calls the marker undecided.
 constexpr int kPatience = 8;
+// All nodes pause for a digest, so they work this many times as long in between.
+constexpr int kWorkPerDigest = 100;
 // How long the command `verify` waits for a result.
 constexpr Duration kVerifyWait = std::chrono::seconds(4);
 
@@ -54,6 +56,12 @@ Verification::Verification() : Verification(Options{}) {}
 Verification::Verification(Options options) : options_(options) {}
 Verification::~Verification() = default;
 
+std::unique_ptr<Verification> Verification::recommended() {
+  auto made = std::make_unique<Verification>();
+  made->gives_way_ = true;
+  return made;
+}
+
 // --- Hooks ---------------------------------------------------------------------------------------
 
 void Verification::on_event(DecorationContext& /*context*/, const Event& event) {
@@ -66,13 +74,13 @@ void Verification::on_event(DecorationContext& /*context*/, const Event& event) 
     const ReplicaView view = context_->replica();
     const bool may_be_a_copy = view.snapshots.saved || (view.is_on_disk && applied_ > RoundNum(0));
     if (may_be_a_copy) copy_ = context_->prng().next() | 1;
-    wants_marker_ = wants_marker_ || applied_ > RoundNum(0);
+    wants_marker_ = wants_marker_ || (applied_ > RoundNum(0) && can_compare());
   } else if (const auto* installed = std::get_if<Installed>(&event)) {
     applied_ = installed->round;
     agreed_.clear();
     copy_ = context_->prng().next() | 1;
     comparisons_.clear();
-    wants_marker_ = true;
+    wants_marker_ = wants_marker_ || can_compare();
   } else if (std::holds_alternative<Ejected>(event)) {
     comparisons_.clear();
   }
@@ -145,7 +153,7 @@ void Verification::answer_askers() {
 // --- Markers -------------------------------------------------------------------------------------
 
 void Verification::set_options(Options options) {
-  options.digest_version = options_.digest_version;
+  if (context_ != nullptr) options.digest_version = options_.digest_version;
   options_ = options;
 }
 
@@ -156,14 +164,21 @@ void Verification::verify_now() {
   if (context_ != nullptr && marker_deadline() <= context_->now()) ask_for_marker();
 }
 
+bool Verification::can_compare() const {
+  if (!context_->state().has_digest()) return false;
+  const std::shared_ptr<const Cluster> cluster = context_->replica().cluster;
+  return cluster == nullptr || cluster->members.size() > 1;
+}
+
+// Of the entries that take effect together, it sees only the last.
 void Verification::on_applied(const Applied& applied) {
-  applied_ = applied.placed.round;
+  const RoundNum before = std::exchange(applied_, applied.placed.round);
   if (applied.placed.entry.is_marker()) return on_marker(applied);
-  if (applied.skipped.has_value()) return;
+  if (applied.skipped.has_value() || !context_->state().has_digest()) return;
   const Timestamp now = context_->now();
-  ++entries_;
+  entries_ += applied_.above(before);
   if (options_.interval > Duration::zero()) {
-    marker_at_ = std::min(marker_at_, now.after(options_.interval));
+    marker_at_ = std::min(marker_at_, std::max(now.after(options_.interval), rested_at_));
   }
   if (options_.entries > 0 && entries_ >= options_.entries) marker_at_ = std::min(marker_at_, now);
 }
@@ -190,12 +205,14 @@ void Verification::ask_for_marker() {
     return context_->send(std::span(&leader.via, 1), wish.bytes());
   }
   if (view.cluster == nullptr) return;
+  if (!wants_marker_ && !can_compare()) return (void)(marker_at_ = Timestamp::max());
   AppendRequest request;
   request.entry = marker_for(*view.cluster);
   request.importance = Importance::kMaintainLeadership;
   request.retry = do_not_retry();
   request.done = [this](const absl::StatusOr<AppendReceipt>&) { is_appending_ = false; };
   is_appending_ = true;
+  appended_at_ = context_->now();
   context_->append(std::move(request));
 }
 
@@ -205,6 +222,7 @@ void Verification::on_marker(const Applied& applied) {
   std::erase_if(agreed_, [&](const auto& each) {
     return !std::ranges::contains(marker.acceptors, each.first);
   });
+  if (!context_->leader().is_self()) appended_at_.reset();
   last_marker_ = applied_;
   entries_ = 0;
   marker_at_ = Timestamp::max();
@@ -221,7 +239,7 @@ void Verification::on_marker(const Applied& applied) {
     if (!last_result_.has_value() || last_result_->round < oldest.round()) {
       if (oldest.majority().empty()) conclude(oldest);
     }
-    comparisons_.erase(comparisons_.begin());
+    if (!comparisons_.empty()) comparisons_.erase(comparisons_.begin());
   }
   comparisons_.emplace_back(applied_, marker.acceptors, applied.digest, context_->now())
       .add(context_->replica().id, applied.digest, /*is_independent=*/true);
@@ -240,6 +258,11 @@ void Verification::report(const Comparison& comparison, std::span<const NodeId> 
 void Verification::on_report(NodeId from, const verification::Report& received) {
   const auto comparison = std::ranges::find(comparisons_, received.round, &Comparison::round);
   if (comparison == comparisons_.end()) return;
+  if (appended_at_.has_value() && *appended_at_ <= comparison->began_at()) {
+    const Timestamp now = context_->now();
+    rested_at_ = now.after(kWorkPerDigest * now.since(*std::exchange(appended_at_, std::nullopt)));
+    if (options_.entries == 0) marker_at_ = std::max(marker_at_, rested_at_);
+  }
   const bool is_comparable = received.version == options_.digest_version;
   const Comparison::Digest digest = is_comparable ? received.digest : std::nullopt;
   std::uint64_t& agreed = agreed_[from];
@@ -265,10 +288,13 @@ void Verification::judge() {
     return;
   }
   const auto newest = std::find_if(comparisons_.rbegin(), comparisons_.rend(), [&](const auto& c) {
-    const bool is_overdue = now.since(c.began_at()) >= kPatience * options_.repeat_after;
-    return !c.majority().empty() || c.is_complete() || is_overdue;
+    return !c.majority().empty() || c.is_complete() || is_overdue(c);
   });
   if (newest != comparisons_.rend()) conclude(*newest);
+}
+
+bool Verification::is_overdue(const Comparison& comparison) const {
+  return context_->now().since(comparison.began_at()) >= kPatience * options_.repeat_after;
 }
 
 void Verification::conclude(const Comparison& comparison) {
@@ -277,23 +303,33 @@ void Verification::conclude(const Comparison& comparison) {
     ejections_ = 0;
     warned_of_difference_ = false;
     if (last_result_->agreed == last_result_->acceptors) copy_ = 0;
+  } else if (last_result_->differing.empty()) {
+    return;
+  } else if (options_.ejections_max == 0) {
+    warn_of(comparison, "This node keeps its state, because ejections_max is 0");
   } else if (last_result_->verdict == Verdict::kUndecided) {
-    if (last_result_->differing.empty()) return;
-    warn_of(comparison, comparison.majority().empty()
-                            ? "No digest has a majority, so this node keeps its state"
-                            : "This node keeps its state, which may be the only correct one: some "
-                              "of the others may have copied theirs from one node");
+    if (!comparison.is_complete() && !is_overdue(comparison)) return;
+    // If a majority differs, it may have copied its states from one node, and so may the silent.
+    const auto sources =
+        comparison.majority().empty() ? comparison.silent() : std::vector<NodeId>();
+    eject({.reason = comparison.describe() + ". No majority agrees with this node, whose state may "
+                                             "still be the right one",
+           .sources = sources,
+           .may_be_right = true,
+           .waits = sources.empty()});
   } else if (&comparison != &comparisons_.back()) {
-    // If each node acted on a different marker, all could eject their states.
+    // If each node acted on a different marker, all could mark their states as wrong.
     warn_of(comparison, "This node ejects its state if the newest marker shows the same");
-  } else if (ejections_ >= options_.ejections_max) {
-    warn_of(comparison, "This node keeps its state, because it has reached ejections_max");
   } else {
-    ++ejections_;
-    warned_of_difference_ = false;
-    context_->eject({comparison.describe(), comparison.witnesses()});
-    comparisons_.clear();
+    eject({comparison.describe(), comparison.witnesses()});
   }
+}
+
+void Verification::eject(Eject eject) {
+  if (++ejections_ > options_.ejections_max) eject.waits = true;
+  warned_of_difference_ = false;
+  context_->eject(std::move(eject));
+  comparisons_.clear();
 }
 
 void Verification::warn_of(const Comparison& comparison, const std::string& consequence) {

@@ -89,8 +89,7 @@ void log_line(const std::string& source, const std::string& line) {
 }
 
 synod::ServeOptions default_options() {
-  synod::ServeOptions options{.node = {.cluster = "synod-store"},
-                              .decorations = *synod::choose_decorations({.with = "verification"})};
+  synod::ServeOptions options{.node = {.cluster = "synod-store"}};
   // A digest costs the store next to nothing.
   synod::set_options<synod::Verification>(options.decorations,
                                           {.interval = std::chrono::seconds(10)});

@@ -46,6 +46,17 @@ TEST_F(VerificationTest, AMarkerFollowsAChangeAndThenTheClusterRests) {
   EXPECT_EQ(syncs(), before);
 }
 
+TEST_F(VerificationTest, ASlowComparisonMakesMarkersRare) {
+  found(3, {.interval = 2s});
+  cluster->world.network.set_conditions({.delay_min = 50ms, .delay_mean = 0ms});
+  for (int i = 0; i < 30; ++i) {
+    append(1, {1});
+    run(1s);
+  }
+  // Each takes at least a round trip, so ten seconds lie between two.
+  EXPECT_THAT(machines[1].markers.size(), AllOf(::testing::Ge(2), ::testing::Le(3)));
+}
+
 TEST_F(VerificationTest, AMarkerFollowsSoManyEntries) {
   found(3, {.interval = 0s, .entries = 5});
   for (int i = 0; i < 13; ++i) {
@@ -172,22 +183,21 @@ TEST_F(VerificationTest, AnOddNodeThatRestartsFromItsOwnSnapshotIsFoundAgainAtRe
   EXPECT_THAT(sums(), Each(1000));
 }
 
-TEST_F(VerificationTest, ANodeThatNoSnapshotCuresStopsEjectingUntilItHasAgreed) {
+TEST_F(VerificationTest, ANodeThatNoSnapshotCuresStaysWithoutAStateUntilAnOperatorActs) {
   found(3, {.interval = 0s});
   machines[3].on_install = [this] { corrupt(3, 7); };
   corrupt(3, 7);
   verify(1, 2min);
-  verify(1);
-  EXPECT_THAT(ejections(), ElementsAre(0, 0, 2));
-  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("ejections_max")));
-  EXPECT_EQ(result(3).verdict, Verdict::kOdd);
+  EXPECT_THAT(ejections(), ElementsAre(0, 0, 3));
+  EXPECT_THAT(sums(), ElementsAre(1000, 1000, 0));
+  EXPECT_THAT(node(3).view().participation_detail, HasSubstr("`synod eject`"));
 
   machines[3].on_install = nullptr;
-  corrupt(3, -std::uint64_t{7});
-  verify(1);
+  node(3).eject();
+  run(1min);
   corrupt(3, 9);
   verify(1, 1min);
-  EXPECT_THAT(sums(), Each(1000));
+  EXPECT_THAT(sums(), Each(1000)) << "It has agreed in between, so it fetches again.";
 }
 
 TEST_F(VerificationTest, ALearnerIsVerifiedAndHasNoSay) {
@@ -241,36 +251,47 @@ TEST_F(VerificationTest, HalfOfTheNodesAreNoMajority) {
   found(2);
   corrupt(2, 7);
   verify(1);
-  verify(2);
-  EXPECT_THAT(ejections(), Each(0));
-  EXPECT_THAT(warnings(), Each(1));
+  EXPECT_THAT(sums(), Each(0));
   EXPECT_EQ(result(1).verdict, Verdict::kUndecided);
   EXPECT_THAT(result(1).differing, ElementsAre(NodeId(2)));
 }
 
-TEST_F(VerificationTest, IfAllDifferEachWarnsOnceWithAllDigests) {
+TEST_F(VerificationTest, IfAllDifferNoneServesUntilAnOperatorHasChosenAState) {
   found(3);
   corrupt(2, 1);
   corrupt(3, 2);
-  verify(1);
-  verify(1);
-  EXPECT_THAT(ejections(), Each(0));
+  save_snapshot(2);
+  verify(1, 1min);
+  EXPECT_THAT(sums(), Each(0));
   for (const auto& [id, machine] : machines) {
-    EXPECT_THAT(machine.warnings,
+    EXPECT_THAT(machine.ejections,
                 ElementsAre(HasSubstr("node 1 has 1000, node 2 has 1001, node 3 has 1002")));
   }
+  start(2);
+  node(1).eject();
+  node(3).eject();
+  run(1min);
+  EXPECT_THAT(sums(), Each(1001));
 }
 
-TEST_F(VerificationTest, TwoThatDifferWarnAlthoughTheThirdIsDownAndMarkersComeQuickly) {
+TEST_F(VerificationTest, WithoutEjectionsANodeOnlyWarns) {
+  found(3, {.ejections_max = 0});
+  corrupt(3, 7);
+  verify(1);
+  verify(1);
+  EXPECT_THAT(sums(), ElementsAre(1000, 1000, 1007));
+  EXPECT_THAT(warnings(), ElementsAre(0, 0, 1));
+}
+
+TEST_F(VerificationTest, TwoThatDifferWaitForTheThirdAlthoughMarkersComeQuickly) {
   found(3, {.entries = 1});
-  node(3).crash();
+  node(3).kill();
   corrupt(2, 7);
   for (int i = 0; i < 150; ++i) {
     append(1, {1});
     run(20ms);
   }
-  EXPECT_THAT(ejections(), Each(0));
-  EXPECT_THAT(warnings(), ElementsAre(1, 1, 0));
+  EXPECT_THAT(ejections(), ElementsAre(1, 1, 0));
 }
 
 TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
@@ -286,9 +307,9 @@ TEST_F(VerificationTest, ACopyOfAWrongStateIsNoSecondWitness) {
   verify(1);
   start(2);
   verify(1);
-  EXPECT_THAT(sums(), ElementsAre(1008, 1008, 1001));
-  EXPECT_THAT(ejections(), Each(0));
-  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("copied")));
+  EXPECT_THAT(sums(), ElementsAre(1008, 1008, 0));
+  EXPECT_THAT(machines[3].ejections, ElementsAre(HasSubstr("may still be the right one")));
+  EXPECT_EQ(machines[3].installs, 0);
 }
 
 TEST_F(VerificationTest, CopiesDoNotVouchForEachOther) {
@@ -306,7 +327,7 @@ TEST_F(VerificationTest, CopiesDoNotVouchForEachOther) {
   cluster->lose(nullptr);
   verify(1);
   verify(1);
-  EXPECT_THAT(sums(), ElementsAre(1008, 1001, 1008, 1008, 1008));
+  EXPECT_THAT(sums(), ElementsAre(1008, 0, 1008, 1008, 1008));
 }
 
 TEST_F(VerificationTest, AnAgreementOfAReplacedStateDoesNotVouchForItsCopy) {
@@ -318,8 +339,8 @@ TEST_F(VerificationTest, AnAgreementOfAReplacedStateDoesNotVouchForItsCopy) {
     node(2).install_snapshot(copy.value());
   });
   run(10s);
-  EXPECT_THAT(sums(), ElementsAre(1007, 1007, 1000));
-  EXPECT_THAT(machines[3].warnings, ElementsAre(HasSubstr("copied")));
+  EXPECT_THAT(sums(), ElementsAre(1007, 1007, 0));
+  EXPECT_EQ(machines[3].installs, 0);
 }
 
 TEST_F(VerificationTest, ANodeThatRestartsWithoutASnapshotIsStillAWitness) {
@@ -359,7 +380,7 @@ TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {
     return from == NodeId(2) && is_note(message);
   });
   cluster->world.network.set_conditions({.duplication = 1});
-  verify(1);
+  verify(1, 1s);
   EXPECT_THAT(ejections(), Each(0));
   EXPECT_THAT(result(1).differing, ElementsAre(NodeId(3)));
 }
@@ -401,15 +422,24 @@ TEST_F(VerificationTest, NodesWithoutTheDecorationCountAsSilent) {
   found();
   corrupt(3, 7);
   verify(1);
-  EXPECT_THAT(ejections(), Each(0));
-  EXPECT_THAT(warnings(), ElementsAre(1, 1, 1, 0, 0));
-  EXPECT_EQ(result(1).agreed, 2u);
+  EXPECT_THAT(ejections(), ElementsAre(1, 1, 1, 0, 0));
+  EXPECT_THAT(sums(), Each(1000));
 }
 
 template <class S>
 using VerificationWithoutDigestTest = VerifiedCluster<S>;
 using StatesWithoutDigest = ::testing::Types<Tally, ThrowingTally>;
 TYPED_TEST_SUITE(VerificationWithoutDigestTest, StatesWithoutDigest);
+
+using StateWithoutDigestTest = VerifiedCluster<Tally>;
+
+TEST_F(StateWithoutDigestTest, GetsNoMarkerAndNoWarning) {
+  found(3, {.interval = 1s});
+  start(2);
+  run(10s);
+  EXPECT_TRUE(machines[1].markers.empty());
+  EXPECT_THAT(warnings(), Each(0));
+}
 
 TYPED_TEST(VerificationWithoutDigestTest, EachNodeSaysSoOnceAndKeepsItsState) {
   this->found(3);

@@ -98,7 +98,8 @@ TEST_F(VerdictTest, WhatAgreedWithAnEarlierStateIsNoWitnessAgainstTheNext) {
   hear_the_copy(3);
   hear(1, 3, 7);
   EXPECT_EQ(verification.last_result().value().differing.size(), 2u);
-  EXPECT_TRUE(context.ejections.empty());
+  ASSERT_EQ(context.ejections.size(), 1u);
+  EXPECT_TRUE(context.ejections[0].may_be_right && context.ejections[0].waits);
 }
 
 TEST_F(VerdictTest, OnlyTheAcceptorsOfTheMarkerCount) {

@@ -236,9 +236,9 @@ TEST_F(RunnerRunsTest, ADecorationSeesEachEntryOnlyIfItWantsTo) {
   const RunJudge& few = judge(false);
   start();
   append_numbers({1, 2, 3, 4});
-  apply_numbers({1, 2, 3, 4}, 10, {{.round = RoundNum(11), .outcome_hash = 7}});
+  apply_numbers({1, 2, 3, 4}, 10);
   EXPECT_EQ(each.rounds, (Numbers{10, 11, 12, 13}));
-  EXPECT_EQ(few.rounds, (Numbers{11, 13}));
+  EXPECT_EQ(few.rounds, Numbers{13});
   EXPECT_EQ(few.offered, Numbers{});
 }
 

@@ -15,7 +15,7 @@ void note(const protocol::Input& input) {
 protocol::AppliedRun run_of(const Applied& one, std::size_t events_before) {
   const RoundNum round = one.placed.round;
   protocol::AppliedRun run{one.placed, round, round.next(), one.skipped, one.concurrency};
-  const protocol::AppliedRun::Detail detail{round, one.outcome, one.digest, one.outcome_hash};
+  const protocol::AppliedRun::Detail detail{round, one.outcome, one.digest};
   if (!detail.is_empty()) run.details.push_back(detail);
   run.events_before = events_before;
   return run;

@@ -37,10 +37,6 @@ class LogState final : public StateMachine {
   bool may_change_members() const override { return changes_members; }
   std::uint64_t concurrency() const override { return window; }
   bool has_fixed_window() const override { return is_window_fixed; }
-  bool save_outcome(Bytes& out) override {
-    if (has_outcomes) ByteWriter(out).u64(applied.size());
-    return has_outcomes;
-  }
   bool save(Bytes& out) const override;
   bool load(std::span<const std::byte> bytes) override;
   void drop() override { applied.clear(); }
@@ -49,7 +45,6 @@ class LogState final : public StateMachine {
   std::vector<std::pair<RoundNum, SkipReason>> skipped;
   std::uint64_t window = 64;
   bool is_window_fixed = false;
-  bool has_outcomes = false;
   std::shared_ptr<const Cluster> wanted;  // Null: the founders.
   bool changes_members = true;
   bool keeps_log = true;  // Otherwise apply() does nothing, and allocates nothing.

@@ -1,4 +1,6 @@
 // From format 10 on: the budget of bytes, and results that no node may choose for itself.
+#include <set>
+
 #include "unit/sqlite/entry_driver.hpp"
 
 namespace synod::testing {
@@ -350,6 +352,29 @@ TEST(SqliteLimits, EachOfSqlitesFunctionsIsReplacedOrKnownToBeAlikeOnAllNodes) {
                            "fts5_source_id()"}) {
     EXPECT_THAT(own.value(std::string("SELECT ") + call), HasSubstr("differs between nodes"));
   }
+}
+
+std::uint64_t hash_of_script(const std::string& script) {
+  EntryDriver own(
+      "CREATE TABLE t(id INTEGER PRIMARY KEY, a, r REAL); INSERT INTO t VALUES(1, 1, 1), (2, 2, 2);"
+      "CREATE TABLE twin(id INTEGER PRIMARY KEY, a, r REAL)");
+  (void)own.run(script);
+  return own.sql().hash_of_writes();
+}
+
+TEST(SqliteLimits, TheHashOfWritesShowsEachValueButNotTheOrderOfTheRows) {
+  std::set<std::uint64_t> hashes{0};
+  for (const char* const script :
+       {"INSERT INTO t VALUES(3, 'ab', 1)", "INSERT INTO t VALUES(3, 'ba', 1)",
+        "INSERT INTO t VALUES(3, x'6162', 1)", "INSERT INTO t VALUES(4, 'ab', 1)",
+        "INSERT INTO twin VALUES(3, 'ab', 1)", "UPDATE t SET r = 0.6",
+        "UPDATE t SET r = 0.6 + 1e-16", "DELETE FROM t WHERE id = 1", "DELETE FROM t WHERE id = 2",
+        "DELETE FROM t", "CREATE TABLE copy AS SELECT 1", "CREATE TABLE copy AS SELECT 2"}) {
+    EXPECT_TRUE(hashes.insert(hash_of_script(script)).second) << script;
+  }
+  EXPECT_EQ(hash_of_script("INSERT INTO twin SELECT * FROM t ORDER BY id DESC"),
+            hash_of_script("INSERT INTO twin SELECT * FROM t"));
+  EXPECT_EQ(hash_of_script("INSERT INTO t VALUES(3, 3, 3), (1, 1, 1)"), 0u) << "It has failed.";
 }
 
 }  // namespace

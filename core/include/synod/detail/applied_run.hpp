@@ -23,9 +23,8 @@ struct AppliedRun {
     RoundNum round;
     std::optional<Payload> outcome = {};
     std::optional<std::uint64_t> digest = {};
-    std::optional<std::uint32_t> outcome_hash = {};
 
-    [[nodiscard]] bool is_empty() const { return !outcome && !digest && !outcome_hash; }
+    [[nodiscard]] bool is_empty() const { return !outcome && !digest; }
   };
 
   PlacedRun held;  // It has the rounds [first, end), and may have others.

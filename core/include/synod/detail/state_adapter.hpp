@@ -17,6 +17,7 @@
 #include <synod/detail/component_set.hpp>
 #include <synod/detail/old_data/id_memory.hpp>
 #include <synod/detail/old_data/labelled_entry.hpp>
+#include <synod/detail/outcomes/outcome_hash.hpp>
 #include <synod/detail/snapshot_trial.hpp>
 #include <synod/detail/state_calls.hpp>
 #include <synod/detail/whereabouts.hpp>
@@ -61,6 +62,7 @@ class StateAdapter final : public StateMachine {
         failed_in_ = std::max(failed_in_, round);
         return {place, std::move(result)};
       }
+      if (sums_ != nullptr) sums_->add(round, hash_outcome());
       if (!watchers_.empty()) tell_watchers();
     }
     return {entries.size(), {}};
@@ -68,6 +70,7 @@ class StateAdapter final : public StateMachine {
   void skip(RoundNum round, const Entry& entry, SkipReason reason) override {
     const ThreadMark mark(watched_, StallPlace::kApply, round.value());
     applied_ = round;
+    if (sums_ != nullptr) sums_->add(round, 0);
     if (ids_.is_used()) ids_.forget_before(round);
     if (reason == SkipReason::kTime && usable()) {
       poison(adapter::caught("a component", [&] {
@@ -202,6 +205,7 @@ class StateAdapter final : public StateMachine {
     ids_.clear();
     host_.clock = {};
     poisoned_.clear();
+    if (sums_ != nullptr) sums_->clear();
   }
   void set_snapshot_round(RoundNum round) override { applied_ = round; }
   bool reset() override {
@@ -232,14 +236,22 @@ class StateAdapter final : public StateMachine {
   bool save_outcome(Bytes& out) override {
     bool saved = false;
     if constexpr (KeepsOutcomes<S>) {
-      const Outcome* last = last_.has_value() ? &*last_ : nullptr;
-      if (is_last_own_) last = outcomes_.empty() ? nullptr : &outcomes_.back().second;
+      const Outcome* const last = last_outcome();
       const std::string failure = adapter::caught(
           "saving an outcome", [&] { saved = last != nullptr && encode_value(*last, out); });
       saved = saved && failure.empty();
     }
     return saved;
   }
+  void sum_outcomes() override {
+    if (sums_ == nullptr) sums_ = std::make_unique<OutcomeSums>();
+  }
+  const OutcomeSums* outcome_sums() const override { return sums_.get(); }
+  std::uint64_t hash_outcome() override {
+    const Outcome* const last = last_outcome();
+    return last != nullptr ? adapter::hash_of_typed<S>(*last) : 0;
+  }
+  bool has_digest() const override { return HasDigest<S> || DigestsDatabase<S>; }
   std::optional<std::uint64_t> digest() const override {
     std::optional<std::uint64_t> digest;
     if constexpr (HasDigest<S> || DigestsDatabase<S>) {
@@ -406,6 +418,11 @@ class StateAdapter final : public StateMachine {
       if (usable()) poison(adapter::caught("skip()", [&] { state_->skip(round); }));
     }
   }
+  // Null if the entry that was applied last has none.
+  [[nodiscard]] const Outcome* last_outcome() const {
+    if (is_last_own_) return outcomes_.empty() ? nullptr : &outcomes_.back().second;
+    return last_.has_value() ? &*last_ : nullptr;
+  }
   [[nodiscard]] bool usable() const { return state_ != nullptr && poisoned_.empty(); }
   void poison(std::string failure) const {
     if (!failure.empty()) {
@@ -537,6 +554,7 @@ class StateAdapter final : public StateMachine {
   std::deque<std::pair<RoundNum, Outcome>> outcomes_;  // Of their entries, by round.
   std::optional<Outcome> last_;                        // Of the last entry of another origin.
   bool is_last_own_ = false;
+  std::unique_ptr<OutcomeSums> sums_;
   std::vector<Observer> observers_;
   std::vector<std::function<void(const S&)>> watchers_;
   old_data::IdMemory ids_;

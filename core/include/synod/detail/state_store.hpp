@@ -19,7 +19,7 @@ namespace synod {
 // The keys of the rows.
 inline constexpr std::uint64_t kHeadRow = 0;      // Begins with the round, as a u64.
 inline constexpr std::uint64_t kFieldsRow = 1;    // Absent while a snapshot is loaded.
-inline constexpr std::uint64_t kDistrustRow = 2;  // Present if verification found the data wrong.
+inline constexpr std::uint64_t kDistrustRow = 2;  // Present if a majority found the data wrong.
 inline constexpr std::uint64_t kNameRow = 3;      // The seal of all rows follows the name.
 inline constexpr std::uint64_t kOriginRows = 16;  // Plus the round that names the origin.
 

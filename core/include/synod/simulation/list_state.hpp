@@ -54,6 +54,8 @@ class ListState final : public StateMachine {
     return components_.shortest_timeout();
   }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override;
+  [[nodiscard]] bool has_digest() const override { return true; }
+  [[nodiscard]] const OutcomeSums* outcome_sums() const override { return &sums_; }
   // The text of the entry, so that an answer shows whose outcome it is.
   bool save_outcome(Bytes& out) override;
   bool save(Bytes& out) const override;
@@ -78,6 +80,7 @@ class ListState final : public StateMachine {
   RoundNum applied_;
   std::shared_ptr<const Cluster> cluster_;
   std::vector<Item> items_;
+  OutcomeSums sums_;
   MakeComponents make_components_;
   std::vector<std::unique_ptr<Component>> owned_;
   ComponentSet components_;  // Empty between drop() and load().

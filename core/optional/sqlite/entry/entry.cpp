@@ -56,6 +56,11 @@ SqlEntry::SqlEntry(SqlConnection& writer, bool is_simulated)
       [](void* self) { return static_cast<SqlEntry*>(self)->has_spent_budget() ? 1 : 0; }, this);
 }
 
+// A DELETE that was prepared without the hook would empty its table unseen.
+void SqlEntry::set_format(std::uint8_t format) {
+  if (std::exchange(format_, format) != format) writer_.forget_statements();
+}
+
 // --- Life.
 
 template <class Work>

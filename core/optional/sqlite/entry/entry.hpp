@@ -45,13 +45,15 @@ class SqlEntry {
   SqlEntry(SqlConnection& writer, bool is_simulated);
 
   // The cluster's. It does not change while an entry is open.
-  void set_format(std::uint8_t format) { format_ = format; }
+  void set_format(std::uint8_t format);
   [[nodiscard]] bool has_limits() const { return format_ >= kEntryLimitsFormat; }
 
   // --- Life. Errors become the connection's trouble. `verdicts` lives until end(). ---
   void begin(RoundNum round, bool is_migration, SqlVerdicts& verdicts);
   // As Database::end_entry().
   [[nodiscard]] bool end();
+  // As in Database. How far a statement got before it failed depends on its plan.
+  [[nodiscard]] std::uint64_t hash_of_writes() const { return now_.has_failed ? 0 : rows_.hash(); }
   void apply_stamp(const SqlStamp& stamp);
   void after_roll_back();
   void after_commit() { has_changed_schema_ = false; }

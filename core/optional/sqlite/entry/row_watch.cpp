@@ -10,6 +10,7 @@
 #include <absl/strings/str_join.h>
 
 #include "sqlite/connection.hpp"
+#include "sqlite/entry/row_hash.hpp"
 #include "sqlite/errors.hpp"
 #include "sqlite/tables.hpp"
 
@@ -48,6 +49,7 @@ SqlRowWatch::SqlRowWatch(SqlConnection& writer)
 
 void SqlRowWatch::begin(std::uint64_t bytes_max, bool counts_whole_rows) {
   counts_whole_rows_ = counts_whole_rows;
+  hash_ = 0;
   bytes_max_ = bytes_max;
   limit_values();
   begin_statement();
@@ -60,6 +62,7 @@ void SqlRowWatch::begin(std::uint64_t bytes_max, bool counts_whole_rows) {
       // REPLACE and triggers can remove the largest id after SQLite has drawn a random one.
       if (operation != SQLITE_INSERT) watch.note_row_id(schema, table, old_id);
       if (operation != SQLITE_DELETE) watch.on_row(operation, schema, table, row_id);
+      watch.hash_change(operation, table, operation == SQLITE_DELETE ? old_id : row_id);
       return absl::OkStatus();
     }));
   };
@@ -115,6 +118,7 @@ void SqlRowWatch::count_row_of(sqlite3_stmt* query) {
     bytes_ += stored_size_of(sqlite3_column_value(query, column));
   }
   if (is_over_limit()) throw error_of_limit();
+  if (counts_whole_rows_) hash_ += hash_of_row(query);
 }
 
 void SqlRowWatch::note_row_id(const char* schema, const char* table, std::int64_t row_id) {
@@ -142,6 +146,13 @@ void SqlRowWatch::on_row(int operation, const char* schema, const char* table,
   const std::uint64_t before = counts_growth ? stored_size_of_row(sqlite3_preupdate_old).bytes : 0;
   bytes_ += std::max(row.bytes, before) - before;
   if (is_over_limit()) object(error_of_limit());
+}
+
+// Only some builds of SQLite show their own tables to the hook.
+void SqlRowWatch::hash_change(int operation, std::string_view table, std::int64_t row_id) {
+  if (!counts_whole_rows_ || has_objection()) return;
+  if (is_index_of_module(table) || table.starts_with("sqlite_")) return;
+  hash_ += hash_of_change(writer_.handle(), operation, table, row_id);
 }
 
 // If a virtual column comes before the INTEGER PRIMARY KEY, the hook of SQLite 3.40 shows the row

@@ -52,6 +52,8 @@ class SqlRowWatch {
   // Ends the running statement at its next large value. It allocates nothing. object() must follow.
   void refuse_large_values();
 
+  // Of the rows that were written since begin(), in any order. 0 without `counts_whole_rows`.
+  [[nodiscard]] std::uint64_t hash() const { return hash_; }
   [[nodiscard]] std::uint64_t bytes_max() const { return bytes_max_; }
   [[nodiscard]] bool has_objection() const { return objection_.has_value(); }
   // Requires: there is one.
@@ -71,6 +73,7 @@ class SqlRowWatch {
 
   void note_row_id(const char* schema, const char* table, std::int64_t row_id);
   void on_row(int operation, const char* schema, const char* table, std::int64_t row_id);
+  void hash_change(int operation, std::string_view table, std::int64_t row_id);
   [[nodiscard]] std::uint64_t stored_size_of(sqlite3_value* value) const;
   [[nodiscard]] RowSize stored_size_of_row(ReadValue read);
   // Empty if the hook shows all values of the table.
@@ -86,6 +89,7 @@ class SqlRowWatch {
   std::uint64_t bytes_max_ = 0;
   std::uint64_t bytes_ = 0;  // That the outermost statement has added.
   bool counts_whole_rows_ = false;
+  std::uint64_t hash_ = 0;
   std::optional<UncountedRow> uncounted_;
   std::optional<SqlError> objection_;
   std::optional<Names> virtual_tables_;

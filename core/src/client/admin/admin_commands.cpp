@@ -94,6 +94,12 @@ void waive_doubt(const NodeCorePtr& core, Command command) {
   });
 }
 
+void eject_state(const NodeCorePtr& core, Command command) {
+  if (command.words.size() > 1) return command.done(wrong_arguments());
+  core->post(&NodeCore::eject, std::string("an operator has asked for that"));
+  command.done(std::string("ejected"));
+}
+
 void save_snapshot(const NodeCorePtr& core, Command command) {
   if (command.words.size() > 1) return command.done(wrong_arguments());
   core->post(&NodeCore::take_snapshot, [done = std::move(command.done)](const auto& taken) mutable {
@@ -163,6 +169,7 @@ constexpr OwnCommand kOwnCommands[] = {
     {"upgrade", tell_versions<&NodeCore::upgrade>},
     {kFoundForm, found_cluster},
     {"waive", waive_doubt},
+    {"eject", eject_state},
     {"failure", tell_failed_entry},
     {kSkipForm, skip_entry},
 };

@@ -198,7 +198,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   }
   if (entries.settled_to < entries.first || entries.retained_from <= entries.first) return;
   // The peer has dropped these entries, so fetch its snapshot instead.
-  if (receiver_.is_fetching() || tries_a_retainer(entries.first)) return;
+  if (receiver_.is_fetching() || has_differed_ || tries_a_retainer(entries.first)) return;
   SYNOD_MARK("fetcher.snapshot-instead-of-entries");
   receiver_.begin(from, entries.first);
 }
@@ -214,8 +214,15 @@ bool Fetcher::tries_a_retainer(RoundNum round) {
   return true;
 }
 
+void Fetcher::restrict_sources(const Eject& eject) {
+  right_sources_ = eject.sources;
+  waits_ = eject.waits;
+  has_differed_ = has_differed_ || waits_ || !right_sources_.empty();
+}
+
 void Fetcher::installed() {
   right_sources_.clear();
+  waits_ = has_differed_ = false;
   outstanding_ = false;
   attempts_ = 0;
 }
@@ -232,7 +239,7 @@ void Fetcher::lost_state() {
 }
 
 void Fetcher::fetch_state(RoundNum applied, const std::vector<NodeId>& peers) {
-  has_peers_ = !peers.empty();
+  has_peers_ = !peers.empty() && !waits_;
   if (!has_peers_ || shared_.now < state_deadline()) return;
   SYNOD_MARK("fetcher.state-instead-of-the-one-that-was-dropped");
   fetch_state_at_ = shared_.now.after(shared_.jittered(shared_.options.idle_interval));

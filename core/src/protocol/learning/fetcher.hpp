@@ -46,8 +46,12 @@ class Fetcher {
   void fetch_state(RoundNum applied, const std::vector<NodeId>& peers);
   // Schedules a fetch of the state. The delay grows if the node keeps dropping its state.
   void lost_state();
-  // Until a snapshot is installed, only these nodes may supply the state; none: any node may.
-  void restrict_sources(std::vector<NodeId> sources) { right_sources_ = std::move(sources); }
+  // Until a snapshot is installed, only its sources may supply the state; none: any node may.
+  void restrict_sources(const Eject& eject);
+  // Whether no node may supply it.
+  [[nodiscard]] bool waits() const { return waits_; }
+  // Whether this node's last state has differed from others, as its saved snapshot then may.
+  [[nodiscard]] bool has_differed() const { return has_differed_; }
   [[nodiscard]] const std::vector<NodeId>& right_sources() const { return right_sources_; }
   // A snapshot is installed: the entries above it come next.
   void installed();
@@ -120,12 +124,14 @@ class Fetcher {
   Timestamp fetch_state_at_;
   std::uint32_t states_lost_ = 0;
   std::vector<NodeId> right_sources_;
+  bool waits_ = false;
+  bool has_differed_ = false;
 
   SYNOD_RECORDED(known_settled_, had_elsewhere_, gap_below_, gap_since_, source_, ask_next_,
                  retainer_tried_for_, has_peers_, outstanding_, came_empty_, news_, unanswered_,
                  entries_max_, wait_, asked_, asked_from_, asked_at_, ask_again_at_, attempts_,
                  ask_around_at_, asked_around_, answered_at_, fetch_state_at_, states_lost_,
-                 right_sources_, arriving_until_, busy_until_);
+                 right_sources_, waits_, has_differed_, arriving_until_, busy_until_);
 };
 
 }  // namespace synod::protocol

@@ -151,31 +151,11 @@ Duration Learner::shortest_timeout() const {
   return outcome;
 }
 
-[[gnu::noinline]] void Learner::hash_outcome(Step& step) {
-  Bytes bytes = take_buffer<std::byte>();
-  const bool is_saved = step.outcome.has_value() || state_.save_outcome(bytes);
-  // An outcome that cannot be saved costs its budget, too.
-  const std::span<const std::byte> outcome =
-      step.outcome.has_value() ? step.outcome->bytes() : std::span<const std::byte>(bytes);
-  const std::uint32_t hash = sampler_.hash(outcome);
-  // No session keeps a longer outcome, so a state may cut it differently at each node.
-  if (is_saved && outcome.size() < kOutcomeBytesMax) step.outcome_hash = hash;
-  give_buffer(bytes);
-}
-
-inline bool Learner::may_hash(const Entry& entry) const {
-  return shared_.options.hashes_outcomes && !replaying_ && entry.kind == EntryKind::kState;
-}
-
 // The state has only its last outcome, and an entry with another tag may raise the version.
 inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const Entry> entries) {
   if (entries.size() == 1 || plan.admission.is_of_session()) return 1;
-  std::optional<OutcomeSampler::Share> hashed;
-  if (may_hash(entries.front())) hashed = sampler_.share(shared_.now);
   std::size_t size = 1;
-  while (size < entries.size() && entries[size].tag == entries.front().tag &&
-         !(hashed.has_value() && hashed->has(applied_.plus(size))))
-    ++size;
+  while (size < entries.size() && entries[size].tag == entries.front().tag) ++size;
   return size;
 }
 
@@ -188,10 +168,7 @@ inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry
   const bool keeps_outcome =
       !applied.empty() && origins_.took_effect(plan.admission, applied_, applied);
   step.round = applied_;
-  if (run.count == entries.size()) {
-    if (keeps_outcome) step.outcome = keep_outcome(entries.back().id);
-    if (may_hash(entries.back()) && sampler_.share(shared_.now).has(applied_)) hash_outcome(step);
-  }
+  if (run.count == entries.size() && keeps_outcome) step.outcome = keep_outcome(entries.back().id);
   return run;
 }
 

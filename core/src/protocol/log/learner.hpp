@@ -14,7 +14,6 @@
 #include <synod/state_machine.hpp>
 
 #include "protocol/log/origins.hpp"
-#include "protocol/log/outcome_sampler.hpp"
 #include "protocol/shared/ahead_budget.hpp"
 #include "protocol/shared/run_table.hpp"
 #include "protocol/shared/shared.hpp"
@@ -129,8 +128,8 @@ class Learner {
   struct Step : AppliedRun::Detail {
     std::optional<SkipReason> skipped = {};
   };
-  // Applies a stretch of `entries`, from the first on. It ends with an outcome that is kept or
-  // hashed, and before an entry with another tag. `step` is about its last round. Requires: the
+  // Applies a stretch of `entries`, from the first on. It ends with an outcome that is kept,
+  // and before an entry with another tag. `step` is about its last round. Requires: the
   // entries are of the plan, from next() on.
   // If an entry raises the version beyond this program's, its round stays unapplied, and the node
   // must stop. If the state fails, that round stays unapplied too, and has had no effect here.
@@ -234,16 +233,15 @@ class Learner {
   void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
   [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
-  [[nodiscard]] bool may_hash(const Entry& entry) const;
   // How many of `entries` one step may apply. Requires: the first does not raise the version.
-  [[nodiscard]] std::size_t size_of_stretch(const Plan& plan, std::span<const Entry> entries);
+  [[nodiscard]] static std::size_t size_of_stretch(const Plan& plan,
+                                                   std::span<const Entry> entries);
   [[nodiscard]] RunApplied give_to_state(const Plan& plan, std::span<const Entry> entries,
                                          Step& step);
   [[nodiscard]] RunApplied upgrade(const Plan& plan, const Entry& entry, Step& step);
   void count_applied(std::span<const Entry> entries);
   [[nodiscard]] std::uintptr_t address_of_expiring() const;
   void pass_over(const Entry& entry, Step& step);
-  void hash_outcome(Step& step);
   // The next round that ReplicaOptions::hold names; max() if there is none.
   [[nodiscard]] RoundNum held_round() const;
   [[nodiscard]] Duration longest_wait() const;
@@ -278,7 +276,6 @@ class Learner {
   RoundNum replay_limit_ = RoundNum::max();
   std::vector<RoundNum> voids_;
   std::vector<RoundNum> voided_;
-  OutcomeSampler sampler_;
 
   // Durability of what was applied.
   std::uint64_t durable_sequence_ = 0;
@@ -296,8 +293,7 @@ class Learner {
                  applied_bytes_, pending_, use_, has_failed_, replaying_, digest_, gaps_,
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
-                 journaled_before_, unapplied_bytes_, replay_limit_, voids_, voided_, sampler_,
-                 attempts_);
+                 journaled_before_, unapplied_bytes_, replay_limit_, voids_, voided_, attempts_);
 };
 
 }  // namespace synod::protocol

@@ -42,6 +42,9 @@ class TapedApplication final : public StateMachine, public Voter, private StateS
   void set_version(StateVersion version) override {
     if (state_ != nullptr) state_->set_version(version);
   }
+  void sum_outcomes() override {
+    if (state_ != nullptr) state_->sum_outcomes();
+  }
   void set_snapshot_round(RoundNum round) override {
     if (state_ != nullptr) state_->set_snapshot_round(round);
   }

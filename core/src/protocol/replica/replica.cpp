@@ -150,6 +150,7 @@ Replica::Implementation::Implementation(const ReplicaOptions& options, StateMach
       fetch_server_(shared_, learner_),
       read_server_(shared_, electorates_, learner_, acceptor_, proposer_, participant_, reads_,
                    lease_, settle_requests_) {
+  if (options.hashes_outcomes) state.sum_outcomes();
   shared_.versions = state.versions();
   shared_.is_on_disk = state.state_store() != nullptr;
   learner_.set_version(shared_.versions.newest);
@@ -335,13 +336,17 @@ void Replica::Implementation::on(const StorageTrouble& trouble) {
   }
 }
 
+// A node that has no state heeds a verdict only if it waits for one. It always heeds an operator.
 void Replica::Implementation::on(const Eject& given) {
+  const bool is_verdict = !given.sources.empty() || given.waits;
   // A verdict also holds for the state that waits before a failed round.
-  if (failure_ != nullptr && failure_->keeps_state && !given.sources.empty()) learner_.resume();
-  const bool had_state = learner_.has_state();
-  if (had_state) fetcher_.restrict_sources(given.sources);
+  if (failure_ != nullptr && failure_->keeps_state && is_verdict) learner_.resume();
+  const bool is_awaited = fetcher_.waits() && !snapshots_.is_installing();
+  if (is_verdict && !learner_.has_state() && !is_awaited) return;
+  fetcher_.restrict_sources(given);
   eject(given.reason);
-  if (had_state && shared_.is_on_disk && !given.sources.empty()) state_.state_store()->distrust();
+  if (shared_.is_on_disk && !given.sources.empty() && !given.may_be_right)
+    state_.state_store()->distrust();
 }
 
 void Replica::Implementation::on(const ShutDown& /*shut_down*/) {

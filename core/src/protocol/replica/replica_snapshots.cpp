@@ -8,8 +8,7 @@
 namespace synod::protocol {
 
 void Replica::Implementation::on(From from, const SnapshotRequest& request) {
-  // This node's state was wrong, and its saved snapshot may be, too.
-  if (!fetcher_.right_sources().empty()) return shared_.outbox.send(from.first, SnapshotChunk{});
+  if (fetcher_.has_differed()) return shared_.outbox.send(from.first, SnapshotChunk{});
   snapshots_.on(from.first, request);
 }
 

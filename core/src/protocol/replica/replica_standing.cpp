@@ -43,6 +43,14 @@ std::string Replica::Implementation::participation_detail() const {
   if (ejected_.empty()) return participant_.detail();
   if (snapshots_.is_loading()) return ejected_;
   if (learner_.is_below_floor()) return ejected_ + "; " + participant_.detail();
+  if (fetcher_.has_differed()) {
+    return ejected_ +
+           (fetcher_.waits() ? ". It fetches no other state by itself"
+                             : ". It waits for the state of a node that is not known to be wrong") +
+           ". Mend the cause. If no node serves, restart the one whose state you want to keep. To "
+           "let this node take any other's state, run `" +
+           shared_.options.command + " eject`";
+  }
   return ejected_ +
          ". It waits for the state of another node. If no other node is as far, restart this one: "
          "it then reads its own journal";

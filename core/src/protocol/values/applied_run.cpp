@@ -18,7 +18,6 @@ Applied AppliedRun::event_of(RoundNum round) const {
   if (const Detail* const detail = details.empty() ? nullptr : detail_of(round)) {
     event.outcome = detail->outcome;
     event.digest = detail->digest;
-    event.outcome_hash = detail->outcome_hash;
   }
   return event;
 }

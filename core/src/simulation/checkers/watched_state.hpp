@@ -49,6 +49,9 @@ class WatchedState final : public StateMachine {
   }
   [[nodiscard]] std::string_view fault() const override { return state_->fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return state_->digest(); }
+  [[nodiscard]] bool has_digest() const override { return state_->has_digest(); }
+  void sum_outcomes() override { state_->sum_outcomes(); }
+  [[nodiscard]] const OutcomeSums* outcome_sums() const override { return state_->outcome_sums(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return state_->concurrency(); }
   [[nodiscard]] const Component* component(ComponentTag tag) const override {
     return state_->component(tag);

@@ -46,6 +46,7 @@ class DiskList final : public StateMachine {
   [[nodiscard]] std::optional<std::uint64_t> digest() const override {
     return fields_.digest().value_or(0) ^ database_->list().digest();
   }
+  [[nodiscard]] bool has_digest() const override { return true; }
   void set_version(StateVersion version) override { version_ = version; }
   [[nodiscard]] StateVersion version() const override { return version_; }
   bool save_outcome(Bytes& out) override {

@@ -65,6 +65,7 @@ class WatchedDatabase final : public Database {
     CrashReport::leave_apply();
     return database_->end_entry();
   }
+  std::uint64_t hash_of_writes() override { return database_->hash_of_writes(); }
 
  private:
   class View;

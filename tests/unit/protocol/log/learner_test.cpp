@@ -19,7 +19,7 @@ class LearnerTest : public ::testing::Test {
     const PlacedEntry next = learner_.settled(learner_.next())->placed(learner_.next());
     Learner::Step step;
     EXPECT_FALSE(apply_next_round(learner_, step).ejected);
-    return Applied{next, step.skipped, 0, step.outcome, step.digest, step.outcome_hash};
+    return Applied{next, step.skipped, 0, step.outcome, step.digest};
   }
   int apply_all() {
     int applied = 0;

@@ -246,25 +246,5 @@ TEST(AppendRuns, EndBeforeAnEntryThatFails) {
   }
 }
 
-// The sampler wants the first thousand outcomes, and then ever fewer.
-TEST(AppendRuns, HaveTheSameOutcomesHashedWhetherAppliedOneByOneOrTogether) {
-  Nodes nodes(2, [](ReplicaOptions& options) { options.hashes_outcomes = true; }, /*window=*/1024);
-  nodes.at(2).state.is_window_fixed = true;
-  nodes.at(1).state.has_outcomes = nodes.at(2).state.has_outcomes = true;
-  constexpr std::size_t kEntries = 4000;
-  (void)append_run(nodes, std::vector<std::string>(kEntries, "x"));
-  const auto hashes_at = [&](std::uint64_t id) {
-    std::vector<std::pair<RoundNum, std::uint32_t>> hashes;
-    for (const Applied& each : all_of<Applied>(nodes.at(id).events)) {
-      if (each.outcome_hash.has_value()) hashes.emplace_back(each.placed.round, *each.outcome_hash);
-    }
-    return hashes;
-  };
-  ASSERT_EQ(nodes.at(2).state.applied.size(), kEntries);
-  EXPECT_GT(hashes_at(1).size(), kEntries / 2);
-  EXPECT_LT(hashes_at(1).size(), kEntries * 3 / 4);
-  EXPECT_EQ(hashes_at(2), hashes_at(1));
-}
-
 }  // namespace
 }  // namespace synod::protocol::testing

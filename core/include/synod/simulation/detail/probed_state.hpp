@@ -91,6 +91,7 @@ class ProbedState final : public StateMachine {
   [[nodiscard]] bool has_fixed_window() const override { return adapter_.has_fixed_window(); }
   [[nodiscard]] std::string_view fault() const override { return adapter_.fault(); }
   [[nodiscard]] std::optional<std::uint64_t> digest() const override { return adapter_.digest(); }
+  [[nodiscard]] bool has_digest() const override { return adapter_.has_digest(); }
   [[nodiscard]] std::uint64_t concurrency() const override { return adapter_.concurrency(); }
   [[nodiscard]] const Component* component(ComponentTag tag) const override {
     return adapter_.component(tag);

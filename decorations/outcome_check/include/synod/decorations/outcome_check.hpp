@@ -1,12 +1,12 @@
 // File: decorations/outcome_check.hpp
 //
-// Reports a round whose entry had different outcomes at different nodes (ADR 73).
+// Stops a node whose entries have other outcomes than at the majority (ADR 73).
 #pragma once
 
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -16,26 +16,25 @@
 namespace synod {
 
 namespace outcome_check {
-struct Batch;
-struct Report;
-struct Sample;
+class Relations;
 }  // namespace outcome_check
 
-// The nodes tell each other the hashes of their outcomes. A node that finds a difference warns, and
-// shows it as ReplicaStatus::divergence until one of the two nodes has another state or restarts.
-// It appends nothing, ejects no state, and is silent while no entry is applied.
+// The nodes tell each other a running hash of all outcomes, and of the rows that SQLite has
+// written. A node that finds a difference warns, and shows it as ReplicaStatus::divergence until
+// one of the two nodes has another state. Unless more than half of the acceptors agree with it, it
+// ejects its state and fetches another. If that differs too, it waits for an operator.
 //
-// It needs only outcomes that can be serialised. The order of their bytes does not count, so they
-// may come from unordered containers. It compares about the first thousand outcomes of every five
-// seconds, and a falling share of the others, but none that a node applies more than a minute later
-// than another, and none of kOutcomeBytesMax or more. A state that differs without showing it in an
-// outcome needs Verification.
+// It appends nothing, and is silent while no entry is applied. It compares an outcome's digest() if
+// that has one, and otherwise its bytes, up to kOutcomeBytesMax. Their order does not count, so
+// they may come from unordered containers. Weights are ignored. A state that differs without
+// showing it in an outcome needs Verification.
 class OutcomeCheck final : public Decoration {
  public:
   // When outcomes are compared, and with which programs.
   struct Options {
-    // A node sends its new hashes this long after the first of them. Must be positive.
-    Duration interval = std::chrono::seconds(5);
+    // A node sends its hash this long after it has changed. After a difference, it waits five times
+    // as long for a majority. Must be positive.
+    Duration interval = std::chrono::seconds(1);
     // Raise it in a release whose outcomes have other bytes. Programs are compared only if this and
     // the newest version of their states are equal.
     std::uint32_t outcome_version = 0;
@@ -59,23 +58,27 @@ class OutcomeCheck final : public Decoration {
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,
                   std::span<const std::byte> bytes) override;
-  [[nodiscard]] Timestamp deadline() const override;
+  [[nodiscard]] Timestamp deadline() const override { return report_at_; }
   void on_deadline(DecorationContext& context) override;
 
  private:
-  struct Difference {
-    RoundNum round;
-    std::uint64_t state = 0;  // The other node's name for its state.
-  };
-
-  void send(DecorationContext& context, std::span<const NodeId> to, outcome_check::Report report);
-  [[nodiscard]] const outcome_check::Sample* find(RoundNum round) const;
+  void follow_state(DecorationContext& context);
+  void report(DecorationContext& context, std::span<const NodeId> to, RoundNum since,
+              bool wants_answer);
+  void judge(DecorationContext& context);
+  void eject(DecorationContext& context, Eject eject);
   void show(DecorationContext& context, bool warns) const;
 
   Options options_;
-  std::vector<outcome_check::Batch> batches_;  // The oldest first; only the last may be unsent.
-  std::uint64_t state_ = 0;  // A random name for this node's state; 0 until it is needed.
-  std::map<NodeId, Difference> differences_;
+  std::uint64_t series_ = 0;  // Of the sums that `state_` names.
+  std::uint64_t state_ = 0;   // A random name for this node's state; 0 until it is needed.
+  std::unique_ptr<outcome_check::Relations> relations_;  // Of that state.
+  RoundNum reported_round_;
+  std::uint32_t reported_sum_ = 0;
+  Timestamp report_at_ = Timestamp::max();
+  Timestamp give_up_at_ = Timestamp::max();  // While no majority agrees.
+  std::uint64_t first_ejected_ = 0;          // The name of the first state that it has ejected.
+  std::uint64_t outvoted_ = 0;               // That of the last one which a majority was against.
 };
 
 }  // namespace synod

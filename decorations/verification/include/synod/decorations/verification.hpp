@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -23,27 +24,26 @@ struct Report;
 
 // The leader appends markers, and the nodes tell each other the digests that their states had
 // there. A node judges only itself: it ejects its state if more than half of the acceptors agree on
-// another digest for the same round, and if no snapshot has replaced the state since.
+// another digest for the same round, and if no snapshot has replaced the state since. It then
+// fetches only from those. It also ejects its state if digests differ and no majority agrees with
+// it, but then fetches only from acceptors that were silent, and otherwise waits for an operator.
 //
-// Weights are ignored. A node without digest(), or whose digest() throws, warns once and counts as
-// silent. A leader without this decoration appends no markers. A node that lags by more than eight
-// markers gets no verdict, and neither does one that reaches no majority directly.
-//
-// A node that has ejected its state fetches only from the nodes that agreed. If all of those leave
-// the cluster before the repair, restart it. A state that was loaded from a snapshot does not count
-// towards the majority at first, because it may be a copy of a wrong one.
+// Weights are ignored. Without digest(), a node appends markers only on request. If it has no
+// digest at a marker, it warns once and counts as silent. A leader without this decoration appends
+// no markers. A node that lags by more than eight markers gets no verdict. A state that was loaded
+// from a snapshot does not count against another at first, because it may be a copy of a wrong one.
 class Verification final : public Decoration {
  public:
   struct Options {
     // A marker follows this long after the first entry that reached the state since the last
-    // marker. 0: never.
+    // marker, but not before a hundred times as long as that one took. 0: never.
     Duration interval = std::chrono::minutes(1);
     // A marker also follows after this many such entries. 0: never.
     std::uint64_t entries = 0;
     // Raise it in a release that changes digest(). Different versions are not compared.
     std::uint32_t digest_version = 0;
-    // After this many ejections without an agreement in between, the node only warns. 0: it never
-    // ejects.
+    // A node fetches so many states without an agreement in between, and then waits for an
+    // operator. 0: it never ejects, and only warns.
     std::uint32_t ejections_max = 2;
     // The pause before a note or a marker is repeated. Must be positive.
     Duration repeat_after = std::chrono::milliseconds(250);
@@ -66,9 +66,11 @@ class Verification final : public Decoration {
   Verification();
   explicit Verification(Options options);
   ~Verification() override;
+  // The one in the recommended set. It gives way to another that the program adds.
+  [[nodiscard]] static std::unique_ptr<Verification> recommended();
 
   // Call these three only on the node's executor.
-  // Keeps digest_version, which belongs to the program. See Node::follow_setting().
+  // A running node keeps its digest_version. See Node::follow_setting().
   void set_options(Options options);
   [[nodiscard]] const Options& options() const { return options_; }
   // Asks the leader for a marker, until this node applies one.
@@ -77,6 +79,9 @@ class Verification final : public Decoration {
   [[nodiscard]] const std::optional<Result>& last_result() const { return last_result_; }
 
   [[nodiscard]] std::string_view name() const override { return "verification"; }
+  [[nodiscard]] bool gives_way() const override { return gives_way_; }
+  [[nodiscard]] bool wants_votes() const override { return false; }
+  [[nodiscard]] bool wants_each_entry() const override { return false; }
   void on_start(DecorationContext& context) override { context_ = &context; }
   void on_event(DecorationContext& context, const Event& event) override;
   void on_message(DecorationContext& context, NodeId from,
@@ -102,14 +107,18 @@ class Verification final : public Decoration {
   void on_report(NodeId from, const verification::Report& report);
   void report(const Comparison& comparison, std::span<const NodeId> to, bool wants_answer);
 
+  [[nodiscard]] bool can_compare() const;
   [[nodiscard]] Timestamp marker_deadline() const;
   void ask_for_marker();
 
   void judge();
   void conclude(const Comparison& comparison);
+  void eject(Eject eject);
   void warn_of(const Comparison& comparison, const std::string& consequence);
+  [[nodiscard]] bool is_overdue(const Comparison& comparison) const;
 
   Options options_;
+  bool gives_way_ = false;
   DecorationContext* context_ = nullptr;  // While the node runs.
   RoundNum applied_;                      // According to the events so far.
 
@@ -119,6 +128,8 @@ class Verification final : public Decoration {
   bool wants_marker_ = false;               // A follower passes this on to the leader.
   bool is_appending_ = false;
   Timestamp ask_again_at_;
+  std::optional<Timestamp> appended_at_;  // Until another node has told its digest at that marker.
+  Timestamp rested_at_;                   // No marker by `interval` comes earlier.
 
   std::vector<Comparison> comparisons_;  // Of the present state only; the oldest first.
   Timestamp judge_at_ = Timestamp::max();
