@@ -68,7 +68,8 @@ class GroupClient {
     return call<Token>(token, &GroupClient::order, removal(id));
   }
 
-  // Ends pending requests with kShutDown, and then all sessions: void(absl::Status).
+  // Ends pending requests with kShutDown, and then the sessions that the client still holds:
+  // void(absl::Status). One that it has given up earlier ends by its time-out.
   template <class Token>
   auto async_close(Token&& token) {
     return call<Token>(token, &client_calls::close);
