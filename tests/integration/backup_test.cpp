@@ -192,15 +192,13 @@ TEST_F(Backups, ARestoredClusterHasTheStateOfTheBackupAndRefusesTheOldNodes) {
 
   start(2, path("new-2"), restored);
   warning.get_future().wait();  // It has met node 3 of the old cluster.
-  EXPECT_EQ(deposit(2, 5), 15);
+  EXPECT_EQ(total(2), 10);
   EXPECT_EQ(total(3, kStale), 30);
 
   stop(3);
   start(1, path("new-1"), restored);
   start(3, path("new-3"), restored);
-  while (node(2).async_status(asio::use_future).get().further_losses == 0) {
-    ASSERT_EQ(deposit(2, 0), 15);
-  }
+  EXPECT_EQ(deposit(2, 5), 15);
   EXPECT_EQ(total(1), 15);
   EXPECT_EQ(total(3), 15);
 }

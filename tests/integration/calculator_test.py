@@ -392,7 +392,7 @@ class Recovery(ClusterTest):
         survivor.start("--cluster-id", identity)
         self.assertRegex(self.cluster.settle("value"), "^ok 5 ")
         self.assertRegex(survivor.ask(last), "^unknown ")  # Its session is of the old cluster.
-        wait_until(lambda: "on one disk only" in survivor.says(), "a warning")
+        wait_until(lambda: "takes no writes until" in survivor.says(), "a warning")
 
         old.start()
         wait_until(lambda: identity in old.says(), "the old node names the other cluster")

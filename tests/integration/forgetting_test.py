@@ -207,7 +207,7 @@ class LongOnceAlone(ForgettingTest):
         cluster[1].start(*self.flags)
         self.assertRegex(cluster.settle("value"), "^ok 1 ")
         if has_served:
-            add(cluster, 0)
+            wait_until(lambda: cluster[1].status()["leader"] == "1", "node 1 has voted")
             take_snapshot(volume)
         for node in cluster.nodes[1:]:
             node.start(*self.flags)
@@ -229,10 +229,11 @@ class LongOnceAlone(ForgettingTest):
             wait_until_sure(cluster)
             self.assertRegex(cluster[1].ask("value"), "^ok 101 ")
 
-    def test_a_first_start_that_has_acted_alone_stands_down(self):
+    def test_a_first_start_that_has_led_alone_takes_no_write_and_stands_down(self):
         with Cluster() as cluster:
             self.grow_and_roll_back(cluster, has_served=False)
-            self.assertEqual(add(cluster, 10), "11")
+            wait_until(lambda: cluster[1].status().get("leader") == "1", "node 1 leads alone")
+            self.assertRegex(cluster[1].ask("add 10 within=1s"), "^failed .*takes no writes")
             for node in cluster.nodes[1:]:
                 node.start(*self.flags)
             wait_until(lambda: not cluster[1].is_running(), "node 1 stops")

@@ -66,6 +66,12 @@ class Receiver {
   // kUnheard may lag until the next append. Without reports, the nodes keep sending beats while a
   // dead member lags, and wait one Tuning::quorum_timeout before they replace a dead leader.
   virtual void sees(NodeId /*node*/, Presence /*presence*/) {}
+  // Optional, so that an old cluster and the one that was recovered from it do not both serve. A
+  // communicator that refuses a caller of another cluster asks has_replaced(), and tells the caller
+  // the answer. The caller's communicator passes it to met_stranger(), with the cluster that has
+  // answered at the address of `node`. Never call these from inside send().
+  [[nodiscard]] virtual bool has_replaced(ClusterId /*cluster*/) const { return false; }
+  virtual void met_stranger(NodeId /*node*/, ClusterId /*cluster*/, bool /*is_successor*/) {}
 };
 
 // The node calls all methods on its own thread.
@@ -91,6 +97,8 @@ class Communicator {
   }
   // Whether several nodes can listen at one address. If not, such a list of members is refused.
   [[nodiscard]] virtual bool shares_addresses() const { return false; }
+  // Only a host of groups overrides it, for the node that holds its catalog.
+  [[nodiscard]] virtual bool carries_groups() const { return false; }
   // For the node's status and metrics. The node may call this at any time.
   [[nodiscard]] virtual NetworkStatus status() const { return {}; }
   // After this call, the communicator neither sends nor delivers messages.

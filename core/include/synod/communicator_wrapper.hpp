@@ -34,6 +34,7 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
     return inner_->address_refusal(address);
   }
   [[nodiscard]] bool shares_addresses() const override { return inner_->shares_addresses(); }
+  [[nodiscard]] bool carries_groups() const override { return inner_->carries_groups(); }
   [[nodiscard]] NetworkStatus status() const override { return inner_->status(); }
   void stop() override {
     receiver_ = nullptr;
@@ -58,6 +59,12 @@ class CommunicatorWrapper : public Communicator, protected Receiver {
   }
   void sees(NodeId node, Presence presence) override {
     if (is_running()) receiver_->sees(node, presence);
+  }
+  [[nodiscard]] bool has_replaced(ClusterId cluster) const override {
+    return is_running() && receiver_->has_replaced(cluster);
+  }
+  void met_stranger(NodeId node, ClusterId cluster, bool is_successor) override {
+    if (is_running()) receiver_->met_stranger(node, cluster, is_successor);
   }
 
   // Between start() and stop().

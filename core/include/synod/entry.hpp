@@ -31,6 +31,8 @@ enum class EntryKind : std::uint8_t {
 using ComponentTag = std::uint16_t;
 // A no-op with this tag is a marker: each node takes its state's digest there (Applied::digest).
 inline constexpr ComponentTag kMarkerTag = 1;
+// The tag of the decoration membership, whose entries change the members that the state wants.
+inline constexpr ComponentTag kMembershipTag = 2;
 // A component's entry with this tag raises the cluster's version (payload: Version).
 inline constexpr ComponentTag kUpgradeTag = 255;
 

@@ -16,8 +16,7 @@
 
 namespace synod {
 
-// Where a consumer is. Store all of it: a recovery or a restore gives the cluster another identity,
-// and the rounds other entries.
+// Where a consumer is. Store all of it: a recovery or a restore gives the cluster another identity.
 struct FeedPosition {
   RoundNum round;          // The consumer has all entries up to this one.
   ClusterId cluster = {};  // Whose round that is; 0 if that is not known.

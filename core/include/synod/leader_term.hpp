@@ -25,8 +25,7 @@ struct LeaderTerm {
   // A token does not prove that its term still lasts. So the resource that the work changes must
   // remember the highest token that it has seen, and refuse lower ones. apply() can do the same.
   std::uint64_t token = 0;
-  // Tokens are ordered only within one cluster. A recovery or a restore makes a cluster with
-  // another identity, whose tokens may be lower than the last ones of the old cluster, or the same.
+  // A recovery or a restore makes a cluster with another identity, and with higher tokens.
   ClusterId cluster;
 
   SYNOD_PRINTED(token, cluster);

@@ -81,6 +81,7 @@ struct ReplicaOptions : Tuning {
   // Whether the node is a group's. It then shares its directory and its process with other groups,
   // which no advice may put at risk, and its list of nodes is from the catalog.
   bool is_one_of_many = false;
+  bool is_catalog = false;  // Whether the node holds the catalog of a host of groups.
   // The highest round that an earlier process of this node is known to have applied. The records
   // may not show it, because commit marks are written late.
   RoundNum applied_before = {};

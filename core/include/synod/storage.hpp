@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -24,6 +25,9 @@
 #include <synod/write_status.hpp>
 
 namespace synod {
+
+// Begins the note in a directory whose data lives on elsewhere (Storage::keep_violation()).
+inline constexpr std::string_view kRetiredNote = "This directory is retired";
 
 // One write: all of it becomes durable, with one sync.
 struct WriteBatch {
@@ -138,7 +142,8 @@ class Storage {
   virtual void mark_durable() {}
   // The node's data contradicts that of another node, and the node stops. Later loads should fail
   // until a person has looked: a restarted node may not notice the contradiction again. The node
-  // destroys the storage soon after this call, without waiting.
+  // destroys the storage soon after this call, without waiting. If `text` begins with kRetiredNote,
+  // the reason is that another cluster has replaced the node's.
   virtual void keep_violation(const std::string& /*text*/) {}
   // The node loads through this call. A storage that overrides it can keep the records out of
   // memory: see Loaded::has_more_records.

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include <synod/probe.hpp>
+#include <synod/storage.hpp>
+#include <synod/text.hpp>
 
 #include "journal/copies.hpp"
 #include "journal/set_aside.hpp"
@@ -28,7 +30,10 @@ std::string explain_lost_snapshot(RoundNum round) {
   return snapshot_name(round) + ", which the records need, is missing or damaged";
 }
 
-absl::Status earlier_violation() {
+absl::Status refusal_by(std::string_view note) {
+  if (note.starts_with(kRetiredNote))
+    return absl::FailedPreconditionError(
+        printable_text(std::string(note.substr(0, note.find('\n')))));
   return absl::FailedPreconditionError(
       "this node stopped earlier because its data contradicts that of another node; the file "
       "`violation` in its directory has the details. Stop all nodes, delete nothing, and follow "
@@ -44,9 +49,17 @@ void Survey::run(FileSystem::Done done) {
       if (!listed.ok()) return done(listed.status());
       names = *std::move(listed);
       std::ranges::sort(names);
-      if (std::ranges::contains(names, kViolationName)) return done(earlier_violation());
+      if (std::ranges::contains(names, kViolationName)) return read_note(std::move(done));
       read_files(std::move(done));
     });
+  });
+}
+
+// The note forbids the start even if it cannot be read.
+void Survey::read_note(FileSystem::Done done) {
+  careful->read(std::string(kViolationName), [done = std::move(done)](const auto& note) mutable {
+    const auto* const text = note.ok() ? reinterpret_cast<const char*>(note->data()) : nullptr;
+    done(refusal_by({text, note.ok() ? note->size() : 0}));
   });
 }
 

@@ -61,6 +61,7 @@ class Survey {
 
  private:
   void read_files(FileSystem::Done done);
+  void read_note(FileSystem::Done done);
   void read_mark(FileSystem::Done done);
   void read_segment(std::uint64_t sequence, std::uint64_t offset, std::uint64_t size_min,
                     FileSystem::Done done);

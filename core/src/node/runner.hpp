@@ -32,6 +32,7 @@
 #include "node/hook_context.hpp"
 #include "node/past_server.hpp"
 #include "node/read_waiters.hpp"
+#include "node/replacement.hpp"
 #include "node/shared/hooks.hpp"
 #include "node/shared/runner_shared.hpp"
 #include "node/silence_watch.hpp"
@@ -181,6 +182,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void sees(NodeId node, Presence presence) override {
     if (options_.replica.rests) queue(protocol::PeerSeen{node, presence});
   }
+  [[nodiscard]] bool has_replaced(ClusterId cluster) const override;
+  void met_stranger(NodeId node, ClusterId cluster, bool is_successor) override;
   // Stepped in the next turn.
   void queue(protocol::Input input) override;
   void ask_for_snapshot(SnapshotCallers::Done done, bool needs_state);
@@ -329,6 +332,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   std::vector<protocol::Input> inputs_;
   AddressBook addresses_{options_.replica.founders.members, options_.peers};
   SilenceWatch silences_{communicator_, options_.replica.quorum_timeout};
+  Replacement replacement_;
   ClusterId founded_;  // The identity that the communicator has.
 
   // The parts.

@@ -171,6 +171,22 @@ void Runner::warn(std::string text) {
   }
 }
 
+// A host of groups takes writes at once after a recovery, so a mistaken one could not yield first.
+bool Runner::has_replaced(ClusterId cluster) const {
+  return active() && !options_.replica.is_catalog && Replacement::has_replaced(view(), cluster);
+}
+
+void Runner::met_stranger(NodeId node, ClusterId cluster, bool is_successor) {
+  if (!active()) return;
+  turn([&] {
+    const std::string why = is_successor ? Replacement::on_successor(view(), node, cluster)
+                                         : replacement_.on_stranger(view(), node, cluster, now_);
+    if (why.empty()) return;
+    if (is_successor) storage_.keep_violation(why);
+    fail(absl::FailedPreconditionError(why));
+  });
+}
+
 // --- The turn ------------------------------------------------------------------------------------
 
 // Requests that arrive while the node loads wait until it has started.

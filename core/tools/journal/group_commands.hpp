@@ -25,7 +25,7 @@ struct GroupRecovery {
   bool gives_up_missing = false;
   std::map<std::uint64_t, std::string> only;  // The one source of these groups.
   bool defers_missing = false;      // Groups that no source holds wait for `synod groups restore`.
-  std::optional<RoundNum> leap_to;  // As in Salvage::finish(), for groups that only backups give.
+  std::optional<RoundNum> leap_to;  // As in Salvage::finish().
 };
 
 struct GroupImport {

@@ -1,6 +1,7 @@
 #include "tools/journal/recover.hpp"
 
 #include <cinttypes>
+#include <filesystem>
 #include <utility>
 
 #include <synod/journal.hpp>
@@ -92,6 +93,25 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
               ". Do not start a node with this directory. Run the command again with another one"};
 }
 
+// A source may lie on a failing or read-only disk, which must not prevent the recovery. A note that
+// is there already keeps its text.
+void retire(const std::string& source, const std::string& new_cluster, Output& output) {
+  std::error_code error;
+  if (!std::filesystem::is_directory(source, error) ||
+      std::filesystem::exists(std::filesystem::path(source) / kViolationName, error)) {
+    return;
+  }
+  const std::string note = std::string(kRetiredNote) + ": cluster " + new_cluster +
+                           " was recovered from it. To join that cluster, start this node with an "
+                           "empty directory and that cluster id. Only if that cluster has never "
+                           "taken a write may you delete the file `violation` instead\n";
+  const absl::Status status =
+      tools::write_whole_file(source, std::string(kViolationName), std::as_bytes(std::span(note)));
+  if (status.ok()) return;
+  output.print_line("- Never start a node with " + source +
+                    ", which cannot be marked as retired: " + std::string(status.message()));
+}
+
 }  // namespace
 
 absl::Status recover_cluster(const std::vector<std::string>& sources,
@@ -103,7 +123,6 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
     print_violation(source, output);
     output.flush();
   }
-  if (survivors.roll_call().has_directories()) leap_to.reset();
   protocol::Salvage::Result result = survivors.finish(survivors.first().node, leap_to);
   if (!result.refusal.empty()) return absl::DataLossError(result.refusal);
   print_risks(result, survivors.marked(), output);
@@ -121,14 +140,13 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
   const absl::Status status = write_journal(*into, survivors.first(), std::move(result.memory));
   if (!status.ok()) return about(*into, status);
   const std::string cluster = to_string(result.new_cluster);
+  for (const std::string& source : sources) retire(source, cluster, output);
   output.print(
       "\nThe new cluster id is %s.\n"
-      "1. Start %s with %s and this cluster id. It serves alone at first.\n"
+      "1. Start %s with %s and this cluster id. It serves reads at once.\n"
       "2. Start every other member with an empty directory and this cluster id. They join once\n"
-      "   all of them run. Until then, new entries are on one disk only.\n"
-      "3. Restart the clients.\n"
-      "Never start a node with an old directory again: the old cluster could come back beside\n"
-      "the new one.\n\ncluster_id=%s\n",
+      "   all of them run. Writes wait until then, or until you have removed the missing ones.\n"
+      "3. Restart the clients.\n\ncluster_id=%s\n",
       cluster.c_str(), node.c_str(), into->c_str(), cluster.c_str());
   output.set({{"cluster_id", cluster}});
   return absl::OkStatus();

@@ -12,9 +12,9 @@
 
 #include "tools/shared/output.hpp"
 
-// A source is the directory of a journal, or the file of a backup. Prints what the sources hold,
-// and changes none of them. With `into`, writes there the journal with which the node of the first
-// source begins the new cluster. `leap_to` is as in Salvage::finish(), if all sources are backups.
+// A source is the directory of a journal, or the file of a backup. Prints what the sources hold.
+// With `into`, writes there the journal with which the node of the first source begins the new
+// cluster, and retires the directories. `leap_to` is as in Salvage::finish().
 [[nodiscard]] absl::Status recover_cluster(const std::vector<std::string>& sources,
                                            const std::optional<std::string>& into,
                                            std::optional<synod::RoundNum> leap_to,

@@ -5,6 +5,7 @@
 
 #include "host/shared/system_seed.hpp"
 #include "journal/migration_advice.hpp"
+#include "protocol/values/lineage.hpp"
 #include "tools/journal/backup_file.hpp"
 #include "tools/journal/disk.hpp"
 
@@ -26,6 +27,24 @@ void print_unused(const std::vector<absl::Status>& snapshots, Output& output) {
 
 absl::Status about(const std::string& directory, const absl::Status& status) {
   return {status.code(), directory + ": " + std::string(status.message())};
+}
+
+absl::Status write_whole_file(const std::string& directory, const std::string& name,
+                              std::span<const std::byte> bytes) {
+  Disk disk(directory);
+  FileSystem& files = disk.files();
+  const std::string unfinished = "unfinished-" + name;
+  auto status = disk.wait<absl::Status>([&](auto done) { files.lock(done); });
+  const auto step = [&](auto begin) {
+    if (status.ok()) status = disk.wait<absl::Status>(begin);
+  };
+  step([&](auto done) {
+    files.remove(unfinished, [](const absl::Status& /*there may be none*/) {});
+    files.create(unfinished, bytes.size(), done);
+  });
+  step([&](auto done) { files.write(unfinished, 0, bytes, true, done); });
+  step([&](auto done) { files.rename(unfinished, name, done); });
+  return about(directory, status);
 }
 
 absl::StatusOr<Image> read_stopped(const std::string& directory) {
@@ -56,7 +75,9 @@ protocol::Salvage::Result Survivors::finish(NodeId survivor,
     refused.refusal = orphan.directory + ": " + orphan.label + ": " + orphan.refusal;
     return refused;
   }
-  return salvage_->finish(survivor, Incarnation(system_seed() | 1), leap_to);
+  const Incarnation first =
+      protocol::naming_predecessor(Incarnation(system_seed()), salvage_->old_cluster());
+  return salvage_->finish(survivor, first, leap_to);
 }
 
 absl::Status Survivors::add_owner(const Owner& owner) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ namespace synod::tools {
 
 // The same status, whose text begins with the path.
 [[nodiscard]] absl::Status about(const std::string& directory, const absl::Status& status);
+// After a crash the file is whole, or absent. It fails while a process uses the directory.
+[[nodiscard]] absl::Status write_whole_file(const std::string& directory, const std::string& name,
+                                            std::span<const std::byte> bytes);
 // FailedPrecondition if a process uses the directory.
 [[nodiscard]] absl::StatusOr<journal_format::Image> read_stopped(const std::string& directory);
 using journal_format::sound_records;

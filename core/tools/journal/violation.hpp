@@ -1,4 +1,5 @@
-// The note that a node leaves when it stops with a violation.
+// The note that a node leaves when it stops with a violation. A directory is retired with such a
+// note too, because every release refuses to start beside it.
 #pragma once
 
 #include <filesystem>
@@ -6,15 +7,13 @@
 #include <string>
 #include <string_view>
 
+#include <synod/storage.hpp>
 #include <synod/text.hpp>
 
 #include "journal/format.hpp"
 #include "tools/shared/output.hpp"
 
 namespace synod::journal_format {
-
-// An import retires a directory with such a note, because every release refuses to start beside it.
-inline constexpr std::string_view kRetired = "This directory is retired";
 
 // Empty if there is none.
 inline std::string first_line_of_note(const std::filesystem::path& directory) {
@@ -27,7 +26,7 @@ inline std::string first_line_of_note(const std::filesystem::path& directory) {
 inline bool print_violation(const std::filesystem::path& directory, tools::Output& output) {
   const std::filesystem::path note = directory / kViolationName;
   if (std::error_code ignored; !std::filesystem::exists(note, ignored)) return false;
-  if (const std::string line = first_line_of_note(directory); line.starts_with(kRetired)) {
+  if (const std::string line = first_line_of_note(directory); line.starts_with(kRetiredNote)) {
     output.print_line(printable_text(line));
     return true;
   }

@@ -156,10 +156,10 @@ void print_steps(const MigrateCall& call, const std::vector<NodeId>& nodes, bool
       "   On another file system it needs `synod journal adopt DIR --this-is-the-latest`.\n"
       "2. Copy every other member's directory from %s to its machine.\n"
       "   Do not run this command there: each run makes another cluster.\n"
-      "3. Start all members with the new program. Until all run, only node %s takes writes, and\n"
-      "   new entries are on one disk. Do not change the members meanwhile.\n",
+      "3. Start all members with the new program. Writes wait until all of them run.\n"
+      "   Do not change the members meanwhile.\n",
       first.c_str(), how_to_replace(call.sources.front(), path_of(nodes.front())).c_str(),
-      typed(call.into).c_str(), first.c_str());
+      typed(call.into).c_str());
   if (lacks_nodes) {
     output.print_line(
         "   A member that does not count must run too. If its machine is gone, start it on\n"

@@ -29,6 +29,7 @@ class Carrier final : public CommunicatorWrapper {
   void belong(ClusterId cluster) override;
   void send(std::span<const Outgoing> turn) override;
   void reach(const std::vector<Member>& members) override;
+  [[nodiscard]] bool carries_groups() const override { return true; }
   void stop() override;
 
  private:

@@ -64,7 +64,7 @@ void HostRecoveries::stop() {
 
 std::uint64_t HostRecoveries::random() { return system_seed(); }
 
-RoundNum HostRecoveries::round_for_restore() const { return round_by_clock(); }
+std::optional<RoundNum> HostRecoveries::leap_to() const { return round_by_clock(); }
 
 void HostRecoveries::log(GroupId group, LogLevel level, std::string text) {
   host_.workshop.log(group, level, std::move(text));

@@ -27,7 +27,7 @@ class HostRecoveries final : private RecoveryEnvironment {
 
  private:
   [[nodiscard]] std::uint64_t random() override;
-  [[nodiscard]] RoundNum round_for_restore() const override;
+  [[nodiscard]] std::optional<RoundNum> leap_to() const override;
   void log(GroupId group, LogLevel level, std::string text) override;
   void run_aside(Job job, Reply<absl::Status> reply) override;
   [[nodiscard]] std::optional<StoredRecords> records_of(GroupId group) const override;

@@ -49,7 +49,7 @@ struct RecoveryCase {
   std::vector<FetchedCopy> copies = {};      // By machine. A restore has none.
   SnapshotPtr snapshot = nullptr;            // Of one of the used copies.
   Incarnation incarnation = Incarnation(1);  // Of the new memory. It must be random.
-  RoundNum round_for_restore = {};
+  std::optional<RoundNum> leap_to = {};      // As in Salvage::finish().
 
   // The id of the group's name.
   [[nodiscard]] ClusterId name() const;

@@ -238,7 +238,7 @@ void RecoveryCommand::on_gathered(absl::StatusOr<RecoveryCase> gathered) {
 // gone on meanwhile, and has replaced records that the snapshot does not cover.
 void RecoveryCommand::plan(RecoveryCase given) {
   given.incarnation = Incarnation(parts_.process.random() | 1);
-  given.round_for_restore = parts_.process.round_for_restore();
+  given.leap_to = parts_.process.leap_to();
   auto job = [given = std::move(given), wish = wish_, shelf = shelf_, result = plan_,
               files = parts_.files, stage = stage_]() mutable -> absl::Status {
     const GroupId group = given.group;

@@ -44,7 +44,7 @@ class RecoveryEnvironment {
   // It differs from the numbers of all other machines and processes.
   [[nodiscard]] virtual std::uint64_t random() = 0;
   // As round_by_clock().
-  [[nodiscard]] virtual RoundNum round_for_restore() const = 0;
+  [[nodiscard]] virtual std::optional<RoundNum> leap_to() const = 0;
   virtual void log(GroupId group, LogLevel level, std::string text) = 0;
   // Runs `job` on another thread. `reply` is for any thread.
   virtual void run_aside(Job job, Reply<absl::Status> reply) = 0;

@@ -159,17 +159,14 @@ absl::Status add_copies(RecoveryCase& given, const CopySummaries& summaries, Sal
 }
 
 absl::StatusOr<Salvage::Result> salvage_case(RecoveryCase& given, const CopySummaries& summaries,
-                                             bool leaps) {
+                                             bool uses_own_copy) {
   const std::vector<NodeId> used = given.used();
   Salvage salvage(given.name());
   if (absl::Status added = add_copies(given, summaries, salvage); !added.ok()) return added;
   Salvage::Result log;
   log.refusal = salvage.add(Salvage::Memory{{}, given.snapshot}).refusal;
-  if (log.refusal.empty()) {
-    log = salvage.finish(given.self, given.incarnation,
-                         leaps ? std::optional(given.round_for_restore) : std::nullopt);
-  }
-  const bool has_fetched_nothing = !leaps && log.last == RoundNum(0) && given.own.is_passive;
+  if (log.refusal.empty()) log = salvage.finish(given.self, given.incarnation, given.leap_to);
+  const bool has_fetched_nothing = uses_own_copy && log.last == RoundNum(0) && given.own.is_passive;
   if (log.refusal.empty() && !has_fetched_nothing) return log;
   if (used.size() > 1 && !log.refusal.empty()) {
     return absl::DataLossError("the copies of " + describe(given.group) + " on " +
@@ -206,7 +203,7 @@ absl::StatusOr<RecoveryPlan> plan_recovery(RecoveryCase given, const RecoveryWis
   if (!backup.ok()) return backup.status();
   const CopySummaries summaries = summaries_of(given);
   const std::vector<NodeId> used = given.used();
-  absl::StatusOr<Salvage::Result> log = salvage_case(given, summaries, !wish.uses_own_copy);
+  absl::StatusOr<Salvage::Result> log = salvage_case(given, summaries, wish.uses_own_copy);
   if (!log.ok()) return log.status();
   if (absl::Status all = check_suspects(given.group, summaries, log->last); !all.ok()) return all;
 

@@ -90,9 +90,9 @@ void report_founding(const Founded& founded, const Arguments& given, tools::Outp
   const std::string cluster = to_string(founded.cluster);
   output.print(
       "The new cluster id is %s.\n"
-      "1. Start node %s with %s and this cluster id. It serves alone at first.\n"
+      "1. Start node %s with %s and this cluster id. It serves reads at once.\n"
       "2. Start every other member with an empty directory and this cluster id. They join once\n"
-      "   all of them run. Until then, new entries are on one disk only.\n\ncluster_id=%s\n",
+      "   all of them run. Writes wait until then.\n\ncluster_id=%s\n",
       cluster.c_str(), to_string(given.founding.members.front().id).c_str(), given.into.c_str(),
       cluster.c_str());
 }

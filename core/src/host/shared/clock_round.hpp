@@ -1,4 +1,4 @@
-// The round at which a restored cluster goes on (ADR 32).
+// The round at which a restored or recovered cluster goes on (ADR 32).
 #pragma once
 
 #include <algorithm>

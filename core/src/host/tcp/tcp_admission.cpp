@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <asio/post.hpp>
+
 #include "host/shared/crowded_host.hpp"
 #include "host/tcp/tcp_implementation.hpp"
 
@@ -39,13 +41,23 @@ void TcpCommunicator::Implementation::refuse(TcpConnection& connection, ClusterI
   warn_once(std::move(text));
 }
 
+void TcpCommunicator::Implementation::report_stranger_later(const tcp_detail::Hello& hello) {
+  asio::post(shared_.strand, [self = shared_from_this(), hello] {
+    if (self->receiver_ == nullptr) return;
+    self->receiver_->met_stranger(hello.id, hello.cluster, hello.verdict == Verdict::kReplaced);
+  });
+}
+
 tcp_detail::Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& connection) {
   const tcp_detail::Hello& hello = connection.peer();
   const bool expected = !connection.is_dialled() || connection.expected() == hello.id;
   if (hello.verdict != Verdict::kWelcome || is_stranger(hello.cluster) || hello.id == NodeId() ||
       hello.id == shared_.self.id || !expected) {
+    const bool is_foreign = is_stranger(hello.cluster);
+    const bool is_replaced = is_foreign && receiver_->has_replaced(hello.cluster);
+    if (is_foreign && connection.is_dialled() && expected) report_stranger_later(hello);
     refuse(connection, hello.cluster);
-    return Verdict::kStranger;
+    return is_replaced ? Verdict::kReplaced : Verdict::kStranger;
   }
   TcpPeer* const known = find(hello.id);
   using Rival = tcp_detail::TcpPeer::Rival;

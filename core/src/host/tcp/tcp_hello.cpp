@@ -13,9 +13,9 @@ namespace {
 constexpr const char* kUnlessDead =
     ". If the earlier process has died, do nothing: its connection times out within seconds";
 
-// "SynH", "SynS", "SynT", "SynF": one for each verdict.
-constexpr std::array<std::uint32_t, 4> kMagic = {0x486e'7953, 0x536e'7953, 0x546e'7953,
-                                                 0x466e'7953};
+// "SynH", "SynS", "SynT", "SynF", "SynR": one for each verdict.
+constexpr std::array<std::uint32_t, 5> kMagic = {0x486e'7953, 0x536e'7953, 0x546e'7953, 0x466e'7953,
+                                                 0x526e'7953};
 constexpr std::size_t kSummedBytes = kHelloBytes - sizeof(std::uint32_t);
 
 }  // namespace

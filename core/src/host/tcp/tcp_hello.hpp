@@ -20,6 +20,7 @@ enum class Verdict : std::uint8_t {
   kStranger,  // It belongs to another cluster, or has this node's id.
   kTwin,      // Another process is connected under its id.
   kFull,      // Too many non-members are connected.
+  kReplaced,  // It belongs to the cluster that this node's cluster has replaced.
 };
 
 struct Hello {

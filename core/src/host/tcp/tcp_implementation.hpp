@@ -87,6 +87,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void warn_later(std::string text);
   void warn_once(std::string text);
   void report_gone_later(NodeId node);
+  void report_stranger_later(const tcp_detail::Hello& hello);
   void report_transit_later(const Transit& transit);
 
   Verdict on_hello(TcpConnection& connection) override;

@@ -292,8 +292,14 @@ RoundNum Learner::held_round() const {
 }
 
 RoundNum Learner::last_allowed() const {
-  return std::min(replay_limit_,
+  return std::min(leap_.has_value() ? leap_->from : replay_limit_,
                   std::min(held_round(), shared_.first_pledged(applied_)).previous());
+}
+
+void Learner::look_for_leap() {
+  const RoundNum last = end().previous();
+  const PlacedRun* const run = last > applied_ ? settled(last) : nullptr;
+  if (run != nullptr) leap_ = leap_in(run->at(last));
 }
 
 bool Learner::is_held() const {
@@ -432,6 +438,7 @@ void Learner::resume() {
 
 void Learner::restart(RoundNum round, std::uint64_t digest, RoundNum time_step, Origins origins) {
   SYNOD_CHECK(round >= applied_, "a snapshot may not take a node back");
+  if (leap_.has_value() && round > leap_->from) leap_.reset();
   applied_ = round;
   digest_ = digest;
   time_step_ = time_step;

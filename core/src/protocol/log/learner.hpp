@@ -13,6 +13,7 @@
 #include <synod/message.hpp>
 #include <synod/state_machine.hpp>
 
+#include "protocol/log/leap.hpp"
 #include "protocol/log/origins.hpp"
 #include "protocol/log/outcome_sampler.hpp"
 #include "protocol/shared/ahead_budget.hpp"
@@ -136,12 +137,15 @@ class Learner {
   // must stop. If the state fails, that round stays unapplied too, and has had no effect here.
   [[nodiscard]] RunApplied apply(const Plan& plan, std::span<const Entry> entries, Step& step);
   // The node must not apply a later round now: it has pledged that, ReplicaOptions::hold says so,
-  // or a later record of the replay may void the round.
+  // a later record of the replay may void the round, or the node must leap first.
   [[nodiscard]] RoundNum last_allowed() const;
   // Whether ReplicaOptions::hold names next().
   [[nodiscard]] bool is_held() const;
   // Until the next call, last_allowed() is at most `round`.
   void limit_replay(RoundNum round) { replay_limit_ = round; }
+  // Looks whether the log ends with a leap. If so, that is pending until the next restart().
+  void look_for_leap();
+  [[nodiscard]] const std::optional<Leap>& leap() const { return leap_; }
 
   // The void rounds. They follow Shared::skips, but not while a state on disk works on a batch.
   [[nodiscard]] bool is_void(RoundNum round) const {
@@ -276,6 +280,7 @@ class Learner {
   std::vector<GapRange> gaps_;
   bool gaps_stale_ = false;
   RoundNum replay_limit_ = RoundNum::max();
+  std::optional<Leap> leap_;
   std::vector<RoundNum> voids_;
   std::vector<RoundNum> voided_;
   OutcomeSampler sampler_;
@@ -297,7 +302,7 @@ class Learner {
                  gaps_stale_, durable_sequence_, marked_, mark_sequence_, mark_in_flight_,
                  last_mark_, last_mark_sequence_, durably_applied_, marks_wait_for_,
                  journaled_before_, unapplied_bytes_, replay_limit_, voids_, voided_, sampler_,
-                 attempts_);
+                 attempts_, leap_);
 };
 
 }  // namespace synod::protocol

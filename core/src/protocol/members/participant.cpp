@@ -127,7 +127,7 @@ bool Participant::may_campaign() const {
   if (shared_.is_shut_down || has_storage_trouble() || !learner_.has_state() || !may_vote())
     return false;
   const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
-  if (electorate == nullptr) return false;
+  if (electorate == nullptr || learner_.leap().has_value()) return false;
   const Member* self = electorate->cluster()->find(shared_.options.id);
   return self != nullptr && self->roles.propose;
 }

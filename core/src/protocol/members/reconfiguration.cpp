@@ -9,14 +9,24 @@
 
 namespace synod::protocol {
 
+std::string Reconfiguration::silent_among(const std::vector<NodeId>& nodes) const {
+  std::vector<NodeId> others = shared_.without_self(nodes);
+  std::erase_if(others, [this](NodeId node) { return peers_.has_heard(node, shared_.lately()); });
+  return list_of_nodes(others, ", ");
+}
+
+std::string Reconfiguration::why_writes_wait() const {
+  const std::string wait = "this new cluster takes no writes until its members have joined";
+  const std::string silent = silent_among(electorates_.missing());
+  if (silent.empty()) return wait + ", which they are doing";
+  return wait + ". Start " + silent + " with an empty directory and cluster id " +
+         to_string(cluster_id_) +
+         ". If a machine is gone, start its node on another one, or run `synod members remove`";
+}
+
 // Why the members that the state wants do not take part yet, for a person.
 std::string Reconfiguration::objection() const {
   if (!electorates_.refusal().empty()) return electorates_.refusal();
-  const auto silent_among = [this](const std::vector<NodeId>& nodes) {
-    std::vector<NodeId> others = shared_.without_self(nodes);
-    std::erase_if(others, [this](NodeId node) { return peers_.has_heard(node, shared_.lately()); });
-    return list_of_nodes(others, ", ");
-  };
   if (!peers_.heard_quorums(shared_.lately(), false)) {
     const std::string silent = silent_among(electorates_.newest()->acceptors());
     if (!silent.empty()) {
@@ -31,6 +41,7 @@ std::string Reconfiguration::objection() const {
              "Start the machine of " +
              silent;
     }
+    if (!shared_.options.is_catalog) return why_writes_wait();
     return "this recovered cluster keeps new entries on one disk only, until all members run. "
            "Start " +
            silent + " with an empty directory and cluster id " + to_string(cluster_id_);

@@ -37,9 +37,17 @@ class Reconfiguration {
   [[nodiscard]] bool is_wanted() const {
     return electorates_.wanted() != nullptr || !electorates_.refusal().empty();
   }
+  // A recovered cluster takes no writes until its members have joined, or were removed. A host
+  // of groups does: it needs writes to replace a machine, and some groups cannot remove a member.
+  [[nodiscard]] bool holds_writes(RoundNum next) const {
+    return electorates_.awaits_members(next) && !shared_.options.is_one_of_many &&
+           !shared_.options.is_catalog;
+  }
+  [[nodiscard]] std::string why_writes_wait() const;
 
  private:
   [[nodiscard]] std::string objection() const;
+  [[nodiscard]] std::string silent_among(const std::vector<NodeId>& nodes) const;
 
   Shared& shared_;
   const ClusterId& cluster_id_;

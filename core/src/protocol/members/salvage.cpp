@@ -7,6 +7,7 @@
 #include <synod/prng.hpp>
 
 #include "protocol/log/commit_mark.hpp"
+#include "protocol/log/leap.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
@@ -16,9 +17,14 @@ namespace {
 // The same state after `round`, with the members of the new cluster.
 SnapshotPtr with_genesis(const Snapshot& snapshot, const GenesisMap& genesis, RoundNum round) {
   SnapshotHead head = *head_of(snapshot);
-  head.round = round;
-  head.membership = {genesis, {}, head.round, {}, 0};
+  head.begin_cluster(genesis, round);
   return with_head(snapshot, head);
+}
+
+// At random if the clock is behind, or two recoveries from one source would share their rounds.
+RoundNum round_to_leap_to(RoundNum wanted, RoundNum last, Incarnation random) {
+  constexpr std::uint64_t kFar = std::uint64_t{1} << 40;
+  return wanted > last.next() ? wanted : last.plus(kFar + random.value() % kFar);
 }
 
 // If damage has taken the record of the founding, a founder's last vote stands in for it.
@@ -210,15 +216,6 @@ std::map<RoundNum, Entry> Salvage::repairs() const {
   return entries;
 }
 
-RoundNum Salvage::first_snapshot_round(std::optional<RoundNum> leap_to,
-                                       Incarnation incarnation) const {
-  constexpr std::uint64_t kFar = std::uint64_t{1} << 40;
-  const bool is_last = snapshot_ != nullptr && log_.upper_bound(base()) == log_.end();
-  if (!leap_to.has_value() || !is_last) return base();
-  // At random, or two restores of one backup would share their rounds.
-  return *leap_to > base() ? *leap_to : base().plus(kFar + incarnation.value() % kFar);
-}
-
 Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
                                 std::optional<RoundNum> leap_to) const {
   Result result;
@@ -226,10 +223,8 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
   if (!result.refusal.empty()) return result;
   GenesisMap genesis = *genesis_;
   genesis.survivor = {{.id = survivor, .address = address_of(survivor)}, incarnation};
-  result.old_cluster = identity_of(name_, *genesis_);
+  result.old_cluster = old_cluster();
   result.new_cluster = identity_of(name_, genesis);
-  const RoundNum start = first_snapshot_round(leap_to, incarnation);
-  if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis, start);
   std::vector<Record>& records = result.memory.records;
   records = {IdentityRecord{incarnation}, GenesisRecord{genesis}};
   std::map<RoundNum, Entry> repaired = repairs();
@@ -245,18 +240,28 @@ Salvage::Result Salvage::finish(NodeId survivor, Incarnation incarnation,
     if (result.last.next() < round) result.holes.push_back({result.last.next(), round.previous()});
     while (result.last.next() < round) commit(repaired[result.last.next()]);
     if (!found.is_committed) extend(result.unconfirmed, round);
-    // The old cluster's memories must not come to count in the new one.
+    // The old cluster's memories must not come to count in the new one, nor its leap be repeated.
     const EntryKind kind = found.placed.entry.kind;
     const bool says_who_votes = kind == EntryKind::kMembers || kind == EntryKind::kReadmit;
-    commit(says_who_votes ? Entry() : found.placed.entry);
+    commit(says_who_votes || leap_in(found.placed.entry).has_value() ? Entry()
+                                                                     : found.placed.entry);
   }
-  // The new cluster uses the rounds above the last one anew.
+  // A void round above the last one must not void an entry of the new cluster.
   const std::vector<RoundNum> voids(voids_.begin(), voids_.upper_bound(result.last));
   if (!voids.empty()) records.insert(records.begin() + 2, SkipRecord{voids, {}});
+  // A snapshot that no entry follows leaps here, which spares the node the work.
+  const RoundNum end =
+      leap_to.has_value() ? round_to_leap_to(*leap_to, result.last, incarnation) : result.last;
+  const RoundNum start = snapshot_ != nullptr && result.last == base() ? end : base();
+  if (snapshot_ != nullptr) result.memory.snapshot = with_genesis(*snapshot_, genesis, start);
+  if (end > std::max(start, result.last)) {
+    Entry leap = leap_entry(prng.entry_id(), {result.last, end});
+    records.push_back(CommittedRecord{{result.last.next(), CoordNum(), std::move(leap)}});
+  }
   // A mark says that the round was applied, which would rule out a skip.
   const RoundNum mark = std::min(std::max(marked_, needed_), result.last);
   records.push_back(CommitMarkRecord{start > base() ? start : mark});
-  result.next = std::max(start, result.last).next();
+  result.next = end.next();
   result.without_effect = without_effect(result.memory, genesis.origins_max, voids_);
   return result;
 }

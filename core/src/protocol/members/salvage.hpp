@@ -32,6 +32,11 @@ class Salvage {
   // The memory's records follow a snapshot of round `needed`, which a damaged memory may lack.
   [[nodiscard]] Holding add(const Memory& memory, RoundNum needed = {});
 
+  // The identity of the cluster whose memories were added; 0 if none has named it.
+  [[nodiscard]] ClusterId old_cluster() const {
+    return genesis_.has_value() ? identity_of(name_, *genesis_) : ClusterId();
+  }
+
   struct Result {
     std::string refusal;  // If not empty, the rest means nothing.
     ClusterId old_cluster;
@@ -43,9 +48,8 @@ class Salvage {
     std::vector<RoundRange> holes;           // No memory has an entry for these rounds.
     RoundNum next;                           // The first round that the new cluster fills.
   };
-  // `incarnation` must be random: the new identity depends on it. With `leap_to`, a snapshot that
-  // no entry follows moves to that round, or far on if it has passed that. Entries cannot move:
-  // their outcomes may depend on their rounds.
+  // `incarnation` must be random: the new identity depends on it. With `leap_to`, the new cluster
+  // goes on above that round, or far on if the log has passed it (protocol/log/leap.hpp).
   [[nodiscard]] Result finish(NodeId survivor, Incarnation incarnation,
                               std::optional<RoundNum> leap_to = {}) const;
 
@@ -61,8 +65,6 @@ class Salvage {
   [[nodiscard]] std::string add(const Found& found);
   [[nodiscard]] std::string refusal() const;
   [[nodiscard]] std::map<RoundNum, Entry> repairs() const;
-  [[nodiscard]] RoundNum first_snapshot_round(std::optional<RoundNum> leap_to,
-                                              Incarnation incarnation) const;
   [[nodiscard]] std::string address_of(NodeId node) const;
   [[nodiscard]] RoundNum base() const {
     return snapshot_ != nullptr ? snapshot_->round : RoundNum();

@@ -22,6 +22,12 @@ bool is_uniform(const Append& append, const Limits& limits) {
   });
 }
 
+// The operator must be able to remove a member that will not return, and to upgrade.
+bool is_write(const Entry& entry) {
+  return entry.kind == EntryKind::kState || (entry.kind == EntryKind::kComponent &&
+                                             entry.tag != kMembershipTag && !entry.is_upgrade());
+}
+
 }  // namespace
 
 // A run goes into the queue as a whole, or else each of its entries is judged by itself.
@@ -49,8 +55,10 @@ std::optional<AppendErrorKind> Replica::Implementation::refusal_of(const Append&
         standing_ != Standing::kLagging && !electorates_.welcomes(shared_.options.id);
     return is_outsider ? AppendErrorKind::kWrongNode : AppendErrorKind::kPassive;
   }
-  if (!serves()) return AppendErrorKind::kNoState;
+  if (!serves() || learner_.leap().has_value()) return AppendErrorKind::kNoState;
   if (!participant_.may_campaign()) return AppendErrorKind::kWrongNode;
+  if (reconfiguration_.holds_writes(learner_.applied().next()) && is_write(append.entries()[0]))
+    return AppendErrorKind::kNoQuorum;
   if (append.rounds.last <= learner_.applied()) return AppendErrorKind::kRangeFull;
   const bool only_leading = append.importance != Importance::kGainLeadership;
   if (only_leading && !proposer_.leads()) return AppendErrorKind::kLost;
@@ -72,6 +80,7 @@ std::optional<AppendErrorKind> Replica::Implementation::refusal_of(const Append&
   AppendError error{.kind = kind, .fate = Fate::kDidNotHappen};
   if (kind == AppendErrorKind::kPassive) error.detail = participant_.detail();
   if (kind == AppendErrorKind::kNoState) error.detail = ejected_;
+  if (kind == AppendErrorKind::kNoQuorum) error.detail = reconfiguration_.why_writes_wait();
   if (kind == AppendErrorKind::kTooLarge) {
     error.detail = "the entry is longer than Limits::entry_bytes_max, " +
                    std::to_string(shared_.options.limits.entry_bytes_max) + " bytes";

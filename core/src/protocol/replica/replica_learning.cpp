@@ -276,6 +276,10 @@ void Replica::Implementation::end_replay() {
   if (lacks_checkpoint) snapshots_.want_checkpoint(saved->round);
   if (below_store_.has_value()) join_journal_to_store();
   found();
+  // An older program applies a leap as any no-op, and may have voted in the rounds behind it.
+  const bool may_leap = electorates_.is_survivor(shared_.options.id, shared_.options.incarnation) &&
+                        acceptor_.promised() == CoordNum();
+  if (may_leap) learner_.look_for_leap();
   if (!violations_.any()) apply_ready();
   // Without a mark, a later program could fail at these rounds, and agree to skip them (H31).
   const bool is_unmarked = learner_.applied() > journal_.replayed_mark() && !lacks_checkpoint;

@@ -24,7 +24,8 @@ void Replica::Implementation::begin_step_of_rest() {
 }
 
 bool Replica::Implementation::has_work() const {
-  if (rest_.has_work() || task_deadline() != Timestamp::max()) return true;
+  if (rest_.has_work() || learner_.leap().has_value() || task_deadline() != Timestamp::max())
+    return true;
   const SnapshotStatus snapshots = snapshots_.status();
   return snapshots.work != SnapshotWork::kNone || !snapshots.receivers.empty();
 }

@@ -6,6 +6,7 @@
 #include <synod/probe.hpp>
 
 #include "base/add_once.hpp"
+#include "protocol/values/lineage.hpp"
 
 namespace synod::protocol {
 
@@ -130,6 +131,25 @@ std::vector<NodeId> Electorates::missing() const {
     if (votes && last_chosen(member.id) == Incarnation(0)) missing.push_back(member.id);
   }
   return missing;
+}
+
+bool Electorates::is_survivor(NodeId node, Incarnation incarnation) const {
+  if (!genesis_.has_value() || !genesis_->survivor.has_value()) return false;
+  const GenesisMember& survivor = *genesis_->survivor;
+  return survivor.member.id == node && is_same_journal(survivor.incarnation, incarnation);
+}
+
+bool Electorates::awaits_members(RoundNum round) const {
+  if (!genesis_.has_value() || !genesis_->survivor.has_value()) return false;
+  const NodeId survivor = genesis_->survivor->member.id;
+  const auto has_joined = [&](const IncarnationChange& change) {
+    return change.node != survivor && change.from <= round;
+  };
+  if (std::ranges::any_of(changes_, has_joined)) return false;
+  const Cluster& goal = wanted() != nullptr ? *wanted_ : *newest_cluster();
+  return std::ranges::any_of(goal.members, [survivor](const Member& member) {
+    return member.id != survivor && member.roles.accept;
+  });
 }
 
 bool Electorates::has_member(NodeId node) const {

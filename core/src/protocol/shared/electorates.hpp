@@ -86,6 +86,11 @@ class Electorates {
   [[nodiscard]] std::uint64_t wishes() const { return wishes_; }
   // The nodes that have to be admitted together with the change to that cluster.
   [[nodiscard]] std::vector<NodeId> missing() const;
+  // Whether this is the journal with which a recovered cluster has begun.
+  [[nodiscard]] bool is_survivor(NodeId node, Incarnation incarnation) const;
+  // Whether `round` lies before the first change of members in a recovered cluster, while other
+  // acceptors are wanted. Its entry would then be on fewer disks than the operator expects.
+  [[nodiscard]] bool awaits_members(RoundNum round) const;
   // Whether `node` is a member in the last rounds that are known.
   [[nodiscard]] bool has_member(NodeId node) const;
   // Whether `node` is a member, or the state wants it as one.

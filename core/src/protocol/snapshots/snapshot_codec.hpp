@@ -46,6 +46,12 @@ struct SnapshotHead {
   // The rounds up to `round` that were void, ascending. They follow the version, if there are any.
   std::vector<RoundNum> voided = {};
   std::uint64_t attempts = 0;  // Learner::attempts(). It follows `voided`, unless it is 0.
+
+  // Makes this the first snapshot of a recovered cluster, with the state as that of round `first`.
+  void begin_cluster(const GenesisMap& genesis, RoundNum first) {
+    round = first;
+    membership = {genesis, {}, first, {}, 0};
+  }
   static auto fields(auto& h) {
     return std::tie(h.round, h.digest, h.membership, h.time_step, h.origins);
   }

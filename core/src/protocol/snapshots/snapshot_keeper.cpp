@@ -16,6 +16,7 @@ void SnapshotKeeper::settle() {
       shared_.is_on_disk && has_whole() && !is_in_use() && feeder_.progress().is_stuck;
   if (frees_first && saver_.taking() > saver_.saved()->round && !saver_.taking_whole())
     saver_.abandon();
+  if (is_at_leap()) take_for_leap();
   if (is_wanted_ && !frees_first && may_take()) take();
   if (shared_.is_on_disk) replace_whole_by_stub();
   // As before a fetch, a wrong database must be marked first (plan_start()).
@@ -38,7 +39,8 @@ void SnapshotKeeper::settle() {
 }
 
 bool SnapshotKeeper::has_work() const {
-  const bool waits = is_wanted_ || given_ != nullptr || checkpoint_wanted_.has_value();
+  const bool waits =
+      is_wanted_ || is_at_leap() || given_ != nullptr || checkpoint_wanted_.has_value();
   return waits || loader_.has_value() || (shared_.is_on_disk && has_whole()) || saver_.has_work() ||
          sender_.has_work() || receiver_.is_fetching() || !stager_.is_idle();
 }
@@ -150,6 +152,20 @@ void SnapshotKeeper::take() {
   if (!std::exchange(checkpoint_lacks_snapshot_, true)) checkpoint_wanted_ = round;
 }
 
+bool SnapshotKeeper::is_at_leap() const {
+  return learner_.leap().has_value() && learner_.leap()->from == learner_.applied() &&
+         learner_.has_state();
+}
+
+// Once this snapshot is saved, the node loads it as it would load another node's.
+void SnapshotKeeper::take_for_leap() {
+  if (!may_take() || saver_.has_trouble()) return;
+  if (shared_.is_on_disk && !feeder_.is_between_batches()) return;
+  SnapshotHead head = head_of_state();
+  head.begin_cluster(*electorates_.genesis(), learner_.leap()->to);
+  saver_.take(head, state_);
+}
+
 void SnapshotKeeper::on(NodeId from, const SnapshotRequest& request) {
   if (sender_.on(from, request)) want(true);
 }
@@ -165,8 +181,9 @@ RoundNum SnapshotKeeper::useful_from() const {
 void SnapshotKeeper::on(const PartSaved& saved) {
   if (!saved.had_space) return saver_.part_found_no_space();
   if (receiver_.is_fetching() || is_installing()) receiver_.made_progress(learner_.applied());
-  const bool was_taking = saver_.taking().has_value();
-  const bool has_fetched = saver_.part_saved();
+  const bool leaps = saver_.taking() > learner_.applied();
+  const bool was_taking = saver_.taking().has_value() && !leaps;
+  const bool has_fetched = saver_.part_saved() || (leaps && saver_.is_idle());
   whole_used_at_ = shared_.now;
   const bool has_taken = was_taking && saver_.is_idle();
   // The checkpoint of an earlier attempt would keep the records since then.

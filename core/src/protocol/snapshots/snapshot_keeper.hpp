@@ -97,6 +97,8 @@ class SnapshotKeeper {
 
  private:
   void take();
+  void take_for_leap();
+  [[nodiscard]] bool is_at_leap() const;
   [[nodiscard]] bool may_take() const;
   [[nodiscard]] SnapshotHead head_of_state() const;
   void settle_stager();

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "protocol/log/leap.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 #include "unit/protocol/support.hpp"
 
@@ -42,7 +43,7 @@ TEST_F(SalvageTest, ACommittedEntryWinsAndOtherwiseTheHighestNumber) {
   EXPECT_NE(result().new_cluster, result().old_cluster);
 }
 
-TEST_F(SalvageTest, OnlyASnapshotThatNoEntryFollowsLeaps) {
+TEST_F(SalvageTest, ASnapshotThatNoEntryFollowsLeapsAtOnceAndALogEndsWithItsLeap) {
   const SnapshotHead head{r(9), 0, {genesis_of({1, 2, 3}), {}, r(9), {}, 0}, {}, Origins(8)};
   const auto snapshot =
       std::make_shared<const Snapshot>(Snapshot{r(9), sealed(begin_snapshot(head))});
@@ -58,8 +59,21 @@ TEST_F(SalvageTest, OnlyASnapshotThatNoEntryFollowsLeaps) {
   EXPECT_GT(leap(9).next, r(1'000'000'000'000)) << "the clock is behind";
   EXPECT_NE(leap(9).next, salvage_.finish(n(3), Incarnation(9), r(9)).next);
   add({accepted(10, 1, 'a')}, r(9));
-  EXPECT_EQ(leap(500).next, r(11));
+  EXPECT_EQ(leap(500).last, r(10));
+  EXPECT_EQ(leap(500).next, r(501));
   EXPECT_EQ(leap(500).memory.snapshot->round, r(9));
+  const PlacedEntry last = all_of<CommittedRecord>(leap(500).memory.records).at(1).placed;
+  EXPECT_EQ(last.round, r(11));
+  EXPECT_EQ(leap_in(last.entry).value().to, r(500));
+}
+
+TEST_F(SalvageTest, ALeapThatWasNotMadeDoesNotOutliveTheNextRecovery) {
+  add({accepted(1, 1, 'a')});
+  Salvage again(ClusterId::of("test"));
+  ASSERT_EQ(again.add(salvage_.finish(n(3), Incarnation(7), r(500)).memory).refusal, "");
+  const auto log = all_of<CommittedRecord>(again.finish(n(3), Incarnation(9)).memory.records);
+  ASSERT_EQ(log.size(), 2u);
+  EXPECT_FALSE(leap_in(log[1].placed.entry).has_value());
 }
 
 TEST_F(SalvageTest, NamesTheRoundsThatNoMemoryHolds) {
@@ -217,27 +231,32 @@ std::set<std::string> run_and_crash(Nodes& nodes, Prng& prng) {
   return applied;
 }
 
+// Gives node 5 what a recovery makes of three memories, and starts the others empty.
+void recover_at_5(Nodes& nodes, bool changes_members, std::optional<RoundNum> leap_to = {}) {
+  Salvage salvage(nodes.at(1).options.cluster);
+  for (const std::uint64_t id : {3, 4, 5}) {
+    ASSERT_EQ(salvage.add({nodes.at(id).disk, nodes.at(id).snapshots.newest()}).refusal, "");
+  }
+  const Salvage::Result result = salvage.finish(n(5), Incarnation(777), leap_to);
+  for (std::uint64_t id = 1; id <= 5; ++id) {
+    nodes.at(id).options.cluster_id = result.new_cluster;
+    nodes.at(id).state.changes_members = changes_members;
+    nodes.at(id).checkpoint = {};
+    if (id < 5) nodes.wipe(id);
+  }
+  nodes.at(5).disk = result.memory.records;
+  nodes.at(5).snapshots = {};
+  if (result.memory.snapshot) nodes.at(5).snapshots.save(as_part(result.memory.snapshot));
+  nodes.at(5).options.incarnation = Incarnation(777);
+}
+
 TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     SCOPED_TRACE(seed);
     Prng prng(seed);
     Nodes nodes(5, [](ReplicaOptions& options) { options.limits.retained_entries_max = 4; });
     const std::set<std::string> applied = run_and_crash(nodes, prng);
-    Salvage salvage(nodes.at(1).options.cluster);
-    for (const std::uint64_t id : {3, 4, 5}) {
-      ASSERT_EQ(salvage.add({nodes.at(id).disk, nodes.at(id).snapshots.newest()}).refusal, "");
-    }
-    const Salvage::Result result = salvage.finish(n(5), Incarnation(777));
-    for (std::uint64_t id = 1; id <= 5; ++id) {
-      nodes.at(id).options.cluster_id = result.new_cluster;
-      nodes.at(id).state.changes_members = seed % 2 == 0;
-      nodes.at(id).checkpoint = {};
-      if (id < 5) nodes.wipe(id);
-    }
-    nodes.at(5).disk = result.memory.records;
-    nodes.at(5).snapshots = {};
-    if (result.memory.snapshot) nodes.at(5).snapshots.save(as_part(result.memory.snapshot));
-    nodes.at(5).options.incarnation = Incarnation(777);
+    recover_at_5(nodes, seed % 2 == 0);
     nodes.start(5);
     nodes.run(5s);
 
@@ -249,6 +268,51 @@ TEST(SalvagedCluster, AMajorityOfMemoriesLosesNothingAndTheOthersJoin) {
     for (const std::string& text : applied) EXPECT_TRUE(nodes.has(4, text)) << text;
     EXPECT_TRUE(nodes.agree());
   }
+}
+
+TEST(SalvagedCluster, ItLeapsBehindTheRecoveredEntriesAlsoIfItsFirstNodeCrashes) {
+  const RoundNum far = r(std::uint64_t{1} << 42);
+  for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+    SCOPED_TRACE(seed);
+    Prng prng(seed);
+    Nodes nodes(5, [](ReplicaOptions& options) { options.limits.retained_entries_max = 4; });
+    const std::set<std::string> applied = run_and_crash(nodes, prng);
+    recover_at_5(nodes, seed % 2 == 0, far);
+    nodes.at(5).disk_held = seed % 3 == 0;
+    nodes.start(5);
+    nodes.run(1ms * prng.below(20));
+    nodes.crash(5);
+    nodes.at(5).disk_held = false;
+    nodes.start(5);
+    nodes.run(8s);
+
+    nodes.append(4, 1000, "later");
+    ASSERT_TRUE(nodes.run_until([&] { return nodes.has(1, "later"); }));
+    for (const std::string& text : applied) EXPECT_TRUE(nodes.has(1, text)) << text;
+    for (const auto& [round, text] : nodes.at(1).state.applied) {
+      EXPECT_EQ(RoundNum(round) > far, text == "later") << text;
+    }
+    EXPECT_TRUE(nodes.agree());
+  }
+}
+
+TEST(SalvagedCluster, ItTakesNoWriteUntilItsLastMemberHasJoined) {
+  Nodes nodes(5);
+  Prng prng(1);
+  (void)run_and_crash(nodes, prng);
+  recover_at_5(nodes, false);
+  nodes.cut_off(2);
+  nodes.start(5);
+  nodes.run(5s);
+  nodes.append(5, 1000, "early");
+  nodes.run(5s);
+  EXPECT_TRUE(nodes.view(5).awaits_members);
+
+  nodes.reconnect();
+  nodes.run(8s);
+  nodes.append(5, 1001, "later");
+  ASSERT_TRUE(nodes.run_until([&] { return nodes.has(2, "later"); }));
+  EXPECT_FALSE(nodes.has(5, "early"));
 }
 
 }  // namespace

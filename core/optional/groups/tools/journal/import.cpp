@@ -22,25 +22,6 @@ class NoOutput final : public Output {
   void add(const char* /*list*/, Fields /*fields*/) override {}
 };
 
-// After a crash the file is whole, or absent. It fails while a process uses the directory.
-absl::Status write_whole_file(const std::string& directory, const std::string& name,
-                              std::span<const std::byte> bytes) {
-  Disk disk(directory);
-  FileSystem& files = disk.files();
-  const std::string unfinished = "unfinished-" + name;
-  auto status = disk.wait<absl::Status>([&](auto done) { files.lock(done); });
-  const auto step = [&](auto begin) {
-    if (status.ok()) status = disk.wait<absl::Status>(begin);
-  };
-  step([&](auto done) {
-    files.remove(unfinished, [](const absl::Status& /*there may be none*/) {});
-    files.create(unfinished, bytes.size(), done);
-  });
-  step([&](auto done) { files.write(unfinished, 0, bytes, true, done); });
-  step([&](auto done) { files.rename(unfinished, name, done); });
-  return about(directory, status);
-}
-
 class ClusterImport {
  public:
   ClusterImport(const GroupImport& call, Output& output)
@@ -102,7 +83,7 @@ absl::StatusOr<std::vector<std::string>> ClusterImport::find_active(const std::s
                                  error)) {
       active.push_back(source);
     } else if (found != note) {
-      const bool is_retired = found.starts_with(journal_format::kRetired);
+      const bool is_retired = found.starts_with(kRetiredNote);
       return about(source, absl::FailedPreconditionError(
                                is_retired ? printable_text(found)
                                           : "has had a violation: recover the cluster first"));
@@ -170,7 +151,7 @@ absl::Status ClusterImport::run() {
   if (absl::Status status = read_host(); !status.ok()) return status;
   std::error_code error;
   const std::string note =
-      std::string(journal_format::kRetired) + ": its data is " + groups::describe(group_) + " in " +
+      std::string(kRetiredNote) + ": its data is " + groups::describe(group_) + " in " +
       printable_text(std::filesystem::canonical(call_.into, error).string(), ' ');
   const absl::StatusOr<std::vector<std::string>> active = find_active(note);
   if (!active.ok()) return active.status();

@@ -249,10 +249,8 @@ absl::StatusOr<SalvagedGroup> HostRecovery::salvage(GroupId group) const {
                                          (*outsider)->path +
                                          " may be far behind: --only takes that");
   }
-  const bool is_restored = std::ranges::all_of(holders, &MachineSource::is_backup);
   absl::StatusOr<SalvagedGroup> salvaged =
-      salvage_group(group, catalog_.catalog(), cluster_, survivor_, holders,
-                    is_restored ? call_.leap_to : std::nullopt);
+      salvage_group(group, catalog_.catalog(), cluster_, survivor_, holders, call_.leap_to);
   if (!is_trusted && salvaged.ok() && has_no_entries(salvaged)) {
     return absl::FailedPreconditionError("the copy in " + holders.front()->path +
                                          " is new, and had fetched nothing yet: --only takes that");

@@ -45,7 +45,8 @@ class SimulatedRecoveries final : private RecoveryEnvironment {
 
  private:
   [[nodiscard]] std::uint64_t random() override { return site_.prng.next(); }
-  [[nodiscard]] RoundNum round_for_restore() const override { return {}; }
+  // A GroupLedger lists every round, so a simulated group keeps its rounds.
+  [[nodiscard]] std::optional<RoundNum> leap_to() const override { return std::nullopt; }
   void log(GroupId group, LogLevel /*level*/, std::string text) override {
     site_.tell(id_, group, text);
   }

@@ -61,7 +61,7 @@ struct Roster {
 // The component. Until its first change, the state's cluster() or the founders are the members.
 class Membership final : public Component {
  public:
-  static constexpr ComponentTag kTag = 2;
+  static constexpr ComponentTag kTag = kMembershipTag;
   static constexpr std::string_view kName = "synod::Membership";
 
   // Null before the first change.

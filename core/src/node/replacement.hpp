@@ -1,0 +1,31 @@
+// Decides whether a recovered cluster serves, or the old one, if the two meet (ADR 32).
+//
+// Until the new cluster takes writes, it has nothing to lose, and yields to a quorum of the old
+// one. From then on, the old nodes yield. A node believes only what it hears at the address of a
+// member, so neither a caller nor a restored copy at other addresses can stop it (H29).
+#pragma once
+
+#include <map>
+#include <string>
+
+#include <synod/replica_view.hpp>
+
+namespace synod {
+
+class Replacement {
+ public:
+  // Whether the node's cluster was made from `cluster`, and takes writes.
+  [[nodiscard]] static bool has_replaced(const ReplicaView& view, ClusterId cluster);
+
+  // These two are told which cluster has answered at the address of `node`. They return why this
+  // node must stop, or nothing. The first is for a cluster that says it has replaced this node's.
+  [[nodiscard]] static std::string on_successor(const ReplicaView& view, NodeId node,
+                                                ClusterId cluster);
+  [[nodiscard]] std::string on_stranger(const ReplicaView& view, NodeId node, ClusterId cluster,
+                                        Timestamp now);
+
+ private:
+  std::map<NodeId, Timestamp> old_nodes_;  // When each has last answered for the old cluster.
+};
+
+}  // namespace synod
