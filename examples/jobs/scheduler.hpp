@@ -35,7 +35,9 @@ constexpr std::array<std::string_view, 2> json_names(Stage) { return {"queue", "
 class Scheduler {
  public:
   using Entry = std::variant<Submit, Claim, Finish, Delivered>;
-  using Outcome = std::optional<Job>;  // Empty: the entry has changed nothing.
+  using Outcome = std::optional<Job>;                 // Empty: the entry has changed nothing.
+  static constexpr synod::StateVersion kVersion = 1;  // Since 1, a restore repeats no id.
+  static synod::StateVersion version_of(const Entry& /*entry*/) { return 0; }
   // Waits until a job is at that stage, and returns the oldest one.
   struct Query {
     Stage first_in = Stage::kQueue;
@@ -67,7 +69,10 @@ class Scheduler {
   using Jobs = std::map<std::uint64_t, Job>;  // By id.
 
   Outcome run(const synod::ApplyContext& context, const Submit& submit) {
-    return put(context, Stage::kQueue, {.id = ++last_id_, .text = submit.text});
+    // A restore takes the counter back, but leaps to very high rounds that were never used.
+    const bool is_restored = context.version >= 1 && context.round.value() >= 1ULL << 40;
+    last_id_ = is_restored ? context.round.value() : last_id_ + 1;
+    return put(context, Stage::kQueue, {.id = last_id_, .text = submit.text});
   }
   Outcome run(const synod::ApplyContext& context, const Claim& claim) {
     if (queue_.empty()) return std::nullopt;

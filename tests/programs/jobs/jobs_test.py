@@ -4,6 +4,7 @@ import concurrent.futures
 import os
 import pathlib
 import re
+import shutil
 import signal
 import socket
 import subprocess
@@ -13,7 +14,7 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "http"))
-from servers import PATIENCE, HttpCase, free_ports, wait_until  # noqa: E402
+from servers import PATIENCE, HttpCase, free_ports, synod, wait_until  # noqa: E402
 
 EXAMPLE = HERE.parents[2] / "examples/jobs"
 
@@ -164,6 +165,27 @@ class Outbox(JobsCase):
         self.assertEqual(self.append(self.nodes[0], "Finish", **claimed), claimed)
         receiver.wait_for("'wash'")
         self.assertIn("'paint'", receiver.output())
+
+
+class Restore(JobsCase):
+    def test_no_id_is_given_twice(self):
+        first = self.nodes[0]
+        ids = [self.append(first, "Submit", text="before the backup")["id"]]
+        backup = re.search(r"backup=(\S+)", first.tell(f"backup {self.folder}/backups"))[1]
+        flags = {node: node.command for node in self.nodes}
+        for _ in range(2):
+            ids.append(self.append(first, "Submit", text="lost by the restore")["id"])
+            for node in self.nodes:
+                self.assertEqual(node.process.stop(), 0)
+                shutil.rmtree(self.folder / f"data-{node.port}")
+            made = synod("restore", backup, "--into", self.folder / f"data-{first.port}")
+            for node in self.nodes:
+                node.command = [*flags[node], "--cluster-id", made.split("cluster_id=")[1].strip()]
+                node.start()
+            for node in self.nodes:
+                node.wait()
+        ids.append(self.append(first, "Submit", text="after the restores")["id"])
+        self.assertEqual(ids, sorted(set(ids)))
 
 
 class Script(HttpCase):
