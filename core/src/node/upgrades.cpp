@@ -8,30 +8,10 @@
 #include <synod/status.hpp>
 
 #include "node/sessions.hpp"
+#include "protocol/values/upgrade_obstacles.hpp"
 
 namespace synod {
 namespace {
-
-// Empty if the member is ready for that version.
-std::string obstacle_to(Version wanted, const VersionReport::Program& program) {
-  if (!program.newest.has_value()) {
-    return " does not answer (it is down or cut off, or its program supports only format 6)";
-  }
-  if (program.health == StateHealth::kMissing) return " has no state";
-  if (program.health == StateHealth::kFailed)
-    return " could not read an entry or a snapshot (see its log: the programs may be incompatible)";
-  return program.newest == wanted ? "" : " supports only " + to_string(*program.newest);
-}
-
-std::string obstacles_to(Version wanted, const VersionReport& report) {
-  std::string text;
-  for (const VersionReport::Program& program : report.programs) {
-    const std::string obstacle = obstacle_to(wanted, program);
-    if (!obstacle.empty())
-      text += (text.empty() ? "node " : "; node ") + to_string(program.node) + obstacle;
-  }
-  return text;
-}
 
 // Another node may have taken an earlier copy of the entry.
 void refuse_append(AppendRequest& request, AppendError error) {

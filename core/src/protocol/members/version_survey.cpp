@@ -1,8 +1,7 @@
 #include "protocol/members/version_survey.hpp"
 
-#include <functional>
-
 #include "base/add_once.hpp"
+#include "protocol/values/upgrade_obstacles.hpp"
 
 namespace synod::protocol {
 
@@ -39,11 +38,6 @@ std::vector<NodeId> VersionSurvey::members() const {
   return members;
 }
 
-bool VersionSurvey::is_ready(const VersionReport::Program& program) const {
-  return program.newest.has_value() && program.newest->format >= shared_.versions.newest.format &&
-         program.health == StateHealth::kSound;
-}
-
 bool VersionSurvey::settle(Version cluster, StateHealth own) {
   answers_[shared_.options.id] = {nonce_, shared_.versions.newest, own};
   VersionReport report{cluster, {}};
@@ -61,7 +55,7 @@ bool VersionSurvey::settle(Version cluster, StateHealth own) {
     if (!was_asked_) {
       // The pause lets an idle cluster rest.
       unasked_at_ = shared_.now.after(2 * shared_.options.idle_interval);
-      return std::ranges::all_of(report.programs, std::bind_front(&VersionSurvey::is_ready, this));
+      return obstacles_to({shared_.versions.newest.format, 0}, report).empty();
     }
     shared_.outbox.event(VersionsHeard{std::move(report)});
   } else if (shared_.now >= ask_at_) {

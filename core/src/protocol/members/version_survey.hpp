@@ -32,7 +32,6 @@ class VersionSurvey {
  private:
   [[nodiscard]] std::vector<NodeId> members() const;
   void restart();
-  [[nodiscard]] bool is_ready(const VersionReport::Program& program) const;
 
   Shared& shared_;
   const Electorates& electorates_;
