@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <vector>
 
 #include <synod/sql_state.hpp>
 
@@ -11,10 +10,8 @@ namespace sql {
 // Each entry is like a new connection, but a session of sqlite3 has only one.
 class Counters {
  public:
-  // The first statement of an entry. A cluster refuses it before format 10.
+  // The first statement of an entry.
   [[nodiscard]] synod::SqlStatement pragma() const;
-  // The first statements for such a cluster. They are slower, and do not set total_changes().
-  [[nodiscard]] std::vector<synod::SqlStatement> writes_for_format_9() const;
   // The last statement of an entry.
   [[nodiscard]] static synod::SqlStatement question();
   // If the entry has succeeded, this removes the answer to question() from the outcome.

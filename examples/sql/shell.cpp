@@ -268,23 +268,13 @@ class Shell {
 
   // The outcome has only the results of `statements`.
   Answer append_with_counters(const Statements& statements) {
-    std::vector<synod::SqlStatement> first = {counters_.pragma()};
-    if (has_format_9_) first = counters_.writes_for_format_9();
-    synod::SqlTransaction entry(first);
+    synod::SqlTransaction entry(std::vector{counters_.pragma()});
     for (const Statement& each : statements) entry.statements.push_back({each.text});
     entry.statements.push_back(Counters::question());
     auto answer = wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
     if (!answer.ok()) return answer;
-    std::vector<synod::SqlResult>& results = answer->results;
-    if (!has_format_9_ && answer->error_code == SQLITE_AUTH && results.empty()) {
-      has_format_9_ = true;
-      return append_with_counters(statements);
-    }
-    // If that way fails too, the refusal had another cause.
-    if (results.size() < first.size()) has_format_9_ = false;
     counters_.take_from(*answer);
-    results.erase(results.begin(),
-                  results.begin() + std::min(std::ssize(first), std::ssize(results)));
+    if (!answer->results.empty()) answer->results.erase(answer->results.begin());
     return answer;
   }
 
@@ -310,7 +300,6 @@ class Shell {
   Splitter splitter_;
   Parser parser_;
   Counters counters_;
-  bool has_format_9_ = false;  // The cluster has refused the pragma of the counters.
   // An entry forgets its pragmas, so each begins with these. SQLite's default for the keys is off.
   std::map<std::string, std::string> settings_ = {{kKeys, "PRAGMA foreign_keys = OFF"}};
   std::optional<Transaction> transaction_;

@@ -5,7 +5,7 @@ Each archive gets a test. Its name chooses the program, and the way in which it 
 import json
 import shutil
 
-from case import RELEASES, Case, free_ports, local
+from case import NEWEST_FORMAT, RELEASES, Case, free_ports, local
 from services import Calculator, Jobs, Ledger, Shards, Sql, Store, lasting_parts
 from tallies import DyingTally, OldTally, Racks, Tally, TallyInRocksDb
 
@@ -40,6 +40,13 @@ class Archives(Unpacking):
         found = [[question, self.service.ask(question)] for question, _ in answers]
         self.assertEqual(lasting_parts(found), lasting_parts(answers))
 
+    def expect_newest_format(self):
+        def formats():
+            versions = self.service.ask(["status", "version"])  # A cluster gives one for each node.
+            return {each.partition("/")[0] for each in (versions if isinstance(versions, list) else [versions])}
+
+        self.wait("the format rises", lambda: formats() == {str(NEWEST_FORMAT)})
+
     def serve(self, answers, then):
         """The old contents are there, and so is a new write after kill -9. A tally first skips a write."""
         self.service.start()
@@ -47,6 +54,7 @@ class Archives(Unpacking):
         self.service.kill()
         self.service.start()
         self.compare(then[1:])
+        self.expect_newest_format()
         self.service.stop()
 
     def open_directory(self, release, name):
@@ -81,11 +89,13 @@ class Archives(Unpacking):
         self.service.admin("groups", "resume", expected["group"], number=4)  # The others may still be starting.
         self.service.settle()
         self.compare(expected["contents"])
+        self.expect_newest_format()
 
     def open_with_a_corrected_program(self, release, name):
         expected = self.unpack_directory(release, name)
         self.service.start(environment={"TALLY_CORRECTED": 1})
         self.compare(expected["corrected"])
+        self.expect_newest_format()
 
     def open_and_skip(self, release, name):
         """The program still dies in the entry. No mark vouches for unpacked journals, so the operator does."""
@@ -94,6 +104,9 @@ class Archives(Unpacking):
         self.service.admin("skip", expected["round"], "without", *self.service.numbers)
         self.service.settle()
         self.compare(expected["skipped"])
+        self.service.stop()  # A state that has failed holds the newest format back until a restart.
+        self.service.start()
+        self.expect_newest_format()
 
     def run_alone(self, part, *words):
         """The lines of a part of the program that runs one node."""

@@ -288,10 +288,6 @@ class Streams : public OnDisk {
     options.replica.limits.retained_entries_max = 4;
     options.replica.limits.snapshot_chunk_bytes = 256;
     cluster_.emplace(options);
-    cluster_->world.program = [format = format_](NodeId, VersionRange own) {
-      own.newest.format = format;
-      return own;
-    };
     ASSERT_TRUE(cluster_->found());
     ASSERT_TRUE(cluster_->append_now(1));
     cluster_->run(1s);
@@ -315,7 +311,6 @@ class Streams : public OnDisk {
   std::uint64_t streamed_ = 0;
   std::uint64_t from_saved_ = 0;
   bool is_cut_ = false;
-  std::uint8_t format_ = kNewestFormat;
 };
 
 TEST_F(Streams, NeitherEndSavesAWholeSnapshot) {
@@ -346,14 +341,6 @@ TEST_F(Streams, TheirRoundsCountAsDurableOnlyWithTheirStub) {
   EXPECT_EQ(node(3).view().durably_applied, before);
   ASSERT_TRUE(cluster_->step_until([&] { return node(3).view().durably_applied >= last; }));
   EXPECT_GE(node(3).view().snapshots.saved.value_or(SavedSnapshot()).round, last);
-}
-
-TEST_F(Streams, AClusterOfAnOlderFormatSendsNone) {
-  format_ = protocol::kStreamFormat - 1;
-  fall_behind();
-  EXPECT_TRUE(catches_up(3));
-  EXPECT_EQ(streamed_, 0U);
-  EXPECT_GT(from_saved_, 60U * 300);
 }
 
 TEST_F(Streams, APowerCutAtAnyStepOfTheSwitchLeavesAState) {
@@ -393,9 +380,14 @@ TEST_F(Streams, AReceiverThatRestartsGetsAnotherOneButNotForEver) {
 }
 
 TEST_F(Streams, AJournalThatIsLostWhileItsSnapshotLoadsCostsOnlyAnotherTransfer) {
-  format_ = protocol::kStreamFormat - 1;
+  // Only a saved snapshot is loaded in place, so the stream must fail.
+  is_cut_ = true;
   fall_behind();
-  ASSERT_TRUE(cluster_->step_until([&] { return node(3).ready() && !node(3).has_state(); }));
+  ASSERT_TRUE(cluster_->step_until([&] { return streamed_ > 0; }));
+  for (const std::uint64_t id : {1, 2}) node(id).database().bytes_kept_for_views = 1 << 20;
+  ASSERT_TRUE(cluster_->step_until([&] { return !node(3).has_state(); }, 30s));
+  is_cut_ = false;
+  for (const std::uint64_t id : {1, 2}) node(id).database().bytes_kept_for_views = 0;
   ASSERT_TRUE(cluster_->step_until([&] {
     const auto rows = node(3).database().connect()->open();
     return std::ranges::count(*rows, kFieldsRow, &HeadRow::key) == 0;

@@ -1,4 +1,6 @@
 // Clusters whose nodes run different releases of an application.
+#include <algorithm>
+#include <optional>
 #include <set>
 
 #include <gmock/gmock.h>
@@ -56,6 +58,102 @@ TEST(FormatUpgrade, HappensByItselfOnceTheLastMemberHasTheNewProgram) {
   for (const std::uint64_t id : {1, 2, 3})
     EXPECT_EQ(cluster.node(id).view().version, (Version{kNewestFormat, 0})) << id;
   EXPECT_EQ(cluster.violations(), "");
+}
+
+// A program of an old format has made the data, and all nodes have stopped.
+class OldData : public ::testing::Test {
+ protected:
+  struct Refuser final : Voter {
+    ProposalVote vote_on_proposal(const Proposal& proposal) override {
+      return {.yea = proposal.entry.kind != EntryKind::kComponent, .sections = {}};
+    }
+  };
+
+  void TearDown() override { EXPECT_EQ(cluster->violations(), ""); }
+
+  void make(std::uint8_t format, std::uint64_t seed = 1) {
+    options.seed = seed;
+    cluster.emplace(options);
+    cluster->world.program = [format](NodeId, VersionRange own) {
+      return VersionRange{own.oldest, {format, 0}};
+    };
+    ASSERT_TRUE(cluster->found());
+    ASSERT_TRUE(cluster->append_now(1));
+    cluster->run(1s);
+    for (const auto& node : cluster->nodes) node->kill();
+    cluster->world.program = nullptr;
+  }
+  void start_all() {
+    for (const auto& node : cluster->nodes) node->start();
+  }
+  std::uint8_t format_at(std::uint64_t id) { return cluster->node(id).view().version.format; }
+
+  SimulationOptions options;
+  std::optional<ScriptedCluster> cluster;
+};
+
+TEST_F(OldData, AQuorumRaisesItToTheLiveFormatAndAllMembersToTheNewest) {
+  for (std::uint8_t format = kOldestFormat; format < kOldestLiveFormat; ++format) {
+    ASSERT_NO_FATAL_FAILURE(make(format));
+    for (const std::uint64_t id : {1, 2}) cluster->node(id).start();
+    cluster->run(30s);
+    for (const std::uint64_t id : {1, 2}) EXPECT_EQ(format_at(id), kOldestLiveFormat) << id;
+    cluster->node(3).start();
+    cluster->run(30s);
+    for (const std::uint64_t id : {1, 2, 3}) EXPECT_EQ(format_at(id), kNewestFormat) << id;
+    EXPECT_EQ(cluster->violations(), "");
+  }
+}
+
+TEST_F(OldData, NoAppendIsProposedUntilTheRaiseIsApplied) {
+  ASSERT_NO_FATAL_FAILURE(make(9));
+  bool holds_raise = true;
+  std::uint64_t held_at = 0;
+  int appends_proposed = 0;
+  cluster->lose([&](NodeId from, NodeId, const Message& message) {
+    const auto* const propose = std::get_if<protocol::Propose>(&message);
+    if (propose == nullptr || !holds_raise) return false;
+    appends_proposed += std::ranges::contains(propose->entries, EntryKind::kState, &Entry::kind);
+    const bool is_raise = std::ranges::any_of(propose->entries, &Entry::is_upgrade);
+    if (is_raise) held_at = from.value();
+    return is_raise;
+  });
+  start_all();
+  ASSERT_TRUE(cluster->step_until([&] { return held_at != 0; }, 30s));
+  const auto asked = cluster->ask(held_at);
+  cluster->run(100ms);
+  EXPECT_EQ(appends_proposed, 0);
+  EXPECT_FALSE(asked->outcome.has_value());
+  holds_raise = false;
+  EXPECT_TRUE(cluster->settle(*asked, 30s));
+  EXPECT_GE(format_at(held_at), kOldestLiveFormat);
+  cluster->lose(nullptr);
+}
+
+TEST_F(OldData, ACrashOfTheLeaderAtAnyStepOfTheRaiseLosesNothing) {
+  for (int steps = 0; steps < 40; steps += 2) {
+    ASSERT_NO_FATAL_FAILURE(make(kOldestFormat, 1 + steps));
+    start_all();
+    ASSERT_TRUE(cluster->step_until([&] { return cluster->leader() != 0; }, 30s));
+    SimulatedNode& leader = cluster->node(cluster->leader());
+    cluster->step_until([left = steps]() mutable { return left-- <= 0; });
+    leader.crash();
+    leader.start();
+    cluster->run(30s);
+    EXPECT_TRUE(cluster->append_now(1));
+    for (const std::uint64_t id : {1, 2, 3}) EXPECT_EQ(format_at(id), kNewestFormat) << id;
+    EXPECT_EQ(cluster->violations(), "");
+  }
+}
+
+// Otherwise no append would ever get a round.
+TEST_F(OldData, NoVoterCanRefuseTheRaise) {
+  options.voter = [](NodeId) { return std::make_unique<Refuser>(); };
+  ASSERT_NO_FATAL_FAILURE(make(9));
+  start_all();
+  cluster->run(10s);
+  EXPECT_TRUE(cluster->append_now(1));
+  EXPECT_GE(format_at(1), kOldestLiveFormat);
 }
 
 class UpgradeTest : public ::testing::Test {

@@ -50,7 +50,7 @@ struct ClientOptions {
   // Not null: the client uses TLS, with this certificate of a user.
   std::shared_ptr<Tls> tls = nullptr;
   // The client's appends take effect in the order of their calls. Once one has failed, so do all
-  // later ones: make a new client. The cluster needs format 8. See docs/how-to/append.md.
+  // later ones: make a new client. See docs/how-to/append.md.
   bool ordered = false;
   // The client keeps a query that hangs or kills its node from reaching all the others. Set this
   // if answer() can do neither: the client then repeats every query, and queries cost less.

@@ -91,7 +91,7 @@ struct GenesisMap {
   std::optional<GenesisMember> survivor = {};
   Version version = {};  // Until an entry raises it.
   // The window begins small, and again after each change of incarnations, and grows with the log
-  // (docs/protocol/membership.md). A founder with Tuning::rests sets it, from format 9 on.
+  // (docs/protocol/membership.md). A founder with Tuning::rests sets it.
   bool window_grows = false;
 
   [[nodiscard]] Cluster cluster() const;

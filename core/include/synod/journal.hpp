@@ -15,7 +15,7 @@
 // Nothing inside a volume shows that it was rolled back. So the journal also notes each durable
 // batch in FileSystem::OutsideMark, and load() reports Loaded::is_fresh only if it ends there.
 //
-// From format 8 on, a batch fills whole sectors, and the journal reuses its segments (ADR 60).
+// After allow_format(), a batch fills whole sectors, and the journal reuses its segments (ADR 60).
 //
 // docs/formats/journal.md shows the files byte by byte; docs/how-to/disks.md says how to use it.
 #pragma once

@@ -63,7 +63,7 @@ struct EndOrigin {
   SYNOD_PRINTED(origin);
 };
 // As OpenOrigin, but each entry of the row takes effect only after the one before it (ADR 59).
-// EndOrigin also removes such a row of a process. Requires: the cluster has kOrderFormat.
+// EndOrigin also removes such a row of a process.
 struct OpenOrdered : OpenOrigin {};
 using OriginChange = std::variant<OpenOrigin, CloseEntries, EndOrigin, OpenOrdered>;
 

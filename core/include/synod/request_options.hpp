@@ -51,8 +51,8 @@ struct SessionOptions {
   std::uint64_t nonce = 0;
   // How long the node tries to open it. Zero: Tuning::append_timeout.
   Duration within = Duration::zero();
-  // Entry n takes effect only after entry n - 1 has. The session needs format 8, and its numbers
-  // must have no gap. See docs/how-to/append.md.
+  // Entry n takes effect only after entry n - 1 has. The session's numbers must have no gap.
+  // See docs/how-to/append.md.
   bool ordered = false;
 };
 

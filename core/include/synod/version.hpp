@@ -18,10 +18,9 @@ namespace synod {
 // The formats of messages, records and snapshots that this release reads and writes.
 inline constexpr std::uint8_t kOldestFormat = 6;
 inline constexpr std::uint8_t kNewestFormat = 11;
-// From this format on, nodes can be unsure of their votes (synod/doubt.hpp).
-inline constexpr std::uint8_t kDoubtFormat = 8;
-// From this format on, an origin can be ordered (synod/origin.hpp).
-inline constexpr std::uint8_t kOrderFormat = 8;
+// Older formats are only for stored data. A node names this one to its peers, so a program that
+// lacks it refuses the node. A leader raises an older format to it before any other append.
+inline constexpr std::uint8_t kOldestLiveFormat = 10;
 // From this format on, an entry that no node can apply can be skipped (docs/protocol/skipping.md).
 inline constexpr std::uint8_t kSkipFormat = 9;
 // Every program of this format keeps the mark outside its volume (Loaded::is_fresh). An older one
@@ -46,7 +45,7 @@ struct Version {
 // Maps and snapshots of format 6 do not name their version.
 inline constexpr Version kUnnamedVersion = {6, 0};
 
-// A peer names its oldest format, which may be older than this release's.
+// Release 0.4 names format 6 to its peers, although it supports kOldestLiveFormat.
 [[nodiscard]] constexpr bool is_known_format(std::uint64_t format) {
   return kUnnamedVersion.format <= format && format <= kNewestFormat;
 }

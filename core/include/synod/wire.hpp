@@ -33,7 +33,7 @@ struct Envelope {
   ClusterId cluster;
   NodeId from;
   Incarnation incarnation;
-  std::uint16_t version = kOldestFormat;  // The oldest format that the sender supports.
+  std::uint16_t version = kOldestLiveFormat;  // The sender needs this format of its peers.
 
   friend bool operator==(const Envelope&, const Envelope&) = default;
   SYNOD_PRINTED(cluster, from, incarnation, version);

@@ -24,7 +24,6 @@ namespace {
 
 // The pauses before so many attempts add up to three seconds.
 constexpr int kAttemptsToOpen = 12;
-constexpr std::uint8_t kStampFormat = 9;
 
 }  // namespace
 
@@ -94,7 +93,7 @@ std::string Machine::take_warning() {
 }
 
 std::optional<Entry> Machine::take_stamp() {
-  if (!is_open_ || format_ < kStampFormat) return std::nullopt;
+  if (!is_open_) return std::nullopt;
   Entry stamp;
   stamp.tag = kStampTag;
   stamp.payload = database_->make_stamp();

@@ -346,7 +346,7 @@ bool Journal::is_nearly_full() const { return implementation_->is_nearly_full();
 void Journal::mark_durable() { implementation_->mark_durable(); }
 void Journal::keep_violation(const std::string& text) { implementation_->keep_violation(text); }
 
-void Journal::allow_format(std::uint8_t format) { implementation_->allow_format(format); }
+void Journal::allow_format(std::uint8_t /*format*/) { implementation_->begin_padding(); }
 WriteStatus Journal::write_status() const { return implementation_->write_status(); }
 
 bool Journal::scrub(std::uint64_t bytes_max, ScrubDone done) {

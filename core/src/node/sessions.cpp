@@ -23,31 +23,9 @@ void Sessions::open(SessionOptions options, Timestamp deadline,
   open_row(options, deadline, std::move(done));
 }
 
-bool Sessions::may_order() const {
-  const ReplicaView view = runner_.view();
-  return view.cluster_id != ClusterId() && view.version.format >= kOrderFormat;
-}
-
-// The upgrade may have completed at another node, so a read comes before a refusal.
+// The row is named by the round that opened it, which only the table knows.
 void Sessions::open_row(SessionOptions options, Timestamp deadline,
                         absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
-  if (!options.ordered || may_order()) return append_opening(options, deadline, std::move(done));
-  auto on_read = [this, options, deadline,
-                  done = std::move(done)](const absl::Status& read) mutable {
-    if (!read.ok()) return done(read);
-    if (may_order()) return append_opening(options, deadline, std::move(done));
-    done(to_status({.kind = AppendErrorKind::kInvalid,
-                    .fate = Fate::kDidNotHappen,
-                    .detail = "ordered appends need format " + std::to_string(kOrderFormat) +
-                              ", but the cluster has version " + to_string(runner_.view().version) +
-                              ": run `synod upgrade` once all nodes have the new program"}));
-  };
-  runner_.read({deadline, std::move(on_read)});
-}
-
-// The row is named by the round that opened it, which only the table knows.
-void Sessions::append_opening(SessionOptions options, Timestamp deadline,
-                              absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
   const OpenOrigin open{options.nonce, options.timeout};
   change_origins(
       options.ordered ? OriginChange(OpenOrdered{open}) : OriginChange(open), deadline,

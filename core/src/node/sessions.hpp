@@ -39,9 +39,6 @@ class Sessions {
                                                 AppendRequest& request) const;
 
  private:
-  [[nodiscard]] bool may_order() const;
-  void append_opening(SessionOptions options, Timestamp deadline,
-                      absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done);
   [[nodiscard]] std::optional<AppendError> not_ours(const SessionId& session) const;
   void change_origins(const OriginChange& change, Timestamp deadline, AppendDone done);
 

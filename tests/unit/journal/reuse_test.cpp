@@ -22,11 +22,10 @@ std::uint32_t version_of_segment(const SimulatedDisk& disk, std::uint64_t sequen
   return ByteReader(std::span(*disk.content(segment(sequence))).subspan(8)).u32();
 }
 
-TEST(JournalReuse, PaddingWaitsForFormat8AndThenStays) {
+TEST(JournalReuse, PaddingWaitsForTheNodesWordAndThenStays) {
   JournalOnDisk node;
   ASSERT_TRUE(node.open_and_load().ok());
   ASSERT_TRUE(node.write(batch_of({kAll[0]})).ok());
-  node.journal->allow_format(7);
   ASSERT_TRUE(node.write(checkpoint_of(0, {kAll[0]})).ok());
   EXPECT_EQ(node.disk.names(), (std::vector<std::string>{"mark", segment(2)}));
   EXPECT_EQ(version_of_segment(node.disk, 2), 5u);

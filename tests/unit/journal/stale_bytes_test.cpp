@@ -92,11 +92,11 @@ TEST(JournalStaleBytes, APowerFailureAtAnyStepLosesNothingEvenIfItRuinsASector) 
   }
 }
 
-bool loses_an_acknowledged_batch(std::uint8_t format, std::uint64_t seed) {
+bool loses_an_acknowledged_batch(bool pads, std::uint64_t seed) {
   JournalOnDisk node(seed);
   node.disk.faults().ruins_sectors = true;
   EXPECT_TRUE(node.open_and_load().ok());
-  node.journal->allow_format(format);
+  if (pads) node.journal->allow_format(kNewestFormat);
   EXPECT_TRUE(node.write(batch_of({kAll[0]})).ok());
   EXPECT_TRUE(node.write(batch_of({promise(1)})).ok());
   const WriteBatch torn = batch_of({promise(2)});
@@ -109,8 +109,8 @@ bool loses_an_acknowledged_batch(std::uint8_t format, std::uint64_t seed) {
 TEST(JournalStaleBytes, WithoutPaddingARuinedSectorTakesAnAcknowledgedBatch) {
   bool has_lost = false;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    has_lost = has_lost || loses_an_acknowledged_batch(7, seed);
-    EXPECT_FALSE(loses_an_acknowledged_batch(8, seed)) << seed;
+    has_lost = has_lost || loses_an_acknowledged_batch(false, seed);
+    EXPECT_FALSE(loses_an_acknowledged_batch(true, seed)) << seed;
   }
   EXPECT_TRUE(has_lost);
 }

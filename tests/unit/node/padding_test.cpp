@@ -29,15 +29,11 @@ std::uint64_t append_tiny_entries(SmallCluster& cluster, int count) {
   return largest;
 }
 
-TEST(NodePadding, BeginsWithFormat8AndShowsInTheStatus) {
-  for (const std::uint8_t format : {std::uint8_t{7}, std::uint8_t{8}}) {
-    SmallCluster cluster(1);
-    cluster.versions.newest.format = format;
-    start_plain_nodes(cluster);
-    append_tiny_entries(cluster, 3);
-    EXPECT_EQ(cluster.node(1).runner.disk().writes.path,
-              format == 8 ? WritePath::kDirect : WritePath::kBuffered);
-  }
+TEST(NodePadding, BeginsByItselfAndShowsInTheStatus) {
+  SmallCluster cluster(1);
+  start_plain_nodes(cluster);
+  append_tiny_entries(cluster, 3);
+  EXPECT_EQ(cluster.node(1).runner.disk().writes.path, WritePath::kDirect);
 }
 
 TEST(NodePadding, CountsTowardsTheNextSnapshot) {

@@ -50,9 +50,7 @@ class Service final : public ClientService {
 // Each entry is the number of its call.
 class StreamCluster : public SmallCluster {
  public:
-  explicit StreamCluster(std::uint64_t seed = 1, std::uint8_t format = kNewestFormat)
-      : SmallCluster(seed) {
-    versions.newest.format = format;
+  explicit StreamCluster(std::uint64_t seed = 1) : SmallCluster(seed) {
     options.replica.snapshot_every_bytes = 64u << 10;
     decorate = [](std::uint64_t /*id*/, Journal& /*journal*/) {
       Decorations list;
@@ -342,22 +340,6 @@ TEST(StreamsTest, ACancellationBeforeTheRowIsOpenEndsTheStreamThere) {
   EXPECT_THAT(cluster.fates(),
               ElementsAre(Fate::kHappened, Fate::kDidNotHappen, Fate::kDidNotHappen));
   EXPECT_THAT(cluster.log(), ElementsAre(0));
-}
-
-TEST(StreamsTest, AClusterOfAnOlderFormatRefusesWithTheRemedy) {
-  StreamCluster cluster(1, kOrderFormat - 1);
-  cluster.append(make_ordered_stream());
-  client_detail::ClientRequests client({.nodes = {"1"}, .ordered = true}, 7);
-  cluster.append(client);
-  while (cluster.results.size() < 2) {
-    cluster.connect(client, false);
-    cluster.world.run_for(1ms);
-  }
-  for (const auto& [call, result] : cluster.results) {
-    EXPECT_EQ(fate_in(result), Fate::kDidNotHappen);
-    EXPECT_THAT(std::string(result.message()), ::testing::HasSubstr("run `synod upgrade`"));
-  }
-  EXPECT_THAT(cluster.log(), ::testing::IsEmpty());
 }
 
 }  // namespace

@@ -30,6 +30,14 @@ FrameStatus status_of(std::span<const std::byte> bytes, const Limits& limits = {
   return peek_frame(bytes, limits, size);
 }
 
+// Release 0.3 knows no format above 9, and release 0.4 names format 6.
+TEST(Frame, NamesTheLiveFormatAndMayNameAnOlderOne) {
+  EXPECT_EQ(testing::frame_of(kEnvelope, protocol::ReadQuery{5}).at(4), std::byte{10});
+  Envelope older = kEnvelope;
+  older.version = 6;
+  EXPECT_EQ(status_of(testing::frame_of(older, protocol::ReadQuery{5})), FrameStatus::kReady);
+}
+
 TEST(Frame, AnotherVersionIsToldFromGarbage) {
   Bytes frame;
   for (const int version : {1, kNewestFormat + 1}) {

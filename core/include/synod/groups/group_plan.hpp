@@ -64,8 +64,7 @@ struct PlacementOptions {
   // Groups created with `copies` replace a copy after this long, if most machines miss its machine,
   // if it does not vote although its group has a quorum, or if its link to another copy is dead.
   // Such a missed machine also loses its vote in group 0 until it returns, unless fewer than three
-  // voters would stay, or group 0 has fixed quorums. Zero: all this waits for a command. It needs
-  // format 9.
+  // voters would stay, or group 0 has fixed quorums. Zero: all this waits for a command.
   Duration replace_after = std::chrono::minutes(10);
   // So many such copies move at once, in the whole cluster. Here and in `moves_max`, a move does
   // not count while its group lacks a quorum. Nor does the oldest after four times `patience`, the

@@ -176,7 +176,7 @@ class Host {
 
   // Stops the group's nodes on all machines, also after their restarts, and keeps its data:
   // void(absl::Status), once that is recorded. NotFound: there is no such group.
-  // FailedPrecondition: group 0 lacks format 9, or has memories(). Other errors are an append's.
+  // FailedPrecondition: group 0 has memories(). Other errors are an append's.
   template <class Token>
   auto async_suspend(GroupId group, Token&& token) {
     return call<absl::Status, Token>(token, &HostCore::suspend, group, true);

@@ -35,7 +35,7 @@ struct HostOptions {
   std::uint64_t memory_bytes = 512u << 20;
   // The copies of a group go to different zones, and then to different racks, as far as there are
   // such. Each name has up to 64 letters, digits and characters of "-_.". Empty: this machine
-  // shares none with another. They count once group 0 has format 9.
+  // shares none with another.
   std::string zone = {};
   std::string rack = {};  // Within its zone.
   // The groups with a state on disk that this machine takes. 0: as many as the process's limits on

@@ -1,24 +1,17 @@
-#include <optional>
-
 #include <synod/sqlite.hpp>
 
 #include "protocol/snapshots/head_rows.hpp"
-#include "sqlite/entry/entry.hpp"
 #include "sqlite/tools/copies.hpp"
 #include "sqlite/tools/verbs.hpp"
 
 namespace synod::sqlite_tool {
 namespace {
 
-// An earlier release would write pages with stale checksums.
-void require_format(PlainConnection& source, const std::string& path) {
+void require_rows(PlainConnection& source, const std::string& path) {
   const HeadRow row{kHeadRow,
                     Payload::copy_of(source.first("SELECT value FROM synod_head WHERE key = 0"))};
-  const std::optional<protocol::StoredHead> stored = protocol::decode_rows({&row, 1});
-  if (!stored.has_value()) database::refuse_call(path + " has no rows that this release can read");
-  if (stored->head.version.format >= detail::kEntryRulesFormat) return;
-  database::refuse_call(path + " has format " + std::to_string(stored->head.version.format) +
-                        ": update all nodes, and raise the cluster to format 9 first");
+  if (!protocol::decode_rows({&row, 1}).has_value())
+    database::refuse_call(path + " has no rows that this release can read");
 }
 
 // From the rename on, a node that opens the database finishes the replacement.
@@ -33,7 +26,7 @@ void make_ready(const std::string& path, bool trusts, const std::string& extensi
   const ScratchFile copy(path + "-rewritten");
   PlainConnection source(path, trusts ? kRead : kReadChecked);
   source.load(extension);
-  require_format(source, path);
+  require_rows(source, path);
   if (!source.copy_to(copy.path(), /*is_for_node=*/true)) {
     database::refuse_call(
         path + " uses a collation or a function of its program: give it with --extension");

@@ -18,7 +18,7 @@ void encode(const Datagram& datagram, Bytes& out) {
   out.clear();
   ByteWriter writer(out);
   writer.u32(kDatagramMagic);
-  writer.u8(kOldestFormat);
+  writer.u8(kOldestLiveFormat);
   writer.u64(datagram.name.value());
   FieldWriter fields(writer);
   fields.put(datagram.from);

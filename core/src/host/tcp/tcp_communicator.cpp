@@ -27,7 +27,7 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
   SYNOD_CHECK(receiver_ == nullptr, "start() is called once");
   receiver_ = &receiver;
   envelope_ = {.cluster = self.cluster, .from = self.id, .incarnation = self.incarnation};
-  shared_.self = {.version = kOldestFormat,
+  shared_.self = {.version = kOldestLiveFormat,
                   .cluster = self.cluster,
                   .id = self.id,
                   .incarnation = self.incarnation,

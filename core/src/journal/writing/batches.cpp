@@ -205,8 +205,8 @@ void Journal::Implementation::prepare_if_due() {
   }
 }
 
-void Journal::Implementation::allow_format(std::uint8_t format) {
-  if (format < kPaddingFormat || sector_bytes_ > 0 || !loaded_ || !failure_.ok()) return;
+void Journal::Implementation::begin_padding() {
+  if (sector_bytes_ > 0 || !loaded_ || !failure_.ok()) return;
   sector_bytes_ = journal_format::sector_bytes_of(files_);
   if (tail_.segment != 0) prepare_if_due();
 }

@@ -78,7 +78,7 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   }
   void keep_violation(const std::string& text);
   void scrub(std::uint64_t bytes_max, ScrubDone done);
-  void allow_format(std::uint8_t format);
+  void begin_padding();
   [[nodiscard]] WriteStatus write_status() const;
   void close();
 
@@ -94,7 +94,6 @@ class Journal::Implementation : public std::enable_shared_from_this<Implementati
   };
 
   static constexpr std::uint64_t kLowSpaceSegments = 8;
-  static constexpr std::uint8_t kPaddingFormat = 8;  // Release 0.2 cannot read a padded segment.
 
   [[nodiscard]] journal_format::JournalParts parts() const {
     return {files_, owner_, segments_, mark_, snapshots_, custody_ != nullptr};

@@ -150,8 +150,8 @@ void AcceptorRole::ask_voter(Hearing& hearing, RoundNum from, RoundNum to) {
     });
     // The voter may refuse neither a built-in entry nor one that may be chosen already. No node can
     // apply later rounds before this one, so a refusal would stall the cluster.
-    const bool is_refusable =
-        entry.kind == EntryKind::kState || entry.kind == EntryKind::kComponent;
+    const bool is_refusable = entry.kind == EntryKind::kState ||
+                              (entry.kind == EntryKind::kComponent && !entry.is_upgrade());
     const bool is_bound = round < hearing.bound_end;
     if (!vote.yea && is_refusable && !is_bound) {
       hearing.result.rejected.push_back({ballot, round, std::move(vote.sections)});

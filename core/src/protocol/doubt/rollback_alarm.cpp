@@ -12,10 +12,6 @@
 
 namespace synod::protocol {
 
-bool RollbackAlarm::is_in_use() const {
-  return electorates_.genesis().has_value() && learner_.version().format >= kDoubtFormat;
-}
-
 std::uint64_t RollbackAlarm::own_start() const { return mix(shared_.options.seed) | 1; }
 
 bool RollbackAlarm::shows_nothing_new(NodeId node, const Message& message) const {
@@ -35,7 +31,7 @@ void RollbackAlarm::ask(NodeId node, const Message& message) {
 }
 
 [[gnu::noinline]] void RollbackAlarm::ask_if_due(NodeId node, const Message& message) {
-  if (!is_in_use() || !electorates_.has_member(node)) return;
+  if (!is_founded() || !electorates_.has_member(node)) return;
   if (has_sent_summary_ && shows_nothing_new(node, message)) return;
   const auto [asked, is_first] = asked_at_.try_emplace(node, shared_.now);
   if (!is_first && shared_.now.since(asked->second) < shared_.options.retransmit_after) return;
@@ -85,7 +81,7 @@ void RollbackAlarm::restore(const PeerVoteRecord& record) {
 
 void RollbackAlarm::write_anew() {
   std::erase_if(peers_, [this](const auto& each) { return !electorates_.has_member(each.first); });
-  if (!is_in_use()) return;
+  if (!is_founded()) return;
   for (auto& [node, known] : peers_) {
     known.recorded = known.last;
     if (known.last == VoteMark()) continue;
@@ -96,14 +92,14 @@ void RollbackAlarm::write_anew() {
 void RollbackAlarm::settle() {
   if (shared_.now < report_at_ && !shared_.is_shut_down) return;
   report_at_ = shared_.now.after(shared_.options.idle_interval);
-  if (!is_in_use()) return;
+  if (!is_founded()) return;
   record_peers();
   report(false);
 }
 
 void RollbackAlarm::begin_rest(bool leads, bool are_durable) {
   report_at_ = Timestamp::max();
-  if (!is_in_use()) return;
+  if (!is_founded()) return;
   record_peers();
   if (leads) report(are_durable);
 }

@@ -68,7 +68,7 @@ class RollbackAlarm {
   void record_peers();
   void report(bool are_durable);
   [[nodiscard]] bool shows_nothing_new(NodeId node, const Message& message) const;
-  [[nodiscard]] bool is_in_use() const;
+  [[nodiscard]] bool is_founded() const { return electorates_.genesis().has_value(); }
   [[nodiscard]] std::uint64_t own_start() const;
 
   Shared& shared_;

@@ -84,11 +84,9 @@ GenesisMap Founding::gathered() const {
   return map;
 }
 
-// Older programs cannot read a map whose window grows. They promise no bid of this format, so only
-// its proposal says so.
 GenesisMap Founding::proposal() const {
   GenesisMap map = gathered();
-  map.window_grows = shared_.options.rests && map.version.format >= kGrowingWindowFormat;
+  map.window_grows = shared_.options.rests;
   return map;
 }
 
@@ -281,7 +279,6 @@ void Founding::tell(std::vector<NodeId> to, bool answer_wanted) {
     note.map = map_;
   } else if (may_found()) {
     note.map = terms();
-    // The cluster may exist, and have programs of format 6.
     note.map->version = names_versions() ? shared_.versions.newest : kUnnamedVersion;
   }
   shared_.outbox.send_after_records(std::move(to), std::move(note));
@@ -345,9 +342,7 @@ void Founding::lower_own_bid(Version heard) {
 bool Founding::names_versions() const { return shared_.options.rests && needs_command(); }
 
 void Founding::allow_for(Version named) {
-  constexpr std::uint8_t kFormatOfFirstHosts = 8;  // Their notes name no version.
-  const Version own = shared_.versions.newest;
-  if (named == kUnnamedVersion) named = {kFormatOfFirstHosts, own.state};
+  if (named == kUnnamedVersion) named = {kOldestLiveFormat, shared_.versions.newest.state};
   if (named.includes(shared_.versions.oldest)) lower_own_bid(named);
 }
 

@@ -125,7 +125,7 @@ void Replica::Implementation::change_members() {
   }
 }
 
-// A group's members are only some of the machines, and it may have to move to any other.
+// A group may have to move to any machine, so it follows group 0 instead of asking its members.
 bool Replica::Implementation::wants_newer_format() const {
   return learner_.version().format < shared_.versions.newest.format && proposer_.leads() &&
          !rest_.is_resting() && !shared_.options.is_one_of_many;

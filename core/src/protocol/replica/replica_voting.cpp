@@ -5,6 +5,7 @@
 
 #include <synod/probe.hpp>
 
+#include "protocol/proposer/live_format.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
@@ -112,8 +113,11 @@ void Replica::Implementation::propose() {
   if (settle_requests_.is_open()) proposer_.waiting().settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.
   proposer_.waiting().settle_up_to(electorates_.last_change().previous());
+  RoundNum last = window_.last();
+  if (needs_live_format(shared_, learner_))
+    last = std::min(last, raise_to_live_format(proposer_, learner_));
   // A read by the lease would have to wait for a round that has a listener.
-  proposer_.propose(window_.last(), !lease_.is_wanted());
+  proposer_.propose(last, !lease_.is_wanted());
 }
 
 void Replica::Implementation::count_own_votes(std::uint64_t sequence) {

@@ -45,9 +45,8 @@ bool SnapshotSender::takes_for_stream(NodeId node, const SnapshotRequest& reques
 
 // Guests share one saved snapshot, so that their number does not matter.
 bool SnapshotSender::may_stream_to(NodeId node, const SnapshotRequest& request) const {
-  if (!shared_.is_on_disk || learner_.version().format < kStreamFormat || request.offset > 0 ||
-      !electorates_.welcomes(node) || !learner_.keeps_state() || shared_.state_hangs ||
-      learner_.applied() < request.round) {
+  if (!shared_.is_on_disk || request.offset > 0 || !electorates_.welcomes(node) ||
+      !learner_.keeps_state() || shared_.state_hangs || learner_.applied() < request.round) {
     return false;
   }
   const auto row = receivers_.find(node);

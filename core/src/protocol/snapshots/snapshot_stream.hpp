@@ -15,7 +15,6 @@
 
 namespace synod::protocol {
 
-inline constexpr std::uint8_t kStreamFormat = 9;
 // The size that the chunks of a stream claim. Their checksum is a random name.
 inline constexpr std::uint64_t kStreamSize = UINT64_MAX;
 // In the place of a section's length. The seal follows.

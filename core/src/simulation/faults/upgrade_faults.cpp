@@ -1,11 +1,16 @@
 // A careless operator restarts nodes with the new program or the old one, and asks for the upgrade
-// at any moment. The old program is the present one, limited to an earlier version.
+// at any moment. The old program is the present one, limited to an earlier version. If that lacks
+// kOldestLiveFormat, it only makes old data: all nodes leave it together, and crash around the
+// raise that follows.
 //
 // The run fails if the old program gets an entry or a snapshot of a later version to decode. It
 // also fails if the upgrade happens while a member has run only the old program, or a failed state,
-// since the operator asked. A node that became a member after the question is exempt. The format
-// may also rise unasked, but only if all members have run the new program.
+// since the operator asked. A node that became a member after the question is exempt. The newest
+// format may also come unasked, but only if all members were ready for it in one survey.
 #include <algorithm>
+#include <bit>
+#include <map>
+#include <utility>
 
 #include <synod/status.hpp>
 
@@ -29,11 +34,12 @@ class UpgradeFaults final : public FaultFamily {
   void before_founding() override {
     if (!stage_.plan.faults.has(Fault::kUpgrade)) return;
     stage_.world.has_new_entries = !brings_its_own_state(stage_.world.options);
+    old_format_ = draw_old_format(stage_.prng);
     // One old founder keeps the cluster at its version, unless a quorum may found it.
-    if (!stage_.world.options.replica.found_by_quorum && stage_.prng.chance(0.3))
+    const bool may_mix = !makes_old_data() && !stage_.world.options.replica.found_by_quorum;
+    if (may_mix && stage_.prng.chance(0.3))
       new_ = stage_.prng.next() & ~set_of(stage_.any_node().id());
     clusters_ = {members_of(stage_.world.cluster)};
-    old_format_ = draw_old_format(stage_.prng);
     stage_.world.program = [this](NodeId node, VersionRange own) { return program_of(node, own); };
   }
 
@@ -59,29 +65,57 @@ class UpgradeFaults final : public FaultFamily {
     new_ |= set_of(node.id());
   }
 
+  void on_delivery(NodeId to, const Received& received) override {
+    const auto* const answer = std::get_if<protocol::VersionAnswer>(&received.message);
+    if (answer == nullptr || answer->health != StateHealth::kSound) return;
+    if (answer->newest.format != newest_.format) return;
+    ready_in_survey_[answer->nonce] |= (set_of(received.from) | set_of(to)) & ran_new_;
+  }
+
   void on_event(NodeId node, const Event& event) override {
     if (const auto* const change = std::get_if<ClusterChanged>(&event)) {
       add_once(clusters_, members_of(*change->cluster));
       if (change->from > settled_at_attempt_) obstacles_ &= members_of(*change->cluster);
     }
     const auto* const upgraded = std::get_if<Upgraded>(&event);
-    if (upgraded == nullptr) return;
-    const bool may_be_unasked = may_rise_unasked() && upgraded->version.state == old_state_;
-    if (may_be_unasked) return;
-    if (round_ != RoundNum() && round_ != upgraded->round)
-      report(node, " upgrades in another round");
-    round_ = upgraded->round;
-    if (attempts_ == 0) report(node, " upgrades, although every attempt had failed for certain");
-    stage_.world.upgraded_to = upgraded->version.state;
-    for (const NodeId member : stage_.ids_in(obstacles_))
-      report(member, " has not run a sound new program since the upgrade was asked for");
+    if (awaits_raise_ && (upgraded != nullptr || std::holds_alternative<MandateWon>(event)))
+      crash_soon();
+    if (upgraded != nullptr) check(node, *upgraded);
   }
 
  private:
-  [[nodiscard]] bool may_rise_unasked() const {
-    return std::ranges::any_of(clusters_, [this](NodeSet all) { return (all & ~ran_new_) == 0; });
+  [[nodiscard]] bool makes_old_data() const { return old_format_ < kOldestLiveFormat; }
+  [[nodiscard]] bool includes_a_cluster(NodeSet nodes) const {
+    return std::ranges::any_of(clusters_, [nodes](NodeSet all) { return (all & ~nodes) == 0; });
   }
-  [[nodiscard]] bool may_have_upgraded() const { return attempts_ > 0 || may_rise_unasked(); }
+  [[nodiscard]] bool may_have_upgraded() const {
+    return attempts_ > 0 || includes_a_cluster(ran_new_);
+  }
+  // The survey of a lone member needs no message.
+  [[nodiscard]] bool were_all_ready() const {
+    const auto is_lone = [this](NodeSet all) {
+      return std::has_single_bit(all) && (all & ran_new_) != 0;
+    };
+    return std::ranges::any_of(clusters_, is_lone) ||
+           std::ranges::any_of(ready_in_survey_, [this](const auto& survey) {
+             return includes_a_cluster(survey.second);
+           });
+  }
+
+  void check(NodeId node, const Upgraded& upgraded) {
+    awaits_raise_ = false;
+    const Version version = upgraded.version;
+    const auto first = rounds_.try_emplace({version.format, version.state}, upgraded.round).first;
+    if (first->second != upgraded.round) report(node, " upgrades in another round");
+    const bool needs_no_operator =
+        version.state == old_state_ && (version.format == old_format_ || were_all_ready());
+    if (needs_no_operator) return;
+    has_obeyed_ = true;
+    if (attempts_ == 0) report(node, " upgrades, although every attempt had failed for certain");
+    stage_.world.upgraded_to = version.state;
+    for (const NodeId member : stage_.ids_in(obstacles_))
+      report(member, " has not run a sound new program since the upgrade was asked for");
+  }
 
   VersionRange program_of(NodeId node, VersionRange own) {
     if (!brings_its_own_state(stage_.world.options)) own.newest.state = 1;
@@ -98,14 +132,47 @@ class UpgradeFaults final : public FaultFamily {
   }
 
   void act_later() {
-    const int slower = round_ == RoundNum() ? 1 : 8;
+    const int slower = has_obeyed_ ? 8 : 1;
     stage_.later(slower * stage_.prng.between(Duration(1), stage_.plan.mean_between / 2), [this] {
       act_later();
       SimulatedNode& node = stage_.any_node();
-      if (!node.ready() || node.paused() || node.shuts_down() || !node.stopped().ok()) return;
+      if (!may_restart(node)) return;
       // An old program takes part in the founding.
       if (node.view().durably_applied == RoundNum()) return;
+      if (makes_old_data()) return leave_old_data();
       has(new_, node.id()) && stage_.prng.chance(0.8) ? upgrade(node) : switch_program(node);
+    });
+  }
+
+  static bool may_restart(const SimulatedNode& node) {
+    return node.ready() && !node.paused() && !node.shuts_down() && node.stopped().ok();
+  }
+
+  // From now on, the old program is that of the previous release.
+  void leave_old_data() {
+    const auto may_stop = [](const auto& node) { return !node->up() || may_restart(*node); };
+    if (stage_.spared != 0 || !std::ranges::all_of(stage_.nodes, may_stop)) return;
+    // The data should have snapshots, sessions and changes of members.
+    if (!stage_.prng.chance(0.3)) return;
+    stage_.count(Fault::kUpgrade);
+    stage_.world.trace(NodeId(0), "all nodes leave the program of the old data");
+    old_format_ = kOldestLiveFormat;
+    awaits_raise_ = true;
+    new_ = stage_.prng.chance(0.5) ? ~NodeSet{0} : stage_.prng.next();
+    for (const auto& node : stage_.nodes) {
+      if (!node->up()) continue;
+      stage_.kill(*node);
+      FaultStage::start(*node);
+    }
+  }
+
+  void crash_soon() {
+    if (!stage_.prng.chance(0.7)) return;
+    stage_.later(stage_.prng.between(Duration(1), std::chrono::milliseconds(10)), [this] {
+      SimulatedNode& node = stage_.prng.chance(0.5) ? stage_.leader() : stage_.any_node();
+      if (!may_restart(node) || has(stage_.spared, node.id())) return;
+      stage_.plan.faults.has(Fault::kCrash) ? stage_.crash(node) : stage_.kill(node);
+      FaultStage::start(node);
     });
   }
 
@@ -160,12 +227,15 @@ class UpgradeFaults final : public FaultFamily {
   std::vector<NodeSet> clusters_;  // The members of each that a node has known.
   NodeSet new_ = 0;                // These get the new program at their next start.
   NodeSet ran_new_ = 0;
-  std::uint64_t attempts_ = 0;  // Of upgrades that may take effect.
+  std::map<std::uint64_t, NodeSet> ready_in_survey_;  // By its nonce.
+  bool awaits_raise_ = false;                         // Of old data.
+  std::uint64_t attempts_ = 0;                        // Of upgrades that may take effect.
   // Since the first of these attempts, these nodes have been members without a break, and none has
   // run the new program with a state that had not failed.
   NodeSet obstacles_ = 0;
   RoundNum settled_at_attempt_;
-  RoundNum round_;  // Of the upgrade.
+  bool has_obeyed_ = false;  // A node has applied the operator's upgrade.
+  std::map<std::pair<std::uint8_t, StateVersion>, RoundNum> rounds_;  // Of each upgrade.
 };
 
 }  // namespace

@@ -49,7 +49,7 @@ TEST(TcpAddress, is_taken_apart) {
 }
 
 TEST(TcpHello, reads_what_it_wrote) {
-  const Hello hello = {kOldestFormat, ClusterId(1), NodeId(2), Incarnation(3), 4};
+  const Hello hello = {kOldestLiveFormat, ClusterId(1), NodeId(2), Incarnation(3), 4};
   Hello read;
   ASSERT_EQ(decode_hello(encode_hello(hello), read), HelloStatus::kSound);
   EXPECT_EQ(read.cluster, hello.cluster);

@@ -20,7 +20,7 @@ constexpr NodeId kSender(2);
 constexpr testing::Allowance kWithVote{.factor = 17, .constant = 1024 + 64 * sizeof(VoteSection)};
 
 void fuzz_hello(ByteReader& in) {
-  const Hello self{kOldestFormat, ClusterId(1), NodeId(1), Incarnation(1), 1};
+  const Hello self{kOldestLiveFormat, ClusterId(1), NodeId(1), Incarnation(1), 1};
   auto bytes = encode_hello(self);
   forge(bytes, in);
   damage(bytes, in);

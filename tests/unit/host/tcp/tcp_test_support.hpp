@@ -115,7 +115,7 @@ class Stranger {
   [[nodiscard]] asio::ip::tcp::socket& socket() { return socket_; }
 
   static tcp_detail::Hello hello(std::uint64_t id) {
-    return {.version = kOldestFormat,
+    return {.version = kOldestLiveFormat,
             .cluster = kCluster,
             .id = NodeId(id),
             .incarnation = Incarnation(id * 100),

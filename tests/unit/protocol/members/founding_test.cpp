@@ -62,12 +62,10 @@ TEST_F(FoundingTest, BidsOnceAllFoundersWereHeardOf) {
   EXPECT_EQ(all_of<GenesisPrepare>(write()), (std::vector<GenesisPrepare>{{c(1), terms_}}));
 }
 
-TEST(GrowingWindow, OnlyTheProposalOfAFounderThatRestsHasOneAndOnlyInFormat9) {
-  for (const auto& [rests, format] :
-       {std::pair(true, 9), std::pair(true, 8), std::pair(false, 9)}) {
+TEST(GrowingWindow, OnlyTheProposalOfAFounderThatRestsHasOne) {
+  for (const bool rests : {true, false}) {
     Parts parts;
     parts.shared.options.rests = rests;
-    parts.shared.versions.newest.format = static_cast<std::uint8_t>(format);
     Founding founding(parts.shared);
     founding.start();
     for (const std::uint64_t id : {2, 3})
@@ -77,7 +75,7 @@ TEST(GrowingWindow, OnlyTheProposalOfAFounderThatRestsHasOneAndOnlyInFormat9) {
     founding.written(bid.sequence);
     for (const std::uint64_t id : {2, 3}) founding.on(founder(id), GenesisPromise{c(1), {}, {}});
     const GenesisMap map = all_of<GenesisPropose>(parts.take().after_records).at(0).map;
-    EXPECT_EQ(map.window_grows, rests && format == 9);
+    EXPECT_EQ(map.window_grows, rests);
     EXPECT_TRUE(same_terms(map, genesis_of({1, 2, 3})));
   }
 }
