@@ -57,6 +57,12 @@ class MixedGroups(Case):
         self.until_ok(number, "groups", "undrain", number)
         self.settle()
 
+    def have_risen(self):
+        """A group follows group 0 with its next entry."""
+        self.serve()
+        return all(self.synod("--admin", "1.sock", "--group", group, "status")["version"] == f"{NEWEST_FORMAT}/0"
+                   for group in range(len(self.counts) + 1))
+
     def test_an_upgrade_machine_by_machine(self):
         for number in MACHINES:
             self.start_machine(number, self.old)
@@ -72,10 +78,5 @@ class MixedGroups(Case):
         for number in (2, 3, 4):
             self.replace(number, NEW)
         self.until_ok(1, "groups", "drain", 4)  # So machine 1 has all groups, and none moves.
-        self.until_ok(1, "upgrade")
-        for number in MACHINES:
-            self.until_ok(number, "groups", "upgrade")
-        for group in range(len(self.counts) + 1):
-            self.assertEqual(self.synod("--admin", "1.sock", "--group", group, "status")["version"],
-                             f"{NEWEST_FORMAT}/0")
+        self.wait("all groups have the newest format", self.have_risen, *self.machines.values())
         self.replace(3, NEW)

@@ -118,7 +118,8 @@ const std::vector<Section> kSections = {
        "the groups that `synod restore --defer` has left out."},
       {"groups upgrade", "Upgrade all groups of this machine.",
        "It runs `upgrade` for group 0, and then for one group after another. Run it at each "
-       "machine, once all have the new program. It lists the groups that fail, and gives up if "
+       "machine, once all have a program with new versions of the states. It lists the groups that "
+       "fail, and gives up if "
        "none has succeeded for --timeout. A repeat is harmless."}}},
     {"Commands for files",
      {{"journal verify DIR|BACKUP", "Check a stopped node's journal, or a backup."},

@@ -60,9 +60,6 @@ protocol::Salvage::Memory OfflineCatalog::after(const CatalogChanges& changes) {
   entry.kind = EntryKind::kState;
   entry.payload = entry_of(changes);
   head_.round = head_.round.next();
-  if (std::ranges::any_of(changes, needs_placement_format)) {
-    head_.version.format = std::max(head_.version.format, kPlacementFormat);
-  }
   const bool is_applied = !state_.apply(head_.round, entry).ejected;
   const GenesisMap genesis = head_.membership.genesis;
   head_.membership = {genesis, {}, head_.round, {}, 0};

@@ -38,7 +38,7 @@ bool Balancer::is_futile(GroupId group, const GroupRecord& record) const {
 // Replaces the founders that are down. If there are too few machines for that, a majority of the
 // copies may begin, and the group grows later.
 void Balancer::refound(GroupId group, const GroupRecord& record) {
-  if (!machines_.is_upgraded || record.annex.is_suspended || is_full()) return;
+  if (record.annex.is_suspended || is_full()) return;
   const auto is_gone = [this](const Member& member) {
     return !machines_.members.contains(member.id) || machines_.absent.contains(member.id);
   };
@@ -138,7 +138,7 @@ std::optional<Move> Balancer::repair_of(GroupId group, const GroupRecord& record
 // The quorums of a plan that has its own fit only one number of copies.
 bool Balancer::can_rebuild_in_place(NodeId machine, GroupId group,
                                     const GroupRecord& record) const {
-  if (!machines_.may_evict || record.plan.policy != QuorumPolicy()) return false;
+  if (record.plan.policy != QuorumPolicy()) return false;
   if (!machines_.broken.contains({group, machine}) || !machines_.has_failed_copy(machine, group)) {
     return false;
   }

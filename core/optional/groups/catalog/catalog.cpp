@@ -30,7 +30,7 @@ struct SavedAnnex {
   RecordAnnex annex;
   static auto fields(auto& m) { return std::tie(m.group, m.annex); }
 };
-// It follows the SavedCatalog unless it is empty, which it is below kPlacementFormat.
+// It follows the SavedCatalog unless it is empty. Snapshots before format 9 have none.
 struct SavedTail {
   std::vector<SavedAnnex> annexes = {};
   std::vector<Siting> sitings = {};
@@ -40,10 +40,6 @@ struct SavedTail {
 }  // namespace
 
 Payload entry_of(const CatalogChanges& changes) { return to_payload(changes); }
-
-bool needs_placement_format(const CatalogChange& change) {
-  return change.index() > CatalogChange(Drain()).index();
-}
 
 std::variant<Catalog::Outcome, Eject> Catalog::apply(const ApplyContext& context,
                                                      const Entry& entry, Local& local) {

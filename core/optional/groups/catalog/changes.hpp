@@ -125,9 +125,6 @@ struct Drain {
   static auto fields(auto& m) { return std::tie(m.machine, m.stage); }
 };
 
-// --- The kinds below need this format at group 0 ---
-inline constexpr std::uint8_t kPlacementFormat = 9;
-
 // A machine says where it stands.
 struct Siting {
   NodeId machine;
@@ -212,9 +209,6 @@ struct Deferral {
   static auto fields(auto& m) { return std::tie(m.group); }
 };
 
-// --- The kind below needs this format at group 0 ---
-inline constexpr std::uint8_t kEvictionFormat = 10;
-
 // Begins a move without a target, so that a machine erases its failed copy. The group then lacks a
 // copy, and grows again.
 struct Eviction {
@@ -237,6 +231,5 @@ using CatalogChanges = std::vector<CatalogChange>;
 
 // Each change takes effect by itself. The entry's outcome is the first refusal.
 [[nodiscard]] Payload entry_of(const CatalogChanges& changes);
-[[nodiscard]] bool needs_placement_format(const CatalogChange& change);
 
 }  // namespace synod::groups

@@ -20,7 +20,7 @@ struct Move {
   static auto fields(auto& m) { return std::tie(m.from, m.to, m.is_abandoned, m.witnesses); }
 };
 
-// The part of a record that only changes of kPlacementFormat touch. Snapshots keep it apart.
+// The part of a record that came with format 9. Snapshots keep it apart.
 struct RecordAnnex {
   std::uint32_t copies = 0;  // Not 0: it takes the place of the plan's number.
   bool is_suspended = false;

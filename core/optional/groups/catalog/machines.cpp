@@ -11,7 +11,7 @@ bool Machines::runs(NodeId machine) const {
 bool Machines::has_working_copy(NodeId machine, GroupId group) const {
   if (!members.contains(machine) || !heard.contains(machine)) return false;
   const auto found = bulletins.find(machine);
-  if (found == bulletins.end()) return !is_upgraded;
+  if (found == bulletins.end()) return false;
   return !found->second.is_starting && !std::ranges::binary_search(found->second.idle, group);
 }
 

@@ -55,8 +55,6 @@ struct Machines {
   std::set<NodeId> lost = {};                 // Unheard for PlacementOptions::patience.
   std::set<NodeId> shunned = {};              // A move to them was given up lately.
   std::map<NodeId, Bulletin> bulletins = {};  // Recent ones, of machines that are heard.
-  bool is_upgraded = false;                   // Group 0 has kPlacementFormat.
-  bool may_evict = false;                     // Group 0 has kEvictionFormat.
   // Pairs of machines that run, and miss each other. Each is listed in both orders.
   std::set<std::pair<NodeId, NodeId>> cuts = {};
   // These three are this machine's own.
@@ -76,8 +74,7 @@ struct Machines {
 
   // Whether it is heard, if only by others.
   [[nodiscard]] bool runs(NodeId machine) const;
-  // Whether the copy on that machine votes, and has a working state. Older programs send no
-  // bulletin, so before the upgrade it is enough that they are heard.
+  // Whether the copy on that machine votes, and has a working state.
   [[nodiscard]] bool has_working_copy(NodeId machine, GroupId group) const;
   // The same, but with the benefit of the doubt for a machine that is heard.
   [[nodiscard]] bool may_have_working_copy(NodeId machine, GroupId group) const;

@@ -50,7 +50,7 @@ std::string prospect_of(GroupId group, const GroupRecord& record, const Machines
   if (const char* const why = balancer.why_repair_waits(group)) return std::string(". It ") + why;
   if (record.plan.copies == 0) return ". Its plan names its machines, so it moves only on command";
   if (!machines.replaces) {
-    return ". No copy is replaced, because placement.replace_after is 0 or group 0 lacks format 9";
+    return ". No copy is replaced, because placement.replace_after is 0";
   }
   return machines.are_many_unheard
              ? ". No copy is replaced while so many machines are unheard: start or remove them"
@@ -161,7 +161,7 @@ bool is_stranded(const std::vector<NodeId>& going, GroupId group, const GroupRec
   };
   if (record.awaits_recovery()) return std::ranges::contains(going, record.annex.survivor);
   if (std::ranges::none_of(going, loses_copy)) return false;
-  if (record.identity == ClusterId()) return !machines.is_upgraded;  // It gets other founders.
+  if (record.identity == ClusterId()) return false;  // It gets other founders.
   return !goes_on_without(going, group, record.present(), machines) ||
          (record.move.has_value() &&
           !goes_on_without(going, group, record.after(*record.move), machines));

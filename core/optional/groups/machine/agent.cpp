@@ -34,8 +34,9 @@ void Agent::on_event(DecorationContext& context, const Event& event) {
   link_->has_stirred.store(true, std::memory_order_relaxed);
   const auto* const ended = std::get_if<TransferEnded>(&event);
   if (ended != nullptr) seeker_.on(*ended);
-  const bool is_first_work =
-      order_.spares_rest && std::holds_alternative<Applied>(event) && seeker_.note_work();
+  const bool has_worked = std::holds_alternative<Applied>(event);
+  if (has_worked) follower_.follow(context, order_.format);
+  const bool is_first_work = order_.spares_rest && has_worked && seeker_.note_work();
   const bool matters =
       ended != nullptr || is_first_work || news_.identity == ClusterId() ||
       may_change<Membership>(event) || std::holds_alternative<LeaderChanged>(event) ||

@@ -9,6 +9,7 @@
 
 #include <synod/decoration.hpp>
 
+#include "groups/machine/format_follower.hpp"
 #include "groups/machine/lead_seeker.hpp"
 #include "groups/machine/mover.hpp"
 #include "groups/machine/order.hpp"
@@ -56,6 +57,7 @@ class Agent final : public Decoration {
   Timestamp look_at_ = Timestamp::max();
   Mover mover_;
   LeadSeeker seeker_;
+  FormatFollower follower_;
 };
 
 }  // namespace synod::groups

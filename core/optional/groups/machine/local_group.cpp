@@ -184,7 +184,7 @@ void LocalGroup::follow_suspension(bool is_suspended) {
 
 Order LocalGroup::order_of(const Catalog& catalog, const GroupRecord& record) const {
   const NodeId self = shared_.options.id;
-  Order order{record.present(), record.moves};
+  Order order{.present = record.present(), .move = record.moves, .format = shared_.format()};
   if (record.move.has_value()) {
     order.next = record.after(*record.move);
     order.is_abandoned = record.move->is_abandoned;
@@ -357,8 +357,8 @@ std::string LocalGroup::why_not_serving() const {
   const GroupRecord* const known = find_record();
   if (known != nullptr && known->awaits_recovery()) return known->awaited_recovery();
   return "does not serve here yet. A new group needs a majority of its members to run, and all its "
-         "members if it cannot move or group 0 lacks format 9. Each must define its kind. A copy "
-         "that moves here must catch up";
+         "members if it cannot move. Each must define its kind. A copy that moves here must "
+         "catch up";
 }
 
 bool LocalGroup::refresh(const std::function<void()>& done) {

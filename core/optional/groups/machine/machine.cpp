@@ -98,7 +98,7 @@ void Machine::tell_domain(const Catalog& catalog) {
   const Machines& machines = shared_.machines();
   const auto known = catalog.domains().find(options.id);
   if ((known != catalog.domains().end() ? known->second : Domain()) == options.domain) return;
-  if (!machines.is_upgraded || !machines.members.contains(options.id)) return;
+  if (!machines.members.contains(options.id)) return;
   if (std::exchange(is_telling_domain_, true)) return;
   record(Siting{options.id, options.domain},
          [this](const absl::Status& /*status*/) { is_telling_domain_ = false; });

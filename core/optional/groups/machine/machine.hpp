@@ -99,8 +99,6 @@ class Machine {
   [[nodiscard]] absl::Status check_room_on_disk(const Creation& creation) const;
   // What the catalog cannot check, because its entries of older formats must keep their results.
   [[nodiscard]] absl::Status check_target(const Departure& departure) const;
-  // As record(), after a read, so that this machine knows of an upgrade.
-  void record_after_read(CatalogChange change, Reply<absl::Status> reply);
   void await_bulletins(std::vector<NodeId> going, Timestamp since, Reply<absl::Status> reply);
   void await_move(const Departure& departure, Timestamp deadline, Reply<absl::Status> reply);
   void await_drain(NodeId machine, Timestamp deadline, Reply<absl::StatusOr<Remainder>> reply);

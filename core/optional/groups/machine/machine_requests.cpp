@@ -57,15 +57,6 @@ void Machine::record(CatalogChange change, Reply<absl::Status> reply) {
   shared_.append({std::move(change)}, std::move(reply));
 }
 
-void Machine::record_after_read(CatalogChange change, Reply<absl::Status> reply) {
-  shared_.read([this, change = std::move(change),
-                reply = std::move(reply)](const absl::StatusOr<const Catalog*>& catalog) mutable {
-    if (!catalog.ok()) return reply(catalog.status());
-    shared_.look_at_machines();
-    record(std::move(change), std::move(reply));
-  });
-}
-
 absl::Status Machine::check_plan(const std::vector<GroupId>& groups, const GroupPlan& plan) const {
   if (groups.empty() || groups.size() > kGroupsPerCreationMax) {
     return absl::InvalidArgumentError("one call creates from 1 to " +
@@ -169,7 +160,7 @@ void Machine::remove(GroupId group, Reply<absl::Status> reply) {
 }
 
 void Machine::suspend(GroupId group, bool is_suspended, Reply<absl::Status> reply) {
-  record_after_read(Suspension{group, is_suspended}, std::move(reply));
+  record(Suspension{group, is_suspended}, std::move(reply));
 }
 
 void Machine::set_copies(std::vector<GroupId> groups, std::uint32_t copies,
@@ -188,7 +179,7 @@ void Machine::set_copies(std::vector<GroupId> groups, std::uint32_t copies,
                    if (!status.ok()) return reply(status);
                    const std::size_t machines = shared_.machines().members.size();
                    if (resizing.copies <= machines) {
-                     return record_after_read(std::move(resizing), std::move(reply));
+                     return record(std::move(resizing), std::move(reply));
                    }
                    reply(absl::FailedPreconditionError("each copy needs a machine, and there are " +
                                                        std::to_string(machines)));

@@ -67,11 +67,6 @@ void MachineShared::read(Reply<absl::StatusOr<const Catalog*>> reply) {
 }
 
 void MachineShared::append(const CatalogChanges& changes, Reply<absl::Status> reply) {
-  if (std::ranges::any_of(changes, needs_placement_format) && !machines_.is_upgraded) {
-    return reply(absl::FailedPreconditionError(
-        "this needs format 9 at group 0: run `synod groups upgrade` once all machines have this "
-        "release"));
-  }
   environment.append(entry_of(changes), std::move(reply));
 }
 
@@ -102,8 +97,7 @@ void MachineShared::look_at_machines() {
   if (status.cluster == nullptr) return;
   const Timestamp moment = now();
   const Machines before = std::exchange(machines_, {.heard = {options.id}});
-  machines_.is_upgraded = status.version.format >= kPlacementFormat;
-  machines_.may_evict = status.version.format >= kEvictionFormat;
+  if (std::exchange(format_, status.version.format) != status.version.format) have_changed_ = true;
   machines_.cluster = options.cluster;
   machines_.disk_kinds = environment.disk_kinds();
   machines_.disk_groups_max = options.disk_groups_max;

@@ -53,16 +53,18 @@ class MachineShared {
   void follow(const Catalog& catalog, std::optional<GroupId> changed);
   // Calls `reply` with a catalog that has all that was recorded before this call.
   void read(Reply<absl::StatusOr<const Catalog*>> reply);
-  // The only way into the catalog. It refuses what the format of group 0 does not allow.
+  // The only way into the catalog.
   void append(const CatalogChanges& changes, Reply<absl::Status> reply);
   // Appends it with others, and repeats that until it is recorded.
   void tell(CatalogChange change);
 
-  // Asks the node of group 0 for the next six.
+  // Asks the node of group 0 for the next seven.
   void look_at_machines();
   [[nodiscard]] const Machines& machines() const { return machines_; }
-  // Whether the members, or those that are heard or slow, have changed since the last call, if only
-  // briefly.
+  // That of group 0, so all machines support it. 0: it is not known yet.
+  [[nodiscard]] std::uint8_t format() const { return format_; }
+  // Whether the format, the members, or those that are heard or slow, have changed since the last
+  // call, if only briefly.
   [[nodiscard]] bool take_change_of_machines() { return std::exchange(have_changed_, false); }
   [[nodiscard]] bool leads_machines() const { return leads_machines_; }
   // Whether this machine is slow, or has been so lately.
@@ -101,6 +103,7 @@ class MachineShared {
   bool is_telling_ = false;
 
   Machines machines_;
+  std::uint8_t format_ = 0;
   bool have_changed_ = false;
   bool leads_machines_ = false;
   Timestamp newest_since_;  // When this machine learned of the newest member.

@@ -19,6 +19,7 @@ struct Order {
   bool should_lead = false;
   std::vector<NodeId> heirs = {};  // Not empty: the node should give the lead to one of them.
   bool spares_rest = false;        // It gives the lead only after an entry.
+  std::uint8_t format = 0;         // Group 0 has reached it, and the group may follow.
 
   friend bool operator==(const Order&, const Order&) = default;
 };

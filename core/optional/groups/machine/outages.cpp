@@ -25,7 +25,7 @@ Duration run_clock(std::map<Key, Duration>& clocks, const Key& key, Duration ste
 // If many vanish at once, the cause is likely the network or the power, and moves would only add
 // load. They may then return one by one, so that time does not count.
 void Outages::judge(Duration step, const Catalog* catalog, Machines& machines) {
-  machines.replaces = machines.is_upgraded && options_.replace_after > Duration::zero();
+  machines.replaces = options_.replace_after > Duration::zero();
   machines.are_many_unheard = catalog == nullptr || are_many_unheard(*catalog, machines);
   const Duration counted = machines.are_many_unheard ? Duration::zero() : step;
   judge_machines(counted, machines);

@@ -30,7 +30,6 @@ class RecoveryRules : public ::testing::Test {
   // As machine 1 sees it, which hears these machines. All their copies vote.
   RecoveryCase case_with(const std::set<NodeId>& heard) {
     RecoveryCase given{kSeven, record(), NodeId(1), {.members = heard, .heard = heard}};
-    given.machines.is_upgraded = true;
     given.machines.cluster = "hosts";
     for (const NodeId machine : heard) given.machines.bulletins[machine] = {};
     return given;

@@ -26,16 +26,15 @@ TEST_F(LifeTest, a_wrong_creation_is_refused_with_its_cause) {
   EXPECT_THAT(create(1, 1, copies(3)), is_error(StatusCode::kAlreadyExists, "group 1"));
 }
 
-TEST_F(LifeTest, at_format_8_a_group_waits_for_its_last_member_and_holds_up_no_other) {
-  site.format = 8;
+TEST_F(LifeTest, a_group_waits_for_a_majority_of_its_members_and_holds_up_no_other) {
   site.placement.starts_max = 1;
-  found(3);
-  at(3).crash();
-  ASSERT_EQ(create(1, 2, on({1, 2, 3})), ok());
+  found(5);
+  for (const std::uint64_t id : {4u, 5u}) at(id).crash();
+  ASSERT_EQ(create(1, 2, on({1, 4, 5})), ok());
   populate(3, 3, on({1, 2}));
   // The first command to found it expires meanwhile.
-  EXPECT_THAT(open(1, 1), is_error(StatusCode::kDeadlineExceeded, "all its members"));
-  start(3);
+  EXPECT_THAT(open(1, 1), is_error(StatusCode::kDeadlineExceeded, "a majority of its members"));
+  for (const std::uint64_t id : {4u, 5u}) start(id);
   EXPECT_EQ(add(1), 1u);
 }
 

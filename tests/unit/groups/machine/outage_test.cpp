@@ -114,17 +114,12 @@ TEST_F(OutageTest, a_copy_that_stays_failed_is_replaced_unless_its_plan_names_th
   EXPECT_THAT(lack(), HasSubstr("it moves only on command"));
 }
 
-TEST_F(OutageTest, without_a_spare_machine_a_failed_copy_is_rebuilt_in_place_from_format_10_on) {
-  site.format = 9;
+TEST_F(OutageTest, without_a_spare_machine_a_failed_copy_is_rebuilt_in_place) {
   found(3);
   populate(1, 1, copies(3));
   fail_copies_on(3);
   troubles.clear();
   ASSERT_EQ(add(1), 2u);
-  run(seconds(30));
-  EXPECT_EQ(record(1).moves, 0u);
-  EXPECT_THAT(lack(), HasSubstr("has failed on machine 3"));
-  site.format = 10;
   ASSERT_TRUE(becomes([this] { return record(1).moves == 2 && lack().empty(); }));
   EXPECT_EQ(members(1), Ids({1, 2, 3}));
   at(2).crash();

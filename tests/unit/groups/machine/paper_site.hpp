@@ -134,7 +134,7 @@ class PaperSite {
 
   // --- The balancer ---
   [[nodiscard]] Machines view() const {
-    Machines view{.is_upgraded = true, .may_evict = true, .replaces = true};
+    Machines view{.replaces = true};
     for (const NodeId id : machines) {
       if ((removed & bit_of(id)) != 0) continue;
       view.members.insert(id);

@@ -52,17 +52,6 @@ TEST_F(RefoundingTest, a_group_that_cannot_move_begins_only_with_all_its_copies)
   EXPECT_EQ(members(1), Ids({1, 2, 3}));
 }
 
-TEST_F(RefoundingTest, the_upgrade_frees_a_group_that_was_stranded) {
-  site.format = 8;
-  found(3);
-  at(3).crash();
-  ASSERT_EQ(create(1, 1, copies(3)), ok());
-  run(seconds(10));
-  EXPECT_EQ(lack(), "group 1 is not founded yet");
-  site.format = 9;
-  EXPECT_EQ(add(1), 1u);
-}
-
 // Machine 2 is struck `steps` after the creation, so before, during or after the founding. It may
 // hold a complete founding that the catalog never hears of. Returns the attempt that counts.
 std::uint32_t strike_a_founding(std::uint64_t seed, int steps) {

@@ -136,6 +136,7 @@ TEST_F(RepairTest, a_drain_blames_a_dead_link_only_if_that_is_in_its_way) {
   populate(1, 1, on({1, 2, 3}));
   Machines view{.members = {NodeId(1), NodeId(2), NodeId(3), NodeId(4)}};
   view.heard = view.members;
+  for (const NodeId machine : view.heard) view.bulletins[machine] = {};
   view.cuts = {{NodeId(3), NodeId(4)}, {NodeId(4), NodeId(3)}};
   const auto reason = [&] {
     return Balancer(catalog(), view, site.placement, 9).progress_of(NodeId(3)).remainder.reason;
@@ -279,6 +280,7 @@ TEST_F(RepairTest, no_copy_goes_to_a_machine_without_space_for_it) {
   populate(1, 1, on({1, 2}));
   Machines view{.members = {NodeId(1), NodeId(3), NodeId(4)}};
   view.heard = {NodeId(1), NodeId(2), NodeId(3), NodeId(4)};
+  for (const NodeId machine : view.heard) view.bulletins[machine] = {};
   const auto target = [&] {
     for (const CatalogChange& change :
          Balancer(catalog(), view, site.placement, 9).next_changes()) {

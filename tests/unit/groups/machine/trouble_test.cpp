@@ -96,21 +96,6 @@ TEST_F(TroubleTest, a_resumed_group_starts_even_after_a_failure_that_does_not_pa
   EXPECT_EQ(add(1), 1u);
 }
 
-TEST_F(TroubleTest, the_new_commands_wait_for_the_upgrade) {
-  site.format = 8;
-  site.domains[NodeId(1)] = {"east", ""};
-  found(3);
-  populate(1, 1, copies(3));
-  const auto asks_for_upgrade = is_error(StatusCode::kFailedPrecondition, "synod groups upgrade");
-  EXPECT_THAT(suspend(1), asks_for_upgrade);
-  EXPECT_THAT(set_copies(1, 2), asks_for_upgrade);
-  EXPECT_EQ(status(2).placement.machines.at(0).zone, "");
-  site.format = 9;
-  EXPECT_EQ(set_copies(1, 2), ok());
-  run(seconds(1));
-  EXPECT_EQ(status(2).placement.machines.at(0).zone, "east");
-}
-
 TEST_F(TroubleTest, a_copy_that_cannot_vote_counts_neither_for_health_nor_for_a_removal) {
   found(4);
   populate(1, 1, on({2, 3, 4}));

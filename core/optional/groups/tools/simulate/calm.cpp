@@ -87,7 +87,6 @@ std::string what_is_amiss(Site& site, const SimulatedMachines& machines) {
     all.bulletins[machine->id()] = {};
   }
   all.heard = all.members;
-  all.is_upgraded = site.format >= kPlacementFormat;
   all.cluster = kSiteName;
   const Catalog& catalog = *machines.front()->catalog();
   if (!catalog.moving().empty()) return describe(*catalog.moving().begin()) + " still moves";
@@ -98,7 +97,7 @@ std::string what_is_amiss(Site& site, const SimulatedMachines& machines) {
   for (const auto& [machine, stage] : catalog.drains()) {
     if (stage == DrainStage::kBegun) return "the drain of " + machine_name(machine) + " goes on";
   }
-  if (all.is_upgraded && catalog.domains() != site.domains) return "a domain is not recorded";
+  if (catalog.domains() != site.domains) return "a domain is not recorded";
   const bool is_even =
       Balancer(catalog, all, site.placement, site.groups_max).next_changes().empty();
   return is_even ? "" : "copies or leads are not where the balancer wants them";

@@ -271,13 +271,6 @@ NodeStatus SimulatedMachine::status_of_machines() const {
 void SimulatedMachine::append(Payload entry, Reply<absl::Status> reply) {
   CatalogChanges changes;
   SYNOD_CHECK(from_bytes(entry.bytes(), changes), "each machine can read the entry");
-  const bool is_allowed =
-      site_.format >= kPlacementFormat || std::ranges::none_of(changes, needs_placement_format);
-  const bool evicts = std::ranges::any_of(
-      changes, [](const CatalogChange& each) { return std::holds_alternative<Eviction>(each); });
-  const bool may_evict = site_.format >= kEvictionFormat;
-  SYNOD_CHECK(is_allowed, "the format of group 0 allows the entry");
-  if (evicts) SYNOD_CHECK(may_evict, "the format of group 0 allows an eviction");
   Bytes bytes;
   SYNOD_CHECK(encode_value(entry, bytes), "a payload encodes");
   auto done = [this,

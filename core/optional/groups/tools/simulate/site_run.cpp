@@ -112,7 +112,7 @@ class SiteRun {
     if (prng_.chance(0.5) || phases_.has_outages) {
       site_.placement.replace_after = prng_.between(seconds(3), seconds(6));
     }
-    if (prng_.chance(0.2)) site_.format = kPlacementFormat - 1;
+    if (prng_.chance(0.2)) site_.format = kOldestLiveFormat;
     site_.placement.spreads_leaders = choose_decorations({.with = "delegation"}).ok();
     site_.decorations = recommended_decorations;
     site_.states = [this](NodeId /*machine*/, const NodeRecipe& recipe) {
@@ -255,7 +255,6 @@ class SiteRun {
     if (!phases_.recovers || audit_->live_groups().empty()) return;
     const std::vector<GroupId> live = audit_->live_groups();
     const auto any_group = [&] { return live[prng_.below(live.size())]; };
-    site_.format = kNewestFormat;
     std::vector<GroupId> victims(kRecoveriesUnderFaults);
     std::ranges::generate(victims, any_group);
     pass(site_.tuning.idle_interval);  // The machines notice the format.
@@ -316,7 +315,6 @@ class SiteRun {
   // must not hold up the others.
   void outlast_outages() {
     if (!phases_.has_outages) return;
-    site_.format = kNewestFormat;
     std::vector<GroupId> groups = audit_->live_groups();
     std::set<NodeId> dead;
     while (goes_on() && std::ssize(dead) < kLastingDeaths) {
