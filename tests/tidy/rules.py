@@ -51,11 +51,10 @@ SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes payload_owner check hash limits one_of prng probe probe_names recorded"
-            " head_row json_string log_time number_text"
+            " head_row outcomes/outcome_sums json_string log_time number_text"
             " quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
     "protocol": "append applied_run cluster component entry event fields leader message origin record replica"
-                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt"
-                " outcomes/outcome_sums",
+                " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"
             " database duration network_status node_link node_status request_options retry run_result runtime status storage"
             " write_status machine_judge",

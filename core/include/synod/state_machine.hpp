@@ -17,6 +17,7 @@
 #include <synod/component.hpp>
 #include <synod/detail/outcomes/outcome_sums.hpp>
 #include <synod/entry.hpp>
+#include <synod/origin.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -62,6 +63,11 @@ enum class SkipReason : std::uint8_t {
   kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
   kVoid,      // No node could apply it, so an operator has skipped it. Its number is closed.
 };
+
+// Not for applications. No session keeps a longer outcome, so each node may cut it differently.
+[[nodiscard]] inline std::uint64_t hash_of_outcome(std::span<const std::byte> bytes) {
+  return bytes.size() < kOutcomeBytesMax ? hash_in_any_order(bytes) : 0;
+}
 
 // The pieces of a state as they were when it was frozen, whatever it has applied since.
 class FrozenState {

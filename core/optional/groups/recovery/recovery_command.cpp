@@ -93,10 +93,6 @@ void RecoveryCommand::on_surveyed(const absl::Status& status) {
     return parts_.after(shared.options.tuning.retransmit_after, weak_from_this(),
                         [this] { survey(); });
   }
-  if (!shared.machines().is_upgraded) {
-    return fail(absl::FailedPreconditionError(
-        "this needs format 9 at group 0: run `synod upgrade` once all machines have this release"));
-  }
   if (shared.catalog() == nullptr) return fail(catalog_is_lost());
   const absl::Status chosen = choose_groups(*shared.catalog());
   chosen.ok() ? begin_group() : fail(chosen);

@@ -21,9 +21,6 @@
 
 namespace synod::protocol {
 
-// From this format on, founders may decide on GenesisMap::window_grows.
-inline constexpr std::uint8_t kGrowingWindowFormat = 9;
-
 // From round `from` on, `incarnation` is the memory of `node` that counts.
 struct IncarnationChange {
   NodeId node;

@@ -156,6 +156,8 @@ TEST_F(RecoveryPlans, TheOwnCopyMustHoldSomethingOfThePresentHistory) {
 TEST_F(RecoveryPlans, ThePlanKeepsWhatWasOnlyAcceptedAndNamesIt) {
   FetchedCopy& own = add_copy(1, {entry(1, 1, "a"), entry(2, 1, "b")}, 1);
   EXPECT_EQ(plan().value().report.next, RoundNum(3));
+  given_.leap_to = RoundNum(500);
+  EXPECT_EQ(plan().value().report.next, RoundNum(501));
   EXPECT_THAT(loss(), HasSubstr("Rounds 2 to 2 are not known to be committed."));
   EXPECT_THAT(loss(), HasSubstr("A recovery erases the copy on machines 2, 3 at its return."));
   EXPECT_THAT(loss(), ::testing::Not(HasSubstr("takes the place")));

@@ -58,9 +58,11 @@ TEST(TcpHello, reads_what_it_wrote) {
   EXPECT_EQ(read.session, hello.session);
   EXPECT_EQ(read.verdict, Verdict::kWelcome);
   Hello refusal = hello;
-  refusal.verdict = Verdict::kTwin;
-  ASSERT_EQ(decode_hello(encode_hello(refusal), read), HelloStatus::kSound);
-  EXPECT_EQ(read.verdict, Verdict::kTwin);
+  for (const Verdict verdict : {Verdict::kTwin, Verdict::kReplaced}) {
+    refusal.verdict = verdict;
+    ASSERT_EQ(decode_hello(encode_hello(refusal), read), HelloStatus::kSound);
+    EXPECT_EQ(read.verdict, verdict);
+  }
 }
 
 TEST(TcpSendQueue, past_a_bound_the_oldest_goes) {

@@ -7,9 +7,9 @@
 #include <type_traits>
 
 #include <synod/bytes.hpp>
-#include <synod/detail/outcomes/outcome_sums.hpp>
 #include <synod/hash.hpp>
 #include <synod/state.hpp>
+#include <synod/state_machine.hpp>
 
 namespace synod::adapter {
 

@@ -17,8 +17,8 @@
 namespace synod {
 
 // The order of the bytes does not matter, because that of an unordered container differs between
-// nodes. 0 for kOutcomeBytesMax or more: no session keeps those, so each node may cut them.
-[[nodiscard]] std::uint64_t hash_of_outcome(std::span<const std::byte> bytes);
+// nodes.
+[[nodiscard]] std::uint64_t hash_in_any_order(std::span<const std::byte> bytes);
 
 // Adds up a hash for each round, from wherever this state began. Two states have answered alike
 // between two rounds if their sums have grown alike, so no snapshot needs to carry a sum.

@@ -6,9 +6,7 @@
 #include <map>
 #include <string_view>
 
-#include <synod/origin.hpp>
-
-namespace synod::protocol::testing {
+namespace synod {
 namespace {
 
 // Returns the sum after each round.
@@ -23,7 +21,7 @@ std::map<RoundNum, std::uint32_t> add_rounds(OutcomeSums& sums, std::uint64_t fi
 }
 
 std::uint64_t hash_of_text(std::string_view text) {
-  return hash_of_outcome(std::as_bytes(std::span(text)));
+  return hash_in_any_order(std::as_bytes(std::span(text)));
 }
 
 TEST(OutcomeSums, RemembersTrueSumsOfTheLastRoundsAndOfFewEarlierOnes) {
@@ -72,8 +70,7 @@ TEST(OutcomeSums, TheHashDependsOnTheBytesButNotOnTheirOrder) {
   EXPECT_EQ(hash_of_text("abc"), hash_of_text("cab"));
   EXPECT_NE(hash_of_text("abc"), hash_of_text("abd"));
   EXPECT_NE(hash_of_text("ad"), hash_of_text("bc"));
-  EXPECT_EQ(hash_of_outcome(Bytes(kOutcomeBytesMax)), 0u);
 }
 
 }  // namespace
-}  // namespace synod::protocol::testing
+}  // namespace synod

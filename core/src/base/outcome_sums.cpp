@@ -2,17 +2,14 @@
 
 #include <algorithm>
 
-#include <synod/origin.hpp>
-
 namespace synod {
 
-std::uint64_t hash_of_outcome(std::span<const std::byte> bytes) {
+std::uint64_t hash_in_any_order(std::span<const std::byte> bytes) {
   static constexpr auto kHashOfByte = [] {
     std::array<std::uint64_t, 256> hashes{};
     for (std::size_t byte = 0; byte < hashes.size(); ++byte) hashes[byte] = mix(byte + 1);
     return hashes;
   }();
-  if (bytes.size() >= kOutcomeBytesMax) return 0;
   std::uint64_t sum = 0;
   for (const std::byte each : bytes) sum += kHashOfByte[std::to_integer<std::size_t>(each)];
   return sum;
