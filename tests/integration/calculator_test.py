@@ -217,11 +217,11 @@ class Extras(ClusterTest):
     """Needs all decorations."""
 
     def test_reads_by_lease_and_verifies(self):
-        self.assertIn("lacks the command, or its decoration", self.cluster[1].ask("verify"))
+        self.assertRegex(self.cluster[1].ask("verify"), "^ok verified ")
         self.assertIn("--lease", self.cluster[1].ask("value lease"))
         for node in self.nodes():
             self.assertEqual(node.stop(), 0)
-            node.start("--lease", "200ms", "--with", "verification", "--with", "autofill")
+            node.start("--lease", "200ms", "--with", "autofill")
         wait_until(self.cluster.all_active, "all nodes vote")
         self.cluster.settle(f"add 5 as={self.cluster.operation()}")
         leader = wait_until(self.cluster.leader, "a node leads")

@@ -100,10 +100,12 @@ TEST(StateTime, TheFirstEntryThatUsesTheTimeGetsZero) {
 
 TEST(StateTime, AnEntryAfterAPauseSeesThatThePauseHasPassed) {
   ClaimCluster cluster;
+  const Timestamp began = cluster.now();
   cluster.idle(1min);
   ASSERT_TRUE(cluster.put(Claims::kReadsTime, 2));
+  const Duration passed = cluster.now().since(began);
   EXPECT_THAT(cluster.state(2).seen - LogTime(),
-              testing::AllOf(testing::Ge(59s), testing::Le(61s)));
+              testing::AllOf(testing::Ge(passed - 1s), testing::Le(passed + 1s)));
 }
 
 TEST(StateTime, AnIdleStateAppendsNothing) {

@@ -14,6 +14,8 @@ namespace {
 
 // A node waits this many intervals for a majority that agrees with it.
 constexpr int kIntervalsOfPatience = 5;
+// A machine may have thousands of groups, so each reports less often.
+constexpr int kIntervalsOfGroup = 5;
 
 std::vector<NodeId> other_members(DecorationContext& context) {
   std::vector<NodeId> members;
@@ -46,8 +48,9 @@ void OutcomeCheck::on_event(DecorationContext& context, const Event& event) {
   const OutcomeSums* const sums = context.state().outcome_sums();
   if (sums == nullptr) return;
   if (is_installed) follow_state(context);
-  if (report_at_ == Timestamp::max() && sums->last().value != reported_sum_)
-    report_at_ = context.now().after(options_.interval);
+  if (report_at_ != Timestamp::max() || sums->last().value == reported_sum_) return;
+  const int intervals = context.shares_addresses() ? kIntervalsOfGroup : 1;
+  report_at_ = context.now().after(intervals * options_.interval);
 }
 
 // A state that was dropped keeps its name, so that the others go on telling it their verdict.

@@ -380,9 +380,9 @@ TEST_F(VerificationTest, RepeatedNotesMakeNoMajority) {
     return from == NodeId(2) && is_note(message);
   });
   cluster->world.network.set_conditions({.duplication = 1});
-  verify(1, 1s);
-  EXPECT_THAT(ejections(), Each(0));
-  EXPECT_THAT(result(1).differing, ElementsAre(NodeId(3)));
+  verify(1);
+  ASSERT_FALSE(machines[3].ejections.empty());
+  EXPECT_THAT(machines[3].ejections, Each(HasSubstr("No majority agrees")));
 }
 
 TEST_F(VerificationTest, ALateVerdictSparesAStateThatASnapshotHasReplaced) {

@@ -15,7 +15,7 @@ class FormatTest : public FleetTest {
     protocol::Salvage salvage(ClusterId::of("old"));
     ASSERT_EQ(salvage.add({{GenesisRecord{genesis}}, nullptr}).refusal, "");
     ImportFile& file = at(2).imports()[GroupId(1)];
-    file.memory = salvage.finish(NodeId(2), Incarnation(3)).memory;
+    file.memory = salvage.finish(NodeId(2), Incarnation(0x3'0000'0003)).memory;
     file.label = {ClusterId::of(simulated::kSiteName), "fixed", 3,
                   replace_founders(file.memory, {site.founders, {}})};
     at(2).kill();

@@ -32,8 +32,8 @@ class OutcomeCheck final : public Decoration {
  public:
   // When outcomes are compared, and with which programs.
   struct Options {
-    // A node sends its hash this long after it has changed. After a difference, it waits five times
-    // as long for a majority. Must be positive.
+    // A node sends its hash this long after it has changed; a group's node, five times as late.
+    // After a difference, it waits five intervals for a majority. Must be positive.
     Duration interval = std::chrono::seconds(1);
     // Raise it in a release whose outcomes have other bytes. Programs are compared only if this and
     // the newest version of their states are equal.
