@@ -133,6 +133,16 @@ TEST_F(OutcomeCheckTest, AnOutvotedNodeFetchesAStateOnceAndThenStaysSilent) {
   EXPECT_TRUE(have_states()[2]);
 }
 
+TEST_F(OutcomeCheckTest, ADifferenceAnHourLaterIsRepairedAgain) {
+  let_two_agree();
+  append(1);
+  cluster->run(std::chrono::minutes(61));
+  append(1);
+  wait();
+  EXPECT_THAT(ejections, ElementsAre(0, 0, 2));
+  EXPECT_THAT(have_states(), Each(true));
+}
+
 TEST_F(OutcomeCheckTest, IfAllDifferNoneServesUntilAnOperatorHasChosenAState) {
   append(10);
   const RoundNum round = append(1);

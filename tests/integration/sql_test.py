@@ -221,6 +221,14 @@ class Moving(SqlCase):
             node.start()
         self.assertEqual(self.sql("SELECT rowid, a FROM t", nodes=self.nodes[:1]), (0, "7|edited\n", ""))
 
+    def test_rows_that_are_only_returned_may_differ(self):
+        self.make_file("CREATE VIRTUAL TABLE f USING fts5(a); CREATE TABLE t (a)")
+        self.found({"decorations.outcome_check.interval": "20ms"})
+        self.assertIn("vtab:", self.sql("EXPLAIN INSERT INTO f VALUES ('an address of each process')")[1])
+        for count in range(1, 21):
+            self.assertEqual(self.sql("INSERT INTO t VALUES (1); SELECT count(*) FROM t"), (0, f"{count}\n", ""))
+        self.assertEqual([node.status().get("diverged_round") for node in self.nodes], [None] * 3)
+
     def test_a_node_that_writes_other_rows_takes_the_database_of_the_majority(self):
         self.make_file("CREATE TABLE t (a); INSERT INTO t VALUES ('first')")
         self.found({"decorations.without": "verification"})

@@ -70,8 +70,8 @@ struct SqlOutcome {
   std::int32_t error_code = 0;  // As SqlError::code(); 0 if there was no error.
   std::string error = {};       // Its text.
 
-  // What the nodes compare. It omits what releases of SQLite may change: the text of the error, the
-  // names of the columns and the order of the rows.
+  // What the nodes compare. It omits the rows and the error, which may depend on the release of
+  // SQLite, and for EXPLAIN on the process.
   [[nodiscard]] std::uint64_t digest() const;
   // For cereal.
   void serialize(auto& archive) {

@@ -2,9 +2,6 @@
 
 #include <sqlite3.h>
 
-#include <bit>
-#include <span>
-
 #include <synod/hash.hpp>
 
 #include "sqlite/guard.hpp"
@@ -24,32 +21,13 @@ std::size_t size_of_table(const SqlTable& table) {
   return bytes;
 }
 
-struct HashOfValue {
-  std::uint64_t operator()(std::monostate /*null*/) const { return 0; }
-  std::uint64_t operator()(std::int64_t number) const { return static_cast<std::uint64_t>(number); }
-  std::uint64_t operator()(double number) const { return std::bit_cast<std::uint64_t>(number); }
-  std::uint64_t operator()(const auto& bytes) const {
-    return fingerprint(std::as_bytes(std::span(bytes)));
-  }
-};
-
-std::uint64_t hash_of_result(const SqlResult& result) {
-  std::uint64_t sum = mix(result.changes) + result.last_row_id;
-  for (const std::vector<SqlValue>& row : result.table.rows) {
-    std::uint64_t hash = 1;
-    for (const SqlValue& value : row)
-      hash = mix(hash + value.index()) ^ std::visit(HashOfValue(), value);
-    sum += mix(hash);
-  }
-  return sum;
-}
-
 }  // namespace
 
+// A transaction that only reads, or fails, leaves the data alike whatever it returns.
 std::uint64_t SqlOutcome::digest() const {
-  std::uint64_t hash = mix(error_code + 1);
-  for (const SqlResult& result : results) hash = mix(hash + hash_of_result(result));
-  return hash;
+  std::uint64_t hash = 0;
+  for (const SqlResult& result : results) hash = mix(hash + result.changes);
+  return error_code == 0 ? hash : 0;
 }
 
 SqlOutcome SqlState::apply(const ApplyContext& /*context*/, const SqlTransaction& transaction,

@@ -14,6 +14,8 @@ namespace {
 
 // A node waits this many intervals for a majority that agrees with it.
 constexpr int kIntervalsOfPatience = 5;
+// A node that differs again within this time gains nothing by another state.
+constexpr Duration kRepairLasts = std::chrono::hours(1);
 // A machine may have thousands of groups, so each reports less often.
 constexpr int kIntervalsOfGroup = 5;
 
@@ -145,9 +147,12 @@ void OutcomeCheck::judge(DecorationContext& context) {
 }
 
 void OutcomeCheck::eject(DecorationContext& context, Eject eject) {
-  if (first_ejected_ == 0) first_ejected_ = state_;
+  if (std::exchange(ejected_, state_) != state_) {
+    const Timestamp now = context.now();
+    keeps_differing_ = now < std::exchange(repaired_at_, now.after(kRepairLasts));
+  }
   eject.reason = describe_difference(relations_->divergence()) + ", and " + eject.reason;
-  eject.waits = eject.waits || first_ejected_ != state_;
+  eject.waits = eject.waits || keeps_differing_;
   context.eject(std::move(eject));
 }
 

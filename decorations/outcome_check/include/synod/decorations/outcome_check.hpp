@@ -22,7 +22,7 @@ class Relations;
 // The nodes tell each other a running hash of all outcomes, and of the rows that SQLite has
 // written. A node that finds a difference warns, and shows it as ReplicaStatus::divergence until
 // one of the two nodes has another state. Unless more than half of the acceptors agree with it, it
-// ejects its state and fetches another. If that differs too, it waits for an operator.
+// ejects its state and fetches another. If that differs within an hour, it waits for an operator.
 //
 // It appends nothing, and is silent while no entry is applied. It compares an outcome's digest() if
 // that has one, and otherwise its bytes, up to kOutcomeBytesMax. Their order does not count, so
@@ -77,8 +77,10 @@ class OutcomeCheck final : public Decoration {
   std::uint32_t reported_sum_ = 0;
   Timestamp report_at_ = Timestamp::max();
   Timestamp give_up_at_ = Timestamp::max();  // While no majority agrees.
-  std::uint64_t first_ejected_ = 0;          // The name of the first state that it has ejected.
+  std::uint64_t ejected_ = 0;                // The name of the last state that it has ejected.
   std::uint64_t outvoted_ = 0;               // That of the last one which a majority was against.
+  Timestamp repaired_at_;                    // From then on, a difference counts as a new one.
+  bool keeps_differing_ = false;
 };
 
 }  // namespace synod
