@@ -5,6 +5,7 @@ import unittest
 
 from cluster import add, wait_until
 from secure_cluster import AdminCluster
+from support.processes import free_ports
 
 
 class NewCluster(unittest.TestCase):
@@ -117,11 +118,22 @@ class LongOldCluster(NewCluster):
         self.assertIn("a quorum of the old cluster", self.one.says())
         self.assertEqual(add(self.cluster, 1), "6")
 
+    def test_a_drill_at_one_members_address_yields_to_the_old_nodes_that_call_it(self):
+        self.stop(self.one)
+        self.make("restore")
+        first = self.cluster.members.split(",")[0]
+        self.one.members = "{},2=127.0.0.1:{},3=127.0.0.1:{}".format(first, *free_ports(2))
+        self.start(self.one, "--cluster-id", self.identity)
+        wait_until(lambda: not self.one.is_running(), "the copy stops")
+        self.assertIn("a quorum of the old cluster", self.one.says())
+        self.assertEqual(add(self.cluster, 1), "6")
+
     def test_a_source_of_the_recovery_does_not_start_again(self):
         self.stop(*self.cluster.nodes)
         old = self.one.directory
         self.synod("recover", old)
         self.assertFalse((old / "violation").exists())
+        self.synod("recover", old, "--into", self.cluster.folder / "given-up")
         self.make("recover")
         self.one.directory = old
         self.start(self.one)

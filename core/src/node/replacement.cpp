@@ -32,7 +32,8 @@ std::string Replacement::on_successor(const ReplicaView& view, NodeId node, Clus
   return std::string(kRetiredNote) + ": cluster " + to_string(cluster) + " at node " +
          to_string(node) +
          " has replaced its cluster. It may hold entries that the new cluster lacks, so keep it. "
-         "To join the new cluster, start this node with an empty directory and that cluster id";
+         "To join the new cluster, start this node with an empty directory and that cluster id. "
+         "If that cluster was a mistake, stop it, and delete the file `violation` instead";
 }
 
 std::string Replacement::on_stranger(const ReplicaView& view, NodeId node, ClusterId cluster,
@@ -47,8 +48,10 @@ std::string Replacement::on_stranger(const ReplicaView& view, NodeId node, Clust
   }
   if (!view.wanted->has_quorums(running)) return {};
   return "a quorum of the old cluster " + to_string(cluster) +
-         " still runs, so this node does not serve beside it. To keep the old cluster, start this "
-         "node with an empty directory and the old cluster id. To replace it, stop all its nodes "
+         " still runs, so this node does not serve beside it. After a drill, do nothing. To keep "
+         "this node in the old cluster, give it its old directory, or else an empty one and the "
+         "old "
+         "cluster id. To replace that cluster, stop all its nodes "
          "first, and recover again if it has taken writes since";
 }
 

@@ -1,8 +1,8 @@
 // Decides whether a recovered cluster serves, or the old one, if the two meet (ADR 32).
 //
 // Until the new cluster takes writes, it has nothing to lose, and yields to a quorum of the old
-// one. From then on, the old nodes yield. A node believes only what it hears at the address of a
-// member, so neither a caller nor a restored copy at other addresses can stop it (H29).
+// one, also if that only calls it. From then on, the old nodes yield. They believe only what they
+// hear at the address of a member, so no caller can stop them (H29).
 #pragma once
 
 #include <map>
@@ -17,7 +17,7 @@ class Replacement {
   // Whether the node's cluster was made from `cluster`, and takes writes.
   [[nodiscard]] static bool has_replaced(const ReplicaView& view, ClusterId cluster);
 
-  // These two are told which cluster has answered at the address of `node`. They return why this
+  // These two are told of which cluster `node` has spoken. They return why this
   // node must stop, or nothing. The first is for a cluster that says it has replaced this node's.
   [[nodiscard]] static std::string on_successor(const ReplicaView& view, NodeId node,
                                                 ClusterId cluster);

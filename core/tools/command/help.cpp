@@ -136,7 +136,9 @@ const std::vector<Section> kSections = {
        "not restore: start the other nodes with empty directories. The new cluster goes on at a "
        "much higher round, unless you add --keep-rounds."},
       {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
-       "This is the last resort: entries that existed only on lost disks are gone. Stop all nodes, "
+       "This is the last resort: entries that existed only on lost disks are gone. With --into, no "
+       "node can start with a source again, unless that has groups. Rounds leap as in a restore. "
+       "Stop all nodes, "
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "
        "Without --into, the command only reports. It also takes the directories and backups of "

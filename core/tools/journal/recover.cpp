@@ -93,18 +93,21 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
               ". Do not start a node with this directory. Run the command again with another one"};
 }
 
-// A source may lie on a failing or read-only disk, which must not prevent the recovery. A note that
-// is there already keeps its text.
+// A source may lie on a failing or read-only disk, which must not prevent the recovery. Only the
+// note of an earlier recovery is replaced, because the operator has given that one up.
 void retire(const std::string& source, const std::string& new_cluster, Output& output) {
+  constexpr std::string_view kRecovered = " was recovered from it";
   std::error_code error;
-  if (!std::filesystem::is_directory(source, error) ||
-      std::filesystem::exists(std::filesystem::path(source) / kViolationName, error)) {
+  if (!std::filesystem::is_directory(source, error)) return;
+  if (std::filesystem::exists(std::filesystem::path(source) / kViolationName, error) &&
+      !first_line_of_note(source).contains(kRecovered)) {
     return;
   }
   const std::string note = std::string(kRetiredNote) + ": cluster " + new_cluster +
-                           " was recovered from it. To join that cluster, start this node with an "
-                           "empty directory and that cluster id. Only if that cluster has never "
-                           "taken a write may you delete the file `violation` instead\n";
+                           std::string(kRecovered) +
+                           ". To join that cluster, start this node with an empty directory and "
+                           "that cluster id. Only if no cluster that was made from it has taken a "
+                           "write may you delete the file `violation` instead\n";
   const absl::Status status =
       tools::write_whole_file(source, std::string(kViolationName), std::as_bytes(std::span(note)));
   if (status.ok()) return;

@@ -55,7 +55,9 @@ tcp_detail::Verdict TcpCommunicator::Implementation::on_hello(TcpConnection& con
       hello.id == shared_.self.id || !expected) {
     const bool is_foreign = is_stranger(hello.cluster);
     const bool is_replaced = is_foreign && receiver_->has_replaced(hello.cluster);
-    if (is_foreign && connection.is_dialled() && expected) report_stranger_later(hello);
+    // Any program can call, so only an answer at a member's address may claim to be the successor.
+    const bool may_be_told = connection.is_dialled() || hello.verdict == Verdict::kWelcome;
+    if (is_foreign && expected && may_be_told) report_stranger_later(hello);
     refuse(connection, hello.cluster);
     return is_replaced ? Verdict::kReplaced : Verdict::kStranger;
   }

@@ -39,6 +39,10 @@ std::string Replica::Implementation::participation_detail() const {
   if (!shared_.skips.pledges.empty()) return why_stuck();
   if (losses_.has_stopped()) return losses_.advice();
   if (failure_ != nullptr) return failure_->detail;
+  if (learner_.leap().has_value() && !snapshots_.status().failure.empty()) {
+    return "this recovered node must save its state before it serves, and cannot. Mend that, or "
+           "recover again with --keep-rounds, after which fencing tokens may repeat";
+  }
   if (!doubts_.detail().empty()) return doubts_.detail();
   if (ejected_.empty()) return participant_.detail();
   if (snapshots_.is_loading()) return ejected_;
