@@ -1,6 +1,6 @@
 // Decides whether a recovered cluster serves, or the old one, if the two meet (ADR 32).
 //
-// Until the new cluster takes writes, it has nothing to lose, and yields to a quorum of the old
+// Until its members have joined, the new cluster yields to a quorum of the old
 // one, also if that only calls it. From then on, the old nodes yield. They believe only what they
 // hear at the address of a member, so no caller can stop them (H29).
 #pragma once
@@ -14,7 +14,7 @@ namespace synod {
 
 class Replacement {
  public:
-  // Whether the node's cluster was made from `cluster`, and takes writes.
+  // Whether the node's cluster was made from `cluster`, and has its members.
   [[nodiscard]] static bool has_replaced(const ReplicaView& view, ClusterId cluster);
 
   // These two are told of which cluster `node` has spoken. They return why this

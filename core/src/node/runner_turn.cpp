@@ -171,9 +171,8 @@ void Runner::warn(std::string text) {
   }
 }
 
-// A host of groups takes writes at once after a recovery, so a mistaken one could not yield first.
 bool Runner::has_replaced(ClusterId cluster) const {
-  return active() && !options_.replica.is_catalog && Replacement::has_replaced(view(), cluster);
+  return active() && Replacement::has_replaced(view(), cluster);
 }
 
 void Runner::met_stranger(NodeId node, ClusterId cluster, bool is_successor) {

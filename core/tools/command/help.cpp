@@ -137,7 +137,7 @@ const std::vector<Section> kSections = {
        "much higher round, unless you add --keep-rounds."},
       {"recover DIR... [--into DIR]", "Make a new cluster after a lost quorum.",
        "This is the last resort: entries that existed only on lost disks are gone. With --into, no "
-       "node can start with a source again, unless that has groups. Rounds leap as in a restore. "
+       "node can start with a source again. Rounds leap as in a restore. "
        "Stop all nodes, "
        "and name all remaining directories. The node whose directory you list first starts the new "
        "cluster. "

@@ -93,9 +93,11 @@ absl::Status write_journal(const std::string& directory, const Owner& owner,
               ". Do not start a node with this directory. Run the command again with another one"};
 }
 
+}  // namespace
+
 // A source may lie on a failing or read-only disk, which must not prevent the recovery. Only the
 // note of an earlier recovery is replaced, because the operator has given that one up.
-void retire(const std::string& source, const std::string& new_cluster, Output& output) {
+void retire_source(const std::string& source, const std::string& new_cluster, Output& output) {
   constexpr std::string_view kRecovered = " was recovered from it";
   std::error_code error;
   if (!std::filesystem::is_directory(source, error)) return;
@@ -114,8 +116,6 @@ void retire(const std::string& source, const std::string& new_cluster, Output& o
   output.print_line("- Never start a node with " + source +
                     ", which cannot be marked as retired: " + std::string(status.message()));
 }
-
-}  // namespace
 
 absl::Status recover_cluster(const std::vector<std::string>& sources,
                              const std::optional<std::string>& into,
@@ -143,7 +143,7 @@ absl::Status recover_cluster(const std::vector<std::string>& sources,
   const absl::Status status = write_journal(*into, survivors.first(), std::move(result.memory));
   if (!status.ok()) return about(*into, status);
   const std::string cluster = to_string(result.new_cluster);
-  for (const std::string& source : sources) retire(source, cluster, output);
+  for (const std::string& source : sources) retire_source(source, cluster, output);
   output.print(
       "\nThe new cluster id is %s.\n"
       "1. Start %s with %s and this cluster id. It serves reads at once.\n"

@@ -19,3 +19,7 @@
                                            const std::optional<std::string>& into,
                                            std::optional<synod::RoundNum> leap_to,
                                            synod::tools::Output& output);
+
+// Keeps any node from starting with the journal in `source`, if that is a directory.
+void retire_source(const std::string& source, const std::string& new_cluster,
+                   synod::tools::Output& output);

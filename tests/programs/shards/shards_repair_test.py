@@ -232,6 +232,33 @@ class LongRestore(Operated):
         self.succeed("wait", at=first)
         self.assertEqual(cluster.run("add", "1-24"), (0, "2\n" * 24))
 
+    def test_the_old_machines_and_the_recovered_one_never_both_serve(self):
+        cluster = Cluster(self, 3, HASTY)
+        first, *others = cluster.machines
+        cluster.start()
+        first.insist("groups create 1 counter")
+        self.assertEqual(cluster.run("add", "1"), (0, "1\n"))
+        first.process.stop()
+        old, first.directory = first.directory, self.folder / "new"
+        made = self.succeed("recover", old, "--cluster", "shards", "--into", first.directory)
+        self.assertIn("retired", (old / "machines/violation").read_text())
+        first.flags = ["--cluster-id", made["cluster_id"]]
+        first.start().wait_for("a quorum of the old cluster")
+        wait_until(lambda: not first.process.is_running(), "the recovered machine stops")
+        self.assertEqual(cluster.run("add", "1"), (0, "2\n"))
+
+        for machine in others:
+            machine.process.stop()
+        kept = others[0].directory
+        for machine in others:
+            machine.directory, machine.flags = self.folder / f"new-{machine.number}", first.flags
+        cluster.start()
+        self.succeed("wait", at=first)
+        others[0].process.stop()
+        others[0].directory, others[0].flags = kept, []
+        others[0].start().wait_for("has replaced its cluster")
+        wait_until(lambda: not others[0].process.is_running(), "the old machine stops")
+
 
 class LongRacks(Operated):
     def test_six_machines_lose_a_rack_and_heal_without_a_person(self):

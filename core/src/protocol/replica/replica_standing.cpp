@@ -94,7 +94,7 @@ ReplicaView Replica::Implementation::view() const {
   const ElectoratePtr& electorate = electorates_.at_or_newest(learner_.applied().next());
   if (electorate != nullptr) view.cluster = electorate->cluster();
   view.wanted = electorates_.wanted();
-  view.awaits_members = reconfiguration_.holds_writes(learner_.applied().next());
+  view.awaits_members = electorates_.awaits_members(learner_.applied().next());
   view.members_detail = reconfiguration_.last_objection();
   view.silent.assign(losses_.memories().silent().begin(), losses_.memories().silent().end());
   view.further_losses =

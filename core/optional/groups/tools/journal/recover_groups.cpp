@@ -10,6 +10,7 @@
 #include "tools/journal/disk.hpp"
 #include "tools/journal/group_commands.hpp"
 #include "tools/journal/new_journal.hpp"
+#include "tools/journal/recover.hpp"
 
 namespace synod::tools {
 namespace {
@@ -414,6 +415,7 @@ absl::Status HostRecovery::write(const std::string& into) {
             std::string(status.message()) + ". Delete it, and run the command again"};
   }
   const std::string id = to_string(identity_);
+  for (const std::string& source : call_.sources) retire_source(source + "/machines", id, output_);
   output_.print_line(
       "\n1. Start " + groups::machine_name(survivor_) + " with " + into + " and the cluster id " +
       id +
