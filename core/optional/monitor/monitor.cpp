@@ -36,6 +36,8 @@ HttpResponse readiness_of(const Sample& sample) {
     return {503, "the node's thread hangs\n"};
   if (sample.status.failure != nullptr) return unavailable(sample.status.failure->detail);
   if (sample.status.pledged != RoundNum(0)) return unavailable(sample.status.participation_detail);
+  if (sample.status.standing == Standing::kNoState && sample.status.divergence != nullptr)
+    return unavailable(sample.status.participation_detail);
   if (sample.status.standing == Standing::kNoState) return {503, "the node has no state\n"};
   if (sample.status.participation != Participation::kActive) return {503, "the node is passive\n"};
   if (sample.status.is_unsure) return {503, "the node waits to be admitted again\n"};

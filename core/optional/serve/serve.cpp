@@ -275,6 +275,10 @@ class ServerLife::Implementation {
   void open(absl::Status status) {
     if (is_stopping_) return;
     if (!status.ok()) return refuse(status);
+    // A node that has stopped already refuses its ports, and only this tells why.
+    subject_.wait_stopped([this](const absl::Status& stopped) {
+      stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
+    });
     lifeline_->on_started([&] { status = open_admin(); });
     if (!status.ok() && !has_default_admin_) return refuse(status);
     // The directory's path may be too long for a socket, or its file system may have none.
@@ -289,9 +293,6 @@ class ServerLife::Implementation {
     log(LogLevel::kInfo, "serving", "serving clients at " + *address);
     is_ready_ = true;
     if (notifies_) service_manager::report_ready();
-    subject_.wait_stopped([this](const absl::Status& stopped) {
-      stopped.ok() ? stop() : fail(kServerFailed, "failed: ", stopped);
-    });
   }
 
   void refuse(const absl::Status& why) { fail(kServerCannotStart, "cannot start: ", why); }

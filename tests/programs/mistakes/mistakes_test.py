@@ -320,18 +320,13 @@ class LongDivergence(Cluster):
         self.answers(self.call("append", "pid"))
         for node in self.nodes:
             status = node.status_with("diverged_round")
-            node.wait_to_be_unhealthy(f"round {status['diverged_round']}")
-            node.process.wait_for(status["divergence"])
+            node.wait_to_be_unhealthy("`synod eject`")
+            node.process.wait_for(f"the outcomes differ in round {status['diverged_round']}")
             self.assertRegex(node.fetch("/metrics")[1], rf"(?m)^synod_diverged_round{{.*}} {status['diverged_round']}$")
-            self.assertIn("start the other nodes with empty directories", status["divergence"])
-        for node in self.nodes:
-            node.restart(CORRECTED=1)
+            self.assertEqual(node.fetch("/ready")[0], 503)
+        self.nodes[0].restart(CORRECTED=1)
         for node in self.nodes[1:]:
-            self.assertEqual(self.nodes[0].synod("wait")["result"], "ok")
-            node.process.close()
-            shutil.rmtree(node.directory)
-            node.start(CORRECTED=1)
-            self.assertEqual(node.synod("wait")["result"], "ok")
+            self.assertEqual(node.synod("eject")["result"], "ok")
         self.serve_entries()
         self.expect_count("pid", 1)
 
