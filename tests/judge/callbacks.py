@@ -17,8 +17,8 @@ from cluster import Cluster
 from disk_faults import DISK_FAULTS
 from faults import PASSING_FAULTS
 from machine import Machine
+from relapse import Relapse
 from scene import Fault, Scene
-from table import Harm
 from traps import RELAPSE, Trap
 from workload import Workload, connect, name_of
 
@@ -30,11 +30,13 @@ GRACE_SECONDS = 2  # After this long, the operator kills a process that does not
 class CallbackEpisode:
     """It leads from a healthy cluster to a healthy cluster."""
 
-    def __init__(self, cluster: Cluster, workload: Workload, chance: random.Random, trap: Trap) -> None:
+    def __init__(self, cluster: Cluster, workload: Workload, chance: random.Random, trap: Trap,
+                 relapse: type[Relapse] = Relapse) -> None:
         self._cluster, self._workload, self._chance, self._trap = cluster, workload, chance, trap
         self._log, self._mark = chance.choice(cluster.logs), f"#{chance.randrange(10 ** 9)}"
         self._scene = Scene(cluster, chance, self._log)
         self._replicas = cluster.replicas_of(self._log)
+        self._relapse = relapse(cluster, workload, chance, self._log) if trap.kind == RELAPSE else None
         self._hits_all = trap.kind == RELAPSE or chance.random() < 0.5
         self._victims = (cluster.members if self._hits_all
                          else chance.sample(self._replicas, chance.randrange(1, len(self._replicas))))
@@ -52,11 +54,12 @@ class CallbackEpisode:
                            + "".join(f", and {type(each).__name__} at {each.victim}" for each in self._faults))
         self._prepare()
         cluster.may_vouch = self._hits_all and trap.kind == "apply" and trap.is_lasting
-        self._strike()
-        self._live_with_it()
-        cluster.may_vouch = False
-        self._correct()
-        episode.heal(self._scene, self._workload, self._faults, self._replicas)
+        with cluster.time.on_faults():
+            self._strike()
+            self._live_with_it()
+            cluster.may_vouch = False
+            self._correct()
+            episode.heal(self._scene, self._workload, self._faults, self._replicas)
         cluster.may_vouch = True
         self._check_naming()
         if backup := backups.attempt(cluster, self._workload.keys, self._chance.choice(self._victims)):
@@ -68,7 +71,7 @@ class CallbackEpisode:
     def _draw_fault(self) -> Fault:
         """The manual warns that a skip cannot notice a disk that forgets meanwhile."""
         kinds = [each for each in self._chance.choice((PASSING_FAULTS, DISK_FAULTS)) if each.fits(self._cluster.setup)
-                 and not (each.harm is Harm.FORGETTING and self._trap.callback == "apply" and self._trap.is_lasting)]
+                 and not (each.harm in table.MAY_FORGET and self._trap.callback == "apply" and self._trap.is_lasting)]
         return self._chance.choice(kinds)(self._scene, self._chance.choice(self._replicas))
 
     def _harms_disk(self) -> bool:
@@ -80,6 +83,8 @@ class CallbackEpisode:
             for machine in cluster.members:
                 (machine.folder / "extras").touch()
             upkeep.restart_one_by_one(cluster)
+        if self._relapse:
+            self._relapse.prepare()
         for machine in self._victims:
             machine.grace = GRACE_SECONDS if self._trap.mode == "hang" else None
             if self._trap.callback == "load":
@@ -93,8 +98,8 @@ class CallbackEpisode:
 
     def _strike(self) -> None:
         cluster = self._cluster
-        if self._trap.kind == RELAPSE:
-            self._acknowledge_at_one()
+        if self._relapse:
+            self._relapse.strike(self._trap, self._mark)
         else:
             for machine in self._victims:
                 self._trap.set_at(machine, self._mark)
@@ -105,22 +110,6 @@ class CallbackEpisode:
             cluster.within(self._chance.uniform(0, episode.LINGER_SECONDS), lambda: None)
             fault.end()
         cluster.start(*cluster.members)
-
-    def _acknowledge_at_one(self) -> None:
-        """The leader can acknowledge the entry before any other node tries it."""
-        witness = self._cluster.until(lambda: next(
-            (each for each in self._replicas if each.status(self._log).get("status") == "leading"), None), "one leads")
-        notes = witness.shared_memory() if self._chance.random() < 0.5 else []
-        for machine in self._victims:
-            if machine is not witness:
-                self._trap.set_at(machine, self._mark)
-        is_acknowledged = self._workload.try_append(self._log, [witness], self._mark)
-        witness.kill()
-        self._trap.set_at(witness, self._mark)
-        for path in notes:
-            path.unlink()
-        self._cluster.story.tell(f"{witness} {'acknowledges' if is_acknowledged else 'gets'} the entry, and is killed"
-                                 + ("; it loses its shared memory, as in a reboot" if notes else ""))
 
     def _spring(self) -> bool:
         """Returns whether the trap has sprung at some victim."""
@@ -163,7 +152,7 @@ class CallbackEpisode:
     def _serves(self) -> bool:
         if not self._attendant.attend() or any(map(self._is_stuck, self._victims)):
             return False
-        replicas = [each for each in self._cluster.replicas_of(self._log) if not each.may_answer_wrongly]
+        replicas = self._cluster.replicas_of(self._log)
         if len(replicas) < self._cluster.copies or not all(self._workload.try_append(self._log, [each])
                                                            for each in replicas):
             return False

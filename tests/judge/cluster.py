@@ -7,12 +7,15 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
+import releases
+from computer import Computer
 from history import History
 from machine import PATIENCE, PEER_PORT, Answer, Machine
 from network import Impairment, Network, between
 from package import Package
 from setups import Setup
 from story import Guilty, Story, Verdict
+from timekeeper import Timekeeper
 
 NAME = "judge"
 IDS = range(1, 8)  # A member's id is also its host in the network.
@@ -26,11 +29,11 @@ class Cluster:
 
     def __init__(self, setup: Setup, package: Package, folder: pathlib.Path, chance: random.Random) -> None:
         self.setup, self._package, self._folder = setup, package, folder
-        self.story, self.history = Story(folder / "story.txt"), History()
+        self.story, self.history, self.time = Story(folder / "story.txt"), History(), Timekeeper()
         self.network = Network([*IDS, ISOLATED], random.Random(chance.random()))
         self.network.impair(Impairment(between([ISOLATED], IDS), loss=1))
         self.logs = [1, 2, 3] if setup.has_groups else [0]
-        self.size = 5 if setup.has_groups else chance.choice((3, 3, 3, 4, 5))  # Except while the members change.
+        self.size = 5 if setup.has_groups else chance.choice(setup.sizes)  # Except while the members change.
         self.copies = chance.choice((3, 4)) if setup.has_groups else self.size  # Of each log.
         if setup.heals:
             self.logs, self.size, self.copies = list(range(1, 13)), 6, 3
@@ -51,7 +54,7 @@ class Cluster:
 
     def new_machine(self, id: int, host: int | None = None) -> Machine:
         folder = self._folder / f"{'node' if host is None else 'trial'}-{id}-{next(self._serial)}"
-        machine = Machine(id, host or id, folder, self._package, self.network)
+        machine = Machine(id, host or id, folder, self._package, self.network, self._new_computers())
         if self.setup.has_groups:
             racks = [["--rack", f"rack{number}"] for number in range(self.copies)]
             machine.flags = [*min(racks, key=lambda rack: sum(each.flags[:2] == rack for each in self.members))]
@@ -62,7 +65,8 @@ class Cluster:
             listed = {each.id: f"{each.id}={each.address}:{PEER_PORT}" for each in [*self.members, machine]}
             identity = cluster_id or self.id
             machine.start([self.setup.state, str(self.release), "--name", NAME, "--cluster", ",".join(listed.values()),
-                           *self.setup.flags, *(["--cluster-id", identity] if identity else [])])
+                           *self.setup.flags, *self.setup.own_flags,
+                           *(["--cluster-id", identity] if identity else [])])
 
     def install_program(self, machines: list[Machine]) -> None:
         """They get another program file for their next starts, so that they try the calls again that they avoid."""
@@ -79,6 +83,15 @@ class Cluster:
     def replicas_of(self, log: int) -> list[Machine]:
         """The machines that run a node of it now."""
         return [each for each in self.members if each.status(log)]
+
+    def leader_of(self, log: int) -> Machine:
+        def leader() -> Machine | None:
+            return next((each for each in self.members if each.status(log).get("status") == "leading"), None)
+        return self.until(leader, f"a node leads log {log}")
+
+    def sqlite_releases(self) -> list[str]:
+        """Those that the members run with now."""
+        return releases.named_in(each.said() for each in self.members)
 
     def check(self) -> None:
         """Raises what has gone wrong in the background."""
@@ -114,3 +127,9 @@ class Cluster:
         if not self.within(PATIENCE, succeeds):
             raise Guilty(Verdict.PROCEDURE_FAILED, f"`synod {' '.join(map(str, words))}` at {machine}: {answers[-1]}")
         return answers[-1]
+
+    def _new_computers(self) -> tuple[Computer, Computer]:
+        """They differ in their releases of SQLite, and the first has the one that fewer members run with."""
+        choices = [None, self._package.second_sqlite if self.setup.has_database else None]
+        choices.sort(key=lambda libraries: sum(each.computer.libraries == libraries for each in self.members))
+        return Computer(choices[0]), Computer(choices[1])

@@ -5,6 +5,7 @@ import upkeep
 from scene import Fault
 from setups import Setup
 from table import Harm
+from view import View
 from volume import Write
 
 
@@ -32,6 +33,10 @@ class _DiskFault(Fault):
             write.drop()
             self.tell(f"the write of the {write}, made {when}, is dropped")
 
+    def remove(self, path: pathlib.Path) -> None:
+        path.unlink()
+        self.tell(f"loses the file {path.relative_to(self.victim.volume.folder)}")
+
 
 class _DatabaseFault(_DiskFault):
     harm = Harm.LOSS
@@ -43,7 +48,6 @@ class _DatabaseFault(_DiskFault):
     def finish(self) -> None:
         """Damage that the node has not found yet would meet the faults of the next episode."""
         upkeep.wait_for_scrub(self.cluster, self.victim)
-        self.victim.may_answer_wrongly = False
 
 
 class FlippedBit(_DiskFault):
@@ -111,17 +115,27 @@ class OldCopy(_DiskFault):
         self.tell("its files are replaced by an old copy")
 
 
+class MissingJournalFile(_DiskFault):
+    harm = Harm.MISSING_FILE
+    weight = 3
+
+    def spoil(self) -> None:
+        """Half of the time, it is a file that the last entry has changed."""
+        journal = self.victim.volume.journal
+        last = self.scene.choose(self.scene.last_writes(self.victim), journal) if self.chance.random() < 0.5 else None
+        self.remove(last.path if last else self.chance.choice(sorted(filter(pathlib.Path.is_file, journal.rglob("*")))))
+
+
 class FlippedBitInDatabase(_DatabaseFault):
     def spoil(self) -> None:
         self.flip_bit(self.scene.last_writes(self.victim), self.victim.volume.database, "last")
 
 
 class DroppedWriteInDatabase(_DatabaseFault):
-    """The node may serve the older page until its scrub finds it, but must never pass it on."""
+    """The older page looks sound, but the node must never answer from it."""
     weight = 4
 
     def spoil(self) -> None:
-        self.victim.may_answer_wrongly = True
         overwrites = [each for each in self.scene.last_writes(self.victim) if any(each.old)]
         self.drop(overwrites, self.victim.volume.database, "last")
 
@@ -133,5 +147,24 @@ class MissingDatabase(_DatabaseFault):
         self.tell("loses its database")
 
 
+class MissingDatabaseFile(_DatabaseFault):
+    """A stop beside another program's view leaves a mixture of two commits, which is whole only with its log."""
+    weight = 4
+
+    def begin(self) -> None:
+        self._view = View(self.victim.volume.database / "lists.db")
+        self.tell(f"another program {'holds a view of' if self._view.is_open else 'cannot read'} its database")
+
+    def spoil(self) -> None:
+        self._view.close()
+        self.lose_file()
+
+    def lose_file(self) -> None:
+        if paths := sorted(filter(pathlib.Path.is_file, self.victim.volume.database.iterdir())):
+            [path] = self.chance.choices(paths, [3 if each.name.endswith("-wal") else 1 for each in paths])
+            self.remove(path)
+
+
 DISK_FAULTS: list[type[Fault]] = [FlippedBit, DroppedWrite, DamagedLastWrite, DroppedLastWrite, Rollback, LostDisk,
-                                  OldCopy, FlippedBitInDatabase, DroppedWriteInDatabase, MissingDatabase]
+                                  OldCopy, MissingJournalFile, FlippedBitInDatabase, DroppedWriteInDatabase,
+                                  MissingDatabase, MissingDatabaseFile]

@@ -8,6 +8,7 @@ import dataclasses
 import random
 from collections.abc import Callable
 
+import absence
 import backups
 import recovery
 import table
@@ -23,6 +24,8 @@ from workload import Workload, name_of
 LINGER_SECONDS = 3  # How long a cluster that has a part of its nodes back may try to serve.
 REFUSAL_SECONDS = 25  # After this long without service, the operator recovers a cluster that may need it.
 
+Pair = tuple[type[Fault], type[Fault]]
+
 
 @dataclasses.dataclass(frozen=True)
 class _Return:
@@ -32,7 +35,8 @@ class _Return:
 
 
 class Episode:
-    def __init__(self, cluster: Cluster, workload: Workload, chance: random.Random) -> None:
+    def __init__(self, cluster: Cluster, workload: Workload, chance: random.Random, pair: Pair | None = None) -> None:
+        """Without a pair, it draws one."""
         self._cluster, self._workload, self._chance = cluster, workload, chance
         self._scene = Scene(cluster, chance, chance.choice(cluster.logs))
         replicas = cluster.replicas_of(self._scene.log)
@@ -41,7 +45,7 @@ class Episode:
             replicas.sort(key=lambda each: each is not cluster.last_touched)
         self._holders = replicas[:len(replicas) - (cluster.minority if chance.random() < 0.85 else 0)]
         self._absent = replicas[len(self._holders):]
-        self._faults = self._draw_pair()
+        self._faults = self._draw_pair(pair)
         self._victims = list(dict.fromkeys(each.victim for each in self._faults))
 
     def play(self) -> None:
@@ -49,23 +53,25 @@ class Episode:
         story.tell(f"=== in {name_of(self._scene.log)}: "
                    + " and ".join(f"{type(each).__name__} at {each.victim}" for each in self._faults))
         self._share_entries()
-        returns = [self._send_away(each) for each in self._absent]
-        self._strike()
-        for fault in self._faults:
-            knowledge = 0.4 if fault.harm in table.OF_DISKS else 0.8  # That of the absent nodes is 0.
-            returns.append(_Return(fault.victim, fault.end, knowledge + self._chance.random()))
-        backup = self._bring_back(sorted(returns, key=lambda each: each.rank))
-        heal(self._scene, self._workload, self._faults, self._holders + self._absent)
+        with self._cluster.time.on_faults():
+            returns = [_Return(each, absence.send_away(self._cluster, each, self._chance), self._chance.random())
+                       for each in self._absent]
+            self._strike()
+            for fault in self._faults:
+                knowledge = 0.4 if fault.harm in table.OF_DISKS else 0.8  # That of the absent nodes is 0.
+                returns.append(_Return(fault.victim, fault.end, knowledge + self._chance.random()))
+            backup = self._bring_back(sorted(returns, key=lambda each: each.rank))
+            heal(self._scene, self._workload, self._faults, self._holders + self._absent)
         if backup:
             backups.verify(self._cluster, backup)
         if any(each.harm in table.OF_DISKS for each in self._faults):
             upkeep.wait_until_calm(self._cluster)
         story.counts["pairs of faults"] += 1
 
-    def _draw_pair(self) -> list[Fault]:
+    def _draw_pair(self, given: Pair | None) -> list[Fault]:
         kinds = [each for each in FAULTS + DISK_FAULTS if each.fits(self._cluster.setup)]
         while True:
-            first, second = self._chance.choices(kinds, [each.weight for each in kinds], k=2)
+            first, second = given or self._chance.choices(kinds, [each.weight for each in kinds], k=2)
             place = self._holders[0 if self._chance.random() < 0.25 else 1]
             pair = [first(self._scene, self._holders[0]), second(self._scene, place)]
             # Two faults of one disk would undo each other.
@@ -85,17 +91,6 @@ class Episode:
 
     def _take_snapshot(self, machine: Machine) -> None:
         self._cluster.story.tell(f"a snapshot at {machine} says: {machine.ask('snapshot', self._scene.log)}")
-
-    def _send_away(self, machine: Machine) -> _Return:
-        """It is not killed, since it must keep the shared entries even if it has not written them yet."""
-        cluster, rank = self._cluster, self._chance.random()
-        way = self._chance.choice(("is cut off", "hangs", "is stopped"))
-        cluster.story.tell(f"{machine} {way}, and misses the next entries")
-        if way == "is cut off":
-            cut = cluster.cut_off(machine)
-            return _Return(machine, lambda: cluster.network.lift(cut), rank)
-        (machine.freeze if way == "hangs" else machine.stop)()
-        return _Return(machine, machine.thaw, rank)
 
     def _strike(self) -> None:
         scene, workload = self._scene, self._workload
@@ -122,14 +117,23 @@ class Episode:
             cluster.start(each.machine)
             if each.machine.is_up:
                 cluster.until(each.machine.status, f"{each.machine} answers at its admin port")
+            self._ask_damaged_nodes()
             cluster.within(LINGER_SECONDS, self._serves)
             if subject.is_up and not backup:
                 backup = backups.attempt(cluster, self._workload.keys, subject)
         cluster.start(*cluster.members)
         return backup
 
+    def _ask_damaged_nodes(self) -> None:
+        """They need not answer before they are repaired, but what they answer must be right."""
+        for fault in self._faults:
+            if fault.harm in table.OF_DISKS and fault.victim.is_up:
+                self._cluster.story.counts["reads at damaged nodes"] += 1
+                if self._workload.try_read(self._scene.log, fault.victim):
+                    self._cluster.story.tell(f"{fault.victim} answers a read")
+
     def _serves(self) -> bool:
-        running = [each for each in self._holders + self._absent if each.is_up and not each.may_answer_wrongly]
+        running = [each for each in self._holders + self._absent if each.is_up]
         return bool(running) and self._workload.try_append(self._scene.log, running)
 
 
@@ -143,6 +147,10 @@ def heal(scene: Scene, workload: Workload, faults: list[Fault], replicas: list[M
         recovery.recover(cluster, workload, scene.chance.choice(replicas))
     for fault in faults:
         fault.finish()
+    demand_all_entries(cluster, workload)
+
+
+def demand_all_entries(cluster: Cluster, workload: Workload) -> None:
     upkeep.wait_until_healthy(cluster)
     for log in cluster.logs:
         workload.acknowledge(log, cluster.members)

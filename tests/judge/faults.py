@@ -32,6 +32,15 @@ class Reboot(Fault):
         self.tell("reboots")
 
 
+class NewContainer(Fault):
+    raises_doubt = True
+
+    def strike(self) -> None:
+        self.victim.kill()
+        self.victim.computer.empty_memory()
+        self.tell("is killed, and gets a new container")
+
+
 class RebootOfAll(Fault):
     raises_doubt = True
 
@@ -167,6 +176,6 @@ class ChangeOfMembers(Fault):
 # These end without any work of the operator.
 PASSING_FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Hang, Isolation, PartialCut, LossyLinks, SlowLinks,
                                      ForgottenConnections, WedgedProxy]
-FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Reboot, RebootOfAll, Hang, MissingVolumes,
+FAULTS: list[type[Fault]] = [Crash, CrashOfAll, Reboot, NewContainer, RebootOfAll, Hang, MissingVolumes,
                              Isolation, PartialCut, LossyLinks, SlowLinks,
                              ForgottenConnections, WedgedProxy, FailingEntry, FaultyProgram, ChangeOfMembers]

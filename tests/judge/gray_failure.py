@@ -109,7 +109,7 @@ def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
     replicas = cluster.replicas_of(log)
     with impaired(cluster, Impairment(between(IDS, IDS), delay=LINK_DELAY)):
         workload.acknowledge(log, replicas)
-        leader = cluster.until(lambda: _leader_among(replicas, log), f"a node leads {name_of(log)}")
+        leader = cluster.leader_of(log)
         others = [each for each in replicas if each is not leader]
 
         def rate() -> float:
@@ -118,12 +118,13 @@ def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
                 count += workload.try_append(log, others)
                 cluster.check()
             return count / (time.monotonic() - began)
+
+        @contextlib.contextmanager
+        def strike() -> Iterator[None]:
+            with cluster.time.on_faults(), fault.strike(cluster, leader):
+                yield
         cluster.story.tell(f"=== in {name_of(log)}: {fault.name}, while {leader} leads")
-        cluster.story.tell(demand_rate(rate, lambda: fault.strike(cluster, leader), fault.is_of_leader))
+        cluster.story.tell(demand_rate(rate, strike, fault.is_of_leader))
     upkeep.wait_until_healthy(cluster)
     workload.read_all(cluster.members)
     cluster.story.counts["gray failures"] += 1
-
-
-def _leader_among(replicas: list[Machine], log: int) -> Machine | None:
-    return next((each for each in replicas if each.status(log).get("status") == "leading"), None)

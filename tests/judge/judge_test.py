@@ -4,10 +4,16 @@ import contextlib
 import itertools
 import pathlib
 import random
+import signal
 import struct
+import subprocess
+import sys
 import tempfile
+import time
 import unittest
 
+import namespaces
+import releases
 from client import crc32c
 from gray_failure import demand_rate
 from history import History
@@ -15,7 +21,10 @@ from keys import Call, check_effects, check_repeats
 from middlebox import Middlebox, Treatment
 from story import Guilty, Verdict
 from table import Harm, is_survived, may_need_recovery
+from timekeeper import STALL_SECONDS, Timekeeper
 from volume import BLOCK, Volume, writes_between
+
+HERE = pathlib.Path(__file__).parent
 
 
 class Keys(unittest.TestCase):
@@ -167,7 +176,10 @@ class Bookkeeping(unittest.TestCase):
                 (Harm.ROT, Harm.ROT, True, True), (Harm.ROT, Harm.FORGETTING, True, True),
                 (Harm.LOSS, Harm.LOSS, False, True), (Harm.LOSS, Harm.WRONG_STATE, False, True),
                 (Harm.FORGETTING, Harm.FORGETTING, False, False), (Harm.FORGETTING, Harm.LOSS, False, False),
-                (Harm.MEMBERS_CHANGE, Harm.LOSS, False, False), (Harm.MEMBERS_CHANGE, Harm.NONE, True, True)):
+                (Harm.MEMBERS_CHANGE, Harm.LOSS, False, False), (Harm.MEMBERS_CHANGE, Harm.NONE, True, True),
+                (Harm.MISSING_FILE, Harm.ROT, True, True), (Harm.MISSING_FILE, Harm.WRONG_STATE, False, True),
+                (Harm.MISSING_FILE, Harm.LOSS, False, False), (Harm.FORGETTING, Harm.MISSING_FILE, False, False),
+                (Harm.MISSING_FILE, Harm.MISSING_FILE, False, False)):
             blows = [(first, "a"), (second, "b")]
             self.assertEqual((is_survived(blows, 1), is_survived(blows, 2)), (of_three, of_five), blows)
 
@@ -218,11 +230,11 @@ class Bytes(unittest.TestCase):
         return write
 
     def test_a_dropped_write_leaves_the_older_bytes_and_the_newer_time(self):
-        write, time = self.write(), self.file.stat().st_mtime_ns
+        write, modified = self.write(), self.file.stat().st_mtime_ns
         self.assertEqual((write.offset, write.old, write.new), (BLOCK + 4, b"two", b"TWO"))
         self.assertTrue(write.is_in(self.volume.copy()))
         write.drop()
-        self.assertEqual((self.file.read_bytes(), self.file.stat().st_mtime_ns), (self.old, time))
+        self.assertEqual((self.file.read_bytes(), self.file.stat().st_mtime_ns), (self.old, modified))
         self.assertFalse(write.is_in(self.volume.copy()))
 
     def test_one_bit_flips_among_the_written_bytes(self):
@@ -242,6 +254,55 @@ class Bytes(unittest.TestCase):
 
     def test_the_checksum_of_frames_has_the_standard_check_value(self):
         self.assertEqual(crc32c(b"123456789"), 0xE3069283)
+
+
+class Computers(unittest.TestCase):
+    # Each process says what it finds on its computer, and leaves a file in the memory.
+    VISITS = """
+import computer, subprocess
+def visit(where, name):
+    script = f"echo $(cat /proc/sys/kernel/random/boot_id) $(ls /dev/shm); touch /dev/shm/{name}"
+    subprocess.run(where.command("sh", "-c", script), check=True)
+here, there = computer.Computer(), computer.Computer()
+visit(here, "a"), visit(there, "b"), visit(here, "c")
+here.empty_memory(), visit(here, "d")
+here.reboot(), visit(here, "e"), visit(there, "f")
+"""
+
+    def test_each_has_its_own_memory_and_boot(self):
+        if refusal := namespaces.refusal():
+            self.skipTest(refusal)
+        command = [*namespaces.launcher(), sys.executable, "-Bc", self.VISITS]
+        visits = [line.split() for line in subprocess.check_output(command, cwd=HERE, text=True).splitlines()]
+        boots = [visit[0] for visit in visits]
+        self.assertEqual([visit[1:] for visit in visits], [[], [], ["a"], [], [], ["b"]])
+        self.assertEqual([boots.index(boot) for boot in boots], [0, 1, 0, 0, 4, 1])
+
+    def test_only_releases_that_were_loaded_count_as_mixed(self):
+        old, new = "--- sqlite 0\nthis process has SQLite 3.40.1\n", "this process has SQLite 3.54.1\n"
+        self.assertEqual(releases.summary(releases.named_in([old, new, old])), "it mixed SQLite 3.40.1 and 3.54.1")
+        self.assertIn("did not mix", releases.summary(releases.named_in([old, old])))
+
+
+class Times(unittest.TestCase):
+    def test_only_the_blocks_count_as_faults(self):
+        keeper = Timekeeper()
+        time.sleep(0.1)
+        before = keeper.seconds
+        with keeper.on_faults():
+            time.sleep(0.1)
+        self.assertTrue(0.1 <= keeper.share_on_faults * keeper.seconds <= keeper.seconds - before + 0.05)
+
+    def test_a_judge_that_gets_no_processor_says_so(self):
+        program = ("import time, timekeeper; keeper = timekeeper.Timekeeper(); print(flush=True); input(); "
+                   "time.sleep(0.5); print(keeper)")
+        with subprocess.Popen([sys.executable, "-Bc", program], cwd=HERE, text=True, stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE) as judge:
+            judge.stdout.readline()
+            judge.send_signal(signal.SIGSTOP)
+            time.sleep(STALL_SECONDS + 0.2)
+            judge.send_signal(signal.SIGCONT)
+            self.assertIn("the judge itself was starved", judge.communicate("\n")[0])
 
 
 class Connections(unittest.TestCase):

@@ -16,6 +16,12 @@ DELAY = 0.05
 
 
 def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
+    with cluster.time.on_faults():
+        _lose_and_recover(cluster, workload, chance)
+    upkeep.wait_until_calm(cluster)
+
+
+def _lose_and_recover(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
     replicas = {log: cluster.replicas_of(log) for log in cluster.logs}
     log = chance.choice(cluster.logs)
     doomed = chance.sample(replicas[log], cluster.minority + 1)
@@ -54,6 +60,5 @@ def play(cluster: Cluster, workload: Workload, chance: random.Random) -> None:
                 recovery.recover_group(cluster, each_log, [each for each in machines if each in others], chance)
         upkeep.wait_until_healthy(cluster)
         workload.read_all(cluster.members)
-        upkeep.wait_until_calm(cluster)
     else:
         recovery.recover(cluster, workload, chance.choice(others))

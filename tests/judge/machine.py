@@ -1,4 +1,4 @@
-"""One machine: its process, its volume, and the ways in which an operator talks to it."""
+"""One machine: its process, its volume, its computers, and the ways in which an operator talks to it."""
 import contextlib
 import dataclasses
 import json
@@ -12,6 +12,7 @@ import urllib.request
 from collections.abc import Iterator
 from typing import Any
 
+from computer import Computer
 from network import Network, address_of
 from package import Package
 from volume import Copy, Image, Volume
@@ -34,12 +35,13 @@ class Answer:
 
 
 class Machine:
-    def __init__(self, id: int, host: int, folder: pathlib.Path, package: Package, network: Network) -> None:
+    def __init__(self, id: int, host: int, folder: pathlib.Path, package: Package, network: Network,
+                 computers: tuple[Computer, Computer]) -> None:
         self.id, self.host, self.folder, self._package, self._network = id, host, folder, package, network
+        self.computer, self._other_computer = computers  # The first has the disk and the address.
         self.volume = Volume(folder / "volume")
         self.images: list[Image] = []  # Those to which its volume can be rolled back, the oldest first.
         self.flags: list[str] = []  # Those that only this machine has.
-        self.may_answer_wrongly = False  # The manual allows that for a while. Clients then avoid it.
         self.program = package.service
         self.excuse: str | None = None  # A process that has printed this may end by itself.
         self.grace: float | None = None  # The seconds after which stop() may kill the process.
@@ -71,11 +73,6 @@ class Machine:
             log.seek(self._log_start if offset is None else offset)
             return log.read().decode(errors="replace")
 
-    def shared_memory(self) -> list[pathlib.Path]:
-        """The files of its process that a reboot would remove."""
-        maps = pathlib.Path(f"/proc/{self._process.pid}/maps").read_text() if self._process else ""
-        return [pathlib.Path(each) for each in set(re.findall(r"(?m)/dev/shm/synod-\S+$", maps))]
-
     def start(self, arguments: list[str]) -> None:
         """Does nothing if it has a process. That process ends with this one at the latest."""
         if self._process:
@@ -85,17 +82,20 @@ class Machine:
         with open(self.folder / "log", "ab", buffering=0) as log, self._network.inside(self.host):
             log.write(f"--- {' '.join(arguments + own)}\n".encode())
             self._log_start = log.tell()
-            command = ["setpriv", "--pdeathsig", "KILL", str(self.program), *arguments, *own]
+            command = ["setpriv", "--pdeathsig", "KILL", *self.computer.command(self.program, *arguments, *own)]
             self._process = subprocess.Popen(command, cwd=self.folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def kill(self) -> None:
         self._end(signal.SIGKILL)
 
     def reboot(self) -> None:
-        memory = self.shared_memory()
         self.kill()
-        for path in memory:
-            path.unlink(missing_ok=True)
+        self.computer.reboot()
+
+    def move_disk(self) -> None:
+        """Kills its process. The computer that the disk leaves does not reboot, and gets it back at the next move."""
+        self.kill()
+        self.computer, self._other_computer = self._other_computer, self.computer
 
     def stop(self) -> None:
         self.thaw()
@@ -134,13 +134,12 @@ class Machine:
 
     def synod(self, *words: object, patience: int = PATIENCE) -> Answer:
         """Runs the command for this machine's node."""
-        return self.tool("--admin", "admin.sock", "--timeout", patience, *words)
+        return self._run([str(self._package.command), "--json", "--admin", "admin.sock", "--timeout", str(patience),
+                          *map(str, words)])
 
     def tool(self, *words: object) -> Answer:
-        """Runs the command in this machine's folder."""
-        done = subprocess.run([self._package.command, "--json", *map(str, words)], cwd=self.folder, text=True,
-                              stdin=subprocess.DEVNULL, capture_output=True, timeout=2 * PATIENCE, check=False)
-        return Answer(done.returncode, json.loads(done.stdout) if done.stdout else {"text": done.stderr})
+        """Runs a command that works on files. Like a node, it sees the memory and the boot of the computer."""
+        return self._run(self.computer.command(self._package.command, "--json", *words))
 
     def ask(self, line: str, log: int = 0, patience: float = 10) -> str:
         """The admin port's answer, which costs less than the command. It is empty if none comes."""
@@ -166,6 +165,11 @@ class Machine:
             if found := re.search(rf"(?m)^{name}(?:{{.*}})? (\S+)$", page.read().decode()):
                 return float(found[1])
         return None
+
+    def _run(self, command: list[str]) -> Answer:
+        done = subprocess.run(command, cwd=self.folder, text=True, stdin=subprocess.DEVNULL, capture_output=True,
+                              timeout=2 * PATIENCE, check=False)
+        return Answer(done.returncode, json.loads(done.stdout) if done.stdout else {"text": done.stderr})
 
     def _end(self, how: signal.Signals) -> None:
         if self._process:

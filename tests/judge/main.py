@@ -11,8 +11,10 @@ import subprocess
 import sys
 import tempfile
 
+import namespaces
 import package
 import traps
+from controls import CONTROLS
 from setups import SETUPS
 
 SKIPPED = 77
@@ -31,6 +33,9 @@ def parse_arguments() -> argparse.Namespace:
                         help=f"draw only failing callbacks: `all`, or those that fit some of {', '.join(words)}")
     parser.add_argument("--http", nargs="?", const="with-keys", choices=["with-keys", "without-keys"],
                         help="instead of the set-ups, judge examples/jobs over HTTP; without keys, it must fail")
+    parser.add_argument("--controls", nargs="*", choices=CONTROLS, metavar="NAME",
+                        help="instead of the set-ups, play faults with their guards switched off, until the judge "
+                             f"finds the loss; without a name, all of {', '.join(CONTROLS)}")
     parser.add_argument("--prefix", type=lambda text: pathlib.Path(text).resolve(),
                         help="the installed package to judge; default: this tree, built in build/judge")
     parser.add_argument("--keep", action="store_true", help="also keep the folders of the set-ups that pass")
@@ -38,27 +43,30 @@ def parse_arguments() -> argparse.Namespace:
     return parser.parse_args()
 
 
-def in_namespace() -> list[str]:
-    """The words before a command that gets a network of its own, and ends with this program at the latest."""
-    words = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
-    if not pathlib.Path(tempfile.gettempdir()).is_relative_to("/dev/shm"):
-        # Killed nodes leave files in shared memory, which must vanish with the run.
-        words += ["--mount", "sh", "-c", 'mount -t tmpfs judge /dev/shm && exec "$@"', "sh"]
-    words += ["setpriv", "--pdeathsig", "KILL"]
-    probe = subprocess.run([*words, "ip", "tuntap", "add", "mode", "tun"], capture_output=True, text=True, check=False)
-    if probe.returncode != 0:
-        print(f"skipped: the judge needs network and mount namespaces, and /dev/net/tun: {probe.stderr.strip()}")
-        sys.exit(SKIPPED)
-    return words
+def names_of_trials(arguments: argparse.Namespace) -> list[str]:
+    if arguments.controls is not None:
+        return list(dict.fromkeys(arguments.controls or CONTROLS))
+    return ["http"] if arguments.http else list(dict.fromkeys(arguments.setups))
 
 
-def trial_of(setup: str, arguments: argparse.Namespace, prefix: pathlib.Path, folder: str) -> list[object]:
-    """The program that plays a set-up, and its arguments."""
+def trial_of(name: str, arguments: argparse.Namespace, prefix: pathlib.Path, folder: str) -> list[object]:
+    """The program that plays it, and its arguments."""
     seconds = 60 * arguments.minutes
-    if arguments.http:
+    if name in CONTROLS:
+        return [package.HERE / "controls.py", name, arguments.seed, seconds, prefix, folder]
+    if name == "http":
         return [package.HERE / "over_http.py", arguments.seed, seconds, prefix, folder, arguments.http]
-    return [package.HERE / "trial.py", setup, arguments.seed, seconds, arguments.skips, prefix, folder,
+    return [package.HERE / "trial.py", name, arguments.seed, seconds, arguments.skips, prefix, folder,
             *arguments.callbacks]
+
+
+def words_to_repeat(name: str, arguments: argparse.Namespace) -> str:
+    if name in CONTROLS:
+        return f"--controls {name}"
+    if name == "http":
+        return f"--http {arguments.http}"
+    only = f" --callbacks {' '.join(arguments.callbacks)}" if arguments.callbacks else ""
+    return f"--setups {name} --skips {arguments.skips}{only}"
 
 
 def main() -> int:
@@ -67,27 +75,33 @@ def main() -> int:
     judged = package.prepare(arguments.prefix, over_http=bool(arguments.http))
     if arguments.build_only:
         return 0
-    launcher, trials = in_namespace(), {}
-    for setup in ["http"] if arguments.http else dict.fromkeys(arguments.setups):
-        folder = tempfile.mkdtemp(prefix=f"judge-{setup}-")
-        print(f"{setup}, seed {arguments.seed}: runs in {folder}", flush=True)
-        words = [*launcher, sys.executable, "-B", *trial_of(setup, arguments, judged.prefix, folder)]
-        trials[setup] = folder, subprocess.Popen([str(word) for word in words], stdout=subprocess.PIPE, text=True)
+    if refusal := namespaces.refusal():
+        print(f"skipped: {refusal}")
+        return SKIPPED
+    # No machine could see a folder in this system's /dev/shm.
+    parent = "/tmp" if pathlib.Path(tempfile.gettempdir()).resolve().is_relative_to("/dev/shm") else None
+    names, trials = names_of_trials(arguments), {}
+    for name in names:
+        if name == "releases" and not judged.second_sqlite:
+            print(f"{name}: skipped, because there is no second release of SQLite", flush=True)
+            continue
+        folder = tempfile.mkdtemp(prefix=f"judge-{name}-", dir=parent)
+        print(f"{name}, seed {arguments.seed}: runs in {folder}", flush=True)
+        words = [*namespaces.launcher(), sys.executable, "-B", *trial_of(name, arguments, judged.prefix, folder)]
+        trials[name] = folder, subprocess.Popen([str(word) for word in words], stdout=subprocess.PIPE, text=True)
     failed = 0
-    only = f" --callbacks {' '.join(arguments.callbacks)}" if arguments.callbacks else ""
-    for setup, (folder, trial) in trials.items():
+    for name, (folder, trial) in trials.items():
         report = trial.communicate()[0].strip()
         if trial.returncode == 0:
-            print(f"{setup}, seed {arguments.seed}: {report}", flush=True)
+            print(f"{name}, seed {arguments.seed}: {report}", flush=True)
             if not arguments.keep:
                 shutil.rmtree(folder)
         else:
             failed += 1
-            which = f"--http {arguments.http}" if arguments.http else f"--setups {setup}"
-            print(f"{setup}, seed {arguments.seed}: the story\n{report}\nIts files are in {folder}. To play it again: "
-                  f"tests/judge/run --seed {arguments.seed} {which} --minutes {arguments.minutes:g} "
-                  f"--skips {arguments.skips} --prefix {judged.prefix}{only}", flush=True)
-    print(f"{len(trials) - failed} passed, {failed} failed")
+            print(f"{name}, seed {arguments.seed}: the story\n{report}\nIts files are in {folder}. To play it again: "
+                  f"tests/judge/run --seed {arguments.seed} {words_to_repeat(name, arguments)} "
+                  f"--minutes {arguments.minutes:g} --prefix {judged.prefix}", flush=True)
+    print(f"{len(trials) - failed} passed, {failed} failed, {len(names) - len(trials)} skipped")
     return int(failed > 0)
 
 

@@ -28,6 +28,14 @@ class Outage:
     def play(self) -> None:
         cluster = self._cluster
         sound = {log: replicas - set(self._dead) for log, replicas in self._settled_placement().items()}
+        with cluster.time.on_faults():
+            self._suffer(sound)
+        upkeep.wait_until_calm(cluster)
+        cluster.story.counts["outages"] += 1
+
+    def _suffer(self, sound: dict[int, set[Machine]]) -> None:
+        """`sound` has the replicas of each group that are on running machines."""
+        cluster = self._cluster
         cluster.story.tell(f"=== {_names(self._dead)} and the link between {_names(self._link)} stay dead")
         for machine in self._dead:
             machine.kill()
@@ -46,8 +54,6 @@ class Outage:
         upkeep.wait_until_healthy(cluster)
         cluster.until(lambda: self._voters() == {each.id for each in cluster.members}, "all machines vote in group 0")
         self._workload.read_all(cluster.members)
-        upkeep.wait_until_calm(cluster)
-        cluster.story.counts["outages"] += 1
 
     def _settled_placement(self) -> dict[int, set[Machine]]:
         cluster = self._cluster

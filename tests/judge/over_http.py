@@ -16,11 +16,11 @@ import subprocess
 import sys
 import threading
 import time
-import traceback
 from collections.abc import Iterator
 from typing import Any
 
 import keys
+import report
 from cluster import NAME, Cluster
 from keys import Call, Job
 from machine import PATIENCE, PEER_PORT, Machine
@@ -142,7 +142,7 @@ def strike_clients(cluster: Cluster, clients: list[Client], chance: random.Rando
         return any(run.done() for run in runs)
     try:
         while time.monotonic() < end and not cluster.within(chance.uniform(1, 4), has_failed):
-            with fault(cluster, chance):
+            with cluster.time.on_faults(), fault(cluster, chance):
                 cluster.within(chance.uniform(0.2, 4), has_failed)
     finally:
         is_over.set()
@@ -160,7 +160,7 @@ def check_deliveries(cluster: Cluster, calls: list[Call], results: pathlib.Path)
         raise Guilty(Verdict.UNWANTED, f"nobody has finished the delivered jobs {unwanted}")
 
 
-def judge(cluster: Cluster, seed: str, seconds: float, sends_keys: bool, folder: pathlib.Path) -> None:
+def judge(cluster: Cluster, seed: str, seconds: float, sends_keys: bool, folder: pathlib.Path) -> str:
     cluster.start(*cluster.members)
     cluster.insist(cluster.members[0], "found")
     for machine in cluster.members:
@@ -182,31 +182,19 @@ def judge(cluster: Cluster, seed: str, seconds: float, sends_keys: bool, folder:
     if not all(counts.values()):
         raise AssertionError(f"the run has shown nothing: {counts}")
     cluster.story.counts.update(counts)
+    return cluster.story.summary()
 
 
 def main(seed: str, seconds: str, prefix: str, folder: str, way: str) -> int:
-    """Prints and returns what trial.py does."""
-    began, place = time.monotonic(), pathlib.Path(folder)
+    place = pathlib.Path(folder)
     cluster = Scheduler(OVER_HTTP, Package(pathlib.Path(prefix)), place, random.Random(seed))
     with open(place / "results.txt", "wb") as results, open(place / "receiver.log", "wb") as log:
         command = ["setpriv", "--pdeathsig", "KILL", sys.executable, "-B", str(JOBS / "receiver.py"), RECEIVER]
         receiver = subprocess.Popen(command, stdout=results, stderr=log)
     cluster.story.tell(f"{cluster.size} machines found a cluster")
-    try:
-        judge(cluster, seed, float(seconds), way == "with-keys", place)
-        counts = ", ".join(f"{name}: {n}" for name, n in cluster.story.counts.items())
-        print(f"passed in {time.monotonic() - began:.0f} s; {counts}")
-        return 0
-    except Guilty as guilt:
-        print(f"{cluster.story.path.read_text()}FAILED after {time.monotonic() - began:.0f} s: {guilt}")
-        return 1
-    except Exception:
-        print(f"{cluster.story.path.read_text()}{traceback.format_exc()}FAILED: the judge itself has an error")
-        return 2
-    finally:
-        receiver.kill()
-        for machine in cluster.members:
-            machine.kill()
+    status = report.conclude(cluster, lambda: judge(cluster, seed, float(seconds), way == "with-keys", place))
+    receiver.kill()
+    return status
 
 
 if __name__ == "__main__":

@@ -7,9 +7,12 @@ import shutil
 import subprocess
 import sys
 
+import releases
+
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 BUILD = TOP / "build/judge"
+SECOND_SQLITE = BUILD / "second-sqlite"
 JOBS = TOP / "examples/jobs"
 
 
@@ -29,6 +32,11 @@ class Package:
     def jobs(self) -> pathlib.Path:
         return BUILD / f"jobs-{hashlib.sha256(bytes(self.prefix)).hexdigest()[:8]}" / "synod-jobs"
 
+    @property
+    def second_sqlite(self) -> pathlib.Path | None:
+        """The folder with its library."""
+        return SECOND_SQLITE if (SECOND_SQLITE / releases.LIBRARY).exists() else None
+
 
 def prepare(prefix: pathlib.Path | None, over_http: bool = False) -> Package:
     """Builds what is missing or outdated. Without a prefix, it builds and installs this tree."""
@@ -40,6 +48,8 @@ def prepare(prefix: pathlib.Path | None, over_http: bool = False) -> Package:
             sys.exit(f"{package.prefix} holds no installed Synod: {package.command} is missing")
         source, program = (JOBS, package.jobs) if over_http else (HERE / "service", package.service)
         _build(source, program.parent, program.name, f"-DCMAKE_PREFIX_PATH={package.prefix}")
+        if not over_http:
+            releases.install(SECOND_SQLITE)
     return package
 
 

@@ -78,8 +78,6 @@ def _stop_and_move_away(cluster: Cluster) -> dict[Machine, pathlib.Path]:
 
 def _start_new_cluster(cluster: Cluster, workload: Workload, first: Machine, cluster_id: str) -> None:
     cluster.id, cluster.last_touched = cluster_id, first
-    for machine in cluster.members:
-        machine.may_answer_wrongly = False
     cluster.start(first)
     upkeep.wait_until_it_serves_alone(cluster, first)
     workload.read_all([first])

@@ -6,6 +6,8 @@ import dataclasses
 class Setup:
     state: str  # The first argument of the service.
     heals: bool = False  # Whether it has six machines, whose faults last until Synod has repaired what it can.
+    sizes: tuple[int, ...] = (3, 3, 3, 4, 5)  # A cluster without groups draws one of these.
+    own_flags: tuple[str, ...] = ()  # With these, a control switches a guard off.
 
     @property
     def name(self) -> str:
@@ -17,7 +19,7 @@ class Setup:
 
     @property
     def has_database(self) -> bool:
-        return self.state == "sqlite"
+        return self.state.endswith("sqlite")
 
     @property
     def flags(self) -> list[str]:

@@ -34,6 +34,9 @@ class Story:
         self.path = path
         self.counts: collections.Counter[str] = collections.Counter()  # For the summary of a run.
 
+    def summary(self) -> str:
+        return ", ".join(f"{name}: {number}" for name, number in self.counts.items())
+
     def tell(self, text: str) -> None:
         now = time.time()
         with open(self.path, "a", encoding="utf-8") as file:

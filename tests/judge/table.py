@@ -9,10 +9,12 @@ class Harm(enum.Enum):
     ROT = enum.auto()  # Damage to records that all members hold. It may count as a lost journal.
     LOSS = enum.auto()  # A journal or a database is lost.
     FORGETTING = enum.auto()  # A disk forgets its last writes, or is rolled back.
+    MISSING_FILE = enum.auto()  # Of a journal. It depends on the file whether that is LOSS or FORGETTING.
     WRONG_STATE = enum.auto()
 
 
-OF_DISKS = {Harm.ROT, Harm.LOSS, Harm.FORGETTING}
+OF_DISKS = {Harm.ROT, Harm.LOSS, Harm.FORGETTING, Harm.MISSING_FILE}
+MAY_FORGET = {Harm.FORGETTING, Harm.MISSING_FILE}
 Blows = Sequence[tuple[Harm, Hashable]]  # Each with the machine that it hits.
 
 
@@ -22,6 +24,10 @@ def _hit_by(blows: Blows, *harms: Harm) -> set[Hashable]:
 
 def is_survived(blows: Blows, minority: int) -> bool:
     """Whether the table promises that acknowledged entries survive all these at once."""
+    for at, (harm, machine) in enumerate(blows):
+        if harm is Harm.MISSING_FILE:
+            return all(is_survived([*blows[:at], (each, machine), *blows[at + 1:]], minority)
+                       for each in (Harm.LOSS, Harm.FORGETTING))
     forgetful, lost = _hit_by(blows, Harm.FORGETTING), _hit_by(blows, Harm.LOSS)
     if len(_hit_by(blows, Harm.LOSS, Harm.WRONG_STATE)) > minority:
         return False

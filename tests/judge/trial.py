@@ -4,20 +4,18 @@ main.py starts this program in a network namespace of its own: trial.py SETUP SE
 Further words are those of --callbacks.
 """
 import itertools
-import os
 import pathlib
 import random
-import resource
 import sys
-import threading
 import time
-import traceback
 from collections.abc import Callable
 
 import gray_failure
 import lost_quorum
 import poison
 import recovery
+import releases
+import report
 import traps
 import upkeep
 from callbacks import CallbackEpisode
@@ -25,9 +23,12 @@ from cluster import Cluster
 from episode import Episode
 from outage import Outage
 from package import Package
+from round_trip import RoundTrip
 from setups import SETUPS
 from story import Guilty, Verdict
 from workload import Workload
+
+LONG_RUN_SECONDS = 300  # In a shorter run, the founding and the youth may take most of the time.
 
 
 class Trial:
@@ -36,21 +37,30 @@ class Trial:
         self._workload = Workload(cluster, random.Random(f"{seed}/clients"))
         self._has_only_traps, self._traps = bool(callbacks), traps.deal(callbacks, random.Random(f"{seed}/traps"))
 
-    def run(self, end: float) -> None:
-        """Each step has its own generator, so that the timing of one does not change what the next draws."""
-        upkeep.found(self._cluster)
+    def run(self, seconds: float) -> str:
+        """Returns what it has shown."""
+        cluster = self._cluster
+        upkeep.found(cluster)
+        mix = f"; {releases.summary(cluster.sqlite_releases())}" if cluster.setup.has_database else ""
         self._workload.resume()
         self._grow_old(random.Random(f"{self._seed}/youth"))
+        self._take_steps(seconds)
+        self._workload.drain()
+        self._workload.read_all(cluster.members)
+        if cluster.unnamed:
+            raise Guilty(Verdict.UNNAMED, "; ".join(cluster.unnamed))
+        if seconds >= LONG_RUN_SECONDS and cluster.time.share_on_faults <= 0.5 and not cluster.time.is_starved:
+            raise AssertionError("the run has not spent most of its time on faults")
+        return f"acknowledged entries: {cluster.history.acknowledged}, {cluster.story.summary()}{mix}"
+
+    def _take_steps(self, seconds: float) -> None:
+        """Each step has its own generator, so that the timing of one does not change what the next draws."""
         usual = self._suffer_outage if self._cluster.setup.heals else self._step
         step = self._fail_callback if self._has_only_traps else usual
         for number in itertools.count():
             step(random.Random(f"{self._seed}/{number}"))
-            if time.monotonic() > end:
+            if self._cluster.time.seconds > seconds:
                 break
-        self._workload.drain()
-        self._workload.read_all(self._cluster.members)
-        if self._cluster.unnamed:
-            raise Guilty(Verdict.UNNAMED, "; ".join(self._cluster.unnamed))
 
     def _grow_old(self, chance: random.Random) -> None:
         stages: list[Callable[[random.Random], None]] = [self._restore, self._change_members, self._upgrade]
@@ -63,12 +73,15 @@ class Trial:
         steps: dict[Callable[[random.Random], None], int] = {
             self._strike: 24, self._lose_quorum: 6 if self._cluster.setup.has_groups else 2,
             self._fail_callback: 10, self._restore: 1, self._skip: 1, self._restart: 1, self._take_images: 3,
-            self._suffer_gray_failure: 4}
+            self._suffer_gray_failure: 4, self._move_disk: 5}
         [step] = chance.choices(list(steps), list(steps.values()))
         step(chance)
 
     def _strike(self, chance: random.Random) -> None:
         Episode(self._cluster, self._workload, chance).play()
+
+    def _move_disk(self, chance: random.Random) -> None:
+        RoundTrip(self._cluster, self._workload, chance).play()
 
     def _suffer_outage(self, chance: random.Random) -> None:
         Outage(self._cluster, self._workload, chance).play()
@@ -104,39 +117,11 @@ class Trial:
 
 
 def main(setup: str, seed: str, seconds: str, skips: str, prefix: str, folder: str, *callbacks: str) -> int:
-    """Prints one line if Synod has passed. The status is 1 if it has not, and 2 if the judge itself has failed."""
-    began, seed = time.monotonic(), f"{seed}/{setup}"
+    seed = f"{seed}/{setup}"
     cluster = Cluster(SETUPS[setup], Package(pathlib.Path(prefix)), pathlib.Path(folder), random.Random(seed))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # The traps abort many processes.
-    threading.excepthook = _end_after_error_in_thread
-    try:
-        Trial(cluster, seed, int(skips), list(callbacks)).run(began + float(seconds))
-        counts = {"acknowledged entries": cluster.history.acknowledged, **cluster.story.counts}
-        print(f"passed in {time.monotonic() - began:.0f} s;", ", ".join(f"{name}: {n}" for name, n in counts.items()))
-        return 0
-    except Guilty as guilt:
-        _note_statuses(cluster)
-        print(f"{cluster.story.path.read_text()}FAILED after {time.monotonic() - began:.0f} s: {guilt}")
-        return 1
-    except Exception:
-        print(f"{cluster.story.path.read_text()}{traceback.format_exc()}FAILED: the judge itself has an error")
-        return 2
-    finally:
-        cluster.history.save(pathlib.Path(folder) / "history.edn")
-        for machine in cluster.members:
-            machine.kill()
-
-
-def _note_statuses(cluster: Cluster) -> None:
-    for machine in cluster.members:
-        lines = [machine.ask("status", log) for log in sorted({0, *cluster.logs})]
-        (machine.folder / "status").write_text("\n".join([*lines, str(machine.synod("wait", patience=1)), ""]))
-
-
-def _end_after_error_in_thread(error: threading.ExceptHookArgs) -> None:
-    """Without its clients or its network, a trial would show nothing."""
-    traceback.print_exception(error.exc_value)
-    os._exit(2)
+    status = report.conclude(cluster, lambda: Trial(cluster, seed, int(skips), list(callbacks)).run(float(seconds)))
+    cluster.history.save(pathlib.Path(folder) / "history.edn")
+    return status
 
 
 if __name__ == "__main__":

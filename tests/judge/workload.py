@@ -1,11 +1,9 @@
 """Clients that append to lists and read them, and record all that in the history."""
-import contextlib
 import dataclasses
 import itertools
 import random
 import threading
 import time
-from collections.abc import Iterator
 
 from client import Connection, Failed, Fate
 from cluster import NAME, Cluster
@@ -16,6 +14,7 @@ KEYS_IN_USE = 2  # In each log. Older lists are only read.
 APPENDS_PER_KEY = 16
 BACKGROUND_CLIENTS = 2
 PAUSE = 0.25  # The mean number of seconds between two requests of such a client.
+HALF_BUDGET = 1 << 19  # Of the service's statement that writes two rows.
 
 
 def name_of(log: int) -> str:
@@ -75,9 +74,12 @@ class Client:
         operation = self._history.begin([key], value)
         for attempt, machine in enumerate(machines):
             try:
-                with _trusting(machine):
-                    outcome = self._connection_to(machine).append(name_of(log), session.id, session.number,
-                                                                  attempt == 0, f"{key} {value}{mark}".encode())
+                outcome = self._connection_to(machine).append(name_of(log), session.id, session.number, attempt == 0,
+                                                              f"{key} {value}{mark}".encode())
+                if outcome == b"refused":
+                    self._cluster.story.counts["entries over the budget"] += 1
+                    self._history.fail(operation)
+                    return False
                 self._history.succeed(operation, {key: list(map(int, outcome.split()))}, str(machine))
                 return True
             except Failed as failure:
@@ -93,8 +95,7 @@ class Client:
         """Whether the machine has answered with all lists of the log, or with that of `key`."""
         operation = self._history.begin([key] if key else self._keys.of(log))
         try:
-            with _trusting(machine):
-                lists = lists_at(self._connection_to(machine), log, key)
+            lists = lists_at(self._connection_to(machine), log, key)
         except Failed:
             self._history.fail(operation)
             return False
@@ -107,22 +108,14 @@ class Client:
         machines = self._chance.choices([*self._cluster.members], k=3)
         if self._chance.random() < 0.3:
             self.read(log, machines[0], self._chance.choice(self._keys.of(log)[-KEYS_IN_USE - 1:]))
+        elif self._cluster.setup.has_database and self._chance.random() < 0.2:
+            # The judge does not know at which byte the budget ends. It only demands that all nodes agree.
+            self.append(log, machines, f"*{HALF_BUDGET - self._chance.randrange(32)}")
         else:
             self.append(log, machines)
 
     def _connection_to(self, machine: Machine) -> Connection:
         return self._connections.setdefault(machine.host, connect(machine))
-
-
-@contextlib.contextmanager
-def _trusting(machine: Machine) -> Iterator[None]:
-    """Fails a request unless the machine must answer correctly both before and after it."""
-    def check() -> None:
-        if machine.may_answer_wrongly:
-            raise Failed(f"{machine} may answer wrongly")
-    check()
-    yield
-    check()
 
 
 class Workload:
@@ -152,6 +145,9 @@ class Workload:
 
     def try_append(self, log: int, machines: list[Machine], mark: str = "") -> bool:
         return self._own.append(log, [self._chance.choice(machines)], mark)
+
+    def try_read(self, log: int, machine: Machine) -> bool:
+        return self._own.read(log, machine)
 
     def acknowledge(self, log: int, machines: list[Machine], count: int = 1) -> None:
         """Returns just after that many new entries were acknowledged by these machines."""

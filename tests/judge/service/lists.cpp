@@ -1,11 +1,14 @@
 // The service that the judge runs: lists of numbers, each under a key.
 //
-//   lists memory|sqlite|groups 0|1 FLAGS
+//   lists memory|sqlite|careless-sqlite|groups 0|1 FLAGS
 //
 // The second word is the release of this program. Entries, queries and answers are text:
 // - The entry "7 42" appends 42 to list 7. Its outcome is that whole list, such as " 40 42".
 // - The query "7" asks for list 7, and "0" for all lists. The answer has a line such as "7 40 42"
 //   for each of them that exists.
+// - In SQLite, the entry "7 42*500" first tries to write two rows of 500 bytes within a budget. If
+//   they exceed it, the outcome is "refused", and the list stays as it is. `careless-sqlite`
+//   decides by a sum of REAL values instead, which the manual forbids: releases of SQLite differ.
 //
 // An entry that does not begin with a number throws at every node. All entries throw at a node
 // while its working directory has the file `faulty`. An entry or a query may end with a mark such
@@ -13,6 +16,8 @@
 //
 // With the file `extras` at its start, a node also has a voter, verification, a decoration of its
 // own and an observer. Other nodes lack these, so that the judge also sees the default paths.
+#include <sqlite3.h>
+
 #include <cstdint>
 #include <filesystem>
 #include <iostream>
@@ -49,7 +54,7 @@ std::int64_t key_of(const Payload& text) { return std::stoll(std::string(text.te
 std::string item_of(const Payload& entry) {
   if (std::filesystem::exists("faulty")) throw std::runtime_error("this machine is faulty");
   pass_trap("apply", entry.text());
-  const std::string_view unmarked = entry.text().substr(0, entry.text().find('#'));
+  const std::string_view unmarked = entry.text().substr(0, entry.text().find_first_of("#*"));
   return std::string(unmarked.substr(unmarked.find(' ')));
 }
 
@@ -62,6 +67,32 @@ void pass_trap_of(const Archive& /*archive*/) {
 std::uint64_t constant_digest() {
   pass_trap("digest");
   return 1;
+}
+
+// The hooks of two releases of SQLite show other values for the rows of these tables.
+constexpr const char* kAwkwardTables =
+    "CREATE TABLE computed (size AS (length(data)), id INTEGER PRIMARY KEY, data);"
+    "CREATE TABLE widened (id REAL, data); INSERT INTO widened (id) VALUES (1), (2);"
+    "ALTER TABLE widened ADD COLUMN added DEFAULT 'four'";
+
+// It keeps none of the rows, so that the database stays small.
+bool fits_budget(synod::Sqlite& database, std::int64_t key, std::int64_t bytes) {
+  const synod::Sqlite::Savepoint undone(database);
+  database.execute("PRAGMA synod_bytes_max = 1048576");
+  try {
+    database.execute(key % 2 == 0
+                         ? "INSERT INTO computed VALUES (1, zeroblob(?1)), (2, zeroblob(?1))"
+                         : "UPDATE widened SET data = zeroblob(?1)",
+                     bytes);
+    return true;
+  } catch (const synod::SqlError& error) {
+    if (error.code() != SQLITE_TOOBIG) throw;
+    return false;
+  }
+}
+
+bool sums_exactly(synod::Sqlite& database) {
+  return database.first<int>("SELECT sum(column1) = 0.6 FROM (VALUES (0.1), (0.2), (0.3))") == 1;
 }
 
 // What both states share. The releases differ only in their version.
@@ -107,17 +138,27 @@ template <synod::StateVersion kRelease>
 struct InSqlite : Lists<kRelease> {
   using Database = synod::Sqlite;
 
+  static inline bool is_careless = false;  // It is set before the node starts.
+
   // The ballast spreads the lists over many pages.
   void create(synod::Sqlite& database) const {
     database.execute("CREATE TABLE lists (key INTEGER PRIMARY KEY, items TEXT, ballast BLOB)");
+    database.execute_script(kAwkwardTables);
   }
   Payload apply(const synod::ApplyContext& /*context*/, const Payload& entry,
                 synod::Sqlite& database) {
     const std::int64_t key = key_of(entry);
+    const std::string item = item_of(entry);
+    if (const std::size_t star = entry.text().find('*'); star != std::string_view::npos) {
+      const std::int64_t bytes = std::stoll(std::string(entry.text().substr(star + 1)));
+      const bool is_allowed =
+          is_careless ? sums_exactly(database) : fits_budget(database, key, bytes);
+      if (!is_allowed) return Payload::copy_of("refused");
+    }
     database.execute(
         "INSERT INTO lists VALUES (?, ?, zeroblob(1000))"
         " ON CONFLICT DO UPDATE SET items = items || excluded.items",
-        key, item_of(entry));
+        key, item);
     return Payload::copy_of(
         database.first<std::string>("SELECT items FROM lists WHERE key = ?", key).value_or(""));
   }
@@ -208,6 +249,8 @@ int serve(const std::string& state, std::vector<std::string> flags) {
   if (const std::optional<int> status = config.read(std::move(flags))) return *status;
   add_voter(config.options().node);
   if (state == "memory") return synod::serve(config, hooks<InMemory<kRelease>>());
+  std::cerr << "this process has SQLite " << sqlite3_libversion() << "\n";
+  InSqlite<kRelease>::is_careless = state == "careless-sqlite";
   return synod::serve(config, hooks<InSqlite<kRelease>>(),
                       synod::sqlite("volume/database/lists.db"));
 }
@@ -217,7 +260,7 @@ int serve(const std::string& state, std::vector<std::string> flags) {
 int main(int count, char** words) {
   const std::span all(words, static_cast<std::size_t>(count));
   if (all.size() < 3) {
-    std::cerr << "usage: lists memory|sqlite|groups 0|1 FLAGS\n";
+    std::cerr << "usage: lists memory|sqlite|careless-sqlite|groups 0|1 FLAGS\n";
     return synod::kWrongSettings;
   }
   const std::vector<std::string> flags(all.begin() + 3, all.end());
