@@ -57,11 +57,12 @@ class MissingSegmentAndMark(MissingJournalFile):
 
 class MissingLogAndVersions(MissingDatabaseFile):
     def strike(self) -> None:
-        """The victim always stops cleanly, and so makes a checkpoint."""
+        self.stop_beside_view()
 
-    def lose_file(self) -> None:
-        for path in self.victim.volume.database.glob("*.db-*"):
-            self.remove(path)
+    def spoil(self) -> None:
+        for path in self.victim.volume.database.iterdir():
+            if path.name.endswith(("-wal", "-versions")):
+                self.remove(path)
 
 
 class DroppedWriteWithoutVersions(DroppedWriteInDatabase):

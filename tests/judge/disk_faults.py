@@ -1,12 +1,15 @@
 """Faults of a node's disk. Each ends the victim's process, and then changes its files."""
+import contextlib
 import pathlib
 
 import upkeep
+from client import Failed
 from scene import Fault
 from setups import Setup
 from table import Harm
-from view import View
+from view import view_of
 from volume import Write
+from workload import connect, name_of
 
 
 class _DiskFault(Fault):
@@ -148,18 +151,23 @@ class MissingDatabase(_DatabaseFault):
 
 
 class MissingDatabaseFile(_DatabaseFault):
-    """A stop beside another program's view leaves a mixture of two commits, which is whole only with its log."""
     weight = 4
 
-    def begin(self) -> None:
-        self._view = View(self.victim.volume.database / "lists.db")
-        self.tell(f"another program {'holds a view of' if self._view.is_open else 'cannot read'} its database")
+    def strike(self) -> None:
+        if self.chance.random() < 0.5:
+            self.stop_beside_view()
+        else:
+            super().strike()
+
+    def stop_beside_view(self) -> None:
+        """A new session changes no list. So without its log, the file has the newest lists, but an older round."""
+        with view_of(self.victim.volume.database / "lists.db") as is_open:
+            with contextlib.suppress(Failed), contextlib.closing(connect(self.victim, patience=0.5)) as connection:
+                connection.open_session(name_of(self.scene.log))
+            self.victim.stop()
+        self.tell("is stopped" + (", while another program reads its database" if is_open else ""))
 
     def spoil(self) -> None:
-        self._view.close()
-        self.lose_file()
-
-    def lose_file(self) -> None:
         if paths := sorted(filter(pathlib.Path.is_file, self.victim.volume.database.iterdir())):
             [path] = self.chance.choices(paths, [3 if each.name.endswith("-wal") else 1 for each in paths])
             self.remove(path)

@@ -2,9 +2,11 @@
 
 It is a process of its own, because the judge would drop its locks whenever it closes the file after a copy.
 """
+import contextlib
 import pathlib
 import subprocess
 import sys
+from collections.abc import Iterator
 
 _READER = """
 import sqlite3, sys
@@ -16,14 +18,9 @@ sys.stdin.read()
 """
 
 
-class View:
-    """While it is open, a checkpoint copies only the pages that have not changed since."""
-
-    def __init__(self, database: pathlib.Path) -> None:
-        self._reader = subprocess.Popen([sys.executable, "-c", _READER, database.as_uri()], text=True,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-        # It fails if the node is just replacing its database.
-        self.is_open = bool(self._reader.stdout and self._reader.stdout.readline())
-
-    def close(self) -> None:
-        self._reader.communicate()
+@contextlib.contextmanager
+def view_of(database: pathlib.Path) -> Iterator[bool]:
+    """Meanwhile a checkpoint copies only the pages that do not change. It yields whether the view has opened."""
+    with subprocess.Popen([sys.executable, "-c", _READER, database.as_uri()], stdin=subprocess.PIPE,
+                          stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as reader:
+        yield bool(reader.stdout and reader.stdout.readline())
