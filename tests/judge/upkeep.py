@@ -75,11 +75,8 @@ def files_set_aside(machine: Machine) -> list[pathlib.Path]:
 
 
 def wait_for_scrub(cluster: Cluster, machine: Machine) -> None:
-    """Waits for a whole pass without damage. That takes two ends of a pass, since one may be under way."""
-    def passes() -> float:
-        return machine.metric("synod_scrub_passes_total") or 0
-    before = passes()
-    attend_until(cluster, lambda: passes() >= before + 2, f"the scrub of {machine} ends a pass")
+    """Waits for a whole pass without damage. Its process must have started after the damage."""
+    attend_until(cluster, lambda: machine.metric("synod_scrub_passes_total"), f"the scrub of {machine} ends a pass")
 
 
 def skip_failed_entry(cluster: Cluster, log: int) -> bool:
