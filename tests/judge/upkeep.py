@@ -75,8 +75,15 @@ def files_set_aside(machine: Machine) -> list[pathlib.Path]:
 
 
 def wait_for_scrub(cluster: Cluster, machine: Machine) -> None:
-    """Waits for a whole pass without damage. Its process must have started after the damage."""
-    attend_until(cluster, lambda: machine.metric("synod_scrub_passes_total"), f"the scrub of {machine} ends a pass")
+    """Waits until the node has repaired the damage from before its start, or has had the time to find it.
+
+    Only the journal's passes are counted. Two more of them take at least one pause, in which the database is read.
+    """
+    def count(name: str) -> float:
+        return machine.metric(f"synod_{name}_total") or 0
+    before = count("scrub_passes")
+    attend_until(cluster, lambda: count("damage_repaired") or count("scrub_passes") >= before + 2,
+                 f"the scrub of {machine} ends a pass")
 
 
 def skip_failed_entry(cluster: Cluster, log: int) -> bool:
