@@ -1,6 +1,7 @@
 """Backups count as reads: one that is not called stale must hold what was acknowledged before it began."""
 import contextlib
 import dataclasses
+import functools
 import pathlib
 import shutil
 import tempfile
@@ -47,12 +48,23 @@ def restore_into(cluster: Cluster, machine: Machine, file: pathlib.Path) -> Answ
 
 
 def verify(cluster: Cluster, backup: Backup) -> None:
-    """Restores it on a host that cannot reach the cluster, and reads all its lists."""
+    """Restores it on a host that cannot reach the cluster. The next faults need not wait until that node serves."""
+    finish_verification(cluster)
     trial = cluster.new_machine(backup.machine.id, ISOLATED)
     trial.flags = backup.machine.flags
     made = restore_into(cluster, trial, backup.file)
     cluster.start(trial, cluster_id=made.fields["cluster_id"])
+    cluster.read_restored_node = functools.partial(_read_all_lists, cluster, backup, trial, made)
 
+
+def finish_verification(cluster: Cluster) -> None:
+    """Reads the node that was restored last, which frees its host."""
+    if read := cluster.read_restored_node:
+        cluster.read_restored_node = None
+        read()
+
+
+def _read_all_lists(cluster: Cluster, backup: Backup, trial: Machine, made: Answer) -> None:
     def lists_of(log: int) -> list[Lists] | None:
         with contextlib.suppress(Failed), contextlib.closing(connect(trial)) as connection:
             return [lists_at(connection, log)]

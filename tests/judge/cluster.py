@@ -41,6 +41,7 @@ class Cluster:
         self.release = 0  # Of the service.
         self.may_vouch = True  # Whether the operator knows that no node can have applied an entry that fails.
         self.unnamed: list[str] = []  # Causes that no message has named. They fail the run only at its end.
+        self.read_restored_node: Callable[[], None] | None = None  # While a backup is tried on the isolated host.
         self._serial = itertools.count(1)
         self.members: list[Machine] = []
         for id in IDS[:self.size]:

@@ -40,11 +40,9 @@ class Timekeeper:
             self._seconds_on_faults += time.monotonic() - began
 
     def __str__(self) -> str:
-        spent = f"{self.seconds:.0f} s, {self.share_on_faults:.0%} of them on faults"
-        if not self.is_starved:
-            return spent
-        return (f"{spent} (the judge itself was starved: it was late for {self._seconds_late:.0f} s in all, "
-                f"and for {self._longest_stall:.1f} s at once)")
+        starved = "the judge itself was starved: it" if self.is_starved else "the judge"
+        return (f"{self.seconds:.0f} s, {self.share_on_faults:.0%} of them on faults ({starved} was late for "
+                f"{self._seconds_late:.0f} s in all, and for {self._longest_stall:.1f} s at once)")
 
     def _tick(self) -> None:
         last = self._began

@@ -10,6 +10,7 @@ import sys
 import time
 from collections.abc import Callable
 
+import backups
 import gray_failure
 import lost_quorum
 import poison
@@ -47,6 +48,7 @@ class Trial:
         self._take_steps(seconds)
         self._workload.drain()
         self._workload.read_all(cluster.members)
+        backups.finish_verification(cluster)
         if cluster.unnamed:
             raise Guilty(Verdict.UNNAMED, "; ".join(cluster.unnamed))
         if seconds >= LONG_RUN_SECONDS and cluster.time.share_on_faults <= 0.5 and not cluster.time.is_starved:
