@@ -95,7 +95,11 @@ step_long_examples() { test_folders dev "${example_tests[*]}"; }
 step_kills() { run_ctest build/dev -R '(ledger|shards)_crash_test.LongStrikes'; }
 
 # Five minutes of paired faults for each set-up. A system without network namespaces skips it, with status 77.
-step_judge() { tests/judge/run --prefix build/released-prefix --minutes 5 || [ $? -eq 77 ]; }
+# Without Synod's guards, the judge must find the losses.
+step_judge() {
+  local judge=(tests/judge/run --prefix build/released-prefix)
+  { "${judge[@]}" --minutes 5 && "${judge[@]}" --controls --minutes 3; } || [ $? -eq 77 ]
+}
 
 # Appends over HTTP are retried under kills and partitions. Without their keys, the judge must find one doubled.
 step_judge_http() {

@@ -194,7 +194,7 @@ void add_storage(Families& out, const NodeStatus& status) {
   const ScrubStatus& scrub = status.disk.scrub;
   out.add("synod_scrubbed_bytes_total", "Bytes that the node read to check its storage.",
           scrub.bytes);
-  out.add("synod_scrub_passes_total", "Checks of the whole storage that found no damage.",
+  out.add("synod_scrub_passes_total", "Checks of the whole journal that found no damage.",
           scrub.passes);
   out.add("synod_damage_found_total", "Times that the running node found its storage damaged.",
           scrub.damage_found);

@@ -40,6 +40,8 @@ struct IdleCore final : NodeCore {
   void transfer_leadership(NodeId, Done<absl::Status>) override {}
   void ask_versions(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
   void upgrade(Done<absl::StatusOr<VersionReport>> done) override { done(VersionReport()); }
+  void found(bool, Done<absl::StatusOr<ClusterId>> done) override { done(ClusterId()); }
+  void waive(Done<absl::Status> done) override { done(absl::OkStatus()); }
   void save_recording(Done<absl::StatusOr<std::string>> done) override { done("file"); }
   void on_event(absl::AnyInvocable<void(const Event&)>) override {}
   void status(Done<NodeStatus>) override {}
