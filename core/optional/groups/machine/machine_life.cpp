@@ -36,8 +36,9 @@ MachineLife::Alarm MachineLife::alarm() {
 
 // Ok means that the node of group 0 was shut down, perhaps through its admin port.
 void MachineLife::fail(const absl::Status& failure) {
-  if (phase_ == Phase::kStopping || phase_ == Phase::kStopped) return;
-  failure_.Update(failure);
+  if (phase_ == Phase::kStopped) return;
+  failure_.Update(failure);  // A shutdown may only be the consequence, and have overtaken it.
+  if (phase_ == Phase::kStopping) return;
   if (!failure.ok()) {
     environment_.report(GroupId(0), {failure.code(), "the host stops all groups: " +
                                                          std::string(failure.message())});
