@@ -67,6 +67,18 @@ TEST(SqliteLimits, AnUpdateCountsItsWholeRowsButInFormat10TheirGrowth) {
   EXPECT_THAT(own.run(update), HasSubstr("adds more than"));
 }
 
+void expect_budget_to_end_at(int most, const std::string& schema, const std::string& sql) {
+  SCOPED_TRACE(schema + "; " + sql);
+  EntryDriver own(schema);
+  const auto write = [&](int bytes) {
+    return own.apply([sql, bytes](Sqlite& db) {
+      return db.execute(kSmallBudget), std::to_string(db.execute(sql, bytes));
+    });
+  };
+  EXPECT_THAT(write(most + 1), HasSubstr("adds more than"));
+  EXPECT_EQ(write(most), "2");
+}
+
 // The hooks of SQLite 3.40 and 3.54 show other values for each of these.
 TEST(SqliteLimits, TheBudgetEndsAtTheSameByteInAnyReleaseOfSqlite) {
   struct Case {
@@ -91,16 +103,7 @@ TEST(SqliteLimits, TheBudgetEndsAtTheSameByteInAnyReleaseOfSqlite) {
            {"CREATE TABLE t(id INTEGER PRIMARY KEY, size AS (length(data)), data)", insert, 9 + 2},
            {keyed, insert, 9 + 2},
            {keyed + rows, update, 9 + 2}}) {
-    SCOPED_TRACE(schema + "; " + sql);
-    EntryDriver own(schema);
-    const auto write = [&](int bytes) {
-      return own.apply([sql, bytes](Sqlite& db) {
-        return db.execute(kSmallBudget), std::to_string(db.execute(sql, bytes));
-      });
-    };
-    const int most = (1 << 19) - other_bytes;
-    EXPECT_THAT(write(most + 1), HasSubstr("adds more than"));
-    EXPECT_EQ(write(most), "2");
+    expect_budget_to_end_at((1 << 19) - other_bytes, schema, sql);
   }
 }
 
