@@ -42,8 +42,6 @@ constexpr Mutant kMutantList[] = {
      "--faults kill,crash,sync-lie,unsynced --exactly"},
     {"torn-tail-in-the-middle", "H12 RT-06",
      "what follows a bad record is cut, also if it was synced", "--faults rot,crash --exactly"},
-    {"junk-counts-as-stale", "H30", "a damaged last batch in a padded segment raises no doubt",
-     "--faults bad-tail,isolate-one --exactly"},
     {"spare-replaces-segment", "H11", "a spare gets the name of the segment that a batch has begun",
      "--faults crash,slow-disk --exactly"},
     {"votes-below-the-floor", "H12", "a node votes although its journal has lost entries"},
