@@ -72,7 +72,7 @@ def fill_and_seed(cluster: Cluster) -> float:
     first, *others = cluster.nodes
     first.start()
     for node in others:
-        node.start("--skip-openings")
+        node.start("--skip-openings", "--without", "outcome_check")  # Their states differ on purpose.
     cluster.wait_for_all()
     cluster.fill(FILLER_BYTES)
     for node in cluster.nodes:  # Or a new node would get the openings, and not a snapshot.
