@@ -61,7 +61,10 @@ def wait_until_calm(cluster: Cluster) -> None:
     """
     def can_bear_loss() -> bool:
         statuses = [each.status() for each in cluster.members]
-        statuses += [each.status(log) for log in cluster.logs if log for each in cluster.replicas_of(log)]
+        # In a group at rest, only the leader hears that another replica votes again.
+        for log in filter(None, cluster.logs):
+            replicas = [each.status(log) for each in cluster.replicas_of(log)]
+            statuses += [each for each in replicas if each.get("status") == "leading"] or replicas
         return all(status.get("further_losses", "0") != "0" for status in statuses)
     cluster.until(can_bear_loss, "`further_losses` is above 0 at every node")
     wait_until_healthy(cluster)
