@@ -30,7 +30,10 @@ struct WrittenRocks {
 
   void note_sizes() {
     for (const std::string& name : own.folder().names("synod-1")) {
-      sizes[name].insert(std::filesystem::file_size(own.folder().path() / "synod-1" / name));
+      std::error_code gone;  // RocksDB removes outdated files in the background.
+      const std::size_t size =
+          std::filesystem::file_size(own.folder().path() / "synod-1" / name, gone);
+      if (!gone) sizes[name].insert(size);
     }
   }
 
