@@ -129,7 +129,7 @@ struct ReplicaView : ReplicaStatus {
   bool is_on_disk = false;              // The state is in a database.
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);
-  bool awaits_members = false;  // The cluster was recovered, and takes no writes until they join.
+  bool awaits_members = false;  // The cluster was recovered, and they have not joined yet.
   SYNOD_PRINTED_AFTER(ReplicaStatus, mandate_from, genesis, wanted, is_on_disk, settled_to,
                       awaits_members);
 };

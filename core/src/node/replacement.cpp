@@ -50,9 +50,8 @@ std::string Replacement::on_stranger(const ReplicaView& view, NodeId node, Clust
   return "a quorum of the old cluster " + to_string(cluster) +
          " still runs, so this node does not serve beside it. After a drill, do nothing. To keep "
          "this node in the old cluster, give it its old directory, or else an empty one and the "
-         "old "
-         "cluster id. To replace that cluster, stop all its nodes "
-         "first, and recover again if it has taken writes since";
+         "old cluster id. To replace that cluster, stop all its nodes first, and recover again if "
+         "it has taken writes since";
 }
 
 }  // namespace synod
