@@ -35,8 +35,9 @@ constexpr std::array<std::string_view, 2> json_names(Stage) { return {"queue", "
 class Scheduler {
  public:
   using Entry = std::variant<Submit, Claim, Finish, Delivered>;
-  using Outcome = std::optional<Job>;                 // Empty: the entry has changed nothing.
-  static constexpr synod::StateVersion kVersion = 1;  // Since 1, a restore repeats no id.
+  using Outcome = std::optional<Job>;  // Empty: the entry has changed nothing.
+  // Since version 1, a restore repeats no id, and the callers are checked.
+  static constexpr synod::StateVersion kVersion = 1;
   static synod::StateVersion version_of(const Entry& /*entry*/) { return 0; }
   // Waits until a job is at that stage, and returns the oldest one.
   struct Query {
@@ -44,7 +45,7 @@ class Scheduler {
     void serialize(auto& archive) { archive(CEREAL_NVP(first_in)); }
   };
 
-  Outcome apply(const synod::ApplyContext& context, const Entry& entry) {
+  Outcome apply(const synod::CallContext& context, const Entry& entry) {
     return std::visit([&](const auto& kind) { return run(context, kind); }, entry);
   }
 
@@ -54,7 +55,7 @@ class Scheduler {
   }
   void on_time(const synod::ApplyContext& context) {
     while (!claims_.empty() && *wake_at() <= context.now())
-      put(context, Stage::kQueue, claims_.extract(claims_.begin()).mapped());
+      workers_.erase(put(context, Stage::kQueue, claims_.extract(claims_.begin()).mapped()).id);
   }
 
   [[nodiscard]] std::optional<synod::QueryTopic> waits_for(const Query& query) const {
@@ -63,7 +64,10 @@ class Scheduler {
   }
   [[nodiscard]] Job answer(const Query& query) const { return at(query.first_in).begin()->second; }
 
-  void serialize(auto& archive) { archive(last_id_, queue_, claims_, outbox_); }
+  void serialize(auto& archive) {
+    archive(last_id_, queue_, claims_, outbox_);
+    if (synod::snapshot_version(archive) >= 1) archive(workers_);
+  }
 
  private:
   using Jobs = std::map<std::uint64_t, Job>;  // By id.
@@ -74,20 +78,25 @@ class Scheduler {
     last_id_ = is_restored ? context.round.value() : last_id_ + 1;
     return put(context, Stage::kQueue, {.id = last_id_, .text = submit.text});
   }
-  Outcome run(const synod::ApplyContext& context, const Claim& claim) {
+  Outcome run(const synod::CallContext& context, const Claim& claim) {
     if (queue_.empty()) return std::nullopt;
     Job job = queue_.extract(queue_.begin()).mapped();
+    if (context.version >= 1) workers_[job.id] = context.caller.user;
     ++job.attempt;
     return claims_[{context.after(std::chrono::seconds(claim.seconds)), job.id}] = job;
   }
-  Outcome run(const synod::ApplyContext& context, const Finish& finish) {
+  Outcome run(const synod::CallContext& context, const Finish& finish) {
+    const auto worker = workers_.find(finish.id);
+    if (worker != workers_.end() && worker->second != context.caller.user) return std::nullopt;
     const auto is_its = [&](const auto& claim) {
       return claim.second.id == finish.id && claim.second.attempt == finish.attempt;
     };
     if (std::erase_if(claims_, is_its) == 0) return std::nullopt;
+    workers_.erase(finish.id);
     return put(context, Stage::kOutbox, finish);
   }
-  Outcome run(const synod::ApplyContext& /*context*/, const Delivered& delivered) {
+  Outcome run(const synod::CallContext& context, const Delivered& delivered) {
+    if (context.version >= 1 && !context.caller.is_server()) return std::nullopt;
     return outbox_.erase(delivered.id) == 0 ? std::nullopt : Outcome(delivered);
   }
 
@@ -105,6 +114,7 @@ class Scheduler {
   std::uint64_t last_id_ = 0;
   Jobs queue_;
   std::map<std::pair<synod::LogTime, std::uint64_t>, Job> claims_;  // By deadline and id.
+  std::map<std::uint64_t, std::string> workers_;  // The user who holds each claim, by id.
   Jobs outbox_;
 };
 

@@ -78,7 +78,7 @@ class WaitingQueries : public ::testing::Test {
     std::future<absl::Status> result = promise.get_future();
     nodes_[0]->core()->run([this, bytes, observer, promise = std::move(promise)]() mutable {
       NodeService<Counters>(*nodes_[0])
-          .ask_observed(Payload::of(bytes), within(kLong), false, observer,
+          .ask_observed(Payload::of(bytes), within(kLong), false, anonymous_client(), observer,
                         [own = std::move(promise)](const absl::StatusOr<Payload>& answer) mutable {
                           own.set_value(answer.status());
                         });

@@ -46,14 +46,20 @@ class AdminPort {
 
   // Runs one command, for a program that has a port of its own; listen() is not needed for it.
   // Completes with the answer, one line without a newline: void(std::string). The command `backup`
-  // writes files, so do not pass it on from a network.
+  // writes files, so do not pass it on from a network. The log names `who`, such as "user ann".
   template <class Token>
-  auto async_ask(const std::string& line, Token&& token) {
-    const auto start = [](auto handler, const NodeCorePtr& core, std::string command) {
+  auto async_ask(const std::string& who, const std::string& line, Token&& token) {
+    const auto start = [who](auto handler, const NodeCorePtr& core, std::string command) {
+      log_command(*core, who, command);
       ask(core, std::move(command),
           bind_handler<std::string>(std::move(handler), core->executor()));
     };
     return initiate<std::string>(token, start, core_, line);
+  }
+  // The same, for a command that the program gives by itself.
+  template <class Token>
+  auto async_ask(const std::string& line, Token&& token) {
+    return async_ask("the program", line, std::forward<Token>(token));
   }
 
   // Serves `synod --connect` for a program with a TLS port of its own; listen() is not needed for
@@ -67,6 +73,8 @@ class AdminPort {
   // Not for applications.
   static void ask(const NodeCorePtr& core, std::string line,
                   absl::AnyInvocable<void(std::string)> done);
+  // Likewise: logs who runs the command, unless it only shows something.
+  static void log_command(const NodeCore& core, const std::string& who, const std::string& line);
   // Likewise: listen() and serve() run `commands` on the strand of `core`, where they must answer.
   using Commands =
       std::function<void(const std::string& line, absl::AnyInvocable<void(std::string)> done)>;

@@ -56,16 +56,20 @@ class NodeService final : public ClientService {
   void on_refused(RefusalReason reason, std::string text) override {
     core_->post(&NodeCore::on_client_refused, reason, std::move(text));
   }
-  void administer(const std::string& line, absl::AnyInvocable<void(std::string)> done) override {
+  void administer(const std::string& user, const std::string& line,
+                  absl::AnyInvocable<void(std::string)> done) override {
+    AdminPort::log_command(*core_, "user " + user, line);
     AdminPort::ask(core_, line, std::move(done));
   }
   void open_session(SessionOptions options,
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     core_->post(&NodeCore::open_session, options, std::move(done));
   }
-  void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
-    core_->post(&NodeCore::end_session, session, std::move(done));
+  void end_session(SessionId session, const Caller& caller,
+                   absl::AnyInvocable<void(absl::Status)> done) override {
+    core_->post(&NodeCore::end_session, session, caller, std::move(done));
   }
+  bool answers_by_caller() const override { return AnswersByCaller<S>; }
   void follow(RoundNum after, FollowOptions options, Done done) override {
     follow_at(*link_to(core_), after, options,
               [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
@@ -73,7 +77,7 @@ class NodeService final : public ClientService {
               });
   }
   void ask_with_round(const Payload& bytes, ReadOptions options, Done done) override {
-    ask_observed(bytes, options, true, nullptr, std::move(done));
+    ask_observed(bytes, options, true, anonymous_client(), nullptr, std::move(done));
   }
   void append(const Payload& bytes, AppendOptions options, Done done) override {
     DecodedEntryOf<S> entry{};
@@ -98,17 +102,17 @@ class NodeService final : public ClientService {
         });
   }
   void ask(const Payload& bytes, ReadOptions options, Done done) override {
-    ask_observed(bytes, options, false, nullptr, std::move(done));
+    ask_observed(bytes, options, false, anonymous_client(), nullptr, std::move(done));
   }
   // As ask() or ask_with_round(). The observer may be null.
   void ask_observed(const Payload& bytes, ReadOptions options, bool with_round,
-                    const QueryObserverPtr& observer, Done done) override {
+                    const CallerPtr& caller, const QueryObserverPtr& observer, Done done) override {
     if constexpr (AnswersQueries<S>) {
       typename S::Query query{};
       std::string wrong = read(bytes, options.needs_version, query);
       if (wrong.empty()) wrong = query_detail::add_version<S>(query, options);
       if (!wrong.empty()) return done(append_request::invalid("the query: " + wrong));
-      ClientQuestion<S> question{std::move(query), with_round, observer, core_.get()};
+      ClientQuestion<S> question{std::move(query), caller, with_round, observer, core_.get()};
       if constexpr (LetsQueriesWait<S>) {
         query_detail::begin_waiting(*core_, *adapter_, options, std::move(question), bytes.size(),
                                     std::move(done));
@@ -224,6 +228,9 @@ struct ClientPortOptions {
   std::string advertise = {};
   // A second address, for HTTP. Its clients share the users and the limits with all others.
   HttpOptions http = {};
+  // If it is not empty, only these users may follow the log. Otherwise all users may, unless the
+  // state's answer() takes a Caller: the log would show them what that function hides.
+  std::vector<std::string> followers = {};
 };
 
 // Runs on the node's strand. Its calls may come from any thread. Make it before the node starts: it

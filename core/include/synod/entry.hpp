@@ -12,6 +12,7 @@
 #include <vector>
 
 #include <synod/bytes.hpp>
+#include <synod/caller.hpp>
 #include <synod/cluster.hpp>
 #include <synod/types.hpp>
 
@@ -39,17 +40,34 @@ inline constexpr ComponentTag kUpgradeTag = 255;
 struct Entry {
   EntryId id;
   EntryKind kind = EntryKind::kNoop;
+  // The payload begins with an envelope, which names the caller. Only entries for a state that asks
+  // have one, and those that open a user's session. It needs kEnvelopeFormat.
+  bool has_envelope = false;
   ComponentTag tag = 0;
   // The origin no longer needs the outcomes of its entries below this number, so the table may
   // forget them (H13).
   std::uint64_t released_below = 0;
   Payload payload;
 
+  // The payload without the envelope.
+  [[nodiscard]] std::span<const std::byte> content() const {
+    return has_envelope ? payload.bytes().subspan(envelope_bytes()) : payload.bytes();
+  }
+  // The same bytes, which the result keeps alive.
+  [[nodiscard]] Payload shared_content() const;
+  // Without an envelope, the caller is unknown.
+  [[nodiscard]] Caller caller() const;
+  // Puts the content into an envelope.
+  void enclose(const Caller& from);
+
   [[nodiscard]] bool is_marker() const { return kind == EntryKind::kNoop && tag == kMarkerTag; }
   [[nodiscard]] bool is_upgrade() const {
     return kind == EntryKind::kComponent && tag == kUpgradeTag;
   }
   friend bool operator==(const Entry&, const Entry&) = default;
+
+ private:
+  [[nodiscard]] std::size_t envelope_bytes() const;
 };
 
 [[nodiscard]] Entry upgrade_to(Version version);

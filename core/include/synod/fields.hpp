@@ -49,6 +49,8 @@ namespace synod {
 inline constexpr std::uint8_t kEntryKindBits = 0x0f;
 inline constexpr std::uint8_t kEntryTagBit = 0x10;
 inline constexpr std::uint8_t kEntrySettlesBit = 0x20;
+// Entry::has_envelope. No field follows.
+inline constexpr std::uint8_t kEntryEnvelopeBit = 0x40;
 // Which of the optional fields of a genesis map follow.
 inline constexpr std::uint8_t kMapSurvivorBit = 1;
 inline constexpr std::uint8_t kMapVersionBit = 2;
@@ -60,6 +62,14 @@ inline constexpr std::size_t kLoanBytesMin = 16u << 10;
 
 template <class Struct>
 concept Listed = requires(Struct& value) { Struct::fields(value); };
+
+// A text that a later format has put in front of a struct's fields. It takes no byte if it is
+// empty. Otherwise a zero byte announces it, so the next field must never begin with one.
+struct PrefixedText {
+  Payload bytes;
+
+  friend bool operator==(const PrefixedText&, const PrefixedText&) = default;
+};
 
 // An origin with its encoding. A run has few origins, so each is encoded and decoded once.
 class LastOrigin {
@@ -130,6 +140,11 @@ class FieldWriter {
     put_raw(payload);
   }
   void put(const std::string& text) { put(std::as_bytes(std::span(text))); }
+  void put(const PrefixedText& text) {
+    if (text.bytes.size() == 0) return;
+    out_.u8(0);
+    put(text.bytes);
+  }
   void put(const Entry& entry) {
     put_entry(entry, [this](const EntryId& id) { put(id); });
   }
@@ -201,9 +216,9 @@ class FieldWriter {
   void put_entry(const Entry& entry, const PutId& put_its_id) {
     const bool tagged = entry.tag != 0;
     const bool settles = entry.released_below != 0;
-    out_.u8(static_cast<std::uint8_t>(static_cast<std::uint8_t>(entry.kind) |
-                                      (tagged ? kEntryTagBit : 0) |
-                                      (settles ? kEntrySettlesBit : 0)));
+    out_.u8(static_cast<std::uint8_t>(
+        static_cast<std::uint8_t>(entry.kind) | (tagged ? kEntryTagBit : 0) |
+        (settles ? kEntrySettlesBit : 0) | (entry.has_envelope ? kEntryEnvelopeBit : 0)));
     put_its_id(entry.id);
     if (tagged) put(entry.tag);
     if (settles) put(entry.released_below);
@@ -340,6 +355,7 @@ class FieldReader {
   void get(Duration& age);
   void get(Payload& payload) { payload = payloads_.take(bytes_of_field()); }
   void get(std::string& text) { text = in_.text(std::min(limits_.text_bytes, spare())); }
+  void get(PrefixedText& text);
   void get(Entry& entry);
   void get(EntryRun& entries);
   void get(GenesisMap& map);

@@ -248,8 +248,9 @@ class Node {
   // async_end_session(), or after its time-out without use; later appends in it fail with
   // kSessionEnded. If the maximum of sessions is open (half of Tuning::origins_max), the new one
   // takes the place of the session that was idle for longest, if that was at least a minute;
-  // otherwise the call fails with kOverloaded. Clients in other processes can use synod/client.hpp
-  // instead.
+  // otherwise the call fails with kOverloaded. If sessions have users, the user with the most loses
+  // one first, even one in use, and a user with fewer than the newcomer loses none. Clients in
+  // other processes can use synod/client.hpp instead.
   template <class Token>
   auto async_open_session(SessionOptions options, Token&& token) {
     static_assert(check_kept_outcomes<S>());
@@ -263,7 +264,8 @@ class Node {
   // Ends a session: void(absl::Status).
   template <class Token>
   auto async_end_session(SessionId session, Token&& token) {
-    return post<absl::Status>(std::forward<Token>(token), &NodeCore::end_session, session);
+    return post<absl::Status>(std::forward<Token>(token), &NodeCore::end_session, session,
+                              Caller::server());
   }
 
   // Calls `function(const S&)` on the node's strand when the state is as recent as `options`

@@ -341,12 +341,14 @@ class Replica {
   // Why the replica has halted (Violation, in event.hpp); empty while it works.
   [[nodiscard]] const std::string& violation() const;
   // These read the table of origins (synod/origin.hpp) as of the last applied round: the fate of an
-  // entry; its outcome, if the table keeps it; the row that was opened with `nonce`; and whether a
-  // row belongs to a node's process, not to a client's session.
+  // entry; its outcome, if the table keeps it; the row that `user` opened with `nonce`; whether a
+  // row belongs to a node's process, not to a client's session; and the user of a session.
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const;
   [[nodiscard]] std::optional<Payload> outcome_of(const EntryId& id) const;
-  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const;
+  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce,
+                                                  std::string_view user = {}) const;
   [[nodiscard]] bool is_process(const OriginId& origin) const;
+  [[nodiscard]] std::string_view user_of(const OriginId& origin) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.

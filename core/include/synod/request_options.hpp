@@ -7,9 +7,11 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <tuple>
 
 #include <synod/append.hpp>
+#include <synod/caller.hpp>
 #include <synod/retry.hpp>
 #include <synod/types.hpp>
 #include <synod/version.hpp>
@@ -54,6 +56,9 @@ struct SessionOptions {
   // Entry n takes effect only after entry n - 1 has. The session's numbers must have no gap.
   // See docs/how-to/append.md.
   bool ordered = false;
+  // The session belongs to this user: an append whose `caller` is another client cannot use it, and
+  // the users share the cluster's sessions fairly. Empty: it belongs to nobody.
+  std::string user = {};
 };
 
 // The appends that name one stream take effect in the order of their calls, and none after one that
@@ -90,6 +95,8 @@ struct AppendOptions {
 
   // From make_ordered_stream(). Null: the entry may change places with others. Not with `session`.
   OrderedStreamPtr stream = nullptr;
+  // Null: the server itself appends. A port of your own names its client here.
+  CallerPtr caller = nullptr;
 };
 
 enum class Consistency : std::uint8_t {

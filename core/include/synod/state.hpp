@@ -41,6 +41,9 @@
 //   void upgrade(synod::StateVersion to);
 //   using Database = …;              // For a state on disk: docs/how-to/databases.md.
 //
+// To learn who has called, apply() takes a CallContext in place of the ApplyContext, and answer()
+// and waits_for() take a `const Caller&` before the query: docs/how-to/tls.md.
+//
 // Its constructor may take arguments: synod/state_arguments.hpp.
 //
 // Everything must be deterministic: no clock, no random numbers, nothing of the machine. All calls
@@ -60,6 +63,7 @@
 #include <vector>
 
 #include <synod/bytes.hpp>
+#include <synod/caller.hpp>
 #include <synod/cluster.hpp>
 #include <synod/component.hpp>
 #include <synod/detail/or_silence.hpp>
@@ -96,6 +100,13 @@ struct ApplyContext {
   void notify(QueryTopic topic) const { link.notify(topic); }
 
   SYNOD_PRINTED(round, id, version, link);
+};
+
+// If apply() takes this in place of an ApplyContext, each entry carries its caller through the log.
+struct CallContext : ApplyContext {
+  Caller caller = {};
+
+  SYNOD_PRINTED(round, id, version, link, caller);
 };
 
 // apply() may also return synod::Eject{reason} if the state has become unusable. The node then runs
@@ -148,30 +159,69 @@ template <class S>
 concept DigestsDatabase = OnDisk<S> && requires(const S& state, typename S::Database& database) {
   { state.digest(database) } -> std::convertible_to<std::uint64_t>;
 };
+
+// These two pass the caller on if the state takes one. `view` is nothing, or that of the database.
+template <class S, class... View>
+concept AnswersCaller =
+    requires(const S& state, const Caller& caller, const typename S::Query& query, View&... view) {
+      state.answer(caller, query, view...);
+    };
+template <class S, class... View>
+  requires AnswersCaller<S, View...> || requires(const S& state, const typename S::Query& query,
+                                                 View&... view) { state.answer(query, view...); }
+decltype(auto) call_answer(const S& state, [[maybe_unused]] const Caller& caller,
+                           const typename S::Query& query, View&... view) {
+  if constexpr (AnswersCaller<S, View...>) {
+    return state.answer(caller, query, view...);
+  } else {
+    return state.answer(query, view...);
+  }
+}
+template <class S, class... View>
+auto call_waits_for(S& state, const Caller& caller, const typename S::Query& query, View&... view)
+    -> decltype(state.waits_for(caller, query, view...)) {
+  return state.waits_for(caller, query, view...);
+}
+template <class S, class... View>
+auto call_waits_for(S& state, const Caller& /*caller*/, const typename S::Query& query,
+                    View&... view) -> decltype(state.waits_for(query, view...)) {
+  return state.waits_for(query, view...);
+}
+
 template <class S>
-concept AnswersFromDatabase =
-    OnDisk<S> && requires(const S& state, const typename S::Query& query,
-                          typename S::Database::View& view) { state.answer(query, view); };
+concept AnswersFromDatabase = OnDisk<S> && requires(const S& state, const typename S::Query& query,
+                                                    typename S::Database::View& view) {
+  call_answer(state, {}, query, view);
+};
 
 template <OnDisk S>
-auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
+auto call_apply(S& state, const auto& context, const typename S::Entry& entry,
                 typename S::Database* database)
     -> decltype(state.apply(context, entry, *database)) {
   return state.apply(context, entry, *database);
 }
 template <HasLocal S>
-auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
+auto call_apply(S& state, const auto& context, const typename S::Entry& entry,
                 typename S::Local& local) -> decltype(state.apply(context, entry, local)) {
   return state.apply(context, entry, local);
 }
 template <class S>
   requires(!HasLocal<S>)
-auto call_apply(S& state, const ApplyContext& context, const typename S::Entry& entry,
-                std::monostate&) -> decltype(state.apply(context, entry)) {
+auto call_apply(S& state, const auto& context, const typename S::Entry& entry, std::monostate&)
+    -> decltype(state.apply(context, entry)) {
   return state.apply(context, entry);
 }
+template <class S, class Context>
+concept AppliesIn =
+    requires(S& state, const Context& context, const typename S::Entry& entry,
+             typename LocalOf<S>::Type& local) { call_apply(state, context, entry, local); };
+// Whether the state's entries need an envelope.
 template <class S>
-using ApplyReturn = decltype(call_apply(std::declval<S&>(), std::declval<const ApplyContext&>(),
+concept AsksForCallers = !AppliesIn<S, ApplyContext> && AppliesIn<S, CallContext>;
+template <class S>
+using ContextOf = std::conditional_t<AsksForCallers<S>, CallContext, ApplyContext>;
+template <class S>
+using ApplyReturn = decltype(call_apply(std::declval<S&>(), std::declval<const ContextOf<S>&>(),
                                         std::declval<const typename S::Entry&>(),
                                         std::declval<typename LocalOf<S>::Type&>()));
 template <class S>
@@ -371,37 +421,43 @@ consteval bool check_kept_outcomes() {
 template <class S>
 concept AnswersQueries =
     AnswersFromDatabase<S> ||
-    requires(const S& state, const typename S::Query& query) { state.answer(query); };
+    requires(const S& state, const typename S::Query& query) { call_answer(state, {}, query); };
+// Whether the state decides what each user may read.
+template <class S>
+concept AnswersByCaller =
+    (AnswersFromDatabase<S> && AnswersCaller<S, typename S::Database::View>) ||
+    (!AnswersFromDatabase<S> && AnswersCaller<S>);
 template <class S>
 concept MentionsQuery = requires { typename S::Query; };
 
 // The type of a state's answers to queries.
 template <class S>
 struct AnswerOf {
-  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
-      std::declval<const typename S::Query&>()))>;
+  using Type = std::decay_t<decltype(call_answer(std::declval<const S&>(), {},
+                                                 std::declval<const typename S::Query&>()))>;
 };
 template <AnswersFromDatabase S>
 struct AnswerOf<S> {
-  using Type = std::decay_t<decltype(std::declval<const S&>().answer(
-      std::declval<const typename S::Query&>(), std::declval<typename S::Database::View&>()))>;
+  using Type = std::decay_t<decltype(call_answer(std::declval<const S&>(), {},
+                                                 std::declval<const typename S::Query&>(),
+                                                 std::declval<typename S::Database::View&>()))>;
 };
 
 template <class S>
 concept WaitsInDatabase = OnDisk<S> && requires(const S& state, const typename S::Query& query,
                                                 typename S::Database::View& view) {
-  { state.waits_for(query, view) } -> std::same_as<std::optional<QueryTopic>>;
+  { call_waits_for(state, {}, query, view) } -> std::same_as<std::optional<QueryTopic>>;
 };
 // Whether a query may have to wait until the state is ready for it.
 template <class S>
 concept LetsQueriesWait =
     WaitsInDatabase<S> || requires(const S& state, const typename S::Query& query) {
-      { state.waits_for(query) } -> std::same_as<std::optional<QueryTopic>>;
+      { call_waits_for(state, {}, query) } -> std::same_as<std::optional<QueryTopic>>;
     };
 template <class S>
 concept MentionsWaitsFor = requires(S& state, const typename S::Query& query) {
-  requires std::same_as<decltype(state.waits_for(query)), std::optional<QueryTopic>> ||
-               std::same_as<decltype(state.waits_for(query)), QueryTopic>;
+  requires std::same_as<decltype(call_waits_for(state, {}, query)), std::optional<QueryTopic>> ||
+               std::same_as<decltype(call_waits_for(state, {}, query)), QueryTopic>;
 };
 
 template <class S>

@@ -50,7 +50,7 @@ class StateVoter : public TypedVoter<Yea, Nay, Abstention> {
   // Empty for what judge_other() gets. Use it in observe_commit().
   [[nodiscard]] static std::optional<typename S::Entry> entry_of(const Proposal& proposal) {
     if (proposal.entry.kind != EntryKind::kState) return std::nullopt;
-    return old_data::decode_entry<typename S::Entry>(proposal.entry.payload.bytes());
+    return old_data::decode_entry<typename S::Entry>(proposal.entry.content());
   }
 
   // --- Voter, TypedVoter ---

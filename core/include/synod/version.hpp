@@ -26,6 +26,8 @@ inline constexpr std::uint8_t kSkipFormat = 9;
 // Every program of this format keeps the mark outside its volume (Loaded::is_fresh). An older one
 // could run unnoticed, so the mark proves nothing before.
 inline constexpr std::uint8_t kOutsideMarkFormat = 11;
+// From this format on, an entry can name its caller, and a session its user.
+inline constexpr std::uint8_t kEnvelopeFormat = 11;
 
 using StateVersion = std::uint16_t;
 

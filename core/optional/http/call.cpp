@@ -30,17 +30,13 @@ Value written_by_service(const Payload& bytes) {
 
 }  // namespace
 
-Call::Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body,
-           bool waits)
-    : site_(std::move(site)),
-      route_(std::move(route)),
-      user_(std::move(user)),
-      body_(std::move(body)),
-      waits_(waits) {}
+Call::Call(std::shared_ptr<const Site> site, Route route, Payload body, bool waits)
+    : site_(std::move(site)), route_(std::move(route)), body_(std::move(body)), waits_(waits) {}
 
-void Call::run(ClientService& service, Duration within, const QueryObserverPtr& observer,
-               ClientService::Done done) {
+void Call::run(ClientService& service, const CallerPtr& caller, Duration within,
+               const QueryObserverPtr& observer, ClientService::Done done) {
   done_ = std::move(done);
+  caller_ = caller;
   const auto found = std::ranges::find_if(site_->codecs, [&service](const Codec& codec) {
     return *codec.service_type == typeid(service);
   });
@@ -69,15 +65,16 @@ void Call::append(ClientService& service, Duration within) {
   if (route_.key.empty()) {
     AppendOptions options;
     options.timeout = within;
+    options.caller = caller_;
     return service.append(*entry, options, std::move(on_outcome));
   }
-  const KeyNumbers numbers = numbers_of(user_, route_.key, entry->bytes());
+  const KeyNumbers numbers = numbers_of(caller_->user, route_.key, entry->bytes());
   const auto lifetime = std::chrono::ceil<std::chrono::seconds>(
       std::clamp(site_->options.key_lifetime, kSessionTimeoutMin, kSessionTimeoutMax));
   std::make_shared<KeyedAppend>(
       codec_->keep(service), site_->loads,
-      KeyedAppend::Order{numbers, numbers_of(user_, route_.key, body.bytes()).mark,
-                         *std::move(entry), lifetime, within},
+      KeyedAppend::Order{numbers, numbers_of(caller_->user, route_.key, body.bytes()).mark,
+                         *std::move(entry), caller_, lifetime, within},
       [this,
        on_outcome = std::move(on_outcome)](std::variant<absl::StatusOr<Payload>, Problem> result) {
         auto* const problem = std::get_if<Problem>(&result);
@@ -97,9 +94,10 @@ void Call::ask(ClientService& service, Duration within, const QueryObserverPtr& 
   if (!query.has_value()) return;
   ReadOptions options(route_.is_stale || waits_ ? kStale : kLinearizable);
   options.timeout = within;
-  if (waits_) return service.ask_observed(*query, options, false, observer, std::move(done_));
+  if (waits_)
+    return service.ask_observed(*query, options, false, caller_, observer, std::move(done_));
   report_.position.cluster = service.cluster();
-  service.ask_observed(*query, options, true, shared_from_this(),
+  service.ask_observed(*query, options, true, caller_, shared_from_this(),
                        [self = shared_from_this()](absl::StatusOr<Payload> bytes) {
                          if (!bytes.ok()) return self->done_(std::move(bytes));
                          auto answer = written_by_service<WithRound<Payload>>(*bytes);

@@ -39,10 +39,10 @@ class Call final : public client_detail::Errand,
 
   // A call for the feed that `waits` does so for an entry. One for a query waits until the state is
   // ready, and brings no answer, as a WaitRequest does.
-  Call(std::shared_ptr<const Site> site, Route route, std::string user, Payload body, bool waits);
+  Call(std::shared_ptr<const Site> site, Route route, Payload body, bool waits);
 
-  void run(ClientService& service, Duration within, const QueryObserverPtr& observer,
-           ClientService::Done done) override;
+  void run(ClientService& service, const CallerPtr& caller, Duration within,
+           const QueryObserverPtr& observer, ClientService::Done done) override;
   // The client has gone. Any thread may call this.
   void abandon() { is_abandoned_ = true; }
   [[nodiscard]] const Route& route() const { return route_; }
@@ -66,7 +66,7 @@ class Call final : public client_detail::Errand,
 
   std::shared_ptr<const Site> site_;
   Route route_;
-  std::string user_;
+  CallerPtr caller_;
   Payload body_;
   bool waits_;
   const Codec* codec_ = nullptr;

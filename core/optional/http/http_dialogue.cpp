@@ -105,14 +105,15 @@ void HttpDialogue::submit(Route route, Payload body, bool waits) {
   request.within = route.timeout;
   if (route.action == Action::kAppend) {
     request.what.emplace<client_detail::AppendMessage>().entry.is_first = true;
-  } else if (route.action == Action::kQuery && waits) {
+  } else if (route.action == Action::kFeed) {
+    request.what = client_detail::FollowRequest();
+  } else if (waits) {
     request.what = client_detail::WaitRequest();
   } else {
     request.what = client_detail::AskRequest();
   }
   const std::size_t bytes = std::max<std::size_t>(body.size(), 1);
-  call_ =
-      std::make_shared<Call>(site_, std::move(route), seat_.user_name(), std::move(body), waits);
+  call_ = std::make_shared<Call>(site_, std::move(route), std::move(body), waits);
   request.errand = call_;
   phase_ = Phase::kCalling;
   seat_.submit(std::move(request), bytes);

@@ -7,6 +7,8 @@
 
 #include <synod/origin.hpp>
 
+#include "requests/serve.hpp"
+
 namespace synod::http_detail {
 namespace {
 
@@ -47,8 +49,8 @@ KeyNumbers numbers_of(std::string_view user, std::string_view key,
 }
 
 std::uint64_t nonce_of_shelf(std::uint32_t bucket, std::uint32_t slot) {
-  constexpr std::uint64_t kFirstNonce = 0x4854'5450'4b45'0000;  // It spells HTTPKE.
-  return kFirstNonce + (std::uint64_t{bucket} << 8) + slot;
+  static_assert(((kBuckets - 1) << 8 | (kShelvesMax - 1)) == client_detail::kShelfFreeBits);
+  return client_detail::kShelfNonce + (std::uint64_t{bucket} << 8) + slot;
 }
 
 std::vector<std::uint64_t> label_of(std::chrono::seconds lifetime) {
@@ -68,18 +70,23 @@ std::optional<std::chrono::seconds> lifetime_in_label(
   return lifetime != kBlankLabel ? std::optional(lifetime) : std::nullopt;
 }
 
-std::size_t ShelfLoads::of(const SessionId& shelf, std::uint32_t bucket) const {
+std::pair<std::size_t, std::size_t> ShelfLoads::of(const SessionId& shelf, std::uint32_t bucket,
+                                                   const std::string& user) const {
   const std::lock_guard lock(mutex_);
   const auto found = loads_.find({shelf.cluster, bucket});
-  return found != loads_.end() && found->second.shelf == shelf.origin.round ? found->second.bytes
-                                                                            : 0;
+  if (found == loads_.end() || found->second.shelf != shelf.origin.round) return {};
+  const Load& load = found->second;
+  return {load.bytes, load.by_user.contains(user) ? load.by_user.at(user) : 0};
 }
 
-void ShelfLoads::add(const SessionId& shelf, std::uint32_t bucket, std::size_t bytes) {
+void ShelfLoads::add(const SessionId& shelf, std::uint32_t bucket, const std::string& user,
+                     std::size_t bytes) {
   const std::lock_guard lock(mutex_);
   Load& load = loads_[{shelf.cluster, bucket}];
   if (shelf.origin.round > load.shelf) load = {shelf.origin.round};
-  if (shelf.origin.round == load.shelf) load.bytes += bytes;
+  if (shelf.origin.round != load.shelf) return;
+  load.bytes += bytes;
+  load.by_user[user] += bytes;
 }
 
 }  // namespace synod::http_detail

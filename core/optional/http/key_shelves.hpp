@@ -13,6 +13,7 @@
 #include <mutex>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -51,13 +52,17 @@ struct KeyNumbers {
 // how full a session is, so each node keeps to its share. Any thread may use it.
 class ShelfLoads {
  public:
-  [[nodiscard]] std::size_t of(const SessionId& shelf, std::uint32_t bucket) const;
-  void add(const SessionId& shelf, std::uint32_t bucket, std::size_t bytes);
+  // The bytes of all users, and those of this one.
+  [[nodiscard]] std::pair<std::size_t, std::size_t> of(const SessionId& shelf, std::uint32_t bucket,
+                                                       const std::string& user) const;
+  void add(const SessionId& shelf, std::uint32_t bucket, const std::string& user,
+           std::size_t bytes);
 
  private:
   struct Load {
     RoundNum shelf;  // The round that opened it.
     std::size_t bytes = 0;
+    std::map<std::string, std::size_t> by_user = {};
   };
 
   mutable std::mutex mutex_;

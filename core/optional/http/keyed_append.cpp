@@ -73,7 +73,7 @@ void KeyedAppend::step() {
     return done_(misuse_of_key());
   // A key counts from here on, so the numbers on a shelf stay few even if no entry takes effect.
   if (std::exchange(chosen_, newest) != newest)
-    loads_->add(newest, order_.numbers.bucket, kOutcomeOverhead);
+    loads_->add(newest, order_.numbers.bucket, order_.caller->user, kOutcomeOverhead);
   for (const std::uint64_t each :
        {order_.numbers.claim, order_.numbers.mark, order_.mark_of_body}) {
     if (fate_on(newest, each) == EntryFate::kOpen) closing.ids.push_back({newest.origin, each});
@@ -120,9 +120,13 @@ bool KeyedAppend::makes_room(const Bucket& bucket) {
   bool is_full = bucket.shelves.empty() || ends_too_soon;
   bool should_turn = is_full;
   if (!is_full && chosen_ != bucket.shelves.back()) {
-    const std::size_t load = loads_->of(bucket.shelves.back(), order_.numbers.bucket);
+    const std::string& user = order_.caller->user;
+    const auto [load, own_load] = loads_->of(bucket.shelves.back(), order_.numbers.bucket, user);
     const std::shared_ptr<const Cluster> cluster = node_.view().cluster;
-    is_full = load >= kOutcomeBytesMax / ((cluster != nullptr ? cluster->members.size() : 1) + 1);
+    // On the last shelf, a user leaves as much room for the others as they have taken.
+    const std::size_t reserved = bucket.free_nonce.has_value() || user.empty() ? 0 : own_load;
+    is_full = load + reserved >=
+              kOutcomeBytesMax / ((cluster != nullptr ? cluster->members.size() : 1) + 1);
     should_turn = is_full || (load >= kLightLoadBytes && bucket.shelves.size() == 1);
   }
   if (should_turn && bucket.free_nonce.has_value()) {
@@ -156,6 +160,7 @@ void KeyedAppend::repeat(const SessionId& shelf) {
 void KeyedAppend::append(const SessionId& shelf) {
   AppendOptions options;
   options.timeout = time_left();
+  options.caller = order_.caller;
   options.session = SessionEntry{.session = shelf, .number = order_.numbers.entry};
   kept_.service->append(order_.entry, options,
                         [self = shared_from_this(), shelf](absl::StatusOr<Payload> outcome) {
@@ -175,7 +180,7 @@ void KeyedAppend::on_appended(const SessionId& shelf, absl::StatusOr<Payload> ou
     const bool is_kept =
         node_.replica()->outcome_of({shelf.origin, order_.numbers.entry}).has_value();
     const bool shows_full = !is_kept && outcome->size() < kOutcomeBytesMax / 4;
-    loads_->add(shelf, order_.numbers.bucket,
+    loads_->add(shelf, order_.numbers.bucket, order_.caller->user,
                 is_kept      ? outcome->size()
                 : shows_full ? kOutcomeBytesMax
                              : 0);

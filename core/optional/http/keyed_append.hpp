@@ -35,6 +35,7 @@ class KeyedAppend : public std::enable_shared_from_this<KeyedAppend> {
     // another process, may give the same body other bytes.
     std::uint64_t mark_of_body;
     Payload entry;
+    CallerPtr caller;
     std::chrono::seconds key_lifetime;
     Duration within;
   };

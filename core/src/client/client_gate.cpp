@@ -140,7 +140,7 @@ void ClientGate::on_administrator(const CallerPtr& caller) {
   // The user may lose the right while the connection is open.
   administrators_.admit(caller->handshake.stream, [this, user](const std::string& line, auto done) {
     const std::string why = why_no_administrator(user);
-    why.empty() ? service_.administer(line, std::move(done)) : done("failed " + why);
+    why.empty() ? service_.administer(user, line, std::move(done)) : done("failed " + why);
   });
 }
 
@@ -259,6 +259,10 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
       why = describe(CertificateName{service_.name(), {}, user}) +
             (is_gone ? " is no longer in this node's list of users" : " may only read");
     }
+  }
+  if (why.empty() && !options_.followers.empty() && !request.is_of_follower &&
+      std::holds_alternative<FollowRequest>(request.what)) {
+    why = "only the users in --followers (ClientPortOptions::followers) may follow the log";
   }
   if (why.empty()) return absl::OkStatus();
   // Another node may have taken an earlier copy of an append. After kInvalid the client asks there.

@@ -127,7 +127,6 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
       return port->service_->name();
     }
     [[nodiscard]] bool serves_groups() const override { return port->router_ != nullptr; }
-    [[nodiscard]] const std::string& user_name() const override { return user; }
     bool log_in(const Login& login) override;
     bool begin_large() override { return port->begin_large(*this); }
     void end_request() override;
@@ -155,9 +154,10 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
 
     Implementation* port;
     std::shared_ptr<ClientLink> link;
-    std::shared_ptr<Dialogue> dialogue;  // It is null for Synod's own protocol.
-    std::string user;                    // Empty without TLS.
-    std::size_t busy = 0;                // Requests without an answer.
+    std::shared_ptr<Dialogue> dialogue;     // It is null for Synod's own protocol.
+    std::string user;                       // Empty without TLS.
+    CallerPtr caller = anonymous_client();  // Of the last request.
+    std::size_t busy = 0;                   // Requests without an answer.
     std::size_t busy_bytes = 0;
     Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
     Shares byte_shares{port->options_.busy_bytes_max / 2};
@@ -251,6 +251,9 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   request.within = std::min(request.within, kWithinMax);
   port->rows_.count_request();
   ++busy;
+  if (caller->user != user) caller = std::make_shared<const Caller>(Caller::client(user));
+  request.caller = caller;
+  request.is_of_follower = std::ranges::contains(port->options_.followers, user);
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (request.waits()) {

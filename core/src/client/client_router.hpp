@@ -45,7 +45,9 @@ class ClientRouter : public ClientService {
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) final {
     bypassed();
   }
-  void end_session(SessionId, absl::AnyInvocable<void(absl::Status)>) final { bypassed(); }
+  void end_session(SessionId, const Caller&, absl::AnyInvocable<void(absl::Status)>) final {
+    bypassed();
+  }
   void append(const Payload&, AppendOptions, Done) final { bypassed(); }
   void ask(const Payload&, ReadOptions, Done) final { bypassed(); }
 };

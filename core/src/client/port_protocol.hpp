@@ -24,8 +24,6 @@ class Seat {
   [[nodiscard]] virtual ClientLink& client_link() = 0;
   [[nodiscard]] virtual const std::string& cluster_name() const = 0;
   [[nodiscard]] virtual bool serves_groups() const = 0;
-  // The name that the caller has proved. It is empty without TLS.
-  [[nodiscard]] virtual const std::string& user_name() const = 0;
   // Changes the user of the connection. Returns false, and reports it, if the password is wrong.
   [[nodiscard]] virtual bool log_in(const Login& login) = 0;
   // Whether the connection may hold more than kReadBytes of a request now. If not, the port wakes

@@ -168,8 +168,13 @@ std::optional<AppendError> HostedNode::refusal_of_all(const AppendOptions& optio
     refusal.fate = options.fate_if_refused();
     return refusal;
   }
-  return options.session.has_value() ? sessions_->refusal_of(*options.session, count)
-                                     : std::nullopt;
+  if (!options.session.has_value()) return std::nullopt;
+  std::optional<AppendError> foreign =
+      options.caller != nullptr ? sessions_->refusal_of(*options.caller, options.session->session)
+                                : std::nullopt;
+  if (!foreign.has_value()) return sessions_->refusal_of(*options.session, count);
+  foreign->fate = options.fate_if_refused();
+  return foreign;
 }
 
 // --- Handlers ------------------------------------------------------------------------------------

@@ -75,7 +75,7 @@ class HostedNode final : public NodeCore,
   void read(ReadOptions options, Done<absl::Status> done) override;
   void read_when_ready(ReadOptions options, WaitingQueryPtr query) override;
   void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) override;
-  void end_session(SessionId session, Done<absl::Status> done) override;
+  void end_session(SessionId session, Caller caller, Done<absl::Status> done) override;
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) override;
   void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) override;
   void back_up(std::string directory, BackupOptions options, BackupDemand demand,

@@ -17,11 +17,23 @@ absl::Status does_not_run() { return absl::FailedPreconditionError("the node doe
 void HostedNode::open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
   if (options.nonce == 0) options.nonce = system_seed();
-  sessions_->open(options, deadline_after(options.within), std::move(done));
+  const Timestamp deadline = deadline_after(options.within);
+  if (options.user.empty() || upgrades_->has_envelopes())
+    return sessions_->open(std::move(options), deadline, std::move(done));
+  // The node may only lag. If the format is really older, a session cannot have a user.
+  runner_->promise_turn();
+  upgrades_->catch_up_to(
+      0, deadline,
+      [this, options, deadline, done = std::move(done)](const absl::Status& read) mutable {
+        if (!read.ok()) return done(read);
+        if (!upgrades_->has_envelopes()) options.user.clear();
+        sessions_->open(std::move(options), deadline, std::move(done));
+      });
 }
 
-void HostedNode::end_session(SessionId session, Done<absl::Status> done) {
+void HostedNode::end_session(SessionId session, Caller caller, Done<absl::Status> done) {
   if (!takes_requests()) return done(to_status(why_not_running()));
+  if (const auto foreign = sessions_->refusal_of(caller, session)) return done(to_status(*foreign));
   sessions_->end(session, std::move(done));
 }
 

@@ -145,8 +145,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
     return replica_ != nullptr ? replica_->applied() : RoundNum(0);
   }
   // The row that a session opened with `nonce`, as far as the log is applied here; see Replica.
-  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce) const {
-    return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce);
+  [[nodiscard]] std::optional<OriginId> origin_of(std::uint64_t nonce,
+                                                  std::string_view user = {}) const {
+    return replica_ == nullptr ? std::nullopt : replica_->origin_of(nonce, user);
   }
   // For the rest of the table of origins. It is null until the node has started.
   [[nodiscard]] const protocol::Replica* replica() const { return replica_.get(); }

@@ -27,11 +27,13 @@ void Sessions::open(SessionOptions options, Timestamp deadline,
 void Sessions::open_row(SessionOptions options, Timestamp deadline,
                         absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) {
   const OpenOrigin open{options.nonce, options.timeout};
+  Entry change = entry_of(options.ordered ? OriginChange(OpenOrdered{open}) : OriginChange(open));
+  if (!options.user.empty()) change.enclose(Caller::client(options.user));
   change_origins(
-      options.ordered ? OriginChange(OpenOrdered{open}) : OriginChange(open), deadline,
+      std::move(change), deadline,
       [this, options, done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
         if (!result.ok()) return done(std::move(result).status());
-        const std::optional<OriginId> row = runner_.origin_of(options.nonce);
+        const std::optional<OriginId> row = runner_.origin_of(options.nonce, options.user);
         if (options.ordered && row.has_value() && row->key != key_of_row(options.nonce, true)) {
           return done(to_status({.kind = AppendErrorKind::kInvalid,
                                  .fate = Fate::kDidNotHappen,
@@ -79,6 +81,25 @@ std::optional<AppendError> Sessions::refusal_of(const SessionEntry& first,
                     : "SessionEntry::number is too large for so many entries"};
 }
 
+// A row never changes its user, so a node that has applied its opening can decide alone. Clients
+// without a name are the node's owner, or were let in by --insecure, so they need not wait for
+// that.
+std::optional<AppendError> Sessions::refusal_of(const Caller& caller,
+                                                const SessionId& session) const {
+  if (caller.is_server() || runner_.replica() == nullptr || not_ours(session).has_value())
+    return std::nullopt;
+  if (!caller.user.empty() && runner_.applied() < session.origin.round) {
+    return AppendError{.kind = AppendErrorKind::kNoState,
+                       .fate = Fate::kDidNotHappen,
+                       .detail = "the node has not yet applied the opening of the session"};
+  }
+  const std::string_view user = runner_.replica()->user_of(session.origin);
+  if (user.empty() || user == caller.user) return std::nullopt;
+  return AppendError{.kind = AppendErrorKind::kInvalid,
+                     .fate = Fate::kDidNotHappen,
+                     .detail = "session " + to_string(session) + " belongs to another user"};
+}
+
 std::optional<AppendError> Sessions::name(const SessionEntry& place, AppendRequest& request) const {
   if (std::optional<AppendError> refusal = refusal_of(place, 1)) return refusal;
   request.entry.id = {place.session.origin, place.number};
@@ -91,13 +112,13 @@ void Sessions::end(SessionId session, absl::AnyInvocable<void(absl::Status)> don
   if (const auto refusal = not_ours(session); refusal.has_value()) {
     return done(to_status(*refusal));
   }
-  change_origins(EndOrigin{session.origin}, Timestamp::max(),
+  change_origins(entry_of(EndOrigin{session.origin}), Timestamp::max(),
                  [done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
                    done(std::move(result).status());
                  });
 }
 
-void Sessions::change_origins(const OriginChange& change, Timestamp deadline, AppendDone done) {
+void Sessions::change_origins(Entry change, Timestamp deadline, AppendDone done) {
   // Each change takes a round, even a repeat, so many would delay the end of an outage.
   constexpr std::size_t kChangesMax = 4096;
   if (changes_ >= kChangesMax) {
@@ -108,7 +129,7 @@ void Sessions::change_origins(const OriginChange& change, Timestamp deadline, Ap
   }
   ++changes_;
   AppendRequest request;
-  request.entry = entry_of(change);
+  request.entry = std::move(change);
   request.deadline = deadline;
   request.done = [this, done = std::move(done)](absl::StatusOr<AppendReceipt> result) mutable {
     --changes_;

@@ -34,13 +34,16 @@ class Sessions {
   // is not one of this cluster's.
   [[nodiscard]] std::optional<AppendError> refusal_of(const SessionEntry& first,
                                                       std::size_t count) const;
+  // Why a client may not use or end the session, if so.
+  [[nodiscard]] std::optional<AppendError> refusal_of(const Caller& caller,
+                                                      const SessionId& session) const;
   // Gives the entry its id in the session, unless there is such a refusal.
   [[nodiscard]] std::optional<AppendError> name(const SessionEntry& place,
                                                 AppendRequest& request) const;
 
  private:
   [[nodiscard]] std::optional<AppendError> not_ours(const SessionId& session) const;
-  void change_origins(const OriginChange& change, Timestamp deadline, AppendDone done);
+  void change_origins(Entry change, Timestamp deadline, AppendDone done);
 
   Runner& runner_;
   std::size_t changes_ = 0;  // Under way.

@@ -86,6 +86,13 @@ StateVersion Upgrades::look_up_version() {
   return seen_;
 }
 
+bool Upgrades::has_envelopes() {
+  if (has_envelopes_) return true;
+  const ReplicaView view = runner_.view();
+  has_envelopes_ = view.cluster_id != ClusterId() && view.version.format >= kEnvelopeFormat;
+  return has_envelopes_;
+}
+
 AppendError Upgrades::too_early_for(StateVersion version) const {
   const StateVersion supported = runner_.view().supported.newest.state;
   std::string why = "the request needs version " + std::to_string(version) +
@@ -130,6 +137,10 @@ void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
               [this, waiting, cancellation](const absl::Status& read) {
                 waiting_bytes_ -= waiting->entry.payload.size();
                 if (cancellation != nullptr && !waiting->done) return;  // It was cancelled.
+                if (Entry& entry = waiting->entry; read.ok() && !has_envelopes()) {
+                  entry.payload = entry.shared_content();
+                  entry.has_envelope = false;
+                }
                 if (read.ok())
                   return runner_.append(AppendRun(std::exchange(*waiting, {})), cancellation);
                 AppendRequest refused = std::exchange(*waiting, {});

@@ -21,8 +21,9 @@ class Upgrades {
   // Node::async_versions() and Node::async_upgrade() describe these two.
   void ask(Done done);
   void upgrade(Done done);
-  // Passes each append to the runner, once the cluster has the version that its entry needs. Its
-  // caller must keep `cancellation` alive.
+  // Passes each append to the runner, once the cluster has the version that its entry needs. If the
+  // cluster's format has no envelopes, the entry loses its own. The caller must keep `cancellation`
+  // alive.
   void append(AppendRun&& run, Cancellation* cancellation = nullptr);
   void append(AppendRequest&& request, Cancellation* cancellation = nullptr) {
     append(AppendRun(std::move(request)), cancellation);
@@ -31,6 +32,8 @@ class Upgrades {
   [[nodiscard]] bool has(StateVersion version) {
     return version <= seen_ || version <= look_up_version();
   }
+  // Whether this node has applied a format whose entries may name their callers.
+  [[nodiscard]] bool has_envelopes();
   // A linearizable read, which fails with kInvalid unless has(version) holds after it.
   void catch_up_to(StateVersion version, Timestamp deadline,
                    absl::AnyInvocable<void(absl::Status)> done);
@@ -41,7 +44,8 @@ class Upgrades {
 
  private:
   [[nodiscard]] bool allows(const Entry& entry) {
-    return entry.kind != EntryKind::kState || has(entry.tag);
+    return entry.kind != EntryKind::kState ||
+           (has(entry.tag) && (!entry.has_envelope || has_envelopes()));
   }
   StateVersion look_up_version();
   [[nodiscard]] AppendError too_early_for(StateVersion version) const;
@@ -49,7 +53,8 @@ class Upgrades {
   void raise(VersionReport report, Done done);
 
   Runner& runner_;
-  StateVersion seen_ = 0;            // The node has applied at least this version.
+  StateVersion seen_ = 0;  // The node has applied at least this version.
+  bool has_envelopes_ = false;
   std::uint64_t waiting_bytes_ = 0;  // Of the entries for which the node catches up.
   std::vector<Done> askers_;
 };

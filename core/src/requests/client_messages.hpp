@@ -82,6 +82,9 @@ struct Request {
       what;
   // Only a request of another protocol has one. Then `what` only says which right it needs.
   std::shared_ptr<Errand> errand = nullptr;
+  // The port sets these two. They do not travel.
+  CallerPtr caller = anonymous_client();
+  bool is_of_follower = false;  // The caller is one of ClientPortOptions::followers.
 
   // Null unless it opens a session of either kind.
   [[nodiscard]] const OpenRequest* opening() const {

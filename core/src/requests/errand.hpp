@@ -12,8 +12,8 @@ class Errand {
   virtual ~Errand() = default;
   // Runs on the node's strand, and calls `done` there. `service` lives only during this call.
   // `observer` is the port's for this kind of request, and may be null.
-  virtual void run(ClientService& service, Duration within, const QueryObserverPtr& observer,
-                   ClientService::Done done) = 0;
+  virtual void run(ClientService& service, const CallerPtr& caller, Duration within,
+                   const QueryObserverPtr& observer, ClientService::Done done) = 0;
 };
 
 }  // namespace synod::client_detail

@@ -1,9 +1,11 @@
 #include "requests/serve.hpp"
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
 
+#include <synod/origin.hpp>
 #include <synod/status.hpp>
 
 #include "requests/errand.hpp"
@@ -18,6 +20,7 @@ AppendOptions options_of(const Request& request, const AppendMessage& append) {
   options.until_certain = append.certain;
   options.certain_within = request.within;  // The client asks again, if it is still there.
   options.needs_version = version_in(request.number);
+  options.caller = request.caller;
   return options;
 }
 
@@ -28,6 +31,43 @@ ReadOptions options_of(const Request& request, const AskRequest& ask) {
   return how;
 }
 
+bool is_key_of_shelf(std::uint32_t key) {
+  return (key & ~kShelfFreeBits) == static_cast<std::uint32_t>(kShelfNonce);
+}
+
+SessionOptions options_of(const Request& request, const OpenRequest& open) {
+  const bool is_ordered = std::holds_alternative<OpenOrderedRequest>(request.what);
+  const bool looks_like_shelf = is_key_of_shelf(key_of_row(open.nonce, false)) ||
+                                is_key_of_shelf(key_of_row(open.nonce, true));
+  return {.timeout = open.timeout,
+          .nonce = looks_like_shelf ? open.nonce ^ (1U << 16) : open.nonce,
+          .within = request.within,
+          .ordered = is_ordered,
+          .user = request.caller->user};
+}
+
+// Why the request would reach what belongs to other users, if so.
+std::optional<AppendError> trespass(const ClientService& service, const Request& request) {
+  const auto refusal = [](std::string why) {
+    return AppendError{.kind = AppendErrorKind::kUnacceptable,
+                       .fate = Fate::kDidNotHappen,
+                       .detail = std::move(why)};
+  };
+  const auto* const append = std::get_if<AppendMessage>(&request.what);
+  const auto* const end = std::get_if<EndRequest>(&request.what);
+  if ((append != nullptr && is_key_of_shelf(append->entry.session.origin.key)) ||
+      (end != nullptr && is_key_of_shelf(end->session.origin.key))) {
+    return refusal("this session holds the keys of HTTP, and is not for clients");
+  }
+  if (std::holds_alternative<FollowRequest>(request.what) && !request.caller->user.empty() &&
+      !request.is_of_follower && service.answers_by_caller()) {
+    return refusal(
+        "the log shows the entries of all users, so only those in --followers "
+        "(ClientPortOptions::followers) may follow it");
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 void serve(ClientService& service, const Request& request, ClientService::Done done,
@@ -35,14 +75,12 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
   if (const auto refusal = misdirected(request, service.name(), service.cluster())) {
     return done(to_status(*refusal));
   }
+  if (const auto refusal = trespass(service, request)) return done(to_status(*refusal));
   if (request.errand != nullptr) {
-    request.errand->run(service, request.within, observer, std::move(done));
+    request.errand->run(service, request.caller, request.within, observer, std::move(done));
   } else if (const OpenRequest* const open = request.opening()) {
     service.open_session(
-        {.timeout = open->timeout,
-         .nonce = open->nonce,
-         .within = request.within,
-         .ordered = std::holds_alternative<OpenOrderedRequest>(request.what)},
+        options_of(request, *open),
         [done = std::move(done)](const absl::StatusOr<SessionId>& opened) mutable {
           done(opened.ok() ? absl::StatusOr<Payload>(encode(*opened)) : opened.status());
         });
@@ -50,16 +88,16 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     service.append(append->payload, options_of(request, *append), std::move(done));
   } else if (const AskRequest* const ask = request.query()) {
     service.ask_observed(ask->query, options_of(request, *ask),
-                         std::holds_alternative<AskWithRound>(request.what), observer,
-                         std::move(done));
+                         std::holds_alternative<AskWithRound>(request.what), request.caller,
+                         observer, std::move(done));
   } else if (const auto* const wait = std::get_if<WaitRequest>(&request.what)) {
-    service.ask_observed(wait->query, options_of(request, AskRequest{true, {}}), false, observer,
-                         std::move(done));
+    service.ask_observed(wait->query, options_of(request, AskRequest{true, {}}), false,
+                         request.caller, observer, std::move(done));
   } else if (const auto* const follow = std::get_if<FollowRequest>(&request.what)) {
     service.follow(follow->after, {follow->wait, follow->bytes_max, request.within},
                    std::move(done));
   } else {
-    service.end_session(std::get<EndRequest>(request.what).session,
+    service.end_session(std::get<EndRequest>(request.what).session, *request.caller,
                         [done = std::move(done)](const absl::Status& ended) mutable {
                           done(ended.ok() ? absl::StatusOr<Payload>(Payload()) : ended);
                         });

@@ -155,8 +155,9 @@ void NodeBackend::inspect(std::function<void(const Store&)> look) {
   node_.async_read(synod::kStale, reader, [](const absl::StatusOr<bool>&) {});
 }
 
-void NodeBackend::administer(const std::string& line, Done<std::string> done) {
-  admin_.async_ask(line, std::move(done));
+void NodeBackend::administer(const std::string& who, const std::string& line,
+                             Done<std::string> done) {
+  admin_.async_ask(who, line, std::move(done));
 }
 
 void NodeBackend::open_session(Done<absl::StatusOr<synod::SessionId>> done) {

@@ -33,7 +33,7 @@ class NodeBackend final : public Backend {
   void tell(std::uint64_t node, const Note& note) override {
     courier_.send(synod::NodeId(node), note);
   }
-  void administer(const std::string& line, Done<std::string> done) override;
+  void administer(const std::string& who, const std::string& line, Done<std::string> done) override;
   void open_session(Done<absl::StatusOr<synod::SessionId>> done) override;
   void end_session(synod::SessionId session, Done<absl::Status> done) override;
   [[nodiscard]] Overview overview() const override;

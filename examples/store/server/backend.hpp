@@ -68,7 +68,8 @@ class Backend {
   // The other node gets the note in Server::on_note(), unless it is lost.
   virtual void tell(std::uint64_t node, const Note& note) = 0;
   // Runs a command of the admin port.
-  virtual void administer(const std::string& line, Done<std::string> done) = 0;
+  virtual void administer(const std::string& who, const std::string& line,
+                          Done<std::string> done) = 0;
   virtual void open_session(Done<absl::StatusOr<synod::SessionId>> done) = 0;
   virtual void end_session(synod::SessionId session, Done<absl::Status> done) = 0;
   [[nodiscard]] virtual Overview overview() const = 0;

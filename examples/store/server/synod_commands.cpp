@@ -37,7 +37,8 @@ void administer(Request& request) {
     line += ' ' + (has_address ? std::string(word) : lower(word));
   }
   require(line.size() <= 4096, "ERR the command may have at most 4096 bytes");
-  request.server.backend.administer(line,
+  const std::string& user = request.client.user;
+  request.server.backend.administer(user.empty() ? "a client" : "user " + user, line,
                                     [resume = request.conversation.suspend()](std::string answer) {
                                       resume([&](Reply reply) { reply_admin(reply, answer); });
                                     });

@@ -37,7 +37,8 @@ class CountingService final : public ClientService {
     ++asked_.opened;
     done(SessionId{ClusterId(5), {RoundNum(12), 3}});
   }
-  void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
+  void end_session(SessionId session, const Caller& /*caller*/,
+                   absl::AnyInvocable<void(absl::Status)> done) override {
     asked_.ended.push_back(session);
     done(absl::OkStatus());
   }

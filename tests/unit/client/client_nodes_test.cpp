@@ -111,7 +111,7 @@ class HoldingService final : public ClientService {
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     done(SessionId{kCluster, {RoundNum(12), 3}});
   }
-  void end_session(SessionId /*session*/,
+  void end_session(SessionId /*session*/, const Caller& /*caller*/,
                    absl::AnyInvocable<void(absl::Status)> /*done*/) override {}
   void append(const Payload& /*entry*/, AppendOptions /*options*/, Done done) override {
     held_.push_back(std::move(done));

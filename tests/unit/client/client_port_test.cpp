@@ -22,7 +22,7 @@ class SilentService final : public ClientService {
   const std::string& name() const override { return name_; }
   ClusterId cluster() const override { return kCluster; }
   void open_session(SessionOptions, absl::AnyInvocable<void(absl::StatusOr<SessionId>)>) override {}
-  void end_session(SessionId, absl::AnyInvocable<void(absl::Status)>) override {}
+  void end_session(SessionId, const Caller&, absl::AnyInvocable<void(absl::Status)>) override {}
   void append(const Payload&, AppendOptions, Done) override {}
   void ask(const Payload& query, ReadOptions options, Done done) override {
     EXPECT_EQ(options.timeout, std::chrono::minutes(1)) << "the client asked for an hour";

@@ -93,10 +93,11 @@ EntryFate Replica::fate_of(const EntryId& id) const {
   return found == testing::script().fates.end() ? EntryFate::kOpen : found->second;
 }
 std::optional<Payload> Replica::outcome_of(const EntryId&) const { return std::nullopt; }
-std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
+std::optional<OriginId> Replica::origin_of(std::uint64_t nonce, std::string_view) const {
   const auto found = testing::script().rows.find(nonce);
   return found == testing::script().rows.end() ? std::nullopt : std::optional(found->second);
 }
+std::string_view Replica::user_of(const OriginId&) const { return {}; }
 bool Replica::is_process(const OriginId&) const { return false; }
 Leader Replica::leader() const { return {}; }
 std::uint64_t Replica::held_bytes() const { return 0; }

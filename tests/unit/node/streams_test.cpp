@@ -28,7 +28,8 @@ class Service final : public ClientService {
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     node_.sessions.open(options, node_.runtime.now().after(options.within), std::move(done));
   }
-  void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) override {
+  void end_session(SessionId session, const Caller& /*caller*/,
+                   absl::AnyInvocable<void(absl::Status)> done) override {
     node_.sessions.end(session, std::move(done));
   }
   void append(const Payload& entry, AppendOptions options, Done done) override {

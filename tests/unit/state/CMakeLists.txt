@@ -1,7 +1,7 @@
 synod_add_test(state_test
   LABEL unit
   SOURCES ../wire/allocation_count.cpp adapter_test.cpp archive_test.cpp borrowed_archive_test.cpp
-          class_version_test.cpp command_test.cpp entry_buffer_test.cpp function_choice_test.cpp snapshot_trial_test.cpp
+          caller_test.cpp class_version_test.cpp command_test.cpp entry_buffer_test.cpp function_choice_test.cpp snapshot_trial_test.cpp
           state_clock_test.cpp component_test.cpp hostile_archive_test.cpp old_data_test.cpp
           typed_voter_test.cpp voter_contract_test.cpp
   DEPENDS synod::state synod::node)

@@ -31,7 +31,9 @@ struct WillingService final : ClientService {
                     absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) override {
     done(SessionId{cluster(), {RoundNum(12), 0}});
   }
-  void end_session(SessionId, absl::AnyInvocable<void(absl::Status)> done) override { done({}); }
+  void end_session(SessionId, const Caller&, absl::AnyInvocable<void(absl::Status)> done) override {
+    done({});
+  }
   void append(const Payload& bytes, AppendOptions, Done done) override { done(bytes); }
   void ask(const Payload& bytes, ReadOptions, Done done) override { done(bytes); }
 

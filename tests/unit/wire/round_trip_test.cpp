@@ -145,7 +145,7 @@ protocol::Propose propose_of(std::size_t entries) {
   std::vector<Entry> run;
   for (std::size_t i = 0; i < entries; ++i) {
     run.push_back(
-        {prng.entry_id(), EntryKind::kState, 0, 0, Payload::copy_of(std::string(256, 'p'))});
+        {prng.entry_id(), EntryKind::kState, false, 0, 0, Payload::copy_of(std::string(256, 'p'))});
   }
   propose.entries = std::move(run);
   return propose;

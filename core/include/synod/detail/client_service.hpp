@@ -60,16 +60,20 @@ class ClientService {
   virtual ClusterId cluster() const = 0;
   virtual void open_session(SessionOptions options,
                             absl::AnyInvocable<void(absl::StatusOr<SessionId>)> done) = 0;
-  virtual void end_session(SessionId session, absl::AnyInvocable<void(absl::Status)> done) = 0;
+  virtual void end_session(SessionId session, const Caller& caller,
+                           absl::AnyInvocable<void(absl::Status)> done) = 0;
   virtual void append(const Payload& entry, AppendOptions options, Done done) = 0;
   virtual void ask(const Payload& query, ReadOptions options, Done done) = 0;
   // Whether the node uses TLS for its peers. On any thread.
   [[nodiscard]] virtual bool uses_tls() const { return false; }
   virtual void on_refused(RefusalReason /*reason*/, std::string /*text*/) {}
   // Runs a command of the admin port. `done` gets the answer, one line without a newline.
-  virtual void administer(const std::string& /*line*/, absl::AnyInvocable<void(std::string)> done) {
+  virtual void administer(const std::string& /*user*/, const std::string& /*line*/,
+                          absl::AnyInvocable<void(std::string)> done) {
     done("error this port has no node to administer");
   }
+  // Whether the state decides what each user may read. Then the log would show them more.
+  [[nodiscard]] virtual bool answers_by_caller() const { return false; }
   // `done` gets the bytes of a FeedPage<Payload>.
   virtual void follow(RoundNum /*after*/, FollowOptions /*options*/, Done done) {
     done(absl::UnimplementedError("this port has no log to follow"));
@@ -80,7 +84,8 @@ class ClientService {
   }
   // As ask() or ask_with_round(). The observer may be null.
   virtual void ask_observed(const Payload& query, ReadOptions options, bool with_round,
-                            const QueryObserverPtr& /*observer*/, Done done) {
+                            const CallerPtr& /*caller*/, const QueryObserverPtr& /*observer*/,
+                            Done done) {
     if (with_round) return ask_with_round(query, options, std::move(done));
     ask(query, options, std::move(done));
   }

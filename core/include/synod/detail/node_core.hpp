@@ -113,7 +113,7 @@ class NodeCore {
   // --- On the strand. Node describes them. ---
   virtual void read(ReadOptions options, Done<absl::Status> done) = 0;
   virtual void open_session(SessionOptions options, Done<absl::StatusOr<SessionId>> done) = 0;
-  virtual void end_session(SessionId session, Done<absl::Status> done) = 0;
+  virtual void end_session(SessionId session, Caller caller, Done<absl::Status> done) = 0;
   virtual void take_snapshot(Done<absl::StatusOr<SavedSnapshot>> done) = 0;
   virtual void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>> done) = 0;
   virtual void back_up(std::string directory, BackupOptions options, BackupDemand demand,

@@ -58,8 +58,9 @@ class PendingAppends {
     if (shared(options) != shared(next)) return false;
     if (!options.session || !next.session) return !options.session && !next.session;
     const SessionEntry& first = *options.session;
-    return first.session == next.session->session && first.is_first == next.session->is_first &&
-           first.number != 0 && next.session->number > first.number &&
+    return first.session == next.session->session && options.caller == next.caller &&
+           first.is_first == next.session->is_first && first.number != 0 &&
+           next.session->number > first.number &&
            next.session->number - first.number == entries.size();
   }
 

@@ -312,7 +312,7 @@ class StateAdapter final : public StateMachine {
     std::optional<Outcome> outcome = decode_outcome(bytes);
     DecodedEntryOf<S> typed{};
     if (!outcome.has_value() || !usable()) return;
-    if (!observers_.empty() && !decode_value(entry.payload.bytes(), typed).empty()) return;
+    if (!observers_.empty() && !decode_value(entry.content(), typed).empty()) return;
     keep({round, entry.id, version_}, is_own, typed, *std::move(outcome));
   }
   // Imports a state in memory, with its components. Returns why it failed.
@@ -458,20 +458,20 @@ class StateAdapter final : public StateMachine {
   [[gnu::always_inline]] ApplyResult apply_to_state(const ApplyContext& context,
                                                     const Entry& entry) {
     auto typed = adapter::blank_entry<DecodedEntryOf<S>>();
-    std::string failure = decode_value(entry.payload.bytes(), typed);
+    std::string failure = decode_value(entry.content(), typed);
     if (!failure.empty()) return apply_labelled(context, entry, std::move(failure));
-    return run(context, typed, {});
+    return run(context, entry, typed, {});
   }
   // An entry that brought its own id ends with a label, so it does not decode as a whole. Every
   // state with entries for cereal obeys labels: the log may be older than the program.
   [[gnu::cold]] ApplyResult apply_labelled(const ApplyContext& context, const Entry& entry,
                                            std::string failure) {
-    const auto split = old_data::split_label_of<DecodedEntryOf<S>>(entry.payload.bytes());
+    const auto split = old_data::split_label_of<DecodedEntryOf<S>>(entry.content());
     if (!split.has_value()) return {true, std::move(failure)};
     DecodedEntryOf<S> typed{};
     failure = decode_value(split->payload, typed);
     if (!failure.empty()) return {true, std::move(failure)};
-    if (ids_.admit(context.round, split->label)) return run(context, typed, split->label.id);
+    if (ids_.admit(context.round, split->label)) return run(context, entry, typed, split->label.id);
     return pass_over(context.round);
   }
   // For a labelled entry that is a repeat, or has expired.
@@ -482,12 +482,14 @@ class StateAdapter final : public StateMachine {
   }
   // `own_id` is nil unless the entry has brought one.
   [[gnu::always_inline]] ApplyResult run(const ApplyContext& context,
+                                         [[maybe_unused]] const Entry& encoded,
                                          const DecodedEntryOf<S>& entry,
                                          const old_data::OldId& own_id) {
     // An older program took it without knowing its version, and gives it another meaning.
     if (version_ < versions_of<S>().newest.state && version_needed_by<S>(entry) > version_)
       return {true, adapter::came_too_early(version_needed_by<S>(entry), version_)};
-    ApplyContext shown{context.round, context.id, context.version, ApplyLink(host_)};
+    ContextOf<S> shown{ApplyContext{context.round, context.id, context.version, ApplyLink(host_)}};
+    if constexpr (AsksForCallers<S>) shown.caller = encoded.caller();
     host_.clock.on_entry();
     if (own_id != old_data::OldId()) shown.id = old_data::entry_id_of(own_id);
     const bool is_own = owns(context.id.origin);

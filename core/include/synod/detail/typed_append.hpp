@@ -76,6 +76,13 @@ template <class R, class S>
   return failure;
 }
 
+// At a node, which alone knows the caller.
+template <class S>
+void name_caller([[maybe_unused]] Entry& entry, [[maybe_unused]] const AppendOptions& options) {
+  if constexpr (AsksForCallers<S>)
+    entry.enclose(options.caller != nullptr ? *options.caller : Caller::server());
+}
+
 }  // namespace append_request
 
 // The result type of appending an R.
@@ -181,6 +188,7 @@ class TypedCalls final : public PendingAppends {
 template <class R, class S, class Handler>
 void begin_encoded_append(const NodeCorePtr& core, StateAdapter<S>& adapter, EncodedEntry&& encoded,
                           const AppendOptions& options, Handler handler) {
+  append_request::name_caller<S>(encoded.entry, options);
   CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
   auto done = append_request::done_for<AppendEnding<R, S>>(core, std::move(handler));
   using Calls = TypedCalls<S, R, decltype(done)>;

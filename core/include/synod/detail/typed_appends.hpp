@@ -107,7 +107,10 @@ void begin_appends(const NodeCorePtr& core, StateAdapter<S>& adapter,
   auto pending = std::make_unique<TypedAppends<S, R, decltype(done)>>(adapter, std::move(done),
                                                                       encoded.size());
   pending->entries.reserve(encoded.size());
-  for (EncodedEntry& each : encoded) pending->add(std::move(each), options);
+  for (EncodedEntry& each : encoded) {
+    append_request::name_caller<S>(each.entry, options);
+    pending->add(std::move(each), options);
+  }
   pending->options = std::move(options);
   pending->cancellation = std::move(cancellation);
   core->append(std::move(pending));

@@ -50,12 +50,14 @@ std::variant<Bytes, std::string> reply_of(const StateMachine& machine, const Byt
   typename S::Query query{};
   if (!decode_value(asked, query).empty()) return "the query does not decode";
   std::variant<Bytes, std::string> reply = "the query waits";
+  const Caller caller = Caller::server();
   const std::string thrown = adapter::caught("answer()", [&] {
     if constexpr (LetsQueriesWait<S>) {
-      if (state.waits_for(query).has_value()) return;
+      if (call_waits_for(state, caller, query).has_value()) return;
     }
-    write_value(call_or_silence([&]() -> decltype(auto) { return state.answer(query); }),
-                reply.template emplace<Bytes>());
+    write_value(
+        call_or_silence([&]() -> decltype(auto) { return call_answer(state, caller, query); }),
+        reply.template emplace<Bytes>());
   });
   if (!thrown.empty()) reply = "the query fails";
   return reply;

@@ -149,8 +149,8 @@ class DecorationLife {
   void offer_requests() {
     doing_ = "in on_append() or on_read()";
     AppendRequest append;
-    append.entry = {
-        {{RoundNum(2), 0}, ++offers_}, EntryKind::kState, 0, 0, Payload::copy_of("new")};
+    append.entry = {{{RoundNum(2), 0}, ++offers_}, EntryKind::kState, false, 0, 0,
+                    Payload::copy_of("new")};
     append.deadline = node_.time().after(std::chrono::seconds(10));
     if (decoration_->on_append(node_, append) != AppendVerdict::kProceed)
       kept_.push_back(append.entry.id);

@@ -97,6 +97,11 @@ void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
   if (const std::string why = refusal_of_change(check); !why.empty()) {
     return call.refuse(AppendErrorKind::kUnacceptable, why);
   }
+  const std::string& user = call.request.caller->user;
+  AdminPort::log_command(
+      *machines(), user.empty() ? "a client" : "user " + user,
+      (order.verb == CatalogVerb::kRemove ? "groups remove " : "groups create ") +
+          to_string(order.group));
   if (order.verb == CatalogVerb::kRemove)
     return host_->remove(order.group, answering(std::move(call)));
   GroupPlan plan;

@@ -22,7 +22,9 @@ class MachinesService final : public client_detail::ClientRouter {
   void on_refused(RefusalReason reason, std::string text) override {
     machines().post(&NodeCore::on_client_refused, reason, std::move(text));
   }
-  void administer(const std::string& line, absl::AnyInvocable<void(std::string)> done) override {
+  void administer(const std::string& user, const std::string& line,
+                  absl::AnyInvocable<void(std::string)> done) override {
+    AdminPort::log_command(machines(), "user " + user, line);
     if (administer_) return administer_(line, std::move(done));
     AdminPort::ask(dispatcher_->machines(), line, std::move(done));
   }

@@ -296,6 +296,15 @@ bool writes_where_it_is_told(const std::string& line) {
   return verb < words.size() && words[verb] == "backup";
 }
 
+bool only_shows(const std::vector<std::string>& words) {
+  constexpr std::string_view kShowing[] = {"status",  "leader", "members", "versions",
+                                           "failure", "groups", "help"};
+  const std::size_t verb = !words.empty() && words.front() == "group" ? 2 : 0;
+  if (words.size() <= verb) return true;
+  if (words.size() == verb + 1) return std::ranges::contains(kShowing, words[verb]);
+  return words[0] == "groups" && words[1] == "list";
+}
+
 void run_admin_command(const NodeCorePtr& core, const std::string& line,
                        absl::AnyInvocable<void(std::string)> done) {
   run_admin_words(core, words_of_command(line), std::move(done));

@@ -30,6 +30,8 @@ void run_admin_command(const NodeCorePtr& core, const std::string& line,
 inline constexpr std::string_view kBackupForm = "backup DIRECTORY [stale]";
 
 [[nodiscard]] std::vector<std::string> words_of_command(const std::string& typed);
+// Whether the command is one of those that change nothing, and that scripts repeat without end.
+[[nodiscard]] bool only_shows(const std::vector<std::string>& words);
 // As run_admin_command().
 void run_admin_words(const NodeCorePtr& core, std::vector<std::string> words,
                      absl::AnyInvocable<void(std::string)> done);

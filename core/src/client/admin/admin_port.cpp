@@ -3,6 +3,10 @@
 #include <functional>
 #include <utility>
 
+#include <absl/strings/str_join.h>
+
+#include <synod/log.hpp>
+
 #include "client/admin/admin_commands.hpp"
 #include "client/admin/admin_socket.hpp"
 #include "client/admin/admin_talks.hpp"
@@ -80,15 +84,27 @@ void AdminPort::serve(asio::ip::tcp::socket socket, std::unique_ptr<TlsSession> 
   if (!error) own.assign(local.protocol(), socket.release(), error);
   if (error) return;
   const auto stream = std::make_shared<tcp_detail::Stream>(std::move(own));
-  const auto run = [may = std::move(may_administer), command = commands_](const std::string& line,
-                                                                          AdminTalks::Done done) {
+  const auto run = [may = std::move(may_administer), command = commands_,
+                    core = std::weak_ptr(core_), who = "user " + session->peer().user](
+                       const std::string& line, AdminTalks::Done done) {
     if (!may()) return done("failed this user may no longer administer");
+    if (const NodeCorePtr node = core.lock()) log_command(*node, who, line);
     command(line, std::move(done));
   };
   stream->secure(std::move(session), client_detail::kClientTlsBufferBytes,
                  [stream, remote = remote_, run](const auto& ended) {
                    if (!ended && !remote->is_closed) remote->talks.admit(stream, run);
                  });
+}
+
+// It does not wait for the node's thread, which may be stuck.
+void AdminPort::log_command(const NodeCore& core, const std::string& who, const std::string& line) {
+  const std::vector<std::string> words = words_of_command(line);
+  if (only_shows(words)) return;
+  const std::string command = absl::StrJoin(words, " ");
+  write_log({.source = "node " + to_string(core.last_status().id),
+             .text = who + " runs the command: " + command,
+             .fields = {{"operator", who}, {"command", command}}});
 }
 
 void AdminPort::ask(const NodeCorePtr& core, std::string line,

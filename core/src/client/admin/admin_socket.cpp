@@ -1,5 +1,7 @@
 #include "client/admin/admin_socket.hpp"
 
+#include <sys/socket.h>
+
 #include <functional>
 #include <string_view>
 #include <utility>
@@ -16,6 +18,15 @@ AdminTalks::Done with_unknown_effect(AdminTalks::Done done) {
     if (text.starts_with(kFailed)) text.replace(0, kFailed.size(), "unknown");
     done(std::move(text));
   };
+}
+
+// A name would need a lookup, which can block.
+std::string account_at(asio::local::stream_protocol::socket& socket) {
+  ucred peer{};
+  socklen_t size = sizeof(peer);
+  if (::getsockopt(socket.native_handle(), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0)
+    return "an unknown account of this machine";
+  return "uid " + std::to_string(peer.uid) + " (process " + std::to_string(peer.pid) + ")";
 }
 
 }  // namespace
@@ -47,10 +58,14 @@ void AdminSocket::close() {
 }
 
 void AdminSocket::admit(asio::local::stream_protocol::socket socket) {
+  const std::string who = account_at(socket);
   // A talk owns this function, and `pending_` owns the talk.
   talks_.admit(std::move(socket),
-               [weak = weak_from_this()](const std::string& line, AdminTalks::Done done) {
-                 if (const auto self = weak.lock()) self->run(line, std::move(done));
+               [weak = weak_from_this(), who](const std::string& line, AdminTalks::Done done) {
+                 const auto self = weak.lock();
+                 if (self == nullptr) return;
+                 AdminPort::log_command(*self->core_, who, line);
+                 self->run(line, std::move(done));
                });
 }
 

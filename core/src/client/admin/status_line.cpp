@@ -156,7 +156,7 @@ std::string failed_entry_line(const NodeStatus& status) {
   std::string line;
   add_failure(line, *status.failure);
   const Entry& entry = status.failure->entry;
-  const std::span<const std::byte> bytes = entry.payload.bytes();
+  const std::span<const std::byte> bytes = entry.content();
   const std::string shown(reinterpret_cast<const char*>(bytes.data()),
                           std::min(bytes.size(), kShownBytesMax));
   add_pair(line, "entry_id", quote_text(to_string(entry.id)));

@@ -10,7 +10,7 @@ namespace synod::follow {
 void EntryWindow::add(const Entry& entry, bool is_skipped) {
   through_ = through_.next();
   if (is_skipped || entry.kind != EntryKind::kState) return;
-  entries_.push_back({through_, entry.id, entry.payload});
+  entries_.push_back({through_, entry.id, entry.shared_content()});
   bytes_ += cost(entries_.back());
 }
 

@@ -103,7 +103,7 @@ void AppendFates::end_as_void(WaiterSlot slot, RoundNum round) {
 void AppendFates::on_origin_change(const Entry& entry) {
   row_.doubt();
   OriginChange change;
-  if (!decode(entry.payload, change)) {
+  if (!decode(entry.shared_content(), change)) {
     return;
   }
   const auto* closed = std::get_if<CloseEntries>(&change);

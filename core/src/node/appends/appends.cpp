@@ -55,7 +55,7 @@ void Appends::attempt(AppendWaiter&& waiter) {
     return is_reused ? fates_.complete(slot, reused_number()) : fates_.end_by_fate(slot);
   }
   if (const WaiterSlot other = waiter.own ? kNoWaiter : waiters_.begin_at(id); other != kNoWaiter) {
-    if (!(waiters_[other].entry().payload == waiter.entry().payload)) {
+    if (!(waiters_[other].entry().shared_content() == waiter.entry().shared_content())) {
       return fates_.complete(waiters_.add(std::move(waiter)), reused_number());
     }
   }

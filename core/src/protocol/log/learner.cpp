@@ -100,7 +100,8 @@ std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, Rou
     return SkipReason::kVoid;
   }
   if (entry.kind == EntryKind::kOrigin) {
-    if (OriginChange change; decode(entry.payload, change)) origins.obey(round, change);
+    if (OriginChange change; decode(entry.shared_content(), change))
+      origins.obey(round, change, entry.caller().user);
   } else if (entry.kind == EntryKind::kTime) {
     TimeStep step;
     if (!decode(entry.payload, step)) return SkipReason::kNoop;
@@ -124,11 +125,11 @@ RoundNum first_misapplied(const std::vector<RoundNum>& voids, RoundNum round,
 // Warns once, until the cluster can open a session again.
 void Learner::warn_of_sessions(const Entry& entry) {
   OriginChange change;
-  if (!decode(entry.payload, change)) return;
+  if (!decode(entry.shared_content(), change)) return;
   const OpenOrigin* open = std::get_if<OpenOrigin>(&change);
   if (open == nullptr) open = std::get_if<OpenOrdered>(&change);
   if (open == nullptr || open->timeout <= Duration::zero()) return;
-  const bool refused = !origins_.find(open->nonce).has_value();
+  const bool refused = !origins_.find(open->nonce, entry.caller().user).has_value();
   if (refused && !refuses_sessions_) {
     shared_.outbox.event(Warning{
         "the cluster refuses new sessions, because " + std::to_string(origins_.sessions().count) +

@@ -1,6 +1,7 @@
 #include "protocol/log/origins.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include <synod/probe.hpp>
@@ -97,11 +98,11 @@ Origins::Row* Origins::row(const OriginId& name) {
   sessions_.reset();
 }
 
-void Origins::obey(RoundNum round, const OriginChange& change) {
+void Origins::obey(RoundNum round, const OriginChange& change, std::string_view user) {
   if (const auto* opened = std::get_if<OpenOrigin>(&change)) {
-    open(round, *opened, false);
+    open(round, *opened, false, user);
   } else if (const auto* ordered = std::get_if<OpenOrdered>(&change)) {
-    open(round, *ordered, true);
+    open(round, *ordered, true, user);
   } else if (const auto* closed = std::get_if<CloseEntries>(&change)) {
     for (const EntryId& id : closed->ids) close(id);
   } else if (const Row* const ended = row(std::get<EndOrigin>(change).origin)) {
@@ -109,13 +110,14 @@ void Origins::obey(RoundNum round, const OriginChange& change) {
   }
 }
 
-void Origins::open(RoundNum round, const OpenOrigin& open, bool is_ordered) {
-  if (const std::optional<OriginId> known = find(open.nonce); known.has_value()) {
+void Origins::open(RoundNum round, const OpenOrigin& open, bool is_ordered, std::string_view user) {
+  if (const std::optional<OriginId> known = find(open.nonce, user); known.has_value()) {
     return row(*known)->idle.use(round);
   }
   const bool is_session = open.timeout > Duration::zero();
-  if (!make_room(is_session)) return;
+  if (!make_room(is_session, user)) return;
   Row fresh;
+  fresh.user = {Payload::copy_of(user)};
   fresh.name = {round, key_of_row(open.nonce, is_ordered)};
   fresh.nonce = open.nonce;
   if (is_session) {
@@ -126,17 +128,33 @@ void Origins::open(RoundNum round, const OpenOrigin& open, bool is_ordered) {
   sessions_.reset();
 }
 
-bool Origins::make_room(bool for_session) {
+// A user who has more sessions than the newcomer will have loses one even if it is in use.
+// Otherwise only an idle session goes, and never one of a user who has fewer. So nobody can crowd
+// out others.
+const Origins::Row* Origins::session_to_replace(std::string_view user) const {
+  std::map<std::string_view, std::uint64_t> counts;
+  for (const Row& each : rows_) counts[each.user.bytes.text()] += each.is_session() ? 1 : 0;
+  const std::uint64_t own = counts[user];
+  const Row* best = nullptr;
+  std::pair<std::uint64_t, Duration> best_rank;
+  for (const Row& each : rows_) {
+    const std::pair rank(counts[each.user.bytes.text()], each.idle.silent);
+    const bool has_too_many = each.user.bytes.size() > 0 && rank.first > own + 1;
+    const bool may_go = has_too_many || (rank.first >= own && each.idle.silent >= kIdle);
+    if (may_go && rank > best_rank) std::tie(best, best_rank) = std::pair(&each, rank);
+  }
+  return best;
+}
+
+bool Origins::make_room(bool for_session, std::string_view user) {
   if (for_session && sessions().count >= sessions_max()) {
-    const auto idle =
-        std::ranges::max_element(rows_, {}, [](const Row& row) { return row.idle.silent; });
-    if (idle->idle.silent < kIdle) {
+    const Row* const replaced = session_to_replace(user);
+    if (replaced == nullptr) {
       SYNOD_MARK("origins.too-many-sessions");
       return false;
     }
     SYNOD_MARK("origins.idle-session-goes");
-    rows_.erase(idle);
-    sessions_.reset();
+    erase(OriginId(replaced->name));
   }
   if (rows_.size() < rows_max_) return true;
   const auto unused = std::ranges::min_element(
@@ -265,8 +283,15 @@ const Payload* Origins::outcome_of(const EntryId& id) const {
   return origin != nullptr ? origin->outcomes.find(id.number) : nullptr;
 }
 
-std::optional<OriginId> Origins::find(std::uint64_t nonce) const {
-  const auto found = std::ranges::find(rows_, nonce, &Row::nonce);
+std::string_view Origins::user_of(const OriginId& origin) const {
+  const Row* const found = row(origin);
+  return found != nullptr ? found->user.bytes.text() : "";
+}
+
+std::optional<OriginId> Origins::find(std::uint64_t nonce, std::string_view user) const {
+  const auto found = std::ranges::find_if(rows_, [&](const Row& each) {
+    return each.nonce == nonce && each.user.bytes.text() == user;
+  });
   return found == rows_.end() ? std::nullopt : std::optional(found->name);
 }
 

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include <synod/component.hpp>
 #include <synod/detail/recorded.hpp>
 #include <synod/entry.hpp>
+#include <synod/fields.hpp>
 #include <synod/origin.hpp>
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
@@ -27,8 +29,8 @@ struct OpenSessions {
 };
 
 // Part of the replicated state: the same on every node after the same round, and in every snapshot.
-// It is bounded. At most half of the rows are sessions: a new one takes the place of the one that
-// was idle for longest, if that is at least kIdle. If a process needs a row and none is free, the
+// It is bounded. At most half of the rows are sessions; session_to_replace() says which of them
+// makes room for a new one. If a process needs a row and none is free, the
 // process that was idle for longest loses its row. A row that would hold too much goes, too. This
 // is safe at any time: an entry without a row has no effect, and its origin opens another row.
 //
@@ -43,8 +45,9 @@ class Origins {
 
   explicit Origins(std::uint64_t rows_max) : rows_max_(rows_max) {}
 
-  // Applies `change`. Requires, as does admit(): `round` is above all earlier ones.
-  void obey(RoundNum round, const OriginChange& change);
+  // Applies `change`. A row that it opens belongs to `user`, unless that is empty. Requires, as
+  // does admit(): `round` is above all earlier ones.
+  void obey(RoundNum round, const OriginChange& change, std::string_view user = {});
   // Returns why `entry` has no effect in `round`. Otherwise records that it took effect.
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
   // Entries that admit() would let take effect, one after the other.
@@ -83,8 +86,10 @@ class Origins {
   // Null if the table did not keep the outcome.
   [[nodiscard]] const Payload* outcome_of(const EntryId& id) const;
 
-  // The row that was opened with `nonce`; empty if there is none.
-  [[nodiscard]] std::optional<OriginId> find(std::uint64_t nonce) const;
+  // The row that `user` has opened with `nonce`; empty if there is none.
+  [[nodiscard]] std::optional<OriginId> find(std::uint64_t nonce, std::string_view user = {}) const;
+  // Empty if the row belongs to no user, or is gone.
+  [[nodiscard]] std::string_view user_of(const OriginId& origin) const;
   // Requires: the round that names the entry's origin is applied.
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const;
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
@@ -115,7 +120,8 @@ class Origins {
     static auto fields(auto& run) { return std::tie(run.first, run.last, run.happened); }
   };
   struct Row {
-    OriginId name;
+    PrefixedText user;
+    OriginId name;  // Its round is never zero.
     std::uint64_t nonce = 0;
     // Since the origin's last entry. A process has the time-out zero.
     Countdown idle;
@@ -140,15 +146,16 @@ class Origins {
     [[nodiscard]] std::optional<SkipReason> judge(std::uint64_t number) const;
 
     static auto fields(auto& row) {
-      return std::tie(row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);
+      return std::tie(row.user, row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);
     }
     friend bool operator==(const Row& a, const Row& b) { return fields(a) == fields(b); }
   };
 
   [[nodiscard]] Row* row(const OriginId& name);
   [[nodiscard]] const Row* row(const OriginId& name) const;
-  void open(RoundNum round, const OpenOrigin& open, bool is_ordered);
-  [[nodiscard]] bool make_room(bool for_session);
+  void open(RoundNum round, const OpenOrigin& open, bool is_ordered, std::string_view user);
+  [[nodiscard]] bool make_room(bool for_session, std::string_view user);
+  [[nodiscard]] const Row* session_to_replace(std::string_view user) const;
   [[nodiscard]] std::uint64_t sessions_max() const {
     return std::max<std::uint64_t>(rows_max_ / 2, 1);
   }

@@ -42,7 +42,8 @@ const GenesisMap* genesis_in(const Salvage::Memory& memory) {
 
 std::optional<std::uint32_t> key_opened_by(const Entry& entry) {
   OriginChange change;
-  if (entry.kind != EntryKind::kOrigin || !decode(entry.payload, change)) return std::nullopt;
+  if (entry.kind != EntryKind::kOrigin || !decode(entry.shared_content(), change))
+    return std::nullopt;
   if (const auto* open = std::get_if<OpenOrigin>(&change)) return key_of_row(open->nonce, false);
   if (const auto* open = std::get_if<OpenOrdered>(&change)) return key_of_row(open->nonce, true);
   return std::nullopt;

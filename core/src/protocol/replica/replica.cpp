@@ -106,8 +106,11 @@ std::optional<Payload> Replica::outcome_of(const EntryId& id) const {
   const Payload* const outcome = implementation_->learner().origins().outcome_of(id);
   return outcome == nullptr ? std::nullopt : std::optional(*outcome);
 }
-std::optional<OriginId> Replica::origin_of(std::uint64_t nonce) const {
-  return implementation_->learner().origins().find(nonce);
+std::optional<OriginId> Replica::origin_of(std::uint64_t nonce, std::string_view user) const {
+  return implementation_->learner().origins().find(nonce, user);
+}
+std::string_view Replica::user_of(const OriginId& origin) const {
+  return implementation_->learner().origins().user_of(origin);
 }
 bool Replica::is_process(const OriginId& origin) const {
   return implementation_->learner().origins().is_process(origin);

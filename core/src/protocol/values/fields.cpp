@@ -27,16 +27,25 @@ void FieldReader::get(Duration& age) {
   last_.assign(origin);
 }
 
+void FieldReader::get(PrefixedText& text) {
+  text = {};
+  if (ByteReader(in_).u8() != 0) return;
+  (void)in_.u8();
+  text.bytes = Payload::copy_of(bytes_of_field());
+  if (text.bytes.size() == 0) in_.fail();
+}
+
 void FieldReader::get_head(Entry& entry) {
   const std::uint8_t head = in_.u8();
   const std::uint8_t kind = head & kEntryKindBits;
   const bool tagged = (head & kEntryTagBit) != 0;
   const bool settles = (head & kEntrySettlesBit) != 0;
-  const int known = kEntryKindBits | kEntryTagBit | kEntrySettlesBit;
+  const int known = kEntryKindBits | kEntryTagBit | kEntrySettlesBit | kEntryEnvelopeBit;
   if (kind > static_cast<std::uint8_t>(EntryKind::kMembers) || (head & ~known) != 0) in_.fail();
   if (!in_.ok()) return;
 
   entry.kind = static_cast<EntryKind>(kind);
+  entry.has_envelope = (head & kEntryEnvelopeBit) != 0;
   get(entry.id);
   entry.tag = 0;
   entry.released_below = 0;

@@ -24,7 +24,7 @@ class HeadPattern {
   explicit HeadPattern(const Entry& entry) { assign(entry); }
 
   [[gnu::noinline]] void assign(const Entry& entry) {
-    head_ = {entry.id, entry.kind, entry.tag, entry.released_below, {}};
+    head_ = {entry.id, entry.kind, entry.has_envelope, entry.tag, entry.released_below, {}};
     head_.id.number &= ~kFreeBits;
     Fill fill(bytes_.data());
     FieldWriter(fill).put(head_);
@@ -45,7 +45,8 @@ class HeadPattern {
   void fit(const Entry& entry) {
     const bool fits = (entry.id.number & ~kFreeBits) == head_.id.number &&
                       entry.id.origin == head_.id.origin && entry.kind == head_.kind &&
-                      entry.tag == head_.tag && entry.released_below == head_.released_below;
+                      entry.has_envelope == head_.has_envelope && entry.tag == head_.tag &&
+                      entry.released_below == head_.released_below;
     if (!fits) assign(entry);
   }
   // Writes the head with this number, and returns its end. Requires: the pattern fits, and `at` has

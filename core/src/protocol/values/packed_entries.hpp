@@ -37,8 +37,9 @@ class PackedEntries {
   // and `payload` is the end of that entry's encoding.
   void add(const Entry& head, std::uint64_t number, std::span<const std::byte> payload) {
     prefetch_ahead(room_.data() + size_, sizeof(Entry));
-    auto* const added = ::new (&room_[size_++]) Entry{
-        head.id, head.kind, head.tag, head.released_below, Payload::adopt(payload, bytes_.owner())};
+    auto* const added = ::new (&room_[size_++])
+        Entry{head.id,  head.kind,           head.has_envelope,
+              head.tag, head.released_below, Payload::adopt(payload, bytes_.owner())};
     added->id.number = number;
   }
   [[nodiscard]] static EntryRun run_of(const std::shared_ptr<const PackedEntries>& entries);

@@ -23,10 +23,16 @@ bool is_word(std::string_view text) {
 }
 
 std::string payload(const Entry& entry) {
-  const std::string_view said = entry.payload.text();
+  const Payload content = entry.shared_content();
+  const std::string_view said = content.text();
   if (is_word(said)) return std::string(said);
   if (said.empty()) return id(entry.id);
   return id(entry.id) + ":" + std::to_string(said.size()) + "b";
+}
+
+std::string by(const Caller& caller) {
+  if (caller.kind != CallerKind::kClient) return caller.is_server() ? " by the server" : "";
+  return is_word(caller.user) ? " by user " + caller.user : " by a client";
 }
 
 std::string readmit(const Entry& entry) {
@@ -53,7 +59,7 @@ std::string members_change(const Entry& entry) {
 
 std::string origin_change(const Entry& entry) {
   OriginChange change;
-  if (!decode(entry.payload, change)) return "origin " + id(entry.id) + " (malformed)";
+  if (!decode(entry.shared_content(), change)) return "origin " + id(entry.id) + " (malformed)";
   if (const auto* open = std::get_if<OpenOrigin>(&change)) {
     return "open(" + drawn(open->nonce) +
            (open->timeout > Duration::zero() ? " for a session)" : ")");
@@ -93,14 +99,14 @@ std::string entry(const Entry& entry) {
     case EntryKind::kNoop:
       return entry.is_marker() ? "marker" : "noop";
     case EntryKind::kState:
-      return payload(entry);
+      return payload(entry) + by(entry.caller());
     case EntryKind::kComponent:
       if (entry.is_upgrade()) return "upgrade(" + to_string(version_of(entry)) + ")";
       return "@" + std::to_string(entry.tag) + ":" + payload(entry);
     case EntryKind::kReadmit:
       return readmit(entry);
     case EntryKind::kOrigin:
-      return origin_change(entry);
+      return origin_change(entry) + by(entry.caller());
     case EntryKind::kTime:
       return time_step(entry);
     case EntryKind::kMembers:

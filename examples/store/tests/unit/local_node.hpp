@@ -72,7 +72,8 @@ class LocalNode final : public Backend {
     work.emplace_back([this, look] { look(state); });
   }
   void tell(std::uint64_t /*node*/, const Note& note) override { told.push_back(note); }
-  void administer(const std::string& line, Done<std::string> done) override {
+  void administer(const std::string& /*who*/, const std::string& line,
+                  Done<std::string> done) override {
     later(std::move(done), "ok " + line);
   }
   void open_session(Done<absl::StatusOr<synod::SessionId>> done) override {

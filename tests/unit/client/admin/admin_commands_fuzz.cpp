@@ -31,7 +31,7 @@ struct IdleCore final : NodeCore {
   void run(absl::AnyInvocable<void()>) override {}
   void read(ReadOptions, Done<absl::Status>) override {}
   void open_session(SessionOptions, Done<absl::StatusOr<SessionId>>) override {}
-  void end_session(SessionId, Done<absl::Status>) override {}
+  void end_session(SessionId, Caller, Done<absl::Status>) override {}
   void take_snapshot(Done<absl::StatusOr<SavedSnapshot>>) override {}
   void copy_snapshot(Done<absl::StatusOr<SnapshotPtr>>) override {}
   void back_up(std::string, BackupOptions, BackupDemand, Done<absl::StatusOr<Backup>>) override {}

@@ -111,7 +111,7 @@ TEST_F(WriteQueueTest, ABatchWithoutADeadlineHoldsUpNoLaterOne) {
   patient.lazy_records.push_back(CommittedRecord{
       {RoundNum(2),
        {},
-       {{}, EntryKind::kState, 0, 0, Payload::copy_of(std::string(5 << 20, 'x'))}}});
+       {{}, EntryKind::kState, false, 0, 0, Payload::copy_of(std::string(5 << 20, 'x'))}}});
   patient.write_lazy_by = Timestamp::max();
   queue.gather(patient, leaving_);
   EXPECT_EQ(queue.begin(now_), nullptr);

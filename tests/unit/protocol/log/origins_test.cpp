@@ -175,6 +175,38 @@ TEST_F(OriginsTest, AnIdleSessionMakesRoomForAnother) {
   EXPECT_EQ(append(next, 1), std::nullopt);
 }
 
+TEST_F(OriginsTest, EachUserHasTheirOwnNoncesAlsoAfterASnapshot) {
+  table_ = Origins(8);
+  for (const char* const user : {"ann", "", "bob"}) table_.obey(next(), OpenOrigin{7, 8s}, user);
+  const Bytes saved = bytes_of(std::exchange(table_, Origins(0)));
+  ByteReader reader(saved);
+  decode(reader, table_);
+  ASSERT_TRUE(reader.done() && table_.is_sound());
+
+  EXPECT_EQ(table_.size(), 3U);
+  for (const char* const user : {"ann", "", "bob"})
+    EXPECT_EQ(table_.user_of(table_.find(7, user).value()), user);
+  EXPECT_EQ(table_.find(7, "carl"), std::nullopt);
+}
+
+TEST_F(OriginsTest, AUserWhoOpensSessionsWithoutEndCrowdsNobodyOut) {
+  table_ = Origins(12);
+  const auto opens = [this](std::uint64_t nonce, const char* user) {
+    table_.obey(next(), OpenOrigin{nonce, 24h}, user);
+    return table_.find(nonce, user).has_value();
+  };
+  ASSERT_TRUE(opens(1, "ann"));
+  for (int step = 0; step < 3; ++step) pass(1min);
+  for (std::uint64_t nonce = 1; nonce <= 5; ++nonce) ASSERT_TRUE(opens(nonce, "eve"));
+
+  EXPECT_FALSE(opens(6, "eve")) << "Ann's session is idle, but she has fewer";
+  EXPECT_TRUE(opens(1, "bob")) << "Eve's sessions are in use, but she has more than her share";
+  EXPECT_TRUE(opens(1, "")) << "the server's own sessions count as those of a user";
+  EXPECT_TRUE(opens(2, "bob"));
+  EXPECT_FALSE(opens(3, "bob")) << "now Bob has as many as Eve";
+  EXPECT_TRUE(table_.find(1, "ann").has_value());
+}
+
 // The step may have begun long before the session was used.
 TEST_F(OriginsTest, ASessionThatWasUsedDuringAStepMakesNoRoom) {
   const OriginId used = open(7, 10min);

@@ -30,11 +30,13 @@ struct ClientQuestion {
       if (observer != nullptr) observer->on_return();
     };
     const QueryWait waiting = observer != nullptr ? observer->waiting() : QueryWait::kForAnswer;
-    const std::optional<QueryTopic> topic = query_detail::topic_of(state, query, view...);
+    const std::optional<QueryTopic> topic = query_detail::topic_of(state, *caller, query, view...);
     if (topic.has_value() && waiting != QueryWait::kNever) return *topic;
     if (topic.has_value() || waiting == QueryWait::kForReadiness) return Result(not_ready_status());
 
-    const auto answer = [&]() -> decltype(auto) { return state.answer(query, view...); };
+    const auto answer = [&]() -> decltype(auto) {
+      return call_answer(state, *caller, query, view...);
+    };
     Bytes bytes;
     const std::string refusal = encode_answer<S>(call_or_silence(answer), version, bytes);
     if (!refusal.empty()) return Result(append_request::invalid(refusal));
@@ -45,6 +47,7 @@ struct ClientQuestion {
   [[nodiscard]] static RoundNum round(const auto& view) { return view.round(); }
 
   S::Query query;
+  CallerPtr caller;
   bool with_round = false;
   QueryObserverPtr observer;  // May be null.
   const NodeCore* core;       // It calls put(), so it lives.

@@ -21,12 +21,13 @@ namespace query_detail {
 // Empty if the state is ready for the query.
 template <class S, class... View>
 [[nodiscard]] std::optional<QueryTopic> topic_of([[maybe_unused]] const S& state,
+                                                 [[maybe_unused]] const Caller& caller,
                                                  [[maybe_unused]] const typename S::Query& query,
                                                  [[maybe_unused]] View&... view) {
   if constexpr (WaitsInDatabase<S>) {
-    return state.waits_for(query, view...);
+    return call_waits_for(state, caller, query, view...);
   } else if constexpr (LetsQueriesWait<S>) {
-    return state.waits_for(query);
+    return call_waits_for(state, caller, query);
   } else {
     return std::nullopt;
   }
@@ -114,9 +115,11 @@ struct OwnQuestion {
   [[nodiscard]] std::variant<QueryTopic, Result> put(StateVersion /*version*/, const S& state,
                                                      auto&... view) const {
     if (!has_caller()) return Result(cancelled_status(Fate::kDidNotHappen));
-    if (const std::optional<QueryTopic> topic = topic_of(state, query, view...)) return *topic;
+    const Caller caller = Caller::server();
+    if (const std::optional<QueryTopic> topic = topic_of(state, caller, query, view...))
+      return *topic;
     return result_of_reading<Value>(
-        [&]() -> decltype(auto) { return state.answer(query, view...); });
+        [&]() -> decltype(auto) { return call_answer(state, caller, query, view...); });
   }
 
   S::Query query;

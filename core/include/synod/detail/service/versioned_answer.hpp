@@ -16,7 +16,7 @@ concept AnswersBytesFromMemory =
     !AnswersFromDatabase<S> && Serializable<typename S::Query> &&
     std::default_initializable<typename S::Query> &&
     requires(const S& state, const S::Query& query) {
-      requires Serializable<OrSilence<std::decay_t<decltype(state.answer(query))>>>;
+      requires Serializable<OrSilence<std::decay_t<decltype(call_answer(state, {}, query))>>>;
     };
 
 // A client does not know the cluster's version, so snapshot_version() cannot hide a new field of an

@@ -12,6 +12,12 @@
 
 namespace synod::simulation {
 
+// The server, or one of the users "ann" and "bob".
+[[nodiscard]] inline Caller draw_caller(Prng& prng) {
+  if (prng.chance(0.3)) return Caller::server();
+  return Caller::client(prng.chance(0.5) ? "ann" : "bob");
+}
+
 // Tells `checker` if there is no such entry.
 template <class S>
 [[nodiscard]] Entry next_entry(const EntrySource<S>& source, Prng& prng, Checker& checker) {
@@ -28,6 +34,7 @@ template <class S>
   if (failure.empty() && !encoded)
     checker.violation("S4", "an entry that .entries made does not serialise");
   entry.payload = Payload::copy_of(bytes);
+  if constexpr (AsksForCallers<S>) entry.enclose(draw_caller(prng));
   return entry;
 }
 
@@ -36,7 +43,7 @@ template <class S>
   typename S::Entry typed{};
   if (entry.is_upgrade()) return synod::describe(entry);
   const bool is_own = entry.kind == EntryKind::kState;
-  if (is_own && decode_value(entry.payload.bytes(), typed).empty()) return text_of(typed);
+  if (is_own && decode_value(entry.content(), typed).empty()) return text_of(typed);
   return is_own ? hexadecimal(entry.payload.bytes()) : "an entry that is not the state's";
 }
 

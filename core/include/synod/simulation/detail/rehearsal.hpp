@@ -306,10 +306,12 @@ class Rehearsal final : public StateObserver, private ProbedState<S>::Watcher {
     Prng prng(round.value());
     const typename S::Query query = options_.queries(prng);
     if (version_needed_by_query<S>(query) > version) return std::nullopt;
+    const Caller caller = draw_caller(prng);
     if constexpr (LetsQueriesWait<S>) {
-      if (state.waits_for(query).has_value()) return std::nullopt;
+      if (call_waits_for(state, caller, query).has_value()) return std::nullopt;
     }
-    const auto& answer = call_or_silence([&]() -> decltype(auto) { return state.answer(query); });
+    const auto& answer =
+        call_or_silence([&]() -> decltype(auto) { return call_answer(state, caller, query); });
     Bytes bytes;
     const std::string refusal = encode_answer<S>(answer, version, bytes);
     return refusal.empty() ? Complaint() : Complaint(refusal);
