@@ -149,7 +149,9 @@ class SmallCluster {
   Prng prng;
   RunnerOptions options;
   VersionRange versions;
-  std::function<Decorations(std::uint64_t id, Journal&)> decorate;
+  std::function<Decorations(std::uint64_t id, Journal&)> decorate = [](std::uint64_t, Journal&) {
+    return Decorations();
+  };
   std::function<void(Message&)> on_the_way;  // If set, it sees each message that is not lost.
   std::uint64_t loss_percent = 0;
   NodeId isolated;

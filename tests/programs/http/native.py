@@ -45,20 +45,20 @@ class Fields(io.BytesIO):
 
 
 class NativeClient:
-    def __init__(self, test, node):
-        self.test, self.number = test, 0
-        self.connection = socket.create_connection(("127.0.0.1", node.clients_port))
-        test.addCleanup(self.connection.close)
-        self.connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 2 * PATIENCE, 0))
+    def __init__(self, test, node, name="", tls=None):
+        self.test, self.number, self.name = test, 0, name.encode()
+        plain = socket.create_connection(("127.0.0.1", node.clients_port), 2 * PATIENCE)
+        self.connection = tls.wrap_socket(plain) if tls else plain
+        self.answers = test.enterContext(test.enterContext(self.connection).makefile("rb"))
         self.connection.sendall(b"\0synod\0\1")
 
     def request(self, kind, fields):
         """Returns the value of the answer, or the kind and the fate of its error."""
         self.number += 1
-        body = var(self.number) + sized(b"") + var(0) + var(MINUTE) + bytes([kind]) + fields
+        body = var(self.number) + sized(self.name) + var(0) + var(MINUTE) + bytes([kind]) + fields
         self.connection.sendall(struct.pack("<II", len(body), crc32c(body)) + body)
-        length, checksum = struct.unpack("<II", self.connection.recv(8, socket.MSG_WAITALL))
-        answer = Fields(self.connection.recv(length, socket.MSG_WAITALL))
+        length, checksum = struct.unpack("<II", self.answers.read(8))
+        answer = Fields(self.answers.read(length))
         self.test.assertEqual((crc32c(answer.getvalue()), answer.var()), (checksum, self.number))
         answer.var()  # The cluster.
         if answer.var() == 0:
