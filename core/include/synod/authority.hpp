@@ -1,6 +1,6 @@
 // File: authority.hpp
 //
-// A small certificate authority in a directory, for `synod cert` and for tests. Link synod::tls.
+// A small certificate authority, for `synod cert` and for tests. Link synod::tls.
 #pragma once
 
 #include <chrono>
@@ -20,7 +20,14 @@ class Authority {
   [[nodiscard]] static absl::StatusOr<Authority> create(const std::string& directory,
                                                         const std::string& cluster,
                                                         std::chrono::seconds lifetime);
-  [[nodiscard]] static absl::StatusOr<Authority> open(const std::string& directory);
+  // Creates the file of a cluster, which only its owner can read, and writes the certificate alone
+  // to `public_file`. It replaces neither.
+  [[nodiscard]] static absl::StatusOr<Authority> create_file(const std::string& file,
+                                                             const std::string& public_file,
+                                                             const std::string& cluster,
+                                                             std::chrono::seconds lifetime);
+  // `path` is the directory of create(), or the file of a cluster.
+  [[nodiscard]] static absl::StatusOr<Authority> open(const std::string& path);
 
   [[nodiscard]] const std::string& cluster() const { return cluster_; }
   // Writes a new key and its certificate to TlsFiles::in(directory), and replaces earlier ones. It

@@ -2,7 +2,7 @@
 //
 // Mutual TLS 1.3 between nodes, and between clients and nodes. Link synod::tls.
 //
-//   auto certificates = synod::load_tls(synod::TlsFiles::in("certs/node-1"));
+//   auto certificates = synod::load_tls(synod::TlsFiles::in("sums.pem"), {"sums", options.id});
 //   if (!certificates.ok()) return certificates.status();
 //   synod::Node<Sum> node(io, options, synod::tls(address, *certificates), storage);
 //
@@ -11,8 +11,11 @@
 
 #include <chrono>
 #include <cstdint>
+#include <filesystem>
 #include <memory>
 #include <string>
+#include <system_error>
+#include <vector>
 
 #include <absl/status/statusor.h>
 
@@ -25,7 +28,7 @@ namespace synod {
 // For example: node 1 of cluster "sums".
 [[nodiscard]] std::string describe(const CertificateName& name);
 
-// The paths of three PEM files.
+// The paths of three PEM files. The file of a cluster, from `synod cert cluster`, is all three.
 struct TlsFiles {
   std::string authority = {};    // The trusted authorities: roots, or intermediates.
   std::string certificate = {};  // This process's certificate, then any intermediate ones.
@@ -33,9 +36,13 @@ struct TlsFiles {
   // How soon the process notices that the files have changed.
   Duration read_every = std::chrono::seconds(1);
 
-  // The names that `synod cert` and Kubernetes use.
-  [[nodiscard]] static TlsFiles in(const std::string& directory) {
-    return {directory + "/ca.crt", directory + "/tls.crt", directory + "/tls.key"};
+  // `path` is the file of a cluster, or a directory with the names that `synod cert` and Kubernetes
+  // use. A path that does not exist counts as a file if it ends with ".pem".
+  [[nodiscard]] static TlsFiles in(const std::string& path) {
+    std::error_code missing;
+    const bool is_directory = std::filesystem::is_directory(path, missing);
+    if (missing ? path.ends_with(".pem") : !is_directory) return {path, path, path};
+    return {path + "/ca.crt", path + "/tls.crt", path + "/tls.key"};
   }
 };
 
@@ -65,7 +72,13 @@ class Tls {
 };
 
 // Reads the files and checks that they fit together. An error names the file, and says what to do.
+// With the file of a cluster, the caller is the user kOperator.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files);
+// The same for a node; it fails if the files are for another node or cluster. From the file of a
+// cluster, the node issues its own certificate in memory, and renews it daily. That certificate
+// lists the machine's name and addresses, and `hosts`, each of which may have a port.
+[[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files, CertificateName node,
+                                                            std::vector<std::string> hosts = {});
 // For ClientOptions::tls. The cluster, the user and the password must each have 1 to 256 bytes.
 [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login);
 

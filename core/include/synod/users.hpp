@@ -21,6 +21,10 @@ namespace synod {
 // kAdmin may read and write, and with a certificate also use `synod --connect`.
 enum class Access : std::uint8_t { kRead, kReadWrite, kAdmin };
 
+// The user who holds the file of a cluster. That file can issue any certificate, so this user has
+// the right kAdmin, whatever the list of users says.
+inline constexpr char kOperator[] = "@operator";
+
 // A user proves their name with a certificate, or with any one of their passwords.
 struct User {
   User(Access rights = Access::kRead, std::vector<std::string> hashes = {})
