@@ -37,6 +37,7 @@ class Authority {
 
  private:
   Authority() = default;
+  [[nodiscard]] static absl::StatusOr<Authority> open_file(const std::string& file);
 
   std::string cluster_;
   std::string certificate_;  // In the PEM format, like the key.

@@ -11,84 +11,19 @@
 #include <utility>
 #include <vector>
 
-#include <openssl/rand.h>
-
 #include <synod/text.hpp>
 
 #include "base/dangling_link.hpp"
 #include "tls/certificate.hpp"
+#include "tls/issuing.hpp"
 #include "tls/pem.hpp"
 
 namespace synod {
 namespace tls_detail {
 namespace {
 
-// Machines whose clocks are behind must accept a new certificate too.
-constexpr long kBackdatedSeconds = 3600;
 constexpr mode_t kPublicMode = 0644;
 constexpr mode_t kPrivateMode = 0600;
-
-using Extensions = std::vector<std::pair<int, std::string>>;
-struct Issued {
-  std::string certificate;
-  std::string key;
-};
-
-// The serial number makes the subject unique, so an old and a new authority can share a file.
-bool set_subject(X509* certificate, const std::string& title) {
-  std::uint64_t serial = 0;
-  if (RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof(serial)) != 1) return false;
-  const std::string name = title + " " + std::to_string(serial);
-  const std::unique_ptr<X509_NAME, decltype(&X509_NAME_free)> subject(X509_NAME_new(),
-                                                                      X509_NAME_free);
-  return subject && ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial) == 1 &&
-         X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_ASC,
-                                    reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1,
-                                    0) == 1 &&
-         X509_set_subject_name(certificate, subject.get()) == 1;
-}
-
-bool add_extensions(X509* certificate, X509* issuer, const Extensions& extensions) {
-  X509V3_CTX context = {};
-  X509V3_set_ctx(&context, issuer, certificate, nullptr, nullptr, 0);
-  for (const auto& [kind, value] : extensions) {
-    const Owned<X509_EXTENSION> made(X509V3_EXT_nconf_nid(nullptr, &context, kind, value.c_str()));
-    if (made == nullptr || X509_add_ext(certificate, made.get(), -1) != 1) return false;
-  }
-  return true;
-}
-
-std::string text_in(const Owned<BIO>& memory) {
-  char* text = nullptr;
-  const long size = BIO_get_mem_data(memory.get(), &text);
-  return {text, static_cast<std::size_t>(size)};
-}
-
-// Without an issuer, the certificate signs itself.
-absl::StatusOr<Issued> make_certificate(const std::string& title, std::chrono::seconds lifetime,
-                                        const Extensions& extensions, X509* issuer,
-                                        EVP_PKEY* signer) {
-  const Owned<EVP_PKEY> key(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256"));
-  const Owned<X509> owned(X509_new());
-  const Owned<BIO> certificate_text(BIO_new(BIO_s_mem()));
-  const Owned<BIO> key_text(BIO_new(BIO_s_mem()));
-  X509* const made = owned.get();
-  if (issuer == nullptr) {
-    issuer = made;
-    signer = key.get();
-  }
-  const bool is_made =
-      key && made && certificate_text && key_text && X509_set_version(made, X509_VERSION_3) &&
-      set_subject(made, title) && X509_set_issuer_name(made, X509_get_subject_name(issuer)) &&
-      X509_gmtime_adj(X509_getm_notBefore(made), -kBackdatedSeconds) &&
-      X509_gmtime_adj(X509_getm_notAfter(made), lifetime.count()) &&
-      X509_set_pubkey(made, key.get()) && add_extensions(made, issuer, extensions) &&
-      X509_sign(made, signer, EVP_sha256()) > 0 &&
-      PEM_write_bio_X509(certificate_text.get(), made) &&
-      PEM_write_bio_PrivateKey(key_text.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr);
-  if (!is_made) return absl::InternalError("cannot make a certificate: " + take_error());
-  return Issued{text_in(certificate_text), text_in(key_text)};
-}
 
 struct NewFile {
   std::string path;
@@ -102,7 +37,7 @@ absl::Status system_failure(const std::string& what, const std::string& path, in
 }
 
 // A file keeps its owner and mode, because the node often runs as another user than this process.
-absl::Status fill_temporary(const NewFile& file, int out) {
+absl::Status fill_file(const NewFile& file, int out) {
   struct stat old = {};
   const bool exists = ::lstat(file.path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
   if (exists && ::fchown(out, old.st_uid, old.st_gid) != 0) {
@@ -121,8 +56,30 @@ absl::Status fill_temporary(const NewFile& file, int out) {
 absl::Status write_temporary(const NewFile& file, std::string& temporary) {
   const int out = ::mkostemp(temporary.data(), O_CLOEXEC);
   if (out < 0) return system_failure("write", file.path, errno);
-  absl::Status status = fill_temporary(file, out);
+  absl::Status status = fill_file(file, out);
   ::close(out);
+  return status;
+}
+
+// Replaces no file, and leaves none behind if it fails.
+absl::Status create_files(const std::vector<NewFile>& files) {
+  absl::Status status;
+  std::vector<std::string> created;
+  for (const NewFile& file : files) {
+    const int out = ::open(file.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, file.mode);
+    if (out < 0) {
+      status = errno == EEXIST ? absl::AlreadyExistsError(printable_text(file.path) +
+                                                          " exists: use it, or choose another name")
+                               : system_failure("create", file.path, errno);
+      break;
+    }
+    created.push_back(file.path);
+    status = fill_file(file, out);
+    ::close(out);
+    if (!status.ok()) break;
+  }
+  if (status.ok()) return status;
+  for (const std::string& path : created) ::unlink(path.c_str());
   return status;
 }
 
@@ -169,6 +126,12 @@ absl::Status check_name(const CertificateName& name) {
       "names below 300 bytes in all");
 }
 
+absl::Status check_cluster(const std::string& cluster) {
+  if (trim_blanks(cluster) == cluster) return check_name({cluster, {}, kOperator});
+  return absl::InvalidArgumentError("the cluster's name " + quote_text(cluster) +
+                                    " begins or ends with a blank");
+}
+
 }  // namespace
 }  // namespace tls_detail
 
@@ -177,38 +140,64 @@ using namespace tls_detail;
 absl::StatusOr<Authority> Authority::create(const std::string& directory,
                                             const std::string& cluster,
                                             std::chrono::seconds lifetime) {
-  if (const absl::Status named = check_name({cluster, NodeId(1)}); !named.ok()) return named;
-  if (trim_blanks(cluster) != cluster) {
-    return absl::InvalidArgumentError("the cluster's name " + quote_text(cluster) +
-                                      " begins or ends with a blank");
-  }
+  if (const absl::Status named = check_cluster(cluster); !named.ok()) return named;
   for (const char* const name : {"/ca.key", "/ca.crt", "/cluster"}) {
     if (::access((directory + name).c_str(), F_OK) != 0) continue;
     return absl::AlreadyExistsError(directory + name +
                                     " exists: use that authority, or choose another directory");
   }
-  const auto made = make_certificate("Synod authority", lifetime,
-                                     {{NID_basic_constraints, "critical,CA:TRUE,pathlen:0"},
-                                      {NID_key_usage, "critical,keyCertSign"},
-                                      {NID_subject_key_identifier, "hash"}},
-                                     nullptr, nullptr);
+  const auto made = issue_authority(lifetime);
   if (!made.ok()) return made.status();
-  const absl::Status written =
-      replace_files(directory, {{directory + "/ca.key", made->key, kPrivateMode},
-                                {directory + "/ca.crt", made->certificate, kPublicMode},
-                                {directory + "/cluster", cluster + "\n", kPublicMode}});
+  const absl::Status written = replace_files(
+      directory, {{directory + "/ca.key", pem_of(made->key.get()), kPrivateMode},
+                  {directory + "/ca.crt", pem_of(made->certificate.get()), kPublicMode},
+                  {directory + "/cluster", cluster + "\n", kPublicMode}});
   return written.ok() ? open(directory) : written;
 }
 
-absl::StatusOr<Authority> Authority::open(const std::string& directory) {
+absl::StatusOr<Authority> Authority::create_file(const std::string& file,
+                                                 const std::string& public_file,
+                                                 const std::string& cluster,
+                                                 std::chrono::seconds lifetime) {
+  if (const absl::Status named = check_cluster(cluster); !named.ok()) return named;
+  const auto made = issue_authority(lifetime, cluster);
+  if (!made.ok()) return made.status();
+  const std::string certificate = pem_of(made->certificate.get());
+  const absl::Status written =
+      create_files({{file, certificate + pem_of(made->key.get()), kPrivateMode},
+                    {public_file, certificate, kPublicMode}});
+  return written.ok() ? open_file(file) : written;
+}
+
+absl::StatusOr<Authority> Authority::open_file(const std::string& file) {
+  const auto holder = load_tls({file, file, file});
+  if (!holder.ok()) return holder.status();
+  if ((*holder)->name().user != kOperator)
+    return wrong_file(file, "it is not from `synod cert cluster`");
+  const absl::StatusOr<std::string> text = read_small_file(file);
+  if (!text.ok()) return text.status();
+  const auto trusted = parse_certificates(*text, file);
+  if (!trusted.ok()) return trusted.status();
+  Authority found;
+  found.cluster_ = (*holder)->name().cluster;
+  found.key_ = *text;
+  // Users get a copy of these, so the key must not be among them.
+  for (int i = 0; i < sk_X509_num(trusted->get()); ++i)
+    found.certificate_ += pem_of(sk_X509_value(trusted->get(), i));
+  return found;
+}
+
+absl::StatusOr<Authority> Authority::open(const std::string& path) {
+  if (TlsFiles::in(path).key == path) return open_file(path);
   Authority found;
   for (const auto& [name, text] :
        {std::pair("/ca.key", &found.key_), std::pair("/ca.crt", &found.certificate_),
         std::pair("/cluster", &found.cluster_)}) {
-    const absl::StatusOr<std::string> read = read_small_file(directory + name);
+    const absl::StatusOr<std::string> read = read_small_file(path + name);
     if (!read.ok())
       return absl::UnavailableError(std::string(read.status().message()) +
-                                    ". Name the directory that `synod cert init` created");
+                                    ". Name the directory that `synod cert init` created, "
+                                    "or the file from `synod cert cluster`");
     *text = *read;
   }
   found.cluster_ = std::string(trim_blanks(found.cluster_));
@@ -219,28 +208,21 @@ absl::Status Authority::issue(const CertificateName& name, std::chrono::seconds 
                               const std::string& directory) const {
   if (const absl::Status named = check_name(name); !named.ok()) return named;
   const auto chain = parse_certificates(certificate_, "the authority's ca.crt");
-  const auto key = parse_key(key_, "the authority's ca.key");
+  auto key = parse_key(key_, "the authority's ca.key");
   if (!chain.ok()) return absl::DataLossError(chain.status().message());
   if (!key.ok()) return absl::DataLossError(key.status().message());
-  X509* const issuer = sk_X509_value(chain->get(), 0);
-  if (X509_check_private_key(issuer, key->get()) != 1) {
+  const Issued authority{Owned<X509>(sk_X509_shift(chain->get())), *std::move(key)};
+  const X509* const issuer = authority.certificate.get();
+  if (X509_check_private_key(issuer, authority.key.get()) != 1) {
     return absl::DataLossError(
         "the authority's ca.key does not match the first certificate in its ca.crt (" +
         take_error() + "): restore both");
   }
-  const bool is_node = name.user.empty();
-  const auto made =
-      make_certificate(is_node ? "Synod node" : "Synod user", lifetime,
-                       {{NID_basic_constraints, "critical,CA:FALSE"},
-                        {NID_key_usage, "critical,digitalSignature"},
-                        {NID_ext_key_usage, is_node ? "serverAuth,clientAuth" : "clientAuth"},
-                        {NID_authority_key_identifier, "keyid"},
-                        {NID_subject_alt_name, "URI:" + uri_of(name)}},
-                       issuer, key->get());
+  const auto made = issue_certificate(authority, name, lifetime);
   if (!made.ok()) return made.status();
   const TlsFiles paths = TlsFiles::in(directory);
-  std::vector<NewFile> files = {{paths.key, made->key, kPrivateMode},
-                                {paths.certificate, made->certificate, kPublicMode}};
+  std::vector<NewFile> files = {{paths.key, pem_of(made->key.get()), kPrivateMode},
+                                {paths.certificate, pem_of(made->certificate.get()), kPublicMode}};
   if (::access(paths.authority.c_str(), F_OK) != 0) {
     files.push_back({paths.authority, certificate_, kPublicMode});
   } else if (absl::Status trusts = check_trusts(paths.authority, issuer); !trusts.ok()) {

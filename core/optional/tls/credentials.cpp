@@ -6,6 +6,7 @@
 
 #include <synod/text.hpp>
 
+#include "tls/issuing.hpp"
 #include "tls/pem.hpp"
 #include "tls/session.hpp"
 
@@ -54,15 +55,42 @@ absl::Status check_key_type(const TlsFiles& files, const EVP_PKEY* key) {
                                    ": use P-256, P-384, Ed25519 or RSA");
 }
 
-absl::Status add_certificate(const TlsFiles& files, Credentials& made) {
+absl::Status add_issued(const CredentialsSource& source, const Issued& authority,
+                        Credentials& made) {
+  made.own.name = {made.own.name.cluster, source.node};
+  made.issued = std::chrono::system_clock::now();
+  const auto own =
+      issue_certificate(authority, made.own.name, kClockTolerance, host_names(source.hosts));
+  if (!own.ok()) return own.status();
+  if (SSL_CTX_use_cert_and_key(made.context.get(), own->certificate.get(), own->key.get(), nullptr,
+                               1) != 1) {
+    return absl::InternalError("OpenSSL refuses the node's new certificate: " + take_error());
+  }
+  return absl::OkStatus();
+}
+
+// Also after the clock has jumped back, because the certificate may then not be valid yet.
+bool needs_new_certificate(const Credentials& credentials) {
+  return credentials.issued.has_value() &&
+         std::chrono::abs(std::chrono::system_clock::now() - *credentials.issued) >=
+             std::chrono::days(1);
+}
+
+absl::Status add_certificate(const CredentialsSource& source, Credentials& made) {
+  const TlsFiles& files = source.files;
   const auto chain = parse_certificates(made.texts[1], files.certificate);
   if (!chain.ok()) return chain.status();
-  const auto key = parse_key(made.texts[2], files.key);
+  auto key = parse_key(made.texts[2], files.key);
+  if (files.key == files.authority && !made.texts[2].contains("PRIVATE KEY")) {
+    return wrong_file(files.key,
+                      "it has certificates but no key: use the secret file that `synod cert "
+                      "cluster` has made, not the public one, and copy all of it");
+  }
   if (!key.ok()) return key.status();
   if (absl::Status fits = check_key(files, chain->get(), key->get()); !fits.ok()) return fits;
   if (absl::Status fits = check_key_type(files, key->get()); !fits.ok()) return fits;
   X509_STORE* const store = SSL_CTX_get_cert_store(made.context.get());
-  const Owned<X509> own(sk_X509_shift(chain->get()));
+  Owned<X509> own(sk_X509_shift(chain->get()));
   made.own = verify(store, own.get(), chain->get(), X509_PURPOSE_SSL_CLIENT);
   if (made.own.name.node != NodeId())
     made.own = verify(store, own.get(), chain->get(), X509_PURPOSE_SSL_SERVER);
@@ -71,6 +99,8 @@ absl::Status add_certificate(const TlsFiles& files, Credentials& made) {
     return wrong_file(files.certificate,
                       made.own.refusal->text + (made.own.lacks_trust ? trusted : ""));
   }
+  if (source.node != NodeId() && made.own.name.user == kOperator && X509_check_ca(own.get()) == 1)
+    return add_issued(source, {std::move(own), *std::move(key)}, made);
   if (SSL_CTX_use_cert_and_key(made.context.get(), own.get(), key->get(), chain->get(), 1) != 1) {
     return wrong_file(files.certificate,
                       "OpenSSL refuses a certificate of the file (" + take_error() + ")");
@@ -78,24 +108,31 @@ absl::Status add_certificate(const TlsFiles& files, Credentials& made) {
   return absl::OkStatus();
 }
 
-// Returns `before` if the files are unchanged.
-absl::StatusOr<CredentialsPtr> read_credentials(const TlsFiles& files,
-                                                const CredentialsPtr& before) {
+absl::StatusOr<CredentialsPtr> make_credentials(const CredentialsSource& source,
+                                                std::array<std::string, 3> texts) {
   auto made = std::make_shared<Credentials>();
-  auto text = made->texts.begin();
+  made->texts = std::move(texts);
+  if (const absl::Status built = build_context(source.files, *made); !built.ok()) return built;
+  if (const absl::Status added = add_certificate(source, *made); !added.ok()) return added;
+  return made;
+}
+
+// Returns `before` if the files are unchanged.
+absl::StatusOr<CredentialsPtr> read_credentials(const CredentialsSource& source,
+                                                const CredentialsPtr& before) {
+  const TlsFiles& files = source.files;
+  std::array<std::string, 3> texts;
+  auto text = texts.begin();
   for (const std::string& path : {files.authority, files.certificate, files.key}) {
     absl::StatusOr<std::string> read = read_small_file(path);
     if (!read.ok()) return read.status();
     *text++ = *std::move(read);
   }
-  if (before != nullptr && made->texts == before->texts) return before;
-  if (const absl::Status built = build_context(files, *made); !built.ok()) return built;
-  if (const absl::Status added = add_certificate(files, *made); !added.ok()) return added;
-  if (before != nullptr && made->own.name != before->own.name) {
-    return wrong_file(files.certificate, "the certificate names " + describe(made->own.name) +
-                                             ", but must name " + describe(before->own.name));
-  }
-  return made;
+  if (before != nullptr && texts == before->texts) return before;
+  absl::StatusOr<CredentialsPtr> made = make_credentials(source, std::move(texts));
+  if (!made.ok() || before == nullptr || (*made)->own.name == before->own.name) return made;
+  return wrong_file(files.certificate, "the certificate names " + describe((*made)->own.name) +
+                                           ", but must name " + describe(before->own.name));
 }
 
 // The same for a user without a certificate.
@@ -115,12 +152,15 @@ absl::StatusOr<CredentialsPtr> read_authority(const TlsFiles& files, const Certi
 
 void RenewedCredentials::renew() {
   const auto now = std::chrono::steady_clock::now();
-  if (std::chrono::floor<Duration>(now - read_at_) < files_.read_every) return;
+  if (std::chrono::floor<Duration>(now - read_at_) < source_.files.read_every) return;
   read_at_ = now;
   const absl::StatusOr<CredentialsPtr> read = password_.empty()
-                                                  ? read_credentials(files_, current_)
-                                                  : read_authority(files_, name_, current_);
+                                                  ? read_credentials(source_, current_)
+                                                  : read_authority(source_.files, name_, current_);
   if (read.ok()) current_ = *read;
+  // The texts in memory suffice, so a file that has become unusable lets nothing expire.
+  if (needs_new_certificate(*current_))
+    current_ = make_credentials(source_, current_->texts).value_or(current_);
   // One failure is normal: the three files are replaced one after the other.
   if (std::exchange(last_read_failed_, !read.ok())) problem_ = std::string(read.status().message());
 }
@@ -144,9 +184,28 @@ std::unique_ptr<TlsSession> RenewedCredentials::begin(TlsRole role) {
 }  // namespace tls_detail
 
 absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files) {
-  auto first = tls_detail::read_credentials(files, nullptr);
+  tls_detail::CredentialsSource source{std::move(files)};
+  auto first = tls_detail::read_credentials(source, nullptr);
   if (!first.ok()) return first.status();
-  return std::make_shared<tls_detail::RenewedCredentials>(std::move(files), *std::move(first));
+  return std::make_shared<tls_detail::RenewedCredentials>(std::move(source), *std::move(first));
+}
+
+absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files, CertificateName node,
+                                              std::vector<std::string> hosts) {
+  tls_detail::CredentialsSource source{std::move(files), node.node, std::move(hosts)};
+  auto first = tls_detail::read_credentials(source, nullptr);
+  if (!first.ok()) return first.status();
+  const CertificateName& found = (*first)->own.name;
+  if (found == node)
+    return std::make_shared<tls_detail::RenewedCredentials>(std::move(source), *std::move(first));
+  const bool is_of_cluster = (*first)->issued.has_value();
+  return tls_detail::wrong_file(
+      source.files.certificate,
+      is_of_cluster
+          ? "the file is for the cluster " + quote_text(found.cluster) + ", but this is " +
+                describe(node) + ": correct the cluster's name, or use its own file"
+          : "the certificate names " + describe(found) + ", but this is " + describe(node) +
+                ": give the node its own certificate");
 }
 
 absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login) {
@@ -161,8 +220,8 @@ absl::StatusOr<std::shared_ptr<Tls>> load_login(TlsLogin login) {
   const TlsFiles files{.authority = login.authority};
   auto first = tls_detail::read_authority(files, {login.cluster, {}, login.user}, nullptr);
   if (!first.ok()) return first.status();
-  return std::make_shared<tls_detail::RenewedCredentials>(files, *std::move(first),
-                                                          std::move(login.password));
+  return std::make_shared<tls_detail::RenewedCredentials>(
+      tls_detail::CredentialsSource{files}, *std::move(first), std::move(login.password));
 }
 
 }  // namespace synod

@@ -5,17 +5,28 @@
 #include <chrono>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "tls/certificate.hpp"
 
 namespace synod::tls_detail {
+
+struct CredentialsSource {
+  TlsFiles files;
+  // If the files are a cluster's one file, this node gets a certificate for these hosts. 0: none.
+  NodeId node = {};
+  std::vector<std::string> hosts = {};
+};
 
 // One version of the files, whose parts fit together. It never changes.
 struct Credentials {
   std::array<std::string, 3> texts;  // Authority, certificate, key.
   Owned<SSL_CTX> context;
   Verified own;
+  // When the node issued its own certificate. `own.expires` is then the end of the authority.
+  std::optional<std::chrono::system_clock::time_point> issued;
 };
 using CredentialsPtr = std::shared_ptr<const Credentials>;
 
@@ -23,8 +34,8 @@ using CredentialsPtr = std::shared_ptr<const Credentials>;
 class RenewedCredentials final : public Tls,
                                  public std::enable_shared_from_this<RenewedCredentials> {
  public:
-  RenewedCredentials(TlsFiles files, CredentialsPtr first, std::string password = {})
-      : files_(std::move(files)),
+  RenewedCredentials(CredentialsSource source, CredentialsPtr first, std::string password = {})
+      : source_(std::move(source)),
         name_(first->own.name),
         password_(std::move(password)),
         current_(std::move(first)) {}
@@ -42,7 +53,7 @@ class RenewedCredentials final : public Tls,
  private:
   void renew();
 
-  const TlsFiles files_;
+  const CredentialsSource source_;
   const CertificateName name_;
   const std::string password_;  // If not empty, the authority is the only file.
   std::mutex mutex_;            // Guards the rest.

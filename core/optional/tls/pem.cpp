@@ -7,6 +7,7 @@
 #include <absl/strings/str_join.h>
 #include <openssl/err.h>
 
+#include <synod/detail/check.hpp>
 #include <synod/text.hpp>
 #include <synod/text_file.hpp>
 
@@ -49,7 +50,26 @@ int count_of(std::string_view part, const std::string& text) {
   return count;
 }
 
+std::string written_by(auto write) {
+  const Owned<BIO> memory(BIO_new(BIO_s_mem()));
+  const bool is_written = memory != nullptr && write(memory.get()) == 1;
+  SYNOD_CHECK(is_written, "out of memory");
+  char* text = nullptr;
+  const long size = BIO_get_mem_data(memory.get(), &text);
+  return {text, static_cast<std::size_t>(size)};
+}
+
 }  // namespace
+
+std::string pem_of(const X509* certificate) {
+  return written_by([&](BIO* out) { return PEM_write_bio_X509(out, certificate); });
+}
+
+std::string pem_of(const EVP_PKEY* key) {
+  return written_by([&](BIO* out) {
+    return PEM_write_bio_PrivateKey(out, key, nullptr, nullptr, 0, nullptr, nullptr);
+  });
+}
 
 absl::Status wrong_file(const std::string& path, const std::string& why) {
   return absl::InvalidArgumentError(printable_text(path) + ": " + why);

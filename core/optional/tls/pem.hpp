@@ -20,6 +20,9 @@ namespace synod::tls_detail {
 [[nodiscard]] absl::StatusOr<Owned<EVP_PKEY>> parse_key(const std::string& text,
                                                         const std::string& path);
 
+[[nodiscard]] std::string pem_of(const X509* certificate);
+[[nodiscard]] std::string pem_of(const EVP_PKEY* key);
+
 // An error of the kind kInvalidArgument that begins with the path.
 [[nodiscard]] absl::Status wrong_file(const std::string& path, const std::string& why);
 

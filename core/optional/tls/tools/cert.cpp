@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <filesystem>
 #include <span>
 #include <system_error>
 
@@ -21,7 +22,7 @@
 namespace synod::command {
 namespace {
 
-constexpr std::chrono::days kYear(365);
+constexpr std::chrono::days kLifetime(36500);  // A hundred years.
 
 Answer failed(const absl::Status& status) { return {kFailed, std::string(status.message())}; }
 
@@ -35,11 +36,30 @@ Answer create_authority(const Call& call) {
     return {kError, "the directory " + flaw};
   if (const std::string flaw = typed_text::flaw_in_name(call.words[3]); !flaw.empty())
     return {kError, "the cluster's name " + flaw};
-  const auto made = Authority::create(directory, call.words[3], call.days.value_or(10 * kYear));
+  const auto made = Authority::create(directory, call.words[3], call.days.value_or(kLifetime));
   if (!made.ok()) return failed(made.status());
   return {kOk,
           "created an authority in " + directory + ". Keep its ca.key secret, and off the nodes",
           {{"directory", directory}, {"cluster", made->cluster()}}};
+}
+
+Answer create_cluster_file(const Call& call) {
+  const std::string& file = call.words[2];
+  const std::string public_file = std::filesystem::path(file).replace_extension(".crt").string();
+  if (const std::string flaw = flaw_in_new_path(file); !flaw.empty())
+    return {kError, "the file " + flaw};
+  if (file == public_file)
+    return {kError, "the ending .crt is for the public file: end the secret file with .pem"};
+  if (const std::string flaw = typed_text::flaw_in_name(call.words[3]); !flaw.empty())
+    return {kError, "the cluster's name " + flaw};
+  const auto made =
+      Authority::create_file(file, public_file, call.words[3], call.days.value_or(kLifetime));
+  if (!made.ok()) return failed(made.status());
+  return {kOk,
+          "created " + file + ". Keep it secret, copy it to each node, and start them with --tls " +
+              file + "\ncreated " + public_file +
+              ". It is public, and lets clients check the nodes",
+          {{"file", file}, {"public_file", public_file}, {"cluster", made->cluster()}}};
 }
 
 Answer check_certificates(std::span<const std::string> directories) {
@@ -65,6 +85,8 @@ Answer issue_certificates(const Call& call) {
   const std::string& kind = call.words[1];
   const auto authority = Authority::open(call.words[2]);
   if (!authority.ok()) return failed(authority.status());
+  std::filesystem::path parent = call.words[2];
+  if (TlsFiles::in(call.words[2]).key == call.words[2]) parent.remove_filename();
   std::vector<CertificateName> names;
   Words directories;
   for (const std::string& word : std::span(call.words).subspan(3)) {
@@ -77,11 +99,11 @@ Answer issue_certificates(const Call& call) {
         !flaw.empty())
       return {kError, "the name " + quote_text(word) + ' ' + flaw};
     names.push_back({authority->cluster(), NodeId(id), id == 0 ? word : ""});
-    directories.push_back(call.words[2] + "/" + kind + "-" + (id == 0 ? word : std::to_string(id)));
+    directories.push_back((parent / (kind + "-" + (id == 0 ? word : std::to_string(id)))).string());
   }
   for (std::size_t i = 0; i < names.size(); ++i) {
     const absl::Status issued =
-        authority->issue(names[i], call.days.value_or(kYear), directories[i]);
+        authority->issue(names[i], call.days.value_or(kLifetime), directories[i]);
     if (!issued.ok()) return failed(issued);
   }
   return check_certificates(directories);
@@ -91,6 +113,7 @@ Answer issue_certificates(const Call& call) {
 
 Answer run_cert(const Call& call) {
   const Words& words = call.words;
+  if (words.size() == 4 && words[1] == "cluster") return create_cluster_file(call);
   if (words.size() == 4 && words[1] == "init") return create_authority(call);
   if (words.size() >= 4 && (words[1] == "node" || words[1] == "user"))
     return issue_certificates(call);
