@@ -32,7 +32,7 @@ COPY --from=packages /synod/build/release/packages/libsynod0*.deb /synod/build/r
 RUN apt-get -q update && \
     DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends /tmp/packages/*.deb && \
     rm -r /tmp/packages /var/lib/apt/lists/* && \
-    install -d -o 1000 -g 1000 /volume
+    install -d -o 1000 -g 1000 /volume /secrets
 USER 1000:1000
 ENV SYNOD_ADMIN=/tmp/admin.sock
 CMD ["synod-calculator", "--help"]

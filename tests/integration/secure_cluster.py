@@ -38,9 +38,11 @@ class AdminCluster(Cluster):
 
 
 class SecureCluster(AdminCluster):
+    MAKER = "synod cert init"  # It selects the block of the page that makes the certificates.
+
     def __init__(self, options=()):
         super().__init__(options=options)
-        self.shell(blocks_of("tls.md")[0])
+        self.shell(next(block for block in blocks_of("tls.md") if block.startswith(self.MAKER)))
 
     def options_of(self, node):
         return ("--name", "sums", "--tls", self.folder / f"certs/node-{node.number}", "--monitor", "127.0.0.1:0",

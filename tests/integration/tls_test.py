@@ -10,7 +10,28 @@ from secure_cluster import Adder, SecureCluster, blocks_of
 from support.processes import PATIENCE, wait_until
 
 REFUSED = "synod_refused_connections_total"
-_, MAKE_PASSWORD, LOG_IN, *RENEWALS = blocks_of("tls.md")
+_, MAKE_PASSWORD, LOG_IN, *REPLACEMENT, _ = blocks_of("tls.md")
+# With a certificate for each node: a renewal, and then the page's three steps.
+RENEWALS = ("synod cert node certs 1 2 3",
+            """synod cert init next sums
+               for own in certs/*/; do cat certs/ca.crt next/ca.crt >"$own/ca.new" && mv "$own/ca.new" "$own/ca.crt"; done""",
+            """synod cert node next 1 2 3
+               synod cert user next ann bob
+               for own in next/*/; do cp "$own"/tls.* "certs/${own#next/}"; done""",
+            """for own in certs/*/; do cp next/ca.crt "$own"; done
+               synod cert check certs/node-* certs/user-ann certs/user-bob""")
+
+
+class OneFileCluster(SecureCluster):
+    MAKER = "synod cert cluster"
+
+    def __init__(self):
+        super().__init__()
+        self.shell("ln -s . certs; for name in node-1 node-2 node-3 user-operator; do ln -s sums.pem $name; done")
+
+
+def in_certs(block):
+    return block.replace("sums.crt", "certs/ca.crt").replace("user-carl", "certs/user-carl")
 
 
 def call(port, directory=None, version=ssl.TLSVersion.TLSv1_3):
@@ -27,7 +48,7 @@ def call(port, directory=None, version=ssl.TLSVersion.TLSv1_3):
 
 def cluster_with_users():
     cluster = SecureCluster()
-    cluster.options = ("--users", cluster.shell(MAKE_PASSWORD + 'printf %s "$users"'))
+    cluster.options = ("--users", cluster.shell(in_certs(MAKE_PASSWORD) + 'printf %s "$users"'))
     return cluster
 
 
@@ -70,7 +91,7 @@ class LongRefusals(unittest.TestCase):
         self.cluster[3].wait_to_say("eve.* is not in this node's list")
 
     def test_a_password(self):
-        self.assertEqual(self.cluster.shell(f"nodes={self.cluster.addresses()}\n{LOG_IN}"), "0\n")
+        self.assertEqual(self.cluster.shell(f"nodes={self.cluster.addresses()}\n{in_certs(LOG_IN)}"), "0\n")
         self.assertEqual((self.cluster.folder / "certs/user-carl/password").stat().st_mode & 0o777, 0o600)
         self.assertEqual(self.cluster.synod(1, "password", "certs/user-carl/password")["exit"], 1)
 
@@ -111,6 +132,27 @@ class LongRenewal(unittest.TestCase):
             wait_until(cluster.all_active, "all nodes are ready")
             self.assertEqual([cluster.metric(node, REFUSED) for node in (1, 2, 3)], [0, 0, 0])
             call(cluster[1].peer_port, cluster.folder / "stolen")
+            cluster.wait_for_metric(1, REFUSED, reason="foreign_certificate")
+
+
+class LongOneFile(unittest.TestCase):
+    def test_no_append_fails_while_the_file_is_replaced(self):
+        cluster = OneFileCluster()
+        cluster.options = ("--users", cluster.shell(MAKE_PASSWORD + 'printf %s "$users"'))
+        with cluster:
+            cluster.shell("mkdir stolen; cp sums.pem stolen/tls.crt; cp sums.pem stolen/tls.key")
+            with Adder(cluster, 1) as ann, Adder(cluster, 2, "carl") as carl, Adder(cluster, 3, "operator") as operator:
+                for block in REPLACEMENT:
+                    cluster.shell(block)
+                    now = cluster.metric(1, "synod_status_timestamp_seconds")
+                    cluster.wait_for_metric(1, "synod_status_timestamp_seconds", now + 2.5)
+                    cluster.wait_for_metric(1, "synod_appends_total", ann.count + 10, outcome="ok")
+            self.assertEqual(float(cluster.shell(f"nodes={cluster.addresses()}\n{LOG_IN}")), ann.count + carl.count + operator.count)
+            self.assertEqual([cluster.metric(node, REFUSED) for node in (1, 2, 3)], [0, 0, 0])
+            self.assertEqual((cluster.folder / "sums.pem").stat().st_mode & 0o777, 0o600)
+            # The list of users does not name the operator.
+            cluster.shell(f"synod --connect 127.0.0.1:{cluster[1].port} --tls sums.pem status")
+            call(cluster[1].port, cluster.folder / "stolen")
             cluster.wait_for_metric(1, REFUSED, reason="foreign_certificate")
 
 

@@ -72,7 +72,7 @@ class Install(machines.MachinesCase):
         a, b, c = servers
         for machine in (*servers, desk):
             machine.install()
-        desk.shell(block_with("tls.md", "synod cert init"))
+        desk.shell(block_with("tls.md", "synod cert cluster"))
         for number, server in enumerate(servers, 1):
             server.set_up(number)
         export = re.search(r"^export SYNOD_ADMIN=.*\n", block_with("deploy.md", "systemctl enable"), re.M).group()
@@ -81,7 +81,7 @@ class Install(machines.MachinesCase):
             self.assertRegex(server.node.output(), r"listening for nodes at (\[::\]|0\.0\.0\.0):7101")
             self.assertRegex(server.shell("ss -Hltn sport = 7101"), r" (\*|0\.0\.0\.0):7101 ")
         ledger = machines.Ledger(desk, "synod-calculator", "client", "--connect", "a:7201,b:7201,c:7201",
-                                 "--name", "sums", "--tls", "certs/user-ann")
+                                 "--name", "sums", "--tls", "user-ann")
         ledger.add()
 
         a.cut_power()

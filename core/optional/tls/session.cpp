@@ -40,7 +40,7 @@ constexpr KnownFailure kKnownFailures[] = {
      "use the same authority everywhere, and put intermediates after the certificate in its file"},
     {SSL_R_SSLV3_ALERT_BAD_CERTIFICATE, RefusalReason::kByPeer,
      "it refuses the name in this side's certificate",
-     "check the cluster and the port. A client that is not Synod's must not check the host name"},
+     "check the cluster and the port. Only a cluster's file gives a certificate host names"},
     {SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE, RefusalReason::kByPeer,
      "it finds this side's certificate unfit, for instance by its key or its uses",
      "its log has the reason"},

@@ -1,5 +1,9 @@
 # docs/how-to/deploy.md says how far this file is tested. It needs Kubernetes 1.28, and the stage `run` of the
-# Dockerfile as its image. It uses no TLS, so restrict the ports with a NetworkPolicy.
+# Dockerfile as its image. Make the file that secures the cluster first:
+#
+#   synod cert cluster sums.pem synod-calculator
+#   kubectl create secret generic sums --from-file sums.pem
+#
 apiVersion: v1
 kind: Service
 metadata: {name: sums}
@@ -52,12 +56,16 @@ spec:
             - --cluster=1=sums-1.sums:7101,2=sums-2.sums:7101,3=sums-3.sums:7101
             - --listen=:7101  # An empty host means all interfaces, with IPv4 and IPv6.
             - --data=/volume/journal
+            - --tls=/secrets/sums.pem
             - --clients=:7201
             - --monitor=:7301
             - --admin=$(SYNOD_ADMIN)
             - --log-format=json
           readinessProbe: {httpGet: {path: /ready, port: 7301}, periodSeconds: 2, failureThreshold: 1}
-          volumeMounts: [{name: journal, mountPath: /volume}]
+          # Without a subPath, a changed Secret reaches the running node.
+          volumeMounts: [{name: journal, mountPath: /volume}, {name: secrets, mountPath: /secrets, readOnly: true}]
+      volumes:
+        - {name: secrets, secret: {secretName: sums, defaultMode: 288}}  # 0440, for the fsGroup.
   volumeClaimTemplates:
     - metadata: {name: journal}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}

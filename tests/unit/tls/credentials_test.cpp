@@ -2,10 +2,13 @@
 #include <fstream>
 #include <thread>
 
+#include <absl/strings/str_replace.h>
 #include <gmock/gmock.h>
 
 #include "host/tcp/certificate_watch.hpp"
 #include "tls/certificate.hpp"
+#include "tls/credentials.hpp"
+#include "tls/issuing.hpp"
 #include "tls/pem.hpp"
 #include "unit/tls/test_authority.hpp"
 
@@ -102,6 +105,71 @@ TEST(AuthorityTest, KeepsItsKeyPrivateAndIsNeverReplaced) {
     EXPECT_EQ(std::filesystem::status(key).permissions(), perms::owner_read | perms::owner_write);
   }
   EXPECT_TRUE(absl::IsAlreadyExists(Authority::create(authority.path(), "test", 1h).status()));
+}
+
+class ClusterFileTest : public ::testing::Test {
+ protected:
+  [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_node(std::uint64_t id) const {
+    return load_tls({file_, file_, file_, Duration::zero()}, {"test", NodeId(id)}, {"a:7101"});
+  }
+
+  const TestAuthority folder_;
+  const std::string file_ = folder_.path() + "/test.pem";
+  const std::string public_file_ = folder_.path() + "/test.crt";
+  const Authority made_ = Authority::create_file(file_, public_file_, "test", 24h * 36500).value();
+};
+
+TEST_F(ClusterFileTest, IsSecretAndIsNeverReplaced) {
+  using std::filesystem::perms;
+  EXPECT_EQ(std::filesystem::status(file_).permissions(), perms::owner_read | perms::owner_write);
+  const std::string before = content_of(file_), other = folder_.path() + "/other";
+  EXPECT_TRUE(absl::IsAlreadyExists(Authority::create_file(file_, other, "test", 1h).status()));
+  EXPECT_TRUE(absl::IsAlreadyExists(Authority::create_file(other, file_, "test", 1h).status()));
+  EXPECT_EQ(content_of(file_), before);
+  EXPECT_FALSE(std::filesystem::exists(other));
+  ASSERT_EQ(made_.issue({"test", {}, "ann"}, 1h, other), absl::OkStatus());
+  EXPECT_EQ(content_of(other + "/ca.crt"), content_of(public_file_));
+  EXPECT_FALSE(content_of(public_file_).contains("PRIVATE"));
+}
+
+TEST_F(ClusterFileTest, ServesAllNodesAndTheOperatorAlsoAsWindowsSavesIt) {
+  const std::string saved = absl::StrReplaceAll(content_of(file_), {{"\n", "\r\n"}});
+  std::ofstream(file_) << "\xEF\xBB\xBF" << saved;
+  Sessions pair(*load_node(1).value(), *load_node(2).value());
+  EXPECT_TRUE(pair.passes_a_byte());
+  EXPECT_EQ(pair.far->peer(), kFirst);
+  EXPECT_EQ(load_tls(TlsFiles::in(file_)).value()->name().user, kOperator);
+  EXPECT_FALSE(
+      Sessions(*load_tls(TlsFiles::in(file_)).value(), *load_node(2).value()).passes_a_byte());
+}
+
+TEST_F(ClusterFileTest, AnErrorNamesTheCause) {
+  EXPECT_THAT(error_of(TlsFiles::in(public_file_)), HasSubstr("not the public one"));
+  EXPECT_THAT(error_of(TlsFiles::in("missing.pem")), HasSubstr("cannot read missing.pem:"));
+  EXPECT_THAT(std::string(load_tls(TlsFiles::in(file_), {"other", NodeId(1)}).status().message()),
+              HasSubstr("the file is for the cluster"));
+}
+
+TEST_F(ClusterFileTest, ANodeRenewsItsCertificateAfterTheClockHasMovedEvenWithoutTheFile) {
+  const auto node = std::static_pointer_cast<tls_detail::RenewedCredentials>(load_node(1).value());
+  const auto peer = load_node(2).value();
+  std::filesystem::remove(file_);
+  for (const auto moved : {25h, -25h}) {
+    const tls_detail::CredentialsPtr before = node->current();
+    EXPECT_EQ(node->current(), before);
+    *std::const_pointer_cast<tls_detail::Credentials>(before)->issued -= moved;
+    EXPECT_NE(node->current(), before);
+    EXPECT_EQ(node->status().expires, before->own.expires);
+    EXPECT_TRUE(Sessions(*node, *peer).passes_a_byte());
+  }
+}
+
+TEST(HostNamesTest, TakeOnlyWhatNamesAHost) {
+  const std::vector<std::string> own = tls_detail::host_names({});
+  EXPECT_EQ(tls_detail::host_names({"", ":1", "0.0.0.0:1", "[::]:1", "a,URI:b", "*"}), own);
+  EXPECT_THAT(tls_detail::host_names({"a.example.:1", "b", "[2001:db8::1]:1", "192.0.2.1:1"}),
+              ::testing::IsSupersetOf({"DNS:a.example", "DNS:b", "IP:2001:db8::1", "IP:192.0.2.1",
+                                       "DNS:localhost", "IP:::1"}));
 }
 
 TEST(TlsSessionTest, OutlivesARenewalButNotItsAuthority) {
