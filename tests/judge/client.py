@@ -1,15 +1,19 @@
 """A client for the protocol of docs/formats/client.md."""
 import contextlib
 import enum
+import functools
 import io
 import itertools
+import pathlib
 import random
 import socket
+import ssl
 import struct
 
 GREETING = b"\0synod\0\1"
 _OPEN_SESSION, _APPEND, _QUERY, _END_SESSION = range(4)
 _WRONG_NODE, _INVALID, _SESSION_ENDED = 5, 6, 13
+_HANDSHAKE_SECONDS = 2.5  # A frozen node accepts a connection, but must not hold up the next fault.
 
 
 class Fate(enum.Enum):
@@ -27,11 +31,19 @@ class Failed(Exception):
         self.needs_new_session = kind in (_WRONG_NODE, _INVALID, _SESSION_ENDED)
 
 
+@functools.cache
+def as_operator(cluster_file: pathlib.Path) -> ssl.SSLContext:
+    """Like curl, it checks that a node's certificate has the address that was called."""
+    context = ssl.create_default_context(cafile=cluster_file.with_suffix(".crt"))
+    context.load_cert_chain(cluster_file)
+    return context
+
+
 class Connection:
     """To one node. It connects when it is needed, and again after a failure. `name` is that of a cluster or group."""
 
-    def __init__(self, address: tuple[str, int], patience: float) -> None:
-        self._address, self._patience = address, patience
+    def __init__(self, address: tuple[str, int], tls: ssl.SSLContext, patience: float) -> None:
+        self._address, self._tls, self._patience = address, tls, patience
         self._socket: socket.socket | None = None
         self._numbers = itertools.count(1)
 
@@ -76,8 +88,10 @@ class Connection:
     def _send(self, name: str, kind: int, fields: bytes) -> int:
         """The request names no identity, so a second cluster would answer it too, and show its history."""
         if not self._socket:
-            self._socket = socket.create_connection(self._address, self._patience + 1)
-            self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            with socket.create_connection(self._address, min(self._patience + 1, _HANDSHAKE_SECONDS)) as plain:
+                plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+                self._socket = self._tls.wrap_socket(plain, server_hostname=self._address[0])
+            self._socket.settimeout(self._patience + 1)
             self._socket.sendall(GREETING)
         number = next(self._numbers)
         body = _var(number) + _bytes(name.encode()) + _var(0) + _age(self._patience) + bytes([kind]) + fields

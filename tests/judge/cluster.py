@@ -3,6 +3,7 @@ import itertools
 import pathlib
 import random
 import shutil
+import subprocess
 import time
 from collections.abc import Callable
 from typing import TypeVar
@@ -43,6 +44,8 @@ class Cluster:
         self.unnamed: list[str] = []  # Causes that no message has named. They fail the run only at its end.
         self.read_restored_node: Callable[[], None] | None = None  # While a backup is tried on the isolated host.
         self._serial = itertools.count(1)
+        self._file = folder.resolve() / f"{NAME}.pem"
+        subprocess.run([package.command, "cert", "cluster", self._file, NAME], stdout=subprocess.DEVNULL, check=True)
         self.members: list[Machine] = []
         for id in IDS[:self.size]:
             self.members.append(self.new_machine(id))
@@ -55,7 +58,7 @@ class Cluster:
 
     def new_machine(self, id: int, host: int | None = None) -> Machine:
         folder = self._folder / f"{'node' if host is None else 'trial'}-{id}-{next(self._serial)}"
-        machine = Machine(id, host or id, folder, self._package, self.network, self._new_computers())
+        machine = Machine(id, host or id, folder, self._package, self.network, self._new_computers(), self._file)
         if self.setup.has_groups:
             racks = [["--rack", f"rack{number}"] for number in range(self.copies)]
             machine.flags = [*min(racks, key=lambda rack: sum(each.flags[:2] == rack for each in self.members))]

@@ -36,9 +36,10 @@ class Answer:
 
 class Machine:
     def __init__(self, id: int, host: int, folder: pathlib.Path, package: Package, network: Network,
-                 computers: tuple[Computer, Computer]) -> None:
+                 computers: tuple[Computer, Computer], cluster_file: pathlib.Path) -> None:
         self.id, self.host, self.folder, self._package, self._network = id, host, folder, package, network
         self.computer, self._other_computer = computers  # The first has the disk and the address.
+        self.cluster_file = cluster_file  # It secures all ports but the monitor's.
         self.volume = Volume(folder / "volume")
         self.images: list[Image] = []  # Those to which its volume can be rolled back, the oldest first.
         self.flags: list[str] = []  # Those that only this machine has.
@@ -78,6 +79,7 @@ class Machine:
         if self._process:
             return
         own = ["--id", str(self.id), "--data", "volume/journal", "--admin", "admin.sock", *self.flags,
+               "--tls", str(self.cluster_file),
                "--clients", f"{self.address}:{CLIENT_PORT}", "--monitor", f"{self.address}:{MONITOR_PORT}"]
         with open(self.folder / "log", "ab", buffering=0) as log, self._network.inside(self.host):
             log.write(f"--- {' '.join(arguments + own)}\n".encode())

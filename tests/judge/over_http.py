@@ -21,6 +21,7 @@ from typing import Any
 
 import keys
 import report
+from client import as_operator
 from cluster import NAME, Cluster
 from keys import Call, Job
 from machine import PATIENCE, PEER_PORT, Machine
@@ -86,7 +87,9 @@ class Client:
 
     def _try(self, call: Call, machine: Machine, patience: float) -> bool:
         headers = {"Content-Type": "application/json", **({"Idempotency-Key": call.key} if self._sends_keys else {})}
-        with contextlib.closing(http.client.HTTPConnection(machine.address, HTTP_PORT, timeout=0.3)) as connection:
+        tls = as_operator(machine.cluster_file)
+        connection = http.client.HTTPSConnection(machine.address, HTTP_PORT, timeout=0.3, context=tls)
+        with contextlib.closing(connection):
             try:
                 connection.request("POST", "/append?timeout=1s", json.dumps({call.kind: call.fields}), headers)
             except OSError:

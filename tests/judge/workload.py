@@ -5,7 +5,7 @@ import random
 import threading
 import time
 
-from client import Connection, Failed, Fate
+from client import Connection, Failed, Fate, as_operator
 from cluster import NAME, Cluster
 from history import Lists
 from machine import CLIENT_PORT, Machine
@@ -22,7 +22,7 @@ def name_of(log: int) -> str:
 
 
 def connect(machine: Machine, patience: float = 1.5) -> Connection:
-    return Connection((machine.address, CLIENT_PORT), patience)
+    return Connection((machine.address, CLIENT_PORT), as_operator(machine.cluster_file), patience)
 
 
 def lists_at(connection: Connection, log: int, key: int = 0) -> Lists:
