@@ -57,6 +57,9 @@ struct ClientOptions {
   bool trust_queries = false;
   // Which further members the client learns from the nodes. It keeps those in `nodes`.
   Discovery discovery = Discovery::kNewMembers;
+  // Without TLS, the client uses a loopback address only if its own user or root listens there,
+  // because any user can take the port of a stopped node. Set this to reach another user's node.
+  bool allow_plain = false;
 };
 
 // Options of one request.

@@ -180,6 +180,8 @@ struct HttpOptions {
   std::function<std::shared_ptr<client_detail::PortProtocol>(const HttpOptions& options,
                                                              std::uint32_t request_bytes_max)>
       protocol = nullptr;
+  // If set, it takes the place of ClientPortOptions::allow_plain for HTTP.
+  std::optional<bool> allow_plain = std::nullopt;
 };
 
 struct ClientPortOptions {
@@ -212,7 +214,9 @@ struct ClientPortOptions {
   // If set, the port serves only these users. Otherwise all users with a certificate may read and
   // write, and none may administer. Needs `tls`.
   std::optional<Users> users = std::nullopt;
-  // If the node uses TLS for its peers, a port without `tls` serves clients only if this is set.
+  // The port serves anyone without TLS, beside the users of `tls`, and lets them read and write.
+  // Otherwise a port without `tls` serves only this process's user and root, on this machine, and
+  // nobody if the node uses TLS for its peers.
   bool allow_plain = false;
   // With `tls`, the port closes a connection whose user has not proved their name by then.
   Duration login_timeout = std::chrono::seconds(10);
@@ -252,7 +256,8 @@ class ClientPort {
   // As address(), for HTTP. It is empty if the port does not listen for that.
   [[nodiscard]] std::string http_address() const;
   // Serves a client on a connection that your program accepted. Requires: nothing was read from it.
-  // A synod::Client's first byte is zero. Text never starts with it.
+  // A synod::Client's first byte is zero. Text never starts with it. The port checks the caller as
+  // it checks its own.
   void serve(asio::ip::tcp::socket socket);
   // For a port that only gets serve(): the "host:port" at which your program accepts its clients.
   // ClientPortOptions::advertise takes precedence. kInvalidArgument: the one in use is malformed.

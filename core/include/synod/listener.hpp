@@ -3,11 +3,12 @@
 // Accepts connections, for a server with its own protocol. Synod's own ports use it too.
 //
 //   synod::TcpListener listener(node.get_executor());
-//   const absl::Status listening = listener.listen("10.0.0.1:6379");
+//   const absl::Status listening = listener.listen("127.0.0.1:6379");
 //   if (listening.ok()) listener.start([](asio::ip::tcp::socket client) { serve(client); });
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <utility>
@@ -22,6 +23,14 @@ namespace synod {
 // The longest path that a UnixListener takes.
 inline constexpr std::size_t kSocketPathBytesMax = 106;
 
+// Whom a TCP port serves. A Unix socket has the permissions of its file instead.
+enum class Callers : std::uint8_t {
+  // Processes of this machine that run as this process's user or as root. If the kernel cannot name
+  // a caller's user, as in some sandboxes, that is every user of the machine; the log says so once.
+  kOwner,
+  kAnyone,  // For a port that uses TLS, or that the operator has declared insecure.
+};
+
 // One listening socket and the loop that accepts from it. Use it as TcpListener or UnixListener.
 // All its sockets are closed on exec.
 //
@@ -35,7 +44,8 @@ class BasicListener {
   // An IP address with a port, or a path.
   using Endpoint = Socket::endpoint_type;
 
-  explicit BasicListener(Executor executor) : executor_(std::move(executor)) {}
+  explicit BasicListener(Executor executor, Callers callers = Callers::kOwner)
+      : executor_(std::move(executor)), callers_(callers) {}
   ~BasicListener() { close(); }
   BasicListener(const BasicListener&) = delete;
   BasicListener& operator=(const BasicListener&) = delete;
@@ -48,7 +58,8 @@ class BasicListener {
   // replaces a socket that a killed process has left, and no other file.
   //
   // Fails with kInvalidArgument if `address` is malformed, with kFailedPrecondition if the listener
-  // is open, and otherwise with kUnavailable. The message is the reason alone: put the address and
+  // is open, with kPermissionDenied if it is for Callers::kOwner and the address is not a loopback
+  // address, and otherwise with kUnavailable. The message is the reason alone: put the address and
   // the port's purpose before it. After a failure or close(), it may be called again.
   [[nodiscard]] absl::Status listen(const std::string& address);
 
@@ -58,9 +69,14 @@ class BasicListener {
   // may close or destroy the listener. The executor owns them, so they may own the listener.
   // An exception from one of them leaves the executor's run(), and the listener goes on.
   //
+  // With Callers::kOwner, it closes the connection of any other user, and gives `on_refused` the
+  // reason, as refusal_of_caller() words it. It silently drops a caller that has already closed its
+  // socket, because that has no user any more. A caller may shut down its sending side.
+  //
   // Call it once after each successful listen(). It does nothing unless the listener is open.
   void start(absl::AnyInvocable<void(Socket)> on_connection,
-             absl::AnyInvocable<void()> on_shortage = nullptr);
+             absl::AnyInvocable<void()> on_shortage = nullptr,
+             absl::AnyInvocable<void(const std::string& why)> on_refused = nullptr);
 
   // Frees the address at once, and removes the file of a Unix socket. No function of start() is
   // called afterwards, and the executor runs out of the listener's work. Accepted connections stay.
@@ -78,6 +94,7 @@ class BasicListener {
   class Loop;
 
   Executor executor_;
+  Callers callers_;
   Endpoint endpoint_;
   std::shared_ptr<Opening> opening_;  // Shared with the pending handler.
 };
@@ -89,5 +106,14 @@ using UnixListener = BasicListener<asio::local::stream_protocol::socket>;
 
 // "host:port" or "[address]:port", as TcpListener::listen() reads it.
 [[nodiscard]] std::string address_text(const asio::ip::tcp::endpoint& endpoint);
+
+// Why Callers::kOwner excludes the other end of an accepted TCP socket, for the log, with "it" for
+// the caller. Empty if that is this process's user or root, on this machine. On any thread.
+[[nodiscard]] std::string refusal_of_caller(int socket);
+
+// What TcpListener::listen() would say against `address` for Callers::kOwner: the commands that
+// secure a port. Empty for a loopback address, and if `address` is malformed or its name does not
+// resolve. Resolving a name blocks.
+[[nodiscard]] std::string refusal_to_listen(const std::string& address);
 
 }  // namespace synod

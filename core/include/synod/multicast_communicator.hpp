@@ -6,7 +6,8 @@
 // receiver asks for a few parts at a time, and asks again for lost ones. docs/formats/multicast.md
 // shows the bytes.
 //
-// Any program that can join a group can read and send messages. Use a private network.
+// Any program that can join a group can read and send messages, and on the loopback interface every
+// user of the machine can. Any other interface needs MulticastOptions::allow_plain.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +34,8 @@ struct MulticastOptions {
   std::uint32_t datagram_bytes = 0;
   // frame_bytes_max bounds the size of a message. multicast() sets the node's own limits here.
   Limits limits = {};
+  // Allows an interface other than loopback. Multicast has no TLS, so use a private network.
+  bool allow_plain = false;
 };
 
 // Counters since the construction; they only grow.
@@ -57,6 +60,7 @@ class MulticastCommunicator final : public Communicator {
   MulticastCommunicator& operator=(const MulticastCommunicator&) = delete;
 
   // Joins the group. Call it before start(). kInvalidArgument: the group or an option is wrong.
+  // kPermissionDenied: the interface needs MulticastOptions::allow_plain.
   // kUnavailable: the operating system refused. The status message gives the reason.
   [[nodiscard]] absl::Status listen();
   [[nodiscard]] const MulticastStats& stats() const;

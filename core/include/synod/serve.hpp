@@ -6,7 +6,7 @@
 //   int main() {
 //     return synod::serve<Chat>({.node = {.id = synod::NodeId(1), .cluster = "chat",
 //                                         .members = synod::members_at(addresses)},
-//                                .clients = "10.0.0.1:7201",
+//                                .clients = "127.0.0.1:7201",
 //                                .directory = "data"});
 //   }
 //
@@ -47,8 +47,8 @@ struct ServeOptions {
   // The path of the admin port (synod/admin_port.hpp). Empty: `admin.sock` in `directory`, if that
   // is set.
   std::string admin = {};
-  // Not null: the default communicator and the client port use TLS (synod/tls.hpp). To exempt
-  // the clients, set `client_port.allow_plain`.
+  // Not null: the default communicator and the client port use TLS (synod/tls.hpp). Without it,
+  // they serve only this process's user and root, on this machine.
   std::shared_ptr<Tls> tls = nullptr;
 
   // Null: TCP or TLS, at this node's address in `node.members`.
@@ -81,6 +81,9 @@ struct ServeOptions {
   // True: under systemd, the server reports when it is ready, reloads and stops. ServerConfig sets
   // it.
   bool notifies_systemd = false;
+  // As TcpOptions::allow_plain, for the default communicator. `--insecure` sets it, and the fields
+  // of that name in `client_port`. A program with a port or a communicator of its own reads them.
+  bool allow_plain = false;
 };
 
 // Listens at ServeOptions::clients, and returns the address for the log.

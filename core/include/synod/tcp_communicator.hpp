@@ -11,8 +11,8 @@
 // loses nothing. A connection on which a large message is moving is left alone.
 //
 // A node closes a connection from another cluster. Both nodes then warn, with the other's address
-// and what to do. This prevents accidents, not attacks: any program that knows the cluster's id and
-// reaches the port can send messages. Use TLS (synod/tls.hpp), or a private network.
+// and what to do. Without TLS (synod/tls.hpp), a node talks only to processes of its own user and
+// of root, on its own machine, unless TcpOptions::allow_plain is set.
 #pragma once
 
 #include <chrono>
@@ -25,6 +25,7 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/communicator.hpp>
 #include <synod/limits.hpp>
+#include <synod/node_options.hpp>
 #include <synod/tls.hpp>
 
 namespace synod {
@@ -66,11 +67,15 @@ struct TcpOptions {
   std::uint32_t read_bytes = 64u << 10;
   // Seeds the random pauses before dialling; 0: the system supplies a seed.
   std::uint64_t seed = 0;
-  // Not null: all connections use TLS. The certificate must name this node.
+  // Not null: the connections use TLS. The certificate must name this node.
   std::shared_ptr<Tls> tls = nullptr;
   // Where the node listens, if that is not the address at which the others dial it: "host:port", or
   // ":port" for all interfaces.
   std::string listen = {};
+  // The node talks to anyone without TLS, so any program that reaches its port can read and change
+  // the state. With `tls`, it accepts both kinds of connection, and dials without TLS only where
+  // TLS has failed. That lets a running cluster move to TLS.
+  bool allow_plain = false;
 };
 
 // Counters since the construction; they only grow.
@@ -125,6 +130,7 @@ class TcpCommunicator final : public Communicator {
   // of its own name: up to `connect_timeout` with TLS or for the machine's host name, and otherwise
   // until it ends. Errors name the address: kInvalidArgument if it is malformed, kUnavailable if it
   // is in use, is a number that this machine does not have, or needs a lookup that fails.
+  // kPermissionDenied: it would listen beyond loopback, with neither `tls` nor `allow_plain`.
   [[nodiscard]] absl::Status listen();
   // The port that was bound, which for port 0 the system chose; 0 before listen().
   [[nodiscard]] std::uint16_t port() const;
@@ -148,5 +154,8 @@ class TcpCommunicator final : public Communicator {
   class Implementation;
   std::shared_ptr<Implementation> implementation_;
 };
+
+// As synod::tcp(address), with options. It sets their `limits` to the node's own.
+[[nodiscard]] CommunicatorFactory tcp(std::string address, TcpOptions options);
 
 }  // namespace synod

@@ -5,9 +5,9 @@
 //
 //   groups::GroupPort clients(host);  // Before the host starts.
 //   clients.offer<Counter>("counter");
-//   const absl::Status listening = clients.listen("10.0.0.1:7201");
+//   const absl::Status listening = clients.listen("127.0.0.1:7201");
 //
-// Without ClientPortOptions::tls, any program that reaches the port may use it.
+// ClientPortOptions::tls and ClientPortOptions::allow_plain decide whom the port serves.
 #pragma once
 
 #include <functional>

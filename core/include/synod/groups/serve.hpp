@@ -7,7 +7,7 @@
 //     return groups::serve({.kinds = {groups::kind<Counter>("counter")},
 //                           .server = {.node = {.id = synod::NodeId(1), .cluster = "shop",
 //                                               .members = synod::members_at(addresses)},
-//                                      .clients = "10.0.0.1:7201",
+//                                      .clients = "127.0.0.1:7201",
 //                                      .directory = "data"}});
 //   }
 //
