@@ -62,8 +62,8 @@ class ServerConfig {
   // For serve(): opens the monitor, if the settings give its address.
   [[nodiscard]] absl::Status open_monitor(const NodeCorePtr& node);
   // Opens a monitor at the address, and returns where it listens.
-  using MonitorOpener = std::function<absl::StatusOr<std::string>(const std::string& address,
-                                                                  const MetricSource& own)>;
+  using MonitorOpener = std::function<absl::StatusOr<std::string>(
+      const std::string& address, const MetricSource& own, const MonitorOptions& options)>;
   // For groups::serve(): as open_monitor(), with another kind of monitor. Null: it is not built.
   [[nodiscard]] absl::Status open_monitor_with(const MonitorOpener& opener);
 

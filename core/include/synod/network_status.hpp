@@ -23,7 +23,7 @@ enum class RefusalReason : std::uint8_t {
   kExpiredCertificate,  // Or not valid yet.
   kWrongName,           // It names a peer that this port does not accept, or a password is wrong.
   kByPeer,              // The other side refused this node.
-  kStranger,            // Another protocol, version or cluster, or an id that is in use.
+  kStranger,            // Another protocol, version, cluster or local user, or an id in use.
 };
 inline constexpr std::array<std::string_view, 6> kRefusalNames = {
     "no_certificate", "foreign_certificate", "expired_certificate", "wrong_name", "by_peer",

@@ -71,6 +71,8 @@ struct Setting {
   Reload reload = Reload::kNever;  // Whether a running program can take a new value.
   // Not null, and false: the setting has no effect with the others, so text() omits it.
   std::function<bool()> applies = nullptr;
+  // Not empty: the flag alone stands for this value, and takes any other only after a =.
+  std::string implied = {};
 };
 
 // What a reload has found, by key.

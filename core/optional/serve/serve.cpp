@@ -37,17 +37,6 @@ bool takes_hangups(const ServeOptions& options) {
   return options.reload || present.sa_handler == SIG_DFL || present.sa_handler == SIG_IGN;
 }
 
-CommunicatorFactory default_communicator(const ServeOptions& options) {
-  return [address = own_address(options),
-          tcp = TcpOptions{.tls = options.tls, .listen = options.listen}](
-             const HostContext& node) mutable -> absl::StatusOr<std::unique_ptr<Communicator>> {
-    tcp.limits = node.limits;
-    auto communicator = std::make_unique<TcpCommunicator>(node.strand, address, tcp);
-    if (const absl::Status listening = communicator->listen(); !listening.ok()) return listening;
-    return communicator;
-  };
-}
-
 absl::Status check_complete(const ServeOptions& options) {
   if (options.clients.empty()) {
     return absl::InvalidArgumentError("ServeOptions::clients, the address for clients, is missing");
@@ -397,7 +386,9 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may end first.
   keep_heap_warm();
   if (options.communicator == nullptr) {
-    options.communicator = default_communicator(options);
+    options.communicator =
+        tcp(own_address(options),
+            {.tls = options.tls, .listen = options.listen, .allow_plain = options.allow_plain});
   }
   if (options.log && !options.node.log) {
     options.node.log = [log = options.log](LogRecord record) {
@@ -406,7 +397,7 @@ ServerLife::ServerLife(asio::io_context& io, ServeOptions& options)
     };
   }
   ClientPortOptions& port = options.client_port;
-  if (port.tls == nullptr && !port.allow_plain) port.tls = options.tls;
+  if (port.tls == nullptr) port.tls = options.tls;
   if (options.storage == nullptr) options.storage = journal(options.directory);
 }
 

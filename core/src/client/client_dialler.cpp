@@ -10,6 +10,8 @@
 
 #include "client/client_trace.hpp"
 #include "client/revisit.hpp"
+#include "host/tcp/owner_check.hpp"
+#include "host/tcp/tcp_address.hpp"
 #include "requests/client_requests.hpp"
 
 namespace synod::client_detail {
@@ -72,6 +74,13 @@ void ClientDialler::connected(std::uint64_t dial, const asio::error_code& error)
                         connected(dial, failed);
                       });
     return owner_.on_progress();
+  }
+  // A node beyond loopback that answers without TLS has been declared insecure.
+  const bool is_local =
+      tcp_detail::is_on_loopback(endpoint_) || endpoint_.address().is_unspecified();
+  if (is_local && options_.tls == nullptr && !options_.allow_plain) {
+    if (const auto objection = tcp_detail::OwnerCheck().of_dialled(dialling_->descriptor()))
+      return leave(objection->has_left ? why_closed(*dialling_) : objection->text);
   }
   link_ = std::make_shared<ClientLink>(std::move(dialling_), static_cast<ClientLink::Owner&>(*this),
                                        kFrameBytesMax);
@@ -205,7 +214,7 @@ std::string ClientDialler::why_closed(const Stream& stream) const {
   if (has_answered_[nodes_.index()]) return "it closed the connection";
   return std::string("it closed the connection: check that this is the address of a client port") +
          (options_.tls != nullptr ? " with TLS, and read the node's log"
-                                  : ", and whether it needs TLS");
+                                  : ", and whether it needs TLS or serves only its own user");
 }
 
 // --- Connections aside ---------------------------------------------------------------------------

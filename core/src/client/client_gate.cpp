@@ -54,11 +54,32 @@ std::string ClientGate::mistake() const {
     return "ClientPortOptions::tls must name a node of this cluster, but names " + describe(name);
   }
   if (options_.users.has_value())
-    return "ClientPortOptions::users needs TLS for the clients: set ClientPortOptions::tls, and "
-           "not allow_plain";
+    return "ClientPortOptions::users needs TLS for the clients: set ClientPortOptions::tls";
   if (options_.allow_plain || !service_.uses_tls()) return {};
   return "the node uses TLS, but its client port does not: set ClientPortOptions::tls, or "
          "ClientPortOptions::allow_plain";
+}
+
+bool ClientGate::allows_plain(const PortProtocol* protocol) const {
+  return protocol != nullptr ? options_.http.allow_plain.value_or(options_.allow_plain)
+                             : options_.allow_plain;
+}
+
+Callers ClientGate::callers(const PortProtocol* protocol) const {
+  return options_.tls != nullptr || allows_plain(protocol) ? Callers::kAnyone : Callers::kOwner;
+}
+
+void ClientGate::on_other_user(const std::string& why) {
+  service_.on_refused(RefusalReason::kStranger, "no connection with a client: " + why);
+}
+
+std::optional<Access> ClientGate::access_of(const std::string& user) const {
+  if (user == kOperator) return Access::kAdmin;
+  // Only a caller without TLS has no name.
+  if (user.empty() || !options_.users.has_value()) return Access::kReadWrite;
+  const std::shared_ptr<const Users> listed = users();
+  const auto found = listed->find(user);
+  return found == listed->end() ? std::nullopt : std::optional(found->second.access);
 }
 
 void ClientGate::admit(Socket socket, const PortProtocol* protocol, Admitted admitted) {
@@ -77,10 +98,22 @@ void ClientGate::admit(Socket socket, const PortProtocol* protocol, Admitted adm
                      "it did not prove its name within ClientPortOptions::login_timeout"});
     caller->handshake.stream->close();
   });
-  stream->secure(std::make_unique<LockedTlsSession>(options_.tls->begin(TlsRole::kAcceptsUser)),
-                 kClientTlsBufferBytes, [this, caller](const asio::error_code& error) {
-                   proceed(caller, error, &ClientGate::on_secured);
-                 });
+  if (!allows_plain(protocol)) return secure(caller);
+  stream->await_first_byte([this, caller](const asio::error_code& error) {
+    proceed(caller, error, &ClientGate::on_first_byte);
+  });
+}
+
+void ClientGate::on_first_byte(const CallerPtr& caller) {
+  caller->handshake.stream->begins_tls() ? secure(caller) : let_in(caller, "");
+}
+
+void ClientGate::secure(const CallerPtr& caller) {
+  caller->handshake.stream->secure(
+      std::make_unique<LockedTlsSession>(options_.tls->begin(TlsRole::kAcceptsUser)),
+      kClientTlsBufferBytes, [this, caller](const asio::error_code& error) {
+        proceed(caller, error, &ClientGate::on_secured);
+      });
 }
 
 void ClientGate::make_room() {
@@ -122,7 +155,7 @@ void ClientGate::on_secured(const CallerPtr& caller) {
         {RefusalReason::kNoCertificate, "it has no certificate: make one with `synod cert`"},
         "this node accepts no passwords: use a certificate");
   }
-  if (!options_.users.has_value() || users()->contains(name.user)) return let_in(caller, name.user);
+  if (access_of(name.user).has_value()) return let_in(caller, name.user);
   const std::string why = describe(name) + " is not in this node's list of users";
   deny(caller, {RefusalReason::kWrongName, why}, why);
 }
@@ -146,8 +179,7 @@ void ClientGate::on_administrator(const CallerPtr& caller) {
 
 std::string ClientGate::why_no_administrator(const std::string& user) const {
   if (user.empty()) return "administration needs a certificate: make one with `synod cert`";
-  const std::shared_ptr<const Users> listed = users();
-  if (listed->contains(user) && listed->at(user).access == Access::kAdmin) return {};
+  if (access_of(user) == Access::kAdmin) return {};
   return describe(CertificateName{service_.name(), {}, user}) +
          " may not administer: give them the right `admin` in this node's list of users";
 }
@@ -252,10 +284,9 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
     why = mistake();  // The client may have connected before the node started with TLS.
   } else if (options_.users.has_value()) {
     const bool writes = !request.only_reads();
-    const std::shared_ptr<const Users> listed = users();
-    const auto found = listed->find(user);
-    const bool is_gone = found == listed->end();
-    if (is_gone || (writes && found->second.access == Access::kRead)) {
+    const std::optional<Access> access = access_of(user);
+    const bool is_gone = !access.has_value();
+    if (is_gone || (writes && access == Access::kRead)) {
       why = describe(CertificateName{service_.name(), {}, user}) +
             (is_gone ? " is no longer in this node's list of users" : " may only read");
     }

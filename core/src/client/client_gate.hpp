@@ -3,9 +3,11 @@
 
 #include <deque>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include <synod/client_port.hpp>
+#include <synod/listener.hpp>
 
 #include "client/admin/admin_talks.hpp"
 #include "client/client_link.hpp"
@@ -25,6 +27,10 @@ class ClientGate {
 
   // Why the port must serve no client with these options; empty if it may. On any thread.
   [[nodiscard]] std::string mistake() const;
+  // Whom the port's listener for `protocol` must pass on to admit().
+  [[nodiscard]] Callers callers(const PortProtocol* protocol) const;
+  // Reports a caller whom Callers::kOwner excludes.
+  void on_other_user(const std::string& why);
   // Calls `admitted`, perhaps at once, or drops it. It must keep the gate alive. `protocol` is null
   // for Synod's own.
   void admit(Socket socket, const PortProtocol* protocol, Admitted admitted);
@@ -57,10 +63,15 @@ class ClientGate {
 
   // Empty if the options name none.
   [[nodiscard]] std::shared_ptr<const Users> users() const;
+  [[nodiscard]] bool allows_plain(const PortProtocol* protocol) const;
+  // What `user` may do; empty if the port does not serve them.
+  [[nodiscard]] std::optional<Access> access_of(const std::string& user) const;
   void make_room();
   // Adds `bytes` to the caller's input, and then takes the next step, if there is one.
   void read(const CallerPtr& caller, std::size_t bytes, Step next);
   void proceed(const CallerPtr& caller, const asio::error_code& error, Step next);
+  void on_first_byte(const CallerPtr& caller);
+  void secure(const CallerPtr& caller);
   void on_secured(const CallerPtr& caller);
   void on_administrator(const CallerPtr& caller);
   void on_login_head(const CallerPtr& caller);

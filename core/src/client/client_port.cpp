@@ -410,9 +410,10 @@ absl::Status ClientPort::Implementation::listen_for_http() {
 }
 
 absl::Status ClientPort::Implementation::open(Entrance& entrance, const std::string& address) {
-  const auto failed = [&](const std::string& why) {
+  const auto failed = [&](const std::string& why,
+                          absl::StatusCode code = absl::StatusCode::kUnavailable) {
     const std::string whom = entrance.protocol != nullptr ? "HTTP" : "clients";
-    return absl::UnavailableError("cannot listen for " + whom + " at " + address + ": " + why);
+    return absl::Status(code, "cannot listen for " + whom + " at " + address + ": " + why);
   };
   if (const absl::Status opened = open_reactor(strand_); !opened.ok()) {
     return failed(std::string(opened.message()));
@@ -421,8 +422,11 @@ absl::Status ClientPort::Implementation::open(Entrance& entrance, const std::str
   if (const std::string why = gate_.mistake(); !why.empty()) return failed(why);
   const std::lock_guard lock(mutex_);
   if (!entrance.address.empty()) return failed("this port already serves at " + entrance.address);
-  auto listener = std::make_unique<BasicListener<Socket>>(strand_);
+  auto listener =
+      std::make_unique<BasicListener<Socket>>(strand_, gate_.callers(entrance.protocol.get()));
   if (const absl::Status status = listener->listen(address); !status.ok()) {
+    if (absl::IsPermissionDenied(status))
+      return failed(std::string(status.message()), status.code());
     return failed(tcp_detail::with_advice(status));
   }
   entrance.address = address_text(listener->endpoint());
@@ -431,7 +435,8 @@ absl::Status ClientPort::Implementation::open(Entrance& entrance, const std::str
     if (self->closed_) return;  // Then the address is free again.
     entrance.listener = std::move(listener);
     entrance.listener->start(std::bind_front(&Implementation::serve, self, entrance.protocol.get()),
-                             std::bind_front(&Implementation::make_room, self));
+                             std::bind_front(&Implementation::make_room, self),
+                             [self](const std::string& why) { self->gate_.on_other_user(why); });
   });
   return absl::OkStatus();
 }
@@ -470,7 +475,10 @@ void ClientPort::Implementation::serve_later(asio::ip::tcp::socket socket) {
   if (!error) own.assign(local.protocol(), socket.release(), error);
   if (error) return;
   asio::post(strand_, [self = shared_from_this(), own = std::move(own)]() mutable {
-    self->serve(nullptr, std::move(own));
+    if (self->closed_) return;
+    const bool serves_anyone = self->gate_.callers(nullptr) == Callers::kAnyone;
+    const std::string why = serves_anyone ? "" : refusal_of_caller(own.native_handle());
+    why.empty() ? self->serve(nullptr, std::move(own)) : self->gate_.on_other_user(why);
   });
 }
 

@@ -45,22 +45,20 @@ class JournalInDirectory final : private OwnFiles, public Journal, public watch:
   std::string directory_;
 };
 
-absl::StatusOr<std::unique_ptr<Communicator>> listen_tcp(const HostContext& node,
-                                                         const std::string& address,
-                                                         std::shared_ptr<Tls> tls) {
-  auto communicator = std::make_unique<TcpCommunicator>(
-      node.strand, address, TcpOptions{.limits = node.limits, .tls = std::move(tls)});
-  if (const absl::Status listening = communicator->listen(); !listening.ok()) return listening;
-  return communicator;
-}
-
 }  // namespace
 
-CommunicatorFactory tcp(std::string address) {
-  return [address = std::move(address)](const HostContext& node) {
-    return listen_tcp(node, address, nullptr);
+CommunicatorFactory tcp(std::string address, TcpOptions options) {
+  return [address = std::move(address), options = std::move(options)](
+             const HostContext& node) -> absl::StatusOr<std::unique_ptr<Communicator>> {
+    TcpOptions own = options;
+    own.limits = node.limits;
+    auto communicator = std::make_unique<TcpCommunicator>(node.strand, address, std::move(own));
+    if (const absl::Status listening = communicator->listen(); !listening.ok()) return listening;
+    return communicator;
   };
 }
+
+CommunicatorFactory tcp(std::string address) { return tcp(std::move(address), {}); }
 
 CommunicatorFactory tls(std::string address, std::shared_ptr<Tls> certificates) {
   return [address = std::move(address), certificates = std::move(certificates)](
@@ -69,7 +67,7 @@ CommunicatorFactory tls(std::string address, std::shared_ptr<Tls> certificates) 
       return absl::InvalidArgumentError(
           "synod::tls() needs certificates from load_tls(). For plain TCP, use synod::tcp()");
     }
-    return listen_tcp(node, address, certificates);
+    return tcp(address, {.tls = certificates})(node);
   };
 }
 

@@ -57,9 +57,10 @@ void add_sharing_settings(Settings& settings, PlacementOptions& placement, LinkO
 
 ServerConfig::MonitorOpener host_monitor_if_built([[maybe_unused]] Host& host) {
 #ifdef SYNOD_HAS_MONITOR
-  return [&host](const std::string& address, const MetricSource& own) {
-    return open_monitor(host, address, own);
-  };
+  return
+      [&host](const std::string& address, const MetricSource& own, const MonitorOptions& options) {
+        return open_monitor(host, address, own, options);
+      };
 #else
   return nullptr;
 #endif
@@ -79,6 +80,8 @@ GroupServerConfig::GroupServerConfig(Settings& settings, GroupServeOptions defau
 
 std::string GroupServerConfig::check_host() {
   if (is_read_) return {};  // A reload changes none of these values.
+  // So the machine's certificate lists that host.
+  if (!options_.advertise.empty()) server_.options().client_port.advertise = options_.advertise;
   const NodeOptions& node = server_.options().node;
   NodeOptions& machines = options_.host.machines;
   machines.limits = node.limits;

@@ -1,13 +1,16 @@
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
 #include <iostream>
 #include <utility>
+#include <vector>
 
 #include <absl/strings/str_join.h>
 
 #include <synod/communicator.hpp>
 #include <synod/config.hpp>
+#include <synod/text.hpp>
 #include <synod/tls.hpp>
 
 #include "decoration_settings.hpp"
@@ -21,9 +24,11 @@ namespace {
 
 constexpr char kLacksMonitor[] = "this program lacks the monitor: build it with -DSYNOD_MONITOR=ON";
 
-absl::StatusOr<std::shared_ptr<Tls>> load_tls_if_built([[maybe_unused]] const TlsFiles& files) {
+absl::StatusOr<std::shared_ptr<Tls>> load_tls_if_built(
+    [[maybe_unused]] const TlsFiles& files, [[maybe_unused]] const CertificateName& node,
+    [[maybe_unused]] const std::vector<std::string>& hosts) {
 #ifdef SYNOD_HAS_TLS
-  return load_tls(files);
+  return load_tls(files, node, hosts);
 #else
   return absl::UnimplementedError("this program lacks TLS: build it with -DSYNOD_TLS=ON");
 #endif
@@ -52,6 +57,30 @@ SettingValue seconds_setting(std::chrono::seconds& target) {
     return wanted;
   };
   return {.read = read, .show = [&target] { return std::to_string(target.count()) + "s"; }};
+}
+
+// The ports that serve anyone without TLS.
+SettingValue insecure_setting(ServeOptions& options, MonitorOptions& monitor) {
+  ClientPortOptions& port = options.client_port;
+  const auto read = [&options, &port, &monitor](const std::string& value) {
+    std::vector<std::string> names = split_list(value);
+    const bool all = std::erase(names, "all") > 0;
+    const auto take = [&](const char* name) { return std::erase(names, name) > 0 || all; };
+    options.allow_plain = take("nodes");
+    port.allow_plain = take("clients");
+    port.http.allow_plain = take("http");
+    monitor.allow_plain = take("monitor");
+    return names.empty() ? "" : "all, or some of nodes, clients, http and monitor";
+  };
+  const auto show = [&options, &port, &monitor] {
+    std::vector<std::string> names;
+    if (options.allow_plain) names.emplace_back("nodes");
+    if (port.allow_plain) names.emplace_back("clients");
+    if (port.http.allow_plain.value_or(port.allow_plain)) names.emplace_back("http");
+    if (monitor.allow_plain) names.emplace_back("monitor");
+    return absl::StrJoin(names, ",");
+  };
+  return {.type = SettingType::kList, .read = read, .show = show};
 }
 
 }  // namespace
@@ -91,6 +120,12 @@ class ServerConfig::Implementation {
       options.tls = *std::move(loaded);
     }
     if (settings_.only_checks()) return print();
+    const std::string insecure = insecure_setting(options, monitor_options_).show();
+    if (has_tls() && !insecure.empty()) {
+      log(LogLevel::kWarning, "warning",
+          "these ports also serve anyone without TLS: " + insecure +
+              ". Drop --insecure when all nodes and clients use TLS");
+    }
     if (users != nullptr) options.client_port.users = *users;
     if (!options.client_port.current_users)
       options.client_port.current_users = [this] { return users; };
@@ -103,7 +138,7 @@ class ServerConfig::Implementation {
   absl::Status open_monitor(const MonitorOpener& opener) {
     if (monitor_.empty()) return absl::OkStatus();
     if (!opener) return absl::UnimplementedError(kLacksMonitor);
-    const absl::StatusOr<std::string> address = opener(monitor_, metrics);
+    const absl::StatusOr<std::string> address = opener(monitor_, metrics, monitor_options_);
     if (address.ok())
       log(LogLevel::kInfo, "monitor", "the live page is at http://" + *address + "/");
     return address.status();
@@ -130,14 +165,21 @@ class ServerConfig::Implementation {
   void add_access() {
     settings_.heading("Access");
     settings_.add(
-        {"tls.directory", "--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"},
+        {"tls.directory", "--tls", "FILE|DIR",
+         "Use TLS, with the file from `synod cert cluster`, or with ca.crt, tls.crt and tls.key"},
         text_setting(tls_directory_));
+    settings_.add({"tls.file", "", "FILE"}, text_setting(tls_file_));
     settings_.add({"tls.authority", "", "FILE"}, text_setting(tls_files_.authority));
     settings_.add({"tls.certificate", "", "FILE"}, text_setting(tls_files_.certificate));
     settings_.add({"tls.key", "", "FILE"}, text_setting(tls_files_.key));
-    settings_.add({"tls.plain_clients", "--plain-clients", "",
-                   "With --tls: use it only between the nodes, and let clients in without it"},
-                  switch_setting(options.client_port.allow_plain));
+    settings_.add(
+        {.key = "insecure",
+         .flags = "--insecure",
+         .help =
+             "Serve anyone without TLS. After a =, only at some ports: nodes,clients,http,monitor",
+         .repeats = true,
+         .implied = "all"},
+        insecure_setting(options, monitor_options_));
     settings_.add({.key = "users",
                    .flags = "--users",
                    .value_name = "NAME[:read|:admin][:HASH],...",
@@ -148,7 +190,8 @@ class ServerConfig::Implementation {
   }
 
   [[nodiscard]] bool names_files() const {
-    return !(tls_directory_ + tls_files_.authority + tls_files_.certificate + tls_files_.key)
+    return !(tls_directory_ + tls_file_ + tls_files_.authority + tls_files_.certificate +
+             tls_files_.key)
                 .empty();
   }
 
@@ -156,28 +199,30 @@ class ServerConfig::Implementation {
   std::string finish() {
     if (std::string why = members_.has_value() ? members_->finish() : ""; !why.empty()) return why;
     if (std::string why = decorations_->finish(); !why.empty()) return why;
-    const TlsFiles usual = TlsFiles::in(tls_directory_);
+    // The key tls.directory has the flag, which overrides the configuration file.
+    const TlsFiles usual = tls_directory_.empty() ? TlsFiles{tls_file_, tls_file_, tls_file_}
+                                                  : TlsFiles::in(tls_directory_);
     for (const auto file : {&TlsFiles::authority, &TlsFiles::certificate, &TlsFiles::key}) {
       if (!names_files() || !(tls_files_.*file).empty()) continue;
-      if (tls_directory_.empty())
-        return "TLS needs tls.directory, or all of tls.authority, tls.certificate and tls.key";
+      if ((usual.*file).empty())
+        return "TLS needs tls.directory, tls.file, or all of tls.authority, tls.certificate and "
+               "tls.key";
       tls_files_.*file = usual.*file;
     }
-    if (parts_.client_port && users != nullptr && (!has_tls() || options.client_port.allow_plain))
-      return "--users needs --tls, and excludes --plain-clients";
+    if (parts_.client_port && users != nullptr && !has_tls()) return "--users needs --tls";
     own_name_ = {options.node.cluster, options.node.id};
+    const ClientPortOptions& port = options.client_port;
+    own_hosts_ = {own_address(options), options.listen, options.clients, port.advertise,
+                  port.http.address};
+    own_hosts_.append_range(port.http.hosts);
     std::string why = refusal_of(options.node);
     if (!why.empty() || !settings_.only_checks()) return why;
     if (!monitor_.empty() && !monitor_if_built(nullptr)) return kLacksMonitor;
-    return config_detail::foreseen_trouble(options, monitor_);
+    return config_detail::foreseen_trouble(options, monitor_, has_tls());
   }
 
   [[nodiscard]] absl::StatusOr<std::shared_ptr<Tls>> load_own_certificate() const {
-    absl::StatusOr<std::shared_ptr<Tls>> loaded = load_tls_if_built(tls_files_);
-    if (!loaded.ok() || (*loaded)->name() == own_name_) return loaded;
-    return absl::InvalidArgumentError(tls_files_.certificate + ": the certificate names " +
-                                      describe((*loaded)->name()) + ", but this is " +
-                                      describe(own_name_) + ": give the node its own certificate");
+    return load_tls_if_built(tls_files_, own_name_, own_hosts_);
   }
 
   [[nodiscard]] int cannot_start(const absl::Status& why) const {
@@ -228,9 +273,12 @@ class ServerConfig::Implementation {
   std::optional<config_detail::MemberSettings> members_;
   std::optional<config_detail::DecorationSettings> decorations_;
   std::string monitor_;
-  std::string tls_directory_;
+  MonitorOptions monitor_options_;
+  std::string tls_directory_;  // Or the file of the cluster.
+  std::string tls_file_;
   TlsFiles tls_files_;
   CertificateName own_name_;
+  std::vector<std::string> own_hosts_;  // For the certificate that the node issues to itself.
   NodeId id_;
   std::string source_;
   std::function<void(const std::string&)> own_log_;

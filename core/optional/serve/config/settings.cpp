@@ -224,7 +224,7 @@ class Settings::Implementation {
   void add_flag(const Setting& setting, SettingType type, std::vector<std::string>& given) {
     const bool is_switch = type == SettingType::kSwitch || type == SettingType::kCount;
     const std::string flag = setting.flags.substr(setting.flags.rfind(',') + 1);
-    const auto take = [=, this, &given, repeats = setting.repeats](
+    const auto take = [=, this, &given, repeats = setting.repeats, implied = setting.implied](
                           const std::optional<std::string>& text) -> std::string {
       if (!text.has_value())
         return flag + " has no value. If that begins with a hyphen, join the two with =";
@@ -235,10 +235,11 @@ class Settings::Implementation {
                          " is given more than once, and only its last value counts\n";
       }
       if (!repeats) given.clear();
-      given.push_back(*text);
+      // The parser reads a flag that stands alone as "true".
+      given.push_back(!implied.empty() && *text == "true" ? implied : *text);
       return {};
     };
-    parser.add(setting, is_switch, take);
+    parser.add(setting, is_switch || !setting.implied.empty(), take);
   }
 
   // A value that a flag overrides is read too, so that a mistake in it shows now.

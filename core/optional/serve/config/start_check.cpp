@@ -16,6 +16,8 @@
 #include <synod/listener.hpp>
 #include <synod/text.hpp>
 
+#include "host/tcp/tcp_address.hpp"
+
 namespace synod::config_detail {
 namespace {
 
@@ -95,6 +97,34 @@ std::string shared_port(const ServeOptions& options, const std::string& monitor)
   return {};
 }
 
+std::string refusal_of_node_port(const ServeOptions& options) {
+  if (!options.listen.empty()) return refusal_to_listen(options.listen);
+  const OwnPort own{"members", own_address(options)};
+  if (is_multicast_group(own.address)) return {};
+  // A node that is listed by the machine's own name listens on all interfaces.
+  const std::string host = own.host();
+  asio::error_code is_name;
+  (void)asio::ip::make_address(host, is_name);
+  if (is_name && !tcp_detail::is_localhost(host) && tcp_detail::is_name_of_this_machine(host))
+    return tcp_detail::kBeyondLoopback;
+  return refusal_to_listen(own.address);
+}
+
+std::string exposed_port(const ServeOptions& options) {
+  const ClientPortOptions& port = options.client_port;
+  if (options.communicator == nullptr && !options.allow_plain) {
+    if (const std::string why = refusal_of_node_port(options); !why.empty())
+      return "the port for nodes: " + why;
+  }
+  if (port.tls != nullptr) return {};
+  if (const std::string why = port.allow_plain ? "" : refusal_to_listen(options.clients);
+      !why.empty())
+    return "clients: " + why;
+  if (port.http.allow_plain.value_or(port.allow_plain)) return {};
+  const std::string why = refusal_to_listen(port.http.address);
+  return why.empty() ? why : "http.address: " + why;
+}
+
 // The directory need not exist yet. The result ends with a separator.
 fs::path resolved(const fs::path& directory) {
   std::error_code error;
@@ -147,7 +177,8 @@ std::string trouble_with_socket(const ServeOptions& options) {
 
 }  // namespace
 
-std::string foreseen_trouble(const ServeOptions& options, const std::string& monitor) {
+std::string foreseen_trouble(const ServeOptions& options, const std::string& monitor,
+                             bool has_tls) {
   if (options.communicator == nullptr) {
     if (const std::string why = trouble_with_addresses(options.node); !why.empty())
       return "members: " + why;
@@ -164,7 +195,7 @@ std::string foreseen_trouble(const ServeOptions& options, const std::string& mon
   const std::string& backups = options.node.backup_directory;
   if (has_directory && !backups.empty() && as_written(backups) == as_written(options.directory))
     return "backup.directory is the journal's directory: name another one";
-  return {};
+  return has_tls ? "" : exposed_port(options);
 }
 
 }  // namespace synod::config_detail

@@ -45,6 +45,12 @@ class MulticastCommunicator::Implementation : public std::enable_shared_from_thi
     if (!home.has_value()) return absl::InvalidArgumentError(refusal_of(group_));
     const auto interface = multicast_detail::find_interface(options_.interface);
     if (!interface.ok()) return interface.status();
+    if (!interface->is_loopback() && !options_.allow_plain) {
+      return absl::PermissionDeniedError(
+          "other machines can reach the interface " + options_.interface +
+          ", and multicast has no TLS: use TCP with TLS, or pass `--insecure` "
+          "(MulticastOptions::allow_plain) to let anyone on that network in");
+    }
     std::uint32_t bytes = options_.datagram_bytes;
     if (bytes == 0) bytes = interface->is_loopback() ? kDatagramBytesMax : 1350;
     if (bytes < 1200 || bytes > kDatagramBytesMax) {

@@ -5,9 +5,12 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
+#include <optional>
 #include <type_traits>
+#include <vector>
 
 #include <absl/cleanup/cleanup.h>
 #include <asio/basic_socket_acceptor.hpp>
@@ -15,6 +18,8 @@
 
 #include <synod/destinations.hpp>
 
+#include "host/tcp/name_lookup.hpp"
+#include "host/tcp/owner_check.hpp"
 #include "host/tcp/socket_error.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -37,12 +42,11 @@ std::string without_needless_brackets(std::string address) {
 }
 
 template <class Executor>
-absl::Status take_address(const std::string& address,
+absl::Status take_address(const std::string& address, Callers callers,
                           asio::basic_socket_acceptor<asio::ip::tcp, Executor>& acceptor) {
   const auto where = tcp_detail::parse_address(without_needless_brackets(address));
   if (!where.has_value()) return absl::InvalidArgumentError("it is not of the form HOST:PORT");
-  const asio::error_code error = tcp_detail::listen_at(*where, acceptor);
-  return error ? tcp_detail::socket_failure(error) : absl::OkStatus();
+  return tcp_detail::listen_at(*where, callers, acceptor);
 }
 
 // Whether `path` is a socket at which no process listens.
@@ -66,7 +70,8 @@ asio::error_code listen_privately(const std::string& path, UnixProtocol::accepto
   return error;
 }
 
-absl::Status take_address(const std::string& path, UnixProtocol::acceptor& acceptor) {
+absl::Status take_address(const std::string& path, Callers /*callers*/,
+                          UnixProtocol::acceptor& acceptor) {
   static_assert(kSocketPathBytesMax < sizeof(sockaddr_un::sun_path) - 1);
   if (path.empty() || path.size() > kSocketPathBytesMax) {
     return absl::InvalidArgumentError("the path needs 1 to " + std::to_string(kSocketPathBytesMax) +
@@ -105,7 +110,8 @@ struct BasicListener<Socket>::Opening {
   // NOLINTNEXTLINE(readability-redundant-typename): g++ needs it in a template argument.
   asio::basic_socket_acceptor<typename Socket::protocol_type, Executor> acceptor;
   asio::basic_waitable_timer<Clock, asio::wait_traits<Clock>, Executor> pause;
-  asio::error_code error;  // Of the last accept that failed.
+  asio::error_code error;                             // Of the last accept that failed.
+  std::optional<tcp_detail::OwnerCheck> owner_check;  // Empty if anyone may call.
 };
 
 // Only its one pending handler owns it. If the listener did, functions that own the listener would
@@ -114,10 +120,12 @@ template <class Socket>
 class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
  public:
   Loop(std::shared_ptr<Opening> opening, absl::AnyInvocable<void(Socket)> on_connection,
-       absl::AnyInvocable<void()> on_shortage)
+       absl::AnyInvocable<void()> on_shortage,
+       absl::AnyInvocable<void(const std::string&)> on_refused)
       : opening_(std::move(opening)),
         on_connection_(std::move(on_connection)),
-        on_shortage_(std::move(on_shortage)) {}
+        on_shortage_(std::move(on_shortage)),
+        on_refused_(std::move(on_refused)) {}
 
   void accept() {
     if (!goes_on()) return;
@@ -141,7 +149,10 @@ class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
       return pause();
     }
     const absl::Cleanup go_on = [this] { accept(); };
-    on_connection_(std::move(socket));
+    const auto& check = opening_->owner_check;
+    const auto objection = check ? check->of_accepted(socket.native_handle()) : std::nullopt;
+    if (!objection.has_value()) return on_connection_(std::move(socket));
+    if (!objection->has_left && on_refused_ != nullptr) on_refused_(objection->text);
   }
 
   void pause() {
@@ -159,13 +170,19 @@ class BasicListener<Socket>::Loop : public std::enable_shared_from_this<Loop> {
   std::shared_ptr<Opening> opening_;
   absl::AnyInvocable<void(Socket)> on_connection_;
   absl::AnyInvocable<void()> on_shortage_;
+  absl::AnyInvocable<void(const std::string&)> on_refused_;
 };
 
 template <class Socket>
 absl::Status BasicListener<Socket>::listen(const std::string& address) {
   if (is_open()) return absl::FailedPreconditionError("the port listens already");
   auto opening = std::make_shared<Opening>(executor_);
-  if (absl::Status taken = take_address(address, opening->acceptor); !taken.ok()) return taken;
+  if (absl::Status taken = take_address(address, callers_, opening->acceptor); !taken.ok())
+    return taken;
+  if (callers_ == Callers::kOwner && std::is_same_v<Endpoint, asio::ip::tcp::endpoint>) {
+    if (const asio::error_code lack = opening->owner_check.emplace().shortage())
+      return tcp_detail::socket_failure(lack);
+  }
   asio::error_code ignored;
   opening->acceptor.non_blocking(true, ignored);
   endpoint_ = opening->acceptor.local_endpoint(ignored);
@@ -175,9 +192,12 @@ absl::Status BasicListener<Socket>::listen(const std::string& address) {
 
 template <class Socket>
 void BasicListener<Socket>::start(absl::AnyInvocable<void(Socket)> on_connection,
-                                  absl::AnyInvocable<void()> on_shortage) {
+                                  absl::AnyInvocable<void()> on_shortage,
+                                  absl::AnyInvocable<void(const std::string&)> on_refused) {
   if (!is_open()) return;
-  std::make_shared<Loop>(opening_, std::move(on_connection), std::move(on_shortage))->accept();
+  std::make_shared<Loop>(opening_, std::move(on_connection), std::move(on_shortage),
+                         std::move(on_refused))
+      ->accept();
 }
 
 template <class Socket>
@@ -194,6 +214,7 @@ void BasicListener<Socket>::close() {
   asio::error_code ignored;
   opening->acceptor.close(ignored);
   opening->pause.cancel();
+  opening->owner_check.reset();
 }
 
 template class BasicListener<asio::ip::tcp::socket>;
@@ -202,6 +223,22 @@ template class BasicListener<tcp_detail::Socket>;
 
 std::string address_text(const asio::ip::tcp::endpoint& endpoint) {
   return tcp_detail::text_of(endpoint);
+}
+
+std::string refusal_of_caller(int socket) {
+  const auto objection = tcp_detail::OwnerCheck().of_accepted(socket);
+  return objection.has_value() ? objection->text : "";
+}
+
+std::string refusal_to_listen(const std::string& address) {
+  const auto where = tcp_detail::parse_address(without_needless_brackets(address));
+  if (!where.has_value()) return {};
+  if (where->host.empty()) return tcp_detail::kBeyondLoopback;
+  asio::error_code ignored;
+  const auto number = tcp_detail::numeric_endpoint(*where);
+  const auto places =
+      number.has_value() ? std::vector{*number} : tcp_detail::look_up(*where, ignored);
+  return std::ranges::all_of(places, tcp_detail::is_on_loopback) ? "" : tcp_detail::kBeyondLoopback;
 }
 
 }  // namespace synod

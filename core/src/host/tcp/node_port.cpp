@@ -4,30 +4,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <utility>
 
-#include <absl/strings/ascii.h>
-
 namespace synod::tcp_detail {
 namespace {
-
-std::string first_label(const std::string& name) {
-  return absl::AsciiStrToLower(name.substr(0, name.find('.')));
-}
-
-bool is_localhost(const std::string& name) {
-  const std::string lower = absl::AsciiStrToLower(name);
-  return first_label(name) == "localhost" || lower == "ip6-localhost" ||
-         lower.ends_with(".localhost");
-}
-
-bool is_name_of_this_machine(const std::string& name) {
-  std::array<char, 256> own = {};
-  return ::gethostname(own.data(), own.size() - 1) == 0 &&
-         first_label(own.data()) == first_label(name);
-}
 
 // True also if the system cannot tell.
 bool is_on_an_interface(asio::ip::tcp::endpoint endpoint) {
@@ -115,6 +96,10 @@ absl::Status NodePort::listen_at_one_of(const std::vector<asio::ip::tcp::endpoin
 
 absl::Status NodePort::listen_everywhere(const std::string& port, std::string why) {
   absl::Status status = listener_.listen(":" + port);
+  if (absl::IsPermissionDenied(status)) {
+    return absl::PermissionDeniedError("the port would be on all interfaces, because " + why +
+                                       ". So " + std::string(status.message()));
+  }
   if (status.ok()) why_wide_ = std::move(why);
   return status;
 }

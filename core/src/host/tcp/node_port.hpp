@@ -19,10 +19,10 @@ namespace synod::tcp_detail {
 // own name to 127.0.1.1, behind NAT no interface has the address, and a name may not resolve yet.
 // In these cases the port listens on all interfaces; in the last one only with TLS, or if the name
 // is the machine's own. An address that is given as a number, or as TcpOptions::listen, is taken as
-// it is.
+// it is. For Callers::kOwner, every step beyond loopback fails.
 class NodePort {
  public:
-  explicit NodePort(const Strand& strand) : listener_(strand) {}
+  NodePort(const Strand& strand, Callers callers) : listener_(strand, callers) {}
 
   // The messages of both name the address.
   [[nodiscard]] absl::Status listen_exactly_at(const std::string& address);

@@ -47,6 +47,14 @@ void Stream::send_without_delay() {
   socket_.set_option(asio::ip::tcp::no_delay(true), ignored);
 }
 
+void Stream::await_first_byte(Done done) {
+  auto on_byte = [self = shared_from_this(), done = std::move(done)](
+                     const asio::error_code& error, std::size_t) mutable { done(error); };
+  strand_.with_handler(std::move(on_byte), [this](auto bound) {
+    socket_.async_receive(asio::buffer(&first_byte_, 1), Socket::message_peek, std::move(bound));
+  });
+}
+
 void Stream::secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done) {
   session_ = std::move(session);
   input_.resize(buffer_bytes);

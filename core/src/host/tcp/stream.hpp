@@ -41,6 +41,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   explicit Stream(Socket connected);
 
   void connect(const asio::ip::tcp::endpoint& endpoint, Done done);
+  // For a port that takes both kinds of caller. The byte stays unread; begins_tls() is then valid.
+  void await_first_byte(Done done);
+  [[nodiscard]] bool begins_tls() const { return first_byte_ == kTlsHandshakeRecord; }
   // Call this before any read or write. All later bytes are encrypted.
   void secure(std::unique_ptr<TlsSession> session, std::size_t buffer_bytes, Done done);
   // Null without TLS.
@@ -96,6 +99,9 @@ class Stream : public std::enable_shared_from_this<Stream> {
   [[nodiscard]] std::string address(bool with_port) const;
 
  private:
+  // No hello, no greeting of a client and no request of HTTP begins with it.
+  static constexpr std::byte kTlsHandshakeRecord{0x16};
+
   template <class Handler>
   void read_socket(asio::mutable_buffer room, Handler done) {
     strand_.with_handler(std::move(done),
@@ -126,6 +132,7 @@ class Stream : public std::enable_shared_from_this<Stream> {
   Bytes output_;           // Encrypted; the socket has not taken it yet.
   std::size_t taken_ = 0;  // The plain bytes of the current write, staged or encrypted.
   asio::error_code error_;
+  std::byte first_byte_ = {};
   bool awaits_room_ = false;
   bool is_finishing_ = false;
   bool is_read_cancelled_ = false;

@@ -1,11 +1,15 @@
 #include "host/tcp/tcp_address.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdint>
 #include <system_error>
 #include <vector>
 
+#include <absl/strings/ascii.h>
 #include <asio/error.hpp>
 #include <asio/ip/address.hpp>
 #include <asio/ip/v6_only.hpp>
@@ -34,17 +38,25 @@ bool is_misread_as_octal(std::string_view host) {
   });
 }
 
+std::string first_label(const std::string& name) {
+  return absl::AsciiStrToLower(name.substr(0, name.find('.')));
+}
+
 template <class Acceptor>
-asio::error_code listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Acceptor& acceptor) {
+absl::Status listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Callers callers,
+                                Acceptor& acceptor) {
   asio::error_code error = open_socket(acceptor, endpoint.protocol());
   asio::error_code ignored;
   if (endpoint.address().is_v6()) acceptor.set_option(asio::ip::v6_only(false), ignored);
   // Without reuse_address, the previous process's connections would block the port for a minute.
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
-  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
-  if (error) acceptor.close(ignored);
-  return error;
+  // This comes after the bind, because an address that the machine lacks is the graver mistake.
+  const bool is_allowed = callers == Callers::kAnyone || is_on_loopback(endpoint);
+  if (!error && is_allowed) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (!error && is_allowed) return absl::OkStatus();
+  acceptor.close(ignored);
+  return error ? socket_failure(error) : absl::PermissionDeniedError(kBeyondLoopback);
 }
 
 // The socket for IPv6 takes calls over IPv4 too, but a kernel may lack IPv6.
@@ -92,6 +104,22 @@ std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
   return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
 }
 
+bool is_on_loopback(const asio::ip::tcp::endpoint& endpoint) {
+  return unmapped(endpoint.address()).is_loopback();
+}
+
+bool is_name_of_this_machine(const std::string& name) {
+  std::array<char, 256> own = {};
+  return ::gethostname(own.data(), own.size() - 1) == 0 &&
+         first_label(own.data()) == first_label(name);
+}
+
+bool is_localhost(const std::string& name) {
+  const std::string lower = absl::AsciiStrToLower(name);
+  return first_label(name) == "localhost" || lower == "ip6-localhost" ||
+         lower.ends_with(".localhost");
+}
+
 bool is_foreign_address(const absl::Status& failure) {
   return has_error_number(failure, EADDRNOTAVAIL) || has_error_number(failure, EAFNOSUPPORT);
 }
@@ -103,16 +131,18 @@ std::string with_advice(const absl::Status& failure) {
 }
 
 template <class Acceptor>
-asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
+absl::Status listen_at(const HostAndPort& where, Callers callers, Acceptor& acceptor) {
   asio::error_code error;
-  for (const asio::ip::tcp::endpoint& endpoint : places_to_listen(where, error)) {
-    error = listen_at_endpoint(endpoint, acceptor);
-    if (!error || !is_foreign_address(socket_failure(error))) break;
+  const std::vector<asio::ip::tcp::endpoint> places = places_to_listen(where, error);
+  absl::Status status = socket_failure(error);
+  for (const asio::ip::tcp::endpoint& endpoint : places) {
+    status = listen_at_endpoint(endpoint, callers, acceptor);
+    if (!is_foreign_address(status)) break;
   }
-  return error;
+  return status;
 }
 
-template asio::error_code listen_at(const HostAndPort&, TcpAcceptor&);
-template asio::error_code listen_at(const HostAndPort&, asio::ip::tcp::acceptor&);
+template absl::Status listen_at(const HostAndPort&, Callers, TcpAcceptor&);
+template absl::Status listen_at(const HostAndPort&, Callers, asio::ip::tcp::acceptor&);
 
 }  // namespace synod::tcp_detail

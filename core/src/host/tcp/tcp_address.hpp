@@ -9,6 +9,7 @@
 #include <asio/basic_socket_acceptor.hpp>
 #include <asio/ip/tcp.hpp>
 #include <synod/asio_runtime.hpp>
+#include <synod/listener.hpp>
 
 namespace synod::tcp_detail {
 
@@ -28,11 +29,24 @@ struct HostAndPort {
 // The form that parse_address() reads, of the unmapped address.
 [[nodiscard]] std::string text_of(const asio::ip::tcp::endpoint& endpoint);
 
+// Whether only this machine can reach it, also if it is mapped.
+[[nodiscard]] bool is_on_loopback(const asio::ip::tcp::endpoint& endpoint);
+// Whether the first label of `name` is that of the machine's host name.
+[[nodiscard]] bool is_name_of_this_machine(const std::string& name);
+// Whether `name` is one of those that stand for loopback on every machine.
+[[nodiscard]] bool is_localhost(const std::string& name);
+
+// Why a port for Callers::kOwner does not listen beyond loopback.
+inline constexpr const char* kBeyondLoopback =
+    "other machines could reach it, and it has no TLS. To secure the cluster, run `synod cert "
+    "cluster FILE NAME` once, with the cluster's name, and start each node with `--tls FILE`. To "
+    "let anyone in who can reach the port, pass `--insecure` (allow_plain)";
+
 using TcpAcceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
 // Opens `acceptor`, and listens at an address of this machine. After an error it is closed, and may
 // be opened again. For a TcpAcceptor or an asio::ip::tcp::acceptor.
 template <class Acceptor>
-[[nodiscard]] asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor);
+[[nodiscard]] absl::Status listen_at(const HostAndPort& where, Callers callers, Acceptor& acceptor);
 // Whether the system's reason why a port cannot listen is that this machine lacks the address.
 [[nodiscard]] bool is_foreign_address(const absl::Status& failure);
 // Adds advice to the system's reason why a port of a node cannot listen.

@@ -22,6 +22,13 @@ void TcpCommunicator::Implementation::on_accepted(Socket socket) {
   greeting_.back()->accept();
 }
 
+void TcpCommunicator::Implementation::on_other_user(const std::string& why) {
+  ++shared_.stats.refusals[RefusalReason::kStranger];
+  std::string text = "no connection with a local caller: " + why;
+  if (!warnings_.has_passed(text) && warnings_.take_turn_of_caller(RefusalReason::kStranger))
+    warn_later(std::move(text));
+}
+
 // A node without a cluster cannot tell, and leaves the decision to its peer.
 bool TcpCommunicator::Implementation::is_stranger(ClusterId cluster) const {
   const bool knows = shared_.self.cluster != shared_.name;

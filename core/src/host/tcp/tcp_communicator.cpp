@@ -35,7 +35,7 @@ void TcpCommunicator::Implementation::start(const LocalIdentity& self, Receiver&
                   .verdict = Verdict::kWelcome};
   shared_.name = self.cluster;
   start_accepting();
-  if (!port_.why_wide().empty() && shared_.options.tls == nullptr) warn_of_wide_port();
+  if (!port_.why_wide().empty() && !needs_tls()) warn_of_wide_port();
   if (shared_.options.tls != nullptr || port_.follows_a_name()) watch_later();
 }
 

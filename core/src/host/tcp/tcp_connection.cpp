@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "host/tcp/owner_check.hpp"
 #include "host/tcp/socket_error.hpp"
 
 namespace synod::tcp_detail {
@@ -68,7 +69,7 @@ void TcpConnection::end_calls() {
 }
 
 void TcpConnection::on_dialled(const std::shared_ptr<Stream>& stream, asio::error_code error) {
-  if (calls_.empty()) return;
+  if (!std::ranges::contains(calls_, stream)) return;
   stream_ = stream;
   end_calls();
   if (!error) error = prepare_socket();
@@ -77,7 +78,24 @@ void TcpConnection::on_dialled(const std::shared_ptr<Stream>& stream, asio::erro
     return end_because(error.message());
   }
   end_after(options_.handshake_timeout);
-  secure();
+  address_ = stream_->address(true);
+  if (tries_tls_) return secure();
+  if (check_owner()) exchange_hellos();
+}
+
+// Any user can take the port of a node that has stopped.
+bool TcpConnection::check_owner() {
+  if (options_.allow_plain) return true;
+  const OwnerCheck check;
+  const auto objection = check.of_dialled(stream_->descriptor());
+  if (!objection.has_value()) return true;
+  lacked_descriptor_ = has_error_number(socket_failure(check.shortage()), EMFILE);
+  if (objection->has_left || check.shortage()) {
+    end_because(objection->text);
+  } else {
+    refuse({RefusalReason::kStranger, objection->text});
+  }
+  return false;
 }
 
 void TcpConnection::accept() {
@@ -85,12 +103,17 @@ void TcpConnection::accept() {
   end_after(options_.handshake_timeout);
   // After an error the read fails, which ends the connection.
   if (prepare_socket()) stream_->close();
-  secure();
+  address_ = stream_->address(false);
+  if (options_.tls == nullptr) return exchange_hellos();
+  if (!options_.allow_plain) return secure();
+  stream_->await_first_byte([self = shared_from_this()](const asio::error_code& error) {
+    if (self->owner_ == nullptr) return;
+    if (error) return self->fail(error);
+    self->stream_->begins_tls() ? self->secure() : self->exchange_hellos();
+  });
 }
 
 void TcpConnection::secure() {
-  address_ = stream_->address(dialled_);
-  if (options_.tls == nullptr) return exchange_hellos();
   stream_->secure(options_.tls->begin(dialled_ ? TlsRole::kDialsNode : TlsRole::kAcceptsNode),
                   kTlsBufferBytes, [self = shared_from_this()](const asio::error_code& error) {
                     if (self->owner_ == nullptr) return;
@@ -123,12 +146,25 @@ void TcpConnection::refuse(const RefusedConnection& why) {
 }
 
 void TcpConnection::fail(const asio::error_code& error) {
+  if (dialled_ && tries_tls_ && options_.allow_plain && !up_) return dial_without_tls();
   if (const std::optional<RefusedConnection> why = stream_->refusal()) return refuse(*why);
   stream_->note_error(error);
   // A process that ends with unread bytes resets its connections.
   const bool is_closed =
       !stream_->error() || (up_ && stream_->error() == asio::error::connection_reset);
   end_because(is_closed ? "" : stream_->error().message());
+}
+
+// A node without TLS just hangs up. A wrong certificate must not stop the cluster in the middle of
+// its move either, but the operator must learn of it before the move ends.
+void TcpConnection::dial_without_tls() {
+  if (const std::optional<RefusedConnection> why = stream_->refusal()) {
+    ++stats_.refusals[why->reason];
+    owner_->on_refused(*this, *why);
+  }
+  tries_tls_ = false;
+  stream_->close();
+  call(std::make_shared<Stream>(stream_->get_executor()));
 }
 
 void TcpConnection::end_because(std::string failure) {

@@ -102,12 +102,15 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   // As recv(), for one byte that stays in the socket.
   [[nodiscard]] ssize_t peek();
   [[nodiscard]] asio::error_code prepare_socket();
+  // Ends the connection unless this node may talk to the other end without TLS.
+  [[nodiscard]] bool check_owner();
   void secure();
   void exchange_hellos();
   // Refuses the connection unless the peer may speak as `node`.
   [[nodiscard]] bool check_certificate(NodeId node);
   void refuse(const RefusedConnection& why);
   void fail(const asio::error_code& error);
+  void dial_without_tls();
   void end_because(std::string failure);
   void send_hello(Verdict verdict = Verdict::kWelcome);
   void read_hello();
@@ -134,6 +137,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection> {
   TcpStats& stats_;
   TcpConnectionOwner* owner_;  // Null once the connection has ended.
   bool dialled_ = false;
+  bool tries_tls_ = options_.tls != nullptr;  // For a dial.
   NodeId expected_;
   asio::ip::tcp::endpoint endpoint_;
   std::string failure_;

@@ -39,7 +39,8 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
                 .dials = std::bind_front(&Implementation::on_dial, this),
                 .retired = {}},
         address_(std::move(address)),
-        port_(strand),
+        port_(strand,
+              options.tls != nullptr || options.allow_plain ? Callers::kAnyone : Callers::kOwner),
         watch_timer_(strand) {}
 
   absl::Status listen();
@@ -67,6 +68,9 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   using TcpPeer = tcp_detail::TcpPeer;
   using Verdict = tcp_detail::Verdict;
 
+  [[nodiscard]] bool needs_tls() const {
+    return shared_.options.tls != nullptr && !shared_.options.allow_plain;
+  }
   void start_accepting();
   void warn_of_wide_port();
   void widen_port();
@@ -75,6 +79,7 @@ class TcpCommunicator::Implementation final : public std::enable_shared_from_thi
   void look_at_address();
   void look_at_certificate();
   void on_accepted(Socket socket);
+  void on_other_user(const std::string& why);
   Frame encode(const Message& message, bool has_cargo);
   [[nodiscard]] TcpPeer* find(NodeId id) const;
   TcpPeer& peer(NodeId id);

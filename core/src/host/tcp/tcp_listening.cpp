@@ -13,22 +13,25 @@ namespace synod {
 absl::Status TcpCommunicator::Implementation::listen() {
   const TcpOptions& options = shared_.options;
   return options.listen.empty()
-             ? port_.listen_for_calls_to(address_, options.connect_timeout, options.tls != nullptr)
+             ? port_.listen_for_calls_to(address_, options.connect_timeout, needs_tls())
              : port_.listen_exactly_at(options.listen);
 }
 
 void TcpCommunicator::Implementation::start_accepting() {
-  port_.listener().start(std::bind_front(&Implementation::on_accepted, shared_from_this()), [this] {
-    warn_later("cannot accept calls from other nodes: " +
-               port_.listener().accept_error().message());
-  });
+  port_.listener().start(
+      std::bind_front(&Implementation::on_accepted, shared_from_this()),
+      [this] {
+        warn_later("cannot accept calls from other nodes: " +
+                   port_.listener().accept_error().message());
+      },
+      std::bind_front(&Implementation::on_other_user, this));
 }
 
 void TcpCommunicator::Implementation::warn_of_wide_port() {
   warn_later("this node listens on all interfaces, at " +
-             address_text(port_.listener().endpoint()) +
-             (shared_.options.tls == nullptr ? " and without TLS" : "") + ", because " +
-             port_.why_wide() + ". To choose the address, set --listen (TcpOptions::listen)");
+             address_text(port_.listener().endpoint()) + (needs_tls() ? "" : " and without TLS") +
+             ", because " + port_.why_wide() +
+             ". To choose the address, set --listen (TcpOptions::listen)");
 }
 
 void TcpCommunicator::Implementation::widen_port() {
