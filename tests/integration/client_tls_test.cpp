@@ -83,6 +83,21 @@ TEST_F(ClientTlsTest, APlainPortMustBeAskedForByName) {
   EXPECT_TRUE(ClientPort(node_, {.allow_plain = true}).listen("127.0.0.1:0").ok());
 }
 
+TEST_F(ClientTlsTest, APortThatAllowsBothKindsStillChecksItsUsers) {
+  ClientPort both(node_,
+                  {.tls = own_, .users = Users{{"bob", Access::kRead}}, .allow_plain = true});
+  ASSERT_TRUE(both.listen("127.0.0.1:0").ok());
+  ClientOptions options = as("bob");
+  options.nodes = {both.address()};
+  Client<Account> bob(threads_.io, options);
+  options.tls = nullptr;
+  Client<Account> plain(threads_.io, options);
+  EXPECT_EQ(plain.async_append(Deposit{1}, asio::use_future).get().value(), 1);
+  EXPECT_TRUE(bob.async_ask(AtLeast{1}, asio::use_future).get().value());
+  EXPECT_TRUE(
+      absl::IsPermissionDenied(bob.async_append(Deposit{1}, asio::use_future).get().status()));
+}
+
 TEST_F(ClientTlsTest, ANodeDoesNotStartWithTheCertificateOfAnother) {
   const std::vector<Member> members = members_on_free_ports(2);
   AccountNode other(threads_.io, options_of(NodeId(2), members), tls(members[1].address, own_),

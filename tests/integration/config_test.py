@@ -23,8 +23,8 @@ class Case(ProcessCase):
 
     def run_with(self, content, *flags):
         (self.folder / "node.toml").write_bytes(content.encode() if isinstance(content, str) else content)
-        return subprocess.run([*self.program, "--config", "node.toml", "--check-config", *flags], cwd=self.folder,
-                              capture_output=True, text=True, timeout=PATIENCE, check=False)
+        return subprocess.run([*self.program, "--config", "node.toml", "--check-config", "--insecure", *flags],
+                              cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE, check=False)
 
     def printed(self, content, *flags):
         done = self.run_with(content, *flags)
@@ -118,7 +118,7 @@ class Calculator(Case):
         others = {"node": "cluster policy limits tuning voter log backup backup_directory backup_interval "
                           "recording_directory recording_bytes watch fails_over_early",
                   "watch": "notes_directory group on_stall",
-                  "client_port": "tls users allow_plain current_users http", "http": "protocol",
+                  "client_port": "tls users allow_plain current_users http", "http": "protocol allow_plain",
                   "decorations.heartbeats": "make_entry"}
         for header, parsed in public_headers(ROOT).items():
             for options in parsed.structs_of_options():

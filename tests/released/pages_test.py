@@ -104,8 +104,10 @@ def keys_of(table, path=""):
         yield from keys_of(value, f"{path}{key}.") if isinstance(value, dict) else [path + key]
 
 
-# The changelog gives the upgrade step for this one.
-WITHDRAWN = {"flags: flag of synod-store --no-lease"}
+# The changelog gives the upgrade step for these.
+WITHDRAWN = {"flags: flag of synod-store --no-lease",
+             *(f"flags: flag of {program} --plain-clients" for program in (*SERVERS, "synod-chat-server")),
+             *(f"keys: key of {program} tls.plain_clients" for program in SERVERS)}
 
 
 class Names(Case):
@@ -185,7 +187,7 @@ class Names(Case):
         for words in (("init", "certs", "synod-calculator"), ("node", "certs", 1)):
             self.synod("cert", *words)
         node.start(*FOUND, "--monitor", local(monitor), "--recordings", "recordings", "--backups", "scheduled",
-                   "--backup-interval", "1s", "--tls", "certs/node-1", "--plain-clients", "--log-format", "json")
+                   "--backup-interval", "1s", "--tls", "certs/node-1", "--insecure=clients", "--log-format", "json")
         self.note_monitor(monitor, "synod_backup_timestamp_seconds")
         self.note_json("snapshot", node.admin("snapshot"))
         recording = node.admin("recording")["recording"]

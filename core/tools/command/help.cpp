@@ -153,10 +153,13 @@ const std::vector<Section> kSections = {
        "Name one recording for each node. --trace prints what happened, and --diagram FILE draws "
        "it as a web page. Both show the last 5 seconds, or --last SECONDS. The command fails if "
        "the protocol behaves differently than it did in the node."},
+      {"cert cluster FILE CLUSTER", "Create the one file that secures a cluster.",
+       "FILE is secret. Its public part goes beside it, with the ending .crt."},
       {"cert init DIR CLUSTER", "Create a certificate authority.",
-       "CLUSTER is the name that the nodes are started with. The authority lasts ten years."},
+       "CLUSTER is the name that the nodes are started with."},
       {"cert node DIR N...", "Issue or renew certificates in DIR/node-N.",
-       "They last a year. Copy each directory to its node, which uses new files within a second."},
+       "DIR may be the file of a cluster. Copy each directory to its node, which uses new files "
+       "within a second."},
       {"cert user DIR NAME...", "Do the same for clients, in DIR/user-NAME."},
       {"cert check DIR...", "Check the files of a node or a user."},
       {"password FILE", "Write a new password, and print its hash.",
@@ -171,16 +174,17 @@ const std::vector<Section> kSections = {
      {{"--admin DIR|SOCKET", "The node (default: $SYNOD_ADMIN).",
        "Name its data directory, or its admin port if it was started with another one."},
       {"--connect HOST:PORT", "A remote node (default: $SYNOD_CONNECT).",
-       "Name its client port, which must use TLS. The node must list you as a user with the "
-       "right `admin`. All commands for a running node work, except `backup`."},
-      {"--tls DIR", "Your certificate (default: $SYNOD_TLS_DIR).",
-       "For --connect. `synod cert user` makes the directory."},
+       "Name its client port, which must use TLS. You need the file of the cluster, or the "
+       "right `admin` in the node's list of users. All commands for a running node work, except "
+       "`backup`."},
+      {"--tls FILE|DIR", "Your certificate (default: $SYNOD_TLS_DIR).",
+       "For --connect. Name the file of the cluster, or a directory from `synod cert user`."},
       {"--group ID", "Ask the node of this group on a host.",
        "It works with the commands for a running node, except `found` and changes of the members."},
       {"--json", "Print one JSON object.",
        "It has the fields `result` and `text`, and those of the answer."},
       {"--timeout SECONDS", "How long to wait for the node (default: 60)."},
-      {"--days N", "The lifetime of a new certificate."},
+      {"--days N", "The lifetime of a new certificate (default: 100 years)."},
       {"--version", "Print the version."}}}};
 
 const std::string kExitStatus =

@@ -122,7 +122,10 @@ Answer ask_over_tls(const Call& call, const std::string& verb, const std::string
   const auto where = tcp_detail::parse_address(trim_blanks(call.connect));
   if (!where.has_value() || where->host.empty())
     return {kError, "--connect needs the HOST:PORT of one node, not " + quote_text(call.connect)};
-  if (call.tls.empty()) return {kError, "--connect needs a user's certificate: add --tls DIR"};
+  if (call.tls.empty())
+    return {kError,
+            "--connect needs a user's certificate: add --tls DIR, or --tls FILE for the cluster's "
+            "file"};
   const auto tls = load_tls(TlsFiles::in(call.tls));
   if (!tls.ok()) return {kFailed, std::string(tls.status().message())};
   if ((*tls)->name().user.empty()) {

@@ -14,7 +14,8 @@ MEMBER = ("--id=1", "--cluster=1=127.0.0.1:7101", "--clients=127.0.0.1:7201", "-
 PATH = re.compile("DIR|FILE|PATH|SOCKET")
 SLIPS_IN_PATHS = ("~/d", '"d"', "\u201cd\u201d", "d ", "=d", "d/$(POD)", "${HOME}/d", "\u2013join")
 MAY_BE_EMPTY = {"--with", "--without", "--admins", "decorations.with", "decorations.without", "admins", "roles",
-                "weights", "peers", "decorations.ensure_leadership.priorities", "http.origins", "http.hosts"}
+                "weights", "peers", "decorations.ensure_leadership.priorities", "http.origins", "http.hosts",
+                "--insecure", "insecure"}
 ANY_TEXT = {"--exec", "--submit"}
 
 
@@ -32,7 +33,8 @@ class FlagCase(Case):
 
     def try_flag(self, command, flag, value_name):
         if not value_name:
-            slips = [[f"{flag}={value}"] for value in ("", "flase", '"true"', "1x", "{}")]
+            slips = [[f"{flag}={value}"] for value in ("", "flase", '"true"', "1x", "{}")
+                     if value or flag not in MAY_BE_EMPTY]
         else:
             slips = [[flag], [flag, "-h"], [flag, "--mistyped"]]
             if flag not in MAY_BE_EMPTY | ANY_TEXT:
@@ -100,9 +102,15 @@ class Calculator(Server):
     def test_a_switch_takes_the_usual_words_and_its_last_use_counts(self):
         for words, value in (("=yes", True), ("=ON", True), ("=1", True), ("=0", False), ("=False", False),
                              ("=false ", True), ("  =false", False)):
-            flags = [f"--plain-clients{each}" for each in words.split(" ")]
-            self.assertEqual(self.applied(*flags)["tls"]["plain_clients"], value, flags)
-        self.expect_refusal(self.command("--plain-clients", "false"), "false")
+            flags = [f"--found-alone{each}" for each in words.split(" ")]
+            self.assertEqual(self.applied(*flags)["found_alone"], value, flags)
+        self.expect_refusal(self.command("--found-alone", "false"), "false")
+
+    def test_insecure_stands_for_all_ports_or_names_some(self):
+        for flags, ports in ((["--insecure"], ["nodes", "clients", "http", "monitor"]), (["--insecure="], None),
+                             (["--insecure=monitor,nodes", "--insecure=http"], ["nodes", "http", "monitor"])):
+            self.assertEqual(self.applied(*flags).get("insecure"), ports, flags)
+        self.expect_refusal(self.command("--insecure", "clients"), "clients")
 
     def test_an_odd_value_has_a_way_in(self):
         self.assertEqual(self.applied("--data=--join")["data_dir"], "--join")
@@ -124,7 +132,8 @@ class Calculator(Server):
         (self.folder / "node.toml").touch()
         self.assertEqual(self.call(*self.command("--config=node.toml", "--id=1")).stderr, "")
         for flag, value, times in ("--config", "node.toml", 2), ("--cluster", "1=a:1", 1):
-            self.assertIn(f"{flag} is given more than once", self.call(*self.command(*[flag, value] * times)).stderr)
+            done = self.call(*self.command("--insecure", *[flag, value] * times))
+            self.assertIn(f"{flag} is given more than once", done.stderr)
 
     def test_the_file_and_the_variable_are_guarded_too(self):
         (self.folder / "node.toml").write_text('backup.directory = "~/backups"')
@@ -138,7 +147,7 @@ class Calculator(Server):
             self.expect_refusal(self.command(f"--clients={host}:1"), "--clients needs HOST:PORT")
         self.expect_refusal(self.command("--cluster=1=[a]:1"), "--cluster")
         for host in "", "0", "127.1", "127.000.000.001", "a_b-c.d.", "[::]", "[fe80::1%eth0]":
-            self.assertEqual(self.applied(f"--clients={host}:1")["clients"], f"{host}:1")
+            self.assertEqual(self.applied("--insecure", f"--clients={host}:1")["clients"], f"{host}:1")
         self.assertEqual(self.applied("--monitor=[a]:1")["monitor"], "a:1")
 
 
@@ -147,7 +156,7 @@ class Chat(Server):
 
     def test_listen_takes_only_a_host(self):
         self.expect_refusal(self.command("--listen=0.0.0.0:7000"), "without a port")
-        self.assertEqual(self.applied("--listen=::")["listen"], "[::]")
+        self.assertEqual(self.applied("--insecure", "--listen=::")["listen"], "[::]")
 
     def test_the_check_knows_the_interfaces(self):
         for interface in "absent0", '"lo"', "203.0.113.1":

@@ -114,5 +114,22 @@ class LongScript(ProcessCase):
         self.assertEqual((status, "choose others with --port" in text), (1, True), text)
 
 
+class LongMoveToTls(ProcessCase):
+    def test_the_groups_take_writes_after_each_restart(self):
+        subprocess.run([COMMAND, "cert", "cluster", "shards.pem", "shards"], cwd=self.folder, check=True)
+        cluster, tls, total = Cluster(self, 3), ["--tls", self.folder / "shards.pem"], 0
+        cluster.start()
+        cluster.machines[0].insist("groups create 1..3 counter copies 3")
+        for server_flags, cluster.client_flags in ([*tls, "--insecure"], []), (tls, tls):
+            for machine in cluster.machines:
+                subprocess.run([COMMAND, "--admin", machine.admin, "--timeout", str(PATIENCE), "wait"], check=True)
+                self.assertEqual(machine.process.stop(), 0)
+                machine.flags = server_flags
+                machine.start()
+                subprocess.run([COMMAND, "--admin", machine.admin, "--timeout", str(PATIENCE), "wait"], check=True)
+                total += 1
+                self.assertEqual(cluster.run("add", "1-3"), (0, f"{total}\n" * 3))
+
+
 if __name__ == "__main__":
     unittest.main()

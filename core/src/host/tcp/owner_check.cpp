@@ -101,7 +101,9 @@ std::optional<OwnerCheck::Objection> OwnerCheck::check(int socket, bool is_diall
     const bool waits = state == TCP_ESTABLISHED || state == TCP_SYN_RECV || state == TCP_LISTEN;
     // The kernel shows a closed socket as root's.
     if (!waits) return left;
-    found = is_dialled ? listener : std::unexpected(ENOENT);
+    // A listener on all interfaces also matches the address of another machine.
+    const bool is_here = state != TCP_LISTEN || other->address().is_loopback();
+    found = is_dialled && is_here ? listener : std::unexpected(ENOENT);
   }
   if (found.has_value()) return objection_to(found->idiag_uid);
   if (is_shortage(found.error()))

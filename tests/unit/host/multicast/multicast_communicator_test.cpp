@@ -152,7 +152,8 @@ TEST_F(Multicast, wrong_options_get_a_sentence) {
   EXPECT_THAT(refusal("127.0.0.1:7000", {}), HasSubstr("is not a multicast group"));
   EXPECT_THAT(refusal("239.0.0.1", {}), HasSubstr("is not a multicast group"));
   EXPECT_THAT(refusal(own_group(0), {.interface = "nonsense0"}), HasSubstr("no IPv4 interface"));
-  EXPECT_THAT(refusal(own_group(0), {.interface = "203.0.113.9"}),
+  EXPECT_THAT(refusal(own_group(0), {.interface = "203.0.113.9"}), HasSubstr("--insecure"));
+  EXPECT_THAT(refusal(own_group(0), {.interface = "203.0.113.9", .allow_plain = true}),
               HasSubstr("cannot join the group"));
   EXPECT_THAT(refusal(own_group(0), {.datagram_bytes = 100}), HasSubstr("datagram_bytes"));
   EXPECT_EQ(refusal(own_group(0), {.interface = "lo"}), "");

@@ -1,7 +1,9 @@
 #include <synod/listener.hpp>
 
 #include <stdlib.h>
+#include <sys/fsuid.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <chrono>
 #include <filesystem>
@@ -54,15 +56,56 @@ class TcpListenerTest : public ::testing::Test {
 };
 
 TEST_F(TcpListenerTest, AnEmptyHostShowsACallerOverIpv4AsSuch) {
-  listener_.close();
-  ASSERT_EQ(listener_.listen(":0"), absl::OkStatus());
+  TcpListener wide(io_.get_executor(), Callers::kAnyone);
+  ASSERT_EQ(wide.listen(":0"), absl::OkStatus());
   tcp::socket caller(io_);
-  caller.connect({asio::ip::address_v4::loopback(), listener_.endpoint().port()});
+  caller.connect({asio::ip::address_v4::loopback(), wide.endpoint().port()});
   std::string seen;
-  listener_.start(
-      [&](const tcp::socket& socket) { seen = address_text(socket.remote_endpoint()); });
+  wide.start([&](const tcp::socket& socket) { seen = address_text(socket.remote_endpoint()); });
   while (seen.empty()) io_.run_one();
   EXPECT_EQ(seen, "127.0.0.1:" + std::to_string(caller.local_endpoint().port()));
+}
+
+TEST_F(TcpListenerTest, RefusesAnAddressBeyondLoopback) {
+  listener_.close();
+  for (const char* const address : {":0", "0.0.0.0:0"}) {
+    const absl::Status status = listener_.listen(address);
+    EXPECT_EQ(status.code(), absl::StatusCode::kPermissionDenied) << address;
+    EXPECT_EQ(status.message(), refusal_to_listen(address));
+    EXPECT_FALSE(listener_.is_open());
+  }
+  for (const char* const address : {"127.0.0.2:0", "[::1]:0", "[::ffff:127.0.0.1]:0"})
+    EXPECT_EQ(refusal_to_listen(address), "") << address;
+}
+
+TEST_F(TcpListenerTest, DropsACallerThatHasClosedButNotOneThatHasOnlyFinishedSending) {
+  call().close();
+  tcp::socket finished = call();
+  finished.shutdown(tcp::socket::shutdown_send);
+  listener_.start(
+      [&](tcp::socket socket) {
+        EXPECT_EQ(socket.remote_endpoint(), finished.local_endpoint());
+        EXPECT_EQ(refusal_of_caller(socket.native_handle()), "");
+        listener_.close();
+      },
+      nullptr, [](const std::string& why) { ADD_FAILURE() << why; });
+  io_.run();
+}
+
+TEST_F(TcpListenerTest, RefusesAnotherUserInEachFamily) {
+  if (::geteuid() != 0) GTEST_SKIP() << "only root can make a socket for another user";
+  for (const char* const address : {"127.0.0.1:0", "[::1]:0", "[::ffff:127.0.0.1]:0"}) {
+    listener_.close();
+    if (!listener_.listen(address).ok()) continue;  // The machine may lack IPv6.
+    ::setfsuid(4711);
+    const tcp::socket caller = call();
+    if (::setfsuid(0) != 4711) GTEST_SKIP() << "this user namespace has only one user";
+    std::string verdict;
+    listener_.start([&](tcp::socket) { verdict = "accepted"; }, nullptr,
+                    [&](const std::string& why) { verdict = why; });
+    while (verdict.empty()) io_.run_one();
+    EXPECT_THAT(verdict, HasSubstr("it runs as user 4711")) << address;
+  }
 }
 
 TEST_F(TcpListenerTest, AcceptsCallersThatCameBeforeAndAfterTheStart) {

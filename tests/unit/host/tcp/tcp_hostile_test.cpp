@@ -179,7 +179,7 @@ TEST_F(TcpHostileTest, half_a_hello_and_half_a_frame_then_the_end) {
   const auto hello = tcp_detail::encode_hello(Stranger::hello(7));
   Stranger first(io_, *node_);
   first.say(std::span(hello).first(20));
-  first.close();
+  first.half_close();
   ASSERT_TRUE(closed(1));
   Stranger second(io_, *node_);
   second.say_hello(7);

@@ -100,7 +100,7 @@ TEST_F(TcpSilenceTest, each_report_adds_a_call_to_an_unanswered_dial_and_only_on
 TEST_F(TcpSilenceTest, a_call_that_its_caller_has_given_up_replaces_no_connection) {
   Stranger given_up(io_, one_);
   given_up.say_hello(2);
-  given_up.close();
+  given_up.half_close();
   ASSERT_TRUE(run_until(io_, [&] { return one_.stats().closed == 1; }));
   EXPECT_EQ(one_.stats().handshakes_completed, 1u);
   EXPECT_TRUE(one_.is_connected(2));
