@@ -18,6 +18,8 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/local/stream_protocol.hpp>
 
+#include <synod/detail/printing.hpp>
+
 namespace synod {
 
 // The longest path that a UnixListener takes.
@@ -115,5 +117,7 @@ using UnixListener = BasicListener<asio::local::stream_protocol::socket>;
 // secure a port. Empty for a loopback address, and if `address` is malformed or its name does not
 // resolve. Resolving a name blocks.
 [[nodiscard]] std::string refusal_to_listen(const std::string& address);
+
+SYNOD_PRINTS_NAMES(Callers);
 
 }  // namespace synod

@@ -132,6 +132,8 @@ class TcpCommunicator final : public Communicator {
   // is in use, is a number that this machine does not have, or needs a lookup that fails.
   // kPermissionDenied: it would listen beyond loopback, with neither `tls` nor `allow_plain`.
   [[nodiscard]] absl::Status listen();
+  // As refusal_to_listen() of synod/listener.hpp, for the constructor's `address`.
+  [[nodiscard]] static std::string refusal_without_tls(const std::string& address);
   // The port that was bound, which for port 0 the system chose; 0 before listen().
   [[nodiscard]] std::uint16_t port() const;
   [[nodiscard]] const TcpStats& stats() const;

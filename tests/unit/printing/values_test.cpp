@@ -16,6 +16,7 @@
 #include <synod/journal.hpp>
 #include <synod/leader.hpp>
 #include <synod/leader_term.hpp>
+#include <synod/listener.hpp>
 #include <synod/log.hpp>
 #include <synod/message.hpp>
 #include <synod/multicast_communicator.hpp>
@@ -94,7 +95,7 @@ TEST(Printing, ValuesOfANode) {
       VoteMark, Access, Version, VersionRange, VersionReport, VersionReport::Program, StateHealth,
       VoteSection, Candidacy, Proposal, CandidateVote, ProposalVote, Envelope, FrameStatus,
       WriteStatus, WritePath, FailureKind, StateFailure, Divergence, SkipEnded, SkipAttempt,
-      SkipAttempt::Party, SkipRecord, PastSize, Discovery>();
+      SkipAttempt::Party, SkipRecord, PastSize, Discovery, Callers>();
 }
 
 TEST(Printing, Messages) {

@@ -14,9 +14,8 @@
 #include <asio/ip/address.hpp>
 
 #include <synod/listener.hpp>
+#include <synod/tcp_communicator.hpp>
 #include <synod/text.hpp>
-
-#include "host/tcp/tcp_address.hpp"
 
 namespace synod::config_detail {
 namespace {
@@ -99,15 +98,8 @@ std::string shared_port(const ServeOptions& options, const std::string& monitor)
 
 std::string refusal_of_node_port(const ServeOptions& options) {
   if (!options.listen.empty()) return refusal_to_listen(options.listen);
-  const OwnPort own{"members", own_address(options)};
-  if (is_multicast_group(own.address)) return {};
-  // A node that is listed by the machine's own name listens on all interfaces.
-  const std::string host = own.host();
-  asio::error_code is_name;
-  (void)asio::ip::make_address(host, is_name);
-  if (is_name && !tcp_detail::is_localhost(host) && tcp_detail::is_name_of_this_machine(host))
-    return tcp_detail::kBeyondLoopback;
-  return refusal_to_listen(own.address);
+  const std::string own = own_address(options);
+  return is_multicast_group(own) ? "" : TcpCommunicator::refusal_without_tls(own);
 }
 
 std::string exposed_port(const ServeOptions& options) {

@@ -4,11 +4,32 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <utility>
 
+#include <absl/strings/ascii.h>
+
+#include <synod/tcp_communicator.hpp>
+
 namespace synod::tcp_detail {
 namespace {
+
+std::string first_label(const std::string& name) {
+  return absl::AsciiStrToLower(name.substr(0, name.find('.')));
+}
+
+bool is_localhost(const std::string& name) {
+  const std::string lower = absl::AsciiStrToLower(name);
+  return first_label(name) == "localhost" || lower == "ip6-localhost" ||
+         lower.ends_with(".localhost");
+}
+
+bool is_name_of_this_machine(const std::string& name) {
+  std::array<char, 256> own = {};
+  return ::gethostname(own.data(), own.size() - 1) == 0 &&
+         first_label(own.data()) == first_label(name);
+}
 
 // True also if the system cannot tell.
 bool is_on_an_interface(asio::ip::tcp::endpoint endpoint) {
@@ -20,6 +41,11 @@ bool is_on_an_interface(asio::ip::tcp::endpoint endpoint) {
       errno == EADDRNOTAVAIL;
   ::close(probe);
   return !is_foreign;
+}
+
+bool needs_lookup(const std::optional<HostAndPort>& where) {
+  return where.has_value() && !where->host.empty() && !numeric_endpoint(*where).has_value() &&
+         !is_localhost(where->host);
 }
 
 std::string leads_to_loopback(const std::string& name, const asio::ip::tcp::endpoint& endpoint) {
@@ -51,9 +77,7 @@ absl::Status NodePort::listen_exactly_at(const std::string& address) {
 absl::Status NodePort::listen_for_calls_to(const std::string& address, Duration patience,
                                            bool has_tls) {
   const std::optional<HostAndPort> where = parse_address(address);
-  const bool is_name = where.has_value() && !where->host.empty() &&
-                       !numeric_endpoint(*where).has_value() && !is_localhost(where->host);
-  if (!is_name) return listen_exactly_at(address);
+  if (!needs_lookup(where)) return listen_exactly_at(address);
   return naming_the_port(address, listen_by_name(*where, patience, has_tls));
 }
 
@@ -140,3 +164,10 @@ absl::Status NodePort::widen() {
 }
 
 }  // namespace synod::tcp_detail
+
+std::string synod::TcpCommunicator::refusal_without_tls(const std::string& address) {
+  const auto where = tcp_detail::parse_address(address);
+  const bool widens =
+      tcp_detail::needs_lookup(where) && tcp_detail::is_name_of_this_machine(where->host);
+  return widens ? tcp_detail::kBeyondLoopback : refusal_to_listen(address);
+}

@@ -1,15 +1,11 @@
 #include "host/tcp/tcp_address.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstdint>
 #include <system_error>
 #include <vector>
 
-#include <absl/strings/ascii.h>
 #include <asio/error.hpp>
 #include <asio/ip/address.hpp>
 #include <asio/ip/v6_only.hpp>
@@ -36,10 +32,6 @@ bool is_misread_as_octal(std::string_view host) {
     const std::size_t first = part.find_first_not_of('0');
     return first != 0 && first != part.npos && (part.size() - first > 1 || part[first] > '7');
   });
-}
-
-std::string first_label(const std::string& name) {
-  return absl::AsciiStrToLower(name.substr(0, name.find('.')));
 }
 
 template <class Acceptor>
@@ -106,18 +98,6 @@ std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
 
 bool is_on_loopback(const asio::ip::tcp::endpoint& endpoint) {
   return unmapped(endpoint.address()).is_loopback();
-}
-
-bool is_name_of_this_machine(const std::string& name) {
-  std::array<char, 256> own = {};
-  return ::gethostname(own.data(), own.size() - 1) == 0 &&
-         first_label(own.data()) == first_label(name);
-}
-
-bool is_localhost(const std::string& name) {
-  const std::string lower = absl::AsciiStrToLower(name);
-  return first_label(name) == "localhost" || lower == "ip6-localhost" ||
-         lower.ends_with(".localhost");
 }
 
 bool is_foreign_address(const absl::Status& failure) {

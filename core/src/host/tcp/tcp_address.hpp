@@ -31,10 +31,6 @@ struct HostAndPort {
 
 // Whether only this machine can reach it, also if it is mapped.
 [[nodiscard]] bool is_on_loopback(const asio::ip::tcp::endpoint& endpoint);
-// Whether the first label of `name` is that of the machine's host name.
-[[nodiscard]] bool is_name_of_this_machine(const std::string& name);
-// Whether `name` is one of those that stand for loopback on every machine.
-[[nodiscard]] bool is_localhost(const std::string& name);
 
 // Why a port for Callers::kOwner does not listen beyond loopback.
 inline constexpr const char* kBeyondLoopback =

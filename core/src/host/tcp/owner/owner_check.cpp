@@ -1,4 +1,4 @@
-#include "host/tcp/owner_check.hpp"
+#include "host/tcp/owner/owner_check.hpp"
 
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
