@@ -10,7 +10,7 @@
 
 #include "client/client_trace.hpp"
 #include "client/revisit.hpp"
-#include "host/tcp/owner/owner_check.hpp"
+#include "host/shared/owner_check.hpp"
 #include "host/tcp/tcp_address.hpp"
 #include "requests/client_requests.hpp"
 

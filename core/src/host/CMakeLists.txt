@@ -2,7 +2,7 @@
 add_subdirectory(posix)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp log/*.cpp shared/*.cpp tcp/*.cpp multicast/*.cpp watch/*.cpp
-                                    tcp/owner/*.cpp work/*.cpp)
+                                    work/*.cpp)
 synod_add_library(host
   SOURCES ${sources}
   DEPENDS synod::node synod::wire synod::posix synod::journal synod::state synod::disk

@@ -18,8 +18,8 @@
 
 #include <synod/destinations.hpp>
 
+#include "host/shared/owner_check.hpp"
 #include "host/tcp/name_lookup.hpp"
-#include "host/tcp/owner/owner_check.hpp"
 #include "host/tcp/socket_error.hpp"
 #include "host/tcp/stream.hpp"
 #include "host/tcp/tcp_address.hpp"

@@ -85,11 +85,6 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
   return asio::ip::tcp::endpoint(number, static_cast<std::uint16_t>(std::stoul(where.port)));
 }
 
-asio::ip::address unmapped(const asio::ip::address& address) {
-  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
-  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
-}
-
 std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
   const asio::ip::address address = unmapped(endpoint.address());
   const std::string host = address.to_string();

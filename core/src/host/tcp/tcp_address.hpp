@@ -11,6 +11,8 @@
 #include <synod/asio_runtime.hpp>
 #include <synod/listener.hpp>
 
+#include "host/shared/unmapped_address.hpp"
+
 namespace synod::tcp_detail {
 
 struct HostAndPort {
@@ -24,8 +26,6 @@ struct HostAndPort {
 [[nodiscard]] std::optional<HostAndPort> parse_address(std::string_view address);
 // Returns nullopt if the host is a name that needs a resolver.
 [[nodiscard]] std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where);
-// As IPv4, if it is what a socket for both families shows of an IPv4 address.
-[[nodiscard]] asio::ip::address unmapped(const asio::ip::address& address);
 // The form that parse_address() reads, of the unmapped address.
 [[nodiscard]] std::string text_of(const asio::ip::tcp::endpoint& endpoint);
 

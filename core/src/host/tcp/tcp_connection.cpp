@@ -12,7 +12,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "host/tcp/owner/owner_check.hpp"
+#include "host/shared/owner_check.hpp"
 #include "host/tcp/socket_error.hpp"
 
 namespace synod::tcp_detail {

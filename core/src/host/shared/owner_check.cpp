@@ -1,4 +1,4 @@
-#include "host/tcp/owner/owner_check.hpp"
+#include "host/shared/owner_check.hpp"
 
 #include <linux/netlink.h>
 #include <linux/sock_diag.h>
@@ -15,7 +15,7 @@
 
 #include <synod/log.hpp>
 
-#include "host/tcp/tcp_address.hpp"
+#include "host/shared/unmapped_address.hpp"
 
 namespace synod::tcp_detail {
 namespace {
