@@ -10,6 +10,8 @@
 
 #include <absl/strings/ascii.h>
 
+#include <synod/tcp_communicator.hpp>
+
 namespace synod::tcp_detail {
 namespace {
 
@@ -41,6 +43,11 @@ bool is_on_an_interface(asio::ip::tcp::endpoint endpoint) {
   return !is_foreign;
 }
 
+bool needs_lookup(const std::optional<HostAndPort>& where) {
+  return where.has_value() && !where->host.empty() && !numeric_endpoint(*where).has_value() &&
+         !is_localhost(where->host);
+}
+
 std::string leads_to_loopback(const std::string& name, const asio::ip::tcp::endpoint& endpoint) {
   return '"' + name + "\" leads to the loopback address " + endpoint.address().to_string();
 }
@@ -70,9 +77,7 @@ absl::Status NodePort::listen_exactly_at(const std::string& address) {
 absl::Status NodePort::listen_for_calls_to(const std::string& address, Duration patience,
                                            bool has_tls) {
   const std::optional<HostAndPort> where = parse_address(address);
-  const bool is_name = where.has_value() && !where->host.empty() &&
-                       !numeric_endpoint(*where).has_value() && !is_localhost(where->host);
-  if (!is_name) return listen_exactly_at(address);
+  if (!needs_lookup(where)) return listen_exactly_at(address);
   return naming_the_port(address, listen_by_name(*where, patience, has_tls));
 }
 
@@ -115,6 +120,10 @@ absl::Status NodePort::listen_at_one_of(const std::vector<asio::ip::tcp::endpoin
 
 absl::Status NodePort::listen_everywhere(const std::string& port, std::string why) {
   absl::Status status = listener_.listen(":" + port);
+  if (absl::IsPermissionDenied(status)) {
+    return absl::PermissionDeniedError("the port would be on all interfaces, because " + why +
+                                       ". So " + std::string(status.message()));
+  }
   if (status.ok()) why_wide_ = std::move(why);
   return status;
 }
@@ -155,3 +164,10 @@ absl::Status NodePort::widen() {
 }
 
 }  // namespace synod::tcp_detail
+
+std::string synod::TcpCommunicator::refusal_without_tls(const std::string& address) {
+  const auto where = tcp_detail::parse_address(address);
+  const bool widens =
+      tcp_detail::needs_lookup(where) && tcp_detail::is_name_of_this_machine(where->host);
+  return widens ? tcp_detail::kBeyondLoopback : refusal_to_listen(address);
+}

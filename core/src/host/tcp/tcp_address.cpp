@@ -35,16 +35,20 @@ bool is_misread_as_octal(std::string_view host) {
 }
 
 template <class Acceptor>
-asio::error_code listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Acceptor& acceptor) {
+absl::Status listen_at_endpoint(const asio::ip::tcp::endpoint& endpoint, Callers callers,
+                                Acceptor& acceptor) {
   asio::error_code error = open_socket(acceptor, endpoint.protocol());
   asio::error_code ignored;
   if (endpoint.address().is_v6()) acceptor.set_option(asio::ip::v6_only(false), ignored);
   // Without reuse_address, the previous process's connections would block the port for a minute.
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
-  if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
-  if (error) acceptor.close(ignored);
-  return error;
+  // This comes after the bind, because an address that the machine lacks is the graver mistake.
+  const bool is_allowed = callers == Callers::kAnyone || is_on_loopback(endpoint);
+  if (!error && is_allowed) acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (!error && is_allowed) return absl::OkStatus();
+  acceptor.close(ignored);
+  return error ? socket_failure(error) : absl::PermissionDeniedError(kBeyondLoopback);
 }
 
 // The socket for IPv6 takes calls over IPv4 too, but a kernel may lack IPv6.
@@ -81,15 +85,14 @@ std::optional<asio::ip::tcp::endpoint> numeric_endpoint(const HostAndPort& where
   return asio::ip::tcp::endpoint(number, static_cast<std::uint16_t>(std::stoul(where.port)));
 }
 
-asio::ip::address unmapped(const asio::ip::address& address) {
-  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
-  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
-}
-
 std::string text_of(const asio::ip::tcp::endpoint& endpoint) {
   const asio::ip::address address = unmapped(endpoint.address());
   const std::string host = address.to_string();
   return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
+}
+
+bool is_on_loopback(const asio::ip::tcp::endpoint& endpoint) {
+  return unmapped(endpoint.address()).is_loopback();
 }
 
 bool is_foreign_address(const absl::Status& failure) {
@@ -103,16 +106,18 @@ std::string with_advice(const absl::Status& failure) {
 }
 
 template <class Acceptor>
-asio::error_code listen_at(const HostAndPort& where, Acceptor& acceptor) {
+absl::Status listen_at(const HostAndPort& where, Callers callers, Acceptor& acceptor) {
   asio::error_code error;
-  for (const asio::ip::tcp::endpoint& endpoint : places_to_listen(where, error)) {
-    error = listen_at_endpoint(endpoint, acceptor);
-    if (!error || !is_foreign_address(socket_failure(error))) break;
+  const std::vector<asio::ip::tcp::endpoint> places = places_to_listen(where, error);
+  absl::Status status = socket_failure(error);
+  for (const asio::ip::tcp::endpoint& endpoint : places) {
+    status = listen_at_endpoint(endpoint, callers, acceptor);
+    if (!is_foreign_address(status)) break;
   }
-  return error;
+  return status;
 }
 
-template asio::error_code listen_at(const HostAndPort&, TcpAcceptor&);
-template asio::error_code listen_at(const HostAndPort&, asio::ip::tcp::acceptor&);
+template absl::Status listen_at(const HostAndPort&, Callers, TcpAcceptor&);
+template absl::Status listen_at(const HostAndPort&, Callers, asio::ip::tcp::acceptor&);
 
 }  // namespace synod::tcp_detail
