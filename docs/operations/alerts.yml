@@ -29,7 +29,7 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: The node cannot apply round {{ $value | printf "%.0f" }} ({{ $labels.cause }}). Restart it, correct the program, or see `synod help skip`.
+          summary: The node cannot apply round {{ $value | printf "%.0f" }}. `synod status` shows why. Restart it, correct the program, or see `synod help skip`.
 
       - alert: SynodStatesDiffer
         expr: synod_diverged_round > 0

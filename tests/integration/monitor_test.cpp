@@ -16,13 +16,13 @@ using ::testing::HasSubstr;
 class MonitorTest : public ::testing::Test {
  protected:
   // Empty if the port is closed.
-  std::string fetch(const std::string& request) {
+  std::string fetch(const std::string& request, const std::string& headers = "") {
     asio::ip::tcp::socket socket(threads_.io);
     asio::error_code ended;
     const auto port =
         static_cast<std::uint16_t>(std::stoi(address_.substr(address_.find(':') + 1)));
     socket.connect({asio::ip::address_v4::loopback(), port}, ended);
-    asio::write(socket, asio::buffer(request + " HTTP/1.0\r\n\r\n"), ended);
+    asio::write(socket, asio::buffer(request + " HTTP/1.0\r\n" + headers + "\r\n"), ended);
     std::string answer;
     asio::read(socket, asio::dynamic_buffer(answer), ended);
     return answer;
@@ -75,6 +75,20 @@ TEST_F(MonitorTest, AnswersWhileTheNodeHangs) {
   EXPECT_THAT(fetch("GET /../etc/passwd"), HasSubstr(" 404 "));
   EXPECT_THAT(fetch("POST /metrics"), HasSubstr(" 405 "));
   release.set_value();
+}
+
+TEST_F(MonitorTest, AWebSiteThatPointsItsNameAtThePortGetsOnlyWhatAProbeGets) {
+  for (const bool allow_plain : {false, true}) {
+    address_ = open_monitor(*node_, "127.0.0.1:0", nullptr, {.allow_plain = allow_plain}).value();
+    (void)status();
+    for (const std::string host : {"LocalHost:1", "127.0.0.1", "[::1]:1"})
+      EXPECT_THAT(fetch("GET /events", "Host: " + host + "\r\n"), HasSubstr(" 200 ")) << host;
+    const std::string foreign = "Host: localhost.example:1\r\n";
+    EXPECT_THAT(fetch("GET /", foreign), HasSubstr(" 403 "));
+    EXPECT_THAT(fetch("GET /events", foreign), HasSubstr(" 403 "));
+    EXPECT_THAT(fetch("GET /metrics", foreign), HasSubstr("synod_applied_round"));
+    EXPECT_THAT(fetch("GET /ready", foreign), ContainsRegex(" 503 .*unavailable: ask"));
+  }
 }
 
 TEST_F(MonitorTest, HoldsItsPortUntilTheNodeEnds) {

@@ -4,8 +4,9 @@
 //
 //   const absl::StatusOr<std::string> address = synod::open_monitor(node, "127.0.0.1:7301");
 //
-// The port only reads, and shows no entries. It has no encryption and no password. See
-// docs/how-to/monitoring.md.
+// The port only reads, and shows no entries. It has no encryption and no password. Anyone may read
+// /metrics, /ready and /health, without free text; the rest is for this process's user and root on
+// this machine. See docs/how-to/monitoring.md.
 #pragma once
 
 #include <functional>
@@ -30,9 +31,16 @@ struct Metric {
 // The monitor calls it on the node's strand, five times a second. It must be quick, and not throw.
 using MetricSource = std::function<std::vector<Metric>()>;
 
+// Who may read the monitor.
+struct MonitorOptions {
+  // Shows the live page, the events and all reasons to anyone who reaches the port.
+  bool allow_plain = false;
+  SYNOD_PRINTED(allow_plain);
+};
+
 namespace monitor_detail {
 absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address,
-                                 MetricSource own);
+                                 MetricSource own, MonitorOptions options);
 }
 
 // Serves HTTP at "host:port" until the node stops. Call it on any thread, before or after the
@@ -40,8 +48,9 @@ absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& add
 template <class S>
 [[nodiscard]] absl::StatusOr<std::string> open_monitor(const Node<S>& node,
                                                        const std::string& address,
-                                                       MetricSource own = nullptr) {
-  return monitor_detail::open(node.core(), address, std::move(own));
+                                                       MetricSource own = nullptr,
+                                                       MonitorOptions options = {}) {
+  return monitor_detail::open(node.core(), address, std::move(own), options);
 }
 
 // The metrics in Prometheus' text format, for a program that has its own HTTP server.

@@ -10,6 +10,8 @@
 #include <synod/detail/encoding/number_text.hpp>
 #include <synod/text.hpp>
 
+#include "client/host_header.hpp"
+
 namespace synod::http_detail {
 namespace {
 
@@ -141,12 +143,9 @@ std::optional<Problem> refusal_of_origin(const HttpRequest& request,
 std::optional<Problem> refusal_of_host(const HttpRequest& request,
                                        std::span<const std::string> hosts) {
   if (request.method != "GET" || !request.host.has_value()) return std::nullopt;
+  if (!client_detail::is_foreign_host(*request.host, hosts)) return std::nullopt;
   std::string_view rest = *request.host;
   const std::string_view name = take_until(rest, ':');
-  const bool is_address =
-      name.starts_with('[') || name.find_first_not_of("0123456789.") == name.npos;
-  if (is_address || equals_in_any_case(name, "localhost") || is_listed(name, hosts))
-    return std::nullopt;
   return Problem{Code::kForbidden, "a foreign page may have sent this GET to " + quote_text(name) +
                                        ": list the name in http.hosts, or use TLS"};
 }

@@ -23,7 +23,11 @@ MHD_Result on_request(void* handler, MHD_Connection* connection, const char* pat
                       const char* method, const char* /*version*/, const char* /*upload*/,
                       std::size_t* /*upload_size*/, void** /*state*/) {
   const bool reads = method == std::string_view("GET") || method == std::string_view("HEAD");
-  HttpResponse answer = reads ? (*static_cast<HttpServer::Handler*>(handler))(path)
+  const char* const host = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Host");
+  const HttpRequest request{
+      path, host != nullptr ? host : "",
+      MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd};
+  HttpResponse answer = reads ? (*static_cast<HttpServer::Handler*>(handler))(request)
                               : HttpResponse{405, "this port serves only GET and HEAD\n"};
   MHD_Response* const response = MHD_create_response_from_buffer(
       answer.body.size(), answer.body.data(), MHD_RESPMEM_MUST_COPY);

@@ -9,6 +9,12 @@ struct MHD_Daemon;
 
 namespace synod::monitor_detail {
 
+struct HttpRequest {
+  std::string_view path;
+  std::string_view host;  // The header Host. It is empty if the request has none.
+  int socket;
+};
+
 struct HttpResponse {
   unsigned status = 200;
   std::string body;
@@ -17,7 +23,7 @@ struct HttpResponse {
 
 class HttpServer {
  public:
-  using Handler = std::function<HttpResponse(std::string_view path)>;
+  using Handler = std::function<HttpResponse(const HttpRequest&)>;
 
   // Takes over a socket that listens.
   HttpServer(int socket, Handler handler);

@@ -7,8 +7,10 @@
 #include <absl/cleanup/cleanup.h>
 #include <asio/steady_timer.hpp>
 
+#include <synod/listener.hpp>
 #include <synod/status_line.hpp>
 
+#include "client/host_header.hpp"
 #include "host/shared/reactor.hpp"
 #include "host/tcp/socket_error.hpp"
 #include "host/tcp/tcp_address.hpp"
@@ -63,12 +65,38 @@ std::string events_text(const NodeStatus& status) {
   return text;
 }
 
+// The text of an exception often quotes an entry.
+NodeStatus without_free_text(NodeStatus status) {
+  if (status.failure == nullptr) return status;
+  auto failure = std::make_shared<StateFailure>(*status.failure);
+  failure->cause.clear();
+  status.failure = std::move(failure);
+  return status;
+}
+
+// The callers who may read more than a probe needs.
+struct Audience {
+  // Returns why the caller is not among them, or nothing.
+  [[nodiscard]] std::string_view refusal_of(const HttpRequest& request) const {
+    if (client_detail::is_foreign_host(request.host, {&own_name, 1}))
+      return "a foreign web page may have sent this request: call the monitor by its IP address\n";
+    if (is_anyone || refusal_of_caller(request.socket).empty()) return {};
+    return "only the node's user and root may read this, on its machine: use a tunnel of SSH, or "
+           "start the node with --insecure=monitor\n";
+  }
+
+  std::string own_name;  // The host in the monitor's address.
+  bool is_anyone;
+};
+
 // The node's strand publishes samples, and the server's thread reads them. So requests cost the
 // node nothing, and get answers even while it hangs. The pending timer keeps this object alive.
 class Monitor : public std::enable_shared_from_this<Monitor> {
  public:
-  Monitor(const NodeCorePtr& node, int socket, MetricSource own, std::shared_ptr<Supplement> more)
+  Monitor(const NodeCorePtr& node, int socket, MetricSource own, Audience audience,
+          std::shared_ptr<Supplement> more)
       : node_(node),
+        audience_(std::move(audience)),
         own_(std::move(own)),
         supplement_(std::move(more)),
         timer_(node->executor()),
@@ -111,18 +139,28 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
     return stalled;
   }
 
-  HttpResponse answer(std::string_view path) {
-    if (supplement_ == nullptr) return answer_for_node(path);
-    return supplement_->answer(path, std::bind_front(&Monitor::answer_for_node, this));
+  HttpResponse answer(const HttpRequest& request) {
+    const std::string_view path = request.path;
+    const std::string_view refusal = audience_.refusal_of(request);
+    const bool is_trusted = refusal.empty();
+    if (!is_trusted && path != "/metrics" && path != "/ready" && path != "/health")
+      return {403, std::string(refusal)};
+    const Supplement::Pages pages = std::bind_front(&Monitor::answer_for_node, this, is_trusted);
+    HttpResponse response = supplement_ != nullptr ? supplement_->answer(path, pages) : pages(path);
+    if (!is_trusted && response.status != 200)
+      response.body = "unavailable: ask on the node's machine for the reason\n";
+    return response;
   }
 
-  HttpResponse answer_for_node(std::string_view path) {
+  HttpResponse answer_for_node(bool is_trusted, std::string_view path) {
     if (path == "/") return {200, kPageHtml, "text/html; charset=utf-8"};
     if (path == "/page.js") return {200, kPageScript, "text/javascript; charset=utf-8"};
     const std::shared_ptr<const Sample> sample = last_sample();
     if (sample == nullptr) return {503, "the node's executor has not run yet\n"};
     if (path == "/metrics")
-      return {200, metrics_text(sample->status, sample->own),
+      return {200,
+              metrics_text(is_trusted ? sample->status : without_free_text(sample->status),
+                           sample->own),
               "text/plain; version=0.0.4; charset=utf-8"};
     if (path == "/events") return {200, events_text(sample->status)};
     if (path == "/ready") return readiness_of(*sample);
@@ -131,6 +169,7 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
   }
 
   std::weak_ptr<NodeCore> node_;
+  const Audience audience_;
   MetricSource own_;
   std::shared_ptr<Supplement> supplement_;  // May be null.
   asio::steady_timer timer_;
@@ -142,12 +181,13 @@ class Monitor : public std::enable_shared_from_this<Monitor> {
 }  // namespace
 
 absl::StatusOr<std::string> open(const NodeCorePtr& node, const std::string& address,
-                                 MetricSource own) {
-  return open_with(node, address, std::move(own), nullptr);
+                                 MetricSource own, MonitorOptions options) {
+  return open_with(node, address, std::move(own), options, nullptr);
 }
 
 absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string& address,
-                                      MetricSource own, std::shared_ptr<Supplement> supplement) {
+                                      MetricSource own, MonitorOptions options,
+                                      std::shared_ptr<Supplement> supplement) {
   const auto failed = [&](const std::string& why) {
     return absl::UnavailableError("cannot open the monitor at " + address + ": " + why);
   };
@@ -160,7 +200,8 @@ absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string
     return failed(tcp_detail::with_advice(tcp_detail::socket_failure(error)));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
   const auto monitor =
-      std::make_shared<Monitor>(node, acceptor.release(), std::move(own), std::move(supplement));
+      std::make_shared<Monitor>(node, acceptor.release(), std::move(own),
+                                Audience{where->host, options.allow_plain}, std::move(supplement));
   if (!monitor->is_running()) return failed(monitor->failure());
   node->run([monitor] { monitor->take_samples(); });
   const auto close = [weak = std::weak_ptr(monitor)] {

@@ -29,6 +29,8 @@ struct Series {
 
 class Supplement {
  public:
+  using Pages = std::function<HttpResponse(std::string_view path)>;
+
   virtual ~Supplement() = default;
 
   // On the node's strand, five times a second.
@@ -36,12 +38,13 @@ class Supplement {
   // On that strand, which then waits until answer() has returned.
   virtual void close() = 0;
   // On the server's thread, for every request. `plain` gives the answers of the node alone.
-  virtual HttpResponse answer(std::string_view path, const HttpServer::Handler& plain) = 0;
+  virtual HttpResponse answer(std::string_view path, const Pages& plain) = 0;
 };
 
 // As open_monitor(). `supplement` may be null.
 [[nodiscard]] absl::StatusOr<std::string> open_with(const NodeCorePtr& node,
                                                     const std::string& address, MetricSource own,
+                                                    MonitorOptions options,
                                                     std::shared_ptr<Supplement> supplement);
 
 }  // namespace synod::monitor_detail

@@ -21,6 +21,7 @@ namespace synod::groups {
 // As synod::open_monitor() for the node of group 0, on whose strand `own` runs. It looks at the
 // other groups only while somebody asks, and at most every two seconds.
 [[nodiscard]] absl::StatusOr<std::string> open_monitor(const Host& host, const std::string& address,
-                                                       MetricSource own = nullptr);
+                                                       MetricSource own = nullptr,
+                                                       MonitorOptions options = {});
 
 }  // namespace synod::groups

@@ -14,7 +14,6 @@ namespace synod::groups {
 namespace {
 
 using monitor_detail::HttpResponse;
-using monitor_detail::HttpServer;
 using SteadyClock = std::chrono::steady_clock;
 
 // A request asks for a new report if the last is this old. It waits if that is twice as old.
@@ -55,7 +54,7 @@ class HostMonitor final : public monitor_detail::Supplement,
     answered_.notify_all();
   }
 
-  HttpResponse answer(std::string_view path, const HttpServer::Handler& plain) override {
+  HttpResponse answer(std::string_view path, const Pages& plain) override {
     if (path == "/groups.js") return {200, kGroupsScript, "text/javascript; charset=utf-8"};
     if (path == "/groups") return groups_response();
     const bool is_probe = path == "/ready" || path == "/health";
@@ -136,8 +135,8 @@ class HostMonitor final : public monitor_detail::Supplement,
 }  // namespace
 
 absl::StatusOr<std::string> open_monitor(const Host& host, const std::string& address,
-                                         MetricSource own) {
-  return monitor_detail::open_with(host.core(), address, std::move(own),
+                                         MetricSource own, MonitorOptions options) {
+  return monitor_detail::open_with(host.core(), address, std::move(own), options,
                                    std::make_shared<HostMonitor>(host.host_core()));
 }
 
