@@ -28,6 +28,10 @@ set(programs SYNOD_EXAMPLES=${PROJECT_BINARY_DIR}/examples SYNOD_COMMAND=$<TARGE
 synod_add_integration_tests(typed_values_test
   CASES Calculator Chat Ledger Shards Store Clients Tools Scripts Foresight ENVIRONMENT ${programs})
 synod_add_integration_tests(deployment_test CASES Unit Pods ENVIRONMENT ${programs})
+if(TARGET synod-sql AND TARGET synod-jobs)
+  add_dependencies(servers_programs synod-jobs synod-shards-server synod-sql)
+  synod_add_integration_tests(sockets_test CASES Defaults Opened ENVIRONMENT ${programs})
+endif()
 
 # A sanitizer needs threads and descriptors itself.
 if(NOT CMAKE_CXX_FLAGS MATCHES "fsanitize")
