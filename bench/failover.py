@@ -19,9 +19,11 @@ idle counts the changes of leader and the writes of a cluster without clients.
 import contextlib
 import os
 import pathlib
+import re
 import signal
 import statistics
 import sys
+import threading
 import time
 
 WAYS = ("kill", "term", "stop", "transfer", "kill-leased", "deaf", "mute", "hung-disk", "full-disk", "idle")
@@ -59,11 +61,13 @@ def longest_append(cluster, how, number, options):
         if how in CLUSTERS:
             fault.enter_context(cluster.fault(leader))
         elif how == "transfer":
-            at_leader.send(f"leader transfer {others[0].number}")
+            transfer = threading.Thread(target=leader.tell, args=(f"leader transfer {others[0].number}",))
+            transfer.start()
+            fault.callback(transfer.join)
         else:
             leader.process.send_signal({"term": signal.SIGTERM, "stop": signal.SIGSTOP}.get(how, signal.SIGKILL))
         longest, end = append(lines), time.monotonic() + PATIENCE
-        while lines.ask("leader") in (f"ok leader={leader.number}", "ok leader=none"):
+        while re.search(f" leader=({leader.number}|none) ", lines.ask("status")):
             assert time.monotonic() < end, "no other node leads"
             longest = max(longest, append(lines))
         longest = max(longest, append(lines))

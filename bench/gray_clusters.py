@@ -136,7 +136,7 @@ class Synod(Cluster):
 
     def _command(self, node: int) -> list[str]:
         return [self.program, "node", "--id", str(node), "--data", str(node), "--admin", f"{node}.sock",
-                "--found", "automatically",
+                "--insecure", "--found", "automatically",
                 "--cluster", ",".join(f"{each}={address_of(each)}:{PEER_PORT}" for each in NODES),
                 "--clients", f"{address_of(node)}:{CLIENT_PORT}", *self.flags]
 

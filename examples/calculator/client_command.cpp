@@ -33,6 +33,7 @@ synod::ClientOptions options_of(const ClientCommand& command) {
   options.cluster_id = command.cluster.id;
   options.timeout = command.timeout;
   options.tls = command.tls;
+  options.allow_plain = command.allow_plain;
   // Short, because a client that is killed leaves its session open.
   options.session_timeout = std::clamp<synod::Duration>(
       2 * command.timeout, std::chrono::seconds(30), synod::kSessionTimeoutMax);
@@ -47,8 +48,6 @@ const std::string kNoAnswer = "failed no node of the cluster answered in time";
 const std::string kNoFate =
     "unknown no node answered in time: the operation may have an effect. Repeat it with the same "
     "number or id to find out";
-const std::string kNoConfirmation =
-    "unknown the node did not answer in time: check whether the command took effect";
 
 class Client {
  public:
@@ -81,8 +80,6 @@ class Client {
           "on its admin port");
     } else if (value != nullptr) {
       report(ask_leader(line));
-    } else if (const auto* admin = std::get_if<Admin>(&request)) {
-      administer(line, *admin);
     } else {
       // One node is asked, or the user has a session of their own.
       const bool has_time = calculation != nullptr && calculation->within > synod::Duration::zero();
@@ -155,30 +152,6 @@ class Client {
                       [&](absl::StatusOr<Reading> told) { reading = std::move(told); });
     run_until(reading);
     return reading->ok() ? to_line(**reading) : failed_request(reading->status());
-  }
-
-  // A node that was removed has done nothing, so the next one can be asked.
-  static bool is_from_outsider(const std::string& answer) {
-    return answer.starts_with("failed wrong-node") ||
-           (answer.starts_with("failed ") && answer.ends_with("ask a member"));
-  }
-
-  // A repeat of a change at another node could get a misleading answer.
-  void administer(const std::string& line, const Admin& admin) {
-    const auto deadline = std::chrono::steady_clock::now() + timeout_;
-    const auto ask = [&] {
-      return admin.changes ? lines_.ask_once(line, deadline)
-                           : lines_.ask(line, Whom::kMember, deadline);
-    };
-    auto answer = ask();
-    for (std::size_t asked = 1; asked < lines_.nodes() && is_from_outsider(answer.value_or(""));
-         ++asked) {
-      lines_.turn_to_next();
-      answer = ask();
-    }
-    if (answer.has_value() && answer->starts_with("ok ")) return print(answer->substr(3), *answer);
-    misunderstood_ = misunderstood_ || answer.value_or("").starts_with("error ");
-    report(answer.value_or(admin.changes && lines_.was_sent() ? kNoConfirmation : kNoAnswer));
   }
 
   // Asks the nodes in turn, until one does not refer to another.

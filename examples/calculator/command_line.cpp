@@ -26,12 +26,9 @@ Add --help to either for its options.
 constexpr const char* kOperationsHelp =
     R"(Operations follow the options, or come from standard input, one a line:
   add X, sub X, mul X, div X (or + - * /), each with as=SESSION.NUMBER certain
-  within=500ms; value [stale|lease]; session; end SESSION; status; leader [transfer N];
-  members; member add N=HOST:PORT; member remove N; member promote N; window [N];
-  leases; lease take NAME 5s; lease release NAME; verify; snapshot; help)";
+  within=500ms; value [stale|lease]; session; end SESSION; status; help)";
 
-// "add 5 mul 3" and "add 5" "mul 3" are both two requests. A request that begins with `member` or
-// `lease` takes all remaining words, because they may be verbs too.
+// "add 5 mul 3" and "add 5" "mul 3" are both two requests.
 std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   std::string text;
   for (const std::string& word : words) text += word + ' ';
@@ -40,10 +37,7 @@ std::vector<std::string> requests_of(const std::vector<std::string>& words) {
   while (begin != std::string::npos) {
     const std::size_t end = text.find_first_of(" \t\n", begin);
     const std::string word = text.substr(begin, end - begin);
-    const std::string last = requests.empty() ? "" : requests.back() + ' ';
-    const bool goes_on = last.starts_with("member ") || last.starts_with("lease ") ||
-                         (last.starts_with("value ") && word == "lease");
-    if (requests.empty() || (is_verb(word) && !goes_on)) {
+    if (requests.empty() || is_verb(word)) {
       requests.push_back(word);
     } else {
       requests.back() += ' ' + word;
@@ -135,6 +129,7 @@ Command client_command(Words arguments) {
   command.cluster.name = kClusterName;
   add_cluster_choice(line, command.cluster);
   add_tls(line, certificates);
+  add_insecure_client(line, command.allow_plain);
   line.text({"--user", "NAME", "With --tls: log in with DIR/password, not a certificate"}, user);
   examples::add_verbosity(line, command.verbosity, "Log every request and answer");
   line.rest(operations);

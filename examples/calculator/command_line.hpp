@@ -29,6 +29,7 @@ struct ClientCommand {
   std::vector<examples::HostAndPort> nodes;
   examples::ClusterChoice cluster;
   synod::Duration timeout = std::chrono::seconds(5);
+  bool allow_plain = false;
   std::vector<std::string> requests;  // Empty: from standard input.
   std::uint64_t verbosity = 0;
   std::shared_ptr<synod::Tls> tls;

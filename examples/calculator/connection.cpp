@@ -63,12 +63,6 @@ std::optional<std::string> Connection::ask(const std::string& line, Whom whom, D
   return std::nullopt;
 }
 
-// The first question finds a node that answers now.
-std::optional<std::string> Connection::ask_once(const std::string& line, Deadline deadline) {
-  was_sent_ = ask("leader", Whom::kMember, deadline).has_value();
-  return was_sent_ ? ask_node(line, deadline) : std::nullopt;
-}
-
 void Connection::turn_to_next() {
   close();
   nodes_.pass();

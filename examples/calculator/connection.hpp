@@ -36,8 +36,6 @@ class Connection {
   // in time.
   [[nodiscard]] std::optional<std::string> ask(const std::string& line, Whom whom,
                                                Deadline deadline);
-  // The same for a member, but no second node gets the line.
-  [[nodiscard]] std::optional<std::string> ask_once(const std::string& line, Deadline deadline);
   // Whether the last line may have reached a node.
   [[nodiscard]] bool was_sent() const { return was_sent_; }
   // Whether a node may have got the last line, and has not answered it.

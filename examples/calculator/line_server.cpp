@@ -11,13 +11,15 @@
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
-#include <synod/listener.hpp>
+#include <synod/text.hpp>
 
 #include "lines.hpp"
 
 namespace calculator {
 
 using asio::ip::tcp;
+
+constexpr char kTlsHandshake = 0x16;  // The first byte that a client of TLS sends.
 
 struct LineServer::Session : std::enable_shared_from_this<LineServer::Session> {
   Session(tcp::socket connected, std::size_t line_bytes_max)
@@ -44,7 +46,7 @@ struct LineServer::Shared {
       : executor(std::move(where)),
         answer(std::move(how)),
         options(std::move(what)),
-        listener(executor),
+        listener(executor, options.callers),
         grace(executor) {}
 
   void forget(const Session& session) {
@@ -91,8 +93,9 @@ std::string LineServer::address() const {
 }
 
 void LineServer::start() {
-  shared_->listener.start(std::bind_front(&LineServer::admit, shared_),
-                          [shared = shared_] { shared->make_room(); });
+  shared_->listener.start(
+      std::bind_front(&LineServer::admit, shared_), [shared = shared_] { shared->make_room(); },
+      shared_->options.on_refused);
 }
 
 void LineServer::stop() {
@@ -129,17 +132,18 @@ void LineServer::admit(const std::shared_ptr<Shared>& shared, tcp::socket socket
 // Looks at the first byte, and leaves it there.
 void LineServer::meet(const std::shared_ptr<Shared>& shared,
                       const std::shared_ptr<Session>& session) {
-  session->socket.async_receive(asio::buffer(&session->first, 1), tcp::socket::message_peek,
-                                [shared, session](const asio::error_code& error, std::size_t) {
-                                  // Asio would never complete another read after the end.
-                                  if (error) return shared->forget(*session);
-                                  if (session->first != '\0' || !shared->options.not_lines) {
-                                    return asio::co_spawn(shared->executor, serve(shared, session),
-                                                          asio::detached);
-                                  }
-                                  shared->forget(*session);
-                                  shared->options.not_lines(std::move(session->socket));
-                                });
+  session->socket.async_receive(
+      asio::buffer(&session->first, 1), tcp::socket::message_peek,
+      [shared, session](const asio::error_code& error, std::size_t) {
+        // Asio would never complete another read after the end.
+        if (error) return shared->forget(*session);
+        const bool is_text = session->first != '\0' && session->first != kTlsHandshake;
+        if (is_text || !shared->options.not_lines) {
+          return asio::co_spawn(shared->executor, serve(shared, session), asio::detached);
+        }
+        shared->forget(*session);
+        shared->options.not_lines(std::move(session->socket));
+      });
 }
 
 asio::awaitable<void> LineServer::serve(std::shared_ptr<Shared> shared,
@@ -173,6 +177,7 @@ asio::awaitable<void> LineServer::answer_lines(Shared& shared, Session& session)
       }
       co_return;
     }
+    if (std::ranges::any_of(synod::split_words(line->text, 1), synod::is_word_of_http)) co_return;
     session.busy = true;
     std::string answer = "error the line is too long";
     if (!line->too_long) {

@@ -16,6 +16,7 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/steady_timer.hpp>
 
+#include <synod/listener.hpp>
 #include <synod/types.hpp>
 
 namespace calculator {
@@ -26,8 +27,11 @@ struct LineServerOptions {
   std::size_t clients_max = 4096;
   // The server closes the connection of a client that accepts no answer for this long.
   synod::Duration write_timeout = std::chrono::seconds(30);
-  // Is given the connections of clients that begin with a zero byte, which no line does.
+  // Is given the connections that begin with a zero byte or with TLS, which no line does.
   std::function<void(asio::ip::tcp::socket)> not_lines = {};
+  synod::Callers callers = synod::Callers::kOwner;
+  // Is told why a caller was refused.
+  std::function<void(const std::string&)> on_refused = [](const std::string&) {};
 };
 
 // Everything is called on one thread, which also runs the executor.

@@ -34,16 +34,6 @@ constexpr std::string_view kOtherVerbs = "value session end status help";
 constexpr std::string_view kAdminVerbs =
     "leader snapshot verify members member window leases lease";
 
-struct SecondWords {
-  std::string_view verb;
-  std::string_view words;
-};
-constexpr SecondWords kSecondWords[] = {
-    {"value", "stale lease"},
-    {"leader", "transfer"},
-    {"member", "add remove replace learner promote address weight quorums"},
-    {"lease", "take extend release"}};
-
 bool is_among(std::string_view words, std::string_view word) {
   return std::ranges::contains(synod::split_words(words), word);
 }
@@ -140,15 +130,10 @@ std::string_view to_string(OperationKind kind) {
 
 std::string_view help_line() {
   return "help add X, sub X, mul X, div X (or + - * /) with as=SESSION.NUMBER certain "
-         "within=500ms; value [stale|lease] [within=500ms]; session; end SESSION; status; "
-         "leader [transfer N]; members; member add N=HOST:PORT; member remove N; member promote N; "
-         "member replace OLD N=HOST:PORT; member address N=HOST:PORT; window [N]; leases; "
-         "lease take NAME 5s; lease extend NAME TOKEN; lease release NAME; verify; snapshot; help";
+         "within=500ms; value [stale|lease] [within=500ms]; session; end SESSION; status; help";
 }
 
-bool is_verb(std::string_view word) {
-  return operation_of(word) || is_among(kOtherVerbs, word) || is_among(kAdminVerbs, word);
-}
+bool is_verb(std::string_view word) { return operation_of(word) || is_among(kOtherVerbs, word); }
 
 std::vector<std::string_view> completions(std::string_view line) {
   std::vector<std::string_view> typed = synod::split_words(line);
@@ -162,11 +147,8 @@ std::vector<std::string_view> completions(std::string_view line) {
   if (typed.size() == 1) {
     offer("add sub mul div");
     offer(kOtherVerbs);
-    offer(kAdminVerbs);
   }
-  for (const auto& [verb, words] : kSecondWords) {
-    if (typed.size() == 2 && typed.front() == verb) offer(words);
-  }
+  if (typed.size() == 2 && typed.front() == "value") offer("stale lease");
   return found;
 }
 
@@ -176,7 +158,8 @@ Request parse_request(std::string_view line) {
   const std::vector<std::string_view> words = synod::split_words(line, kWordsMax + 1);
   if (words.empty()) return NotUnderstood{"the line is empty"};
   const std::optional<OperationKind> kind = operation_of(words[0]);
-  if (!kind && is_among(kAdminVerbs, words[0])) return Admin{.changes = words.size() > 1};
+  if (is_among(kAdminVerbs, words[0]))
+    return NotUnderstood{"this is a command of an operator: use `synod --admin`"};
   if (words.size() > kWordsMax) return NotUnderstood{"there are too many words"};
   if (kind.has_value()) return parse_calculation(*kind, words);
   if (words[0] == "value") return parse_value(words);

@@ -5,9 +5,6 @@
 //   add X | sub X | mul X | div X (also + - * /)  [as=SESSION.NUMBER] [certain] [within=500ms]
 //                                                 [id=UUID] [before=ROUND]
 //   value [stale | lease] [within=500ms]      session      end SESSION      status      help
-//
-// The commands of the node's admin port work here too, except `backup`, `recording`, `versions` and
-// `upgrade`.
 #pragma once
 
 #include <cstddef>
@@ -46,10 +43,6 @@ struct Session {};
 struct End {
   synod::SessionId session;
 };
-// The node's admin port reads the rest of the line.
-struct Admin {
-  bool changes = false;  // It does more than look.
-};
 struct Status {};
 struct Help {};
 // The line was not understood; why, as a sentence that repeats nothing of it.
@@ -57,7 +50,7 @@ struct NotUnderstood {
   std::string reason;
 };
 
-using Request = std::variant<Calculation, Value, Session, End, Admin, Status, Help, NotUnderstood>;
+using Request = std::variant<Calculation, Value, Session, End, Status, Help, NotUnderstood>;
 
 // Reads any bytes whatsoever.
 [[nodiscard]] Request parse_request(std::string_view line);

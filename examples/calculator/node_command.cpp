@@ -20,7 +20,7 @@ namespace {
 
 ServiceOptions service_options(const synod::ServeOptions& served) {
   ServiceOptions options{.clients = served.client_port, .id = served.node.id};
-  if (!options.clients.allow_plain) options.clients.tls = served.tls;
+  options.clients.tls = served.tls;
   for (const auto& each : served.decorations) options.decorations.emplace_back(each->name());
   return options;
 }
@@ -40,7 +40,10 @@ class Front {
                 .not_lines =
                     [this](asio::ip::tcp::socket client) {
                       service_.clients().serve(std::move(client));
-                    }}),
+                    },
+                .callers =
+                    options.clients.allow_plain ? synod::Callers::kAnyone : synod::Callers::kOwner,
+                .on_refused = [this](const std::string& why) { report_refusal(why); }}),
         slow_start_(node.get_executor(), std::chrono::seconds(2)) {}
 
   // Takes the ports first, so that a taken one shows before a long journal is read.
@@ -84,7 +87,15 @@ class Front {
 
  private:
   // Lines of text have no encryption and no users.
-  [[nodiscard]] bool serves_lines() const { return options_.clients.tls == nullptr; }
+  [[nodiscard]] bool serves_lines() const {
+    return options_.clients.tls == nullptr || options_.clients.allow_plain;
+  }
+
+  // Only the first, so that another user cannot fill the log.
+  void report_refusal(const std::string& why) {
+    if (!std::exchange(has_refused_, true))
+      log("refused a client: " + why, synod::LogLevel::kWarning);
+  }
 
   void log(std::string text, synod::LogLevel level = synod::LogLevel::kInfo) const {
     examples::log_of_node(options_.id, level, std::move(text));
@@ -108,6 +119,7 @@ class Front {
   asio::steady_timer slow_start_;
   bool has_served_ = false;
   bool has_failed_ = false;
+  bool has_refused_ = false;
 };
 
 }  // namespace

@@ -30,7 +30,7 @@ std::string members_line(const synod::ClusterChanged& change) {
 }  // namespace
 
 Service::Service(synod::Node<Calculator>& node, const ServiceOptions& options)
-    : id_(options.id), node_(node), clients_(node, options.clients), admin_(node) {
+    : id_(options.id), node_(node), clients_(node, options.clients) {
   const std::vector<std::string>& names = options.decorations;
   has_leases_ = std::ranges::contains(names, "master_leases");
   examples::log_of_node(id_, synod::LogLevel::kInfo,
@@ -117,9 +117,6 @@ asio::awaitable<std::string> Service::answer(std::string line) {
   if (const auto* value = std::get_if<Value>(&request)) co_return co_await answer(*value);
   if (const auto* session = std::get_if<Session>(&request)) co_return co_await answer(*session);
   if (const auto* end = std::get_if<End>(&request)) co_return co_await answer(*end);
-  if (std::holds_alternative<Admin>(request)) {
-    co_return co_await admin_.async_ask(line, asio::use_awaitable);
-  }
   if (const auto* status = std::get_if<Status>(&request)) co_return co_await answer(*status);
   if (std::holds_alternative<Help>(request)) co_return std::string(help_line());
   co_return "error " + std::get<NotUnderstood>(request).reason;

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include <asio/awaitable.hpp>
-#include <synod/admin_port.hpp>
 #include <synod/client_port.hpp>
 #include <synod/node.hpp>
 
@@ -55,7 +54,6 @@ class Service {
   synod::NodeId id_;
   synod::Node<Calculator>& node_;
   synod::ClientPort clients_;
-  synod::AdminPort admin_;  // Answers lines. serve() has the one that listens.
   std::chrono::steady_clock::time_point hide_lags_until_;
   std::uint64_t applied_operations_ = 0;
   bool hides_lag_ = false;

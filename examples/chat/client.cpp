@@ -18,6 +18,7 @@
 #include "common/command_line.hpp"
 #include "common/exit_status.hpp"
 #include "common/lack.hpp"
+#include "common/member_switches.hpp"
 #include "common/prompt.hpp"
 #include "common/switches.hpp"
 
@@ -232,6 +233,7 @@ int main(int count, char** words) {
                     options.timeout);
   line.texts({"--exec", "COMMAND", "Run these commands instead of reading standard input"},
              commands);
+  add_insecure_client(line, options.allow_plain);
   line.flag("--strict", "End with status 1 after a wrong command, too", is_strict);
   examples::add_verbosity(line, verbosity, "Log every request and answer");
   if (const std::optional<int> status = line.parse({words + 1, words + count})) return *status;

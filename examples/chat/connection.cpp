@@ -19,6 +19,7 @@ namespace {
 synod::ClientOptions client_options(const ConnectionOptions& given) {
   synod::ClientOptions options{.cluster = given.name, .timeout = given.timeout};
   for (const Address& server : given.servers) options.nodes.push_back(server.text());
+  options.allow_plain = given.allow_plain;
   options.patience = std::min(options.patience, given.timeout / 4);
   if (!given.is_traced) return options;
   options.trace = [name = "client " + std::to_string(given.id) + ": "](const std::string& line) {

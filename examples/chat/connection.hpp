@@ -23,6 +23,7 @@ struct ConnectionOptions {
   std::uint64_t id = 0;     // Names the client in the trace.
   bool is_traced = false;
   std::string name = kDefaultName;
+  bool allow_plain = false;  // As in synod::ClientOptions.
 };
 
 // It asks one server after the other until one answers. A put takes effect at most once.

@@ -16,7 +16,13 @@ void add_cluster_choice(CommandLine& line, ClusterChoice& cluster) {
 }
 
 void add_tls(CommandLine& line, std::string& directory) {
-  line.text({"--tls", "DIR", "Use TLS, with ca.crt, tls.crt and tls.key from there"}, directory);
+  line.text({"--tls", "FILE|DIR", "Use TLS, with the cluster's file or a user's directory"},
+            directory);
+}
+
+void add_insecure_client(CommandLine& line, bool& allow_plain) {
+  line.flag("--insecure", "Without TLS, also call a node of another user of this machine",
+            allow_plain);
 }
 
 std::size_t clients_max(std::size_t wanted) {

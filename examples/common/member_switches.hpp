@@ -19,6 +19,8 @@ struct ClusterChoice {
 // For a client. Set the cluster's default name before.
 void add_cluster_choice(CommandLine& line, ClusterChoice& cluster);
 void add_tls(CommandLine& line, std::string& directory);
+// A client's --insecure, for synod::ClientOptions::allow_plain.
+void add_insecure_client(CommandLine& line, bool& allow_plain);
 
 // Raises the process's limit of descriptors, and returns for how many of `wanted` clients it
 // suffices.

@@ -89,13 +89,15 @@ struct Network::Shared : std::enable_shared_from_this<Shared> {
                  const std::string& listen_at, const synod::Limits& limits) {
     if (switches.transport == "memory") return in_process.connect(strand);
     if (switches.transport == "multicast") {
-      const synod::MulticastOptions options{.interface = switches.interface, .limits = limits};
+      const synod::MulticastOptions options{
+          .interface = switches.interface, .limits = limits, .allow_plain = switches.allow_plain};
       return listen(std::make_unique<synod::MulticastCommunicator>(strand, address, options));
     }
     const synod::TcpOptions options{.limits = limits,
                                     .redial_max = std::chrono::milliseconds(250),
                                     .tls = switches.tls,
-                                    .listen = listen_at};
+                                    .listen = listen_at,
+                                    .allow_plain = switches.allow_plain};
     return listen(std::make_unique<synod::TcpCommunicator>(strand, address, options));
   }
 

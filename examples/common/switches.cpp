@@ -113,6 +113,11 @@ void add_transport_switches(CommandLine& line, Switches& switches,
   });
 }
 
+void add_insecure_switch(CommandLine& line, Switches& switches) {
+  line.flag("--insecure", "Talk to other machines and users, without any check",
+            switches.allow_plain);
+}
+
 void add_storage_switches(CommandLine& line, Switches& switches) {
   line.add({"data_dir", "--data-dir", "DIR", "Where the journal is kept", "SYNOD_DATA_DIR"},
            synod::text_setting(switches.data_dir));

@@ -25,6 +25,7 @@ struct Switches {
   std::uint64_t verbosity = 0;
   std::string (*wording)(const synod::Traffic&) = synod::describe;  // For -v.
   std::shared_ptr<synod::Tls> tls = nullptr;                        // For TCP.
+  bool allow_plain = false;  // As in synod::TcpOptions and synod::MulticastOptions.
 
   [[nodiscard]] bool is_durable() const { return !data_dir.empty() && sync != "none"; }
 };
@@ -36,6 +37,8 @@ void add_verbosity(CommandLine& line, std::uint64_t& verbosity, const std::strin
 // --transport with these choices, and --interface.
 void add_transport_switches(CommandLine& line, Switches& switches,
                             std::vector<std::string> transports);
+// --insecure, for a program that does not use synod::ServerConfig, which has that flag itself.
+void add_insecure_switch(CommandLine& line, Switches& switches);
 // --data-dir and --sync.
 void add_storage_switches(CommandLine& line, Switches& switches);
 // -v, --stats, and the switches that inject faults. Add these last: they have their own heading.

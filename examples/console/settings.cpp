@@ -13,6 +13,7 @@ void add_own_options(examples::CommandLine& line, Settings& settings) {
              "SYNOD_DATA_DIR"},
             settings.switches.data_dir);
   add_transport_switches(line, settings.switches, {"tcp", "multicast", "memory"});
+  add_insecure_switch(line, settings.switches);
   line.number({"--base-port", "PORT",
                "Server ID listens at PORT+ID; with multicast, all at PORT (default 12345)"},
               settings.base_port, 1, 65534);

@@ -1,7 +1,11 @@
-// A communicator over ZeroMQ. An address is an endpoint, such as "tcp://10.0.0.1:7101".
+// A communicator over ZeroMQ. An address is an endpoint, such as "ipc:///run/board/1". ZeroMQ
+// does not tell who calls, so an endpoint that is no file, such as "tcp://10.0.0.1:7101", serves
+// anyone, and needs `allow_plain`.
 #pragma once
 
+#include <filesystem>
 #include <map>
+#include <stdexcept>
 #include <string>
 #include <thread>
 
@@ -16,10 +20,17 @@ class ZeroMqCommunicator final : public synod::PacketCommunicator {
  public:
   // Throws if it cannot listen; the node's start then fails with that reason.
   ZeroMqCommunicator(const synod::Strand& strand, const std::string& address,
-                     const synod::Limits& limits = {})
+                     bool allow_plain = false, const synod::Limits& limits = {})
       : PacketCommunicator(strand, address, limits) {
+    const bool is_file = address.starts_with("ipc:///");
+    if (!is_file && !allow_plain)
+      throw std::invalid_argument("anyone can reach " + address +
+                                  ": use ipc:///PATH, or allow_plain");
     incoming_.set(zmq::sockopt::maxmsgsize, 2 * static_cast<std::int64_t>(limits.frame_bytes_max));
     incoming_.bind(address);
+    if (is_file)
+      std::filesystem::permissions(address.substr(address.find("//") + 2),
+                                   std::filesystem::perms::owner_all);
     receiver_ = std::jthread([this] { receive_packets(); });
   }
   ~ZeroMqCommunicator() override { context_.shutdown(); }  // This ends the thread.
@@ -53,9 +64,9 @@ class ZeroMqCommunicator final : public synod::PacketCommunicator {
 };
 
 // Give this to a node in place of synod::tcp(address).
-inline synod::CommunicatorFactory zeromq(const std::string& address) {
-  return [address](const synod::HostContext& host) -> std::unique_ptr<synod::Communicator> {
-    return std::make_unique<ZeroMqCommunicator>(host.strand, address, host.limits);
+inline synod::CommunicatorFactory zeromq(const std::string& address, bool allow_plain = false) {
+  return [=](const synod::HostContext& host) -> std::unique_ptr<synod::Communicator> {
+    return std::make_unique<ZeroMqCommunicator>(host.strand, address, allow_plain, host.limits);
   };
 }
 

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <deque>
+#include <filesystem>
 #include <map>
 
 #include <gtest/gtest.h>
@@ -25,7 +26,7 @@ class ZeroMqWorld final : public synod::testing::CommunicatorWorld {
  public:
   std::unique_ptr<synod::Communicator> make(synod::NodeId id) override {
     const std::string own = address(id);
-    return std::make_unique<ZeroMqCommunicator>(synod::Strand(io_.get_executor()), own);
+    return std::make_unique<ZeroMqCommunicator>(synod::Strand(io_.get_executor()), own, true);
   }
   // A socket that is bound but does not listen keeps the port from all others, also in a restart.
   std::string address(synod::NodeId id) override {
@@ -52,6 +53,16 @@ class ZeroMqWorld final : public synod::testing::CommunicatorWorld {
 INSTANTIATE_TEST_SUITE_P(ZeroMq, CommunicatorContract,
                          testing::Values([] { return std::make_unique<ZeroMqWorld>(); }));
 
+TEST(ZeroMqTest, ByDefaultItListensOnlyAtAFileOfItsUser) {
+  asio::io_context io;
+  const synod::Strand strand(io.get_executor());
+  EXPECT_THROW(ZeroMqCommunicator(strand, "tcp://127.0.0.1:0"), std::invalid_argument);
+  const std::string file = testing::TempDir() + "board-" + std::to_string(::getpid());
+  const ZeroMqCommunicator own(strand, "ipc://" + file);
+  EXPECT_EQ(std::filesystem::status(file).permissions(), std::filesystem::perms::owner_all);
+  std::filesystem::remove(file);
+}
+
 TEST(ZeroMqTest, ThreeNodesFoundAClusterAndAppend) {
   ZeroMqWorld world;
   std::vector<synod::Member> members;
@@ -63,7 +74,7 @@ TEST(ZeroMqTest, ThreeNodesFoundAClusterAndAppend) {
   for (const synod::Member& member : members) {
     synod::NodeOptions options{.id = member.id, .cluster = "board", .members = members};
     options.founding_delay = {};
-    nodes.emplace_back(pool, std::move(options), zeromq(member.address), synod::memory());
+    nodes.emplace_back(pool, std::move(options), zeromq(member.address, true), synod::memory());
     ASSERT_EQ(nodes.back().async_start(asio::use_future).get(), absl::OkStatus());
   }
   EXPECT_EQ(nodes[2].async_append(Notice{"hello"}, asio::use_future).get().value(), 1u);

@@ -9,6 +9,7 @@
 
 #include "common/addresses.hpp"
 #include "common/command_line.hpp"
+#include "common/member_switches.hpp"
 #include "ledger/commands.hpp"
 #include "ledger/connection.hpp"
 #include "ledger/node.hpp"
@@ -33,6 +34,7 @@ int run_client(std::vector<std::string> arguments) {
            });
   line.add({.flags = "--timeout", .value_name = "TIME", .help = "How long a command may take"},
            synod::time_setting(options.timeout, std::chrono::milliseconds(1)));
+  add_insecure_client(line, options.allow_plain);
   line.rest(words);
   if (const std::optional<int> status = line.parse(std::move(arguments))) return *status;
 

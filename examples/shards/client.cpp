@@ -127,6 +127,9 @@ int run_client(std::vector<std::string> arguments) {
                addresses_setting(options.nodes));
   settings.add({"", "--timeout", "TIME", "How long a request may take"},
                synod::time_setting(options.timeout, std::chrono::milliseconds(1)));
+  settings.add(
+      {"", "--insecure", "", "Without TLS, also call another user's server on this machine"},
+      synod::switch_setting(options.allow_plain));
 #ifdef SYNOD_HAS_TLS
   std::string certificates;
   settings.add({"", "--tls", "DIR", "Use TLS, with the user's certificate from there"},

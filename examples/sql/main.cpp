@@ -10,6 +10,7 @@
 
 #include "common/addresses.hpp"
 #include "common/command_line.hpp"
+#include "common/member_switches.hpp"
 #include "sql/service.hpp"
 #include "sql/shell.hpp"
 
@@ -40,6 +41,7 @@ int run_client(std::vector<std::string> arguments) {
            read_nodes);
   line.add({.flags = "--timeout", .value_name = "TIME", .help = "How long a statement may take"},
            synod::time_setting(options.timeout, std::chrono::milliseconds(1)));
+  add_insecure_client(line, options.allow_plain);
   line.flag("--in-parts", "Splits a long transaction, such as a dump, into several", in_parts);
   if (const std::optional<int> status = line.parse(std::move(arguments))) return *status;
   return run_shell(std::move(options), in_parts);

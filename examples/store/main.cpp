@@ -14,14 +14,15 @@ namespace {
 // All that runs beside the node.
 class Front {
  public:
-  Front(synod::Node<Store>& node, const Options& options, std::shared_ptr<synod::Tls> tls)
+  Front(synod::Node<Store>& node, const Options& options, std::shared_ptr<synod::Tls> tls,
+        bool allow_plain)
       : local_(node.local()),
         clock_(node.decorate<AgreedClock>()),
         courier_(node.decorate<Courier>()),
         backend_(node, clock_, courier_, options),
         server_(backend_, options.settings),
         upkeep_(node, clock_, courier_, backend_, server_, options),
-        port_(node.get_executor(), server_, std::move(tls), backend_.admin()),
+        port_(node.get_executor(), server_, std::move(tls), allow_plain, backend_.admin()),
         gentle_stop_(node.get_executor(), server_, port_, options.timeout / 3) {
     local_.listener = &server_;
   }
@@ -65,18 +66,17 @@ int run_store(Setup& setup) {
   const synod::ServeOptions& served = config.options();
   const Options& options = setup.options();
   std::optional<Front> front;
-  const auto prepare =
-      [&, directory = served.directory,
-       tls = served.client_port.allow_plain ? nullptr : served.tls](synod::Node<Store>& node) {
-        try {
-          scripts::prepare();  // If it failed at the first script, the node would drop its state.
-        } catch (const std::runtime_error& error) {
-          return absl::ResourceExhaustedError(error.what());
-        }
-        options.settings.log("loading the snapshot and replaying the log in " + directory);
-        front.emplace(node, options, tls);
-        return absl::OkStatus();
-      };
+  const auto prepare = [&, directory = served.directory, tls = served.tls,
+                        allow_plain = served.client_port.allow_plain](synod::Node<Store>& node) {
+    try {
+      scripts::prepare();  // If it failed at the first script, the node would drop its state.
+    } catch (const std::runtime_error& error) {
+      return absl::ResourceExhaustedError(error.what());
+    }
+    options.settings.log("loading the snapshot and replaying the log in " + directory);
+    front.emplace(node, options, tls, allow_plain);
+    return absl::OkStatus();
+  };
   config.set_metrics([&] { return front->metrics(); });
   config.on_reloaded([&] { front->set_accounts(setup.accounts()); });
   return synod::serve<Store>(

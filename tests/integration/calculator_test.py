@@ -107,7 +107,7 @@ class Answers(ClusterTest):
             self.assertGreater(int(status["journal"]), 0)
             self.assertRegex(status["time"], r"^2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$")
             node.wait_to_say("participation=active")
-            self.assertRegex(node.ask("snapshot"), r"^ok snapshot round=\d+$")
+            self.assertRegex(node.tell("snapshot"), r"^ok snapshot round=\d+$")
             self.assertTrue(node.ask("help").startswith("help add X"))
         self.check_agreement()
 
@@ -155,7 +155,7 @@ class Repeats(ClusterTest):
         operation = self.cluster.operation()
         first = self.cluster.settle(f"add 5 as={operation}")
         for node in self.nodes():
-            self.assertTrue(node.ask("snapshot").startswith("ok "))
+            self.assertTrue(node.tell("snapshot").startswith("ok "))
             node.kill()
         for node in self.nodes():
             node.start()
@@ -205,19 +205,19 @@ class Leadership(ClusterTest):
         with Load(self.cluster, 6) as load:
             for asked, successor in ((1, 2), (1, 3), (3, 1), (2, 2)):
                 load.wait_for(50)
-                self.assertEqual(self.cluster[asked].ask(f"leader transfer {successor}"), f"ok leader={successor}")
+                self.assertEqual(self.cluster[asked].tell(f"leader transfer {successor}"), f"ok leader={successor}")
                 self.cluster[asked].wait_to_say(f"asks for a transfer of the lead to node {successor}")
         self.check_exactly_once(load)
-        self.assertIn("node 9 is not a member", self.cluster[1].ask("leader transfer 9"))
+        self.assertIn("node 9 is not a member", self.cluster[1].tell("leader transfer 9"))
         self.cluster[3].kill()
-        self.assertRegex(self.cluster[2].ask("leader transfer 3"), "^unknown node 3 does not answer")
+        self.assertRegex(self.cluster[2].tell("leader transfer 3"), "^unknown node 3 does not answer")
 
 
 class Extras(ClusterTest):
     """Needs all decorations."""
 
     def test_reads_by_lease_and_verifies(self):
-        self.assertRegex(self.cluster[1].ask("verify"), "^ok verified ")
+        self.assertRegex(self.cluster[1].tell("verify"), "^ok verified ")
         self.assertIn("--lease", self.cluster[1].ask("value lease"))
         for node in self.nodes():
             self.assertEqual(node.stop(), 0)
@@ -231,33 +231,26 @@ class Extras(ClusterTest):
         asked = subprocess.run([PROGRAM, "client", "--connect", leader_last, "value", "lease"], capture_output=True, text=True)
         self.assertEqual((asked.returncode, asked.stdout), (0, "5\n"), asked.stderr)
         for node in self.nodes():
-            self.assertRegex(node.ask("verify"), "^ok verified .* agreed=[23] acceptors=3")
+            self.assertRegex(node.tell("verify"), "^ok verified .* agreed=[23] acceptors=3")
 
 
 class Members(ClusterTest):
     """Needs all decorations."""
 
-    def client(self, *words, first=None):
-        nodes = sorted(self.nodes(), key=lambda node: node is not first)
-        addresses = ",".join(f"127.0.0.1:{node.port}" for node in nodes)
-        done = subprocess.run([PROGRAM, "client", "--connect", addresses, "--timeout", "30s", *words],
-                              capture_output=True, text=True, timeout=120)
-        return done.returncode, done.stdout.strip() or done.stderr
-
     def test_an_operators_day_under_load(self):
         with Load(self.cluster, 3) as load:
             load.wait_for(20)
             new = self.cluster.one_more()
-            self.assertRegex(self.client("member", "add", f"4=127.0.0.1:{new.peer_port}")[1], r"4=\S+,joining,down")
+            self.assertRegex(self.cluster[1].tell(f"member add 4=127.0.0.1:{new.peer_port}"), r"4=\S+,joining,down")
             new.start("--join")
             wait_until(lambda: new.status().get("participation") == "active", "node 4 votes")
             leader = wait_until(self.cluster.leader, "a node leads")
-            wait_until(lambda: not re.search("down|behind|passive|pending", leader.ask("members")), "all are up")
-            self.assertRegex(leader.ask(f"member remove {leader.number}"), "^ok ")
+            wait_until(lambda: not re.search("down|behind|passive|pending", leader.tell("members")), "all are up")
+            self.assertRegex(leader.tell(f"member remove {leader.number}"), "^ok ")
             wait_until(lambda: "this node was removed" in leader.says(), "the old leader may stop")
-            self.assertRegex(leader.ask("member weight 4=2"), "^failed wrong-node.*ask a member")
-            self.assertEqual(self.client("window 8", first=leader), (0, "window=8"))
-            self.assertEqual(self.client("leader transfer 4", first=leader), (0, "leader=4"))
+            self.assertRegex(leader.tell("member weight 4=2"), "^failed wrong-node.*ask a member")
+            self.assertEqual(new.tell("window 8"), "ok window=8")
+            self.assertEqual(new.tell("leader transfer 4"), "ok leader=4")
             leader.kill()
             self.cluster.nodes.remove(leader)
             load.wait_for(20)
@@ -268,20 +261,21 @@ class Members(ClusterTest):
             load.wait_for(20)
         self.check_exactly_once(load)
         self.check_agreement()
-        self.assertEqual(self.client("member remove 9")[0], 1)
-        self.assertEqual(self.client("member remove")[0], 2)
+        self.assertRegex(new.tell("member remove 9"), "^failed ")
+        self.assertRegex(new.tell("member remove"), "^error ")
 
     def test_the_window_and_leases_survive_a_restart_of_all(self):
-        self.assertEqual(self.client("window 32"), (0, "window=32"))
-        status, token = self.client("lease", "take", "status", "10m")
-        self.assertEqual(status, 0)
+        first = self.cluster[1]
+        self.assertEqual(first.tell("window 32"), "ok window=32")
+        verdict, token = first.tell("lease take status 10m").split(" ", 1)
+        self.assertEqual(verdict, "ok")
         for node in self.nodes():
             node.kill()
         for node in self.nodes():
             node.start("--window", "8", "--admin", str(self.cluster.folder / f"admin{node.number}"))
         wait_until(self.cluster.all_active, "all nodes vote")
-        self.assertIn("the lease is held", self.client("lease take status 1s")[1])
-        self.assertEqual(self.client("lease release status"), (0, f"released {token}"))
+        self.assertIn("the lease is held", first.tell("lease take status 1s"))
+        self.assertEqual(first.tell("lease release status"), f"ok released {token}")
         with socket.socket(socket.AF_UNIX) as admin:
             admin.connect(str(self.cluster.folder / "admin2"))
             admin.sendall(b"leases\nwindow\n")
@@ -352,7 +346,7 @@ class Recovery(ClusterTest):
             for node in self.nodes():
                 self.assertRegex(node.ask("value"), "^ok ")
                 if number == 5:
-                    self.assertRegex(node.ask("snapshot"), "^ok")
+                    self.assertRegex(node.tell("snapshot"), "^ok")
         for node, share in zip(self.nodes(), (0, 0.3, 0.6)):
             node.stop()
             segment = max(node.directory.glob("segment-*"))
@@ -373,7 +367,7 @@ class Recovery(ClusterTest):
         survivor, lost, old = self.nodes()
         self.cluster.settle(f"add 2 as={self.cluster.operation()}")
         self.assertRegex(survivor.ask("value"), "^ok 2 ")
-        self.assertRegex(survivor.ask("snapshot"), "^ok")
+        self.assertRegex(survivor.tell("snapshot"), "^ok")
         self.assertIn("stop all nodes", self.recover(survivor.directory).stderr)
         old.kill()  # The next entry needs the survivor's vote.
         last = f"add 3 as={self.cluster.operation()}"
@@ -475,6 +469,19 @@ class Hostility(ClusterTest):
             lines.socket.sendall(rubbish)
             self.assertIsNone(lines.receive())
         self.check_others()
+
+    def test_a_web_page_cannot_put_lines_into_the_body_of_a_request(self):
+        for start in (b"POST / HTTP/1.1", b"POST /" + b"x" * 5000 + b" HTTP/1.1", b"PUT / HTTP/1.1"):
+            with Lines(self.port) as lines:
+                lines.socket.sendall(start + b"\r\nHost: localhost\r\nContent-Length: 6\r\n\r\nadd 5\n")
+                for answer in iter(lines.receive, None):
+                    self.assertRegex(answer, "^error ")
+        self.assertEqual(self.settled_value(), 0)
+
+    def test_commands_of_an_operator(self):
+        for line in ("member remove 3", "leader transfer 2", "snapshot", "window 8"):
+            self.assertRegex(self.nodes()[0].ask(line), "^error .*synod --admin")
+        self.assertEqual(self.nodes()[0].status()["members"], "1,2,3")
 
     def test_a_thousand_idle_connections(self):
         idle = [Lines(self.port) for _ in range(1000)]

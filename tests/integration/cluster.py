@@ -58,13 +58,14 @@ class Node:
         self.peer_port, self.port = peer_port, client_port
         self.directory = cluster.folder / f"node {number}"
         self.log = cluster.folder / f"node-{number}.log"
-        self.process = None
+        self.process = self.admin = None
         self.members = None  # Unless its list differs from the cluster's.
 
     def start(self, *options, descriptors=None, **environment):
         limit = ["prlimit", f"--nofile={descriptors}"] if descriptors else []
         if "--found" not in options and self.cluster.founds_automatically:
             options = ("--found", "automatically", *options)
+        self.admin = options[options.index("--admin") + 1] if "--admin" in options else self.directory / "admin.sock"
         self.process = Process(
             *limit, self.cluster.program, "node", "--id", self.number, "--cluster", self.members or self.cluster.members,
             "--data", self.directory, "--clients", f"127.0.0.1:{self.port}", *options, log=self.log, environment=environment)
@@ -94,6 +95,18 @@ class Node:
         try:
             with Lines(self.port) as lines:
                 return lines.ask(line)
+        except OSError:
+            return None
+
+    def tell(self, line):
+        """The same at the admin port."""
+        try:
+            with socket.socket(socket.AF_UNIX) as port:
+                port.settimeout(PATIENCE)
+                port.connect(str(self.admin))
+                port.sendall(f"{line}\n".encode())
+                with port.makefile() as answers:
+                    return answers.readline().removesuffix("\n") or None
         except OSError:
             return None
 
@@ -173,13 +186,13 @@ class Cluster:
         """The first operation of a new session."""
         return Session(self).next()
 
-    def settle(self, line, patience=PATIENCE):
+    def settle(self, line, patience=PATIENCE, how=Node.ask):
         """The answer to an operation with an id of its own, repeated until it is certain."""
         nodes = list(self.nodes)
 
         def ask():
             nodes.append(nodes.pop(0))
-            answer = nodes[0].ask(line)
+            answer = how(nodes[0], line)
             certain = answer is not None and answer.startswith(("ok ", "refused ", "error "))
             return answer if certain else None
 

@@ -7,7 +7,7 @@ import struct
 import subprocess
 import unittest
 
-from cluster import PROGRAM, Cluster
+from cluster import PROGRAM, Cluster, Node
 from judge.client import GREETING, crc32c
 from proxy import Proxy
 from secure_cluster import Adder, SecureCluster
@@ -112,7 +112,7 @@ class LongClients(unittest.TestCase):
             self.assertTrue(append())
             new = cluster.one_more()
             new.start("--join")
-            cluster.settle(f"member add 4=127.0.0.1:{new.peer_port}")
+            cluster.settle(f"member add 4=127.0.0.1:{new.peer_port}", how=Node.tell)
             ports = [node.port for node in cluster.nodes]
             wait_until(lambda: ports_known_at(cluster[1]) == ports, "node 1 knows all ports")
             proxy.cut()  # The client asks for the members on each new connection.

@@ -30,7 +30,7 @@ class Case(machines.MachinesCase):
 
     def start(self, machine, number, members=MEMBERS, *options):
         return machine.spawn(*self.program, "--id", number, "--cluster", members, "--data", f"data{number}",
-                             "--found", "automatically",
+                             "--insecure", "--found", "automatically",
                              "--clients", "0.0.0.0:7201", *options, log=self.folder / f"{number}.log")
 
     def found(self, hosts, lists=(MEMBERS,) * 3):
@@ -38,6 +38,13 @@ class Case(machines.MachinesCase):
         for host in hosts:
             wait_until(lambda: self.serves(host), f"{host.name} serves")
         return nodes
+
+    def tell(self, number, line):
+        with socket.socket(socket.AF_UNIX) as admin, admin.makefile() as answers:
+            admin.settimeout(PATIENCE)
+            admin.connect(str(self.folder / f"data{number}/admin.sock"))
+            admin.sendall(f"{line}\n".encode())
+            return answers.readline()
 
     @staticmethod
     def serves(host):
@@ -94,11 +101,11 @@ class Listening(Case):
     def test_the_cluster_records_no_address_that_stands_for_all_interfaces(self):
         hosts = self.machines("abc")
         self.found(hosts, [MEMBERS.replace(f"={host.name}:", "=0.0.0.0:") for host in hosts])
-        members = ask(hosts[0], "members")
+        members = self.tell(1, "members")
         self.assertRegex(members, r"=[abc]:7101")
         self.assertNotIn("0.0.0.0", members)
         for host in ("0.0.0.0", "0", "[::ffff:0.0.0.0]"):
-            self.assertIn("no other node can dial it", ask(hosts[0], f"member add 4={host}:7102"))
+            self.assertIn("no other node can dial it", self.tell(1, f"member add 4={host}:7102"))
 
 
 class LongNames(Case):
@@ -111,7 +118,7 @@ class LongNames(Case):
         first = desk.shell("getent ahosts all").split()[0]
         next(node for node, host in zip(nodes, hosts) if host.address == first).send_signal(signal.SIGSTOP)
         client = (CALCULATOR, "client", "--connect", "mute:7201,all:7201", "--timeout", f"{PATIENCE}s")
-        for words, answer in ((("add", 5), "5"), (("leader",), "[123]")):
+        for words, answer in ((("add", 5), "5"), (("status",), "leader=")):
             asking = desk.spawn(*client, *words, log=self.folder / "client.log")
             self.assertEqual(asking.wait(PATIENCE), 0, asking.output())
             self.assertRegex(asking.output(), answer)
@@ -156,7 +163,7 @@ class LongCauses(Case):
     def test_a_node_without_descriptors_does_not_blame_its_peer(self):
         a, = self.machines("a")
         node = self.start(a, 1, "1=127.0.0.1:7101,2=127.0.0.1:7102")
-        wait_until(lambda: ask(a, "leader"), "the node answers")
+        wait_until(lambda: ask(a, "status"), "the node answers")
         resource.prlimit(node.pid, resource.RLIMIT_NOFILE, (3, 3))
         node.wait_for("Too many open files. Raise the limit on open files (ulimit -n)")
         self.assertNotIn("Start it if it is down", node.output())
@@ -170,7 +177,7 @@ class LongCauses(Case):
         for number, (address, cause) in enumerate(causes.items(), 2):
             node.wait_for(f"cannot connect to node {number}")
             self.assertRegex(node.output(), f"cannot connect to node {number} at {address}: {cause}")
-            for words in (("add", 1), ("leader",)):
+            for words in (("add", 1), ("status",)):
                 client = a.spawn(CALCULATOR, "client", "--connect", address, "--timeout", "1s", *words,
                                  log=self.folder / "client.log")
                 self.assertNotEqual(client.wait(PATIENCE), 0)

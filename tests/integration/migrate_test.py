@@ -274,7 +274,7 @@ class LongServing(Case):
         self.serve(expected, expected["value"], ALL[2], ALL[1])
         self.settle(1, f"add 1 id={uuid.uuid4()}")
         for node in self.ports:
-            self.settle(node, "snapshot")
+            wait_until(lambda: self.attempt(SYNOD, "--admin", f"new/node-{node}", "snapshot")[0] == 0, "a snapshot")
         for process in self.nodes:
             process.close()
         self.start()

@@ -54,12 +54,17 @@ class RunScript(unittest.TestCase):
         self.assertEqual(list(self.folder.iterdir()), [])
 
     def test_says_who_leads(self):
-        process = self.start()
+        process = self.start("--data", "data")
         first = process.stderr.readline()
         self.assertRegex(first, r"^run: node \d leads\n")
         successor = int(first.split()[2]) % 3 + 1
-        process.stdin.write(f"add 0\nleader transfer {successor}\n")
+        process.stdin.write("add 0\n")
         process.stdin.flush()
+        self.assertEqual(process.stdout.readline(), "0\n")
+        with socket.socket(socket.AF_UNIX) as admin, admin.makefile() as answers:
+            admin.connect(str(self.folder / f"data/node-{successor}/admin.sock"))
+            admin.sendall(f"leader transfer {successor}\n".encode())
+            self.assertEqual(answers.readline(), f"ok leader={successor}\n")
         self.assertIn(f"run: node {successor} leads\n", iter(process.stderr.readline, ""))
         process.communicate("", timeout=120)
 

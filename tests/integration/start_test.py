@@ -47,7 +47,7 @@ class Floors(unittest.TestCase):
         with Cluster() as cluster:
             count_to(cluster, 5)
             for node in cluster.nodes:
-                self.assertRegex(node.ask("snapshot"), "^ok")
+                self.assertRegex(node.tell("snapshot"), "^ok")
             count_to(cluster, 5)
             for node in cluster.nodes:
                 self.assertEqual(node.stop(), 0)

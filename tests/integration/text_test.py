@@ -49,10 +49,10 @@ class LongText(unittest.TestCase):
         self.assertEqual([line for line in status["text"].split("\n") if line.startswith("cluster=")],
                          [r'cluster="東京 \x22a\x22 \\x41"'])
 
-    def test_only_a_client_of_this_cluster_administers_it(self):
-        self.assertEqual(self.client("leader").stdout, b"leader=1\n")
+    def test_only_a_client_of_this_cluster_gets_a_session(self):
+        self.assertRegex(self.client("session").stderr, b"^ok session=")
         for other in (NAME.replace("東京", "大阪"), NAME.replace('"', "'")):
-            self.assertEqual(self.client("--timeout", "300ms", "leader", name=other).returncode, 1)
+            self.assertEqual(self.client("--timeout", "300ms", "session", name=other).returncode, 1)
 
     def test_json_keeps_the_names_of_leases(self):
         names = ["job=1", 'nightly"', "leases", "text", "held", "é\\"]
@@ -83,7 +83,7 @@ class LongText(unittest.TestCase):
         self.assertIn(b"line 3 is not text in UTF-8", done.stderr)
 
     def test_both_ports_read_a_line_with_a_mark(self):
-        self.assertEqual(self.cluster[1].ask("\ufeffleader\r"), "ok leader=1")
+        self.assertRegex(self.cluster[1].ask("\ufeffvalue\r"), "^ok ")
         with socket.socket(socket.AF_UNIX) as admin:
             admin.connect(str(self.cluster.folder / "1.sock"))
             admin.sendall("\ufeffleader\r\n".encode())

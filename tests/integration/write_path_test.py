@@ -79,7 +79,7 @@ class LongPaths(unittest.TestCase):
                 # The later, shorter segments lie over the stale batches of the earlier ones.
                 inodes = []
                 for count in (40, 30, 20, 10, 5):
-                    self.assertRegex(node.ask("snapshot") or "", "^ok")
+                    self.assertRegex(node.tell("snapshot") or "", "^ok")
                     value = [add(cluster) for _ in range(count)][-1]
                     inodes.append(last_batches(node.directory)[0].stat().st_ino)
                 self.assertIn(inodes[-1], inodes[:-1])

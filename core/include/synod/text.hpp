@@ -4,6 +4,7 @@
 // of output unchanged. See docs/reference/command.md.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -31,6 +32,15 @@ inline constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 // Why a program should refuse this line of a file, such as "is not text in UTF-8. …"; empty if it
 // need not.
 [[nodiscard]] std::string flaw_in_line(std::string_view line);
+// Whether a line that begins with this word belongs to a request of HTTP. A web page can make a
+// browser send one to any port, with lines of its choice in the body. So a server of text should
+// close the connection at such a line, which always comes before the body.
+[[nodiscard]] inline bool is_word_of_http(std::string_view first_word) {
+  const auto is = [first_word](std::string_view small) {
+    return std::ranges::equal(first_word, small, {}, [](char each) { return each | 0x20; });
+  };
+  return is("post") || is("host:");
+}
 
 // --- Output ---
 

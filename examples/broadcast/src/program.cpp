@@ -31,6 +31,7 @@ Setup::Setup(const std::string& command, const std::string& description, std::op
               acceptors_, 1, 62);
   switches.wording = line_of;
   add_transport_switches(line, switches, {"multicast", "tcp"});
+  add_insecure_switch(line, switches);
 }
 
 std::optional<int> Setup::read(const Arguments& arguments) {

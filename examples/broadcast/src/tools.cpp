@@ -143,6 +143,7 @@ int run_demo(const Arguments& arguments) {
   line.number({"--clients", "N", "The number of clients (default 1)"}, options.clients, 1, 64);
   line.number({"--timeout", "S", "Give up after so many seconds (default 30)"}, timeout, 1, 86'400);
   add_transport_switches(line, options.switches, {"memory", "multicast", "tcp"});
+  add_insecure_switch(line, options.switches);
   synod::add_log_settings(line);
   add_testing_switches(line, options.switches);
   options.switches.wording = line_of;

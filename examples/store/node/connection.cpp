@@ -9,12 +9,14 @@ namespace store {
 using TlsPhase = synod::TlsSession::Phase;
 
 Connection::Connection(Server& server, asio::ip::tcp::socket socket,
-                       std::unique_ptr<synod::TlsSession> tls, synod::AdminPort& admin)
+                       std::unique_ptr<synod::TlsSession> tls, bool allow_plain,
+                       synod::AdminPort& admin)
     : server_(server),
       admin_(admin),
       socket_(std::move(socket)),
       timer_(socket_.get_executor()),
-      tls_(std::move(tls)) {}
+      tls_(std::move(tls)),
+      may_be_plain_(allow_plain) {}
 
 void Connection::start() {
   asio::error_code ignored;
@@ -81,6 +83,8 @@ void Connection::read() {
                                                           std::size_t size) {
     is_reading_ = false;
     if (self_ == nullptr) return;
+    constexpr char kTlsHandshake = 0x16;  // The first byte that a client of TLS sends.
+    if (!error && std::exchange(may_be_plain_, false) && buffer_[0] != kTlsHandshake) tls_.reset();
     if (error) {
       conversation_->on_input_ended();
     } else if (tls_ != nullptr) {

@@ -15,9 +15,9 @@ namespace store {
 
 class Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
-  // `tls` may be null.
+  // `tls` may be null. With `allow_plain`, the first byte decides whether the connection uses it.
   Connection(Server& server, asio::ip::tcp::socket socket, std::unique_ptr<synod::TlsSession> tls,
-             synod::AdminPort& admin);
+             bool allow_plain, synod::AdminPort& admin);
   // From now on, the connection owns itself until its client is dropped.
   void start();
 
@@ -41,6 +41,7 @@ class Connection final : public Link, public std::enable_shared_from_this<Connec
   asio::ip::tcp::socket socket_;
   asio::steady_timer timer_;
   std::unique_ptr<synod::TlsSession> tls_;
+  bool may_be_plain_;  // Until the first byte.
   std::shared_ptr<Conversation> conversation_;
   std::shared_ptr<Connection> self_;
   ByteQueue encrypted_;

@@ -117,17 +117,13 @@ std::string conflict_in(const Accounts& accounts, bool has_tls) {
   return "";
 }
 
-bool has_tls_clients(const synod::Settings& line, const synod::ServerConfig& config) {
-  return config.has_tls() && line.get("tls.plain_clients") != "true";
-}
-
 }  // namespace
 
 Setup::Setup() : config_(line_, default_options(), {.client_port = false}) {
   add_admins();
   add_limits();
   add_sentinel();
-  line_.add_check([this] { return conflict_in(accounts(), has_tls_clients(line_, config_)); });
+  line_.add_check([this] { return conflict_in(accounts(), config_.has_tls()); });
 }
 
 void Setup::add_admins() {
@@ -177,10 +173,10 @@ void Setup::add_sentinel() {
             announced_setting(options_.settings.announced_address));
 }
 
-Accounts Setup::accounts() const {
+Accounts Setup::accounts() {
   const std::shared_ptr<const synod::Users> users = config_.users();
-  Accounts accounts{.needs_login = has_tls_clients(line_, config_) || users != nullptr,
-                    .admins = admins_};
+  const bool needs_tls = config_.has_tls() && !config_.options().client_port.allow_plain;
+  Accounts accounts{.needs_login = needs_tls || users != nullptr, .admins = admins_};
   if (users == nullptr) return accounts;
   accounts.users = *users;
   accounts.has_password = [users](Text user, Text password) {

@@ -24,7 +24,7 @@ class Setup {
   [[nodiscard]] synod::ServerConfig& config() { return config_; }
   [[nodiscard]] const Options& options() const { return options_; }
   // As of the last reload.
-  [[nodiscard]] Accounts accounts() const;
+  [[nodiscard]] Accounts accounts();
 
  private:
   void add_admins();

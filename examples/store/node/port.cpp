@@ -14,14 +14,19 @@ absl::StatusOr<std::string> Port::open(const std::string& address) {
                                   std::string(status.message()));
   }
   const tcp::endpoint& endpoint = listener_.endpoint();
-  if (!endpoint.address().is_loopback() && tls_ == nullptr) {
+  if (!endpoint.address().is_loopback() && allow_plain_) {
     server_.settings.log(
         server_.settings.accounts.needs_login
             ? "warning: passwords cross the network unencrypted: use TLS for clients"
             : "warning: any client may write and change the members: use --users, or TLS for "
               "clients");
   }
-  listener_.start([this](tcp::socket socket) { welcome(std::move(socket)); });
+  // It reports only the first refusal, so that another user cannot fill the log.
+  const auto report = [this](const std::string& why) {
+    if (!std::exchange(has_refused_, true))
+      server_.settings.log("warning: refused a client: " + why);
+  };
+  listener_.start([this](tcp::socket socket) { welcome(std::move(socket)); }, nullptr, report);
   return synod::address_text(endpoint);
 }
 
@@ -36,7 +41,7 @@ void Port::welcome(tcp::socket socket) {
   if (!server_.clients.make_room()) {
     ++server_.counters.rejected_connections;
     constexpr Text kFull = "-ERR max number of clients reached\r\n";
-    if (tls_ == nullptr) socket.write_some(asio::buffer(kFull), ignored);
+    if (tls_ == nullptr || allow_plain_) socket.write_some(asio::buffer(kFull), ignored);
     return;
   }
   socket.set_option(tcp::no_delay(true), ignored);
@@ -45,7 +50,8 @@ void Port::welcome(tcp::socket socket) {
   setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_KEEPIDLE, &idle_seconds,
              sizeof(idle_seconds));
   auto session = tls_ != nullptr ? tls_->begin(synod::TlsRole::kAcceptsUser) : nullptr;
-  std::make_shared<Connection>(server_, std::move(socket), std::move(session), admin_)->start();
+  std::make_shared<Connection>(server_, std::move(socket), std::move(session), allow_plain_, admin_)
+      ->start();
 }
 
 }  // namespace store

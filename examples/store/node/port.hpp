@@ -12,10 +12,15 @@ namespace store {
 
 class Port {
  public:
-  // `tls` may be null.
+  // `tls` may be null. With `allow_plain`, the port serves anyone without TLS too.
   Port(const asio::any_io_executor& executor, Server& server, std::shared_ptr<synod::Tls> tls,
-       synod::AdminPort& admin)
-      : server_(server), admin_(admin), tls_(std::move(tls)), listener_(executor) {}
+       bool allow_plain, synod::AdminPort& admin)
+      : server_(server),
+        admin_(admin),
+        tls_(std::move(tls)),
+        allow_plain_(allow_plain),
+        listener_(executor, tls_ != nullptr || allow_plain ? synod::Callers::kAnyone
+                                                           : synod::Callers::kOwner) {}
 
   // Returns the address, with the port that the system chose if it was 0.
   [[nodiscard]] absl::StatusOr<std::string> open(const std::string& address);
@@ -29,6 +34,8 @@ class Port {
   Server& server_;
   synod::AdminPort& admin_;
   std::shared_ptr<synod::Tls> tls_;
+  bool allow_plain_;
+  bool has_refused_ = false;
   synod::TcpListener listener_;
 };
 

@@ -1,5 +1,7 @@
 #include "store/server/conversation.hpp"
 
+#include <synod/text.hpp>
+
 #include "store/commands/shared.hpp"
 #include "store/server/handler.hpp"
 #include "store/server/jobs/pipeline.hpp"
@@ -125,9 +127,7 @@ bool Conversation::start_pipeline(std::size_t size) {
 
 void Conversation::run_alone(Text request) {
   const Words words = parser_.words();
-  if (is(words[0], "post") || is(words[0], "host:")) {  // A web page can send that to any port.
-    return server_.clients.evict(client_, "it speaks HTTP");
-  }
+  if (synod::is_word_of_http(words[0])) return server_.clients.evict(client_, "it speaks HTTP");
   const Handler handler = Handler::of(words);
   const bool is_queued = client_.transaction.is_open() && handler.timing() != Timing::kAtOnce;
   try {

@@ -72,10 +72,8 @@ TEST(ParseRequest, ReadsTheOthers) {
   EXPECT_EQ(std::get<Value>(parse_request("value")).consistency, synod::kLinearizable);
   EXPECT_EQ(std::get<Value>(parse_request("value stale")).consistency, synod::kStale);
   EXPECT_EQ(std::get<Value>(parse_request("value lease")).consistency, synod::kByLease);
-  EXPECT_FALSE(std::get<Admin>(parse_request("leader")).changes);
-  EXPECT_TRUE(std::get<Admin>(parse_request("member add 4=a:1")).changes);
-  // The clients' port has no password, so it must not write files.
-  for (const char* wrong : {"value stale lease", "backup somewhere"}) {
+  for (const char* wrong :
+       {"value stale lease", "backup somewhere", "snapshot", "member add 4=a:1"}) {
     EXPECT_TRUE(std::holds_alternative<NotUnderstood>(parse_request(wrong))) << wrong;
   }
   EXPECT_EQ(std::get<Value>(parse_request("value within=2s")).within, std::chrono::seconds(2));
@@ -83,7 +81,6 @@ TEST(ParseRequest, ReadsTheOthers) {
   EXPECT_EQ(std::get<End>(parse_request("end 91113f853340618d-12-000000ff")).session.origin,
             (synod::OriginId{RoundNum(12), 255}));
   EXPECT_TRUE(std::holds_alternative<Status>(parse_request("status")));
-  EXPECT_TRUE(std::holds_alternative<Admin>(parse_request("snapshot")));
   EXPECT_TRUE(std::holds_alternative<Help>(parse_request("help")));
 }
 
@@ -134,8 +131,7 @@ TEST(ParseRequest, UnderstandsNothingElse) {
 
 TEST(Completions, AreTheWordsThatMayComeNext) {
   using Words = std::vector<std::string_view>;
-  EXPECT_EQ(completions("mem"), (Words{"members", "member"}));
-  EXPECT_EQ(completions("member re"), (Words{"remove", "replace"}));
+  EXPECT_EQ(completions("s"), (Words{"sub", "session", "status"}));
   EXPECT_EQ(completions("value "), (Words{"stale", "lease"}));
   EXPECT_EQ(completions("add "), Words());
 }

@@ -190,6 +190,17 @@ class Security(StoreCase):
         self.assertIn("may not administer", refused.exception.output)
         self.refuses("byte order mark", self.connect(node, self.tls("ann")), "\ufeffSET", "k", 1)
 
+    def test_an_insecure_port_takes_both_kinds_and_still_asks_for_passwords(self):
+        for words in "init certs synod-store", "node certs 1", "user certs ann":
+            self.synod("cert", *words.split())
+        folder, users = self.servers.folder, "ann,bob:" + self.synod("password", "secret").split()[-1]
+        node, = self.servers.start_cluster(1, "--tls", folder / "certs/node-1", "--users", users, "--insecure=clients")
+        self.connect(node, self.tls("ann"))("SET", "k", "v")
+        bob = self.connect(node)
+        self.refuses("NOAUTH", bob, "GET", "k")
+        bob("AUTH", "bob", (folder / "secret").read_text().strip())
+        self.assertEqual(bob("GET", "k"), "v")
+
     def test_the_end_of_a_tls_session_loses_no_command_and_no_element(self):
         for words in "init certs synod-store", "node certs 1", "init old synod-store", "user old bob", "user certs ann":
             self.synod("cert", *words.split())

@@ -103,7 +103,7 @@ class Unreachable(machines.MachinesCase):
         members = ",".join(f"{id}={host.address}:7000" for id, host in enumerate(hosts, 1))
         for id, host in enumerate(hosts, 1):
             host.spawn(os.environ["SYNOD_STORE"], "--id", id, "--cluster", members, "--clients", "0.0.0.0:6379",
-                       "--data", host.name, "--found", "automatically", "--set", "founding_delay=100ms",
+                       "--insecure", "--data", host.name, "--found", "automatically", "--set", "founding_delay=100ms",
                        log=self.folder / f"{host.name}.log").wait_for("serving clients")
         nodes = [self.enterContext(Connection(6379, host=host.address)) for host in hosts]
         await_peers(nodes)
