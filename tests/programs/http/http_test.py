@@ -249,6 +249,22 @@ class Users(HttpCase):
         login = "rita:" + (self.folder / "rita").read_text()
         self.assertEqual(curl("--insecure", "-u", login, f"https://127.0.0.1:{node.port}/query"), b"2\n")
 
+    def test_a_challenge_and_a_granted_preflight_are_no_refusals(self):
+        node = self.node
+        self.expect_problem(node.ask(tls=self.tls()), 401)
+        self.assertEqual(node.call("OPTIONS", "/append", tls=self.tls(), Origin="https://shop.example").status, 204)
+        self.expect_problem(node.ask(tls=self.tls(), **self.login("bob", "wrong")), 401)
+        node.process.wait_for("it sent a wrong password")
+        self.assertEqual(node.process.output().count("no connection with a client"), 1, node.process.output())
+
+    def test_a_connection_ends_with_the_alert_close_notify(self):
+        tls = self.tls()
+        tls.options &= ~ssl.OP_IGNORE_UNEXPECTED_EOF
+        for login, status in (f"Authorization: {self.login('bob')['Authorization']}\r\n", b" 200 "), ("", b" 401 "):
+            with tls.wrap_socket(self.node.send(b""), suppress_ragged_eofs=False) as connection:
+                connection.sendall(f"GET /query HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{login}\r\n".encode())
+                self.assertIn(status, b"".join(iter(lambda: connection.recv(4096), b"")))
+
     def test_each_request_on_a_connection_has_its_own_user(self):
         connection = self.node.connect(self.tls())
         self.assertEqual(call(connection, "POST", "/append", b"a", **self.login("bob")).value, b"1:a")
