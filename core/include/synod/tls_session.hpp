@@ -43,6 +43,8 @@ class TlsSession {
   // Valid once the session is open: whether a caller of kDialsAdmin has reached a port for users.
   // Such a caller speaks to AdminPort::serve(), not the port's own protocol.
   [[nodiscard]] virtual bool is_for_admin() const { return false; }
+  // Adds the alert close_notify to the output, as HTTPS demands. Write nothing afterwards.
+  virtual void notify_close() {}
 };
 
 SYNOD_PRINTS_NAMES(TlsSession::Phase);

@@ -34,6 +34,14 @@ class HttpProtocol final : public client_detail::PortProtocol {
       std::span<const std::byte> input) const override {
     return login_of(Introduction(input).reader.request());
   }
+  // A client may wait for the 401 before it sends its password (RFC 9110, section 11.6.1).
+  [[nodiscard]] bool precedes_login(std::span<const std::byte> input) const override {
+    const Introduction first(input);
+    const HttpRequest& request = first.reader.request();
+    return first.progress != RequestReader::Progress::kRefused &&
+           !request.authorization.has_value() &&
+           !refusal_of_origin(request, site_->options.origins).has_value();
+  }
   // A browser sends no password when it asks what a page may send.
   [[nodiscard]] Bytes denial(std::span<const std::byte> input,
                              const std::string& why) const override {

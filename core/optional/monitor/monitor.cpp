@@ -196,8 +196,9 @@ absl::StatusOr<std::string> open_with(const NodeCorePtr& node, const std::string
   if (const absl::Status opened = open_reactor(node->executor()); !opened.ok())
     return failed(std::string(opened.message()));
   tcp_detail::TcpAcceptor acceptor(Strand(node->executor()));
-  if (const asio::error_code error = tcp_detail::listen_at(*where, acceptor))
-    return failed(tcp_detail::with_advice(tcp_detail::socket_failure(error)));
+  if (const absl::Status status = tcp_detail::listen_at(*where, Callers::kAnyone, acceptor);
+      !status.ok())
+    return failed(tcp_detail::with_advice(status));
   const std::string bound = tcp_detail::text_of(acceptor.local_endpoint());
   const auto monitor =
       std::make_shared<Monitor>(node, acceptor.release(), std::move(own),

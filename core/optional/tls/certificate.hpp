@@ -1,6 +1,6 @@
 // The name in a certificate, and the check of its chain (ADR 44).
 //
-// Connections have no session resumption, no early data and no fallback to plain TCP. Neither end
+// Connections have no session resumption, no early data and no fallback to plain TCP. Only HTTPS
 // sends close_notify, because frames show their own length.
 #pragma once
 

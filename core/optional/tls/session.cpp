@@ -222,6 +222,13 @@ std::size_t OpenSslSession::read(std::span<std::byte> plain) {
   return filled;
 }
 
+// A second call of SSL_shutdown() would wait for the peer's alert.
+void OpenSslSession::notify_close() {
+  if (phase_ != Phase::kOpen || (SSL_get_shutdown(ssl_.get()) & SSL_SENT_SHUTDOWN) != 0) return;
+  SSL_shutdown(ssl_.get());
+  ERR_clear_error();
+}
+
 void OpenSslSession::write(std::span<const std::byte> plain) {
   if (!stays_open() || plain.empty()) return;
   if (++writes_ % kWritesPerKey == 0) SSL_key_update(ssl_.get(), SSL_KEY_UPDATE_NOT_REQUESTED);

@@ -24,6 +24,7 @@ class OpenSslSession final : public TlsSession {
   void shake_hands() override;
   std::size_t read(std::span<std::byte> plain) override;
   void write(std::span<const std::byte> plain) override;
+  void notify_close() override;
 
   [[nodiscard]] Phase phase() const override { return phase_; }
   [[nodiscard]] const CertificateName& peer() const override { return peer_.name; }

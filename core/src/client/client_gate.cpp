@@ -204,6 +204,8 @@ void ClientGate::on_introduction(const CallerPtr& caller) {
   if (filled >= kIntroductionBytesMax || caller->protocol->is_introduced(caller->input)) {
     const std::optional<Login> login = caller->protocol->login_in(caller->input);
     if (login.has_value()) return check_login(caller, *login);
+    if (caller->protocol->precedes_login(caller->input))
+      return hang_up(caller, caller->protocol->denial(caller->input, kNoLogin));
     return deny(caller, {RefusalReason::kNoCertificate, kNoLogin}, kNoLogin);
   }
   caller->input.resize(std::min(filled + kReadBytes, kIntroductionBytesMax));
@@ -256,6 +258,7 @@ void ClientGate::hang_up(const CallerPtr& caller, Bytes last_words) {
   caller->is_denied = true;
   iovec all = {last_words.data(), last_words.size()};
   (void)caller->handshake.stream->write_now({&all, 1});
+  if (caller->protocol != nullptr) caller->handshake.stream->notify_close();
   caller->handshake.stream->finish_writing();
   // To close a socket with unread requests resets the connection, which can destroy the answer. So
   // the caller hangs up first. One that sends much stays unread until its deadline.

@@ -74,7 +74,10 @@ class ClientLink : public std::enable_shared_from_this<ClientLink> {
   void wake();
   void send(Bytes frame);
   // The peer reads the end of the stream. Requires: no bytes are unsent.
-  void finish_writing() { stream_->finish_writing(); }
+  void finish_writing() {
+    stream_->notify_close();
+    stream_->finish_writing();
+  }
   // Makes the frames of this turn of the strand leave together, after it.
   void gather();
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_; }

@@ -253,7 +253,8 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   ++busy;
   if (caller->user != user) caller = std::make_shared<const Caller>(Caller::client(user));
   request.caller = caller;
-  request.is_of_follower = std::ranges::contains(port->options_.followers, user);
+  request.is_of_follower =
+      user == kOperator || std::ranges::contains(port->options_.followers, user);
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (request.waits()) {

@@ -34,6 +34,10 @@ class LockedTlsSession final : public TlsSession {
     const std::lock_guard lock(mutex_);
     session_->write(plain);
   }
+  void notify_close() override {
+    const std::lock_guard lock(mutex_);
+    session_->notify_close();
+  }
   [[nodiscard]] Phase phase() const override {
     const std::lock_guard lock(mutex_);
     return session_->phase();

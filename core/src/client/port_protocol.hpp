@@ -64,10 +64,12 @@ class PortProtocol {
   virtual ~PortProtocol() = default;
 
   [[nodiscard]] virtual std::shared_ptr<Dialogue> begin(Seat& seat) = 0;
-  // These three concern the first bytes of a TLS caller who has no certificate. The first one
+  // These four concern the first bytes of a TLS caller who has no certificate. The first one
   // tells whether login_in() needs no more of them.
   [[nodiscard]] virtual bool is_introduced(std::span<const std::byte> input) const = 0;
   [[nodiscard]] virtual std::optional<Login> login_in(std::span<const std::byte> input) const = 0;
+  // Whether they are an ordinary step before a login, such as a request that awaits the challenge.
+  [[nodiscard]] virtual bool precedes_login(std::span<const std::byte> input) const = 0;
   // The last bytes for a caller whom the port does not let in. `input` may be empty.
   [[nodiscard]] virtual Bytes denial(std::span<const std::byte> input,
                                      const std::string& why) const = 0;

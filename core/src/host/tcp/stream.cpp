@@ -216,6 +216,12 @@ void Stream::wait_for_room(Done done) {
   });
 }
 
+void Stream::notify_close() {
+  if (session_ == nullptr) return;
+  session_->notify_close();
+  flush();
+}
+
 void Stream::finish_writing() {
   is_finishing_ = true;
   if (output_.empty()) ::shutdown(socket_.native_handle(), SHUT_WR);

@@ -80,6 +80,8 @@ class Stream : public std::enable_shared_from_this<Stream> {
   void wait_writable(Done done);
   // The peer reads the end of the stream after all bytes that the stream took.
   void finish_writing();
+  // With TLS, it sends the alert close_notify. Only finish_writing() may follow, and reads.
+  void notify_close();
   // The pending read ends, with operation_aborted unless it has a result already.
   void cancel_read();
   void close();
