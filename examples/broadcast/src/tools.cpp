@@ -27,7 +27,7 @@ class Sniffer final : private synod::Receiver {
       : life_(life),
         shows_heartbeats_(shows_heartbeats),
         communicator_(synod::Strand(life.io.get_executor()), group,
-                      {.interface = config.interface}) {
+                      {.interface = config.interface, .allow_plain = true}) {  // It only reads.
     if (const absl::Status joined = communicator_.listen(); !joined.ok()) {
       life.finish(examples::kCannotStart, std::string(joined.message()));
       return;
