@@ -211,13 +211,13 @@ TEST(CatchUpScenario, TenReservesAreMadeUpByOneSnapshotAndARangeWhileAppendsKeep
   }
 }
 
-// Node 4 is not a member. It follows the cluster, and node 3 hears only its answers.
+// Node 4 is not a member, but nodes 1 and 2 list it and serve it. Node 3 hears only its answers.
 TEST(CatchUpScenario, ANodeOutsideTheClusterIsASourceIfItIsListed) {
   for (const bool is_listed : {false, true}) {
     SteadyCluster cluster(/*spares=*/1);
     cluster.decorate<CatchUp>();
     cluster.world.vary_options = [is_listed](ReplicaOptions& options) {
-      if (options.id == NodeId(3) && is_listed) options.peers = {NodeId(4)};
+      if (options.id < NodeId(3) || is_listed) options.peers = {NodeId(4)};
       if (options.id == NodeId(4)) options.peers = {NodeId(1), NodeId(2)};
     };
     ASSERT_TRUE(cluster.found(5s));

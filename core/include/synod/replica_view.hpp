@@ -130,8 +130,10 @@ struct ReplicaView : ReplicaStatus {
   // The node has all entries up to this round. A state on disk may not have applied them yet.
   RoundNum settled_to = RoundNum(0);
   bool awaits_members = false;  // The cluster was recovered, and they have not joined yet.
+  // A node that is further says that this one is no member. The own log may not show that yet.
+  bool is_shut_out = false;
   SYNOD_PRINTED_AFTER(ReplicaStatus, mandate_from, genesis, wanted, is_on_disk, settled_to,
-                      awaits_members);
+                      awaits_members, is_shut_out);
 };
 
 SYNOD_PRINTS_AS(PeerLink, to_string);

@@ -89,7 +89,7 @@ class Simulation {
   void heal();
   void demand_liveness();
   void demand_appends();
-  [[nodiscard]] bool is_forgotten(const SimulatedNode& node) const;
+  [[nodiscard]] bool is_outsider(const SimulatedNode& node) const;
   [[nodiscard]] NodeSet awaited_by_clients() const;
   void demand_equal_rounds();
   [[nodiscard]] std::uint64_t aftermath() const;

@@ -102,6 +102,9 @@ void Delegation::Implementation::on_event(const Event& event) {
   } else if (const auto* participation = std::get_if<ParticipationChanged>(&event)) {
     active_ = participation->after == Participation::kActive;
     if (is_outsider()) decide_anew();
+  } else if (std::holds_alternative<Warning>(event) && context_->replica().is_shut_out) {
+    active_ = false;  // The node may still vote, because it cannot apply its own removal.
+    decide_anew();
   }
 }
 

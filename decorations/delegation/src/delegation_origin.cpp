@@ -34,7 +34,7 @@ bool Delegation::Implementation::is_outsider() const {
     return false;
   }
   const ReplicaView view = context_->replica();
-  return view.cluster != nullptr && view.cluster->find(self_) == nullptr;
+  return view.is_shut_out || (view.cluster != nullptr && view.cluster->find(self_) == nullptr);
 }
 
 AppendVerdict Delegation::Implementation::on_append(const AppendRequest& request) {

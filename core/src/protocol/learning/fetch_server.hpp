@@ -17,8 +17,8 @@ class FetchServer {
   FetchServer(Shared& shared, const Learner& learner) : shared_(shared), learner_(learner) {}
 
   // Always sends an answer, which also says how far this node is. Returns the bytes that it counted
-  // against the limit.
-  [[nodiscard]] std::uint64_t serve(NodeId asker, const Fetch& fetch);
+  // against the limit. To the asker, the log seems to end with the round `last`.
+  [[nodiscard]] std::uint64_t serve(NodeId asker, const Fetch& fetch, RoundNum last);
   // Sends the entries above `applied` unasked, if they are so few that asking would cost more.
   void offer(NodeId member, RoundNum applied);
 

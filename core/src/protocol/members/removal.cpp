@@ -1,5 +1,6 @@
 #include "protocol/members/removal.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include <synod/probe.hpp>
@@ -39,7 +40,22 @@ void Removal::settle(bool is_behind) {
   shared_.outbox.send(std::move(missing), Fetch{shared_.prng.next(), RoundNum(1), RoundNum(0)});
 }
 
+// No node has applied more than it has settled, so an answer that says so was cut short.
+void Removal::note_shut_out(const Entries& entries) {
+  const bool is_cut_short = entries.durable_to > entries.settled_to;
+  if (is_cut_short) shut_out_in_ = std::max(shut_out_in_, entries.durable_to);
+  if (!is_cut_short && entries.settled_to >= shut_out_in_) shut_out_in_ = RoundNum(0);
+  if (!is_shut_out()) return notice_.clear();
+  const bool is_stuck = entries.retained_from > learner_.settled_to().next() ||
+                        (!learner_.has_state() && entries.settled_to > RoundNum(0));
+  if (!is_cut_short || !is_stuck || !notice_.empty()) return;
+  notice_ = "this node was removed after round " + to_string(entries.settled_to) +
+            ", and cannot catch up. Add it again, or stop it once `synod wait` succeeds elsewhere";
+  shared_.outbox.event(Warning{notice_});
+}
+
 bool Removal::on(NodeId from, Incarnation incarnation, const Entries& entries) {
+  note_shut_out(entries);
   if (!inquiry_.has_value()) return false;
   const RoundNum last = inquiry_->boundary.previous();
   if (entries.durable_to >= last)

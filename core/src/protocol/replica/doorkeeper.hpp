@@ -37,8 +37,8 @@ class Doorkeeper {
   Sources& sources_;
   const Strangers& strangers_;
   const Fetcher& fetcher_;
-  // A node that joins asks for the log before the state wants it. A short question can cost a
-  // megabyte, so all such callers share this.
+  // A former member may ask for the log up to its removal. A short question can cost a megabyte, so
+  // all such callers share this.
   Allowance answers_to_strangers_{64'000'000};
 
   SYNOD_RECORDED(answers_to_strangers_);

@@ -49,6 +49,7 @@ std::optional<AppendErrorKind> Replica::Implementation::refusal_of(const Append&
   if (shared_.is_shut_down) return AppendErrorKind::kShutDown;
   if (is_too_large(append.entries()[0], shared_.options.limits)) return AppendErrorKind::kTooLarge;
   if (participant_.has_storage_trouble()) return AppendErrorKind::kStorage;
+  if (removal_.is_shut_out()) return AppendErrorKind::kWrongNode;
   if (!may_vote()) {
     // A node that lacks entries may be a member without knowing it.
     const bool is_outsider =

@@ -95,7 +95,11 @@ void Replica::Implementation::on(From from, const Beat& beat) {
   if (knows(from.first)) heed(from, beat);
   follow_leader();
   if (is_last_summary(from.first, beat)) return;
-  shared_.outbox.send(from.first, Echo{beat.sent_at, report()});
+  Echo echo{beat.sent_at, report()};
+  // A removed node would otherwise wait for ever for rounds that it does not get.
+  const RoundNum last = electorates_.last_round_for(from.first, shared_.options.peers);
+  if (last > RoundNum(0)) echo.report.applied = std::min(echo.report.applied, last);
+  shared_.outbox.send(from.first, echo);
 }
 
 void Replica::Implementation::heed(From from, const Beat& beat) {

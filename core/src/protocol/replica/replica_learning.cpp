@@ -174,7 +174,8 @@ void Replica::Implementation::on(From from, const Fetch& fetch) {
   if (growth_.has_open_claim(from.first)) return;
   // The files may hold later rounds than the answer would name (H32).
   if (GrowthCheck::is_question(fetch) && participant_.has_files_aside()) return;
-  doorkeeper_.charge(from.first, fetch_server_.serve(from.first, fetch));
+  const RoundNum last = electorates_.last_round_for(from.first, shared_.options.peers);
+  doorkeeper_.charge(from.first, fetch_server_.serve(from.first, fetch, last));
 }
 
 void Replica::Implementation::on(From from, const Entries& entries) {

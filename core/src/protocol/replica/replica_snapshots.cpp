@@ -9,6 +9,8 @@ namespace synod::protocol {
 
 void Replica::Implementation::on(From from, const SnapshotRequest& request) {
   if (fetcher_.has_differed()) return shared_.outbox.send(from.first, SnapshotChunk{});
+  // A node without a state fetches no entries, but only such an answer tells it of its removal.
+  if (!electorates_.welcomes(from.first)) on(from, Fetch{0, RoundNum(1), RoundNum(0)});
   snapshots_.on(from.first, request);
 }
 

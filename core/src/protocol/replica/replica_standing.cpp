@@ -36,6 +36,7 @@ void Replica::Implementation::update_standing() {
 
 // The most urgent problem comes first.
 std::string Replica::Implementation::participation_detail() const {
+  if (!removal_.notice().empty()) return removal_.notice();
   if (!shared_.skips.pledges.empty()) return why_stuck();
   if (losses_.has_stopped()) return losses_.advice();
   if (failure_ != nullptr) return failure_->detail;
@@ -72,6 +73,7 @@ ReplicaView Replica::Implementation::view() const {
   view.applied = learner_.applied();
   view.is_state_stuck = shared_.is_on_disk && (shared_.state_hangs || feeder_.progress().is_stuck);
   view.is_resting = rest_.is_resting();
+  view.is_shut_out = removal_.is_shut_out();
   view.is_on_disk = shared_.is_on_disk;
   view.settled_to = learner_.settled_to();
   view.durably_applied = learner_.journaled_to();

@@ -230,6 +230,12 @@ bool Electorates::is_outside_from(NodeId node, RoundNum round) const {
   return left == nullptr || left->from <= round;
 }
 
+RoundNum Electorates::last_round_for(NodeId node, std::span<const NodeId> peers) const {
+  if (welcomes(node)) return RoundNum::max();
+  if (const auto* const left = change_in_force(node, RoundNum::max())) return left->from.previous();
+  return std::ranges::contains(peers, node) ? RoundNum::max() : RoundNum(0);
+}
+
 [[gnu::noinline]] void Electorates::add(RoundNum round,
                                         const std::shared_ptr<const Cluster>& cluster) {
   const std::shared_ptr<const Cluster>& before = newest_cluster();

@@ -100,6 +100,9 @@ class Electorates {
   [[nodiscard]] bool was_dismissed(NodeId node) const;
   // Whether the log has `node` as no member in `round`, nor in any later round that it knows.
   [[nodiscard]] bool is_outside_from(NodeId node, RoundNum round) const;
+  // The last round that `node` may learn from this node. A former member may learn the rounds
+  // before its removal. Any other node that is neither welcome nor one of `peers` may learn none.
+  [[nodiscard]] RoundNum last_round_for(NodeId node, std::span<const NodeId> peers) const;
   // The voters that `change` would give.
   [[nodiscard]] Electorate electorate_after(const MembersChange& change) const;
   // Applies an entry that was chosen in `chosen_in`. On every node it takes effect in the first

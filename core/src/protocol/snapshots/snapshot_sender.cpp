@@ -26,11 +26,11 @@ bool SnapshotSender::on(NodeId from, const SnapshotRequest& request) {
     return false;
   }
   if (takes_for_stream(from, request)) return false;
-  if (has_room_for(from) && serve(from, request)) return false;
+  if (serve(from, request)) return false;
   const std::optional<RoundNum> taking = saver_.taking_whole();
-  const bool is_under_way = taking.has_value() && suits(*taking, request);
-  const bool is_coming = has_room_for(from) && !is_busy_for(from) && !saver_.has_trouble() &&
-                         (is_under_way || may_take_for(from, request));
+  const bool is_under_way = taking.has_value() && suits(*taking, from, request);
+  const bool is_coming =
+      !is_busy_for(from) && !saver_.has_trouble() && (is_under_way || may_take_for(from, request));
   tell(is_coming);
   if (!is_coming) {
     keep_for_return(from);
@@ -52,10 +52,11 @@ void SnapshotSender::keep_for_return(NodeId node) {
       Kept{taking->next(), shared_.now.after(kSilenceWhileSlowing * shared_.options.idle_interval)};
 }
 
-bool SnapshotSender::suits(RoundNum snapshot, const SnapshotRequest& request) const {
+bool SnapshotSender::suits(RoundNum snapshot, NodeId asker, const SnapshotRequest& request) const {
   // The receiver's program may no longer read an earlier version.
   return snapshot >= std::max(request.round, learner_.upgraded_in()) &&
-         snapshot.next() >= learner_.retained_from();
+         snapshot.next() >= learner_.retained_from() &&
+         snapshot <= electorates_.last_round_for(asker, shared_.options.peers);
 }
 
 bool SnapshotSender::is_fetching(const Receiver& receiver) const {
@@ -77,22 +78,10 @@ bool SnapshotSender::is_busy_for(NodeId asker) const {
   });
 }
 
-bool SnapshotSender::has_room_for(NodeId asker) const {
-  constexpr std::size_t kGuestsMax = 4;
-  return electorates_.welcomes(asker) || receivers_.contains(asker) ||
-         std::max(receivers_.size(), readings_.size()) < kGuestsMax;
-}
-
-bool SnapshotSender::may_take_for(NodeId asker, const SnapshotRequest& request) {
-  if (!learner_.keeps_state() || learner_.applied() < request.round || saver_.is_receiving()) {
-    return false;
-  }
-  if (electorates_.welcomes(asker)) return true;
-  if (!saver_.is_idle() || !snapshots_for_guests_.is_left(shared_.now)) return false;
-  constexpr std::uint64_t kCheckpointCost = 4u << 20;
-  const std::uint64_t size = saver_.saved().has_value() ? saver_.saved()->size : 0;
-  snapshots_for_guests_.spend(size + kCheckpointCost, shared_.now);
-  return true;
+bool SnapshotSender::may_take_for(NodeId asker, const SnapshotRequest& request) const {
+  const RoundNum last = electorates_.last_round_for(asker, shared_.options.peers);
+  return learner_.keeps_state() && learner_.applied() >= request.round &&
+         learner_.applied() <= last && last > RoundNum(0) && !saver_.is_receiving();
 }
 
 SnapshotSender::Receiver& SnapshotSender::enter(NodeId node, RoundNum snapshot) {
@@ -112,7 +101,7 @@ bool SnapshotSender::serve(NodeId node, SnapshotRequest request) {
   }
   const auto goes_on = [&] { return request.offset > 0 && request.round == offered_->round; };
   const auto will_do = [&](const auto& name) {
-    return name && !name->is_stub && suits(name->round, request);
+    return name && !name->is_stub && suits(name->round, node, request);
   };
   if (!(will_do(offered_) && goes_on()) && !is_busy_for(node) && will_do(saver_.saved())) {
     offered_ = saver_.saved();

@@ -84,12 +84,11 @@ class SnapshotSender {
 
   Receiver& enter(NodeId node, RoundNum snapshot);
   void keep_for_return(NodeId node);
-  [[nodiscard]] bool suits(RoundNum snapshot, const SnapshotRequest& request) const;
+  [[nodiscard]] bool suits(RoundNum snapshot, NodeId asker, const SnapshotRequest& request) const;
   [[nodiscard]] bool is_fetching(const Receiver& receiver) const;
   [[nodiscard]] bool is_heard(const Receiver& receiver) const;
   [[nodiscard]] bool is_busy_for(NodeId asker) const;
-  [[nodiscard]] bool has_room_for(NodeId asker) const;
-  [[nodiscard]] bool may_take_for(NodeId asker, const SnapshotRequest& request);
+  [[nodiscard]] bool may_take_for(NodeId asker, const SnapshotRequest& request) const;
   bool serve(NodeId node, SnapshotRequest request);
   [[nodiscard]] std::uint64_t answer_bytes_max(const SnapshotRequest& request) const;
   void start_reads();
@@ -97,7 +96,8 @@ class SnapshotSender {
   [[nodiscard]] bool takes_for_stream(NodeId node, const SnapshotRequest& request);
   [[nodiscard]] bool may_stream_to(NodeId node, const SnapshotRequest& request) const;
   [[nodiscard]] std::uint32_t recent_streams(NodeId node) const;
-  [[nodiscard]] bool continues(const SnapshotStream& stream, const SnapshotRequest& request) const;
+  [[nodiscard]] bool continues(const SnapshotStream& stream, NodeId node,
+                               const SnapshotRequest& request) const;
   void settle_streams();
   void end_streams(NodeId node);
   [[nodiscard]] bool goes_on(SnapshotStream& stream);
@@ -120,12 +120,10 @@ class SnapshotSender {
   Fifo<SnapshotRead> waiting_reads_;
   Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
   std::map<NodeId, Brake> brakes_;
-  // A node that joins may ask before the state wants it. All such guests share this.
-  Allowance snapshots_for_guests_{1u << 20};
   bool warned_of_guest_ = false;
 
   SYNOD_RECORDED(offered_, receivers_, kept_, readings_, waiting_reads_, sent_bytes_, brakes_,
-                 snapshots_for_guests_, warned_of_guest_, streams_);
+                 warned_of_guest_, streams_);
 };
 
 }  // namespace synod::protocol

@@ -27,7 +27,7 @@ bool SnapshotSender::takes_for_stream(NodeId node, const SnapshotRequest& reques
         stream.has_dropped(request.offset)) {
       return true;
     }
-    has_stream = continues(stream, request);
+    has_stream = continues(stream, node, request);
     if (!has_stream) receivers_.erase(row);
   }
   if (!has_stream) {
@@ -63,9 +63,10 @@ std::uint32_t SnapshotSender::recent_streams(NodeId node) const {
   return shared_.now.since(found->second.heard_at) < pause ? found->second.count : 0;
 }
 
-bool SnapshotSender::continues(const SnapshotStream& stream, const SnapshotRequest& request) const {
+bool SnapshotSender::continues(const SnapshotStream& stream, NodeId node,
+                               const SnapshotRequest& request) const {
   if (!stream.has_begun()) return request.offset == 0 && learner_.applied() >= request.round;
-  return suits(stream.round(), request) && stream.will_have(request.offset) &&
+  return suits(stream.round(), node, request) && stream.will_have(request.offset) &&
          (request.offset == 0 || request.round == stream.round());
 }
 

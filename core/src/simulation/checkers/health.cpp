@@ -101,7 +101,7 @@ bool leaves_a_state_unused(const Workload::Nodes& nodes) {
     if (!node->in_service() || !node->ready()) continue;
     const ReplicaView view = node->view();
     if (node->has_state()) had = std::max(had.value_or(view.applied), view.applied);
-    if (!node->has_state() && view.failure == nullptr)
+    if (!node->has_state() && view.failure == nullptr && !view.is_shut_out)
       needed = std::min(needed, std::max(view.applied, view.floor));
   }
   return had >= needed;

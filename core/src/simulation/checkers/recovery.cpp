@@ -229,7 +229,7 @@ void Simulation::demand_liveness() {
   if (!demand(patience(kStartTimeouts), "I16: a healed node does not start", started)) return;
   const auto have_states = [this] {
     return std::ranges::all_of(nodes_, [this](const auto& node) {
-      return !in_core(*node) || node->has_state() || (node->ready() && is_forgotten(*node));
+      return !in_core(*node) || node->has_state() || (node->ready() && is_outsider(*node));
     });
   };
   if (!demand(patience(kEqualTimeouts), "I16: a node gets no state", have_states)) return;
@@ -379,16 +379,9 @@ void Simulation::demand_appends() {
   }
 }
 
-// A node that is no member and knows no running member has no way to learn: members do not call it.
-bool Simulation::is_forgotten(const SimulatedNode& node) const {
-  const Cluster& members = world_.checker.next_cluster();
-  if (members.find(node.id()) != nullptr) return false;
-  const std::shared_ptr<const Cluster> known = node.view().cluster;
-  return std::ranges::none_of(nodes_, [&](const auto& other) {
-    const NodeId id = other->id();
-    const bool is_known = node.lists(id) || (known != nullptr && known->find(id) != nullptr);
-    return is_known && in_core(*other) && members.find(id) != nullptr;
-  });
+// Only members get the whole log, and snapshots of it.
+bool Simulation::is_outsider(const SimulatedNode& node) const {
+  return world_.checker.next_cluster().find(node.id()) == nullptr;
 }
 
 // Each node of the core must apply the rounds settled so far. More may be settled meanwhile.
@@ -402,7 +395,7 @@ void Simulation::demand_equal_rounds() {
     return std::all_of(nodes_.begin(), nodes_.end(), [this, runs, settled](const auto& node) {
       if (!in_core(*node)) return true;
       if (!node->ready()) return false;
-      if (node->applied() < settled) return is_forgotten(*node);
+      if (node->applied() < settled) return is_outsider(*node);
       // The members that the state wants take part, if they run.
       const Cluster* const wanted = node->view().wanted;
       if (wanted != nullptr && std::ranges::all_of(wanted->members, runs)) return false;
@@ -531,7 +524,7 @@ void Simulation::demand_snapshots() {
   if (options_.snapshot_every_bytes == 0 || brings_its_own_state(options_)) return;
   const auto are_saved = [this] {
     return std::ranges::none_of(nodes_, [this](const auto& node) {
-      return in_core(*node) && node->ready() && node->awaits_snapshot() && !is_forgotten(*node);
+      return in_core(*node) && node->ready() && node->awaits_snapshot() && !is_outsider(*node);
     });
   };
   if (!are_saved())

@@ -140,9 +140,13 @@ std::string Simulation::await_repairs() {
   const auto is_whole = [](const auto& node) {
     return node->in_service() && node->ready() && node->view().floor == RoundNum(0);
   };
+  const auto is_shut_out = [](const auto& node) {
+    return node->ready() && node->view().is_shut_out;
+  };
   const auto are_whole = [&] {
-    return std::ranges::all_of(
-        nodes_, [&](const auto& node) { return !node->in_service() || is_whole(node); });
+    return std::ranges::all_of(nodes_, [&](const auto& node) {
+      return !node->in_service() || is_whole(node) || is_shut_out(node);
+    });
   };
   const auto behind = [this] { return rounds_behind(core_, world_, nodes_); };
   for (std::uint64_t least = ~std::uint64_t{0}; behind() < least;) {
@@ -158,7 +162,8 @@ std::string Simulation::await_repairs() {
     if (node->has_state()) furthest = std::max(furthest, node->applied());
   }
   const auto has_source = [&](const auto& node) {
-    return node->in_service() && !is_whole(node) && node->view().floor <= furthest;
+    return node->in_service() && !is_whole(node) && !is_shut_out(node) &&
+           node->view().floor <= furthest;
   };
   if (world_.checker.can_carry_on(memories)) {
     if (!waits_for_a_floor()) return {};

@@ -11,8 +11,8 @@ namespace {
 class FetchServerTest : public ::testing::Test {
  protected:
   FetchServerTest() { node_.apply_to(3); }
-  Entries serve(std::uint64_t first, std::uint64_t last) {
-    bytes_ = server_.serve(n(2), Fetch{7, r(first), r(last)});
+  Entries serve(std::uint64_t first, std::uint64_t last, RoundNum end = RoundNum::max()) {
+    bytes_ = server_.serve(n(2), Fetch{7, r(first), r(last)}, end);
     return all_of<Entries>(node_.take().messages).at(0);
   }
 
@@ -28,6 +28,14 @@ TEST_F(FetchServerTest, ServesTheRequestedRoundsAndSaysHowFarItIs) {
   ASSERT_EQ(answer.entries.size(), 1u);
   EXPECT_EQ(answer.entries[0].round, r(2));
   EXPECT_EQ(bytes_, room_of(answer.entries[0].entry));
+}
+
+TEST_F(FetchServerTest, ShowsTheLogOnlyAsFarAsTheAskerMayLearnIt) {
+  const Entries answer = serve(1, 9, r(2));
+  EXPECT_EQ(answer.entries.size(), 2u);
+  EXPECT_EQ(answer.settled_to, r(2));
+  EXPECT_TRUE(serve(3, 9, r(2)).entries.empty());
+  EXPECT_TRUE(serve(1, 9, r(0)).entries.empty());
 }
 
 TEST_F(FetchServerTest, StopsAtARoundThatIsOnlyAccepted) {

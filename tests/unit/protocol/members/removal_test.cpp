@@ -45,6 +45,23 @@ TEST_F(RemovalTest, IsReportedOnceWhenAQuorumHoldsEverythingDurably) {
   EXPECT_EQ(removal_.deadline(), Timestamp::max());
 }
 
+TEST_F(RemovalTest, ANodeIsShutOutUntilANodeThatIsAsFarServesIt) {
+  EXPECT_FALSE(answer(2, 2, 9));
+  EXPECT_TRUE(removal_.is_shut_out());
+  EXPECT_EQ(removal_.notice(), "") << "it has all rounds before its removal";
+  EXPECT_FALSE(answer(3, 2, 2));
+  EXPECT_TRUE(removal_.is_shut_out());
+  EXPECT_FALSE(answer(3, 10, 10));
+  EXPECT_FALSE(removal_.is_shut_out());
+}
+
+TEST_F(RemovalTest, ANodeThatWouldNeedALaterSnapshotSaysSoOnce) {
+  const Entries dropped{0, r(3), {}, r(7), r(8), r(20)};
+  for (int i = 0; i < 2; ++i) EXPECT_FALSE(removal_.on(n(2), memory_of(2), dropped));
+  EXPECT_TRUE(removal_.notice().starts_with("this node was removed after round 7"));
+  EXPECT_EQ(all_of<Warning>(parts_.take().events).size(), 1u);
+}
+
 TEST_F(RemovalTest, AsksAgainOnlyThoseThatLackSomething) {
   EXPECT_FALSE(answer(2, 2, 2));
   EXPECT_TRUE(answer(3, 1, 1));

@@ -154,37 +154,26 @@ TEST_F(StrangersTest, AStrangerMakesNoLeaderFillRounds) {
   EXPECT_EQ(nodes_.view(1).applied, r(50));
 }
 
-TEST_F(StrangersTest, StrangersGetALimitedNumberOfBytesASecond) {
-  nodes_.append(1, 2, std::string(640'000, 'x'));
+TEST_F(StrangersTest, AStrangerGetsNeitherEntriesNorASnapshot) {
+  std::size_t got = 0;
+  nodes_.lost = [&got](const Envelope& envelope) {
+    if (const auto* const answer = std::get_if<Entries>(&envelope.message))
+      got += answer->entries.size();
+    if (const auto* const chunk = std::get_if<SnapshotChunk>(&envelope.message))
+      got += chunk->bytes.size();
+    return envelope.to == n(9);
+  };
+  nodes_.step(2, TakeSnapshot{});
   nodes_.run(kMoment);
-  const auto answers_to = [this](std::uint64_t from) {
-    nodes_.kinds.clear();
-    const Deliver fetch{n(from), memory_of(from), Fetch{1, r(1), r(9)}, nodes_.view(2).cluster_id};
-    for (int i = 0; i < 1000; ++i) nodes_.step(2, fetch);
-    nodes_.turn(2);
-    return nodes_.kinds["entries"];
-  };
-  EXPECT_EQ(answers_to(9), 10);
-  EXPECT_EQ(answers_to(8), 0);
-  EXPECT_EQ(answers_to(3), 1000);
-  nodes_.run(std::chrono::seconds(1));
-  EXPECT_EQ(answers_to(8), 10);
-}
-
-TEST_F(StrangersTest, AStrangerRarelyMakesANodeTakeASnapshot) {
-  nodes_.at(2).state.applied.emplace_back(r(1), std::string(8'000'000, 'x'));
-  int snapshots = 0;
-  nodes_.lost = [&](const Envelope& envelope) {
-    const auto* const chunk = std::get_if<SnapshotChunk>(&envelope.message);
-    if (chunk != nullptr && chunk->size > 0) ++snapshots;
-    return false;
-  };
-  for (std::uint64_t id = 2; id < 17; ++id) {
-    say(9, 2, SnapshotRequest{nodes_.view(2).applied, 0});
-    nodes_.append(1, id, "more");
-    nodes_.run(12 * kMoment);
+  for (const Message& question : std::vector<Message>{Fetch{1, r(1), r(9)}, SnapshotRequest{}}) {
+    got = 0;
+    say(9, 2, question);
+    nodes_.run(kMoment);
+    EXPECT_EQ(got, 0u) << describe(question);
+    say(3, 2, question);
+    nodes_.run(kMoment);
+    EXPECT_GT(got, 0u) << describe(question);
   }
-  EXPECT_EQ(snapshots, 2) << "the first costs four seconds of the allowance, the second twelve";
 }
 
 }  // namespace
