@@ -146,8 +146,8 @@ struct Commit {
 
 // --- Learning ------------------------------------------------------------------------------------
 
-// Asks for the committed entries of `first..last`. Any node may ask any other. This affects no
-// promise.
+// Asks for the committed entries of `first..last`. A node that is no member gets at most those
+// before its removal. This affects no promise.
 struct Fetch {
   std::uint64_t nonce = 0;
   RoundNum first;

@@ -15,8 +15,8 @@ std::uint64_t FetchServer::serve(NodeId asker, const Fetch& fetch, RoundNum last
   answer.nonce = fetch.nonce;
   answer.first = fetch.first;
   // A node that checks whether the cluster has grown relies on the true end of the log (H33).
-  const RoundNum settled_to = learner_.settled_to();
-  answer.settled_to = GrowthCheck::is_question(fetch) ? settled_to : std::min(settled_to, last);
+  answer.settled_to = learner_.settled_to();
+  if (!GrowthCheck::is_question(fetch)) answer.settled_to = std::min(answer.settled_to, last);
   // The runner adds entries from the journal only below this round.
   answer.retained_from = last < learner_.retained_from() ? last.next() : learner_.retained_from();
   answer.durable_to = learner_.journaled_to();

@@ -1,6 +1,5 @@
 #include "protocol/members/removal.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include <synod/probe.hpp>
@@ -12,12 +11,10 @@ void Removal::settle(bool is_behind) {
   const ElectoratePtr& electorate = electorates_.at(next);
   if (electorate == nullptr) return inquiry_.reset();  // The node has no state.
   const NodeId self = shared_.options.id;
-  const bool is_member = electorate->has_member(self);
   // If the state wants this node again, its directory is needed.
-  if (is_member || electorates_.welcomes(self)) {
+  if (electorate->has_member(self) || electorates_.welcomes(self)) {
     is_reported_ = false;
-    inquiry_.reset();
-    return;
+    return inquiry_.reset();
   }
   if (is_reported_ || !electorates_.was_dismissed(self)) return;
   // Later successors count, too: the first ones may have been removed and stopped since.
@@ -43,7 +40,7 @@ void Removal::settle(bool is_behind) {
 // No node has applied more than it has settled, so an answer that says so was cut short.
 void Removal::note_shut_out(const Entries& entries) {
   const bool is_cut_short = entries.durable_to > entries.settled_to;
-  if (is_cut_short) shut_out_in_ = std::max(shut_out_in_, entries.durable_to);
+  if (is_cut_short && entries.durable_to > shut_out_in_) shut_out_in_ = entries.durable_to;
   if (!is_cut_short && entries.settled_to >= shut_out_in_) shut_out_in_ = RoundNum(0);
   if (!is_shut_out()) return notice_.clear();
   const bool is_stuck = entries.retained_from > learner_.settled_to().next() ||

@@ -79,9 +79,8 @@ bool SnapshotSender::is_busy_for(NodeId asker) const {
 }
 
 bool SnapshotSender::may_take_for(NodeId asker, const SnapshotRequest& request) const {
-  const RoundNum last = electorates_.last_round_for(asker, shared_.options.peers);
-  return learner_.keeps_state() && learner_.applied() >= request.round &&
-         learner_.applied() <= last && last > RoundNum(0) && !saver_.is_receiving();
+  return learner_.keeps_state() && learner_.applied() >= request.round && !saver_.is_receiving() &&
+         learner_.applied() <= electorates_.last_round_for(asker, shared_.options.peers);
 }
 
 SnapshotSender::Receiver& SnapshotSender::enter(NodeId node, RoundNum snapshot) {
@@ -228,13 +227,12 @@ void SnapshotSender::drop_hopeless() {
     if (row.second.needs_from > learner_.retained_from() || backlog() <= backlog_max) return false;
     SYNOD_MARK("sender.backlog-is-too-large");
     if (row.second.rate_max > 0) brakes_[row.first].wear_out();
-    if (!is_heard(row.second)) return true;  // It may have caught up from another node.
-    if (!is_member && std::exchange(warned_of_guest_, true)) return true;
+    // A silent receiver may have caught up from another node.
+    if (!is_heard(row.second) || !is_member) return true;
     shared_.outbox.event(
         Warning{"node " + to_string(row.first) +
-                " is too slow to catch up from this node's snapshot, and has to begin again: " +
-                (is_member ? "check its network and its disk, or raise Limits::backlog_bytes_max"
-                           : "make it a member, so that the cluster waits for it")});
+                " is too slow to catch up from this node's snapshot, and has to begin again: "
+                "check its network and its disk, or raise Limits::backlog_bytes_max"});
     return true;
   });
 }

@@ -120,10 +120,9 @@ class SnapshotSender {
   Fifo<SnapshotRead> waiting_reads_;
   Allowance sent_bytes_{shared_.options.limits.snapshot_rate_max};
   std::map<NodeId, Brake> brakes_;
-  bool warned_of_guest_ = false;
 
   SYNOD_RECORDED(offered_, receivers_, kept_, readings_, waiting_reads_, sent_bytes_, brakes_,
-                 warned_of_guest_, streams_);
+                 streams_);
 };
 
 }  // namespace synod::protocol
