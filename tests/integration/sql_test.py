@@ -63,6 +63,49 @@ class SqlCase(ProcessCase):
         return [dump_at(node.directory / "sql.db") for node in self.nodes]
 
 
+class Privacy(SqlCase):
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(os.umask, os.umask(0o022))
+        self.make_file("CREATE TABLE cards (number)")
+        self.found()
+
+    def back_up(self, name):
+        self.assertRegex(self.nodes[0].tell(f"backup {self.folder / name}"), "^ok")
+        return next((self.folder / name).glob("backup-*"))
+
+    def assert_modes(self, directory, of_directory, of_files):
+        files = {path.name: path.stat().st_mode & 0o777 for path in directory.iterdir() if path.is_file()}
+        self.assertEqual((directory.stat().st_mode & 0o777, set(files.values())), (of_directory, {of_files}), files)
+
+    def test_only_the_owner_reads_what_is_stored(self):
+        backup = self.back_up("backups")
+        self.assertEqual(tool("export", backup, backup.with_name("plain.db")), (0, ""))
+        for directory in (backup.parent, *(node.directory for node in self.nodes)):
+            self.assert_modes(directory, 0o700, 0o600)
+
+    def test_the_group_reads_where_the_operator_allows_it(self):
+        (self.folder / "shared").mkdir(0o750)
+        self.assertEqual(self.back_up("shared").stat().st_mode & 0o777, 0o640)
+
+    def test_a_start_mends_the_modes_of_an_older_release(self):
+        node = self.nodes[1]
+        node.kill()
+        node.directory.chmod(0o755)
+        for path in node.directory.iterdir():
+            path.chmod(0o644)
+        node.start()
+        self.cluster.wait_until_well()
+        self.assert_modes(node.directory, 0o700, 0o600)
+
+    def test_a_backup_has_no_deleted_row(self):
+        self.assertEqual(self.sql("""WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000)
+                                     INSERT INTO cards SELECT 'card-' || 'of-' || i FROM n""")[0], 0)
+        self.assertIn(b"card-of-", self.back_up("before").read_bytes())
+        self.assertEqual(self.sql("DELETE FROM cards")[0], 0)
+        self.assertEqual(self.back_up("after").read_bytes().count(b"card-of-"), 0)
+
+
 class Moving(SqlCase):
     def test_a_file_moves_in_and_out(self):
         self.make_file(SCHEMA + """CREATE TABLE loose (a); INSERT INTO loose (rowid, a) VALUES (90, zeroblob(3e6));

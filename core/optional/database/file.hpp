@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "base/dangling_link.hpp"
+#include "base/private_files.hpp"
 #include "database/failure.hpp"
 
 namespace synod::database {
@@ -41,7 +42,9 @@ namespace synod::database {
 class File {
  public:
   File(std::string path, int flags)
-      : path_(std::move(path)), descriptor_(::open(path_.c_str(), flags | O_CLOEXEC, 0644)) {
+      : path_(std::move(path)),
+        descriptor_(::open(path_.c_str(), flags | O_CLOEXEC,
+                           (flags & O_CREAT) != 0 ? file_mode_for(path_) : 0)) {
     if (descriptor_ < 0) fail_on_file("open", path_);
   }
   File(const File&) = delete;
@@ -126,7 +129,7 @@ inline void remove_file(const std::string& path) {
 
 inline void make_directories(const std::string& path) {
   std::error_code error;
-  std::filesystem::create_directories(path, error);
+  create_private_directories(path, error);
   if (!error) return;
   if (const std::string link = explain_dangling_link(path); !link.empty()) refuse_call(link);
   fail_on_file("create", path, error.value());

@@ -61,6 +61,7 @@ std::vector<HeadRow> RocksGenerations::open() {
   try {
     lock_.emplace(path_, O_RDONLY).lock(path_);
     std::vector<HeadRow> rows = open_newest();
+    make_private(path_);
     if (live_ != nullptr) measure(*live_);
     return rows;
   } catch (const std::exception&) {

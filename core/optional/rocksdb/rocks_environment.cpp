@@ -66,6 +66,9 @@ class OrderedFileSystem final : public ::rocksdb::FileSystemWrapper {
     const bool is_log = path.ends_with(".log") && database::parent_of(path) == directory_;
     IOStatus status = is_log ? sync_logs_before(path) : IOStatus();
     if (status.ok()) status = target()->NewWritableFile(path, options, file, debug);
+    // RocksDB lets all read what it creates, and has no option for that but one of the process.
+    make_private(database::parent_of(path));
+    make_private(path);
     if (status.ok()) *file = std::make_unique<RetryableFile>(std::move(*file));
     // RocksDB's own way to wait for space does not cover a new log.
     if (is_log && status.IsNoSpace()) status = IOStatus::IOError(status.ToString());

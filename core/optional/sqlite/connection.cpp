@@ -92,7 +92,7 @@ void SqlConnection::set_up_writer(const SqliteOptions& options) {
   }
   check(replace_unsafe_functions(handle(), !options.allow_nondeterminism, entry_));
   run_own("PRAGMA foreign_keys = ON");
-  run_own("PRAGMA secure_delete = FAST");
+  run_own("PRAGMA secure_delete = ON");  // A backup has the free pages too.
   run_own("PRAGMA cache_size = -" + std::to_string(options.cache_bytes / 1024));
   run_own("PRAGMA journal_size_limit = " + std::to_string(options.wal_bytes_max));
 }

@@ -131,8 +131,6 @@ std::vector<HeadRow> SqliteFiles::open_sound_file(const SqlFile& file) {
   if (database::exists(path_) && std::filesystem::file_size(path_) == 1) {
     throw SqlError(SQLITE_NOTADB, "one byte");
   }
-  // SQLite would report the error of a second attempt, which is only for reading.
-  if (!database::exists(path_)) database::create_file(path_);
   std::unique_ptr<SqlConnection> writer = connect_writer(file);
   PageVersions* const versions = writer->versions();
   if (versions != nullptr) check_opened_file(*writer, *versions);
@@ -185,6 +183,9 @@ std::shared_ptr<SqliteLiveFile> SqliteFiles::make_live(std::unique_ptr<SqlConnec
 }
 
 std::unique_ptr<SqlConnection> SqliteFiles::connect_writer(SqlFile file) const {
+  // SQLite would let all read a new file, and report the error of a second attempt, which is only
+  // for reading. Its further files get the mode of this one.
+  if (!database::exists(file.path)) database::create_file(file.path);
   return std::make_unique<SqlConnection>(std::move(file), SqlConnection::Role::kWriter, options_);
 }
 

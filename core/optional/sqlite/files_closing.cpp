@@ -68,6 +68,8 @@ void SqliteFiles::lock_files() {
   database::make_directories(database::parent_of(path_));
   if (!options_.simulated) SqliteOpenFiles::of_process().enter(*this, path_);
   lock_.emplace(path_ + "-lock", O_RDWR | O_CREAT).lock(path_);
+  for (const char* suffix : {"", "-wal", "-shm", "-versions", "-lock"})
+    make_private(path_ + suffix);
 }
 
 void SqliteFiles::unlock_files() {

@@ -13,6 +13,7 @@
 #include <asio/prefer.hpp>
 
 #include "base/dangling_link.hpp"
+#include "base/private_files.hpp"
 #include "host/posix/blocked_signals.hpp"
 #include "protocol/recording/recorder.hpp"
 
@@ -55,7 +56,7 @@ absl::StatusOr<std::string> save_recording_in(const std::string& directory, Node
   const std::filesystem::path path =
       std::filesystem::absolute(directory, error) /
       (prefix + absl::FormatTime("%Y%m%dT%H%M%E6SZ.recording", time, absl::UTCTimeZone()));
-  std::filesystem::create_directories(directory, error);
+  create_private_directories(directory, error);
   if (!error && !write_recording(path, parts)) {
     error.assign(errno, std::generic_category());
     if (error != std::errc::file_exists) ::unlink(path.c_str());

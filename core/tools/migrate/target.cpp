@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/private_files.hpp"
 #include "host/shared/system_seed.hpp"
 #include "tools/journal/new_journal.hpp"
 #include "tools/migrate/path_lock.hpp"
@@ -103,6 +104,7 @@ absl::Status write_whole(const fs::path& target, const std::vector<std::string>&
   std::error_code error;
   fs::create_directory(draft, error);
   if (error) return failure_at(draft, error);
+  make_private(draft, /*is_new=*/true);
   const PathLock lock(draft);
   if (lock.is_held_by_another()) {
     return absl::FailedPreconditionError("another migration is writing " + draft.string());

@@ -31,6 +31,17 @@ Bytes file_piece(std::string_view name, std::uint64_t offset = 0, std::uint64_t 
   return piece;
 }
 
+TEST(RocksDirectories, OnlyTheOwnerEntersThem) {
+  namespace fs = std::filesystem;
+  const RocksDriver own({});
+  const fs::path path = own.folder().path() / "new";
+  for (int start = 0; start < 2; ++start) {
+    ASSERT_TRUE(rocksdb(path)->open().ok());
+    EXPECT_EQ(fs::status(path).permissions(), fs::perms::owner_all);
+    fs::permissions(path, fs::perms::others_read | fs::perms::others_exec, fs::perm_options::add);
+  }
+}
+
 TEST(RocksDirectories, ForeignFilesAreRefusedUnchanged) {
   const RocksDriver own({});
   const std::filesystem::path& path = own.folder().path();

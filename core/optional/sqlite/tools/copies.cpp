@@ -156,6 +156,7 @@ bool PlainConnection::copy_to(const std::string& target, bool is_for_node) {
                            is_for_node ? "PRAGMA auto_vacuum = 2" : "PRAGMA auto_vacuum = 0", -1,
                            &pragma, nullptr));
   sqlite3_finalize(pragma);
+  database::create_file(target);  // SQLite would let all read it.
   const std::string vacuum =
       "VACUUM INTO '" + absl::StrReplaceAll(database::resolved(target), {{"'", "''"}}) + "'";
   const int code = sqlite3_exec(handle_.get(), vacuum.c_str(), nullptr, nullptr, nullptr);

@@ -33,7 +33,7 @@ constexpr const char* kUsage = R"(usage: synod-sqlite VERB ...
 
 If indexes use your own collations or functions, give found and rewrite --extension LIBRARY, a
 loadable extension of SQLite that defines them. Otherwise the pages get no checksums.
-New files, also those of the nodes, get the modes that the umask allows, not those of FILE.
+Only their owner may read new files, and also the group in a directory with the mode 0750.
 The exit status is 0, 1 after a failure, or 2 for wrong arguments.
 )";
 

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "base/dangling_link.hpp"
+#include "base/private_files.hpp"
 #include "host/posix/holders.hpp"
 #include "host/posix/outside_mark.hpp"
 #include "host/posix/retried.hpp"
@@ -57,7 +58,10 @@ bool is_deleted(int file, int flags = 0) {
 // Opens a file that no other program inherits. It avoids the numbers of the standard streams: if
 // the program has closed one of these, what it prints would otherwise end up in the journal.
 int open_at(int directory, const char* name, int flags) {
-  const int number = retried([&] { return ::openat(directory, name, flags | O_CLOEXEC, 0644); });
+  struct stat parent = {};
+  if ((flags & O_CREAT) != 0) (void)::fstat(directory, &parent);
+  const mode_t mode = file_mode_in(parent.st_mode);
+  const int number = retried([&] { return ::openat(directory, name, flags | O_CLOEXEC, mode); });
   if (number < 0 || number > STDERR_FILENO) return number;
   const int higher = ::fcntl(number, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
   const int code = errno;
@@ -157,7 +161,7 @@ static absl::Status create_durably(const std::filesystem::path& path) {
   for (; each.has_relative_path() && !std::filesystem::exists(each, error);) {
     parents.push_back(each = each.parent_path());
   }
-  std::filesystem::create_directories(path, error);
+  create_private_directories(path, error);
   if (error) {
     const std::string link = explain_dangling_link(path);
     return link.empty() ? failure("create " + path.string(), error.value())
@@ -216,6 +220,8 @@ absl::Status Directory::lock() {
     return errno == EWOULDBLOCK ? in_use() : failure("lock " + path_, errno);
   }
   lock_ = std::move(file);
+  // Only a journal has a mark. A directory for backups may hold other files of its user.
+  if (::faccessat(directory, "mark", F_OK, 0) == 0) make_all_private(path_);
   const std::optional<std::uint32_t> sector = direct_sector_bytes(number);
   sector_bytes_ = sector.value_or(sector_bytes_);
   writes_directly_ = writes_directly_ && sector.has_value();
