@@ -12,9 +12,16 @@ namespace {
 
 constexpr std::string_view kBlanks = " \t\n\v\f\r";
 
+// Unicode's property Bidi_Control. These characters can make a terminal show a line backwards.
+bool changes_direction(char32_t code) {
+  return code == 0x061c || code == 0x200e || code == 0x200f || (code >= 0x202a && code <= 0x202e) ||
+         (code >= 0x2066 && code <= 0x2069);
+}
+
 // Some readers end a line at U+2028 and U+2029.
 bool is_control_code(char32_t code) {
-  return code < ' ' || (code >= 0x7f && code < 0xa0) || code == 0x2028 || code == 0x2029;
+  if (code < 0xa0) return code < ' ' || code >= 0x7f;
+  return code == 0x2028 || code == 0x2029 || changes_direction(code);
 }
 
 std::string with_escapes(std::string_view text, std::string_view reserved, char control,

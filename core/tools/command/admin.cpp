@@ -12,6 +12,8 @@
 #include <absl/functional/function_ref.h>
 #include <absl/strings/str_join.h>
 
+#include <synod/text.hpp>
+
 #include "serve/config/typed_text.hpp"
 #include "tools/command/command.hpp"
 
@@ -153,7 +155,7 @@ bool is_ok(const Answer& answer) { return answer.result == kOk; }
 Answer await_health(const Call& call, std::chrono::steady_clock::time_point deadline) {
   const Answer health = repeat_until(deadline, [&] { return check_health(call); }, is_ok);
   if (health.result == kOk || health.result == kError) return health;
-  return {kFailed, "not healthy within --timeout: " + health.text};
+  return {kFailed, "not healthy within --timeout: " + printable_text(health.text)};
 }
 
 }  // namespace

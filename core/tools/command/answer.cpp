@@ -11,6 +11,7 @@
 #include <synod/text.hpp>
 
 #include "tools/command/command.hpp"
+#include "tools/shared/output.hpp"
 
 namespace synod::command {
 namespace {
@@ -136,11 +137,13 @@ int print(const Call& call, const Answer& answer) {
     Json all = answer.fields;
     all["result"] = kResultNames[answer.result];
     all["text"] = answer.text;
-    std::cout << all.dump(2, ' ', false, Json::error_handler_t::replace) << std::endl;
+    std::cout << all.dump(2, ' ', /*ensure_ascii=*/true, Json::error_handler_t::replace)
+              << std::endl;
   } else if (answer.result == kOk) {
-    std::cout << answer.text << std::endl;
+    std::cout << tools::printable_lines(answer.text) << std::endl;
   } else {
-    std::cerr << "synod: " << kResultNames[answer.result] << ": " << answer.text << std::endl;
+    std::cerr << "synod: " << kResultNames[answer.result] << ": "
+              << tools::printable_lines(answer.text) << std::endl;
   }
   if (!std::cout) std::perror("synod: the command has run, but its answer cannot be written");
   // The command has run, so a script must not take it as failed.

@@ -6,6 +6,8 @@
 #include <cstdarg>
 #include <cstdio>
 
+#include <synod/text.hpp>
+
 namespace synod::tools {
 namespace {
 
@@ -19,6 +21,15 @@ namespace {
 }
 
 }  // namespace
+
+std::string printable_lines(std::string_view text) {
+  std::string lines;
+  for (std::size_t end = 0; (end = text.find_first_of("\n\t")) != text.npos;) {
+    lines += printable_text(text.substr(0, end)) + text[end];
+    text.remove_prefix(end + 1);
+  }
+  return lines + printable_text(text);
+}
 
 void Output::print_line(std::string_view line) {
   write(Stream::kResults, line);
@@ -42,7 +53,11 @@ void Output::remark(const char* format, ...) {
 void StandardOutput::write(Stream stream, std::string_view text) {
   if (text.empty()) return;
   if (stream == Stream::kRemarks) flush();  // Keeps the order if both go to one file.
-  std::fwrite(text.data(), 1, text.size(), stream == Stream::kResults ? stdout : stderr);
+  constexpr std::string_view kRedraw = "\r\x1b[K";
+  const bool redraws = stream == Stream::kRemarks && text.starts_with(kRedraw);
+  const std::size_t kept = redraws ? kRedraw.size() : 0;
+  const std::string shown = std::string(text.substr(0, kept)) + printable_lines(text.substr(kept));
+  std::fwrite(shown.data(), 1, shown.size(), stream == Stream::kResults ? stdout : stderr);
 }
 
 void StandardOutput::flush() { std::fflush(stdout); }

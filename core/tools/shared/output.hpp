@@ -40,6 +40,10 @@ class Output {
   [[gnu::format(printf, 2, 3)]] void remark(const char* format, ...);
 };
 
+// As printable_text(), but it keeps newlines and tabs. All that the programs print passes through
+// it. Text of a user must have lost its newlines before.
+[[nodiscard]] std::string printable_lines(std::string_view text);
+
 // Prints the text, and drops the fields.
 class StandardOutput final : public Output {
  public:

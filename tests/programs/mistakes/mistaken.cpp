@@ -40,6 +40,7 @@ int recurse(int depth) {
 std::int64_t misbehave(const std::string& name) {
   if (std::getenv("CORRECTED") != nullptr) return 0;
   if (name == "throw") throw std::runtime_error("no \"such\" <account>\n{a=\\b} \xff");
+  if (name == "forge") throw std::runtime_error("ann\x1b[2K\r\nFORGED \xe2\x80\xae\xc2\x9b");
   if (name == "abort") std::abort();
   if (name == "killed") (void)std::raise(SIGKILL);  // As the kernel does for lack of memory.
   if (name == "large" && ::access("short-of-memory", F_OK) == 0) throw std::bad_alloc();
@@ -153,8 +154,9 @@ int run_server(const Words& words, ForState... for_state) {
 // Prints one line for each name: the number, or the error.
 int run_client(const Words& words) {
   asio::thread_pool thread(1);
-  synod::Client<InMemory> client(
-      thread, {.nodes = synod::split_list(words[1]), .timeout = std::chrono::minutes(2)});
+  synod::Client<InMemory> client(thread, {.nodes = synod::split_list(words[1]),
+                                          .cluster = "mistakes",
+                                          .timeout = std::chrono::minutes(2)});
   for (const std::string& name : Words(words.begin() + 2, words.end())) {
     const absl::StatusOr<std::int64_t> number =
         words[0] != "count" ? client.async_append(name, asio::use_future).get()

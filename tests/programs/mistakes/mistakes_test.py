@@ -125,6 +125,19 @@ class Cluster(ProcessCase):
 
 
 class Throw(Cluster):
+    def test_its_text_can_forge_no_output(self):
+        self.call("append", "forge")
+        node = self.nodes[0]
+        node.process.wait_for(f"cannot apply round {node.status_with('failed_round')['failed_round']}")
+        outputs = [node.process.output()]
+        for words in (["status"], ["failure"], ["wait"], ["--json", "status"], ["--json", "wait"]):
+            done = subprocess.run([COMMAND, "--admin", "1/admin.sock", "--timeout", "2", *words], cwd=self.folder,
+                                  capture_output=True, check=False)
+            outputs.append((done.stdout + done.stderr).decode())
+        for output in outputs:
+            self.assertIn("FORGED", output)
+            self.assertNotRegex(output, "[\x1b\r\x9b\u202e]|\nFORGED")
+
     def test_it_is_named_backed_up_and_skipped(self):
         caller = self.call("append", "throw")
         status = [node.status_with("failed_round") for node in self.nodes][0]

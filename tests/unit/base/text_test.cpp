@@ -37,6 +37,8 @@ TEST(TextInput, ALineOfAFileNamesItsFlaw) {
 
 TEST(TextOutput, LettersStayAndTheRestIsEscaped) {
   EXPECT_EQ(quote_text("東京 \"a\\\n\xe9"), R"("東京 \x22a\\\x0a\xe9")");
+  EXPECT_EQ(printable_text("a\xe2\x80\xae\xe2\x81\xa6\xd8\x9c\xc2\x9b"),
+            R"(a\xe2\x80\xae\xe2\x81\xa6\xd8\x9c\xc2\x9b)");
   EXPECT_EQ(printable_text("é\\\t\u2028"), R"(é\\x09\xe2\x80\xa8)");
   EXPECT_EQ(printable_text("é\n\xc2\x85\xff", ' '), R"(é  \xff)");
   EXPECT_EQ(unescape_text(R"(C:\dir\x4\xzz\)"), R"(C:\dir\x4\xzz\)");
