@@ -23,7 +23,9 @@ class Pipeline {
   static constexpr int kOpenAppends = 32'768;
 
   Pipeline(asio::io_context& io, const std::string& node)
-      : client_(io, {.nodes = {node}, .timeout = std::chrono::minutes(1)}) {
+      : client_(
+            io,
+            {.nodes = {node}, .cluster = "synod-calculator", .timeout = std::chrono::minutes(1)}) {
     for (int count = 0; count < kOpenAppends; ++count) append();
   }
 

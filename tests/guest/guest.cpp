@@ -77,7 +77,7 @@ struct Guest {
     synod::ClientPort port(node);
     require(port.listen("localhost:0").ok());
     const std::string address = "localhost" + port.address().substr(port.address().rfind(':'));
-    synod::Client<Sum> client(pool, {.nodes = {address}, .timeout = kPatience});
+    synod::Client<Sum> client(pool, {.nodes = {address}, .cluster = "guest", .timeout = kPatience});
     const int sum = client.async_append(1000, asio::use_future).get().value();
     require(client.async_close(asio::use_future).get().ok());
     return sum;

@@ -105,6 +105,7 @@ class AppendAllTest : public ::testing::Test {
     EXPECT_TRUE(port.listen("127.0.0.1:0").ok());
     constexpr Duration kMinutes = std::chrono::minutes(4);
     return {.nodes = {port.address()},
+            .cluster = "accounts",
             .timeout = kMinutes,
             .patience = kMinutes,
             .ordered = is_ordered};

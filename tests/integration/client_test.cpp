@@ -107,7 +107,7 @@ class ClientTest : public ::testing::Test {
 };
 
 TEST_F(ClientTest, AppendsAndAsks) {
-  Client<Account> client(threads_.io, {.nodes = addresses_});
+  Client<Account> client(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
   EXPECT_EQ(client.async_append(Deposit{10}, asio::use_future).get().value_or(-1), 10);
   EXPECT_EQ(client.async_append(Save{5}, asio::use_future).get().value_or("?"), "now 15");
   EXPECT_EQ(client.async_ask(AtLeast{15}, asio::use_future).get().value_or(false), true);
@@ -120,7 +120,8 @@ TEST_F(ClientTest, AppendsAndAsks) {
 
 TEST_F(ClientTest, ManyAtOnceTakeEffectOnceEach) {
   // All time-outs begin at once, so one that can end would test the machine's speed.
-  Client<Account> client(threads_.io, {.nodes = addresses_, .timeout = std::chrono::hours(1)});
+  Client<Account> client(
+      threads_.io, {.nodes = addresses_, .cluster = "accounts", .timeout = std::chrono::hours(1)});
   constexpr int kDeposits = 5000;  // The table does not hold the outcomes of all.
   std::vector<std::future<absl::StatusOr<std::int64_t>>> totals;
   for (int i = 0; i < kDeposits; ++i) {
@@ -141,7 +142,8 @@ TEST_F(ClientTest, AnAnswerThatGetsLostDoublesNothing) {
   Cutter second(io, addresses_[1], 3);
   std::thread cutting([&io] { io.run(); });
   {
-    Client<Account> client(threads_.io, {.nodes = {first.address(), second.address()}});
+    Client<Account> client(threads_.io,
+                           {.nodes = {first.address(), second.address()}, .cluster = "accounts"});
     for (std::int64_t total = 1; total <= 20; ++total) {
       const auto told = client.async_append(Deposit{1}, asio::use_future).get();
       ASSERT_TRUE(told.ok()) << told.status();
@@ -155,15 +157,16 @@ TEST_F(ClientTest, AnAnswerThatGetsLostDoublesNothing) {
 
 TEST_F(ClientTest, GoesOnWithTheNextNodeWhereOneIsGone) {
   const std::vector<std::string> nodes = {"127.0.0.1:1", addresses_[0], addresses_[1]};
-  Client<Account> client(threads_.io, {.nodes = nodes});
+  Client<Account> client(threads_.io, {.nodes = nodes, .cluster = "accounts"});
   EXPECT_EQ(client.async_append(Deposit{1}, asio::use_future).get().value_or(-1), 1);
   ports_[0].reset();
   EXPECT_EQ(client.async_append(Deposit{1}, asio::use_future).get().value_or(-1), 2);
 }
 
 TEST_F(ClientTest, SaysThatNothingHappenedWhereNoNodeWasReached) {
-  Client<Account> client(threads_.io,
-                         {.nodes = {"127.0.0.1:1"}, .timeout = std::chrono::milliseconds(50)});
+  Client<Account> client(
+      threads_.io,
+      {.nodes = {"127.0.0.1:1"}, .cluster = "accounts", .timeout = std::chrono::milliseconds(50)});
   const auto told = client.async_append(Deposit{1}, asio::use_future).get();
   const std::optional<AppendError> error = append_error(told.status());
   ASSERT_TRUE(error.has_value());
@@ -173,7 +176,8 @@ TEST_F(ClientTest, SaysThatNothingHappenedWhereNoNodeWasReached) {
 }
 
 TEST_F(ClientTest, RefusesMoreThanItMayHold) {
-  Client<Account> client(threads_.io, {.nodes = {"127.0.0.1:1"}, .requests_max = 1});
+  Client<Account> client(threads_.io,
+                         {.nodes = {"127.0.0.1:1"}, .cluster = "accounts", .requests_max = 1});
   auto waiting = client.async_ask(AtLeast{1}, asio::use_future);
   const auto refused = client.async_ask(AtLeast{1}, asio::use_future).get();
   EXPECT_EQ(kind_of_error(refused.status()), AppendErrorKind::kOverloaded);
@@ -197,6 +201,11 @@ TEST_F(ClientTest, AsksOnlyNodesOfTheClusterThatItNames) {
   const ClusterId identity = cluster_.nodes[0]->async_status(asio::use_future).get().cluster_id;
   Client<Account> by_identity(threads_.io, {.nodes = nodes, .cluster_id = identity});
   EXPECT_EQ(by_identity.async_append(Deposit{1}, asio::use_future).get().value_or(-1), 2);
+
+  Client<Account> nameless(threads_.io, {.nodes = nodes});
+  const absl::Status refused = nameless.async_append(Deposit{1}, asio::use_future).get().status();
+  EXPECT_TRUE(std::string(refused.message()).contains("ClientOptions::cluster is empty"))
+      << refused;
 
   Client<Account> wrong(threads_.io, {.nodes = {port.address()}, .cluster = "accounts"});
   const auto told = wrong.async_append(Deposit{1}, asio::use_future).get();
@@ -233,7 +242,7 @@ TEST(Client, AppendsWhatConvertsToAnEntry) {
   EXPECT_EQ(node.async_append(Deposit{3}, asio::use_future).get().value_or(-1), 3);
   ClientPort port(node);
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
-  Client<Ledger> client(threads.io, {.nodes = {port.address()}});
+  Client<Ledger> client(threads.io, {.nodes = {port.address()}, .cluster = "accounts"});
   EXPECT_EQ(client.async_append(Deposit{4}, asio::use_future).get().value_or(-1), 7);
   EXPECT_EQ(client.async_append("a note", asio::use_future).get().value_or(-1), 7);
   ASSERT_TRUE(node.async_shut_down(asio::use_future).get().ok());
@@ -248,7 +257,7 @@ TEST(Client, HearsHowLongAnEntryMayBe) {
   ASSERT_TRUE(node.async_start(asio::use_future).get().ok());
   ClientPort port(node);
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
-  Client<Ledger> client(threads.io, {.nodes = {port.address()}});
+  Client<Ledger> client(threads.io, {.nodes = {port.address()}, .cluster = "accounts"});
   const auto told = client.async_append(std::string(65, 'a'), asio::use_future).get();
   EXPECT_EQ(kind_of_error(told.status()), AppendErrorKind::kTooLarge);
   EXPECT_NE(told.status().message().find("Limits::entry_bytes_max, 64 bytes"), std::string::npos)
@@ -264,7 +273,7 @@ struct Throws {
 };
 
 TEST_F(ClientTest, ACommandThatThrowsEndsItsOwnAppendOnly) {
-  Client<Account> client(threads_.io, {.nodes = addresses_});
+  Client<Account> client(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
   const auto told = client.async_append(Throws{}, asio::use_future).get();
   EXPECT_EQ(kind_of_error(told.status()), AppendErrorKind::kAlreadyApplied);
   EXPECT_EQ(client.async_append(Deposit{1}, asio::use_future).get().value_or(-1), 2);
@@ -278,8 +287,8 @@ struct NoEntry {
 
 // A caller may look at the fate of whatever failed.
 TEST_F(ClientTest, WhatCannotBeAppendedHasAFateToo) {
-  Client<Account> client(threads_.io, {.nodes = addresses_});
-  Client<Account> lost(threads_.io, {.nodes = {"nowhere"}});
+  Client<Account> client(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
+  Client<Account> lost(threads_.io, {.nodes = {"nowhere"}, .cluster = "accounts"});
   for (const absl::Status& status :
        {client.async_append(NoEntry{}, asio::use_future).get().status(),
         lost.async_append(Deposit{1}, asio::use_future).get().status(),
@@ -295,7 +304,7 @@ TEST_F(ClientTest, ATooLongRequestIsRefusedAndTheOthersGoOn) {
   // Enough for a query, and too little for an entry.
   ClientPort narrow(*cluster_.nodes[0], {.request_bytes_max = 30});
   ASSERT_TRUE(narrow.listen("127.0.0.1:0").ok());
-  Client<Account> client(threads_.io, {.nodes = {narrow.address()}});
+  Client<Account> client(threads_.io, {.nodes = {narrow.address()}, .cluster = "accounts"});
   const auto told = client.async_append(Deposit{1}, asio::use_future).get();
   EXPECT_EQ(kind_of_error(told.status()), AppendErrorKind::kTooLarge);
   EXPECT_NE(told.status().message().find("request_bytes_max"), std::string::npos);
@@ -317,7 +326,7 @@ TEST(ClientPort, ClosesWithItsNode) {
 TEST(Client, NamesWhatIsWrongWithItsOptions) {
   Threads threads;
   for (const std::vector<std::string>& nodes : {std::vector<std::string>{}, {"nowhere"}}) {
-    Client<Account> client(threads.io, {.nodes = nodes});
+    Client<Account> client(threads.io, {.nodes = nodes, .cluster = "accounts"});
     const auto told = client.async_append(Deposit{1}, asio::use_future).get();
     EXPECT_EQ(told.status().code(), absl::StatusCode::kInvalidArgument);
     EXPECT_NE(told.status().message().find("ClientOptions::nodes"), std::string::npos);
@@ -325,7 +334,7 @@ TEST(Client, NamesWhatIsWrongWithItsOptions) {
 }
 
 asio::awaitable<void> wait_in_an_append(asio::io_context& io, std::shared_ptr<int> /*held*/) {
-  const ClientOptions options{.nodes = {"127.0.0.1:1"}};
+  const ClientOptions options{.nodes = {"127.0.0.1:1"}, .cluster = "accounts"};
   Client<Account> client(io, options);
   const Deposit deposit{1};
   (void)co_await client.async_append(deposit, asio::use_awaitable);
@@ -346,7 +355,7 @@ TEST(Client, ACoroutineThatWaitsInACallEndsWithItsContext) {
 // Nothing is left to do between two requests, so that a program may end.
 TEST_F(ClientTest, KeepsNoContextAtWorkWhileNothingIsAsked) {
   asio::io_context io;
-  Client<Account> client(io, {.nodes = addresses_});
+  Client<Account> client(io, {.nodes = addresses_, .cluster = "accounts"});
   for (std::int64_t expected = 1; expected <= 2; ++expected) {
     std::int64_t total = 0;
     client.async_append(Deposit{1},

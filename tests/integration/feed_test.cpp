@@ -79,14 +79,14 @@ TEST_F(FeedOfNodesTest, AClientFindsTheNodeThatHasTheEntriesOrStartsFromAView) {
   for (const std::int64_t amount : all) deposit_and_compact(amount);
   EXPECT_TRUE(absl::IsOutOfRange(amounts_at(*nodes_[0], RoundNum(0)).status()));
   EXPECT_EQ(amounts_at(*nodes_[2], RoundNum(0)).value(), all);
-  Client<Account> client(threads_.io, {.nodes = addresses_});
+  Client<Account> client(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
   EXPECT_EQ(amounts_at(client, RoundNum(0)).value(), all);
 
   const auto total =
       async_read_with_round(*nodes_[1], kLinearizable, total_of, asio::use_future).get();
   ASSERT_EQ(total.value().value, 6);
   release_feed(*nodes_[2], total->round);
-  Client<Account> late(threads_.io, {.nodes = addresses_});
+  Client<Account> late(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
   const absl::Status gone = amounts_at(late, RoundNum(0)).status();
   EXPECT_TRUE(absl::IsOutOfRange(gone)) << gone;
   const auto answer = late.async_ask_with_round(AtLeast{6}, {}, asio::use_future).get();
@@ -98,7 +98,7 @@ TEST_F(FeedOfNodesTest, AClientFindsTheNodeThatHasTheEntriesOrStartsFromAView) {
 
 TEST_F(FeedOfNodesTest, APositionNamesItsClusterAndAWrongOneIsAnError) {
   deposit_and_compact(1);
-  Client<Account> client(threads_.io, {.nodes = addresses_});
+  Client<Account> client(threads_.io, {.nodes = addresses_, .cluster = "accounts"});
   const FeedPosition right =
       client.async_ask_with_round(AtLeast{1}, {}, asio::use_future).get().value().position();
   EXPECT_EQ(right.cluster, nodes_[2]->async_status(asio::use_future).get().cluster_id);

@@ -88,7 +88,10 @@ class Cancelling : public ::testing::Test {
   }
   ClientOptions through(ClientPort& port) {
     EXPECT_TRUE(port.listen("127.0.0.1:0").ok());
-    return {.nodes = {port.address()}, .timeout = kLongWait, .patience = kLongWait};
+    return {.nodes = {port.address()},
+            .cluster = "accounts",
+            .timeout = kLongWait,
+            .patience = kLongWait};
   }
 
   static constexpr Duration kLongWait = std::chrono::minutes(4);
@@ -212,8 +215,9 @@ TEST_F(Cancelling, ASignalAfterTheEndDoesNothing) {
 }
 
 TEST_F(Cancelling, AClientsAppendThatWasNotSentDoesNotHappen) {
-  Client<Account> client(io_,
-                         {.nodes = {members_on_free_ports(1)[0].address}, .timeout = kLongWait});
+  Client<Account> client(io_, {.nodes = {members_on_free_ports(1)[0].address},
+                               .cluster = "accounts",
+                               .timeout = kLongWait});
   Total call;
   client.async_append(Deposit{1}, call.token());
   io_.poll();
@@ -260,7 +264,8 @@ TEST_F(Cancelling, TheCallerKeepsAHandlerThatItPassedByName) {
 
 TEST(ForkedClient, CanBeDestroyed) {
   asio::io_context io;
-  auto client = std::make_unique<Client<Account>>(io, ClientOptions{.nodes = {"127.0.0.1:1"}});
+  auto client = std::make_unique<Client<Account>>(
+      io, ClientOptions{.nodes = {"127.0.0.1:1"}, .cluster = "accounts"});
   const pid_t child = ::fork();
   if (child == 0) {
     client.reset();

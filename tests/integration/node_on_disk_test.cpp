@@ -369,7 +369,7 @@ TEST_F(StateOnDisk, ServesClientsAndObservers) {
   });
   ClientPort port(*nodes_[0]);
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
-  Client<Book> client(threads_.io, {.nodes = {port.address()}});
+  Client<Book> client(threads_.io, {.nodes = {port.address()}, .cluster = "accounts"});
   EXPECT_EQ(client.async_append(Deposit{5}, asio::use_future).get().value(), 5);
   EXPECT_TRUE(client.async_ask(AtLeast{5}, asio::use_future).get().value());
   EXPECT_FALSE(client.async_ask(AtLeast{6}, asio::use_future).get().value());

@@ -50,8 +50,9 @@ TEST(OrderedAppendsTest, AClientGoesOnInOrderAtTheNextNode) {
   auto first = std::make_unique<ClientPort>(*cluster.nodes[0]);
   ClientPort second(*cluster.nodes[1]);
   ASSERT_TRUE(first->listen("127.0.0.1:0").ok() && second.listen("127.0.0.1:0").ok());
-  Client<Account> client(threads.io,
-                         {.nodes = {first->address(), second.address()}, .ordered = true});
+  Client<Account> client(
+      threads.io,
+      {.nodes = {first->address(), second.address()}, .cluster = "accounts", .ordered = true});
   Totals totals;
   for (int i = 0; i < 2000; ++i)
     totals.push_back(client.async_append(Deposit{1}, asio::use_future));

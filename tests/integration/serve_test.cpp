@@ -116,7 +116,8 @@ TEST_F(ServeTest, ServesAClientUntilASignalComes) {
   options.log = [&](const std::string& line) {
     if (!line.starts_with("serving clients at ")) return;
     EXPECT_TRUE(std::filesystem::is_socket(directory + "/admin"));
-    client.emplace(executor, ClientOptions{.nodes = {line.substr(line.rfind(' ') + 1)}});
+    client.emplace(executor,
+                   ClientOptions{.nodes = {line.substr(line.rfind(' ') + 1)}, .cluster = "served"});
     client->async_append(MyEntry{7}, [&](absl::StatusOr<int> result) {
       outcome = std::move(result);
       client->async_close([](const absl::Status&) { std::raise(SIGTERM); });
@@ -147,7 +148,7 @@ TEST_F(ServeTest, RefusesNewEntriesOfCallersAndClientsUntilTheUpgrade) {
   std::future<void> caller;
   const auto call = [&node](const std::string& address) {
     const asio::any_io_executor executor = node->get_executor();
-    Client<Second> client(executor, {.nodes = {address}});
+    Client<Second> client(executor, {.nodes = {address}, .cluster = "served"});
     const Second::Entry lend = Lend{};
     EXPECT_THAT(node->async_append(lend, asio::use_future).get().status().ToString(),
                 HasSubstr("needs version 1"));

@@ -57,7 +57,10 @@ class WaitingQueries : public ::testing::Test {
     for (std::size_t i = 0; i < count; ++i) add(i, {-1});
   }
   Client<Counters>& connect(Duration patience = 1min, bool trust_queries = false) {
-    ClientOptions options{.timeout = kLong, .patience = patience, .trust_queries = trust_queries};
+    ClientOptions options{.cluster = "accounts",
+                          .timeout = kLong,
+                          .patience = patience,
+                          .trust_queries = trust_queries};
     for (const auto& port : ports_) options.nodes.push_back(port->address());
     options.trace = [this](const std::string& line) {
       if (line.find("wait until") != std::string::npos) ++waits_;

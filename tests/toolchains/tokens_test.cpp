@@ -100,7 +100,7 @@ TEST_F(Tokens, AnErasedHandlerServesTheCallsOfANode) {
 TEST_F(Tokens, AnErasedHandlerServesTheCallsOfAClient) {
   ClientPort port(node_);
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
-  Client<Bank> client(io_, {.nodes = {port.address()}});
+  Client<Bank> client(io_, {.nodes = {port.address()}, .cluster = "accounts"});
   EXPECT_EQ(ERASED(Or<std::int64_t>, client.async_append(Deposit{2}, std::move(done))).value(), 2);
   EXPECT_TRUE(ERASED(Or<bool>, client.async_ask(AtLeast{2}, std::move(done))).value());
   EXPECT_TRUE(ERASED(absl::Status, client.async_close(std::move(done))).ok());
@@ -126,7 +126,7 @@ TEST_F(Tokens, AnErasedHandlerKeepsItsExecutorAndItsSlot) {
 TEST_F(Tokens, CancelAfterNeedsNoTimerOfTheCaller) {
   std::optional<absl::Status> stopped;
   std::optional<Or<std::int64_t>> total;
-  Client<Bank> client(io_, {.nodes = {members_on_free_ports(1)[0].address}});
+  Client<Bank> client(io_, {.nodes = {members_on_free_ports(1)[0].address}, .cluster = "accounts"});
   const std::chrono::milliseconds soon(1);
   node_.async_wait_stopped(asio::cancel_after(soon, [&](absl::Status why) { stopped = why; }));
   client.async_append(Deposit{1},

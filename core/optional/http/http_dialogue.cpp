@@ -101,7 +101,9 @@ std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& reques
 
 void HttpDialogue::submit(Route route, Payload body, bool waits) {
   client_detail::Request request;
-  if (route.group != 0) request.name = seat_.cluster_name() + '/' + std::to_string(route.group);
+  // The group's own state decodes the JSON, so any kind will do.
+  if (route.group != 0)
+    request.name = seat_.cluster_name() + '/' + std::to_string(route.group) + ":*";
   request.within = route.timeout;
   if (route.action == Action::kAppend) {
     request.what.emplace<client_detail::AppendMessage>().entry.is_first = true;

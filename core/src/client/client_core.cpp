@@ -25,6 +25,11 @@ std::string mistake_in_options(const ClientOptions& options) {
       return "ClientOptions::nodes: " + node + " is not of the form HOST:PORT";
     }
   }
+  // A certificate or a login names its cluster too.
+  if (options.cluster.empty() && options.cluster_id == ClusterId() && options.tls == nullptr) {
+    return "ClientOptions::cluster is empty: name the cluster, so that a wrong address cannot lead "
+           "to another service";
+  }
   if (options.tls != nullptr && options.tls->name().user.empty()) {
     return "a client needs the certificate of a user, but this one names " +
            describe(options.tls->name());

@@ -87,7 +87,7 @@ int main() {
   const absl::StatusOr<long> first = node.async_append(Addition{20}, asio::use_future).get();
   auto port = std::make_unique<synod::ClientPort>(node);
   const absl::Status listening = port->listen("127.0.0.1:0");
-  synod::Client<Sum> client(io, {.nodes = {port->address()}});
+  synod::Client<Sum> client(io, {.nodes = {port->address()}, .cluster = "consumer"});
   const absl::StatusOr<long> second =
       asio::co_spawn(io, add(client, Addition{22}), asio::use_future).get();
   const absl::Status closed = client.async_close(asio::use_future).get();

@@ -132,7 +132,7 @@ int run_tally_client(const Words& words) {
   if (group.value() == 0) {
     talk(synod::Client<Tally>(pool, options), rest);
   } else {
-    talk(groups::GroupClient(pool.get_executor(), options).group<Tally>(group), rest);
+    talk(groups::GroupClient(pool.get_executor(), options).group<Tally>(group, "*"), rest);
   }
   return 0;
 }

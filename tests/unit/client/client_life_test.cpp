@@ -58,6 +58,7 @@ class ClientLifeTest : public ::testing::Test {
   ClientLifeTest() {
     EXPECT_TRUE(port.listen("127.0.0.1:0").ok());
     options.nodes = {port.address()};
+    options.cluster = "counted";
   }
 
   // An append of a client that is there for nothing else.

@@ -139,6 +139,7 @@ TEST(ClientFeed, LeavesASilentConnectionButWaitsAtANodeThatAnswersQuestions) {
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
   Client<Sum> client(
       io, {.nodes = {"127.0.0.1:" + std::to_string(mute.local_endpoint().port()), port.address()},
+           .cluster = "held",
            .patience = std::chrono::milliseconds(200)});
   client.async_follow(RoundNum(1), {.wait = kFollowWaitMax}, [](const auto& /*page*/) {});
   ASSERT_TRUE(run_until(io, [&] { return !held.empty(); }));
@@ -153,6 +154,7 @@ TEST(ClientPipeline, APortTakesAllAppendsWhoseOutcomesTheClusterCanKeep) {
   ClientPort port(io.get_executor(), std::make_unique<HoldingService>(held));
   ASSERT_TRUE(port.listen("127.0.0.1:0").ok());
   Client<Sum> client(io, {.nodes = {port.address()},
+                          .cluster = "held",
                           .timeout = std::chrono::hours(1),
                           .patience = std::chrono::hours(1)});
   const auto append = [&client] {

@@ -87,7 +87,7 @@ class ClientVersions : public ::testing::Test {
   }
   template <class S>
   Client<S> connect() {
-    return {io_, {.nodes = {address_}, .timeout = std::chrono::minutes(1)}};
+    return {io_, {.nodes = {address_}, .cluster = "shelf", .timeout = std::chrono::minutes(1)}};
   }
   std::string append(auto& client, auto entry) {
     return text_of(await<Number>([&](auto done) { client.async_append(entry, done); }));

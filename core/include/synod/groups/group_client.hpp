@@ -14,11 +14,12 @@
 // The client ends a session that has been idle for a third of session_timeout, if it has other
 // requests then.
 //
-// An ordinary Client reaches one group under a cluster name like "shop/7", at the ports of that
-// group's members.
+// An ordinary Client reaches one group under a cluster name like "shop/7" or "shop/7:KIND", at the
+// ports of that group's members.
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <utility>
 
 #include <synod/client.hpp>
@@ -51,9 +52,12 @@ class GroupClient {
   // created, or is removed. The result is only a handle: it sends nothing by itself, and its
   // destructor ends nothing. Its async_close() ends the group's pending requests and its present
   // session; a later append opens a new one.
+  //
+  // The machines refuse the calls unless the group is of `kind`. An empty one stands for the first
+  // kind that they offer, and "*" for any.
   template <class S>
-  [[nodiscard]] Client<S> group(GroupId id) const {
-    return Client<S>(core_of(id));
+  [[nodiscard]] Client<S> group(GroupId id, std::string kind = {}) const {
+    return Client<S>(core_of(id, std::move(kind)));
   }
 
   // As Host::async_create() and Host::async_remove(): void(absl::Status). PermissionDenied: the
@@ -90,7 +94,7 @@ class GroupClient {
         token,
         InitiationAt<ClientCorePtr, client_calls::executor_of, decltype(start)>(core_, start));
   }
-  [[nodiscard]] ClientCorePtr core_of(GroupId id) const;
+  [[nodiscard]] ClientCorePtr core_of(GroupId id, std::string kind) const;
   [[nodiscard]] static Payload creation(GroupId id, const GroupPlan& plan);
   [[nodiscard]] static Payload removal(GroupId id);
   static void order(const ClientCorePtr& core, Payload order,

@@ -18,6 +18,7 @@ struct GroupCall {
   bool wants_leader = false;
   client_detail::ClientRouter::Reply reply;
   QueryObserverPtr observer = nullptr;
+  std::string kind = {};  // As GroupTarget::kind.
 
   // On the port's strand. The request has had no effect here.
   void refuse(AppendErrorKind kind, std::string why, Payload hint = {});

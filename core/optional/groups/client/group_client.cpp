@@ -13,23 +13,23 @@ namespace {
 // What a Client sees of one group.
 class GroupHandle final : public ClientCore {
  public:
-  GroupHandle(std::shared_ptr<GroupClientCore> client, GroupId group)
-      : client_(std::move(client)), group_(group) {}
+  GroupHandle(std::shared_ptr<GroupClientCore> client, LaneKey key)
+      : client_(std::move(client)), key_(std::move(key)) {}
 
   [[nodiscard]] const Strand& strand() const override { return client_->strand(); }
   void begin(Begin request, client_calls::Done done, const CancellationPtr& cancellation) override {
-    if (group_ != GroupId(0))
-      return client_->begin_in(group_, request, std::move(done), cancellation);
+    if (key_.first != GroupId(0))
+      return client_->begin_in(key_, request, std::move(done), cancellation);
     done(append_request::invalid("group 0 is that of the machines, and serves no clients"));
   }
-  void note_refused_append() override { client_->note_refused_append_in(group_); }
+  void note_refused_append() override { client_->note_refused_append_in(key_); }
   void close(GroupClientCore::Closed done) override {
-    if (done) client_->close_group(group_, std::move(done));
+    if (done) client_->close_group(key_, std::move(done));
   }
 
  private:
   std::shared_ptr<GroupClientCore> client_;
-  GroupId group_;
+  LaneKey key_;
 };
 
 // An order travels as a query, whose errors all say that it had no effect.
@@ -60,8 +60,9 @@ GroupClient::~GroupClient() {
   if (core_ != nullptr) client_calls::close(core_, nullptr);
 }
 
-ClientCorePtr GroupClient::core_of(GroupId id) const {
-  return std::make_shared<GroupHandle>(std::static_pointer_cast<GroupClientCore>(core_), id);
+ClientCorePtr GroupClient::core_of(GroupId id, std::string kind) const {
+  return std::make_shared<GroupHandle>(std::static_pointer_cast<GroupClientCore>(core_),
+                                       LaneKey(id, std::move(kind)));
 }
 
 Payload GroupClient::creation(GroupId id, const GroupPlan& plan) {

@@ -60,10 +60,10 @@ absl::Status GroupClientCore::refusal() const {
                                   : "too many requests are waiting (ClientOptions::requests_max)"});
 }
 
-void GroupClientCore::begin_in(GroupId group, Begin request, client_calls::Done done,
+void GroupClientCore::begin_in(const LaneKey& key, Begin request, client_calls::Done done,
                                const CancellationPtr& cancellation) {
   if (absl::Status refused = refusal(); !refused.ok()) return done(std::move(refused));
-  const GroupLanePtr lane = lane_of(group);
+  const GroupLanePtr lane = lane_of(key);
   ++pending_;
   auto counted = [this, own = lane.get(),
                   then = std::move(done)](absl::StatusOr<Payload> result) mutable {
@@ -81,16 +81,17 @@ void GroupClientCore::begin_in(GroupId group, Begin request, client_calls::Done 
   act();
 }
 
-void GroupClientCore::note_refused_append_in(GroupId group) {
+void GroupClientCore::note_refused_append_in(const LaneKey& key) {
   if (!options_.ordered || is_closed_ || !guard_.refusal().empty()) return;
-  const GroupLanePtr lane = lane_of(group);
+  const GroupLanePtr lane = lane_of(key);
   lane->requests().note_refused_append();
   drive(lane);
 }
 
-GroupLanePtr GroupClientCore::lane_of(GroupId group) {
-  GroupLanePtr& lane = lanes_[group];
-  if (lane == nullptr) lane = std::make_shared<GroupLane>(group, lane_options_, machines_);
+GroupLanePtr GroupClientCore::lane_of(const LaneKey& key) {
+  GroupLanePtr& lane = lanes_[key];
+  if (lane == nullptr)
+    lane = std::make_shared<GroupLane>(key.first, lane_options_, machines_, key.second);
   return lane;
 }
 
@@ -187,7 +188,7 @@ void GroupClientCore::retire_idle_lanes() {
       close_lane(lane, nullptr);
     } else if (is_in_vain || is_surplus) {
       idle_.erase(idle_.begin());
-      lanes_.erase(lane->group());
+      lanes_.erase(lane->key());
     } else {
       return;
     }
@@ -195,7 +196,7 @@ void GroupClientCore::retire_idle_lanes() {
 }
 
 void GroupClientCore::close_lane(const GroupLanePtr& lane, Closed done) {
-  lanes_.erase(lane->group());
+  lanes_.erase(lane->key());
   ++ending_;
   lane->requests().close(AsioRuntime::boot_time(),
                          [this, then = std::move(done)](const absl::Status& ended) mutable {
@@ -209,9 +210,9 @@ void GroupClientCore::close_lane(const GroupLanePtr& lane, Closed done) {
   drive(lane);
 }
 
-void GroupClientCore::close_group(GroupId group, Closed done) {
+void GroupClientCore::close_group(const LaneKey& key, Closed done) {
   if (guard_.refuses_to_close(done)) return;
-  const auto found = lanes_.find(group);
+  const auto found = lanes_.find(key);
   if (found == lanes_.end()) return done(absl::OkStatus());
   close_lane(GroupLanePtr(found->second), std::move(done));
   act();
@@ -221,7 +222,7 @@ void GroupClientCore::close(Closed done) {
   if (guard_.refuses_to_close(done)) return;
   is_closed_ = true;
   if (done) closers_.push_back(std::move(done));
-  for (const auto& [group, lane] : std::map(lanes_)) {
+  for (const auto& [key, lane] : std::map(lanes_)) {
     if (!idle_.contains({lane->idle_since, lane})) close_lane(lane, nullptr);
   }
   act();

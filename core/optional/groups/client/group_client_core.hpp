@@ -29,14 +29,14 @@ class GroupClientCore final : public ClientCore,
   GroupClientCore(const asio::any_io_executor& executor, ClientOptions options,
                   GroupClientOptions more);
 
-  void begin_in(GroupId group, Begin request, client_calls::Done done,
+  void begin_in(const LaneKey& key, Begin request, client_calls::Done done,
                 const CancellationPtr& cancellation);
-  void note_refused_append_in(GroupId group);
-  void close_group(GroupId group, Closed done);
+  void note_refused_append_in(const LaneKey& key);
+  void close_group(const LaneKey& key, Closed done);
 
   [[nodiscard]] const Strand& strand() const override { return strand_; }
   void begin(Begin request, client_calls::Done done, const CancellationPtr& cancellation) override {
-    begin_in(GroupId(0), request, std::move(done), cancellation);
+    begin_in({GroupId(0), ""}, request, std::move(done), cancellation);
   }
   void note_refused_append() override {}
   void close(Closed done) override;
@@ -44,7 +44,7 @@ class GroupClientCore final : public ClientCore,
 
  private:
   [[nodiscard]] absl::Status refusal() const;
-  [[nodiscard]] GroupLanePtr lane_of(GroupId group);
+  [[nodiscard]] GroupLanePtr lane_of(const LaneKey& key);
   // Sends what the lane has, and files it as active or idle.
   void drive(const GroupLanePtr& lane);
   void close_lane(const GroupLanePtr& lane, Closed done);
@@ -70,7 +70,7 @@ class GroupClientCore final : public ClientCore,
   Strand strand_;
   client_detail::Timer timer_{strand_};
   MachineTable machines_{options_, strand_, *this};
-  std::map<GroupId, GroupLanePtr> lanes_;              // Those that are not closed.
+  std::map<LaneKey, GroupLanePtr> lanes_;              // Those that are not closed.
   std::set<GroupLanePtr> active_;                      // They have requests, or end their session.
   std::set<std::pair<Timestamp, GroupLanePtr>> idle_;  // The others, unless their order is broken.
   std::size_t pending_ = 0;                            // Requests of the application.

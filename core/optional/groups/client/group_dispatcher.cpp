@@ -51,6 +51,7 @@ GroupDispatcher::GroupDispatcher(Host& host, const GroupPortOptions& options)
 
 void GroupDispatcher::offer(std::string kind, GroupPort::ServiceMaker maker) {
   post_to(machines()->executor(), [self = shared_from_this(), kind = std::move(kind), maker] {
+    if (self->makers_.empty()) self->first_kind_ = kind;
     self->makers_[kind] = maker;
   });
 }
@@ -61,6 +62,7 @@ void GroupDispatcher::route(const client_detail::Request& request, ClientRouter:
   GroupCall call{request, target.has_value() && target->wants_leader, std::move(reply),
                  std::move(observer)};
   if (!target.has_value()) return refuse_name(call);
+  call.kind = target->kind.empty() ? first_kind_ : target->kind;
   if (target->group == GroupId(0)) return obey(std::move(call), check);
   if (waiting_.size() >= kOpenQuestionsMax && !host_->knows(target->group)) {
     return call.refuse(AppendErrorKind::kOverloaded, "too many unknown groups are being looked up");
@@ -78,10 +80,9 @@ void GroupDispatcher::refuse_name(GroupCall& call) const {
   const std::string& own = machines()->cluster_name();
   const std::string& name = call.request.name;
   if (name.empty() || name == own || name.starts_with(own + "/")) {
-    return call.refuse(
-        AppendErrorKind::kInvalid,
-        "this port serves many groups: use a GroupClient, or name one group, as in \"" + own +
-            "/7\"");
+    return call.refuse(AppendErrorKind::kInvalid,
+                       std::string(kNamesNoGroup) +
+                           ": use a GroupClient, or name one group, as in \"" + own + "/7\"");
   }
   call.reply(to_status(*client_detail::misdirected(call.request, own, ClusterId())), nullptr);
 }
@@ -149,16 +150,15 @@ void GroupDispatcher::on_located(GroupId group, const absl::StatusOr<GroupLocati
                       describe(group) + " does not run on machine " + to_string(route.from),
                       to_payload(route));
   }
-  const auto offered = makers_.find(location->kind);
-  if (offered == makers_.end()) {
+  if (!makers_.contains(location->kind)) {
     return refuse_all(group, AppendErrorKind::kInvalid,
                       describe(group) +
                           " serves no clients: there is no GroupPort::offer() for the kind \"" +
                           location->kind + "\"");
   }
-  host_->open(group, [weak = weak_from_this(), group, maker = offered->second,
+  host_->open(group, [weak = weak_from_this(), group, kind = location->kind,
                       route = std::move(route)](const absl::StatusOr<AnyNode>& node) mutable {
-    if (const auto self = weak.lock()) self->on_opened(group, maker, std::move(route), node);
+    if (const auto self = weak.lock()) self->on_opened(group, kind, std::move(route), node);
   });
 }
 
@@ -179,11 +179,21 @@ void GroupDispatcher::on_absent(GroupId group, const absl::Status& status) {
 }
 
 // If the group has just moved or gone, the client's next attempt learns that.
-void GroupDispatcher::on_opened(GroupId group, GroupPort::ServiceMaker maker, GroupRoute route,
+void GroupDispatcher::on_opened(GroupId group, const std::string& kind, GroupRoute route,
                                 const absl::StatusOr<AnyNode>& node) {
   if (!node.ok())
     return refuse_all(group, AppendErrorKind::kNoState, std::string(node.status().message()));
-  courier_->deliver(*node, maker, std::move(route), take(group));
+  GroupCalls calls;
+  for (GroupCall& call : take(group)) {
+    if (call.kind == kind || call.kind == kAnyKind) {
+      calls.push_back(std::move(call));
+      continue;
+    }
+    call.refuse(AppendErrorKind::kInvalid,
+                describe(group) + " is of the kind \"" + kind + "\", not \"" + call.kind +
+                    "\": correct the id, or name the kind in GroupClient::group()");
+  }
+  courier_->deliver(*node, makers_.at(kind), std::move(route), std::move(calls));
 }
 
 GroupCalls GroupDispatcher::take(GroupId group) {

@@ -49,7 +49,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   void locate(GroupId group);
   void on_located(GroupId group, const absl::StatusOr<GroupLocation>& location);
   void on_absent(GroupId group, const absl::Status& status);
-  void on_opened(GroupId group, GroupPort::ServiceMaker maker, GroupRoute route,
+  void on_opened(GroupId group, const std::string& kind, GroupRoute route,
                  const absl::StatusOr<AnyNode>& node);
   [[nodiscard]] GroupCalls take(GroupId group);
   void refuse_all(GroupId group, AppendErrorKind kind, const std::string& why,
@@ -63,6 +63,7 @@ class GroupDispatcher final : public std::enable_shared_from_this<GroupDispatche
   const bool clients_change_groups_;
   const std::shared_ptr<GroupCourier> courier_;
   std::map<std::string, GroupPort::ServiceMaker> makers_;  // By kind.
+  std::string first_kind_;
   std::map<GroupId, Waiting> waiting_;
   std::size_t waiting_calls_ = 0;
   std::uint64_t arrivals_ = 0;

@@ -16,8 +16,12 @@ constexpr Duration kInsistence = std::chrono::seconds(1);
 
 }  // namespace
 
-GroupLane::GroupLane(GroupId group, const ClientOptions& options, MachineTable& machines)
-    : group_(group), machines_(machines), requests_(options, system_seed()) {}
+GroupLane::GroupLane(GroupId group, const ClientOptions& options, MachineTable& machines,
+                     std::string kind)
+    : group_(group),
+      kind_(std::move(kind)),
+      machines_(machines),
+      requests_(options, system_seed()) {}
 
 void GroupLane::send(Timestamp now) {
   if (requests_.idle()) return;
@@ -26,14 +30,14 @@ void GroupLane::send(Timestamp now) {
   if (next_ != nullptr) return;
   if (at_ == nullptr) choose();
   if (at_ == nullptr) return;
-  losses_ = at_->losses();
+  if (std::exchange(losses_, at_->losses()) != at_->losses()) omits_kind_ = false;
   if (!at_->is_up()) return at_->dial();
   while (at_->has_room(requests_.in_flight())) {
     const client_detail::Request* const request = requests_.next_to_send(now);
     if (request == nullptr) return;
     // Each member has a feed of its own.
     const bool follows = std::holds_alternative<client_detail::FollowRequest>(request->what);
-    at_->send(*request, {group_, !follows && now >= insists_until_},
+    at_->send(*request, {group_, !follows && now >= insists_until_, omits_kind_ ? "" : kind_},
               {weak_from_this(), visit_, request->number});
   }
 }
@@ -72,6 +76,7 @@ void GroupLane::leave(const std::string& why) {
   next_ = nullptr;
   last_ = std::exchange(at_, nullptr);
   ++visit_;
+  omits_kind_ = false;
   requests_.set_node_count(members_.empty() ? machines_.links().size() : members_.size());
   requests_.left_node(why);
 }
@@ -98,6 +103,9 @@ void GroupLane::on(Timestamp now, const LaneTicket& ticket, client_detail::Answe
   GroupRoute route;
   if (!answer.error.has_value()) {
     turns_ = failures_ = 0;
+  } else if (!kind_.empty() && answer.error->detail.starts_with(kNamesNoGroup)) {
+    omits_kind_ = true;
+    return requests_.turned_away(ticket.number);
   } else if (from_bytes(answer.value.bytes(), route)) {
     is_absent_ = route.machines.empty();
     if (!is_absent_ && follow(now, ticket.number, route)) return;

@@ -5,12 +5,16 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "groups/client/machine_table.hpp"
 #include "requests/client_requests.hpp"
 
 namespace synod::groups {
+
+// A group, and the kind that the caller expects of it.
+using LaneKey = std::pair<GroupId, std::string>;
 
 // The requests retry as those of any client. The lane only chooses their machine: the leader, or
 // another member while that fails.
@@ -21,7 +25,8 @@ namespace synod::groups {
 class GroupLane final : public std::enable_shared_from_this<GroupLane> {
  public:
   // `options` name no nodes.
-  GroupLane(GroupId group, const ClientOptions& options, MachineTable& machines);
+  GroupLane(GroupId group, const ClientOptions& options, MachineTable& machines,
+            std::string kind = {});
 
   // Leaves a machine that has failed, and sends what is ready.
   void send(Timestamp now);
@@ -32,6 +37,8 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   void on_denied(Timestamp now, const MachineLink& link, const client_detail::Answer& denial);
 
   [[nodiscard]] GroupId group() const { return group_; }
+  [[nodiscard]] const std::string& kind() const { return kind_; }
+  [[nodiscard]] LaneKey key() const { return {group_, kind_}; }
   [[nodiscard]] client_detail::ClientRequests& requests() { return requests_; }
   // The requests that end now do so because the group does not exist.
   [[nodiscard]] bool is_absent() const { return is_absent_; }
@@ -47,6 +54,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   [[nodiscard]] bool follow(Timestamp now, std::uint64_t number, const GroupRoute& route);
 
   const GroupId group_;
+  const std::string kind_;
   MachineTable& machines_;
   client_detail::ClientRequests requests_;
   MachineLinkPtr at_;    // Null between two visits.
@@ -59,6 +67,7 @@ class GroupLane final : public std::enable_shared_from_this<GroupLane> {
   std::size_t turns_ = 0;        // Routes followed since the last success.
   Timestamp insists_until_;      // Until then, any member shall serve the requests.
   bool is_absent_ = false;
+  bool omits_kind_ = false;  // The process at `at_` is of release 0.4, which refuses any kind.
 };
 using GroupLanePtr = std::shared_ptr<GroupLane>;
 

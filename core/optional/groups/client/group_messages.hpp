@@ -19,12 +19,18 @@ namespace synod::groups {
 struct GroupTarget {
   GroupId group;
   bool wants_leader = false;  // Another member shall turn the request away.
+  std::string kind = {};      // The group must have it. Empty: the first one that the port offers.
 };
+
+// For requests that the group's own state decodes by name, as those of HTTP.
+inline constexpr std::string_view kAnyKind = "*";
+// How a port begins to refuse a name that selects no group.
+inline constexpr std::string_view kNamesNoGroup = "this port serves many groups";
 
 [[nodiscard]] inline std::string name_of(const GroupTarget& target, const std::string& cluster) {
   if (target.group == GroupId(0)) return cluster + "/groups";
   return cluster + "/" + std::to_string(target.group.value()) +
-         (target.wants_leader ? "/leader" : "");
+         (target.wants_leader ? "/leader" : "") + (target.kind.empty() ? "" : ":") + target.kind;
 }
 
 // Empty unless name_of() gives `name` for this cluster.
@@ -33,7 +39,9 @@ struct GroupTarget {
   if (name.size() <= cluster.size()) return std::nullopt;
   std::uint64_t id = 0;
   (void)std::from_chars(name.data() + cluster.size() + 1, name.data() + name.size(), id);
-  const GroupTarget target{GroupId(id), name.ends_with("/leader")};
+  const std::size_t colon = name.find(':', cluster.size());
+  const GroupTarget target{GroupId(id), name.substr(0, colon).ends_with("/leader"),
+                           std::string(colon == name.npos ? "" : name.substr(colon + 1))};
   return name == name_of(target, cluster) ? std::optional(target) : std::nullopt;
 }
 

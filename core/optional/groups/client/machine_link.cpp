@@ -144,7 +144,7 @@ std::optional<client_detail::Request> MachineLink::repeat_of(std::uint64_t numbe
   std::optional<client_detail::Request> repeat = lane->requests().repeat_of(found->second.number);
   if (!repeat.has_value()) return std::nullopt;
   repeat->number = number;
-  repeat->name = name_of({lane->group(), false}, options_.cluster);
+  repeat->name = name_of({lane->group(), false, lane->kind()}, options_.cluster);
   return repeat;
 }
 

@@ -30,7 +30,7 @@ TEST_F(GroupClientTest, OneAddressLeadsToGroupsOfAllStatesOnAllMachines) {
       client.group<Account>(GroupId(2)).async_ask(AtLeast{10}, asio::use_future).get().value());
   EXPECT_FALSE(
       client.group<Account>(GroupId(2)).async_ask(AtLeast{11}, asio::use_future).get().value());
-  Client<Rope> rope = client.group<Rope>(GroupId(7));
+  Client<Rope> rope = client.group<Rope>(GroupId(7), "rope");
   EXPECT_EQ(rope.async_append(std::string("a"), asio::use_future).get().value(), "a");
   EXPECT_EQ(rope.async_append(std::string("b"), asio::use_future).get().value(), "ab");
 

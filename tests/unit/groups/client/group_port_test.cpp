@@ -111,7 +111,22 @@ TEST_F(GroupPortTest, ServesOnlyTheKindsThatItOffers) {
   GroupClient& client = connect(client_options());
   EXPECT_THAT(message_of(deposit(client, 1).get().status()),
               HasSubstr("no GroupPort::offer() for the kind \"private\""));
-  EXPECT_THAT(message_of(deposit(client, 2).get().status()), HasSubstr("different states"));
+  EXPECT_THAT(message_of(deposit(client, 2, 1, "mistaken").get().status()),
+              HasSubstr("different states"));
+}
+
+TEST_F(GroupPortTest, AGroupTakesNoEntryOfAnotherKind) {
+  start_all();
+  create(1, plan({1}));
+  create(2, plan({1}, "movable"));
+  GroupClient& client = connect(client_options());
+  EXPECT_THAT(message_of(deposit(client, 2).get().status()),
+              HasSubstr("is of the kind \"movable\", not \"account\""));
+  EXPECT_THAT(message_of(deposit(client, 1, 1, "movable").get().status()),
+              HasSubstr("is of the kind \"account\", not \"movable\""));
+  EXPECT_EQ(deposit(client, 1).get().value(), 1);
+  EXPECT_EQ(deposit(client, 2, 1, "movable").get().value(), 1);
+  EXPECT_EQ(deposit(client, 2, 1, "*").get().value(), 2);
 }
 
 TEST_F(GroupPortTest, AnOrdinaryClientReachesOneGroupByItsName) {
@@ -128,7 +143,7 @@ TEST_F(GroupPortTest, AnOrdinaryClientReachesOneGroupByItsName) {
     return total;
   };
   EXPECT_EQ(append_to("shop/7").value(), 5);
-  for (const char* const name : {"", "shop", "shop/0", "shop/07"}) {
+  for (const char* const name : {"shop", "shop/0", "shop/07"}) {
     EXPECT_THAT(message_of(append_to(name).status()), HasSubstr("serves many groups")) << name;
   }
   EXPECT_THAT(message_of(append_to("shop/8").status()), HasSubstr("group 8"));

@@ -18,7 +18,7 @@ TEST_F(GroupWaitingTest, ManyQueriesWaitBesideAppendsAndOutliveTheirMachine) {
   // Just after the start, a machine may not yet be able to name the others' client ports.
   ClientOptions options = client_options();
   options.nodes = {address(1), address(2), address(3)};
-  Client<Counters> counters = connect(options).group<Counters>(GroupId(7));
+  Client<Counters> counters = connect(options).group<Counters>(GroupId(7), "counters");
   ASSERT_EQ(counters.async_append(Count{-1}, asio::use_future).get(), absl::OkStatus());
   std::vector<std::future<absl::StatusOr<std::int64_t>>> answers;
   answers.reserve(kWaiters);

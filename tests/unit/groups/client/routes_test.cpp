@@ -117,6 +117,18 @@ TEST_F(RoutesTest, ALateRefusalFromAMachineThatWasLeftDoesNotEndTheAppend) {
   for (const auto& result : results_) EXPECT_EQ(result.status(), absl::OkStatus());
 }
 
+TEST_F(RoutesTest, AMachineThatKnowsNoKindsGetsTheRequestWithoutOne) {
+  client_->group<Account>(GroupId(7), "account")
+      .async_append(Deposit{1}, [](const auto& /*total*/) {});
+  HeldCall call = next_at(1);
+  EXPECT_EQ(call.request.name, "shop/7/leader:account");
+  call.reply(to_status({.kind = AppendErrorKind::kInvalid,
+                        .fate = Fate::kDidNotHappen,
+                        .detail = "this port serves many groups: use a GroupClient"}),
+             nullptr);
+  EXPECT_EQ(next_at(1).request.name, "shop/7/leader");
+}
+
 TEST_F(RoutesTest, MembersThatNameEachOtherAreToldToServe) {
   append();
   for (std::uint64_t turn = 0; turn < 4; ++turn) {
@@ -139,15 +151,17 @@ TEST_F(RoutesTest, AMemberServesWhileItsLeaderCannotBeReached) {
 }
 
 TEST(TargetTest, EachHasOneName) {
-  for (const GroupTarget target :
-       {GroupTarget{GroupId(0)}, GroupTarget{GroupId(7)}, GroupTarget{GroupId::max(), true}}) {
+  for (const GroupTarget& target :
+       {GroupTarget{GroupId(0)}, GroupTarget{GroupId(7)}, GroupTarget{GroupId::max(), true},
+        GroupTarget{GroupId(7), false, "a:b/leader"}}) {
     const std::optional<GroupTarget> read = target_in(name_of(target, "a/1"), "a/1");
     ASSERT_TRUE(read.has_value());
     EXPECT_EQ(read->group, target.group);
     EXPECT_EQ(read->wants_leader, target.wants_leader);
+    EXPECT_EQ(read->kind, target.kind);
   }
   for (const char* const name :
-       {"", "a", "a/", "b/7", "a/0", "a/07", "a/7/", "a/-1", "a/18446744073709551616"}) {
+       {"", "a", "a/", "b/7", "a/0", "a/07", "a/7/", "a/7:", "a/-1", "a/18446744073709551616"}) {
     EXPECT_FALSE(target_in(name, "a").has_value()) << name;
   }
 }

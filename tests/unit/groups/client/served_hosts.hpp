@@ -158,8 +158,10 @@ class ServedHosts : public ::testing::Test {
   }
   static std::future<absl::StatusOr<std::int64_t>> deposit(const GroupClient& client,
                                                            std::uint64_t group,
-                                                           std::int64_t amount = 1) {
-    return client.group<Account>(GroupId(group)).async_append(Deposit{amount}, asio::use_future);
+                                                           std::int64_t amount = 1,
+                                                           const std::string& kind = {}) {
+    return client.group<Account>(GroupId(group), kind)
+        .async_append(Deposit{amount}, asio::use_future);
   }
   // Whether the condition comes to hold. It should wait for something.
   static bool comes_to_hold(const std::function<bool()>& condition) {
