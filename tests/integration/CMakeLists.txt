@@ -168,7 +168,7 @@ if(TARGET synod-sql AND TARGET synod::delegation)
   add_dependencies(synod-sql sql_extension)
   add_custom_target(sql_programs ALL DEPENDS synod-sql)
   synod_add_integration_tests(sql_test
-    CASES Moving Differential LongAbsence LongMathematics LongScript
+    CASES Privacy Moving Differential LongAbsence LongMathematics LongScript
     ENVIRONMENT SYNOD_SQL=$<TARGET_FILE:synod-sql> SYNOD_SQLITE=$<TARGET_FILE:synod-sqlite>
                 SYNOD_SQL_EXTENSION=$<TARGET_FILE:sql_extension>)
   synod_add_integration_tests(sql_shell_test

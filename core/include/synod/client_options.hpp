@@ -29,7 +29,7 @@ struct ClientOptions {
   // The client ports of the nodes, as "host:port"; at least one.
   std::vector<std::string> nodes = {};
   // The cluster's name, as in NodeOptions::cluster. Nodes of other clusters refuse the client.
-  // Empty: the client uses the cluster whose node answers first.
+  // It is required, unless `cluster_id` or `tls` names the cluster.
   std::string cluster = {};
   // The cluster's identity, as in NodeOptions::cluster_id. It also tells two clusters with one name
   // apart. 0: the client learns it from the first answer.

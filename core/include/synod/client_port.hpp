@@ -232,8 +232,8 @@ struct ClientPortOptions {
   std::string advertise = {};
   // A second address, for HTTP. Its clients share the users and the limits with all others.
   HttpOptions http = {};
-  // If it is not empty, only these users may follow the log. Otherwise all users may, unless the
-  // state's answer() takes a Caller: the log would show them what that function hides.
+  // If it is not empty, only these users and kOperator may follow the log. Otherwise all users may,
+  // unless the state's answer() takes a Caller: the log would show them what that function hides.
   std::vector<std::string> followers = {};
 };
 

@@ -285,8 +285,14 @@ class Node {
   // Completes with the state's answer(query) once its waits_for() allows: void(StatusOr<that>).
   template <AnswersQueries State = S, class Token>
   auto async_ask(const typename State::Query& query, ReadOptions options, Token&& token) {
+    return async_ask(Caller::server(), query, options, std::forward<Token>(token));
+  }
+  // The same, for a client of a port of your own.
+  template <AnswersQueries State = S, class Token>
+  auto async_ask(Caller caller, const typename State::Query& query, ReadOptions options,
+                 Token&& token) {
     return initiate<AskEnding<State>, Token>(token, at_core(query_detail::BeginAsk()), adapter_,
-                                             options, query);
+                                             options, std::move(caller), query);
   }
 
   // --- Leadership --------------------------------------------------------------------------------

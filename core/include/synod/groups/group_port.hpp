@@ -53,7 +53,8 @@ class GroupPort {
   GroupPort(const GroupPort&) = delete;
   GroupPort& operator=(const GroupPort&) = delete;
 
-  // Lets clients use the groups of this kind, whose state is S. Call it before listen().
+  // Lets clients use the groups of this kind, whose state is S. Call it before listen(). A client
+  // that names no kind gets the first one.
   template <class S>
   void offer(const std::string& kind) {
     add(kind, [](const AnyNode& any) -> std::unique_ptr<ClientService> {

@@ -12,6 +12,7 @@
 #include <synod/detail/service/versioned_answer.hpp>
 #include <synod/detail/state_adapter.hpp>
 #include <synod/prng.hpp>
+#include <synod/simulation/detail/checked_entries.hpp>
 #include <synod/simulation/detail/value_text.hpp>
 
 namespace synod::simulation {
@@ -36,10 +37,12 @@ MakeEntry entry_maker(const std::function<typename New::Entry(Prng&)>& entries) 
     text = text_of(typed);
     Bytes bytes;
     write_value(typed, bytes);
-    return Entry{.id = {},
-                 .kind = EntryKind::kState,
-                 .tag = version_needed_by<New>(typed),
-                 .payload = Payload::of(bytes)};
+    Entry entry{.id = {},
+                .kind = EntryKind::kState,
+                .tag = version_needed_by<New>(typed),
+                .payload = Payload::of(bytes)};
+    if constexpr (AsksForCallers<New>) entry.enclose(draw_caller(prng));
+    return entry;
   };
 }
 

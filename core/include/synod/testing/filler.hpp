@@ -62,6 +62,7 @@ class Filler {
         static_cast<EntryKind>(prng_.below(static_cast<std::uint64_t>(EntryKind::kMembers) + 1));
     if (prng_.chance(0.5)) fill(entry.tag);
     if (prng_.chance(0.5)) fill(entry.released_below);
+    entry.has_envelope = entry.released_below % 2 == 1;
     fill(entry.payload);
   }
   void fill(EntryRun& run) {

@@ -54,6 +54,7 @@ class StorageContract : public ::testing::TestWithParam<StorageFactory> {
     Entry entry;
     entry.id = EntryId{{RoundNum(7), 0}, round};
     entry.kind = EntryKind::kState;
+    entry.has_envelope = round % 2 == 0;
     entry.payload = Payload::copy_of(text);
     return AcceptedRecord{{RoundNum(round), CoordNum{1, NodeId(1), kMemory}, entry}};
   }

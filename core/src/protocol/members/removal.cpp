@@ -52,7 +52,6 @@ void Removal::note_shut_out(const Entries& entries) {
 }
 
 bool Removal::on(NodeId from, Incarnation incarnation, const Entries& entries) {
-  note_shut_out(entries);
   if (!inquiry_.has_value()) return false;
   const RoundNum last = inquiry_->boundary.previous();
   if (entries.durable_to >= last)

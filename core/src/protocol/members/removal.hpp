@@ -25,6 +25,8 @@ class Removal {
   // Counts a successor's answer. True if the successor lacks rounds before the boundary: perhaps no
   // other node knows them, so this node must send them.
   [[nodiscard]] bool on(NodeId from, Incarnation incarnation, const Entries& entries);
+  // Takes any answer that a node would cut short for a removed one.
+  void note_shut_out(const Entries& entries);
   // Whether a node that is further than this one withholds the end of its log.
   [[nodiscard]] bool is_shut_out() const { return shut_out_in_ > learner_.applied(); }
   // For a person, if the node cannot catch up with its own removal; otherwise empty.
@@ -40,8 +42,6 @@ class Removal {
     AcceptorSet durable = 0;
     Timestamp ask_at;
   };
-
-  void note_shut_out(const Entries& entries);
 
   Shared& shared_;
   const Electorates& electorates_;

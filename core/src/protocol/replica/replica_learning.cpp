@@ -188,6 +188,7 @@ void Replica::Implementation::on(From from, const Entries& entries) {
   const std::uint64_t ahead = shared_.options.limits.accepted_ahead_max;
   learner_.saw(std::min(entries.settled_to, learner_.applied().plus(ahead)));
   shared_.outbox.event(PeerProgress{from.first, entries.settled_to, entries.retained_from});
+  if (!GrowthCheck::is_question({entries.nonce, {}, {}})) removal_.note_shut_out(entries);
   if (removal_.on(from.first, from.second, entries)) {
     const RoundNum first = entries.settled_to.next();
     on(from, Fetch{0, first, first.plus(shared_.options.limits.fetch_entries_max)});

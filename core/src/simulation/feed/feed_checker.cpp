@@ -26,7 +26,8 @@ void FeedChecker::on_applied(NodeId node, RoundNum round, const Entry& entry, bo
   nodes_[node].reached = round;
   last_round_ = std::max(last_round_, round);
   const bool is_for_consumers = !is_skipped && entry.kind == EntryKind::kState;
-  if (agrees(round, is_for_consumers ? effect_for_consumers(entry.id, entry.payload) : 0)) return;
+  if (agrees(round, is_for_consumers ? effect_for_consumers(entry.id, entry.shared_content()) : 0))
+    return;
   checker_.violation("I31", "node " + to_string(node) + " applies " + describe(entry) + " in " +
                                 text::round(round) + ", where a feed has shown something else");
 }

@@ -115,13 +115,13 @@ struct OwnQuestion {
   [[nodiscard]] std::variant<QueryTopic, Result> put(StateVersion /*version*/, const S& state,
                                                      auto&... view) const {
     if (!has_caller()) return Result(cancelled_status(Fate::kDidNotHappen));
-    const Caller caller = Caller::server();
     if (const std::optional<QueryTopic> topic = topic_of(state, caller, query, view...))
       return *topic;
     return result_of_reading<Value>(
         [&]() -> decltype(auto) { return call_answer(state, caller, query, view...); });
   }
 
+  Caller caller;
   S::Query query;
   CancellationPtr cancellation;
 };
@@ -130,15 +130,16 @@ struct OwnQuestion {
 struct BeginAsk {
   template <class Handler, class S>
   void operator()(Handler handler, const NodeCorePtr& core, StateAdapter<S>* adapter,
-                  ReadOptions options, S::Query query) const {
+                  ReadOptions options, Caller caller, S::Query query) const {
     using Result = OwnQuestion<S>::Result;
     const CancellationPtr cancellation = cancellation_of(handler, [&] { return core->executor(); });
     auto done = bind_until_cancelled<Result>(std::move(handler), core->executor(), cancellation,
                                              Fate::kDidNotHappen);
     if (const std::string wrong = add_version<S>(query, options); !wrong.empty())
       return done(Result(append_request::invalid("the query: " + wrong)));
-    begin_waiting(*core, *adapter, options, OwnQuestion<S>{std::move(query), cancellation},
-                  sizeof(query), std::move(done));
+    begin_waiting(*core, *adapter, options,
+                  OwnQuestion<S>{std::move(caller), std::move(query), cancellation}, sizeof(query),
+                  std::move(done));
   }
 };
 
