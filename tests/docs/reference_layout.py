@@ -5,7 +5,7 @@ HEADERS = {
     "Write a state":
         "state: state value_format state_arguments log_time query_topic node: database"
         " sqlite: sqlite sql sql_state rocksdb: rocksdb"
-        " base: head_row state: guarded_archive protocol_values: cluster version base: types hash",
+        " base: head_row state: guarded_archive protocol_values: caller cluster version base: types hash",
     "Run a node":
         "serve: serve config: config settings: settings host: node node_options leader_work leader_term"
         " base: release limits tuning node: duration request_options retry protocol_values: append node: status"
@@ -60,7 +60,7 @@ HEADERS = {
 OPTIONS = {
     "A node": "NodeOptions QuorumPolicy Tuning Limits BackupOptions WatchOptions",
     "Requests to a node": "AppendOptions ReadOptions SessionOptions FollowOptions",
-    "A server": "ServeOptions ServeHooks ClientPortOptions HttpOptions InProcessClusterOptions",
+    "A server": "ServeOptions ServeHooks ClientPortOptions HttpOptions MonitorOptions InProcessClusterOptions",
     "A client": "ClientOptions ClientRequestOptions",
     "Networks and storage": "TcpOptions MulticastOptions FaultOptions JournalOptions PosixOptions",
     "Many groups":

@@ -1,5 +1,6 @@
 """For --http: clients retry their appends to examples/jobs over HTTP, under kills and partitions.
 
+Each Idempotency-Key must take effect once, and each repeat must get the first outcome.
 main.py starts this program in a network namespace of its own:
 over_http.py SEED SECONDS PREFIX FOLDER with-keys|without-keys
 """

@@ -37,7 +37,10 @@ class Scene:
 
 
 class Fault:
-    """One class of faults. An episode calls these methods in their order here; each is optional."""
+    """One class of faults. An episode calls these methods in their order here; each is optional.
+
+    A new one names its `Harm`, and joins the list in faults.py or disk_faults.py.
+    """
     harm = Harm.NONE
     weight = 1  # How often it is drawn, among those that fit the set-up.
     raises_doubt = False  # Whether a node with a sound disk starts unsure after it.

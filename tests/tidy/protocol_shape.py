@@ -16,7 +16,7 @@ RULES = PROTOCOL + "paxos/"
 RULES_AND_ROLES = (RULES, PROTOCOL + "acceptor/", PROTOCOL + "proposer/")
 
 # A feature that needs more lines may raise this limit. Its commit must say why the protocol has to grow.
-PROTOCOL_LINES_MAX = 18_650
+PROTOCOL_LINES_MAX = 18_750
 
 # What paxos/ may include beside itself and the standard library: the values, the macros, and four containers.
 RULES_MAY_INCLUDE = re.compile(

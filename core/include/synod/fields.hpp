@@ -69,6 +69,7 @@ struct PrefixedText {
   Payload bytes;
 
   friend bool operator==(const PrefixedText&, const PrefixedText&) = default;
+  SYNOD_PRINTED(bytes);
 };
 
 // An origin with its encoding. A run has few origins, so each is encoded and decoded once.

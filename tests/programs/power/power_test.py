@@ -1,6 +1,10 @@
 #!/usr/bin/env python3
 """The ledger runs under load on its default write path, while its disks lose power and are damaged. It needs root.
 
+Each node has a real file system on a loop device that forgets, tears and reorders unflushed writes, and can have
+unreadable sectors; that needs FUSE. A cut also closes the node's connections, and only stopped nodes are damaged, never
+two in their last batches.
+
 SYNOD_STRIKES       how often LongCuts and LongDamage strike
 SYNOD_SEED          where; the timing of the processes differs from run to run
 SYNOD_DAMAGE        for LongDamage, some of journal-bit,journal-sector,database-bit,database-sector

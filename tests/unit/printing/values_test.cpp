@@ -88,14 +88,15 @@ TEST(Printing, ValuesOfANode) {
       ReplacementRecord, LeaseRecord, SuccessorRecord, PeerVoteRecord, RecordPart, KnownLoss,
       Record, PeerStatus, SnapshotStatus, ReplicaStatus, ReplicaView, PeerLink, SnapshotWork,
       SessionEntry, Consistency, Silence, Snapshot, SavedSnapshot, SnapshotPart, SnapshotRange,
-      ApplyContext, LogTime, QueryTopic, ApplyResult, RunApplied, Eject, SkipReason,
-      FrozenState::Next, WriteBatch, Loaded, Scrubbed, MemoryKind, WriteStart, TcpStats, TlsRole,
-      RefusedConnection, TlsSession::Phase, Traffic, Transit, Cargo, Found, TypedVote<Silence, int>,
-      RoundNum, NodeId, Incarnation, ClusterId, Timestamp, CoordNum, OriginId, EntryId, SessionId,
-      VoteMark, Access, Version, VersionRange, VersionReport, VersionReport::Program, StateHealth,
-      VoteSection, Candidacy, Proposal, CandidateVote, ProposalVote, Envelope, FrameStatus,
-      WriteStatus, WritePath, FailureKind, StateFailure, Divergence, SkipEnded, SkipAttempt,
-      SkipAttempt::Party, SkipRecord, PastSize, Discovery, Callers>();
+      ApplyContext, CallContext, Caller, CallerKind, PrefixedText, LogTime, QueryTopic, ApplyResult,
+      RunApplied, Eject, SkipReason, FrozenState::Next, WriteBatch, Loaded, Scrubbed, MemoryKind,
+      WriteStart, TcpStats, TlsRole, RefusedConnection, TlsSession::Phase, Traffic, Transit, Cargo,
+      Found, TypedVote<Silence, int>, RoundNum, NodeId, Incarnation, ClusterId, Timestamp, CoordNum,
+      OriginId, EntryId, SessionId, VoteMark, Access, Version, VersionRange, VersionReport,
+      VersionReport::Program, StateHealth, VoteSection, Candidacy, Proposal, CandidateVote,
+      ProposalVote, Envelope, FrameStatus, WriteStatus, WritePath, FailureKind, StateFailure,
+      Divergence, SkipEnded, SkipAttempt, SkipAttempt::Party, SkipRecord, PastSize, Discovery,
+      Callers>();
 }
 
 TEST(Printing, Messages) {

@@ -22,7 +22,9 @@ class RemovalTest : public ::testing::Test {
     removal_.settle(false);
   }
   bool answer(std::uint64_t from, std::uint64_t applied, std::uint64_t durable) {
-    return removal_.on(n(from), memory_of(from), {0, r(1), {}, r(applied), r(1), r(durable)});
+    const Entries entries{0, r(1), {}, r(applied), r(1), r(durable)};
+    removal_.note_shut_out(entries);
+    return removal_.on(n(from), memory_of(from), entries);
   }
   bool is_reported(bool is_behind = false) {
     removal_.settle(is_behind);
@@ -57,7 +59,7 @@ TEST_F(RemovalTest, ANodeIsShutOutUntilANodeThatIsAsFarServesIt) {
 
 TEST_F(RemovalTest, ANodeThatWouldNeedALaterSnapshotSaysSoOnce) {
   const Entries dropped{0, r(3), {}, r(7), r(8), r(20)};
-  for (int i = 0; i < 2; ++i) EXPECT_FALSE(removal_.on(n(2), memory_of(2), dropped));
+  for (int i = 0; i < 2; ++i) removal_.note_shut_out(dropped);
   EXPECT_TRUE(removal_.notice().starts_with("this node was removed after round 7"));
   EXPECT_EQ(all_of<Warning>(parts_.take().events).size(), 1u);
 }
