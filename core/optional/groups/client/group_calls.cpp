@@ -8,9 +8,9 @@ namespace synod::groups {
 
 using client_detail::ClientRouter;
 
-void GroupCall::refuse(AppendErrorKind kind, std::string why, Payload hint) {
+void GroupCall::refuse(AppendErrorKind error, std::string why, Payload hint) {
   const ClientRouter::Postscript postscript{.hint = std::move(hint)};
-  reply(to_status({.kind = kind,
+  reply(to_status({.kind = error,
                    .fate = client_detail::fate_if_refused(request),
                    .detail = std::move(why)}),
         &postscript);

@@ -21,7 +21,7 @@ struct GroupCall {
   std::string kind = {};  // As GroupTarget::kind.
 
   // On the port's strand. The request has had no effect here.
-  void refuse(AppendErrorKind kind, std::string why, Payload hint = {});
+  void refuse(AppendErrorKind error, std::string why, Payload hint = {});
 };
 using GroupCalls = std::vector<GroupCall>;
 
