@@ -18,7 +18,6 @@ import subprocess
 import time
 import unittest
 
-from native import NativeClient
 from servers import PATIENCE, HttpCase, call, reply_on, synod, wait_until
 
 OPEN = {"Open": {"account": "ann", "amount": 5}}
@@ -331,12 +330,10 @@ class Keys(HttpCase):
         first, key = keys_of_one_bucket(2)
         node.append(b"a" * 10_000, first)
         self.assertEqual(node.append(b"b", key).value, b"2:b")
-        # The client acts as a node that has not heard of the bucket's second session.
-        late = NativeClient(self, node)
+        # A node that has not heard of the bucket's second session would use this number in the first.
         number = (int.from_bytes(hash_of(key)[:8], "big") >> 1) + 1
-        self.assertEqual(late.append(late.open(0x4854_5450_4b45_0000), number, b"b", is_first=False),
-                         ("kClosed", "kDidNotHappen"))
-        self.assertEqual(node.ask().value, 2)
+        self.assertEqual(node.process.stop(), 0)
+        self.assertRegex(synod("journal", "inspect", self.folder / f"data-{node.port}"), rf"close\([^)]*\.{number}\b")
 
     def test_keys_are_refused_rather_than_forgotten(self):
         node, = self.start("notes", settings=["tuning.origins_max=256"])

@@ -102,7 +102,7 @@ void GroupDispatcher::obey(GroupCall call, ClientRouter::AdminCheck check) {
   AdminPort::log_command(
       *machines(), user.empty() ? "a client" : "user " + user,
       (order.verb == CatalogVerb::kRemove ? "groups remove " : "groups create ") +
-          synod::to_string(order.group));
+          std::to_string(order.group.value()));
   if (order.verb == CatalogVerb::kRemove)
     return host_->remove(order.group, answering(std::move(call)));
   GroupPlan plan;
