@@ -45,7 +45,7 @@ step_lint_changed() { xargs -0 tests/lint/run tests/lint/exempt.txt <build/ci/ch
 
 # --- The short tests of the optional parts ---------------------------------------------------------
 
-step_short_tls() { run_ctest build/dev/tests/integration -R 'tls_test|certificates_test'; }
+step_short_tls() { run_ctest build/dev/tests/integration -R 'tls_test|certificates_test|one_file_test'; }
 step_short_monitor() { run_ctest build/dev/tests/integration -R live_page_test; }
 step_short_serve() { run_ctest build/dev/tests/programs/servers -R '(config|service|deployment)_test'; }
 step_short_ledger() { run_ctest build/dev/tests/integration -R 'ledger_test.LongScript|sql_test.(Moving|Differential)'; }
@@ -78,7 +78,7 @@ short_tests() { build dev "${@/%//all}" && test_folders dev "$*" -E "$repeats"; 
 step_build_long() { build dev tests/{unit/rocksdb,unit/entries,unit/http,docs}/all docs_snippets; }
 step_long_core() {
   local examples='^(integration\.)?(store|shards|jobs|http_test|client_format_test|console|chat|broadcast|kit_test|checker_test)'
-  examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack)_test|_test.Long(Store|Chat|LargeEntries)$'
+  examples+='|(power|mistakes|queries|ways_out|typed_values|deployment|lack|callers|both_kinds|sockets)_test|_test.Long(Store|Chat|LargeEntries)$'
   run_ctest build/dev -R "$(tests/run --list-slow)" -E "$examples|^paxos\."
 }
 

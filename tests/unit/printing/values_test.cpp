@@ -11,6 +11,7 @@
 #include <synod/entry.hpp>
 #include <synod/event.hpp>
 #include <synod/feed_page.hpp>
+#include <synod/fields.hpp>
 #include <synod/file_system.hpp>
 #include <synod/head_row.hpp>
 #include <synod/journal.hpp>
