@@ -302,7 +302,7 @@ TEST_F(ClientTest, WhatCannotBeAppendedHasAFateToo) {
 
 TEST_F(ClientTest, ATooLongRequestIsRefusedAndTheOthersGoOn) {
   // Enough for a query, and too little for an entry.
-  ClientPort narrow(*cluster_.nodes[0], {.request_bytes_max = 30});
+  ClientPort narrow(*cluster_.nodes[0], {.request_bytes_max = 38});
   ASSERT_TRUE(narrow.listen("127.0.0.1:0").ok());
   Client<Account> client(threads_.io, {.nodes = {narrow.address()}, .cluster = "accounts"});
   const auto told = client.async_append(Deposit{1}, asio::use_future).get();

@@ -91,6 +91,7 @@ TEST_F(ClientTlsTest, APortThatAllowsBothKindsStillChecksItsUsers) {
   options.nodes = {both.address()};
   Client<Account> bob(threads_.io, options);
   options.tls = nullptr;
+  options.cluster = "accounts";
   Client<Account> plain(threads_.io, options);
   EXPECT_EQ(plain.async_append(Deposit{1}, asio::use_future).get().value(), 1);
   EXPECT_TRUE(bob.async_ask(AtLeast{1}, asio::use_future).get().value());

@@ -43,7 +43,7 @@ TEST(Node, ThreeAgreeAndEachAppends) {
 
 // Node 4 knows where the others are and nothing else: it learns what they agreed on. The members do
 // not know it, so it must not change their state (H29).
-TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
+TEST(Node, ANodeThatIsNoMemberLearnsNothingAndCannotAppend) {
   Threads threads;
   Cluster3 cluster(threads.io);
   ASSERT_EQ(cluster.nodes[0]->async_append(Deposit{10}, asio::use_future).get().value_or(-1), 10);
@@ -60,9 +60,11 @@ TEST(Node, ANodeThatIsNoMemberLearnsAndReadsButCannotAppend) {
   EXPECT_EQ(refused->kind, AppendErrorKind::kWrongNode);
   EXPECT_EQ(refused->fate, Fate::kDidNotHappen);
   EXPECT_EQ(cluster.nodes[0]->async_append(Deposit{5}, asio::use_future).get().value_or(-1), 15);
-  EXPECT_EQ(joining->async_read(kLinearizable, total_of, asio::use_future).get().value_or(-1), 15);
+  const absl::Status read =
+      joining->async_read(kLinearizable, total_of, asio::use_future).get().status();
+  EXPECT_EQ(append_error(read).value().kind, AppendErrorKind::kWrongNode) << read;
   const NodeStatus status = joining->async_status(asio::use_future).get();
-  EXPECT_EQ(status.state_digest, 15u);
+  EXPECT_EQ(status.state_digest, 0u);
   ASSERT_NE(status.cluster, nullptr);
   EXPECT_EQ(status.cluster->members.size(), 3u);
   EXPECT_TRUE(joining->async_shut_down(asio::use_future).get().ok());

@@ -103,7 +103,7 @@ TEST_F(ClientPortTest, IncompleteRequestsBeyondTheLimitAreClosed) {
 TEST_F(ClientPortTest, RequestsOfClientsThatLeftStillCount) {
   open({.busy_bytes_max = 2500});
   for (std::size_t count = 1; count <= 3; ++count) {
-    ask(1000);
+    const Socket leaving = ask(1000);
     ASSERT_TRUE(serves(count));
   }
   const Socket refused = ask(1000);

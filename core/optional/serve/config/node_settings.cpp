@@ -206,8 +206,9 @@ void add_client_port_settings(Settings& settings, ClientPortOptions& port) {
   add("login_timeout", time_setting(port.login_timeout, kShortestTime));
   add("advertise", address_setting(port.advertise));
   const auto is_name = [](std::string_view name) { return split_words(name).size() == 1; };
-  settings.add({"followers", "--followers", "NAME,...", "Let only these users follow the log"},
-               list_setting(port.followers, is_name, "names of users"));
+  settings.add(
+      {"client_port.followers", "--followers", "NAME,...", "Let only these users follow the log"},
+      list_setting(port.followers, is_name, "names of users"));
   if (port.http.protocol) add_http_settings(settings, port.http);
 }
 

@@ -12,6 +12,15 @@
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
+namespace {
+
+AppendError reads_no_further() {
+  return {.kind = AppendErrorKind::kWrongNode,
+          .fate = Fate::kDidNotHappen,
+          .detail = "this node is no member, so it gets no new entries: ask a member"};
+}
+
+}  // namespace
 
 void Output::clear() {
   messages.clear();
@@ -229,6 +238,7 @@ void Replica::Implementation::settle() {
   if (!stays_calm()) review_roles();
   if (may_be_due() || timekeeper_.is_read()) pass_time();
   if (!calm_.has_value()) campaign_if_due();
+  if (!reads_.empty() && removal_.is_shut_out()) reads_.fail_all(reads_no_further());
   if (!reads_.empty()) read_server_.settle(leader());
   repair_.settle();
   if (!calm_.has_value()) resign_if_unfit();
