@@ -44,8 +44,8 @@
 // with small outcomes for each node of three; further keys get 429 until older ones expire. An
 // outcome of more than 64 KiB may not be kept. If the cluster has the maximum of sessions, a key
 // may hold for only a minute. If two different entries race with one key, only one takes effect,
-// but both requests may get its outcome. All users share this room, so a user who may write can
-// fill it, or end the sessions that hold it.
+// but both requests may get its outcome. When the room runs short, a user gets at most half of
+// what the others have left.
 #pragma once
 
 #include <utility>

@@ -92,8 +92,12 @@ void HttpDialogue::serve(const HttpRequest& request) {
 std::optional<Problem> HttpDialogue::refusal_of_caller(const HttpRequest& request) {
   const TlsSession* const tls = link_.stream().tls();
   if (tls == nullptr) return refusal_of_host(request, site_->options.hosts);
-  if (!tls->peer().user.empty()) return std::nullopt;
   const std::optional<client_detail::Login> login = login_of(request);
+  if (const std::string& certified = tls->peer().user; !certified.empty()) {
+    if (!login.has_value() || login->user == certified) return std::nullopt;
+    return Problem{Code::kForbidden,
+                   "the certificate and the password name different users: send only one of them"};
+  }
   if (login.has_value() && seat_.log_in(*login)) return std::nullopt;
   envelope_.keeps_alive = false;  // The next guess needs a new handshake.
   return Problem{Code::kUnauthorized, "the user name or the password is wrong"};

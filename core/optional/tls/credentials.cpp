@@ -1,9 +1,11 @@
 #include "tls/credentials.hpp"
 
+#include <filesystem>
 #include <utility>
 
 #include <openssl/err.h>
 
+#include <synod/log.hpp>
 #include <synod/text.hpp>
 
 #include "tls/issuing.hpp"
@@ -195,6 +197,14 @@ absl::StatusOr<std::shared_ptr<Tls>> load_tls(TlsFiles files, CertificateName no
   tls_detail::CredentialsSource source{std::move(files), node.node, std::move(hosts)};
   auto first = tls_detail::read_credentials(source, nullptr);
   if (!first.ok()) return first.status();
+  std::error_code unknown;
+  const auto rights = std::filesystem::status(source.files.key, unknown).permissions();
+  // Kubernetes mounts a Secret like that by default, where no other user runs. So it is no error.
+  if (!unknown && (rights & std::filesystem::perms::others_read) != std::filesystem::perms::none) {
+    write_log({.level = LogLevel::kWarning,
+               .text = "every user of this machine can read the secret key in " +
+                       quote_text(source.files.key) + ": run `chmod o-r` on it"});
+  }
   const CertificateName& found = (*first)->own.name;
   if (found == node)
     return std::make_shared<tls_detail::RenewedCredentials>(std::move(source), *std::move(first));

@@ -59,13 +59,24 @@ std::optional<AppendError> trespass(const ClientService& service, const Request&
       (end != nullptr && is_key_of_shelf(end->session.origin.key))) {
     return refusal("this session holds the keys of HTTP, and is not for clients");
   }
-  if (std::holds_alternative<FollowRequest>(request.what) && !request.caller->user.empty() &&
-      !request.is_of_follower && service.answers_by_caller()) {
+  if (std::holds_alternative<FollowRequest>(request.what) && !request.is_of_follower &&
+      service.answers_by_caller()) {
     return refusal(
         "the log shows the entries of all users, so only those in --followers "
         "(ClientPortOptions::followers) may follow it");
   }
   return std::nullopt;
+}
+
+// The cause of a failed entry is the text of the state's exception, which may quote that entry.
+ClientService::Done without_causes(ClientService::Done done) {
+  return [done = std::move(done)](absl::StatusOr<Payload> result) mutable {
+    std::optional<AppendError> error = result.ok() ? std::nullopt : append_error(result.status());
+    if (!error.has_value() || !error->detail.contains("cannot apply round"))
+      return done(std::move(result));
+    error->detail = "the node cannot apply an entry: tell the operator";
+    done(to_status(*error));
+  };
 }
 
 }  // namespace
@@ -76,6 +87,8 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     return done(to_status(*refusal));
   }
   if (const auto refusal = trespass(service, request)) return done(to_status(*refusal));
+  if (!request.is_of_follower && service.answers_by_caller())
+    done = without_causes(std::move(done));
   if (request.errand != nullptr) {
     request.errand->run(service, request.caller, request.within, observer, std::move(done));
   } else if (const OpenRequest* const open = request.opening()) {

@@ -147,8 +147,34 @@ class Tenants(DeskCase):
         count, *_round_and_id = (page.var() for _ in range(5))
         self.assertEqual((count, page.sized()), (1, b"a"))
 
+    def test_a_caller_without_tls_does_not_follow_it_either(self):
+        node, = self.start_desk(flags=["--insecure=http"])
+        self.expect_problem(node.call("GET", "/feed"), 403)
+
+    def test_a_certificate_does_not_hide_the_password_of_another_user(self):
+        node, = self.start_desk()
+        self.expect_problem(node.append(b"a", tls=self.tls("ann"), **self.login("carl")), 403)
+
+    def test_only_the_operator_learns_why_the_entry_of_another_user_has_failed(self):
+        node, = self.start_desk()
+        node.call("POST", "/append?timeout=1s", b"throw", self.tls("bob"))
+        wait_until(lambda: 'entry_user="bob"' in node.tell("failure"), "the entry fails")
+        self.assertIn("the secret of bob", node.tell("failure"))
+        for path, key in ("/query", {}), ("/append", {}), ("/append", {"Idempotency_Key": "k"}):
+            reply = node.call("POST", f"{path}?timeout=1s", b"a", self.tls("ann"), **key)
+            self.assertGreaterEqual(reply.status, 500)
+            self.assertNotIn("secret", str(reply.value))
+
 
 class Operators(DeskCase):
+    def test_a_node_warns_if_all_users_can_read_its_key(self):
+        node, = self.start_desk()
+        self.assertNotIn("chmod", node.process.output())
+        node.process.close()
+        (self.folder / "cluster.pem").chmod(0o644)
+        node.start()
+        node.process.wait_for("can read the secret key")
+
     def test_the_log_names_who_has_run_a_command(self):
         node, = self.start_desk()
         synod("--admin", node.admin, "status")

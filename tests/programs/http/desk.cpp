@@ -2,6 +2,7 @@
 // host of groups. The outcome of an entry is "CALLER:ENTRY;", and an answer is "CALLER sees " and
 // all outcomes so far.
 #include <cstdlib>
+#include <stdexcept>
 #include <string>
 #include <utility>
 
@@ -23,6 +24,7 @@ struct Desk {
   using Query = synod::Payload;
 
   Outcome apply(const synod::CallContext& context, const Entry& said) {
+    if (said.text() == "throw") throw std::runtime_error("the secret of " + context.caller.user);
     const std::string line = name_of(context.caller).append(":").append(said.text()).append(";");
     book += line;
     return synod::Payload::copy_of(line);

@@ -160,6 +160,8 @@ std::string failed_entry_line(const NodeStatus& status) {
   const std::string shown(reinterpret_cast<const char*>(bytes.data()),
                           std::min(bytes.size(), kShownBytesMax));
   add_pair(line, "entry_id", quote_text(to_string(entry.id)));
+  if (const Caller caller = entry.caller(); caller.kind == CallerKind::kClient)
+    add_pair(line, "entry_user", quote_text(caller.user));
   add_pair(line, "entry_bytes", bytes.size());
   add_pair(line, "entry", quote_text(shown));
   add_pair(line, "entry_hex", quote_text(absl::BytesToHexString(shown)));
