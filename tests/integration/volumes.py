@@ -5,7 +5,11 @@ import pathlib
 import shutil
 import struct
 import subprocess
+import sys
 import tempfile
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
+from support.processes import wait_until  # noqa: E402
 
 
 class Directory:
@@ -64,8 +68,9 @@ class Ext4:
         subprocess.run(["mount", "-o", "loop,discard", self.image, self.mounted], check=True)
 
     def close(self):
-        if os.path.ismount(self.mounted):
-            subprocess.run(["umount", self.mounted], check=True)
+        # The kernel closes the files of a killed process's io_uring only some time after its end.
+        wait_until(lambda: not os.path.ismount(self.mounted)
+                   or subprocess.run(["umount", self.mounted], check=False).returncode == 0, "the volume is free")
 
 
 def batches_in(path):

@@ -66,7 +66,10 @@ class Calculator:
         return [status, json.loads(text) if status == 200 and text else None]
 
     def ask_as_client(self, question):
-        with socket.create_connection(("127.0.0.1", self.port), PATIENCE) as client, client.makefile() as answers:
+        is_for_operator = question[0] in ("window", "lease")
+        with socket.socket(socket.AF_UNIX if is_for_operator else socket.AF_INET) as client, client.makefile() as answers:
+            client.settimeout(PATIENCE)
+            client.connect(str(self.case.folder / "admin.sock") if is_for_operator else ("127.0.0.1", self.port))
             client.sendall(" ".join(question).encode() + b"\n")
             return answers.readline().strip().split(" round=")[0]  # Each start of a node takes some rounds.
 

@@ -170,7 +170,14 @@ void Fetcher::ask_around(RoundNum applied, const std::vector<NodeId>& peers) {
 
 void Fetcher::on(NodeId from, const Entries& entries) {
   settled_elsewhere(from, entries.settled_to);
-  if (!has_asked(from, entries.nonce)) return;
+  if (!has_asked(from, entries.nonce)) {
+    // A stranger that has answered a stranded node is in no table, so a draw would hardly find it.
+    const bool has_only_snapshot = entries.first == asked_from_ &&
+                                   entries.first <= entries.settled_to &&
+                                   entries.first < entries.retained_from;
+    if (has_only_snapshot && !table_.can_supply(from, asked_from_)) ask_next_ = from;
+    return;
+  }
   const Question question = unanswered_.extract(from).mapped();
   asked_around_ = false;
   answered_at_ = shared_.now;

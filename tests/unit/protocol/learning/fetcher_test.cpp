@@ -95,6 +95,17 @@ class FetcherTest : public ::testing::Test {
   NodeId asked_;
 };
 
+TEST_F(FetcherTest, AsksAStrangerThatHasOnlyASnapshotEvenIfAPeerClaimsMore) {
+  fetcher_.settled_elsewhere(n(2), r(90));
+  ASSERT_TRUE(settle(4).has_value());
+  fetcher_.on(n(9), answer({7, r(5), r(6)}, 60, 40));
+  parts_.pass(std::chrono::seconds(10));
+  const std::optional<Fetch> fetch = settle(4);
+  ASSERT_EQ(asked_, n(9));
+  fetcher_.on(n(9), answer(fetch.value(), 60, 40));
+  EXPECT_EQ(all_of<SnapshotRequest>(parts_.take().messages).size(), 1u);
+}
+
 TEST_F(FetcherTest, AsksAPeerThatKnowsMoreForWhatIsMissing) {
   fetcher_.settled_elsewhere(n(3), r(9));
   const auto fetch = settle(4);
