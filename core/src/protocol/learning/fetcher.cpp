@@ -170,6 +170,9 @@ void Fetcher::ask_around(RoundNum applied, const std::vector<NodeId>& peers) {
 
 void Fetcher::on(NodeId from, const Entries& entries) {
   settled_elsewhere(from, entries.settled_to);
+  // A node that is no member is not told the end of the log, but must know that it lacks rounds.
+  const RoundNum had_there = std::max(entries.settled_to, entries.durable_to);
+  had_elsewhere_ = std::max(had_elsewhere_, had_there);
   if (!has_asked(from, entries.nonce)) {
     // A stranger that has answered a stranded node is in no table, so a draw would hardly find it.
     const bool has_only_snapshot = entries.first == asked_from_ &&
@@ -201,7 +204,7 @@ void Fetcher::on(NodeId from, const Entries& entries) {
   if (denied) {
     SYNOD_MARK("fetcher.source-denies");
     known_settled_ = entries.settled_to;
-    had_elsewhere_ = std::min(had_elsewhere_, entries.settled_to);
+    had_elsewhere_ = std::min(had_elsewhere_, had_there);
   }
   if (entries.settled_to < entries.first || entries.retained_from <= entries.first) return;
   // The peer has dropped these entries, so fetch its snapshot instead.

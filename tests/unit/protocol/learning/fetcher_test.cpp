@@ -95,6 +95,15 @@ class FetcherTest : public ::testing::Test {
   NodeId asked_;
 };
 
+// Otherwise it would take the members of its last round for lost, and advise a recovery.
+TEST_F(FetcherTest, ANodeThatIsRefusedTheLogKnowsThatItLacksRounds) {
+  fetcher_.settled_elsewhere(n(2), r(60));
+  Entries cut_short = answer(settle(0).value(), 0, 1);
+  cut_short.durable_to = r(60);
+  fetcher_.on(n(2), cut_short);
+  EXPECT_TRUE(fetcher_.lacks_what_another_has(r(0)));
+}
+
 TEST_F(FetcherTest, AsksAStrangerThatHasOnlyASnapshotEvenIfAPeerClaimsMore) {
   fetcher_.settled_elsewhere(n(2), r(90));
   ASSERT_TRUE(settle(4).has_value());
