@@ -94,6 +94,7 @@ class Leaving(ClusterCase):
         wait_until(lambda: figure(client, "leader") == 0, "it knows no leader")
         for _ in range(5):
             with Connection(node.port) as worker:
+                worker("PING")  # The port drops a caller that has closed before it was accepted.
                 worker.send("BRPOP", "jobs", 1)
         client.send("RPUSH", "jobs", "patient")
         wait_until(lambda: figure(node, "failed_commands") == 5, "it drops them")
