@@ -118,7 +118,8 @@ def forbid_netlink():
     load, skip_unless, finish, fail, allow = 0x20, 0x15, 0x06, 0x50000, 0x7fff0000
     steps = ((load, 0, 0), (skip_unless, 3, SOCKET_CALL), (load, 0, 16), (skip_unless, 1, socket.AF_NETLINK),
              (finish, 0, fail | errno.EPROTONOSUPPORT), (finish, 0, allow))
-    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", what, 0, skip, value) for what, skip, value in steps))
+    code = ctypes.create_string_buffer(
+        b"".join(struct.pack("HBBI", what, 0, skip, value) for what, skip, value in steps))
     no_new_privileges, set_seccomp, prctl, word = 38, 22, ctypes.CDLL(None).prctl, ctypes.c_ulong
     assert prctl(no_new_privileges, word(1), word(0), word(0), word(0)) == 0
     assert prctl(set_seccomp, word(2), struct.pack("HP", len(steps), ctypes.addressof(code))) == 0

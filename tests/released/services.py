@@ -67,7 +67,8 @@ class Calculator:
 
     def ask_as_client(self, question):
         is_for_operator = question[0] in ("window", "lease")
-        with socket.socket(socket.AF_UNIX if is_for_operator else socket.AF_INET) as client, client.makefile() as answers:
+        family = socket.AF_UNIX if is_for_operator else socket.AF_INET
+        with socket.socket(family) as client, client.makefile() as answers:
             client.settimeout(PATIENCE)
             client.connect(str(self.case.folder / "admin.sock") if is_for_operator else ("127.0.0.1", self.port))
             client.sendall(" ".join(question).encode() + b"\n")

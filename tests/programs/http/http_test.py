@@ -261,7 +261,8 @@ class Users(HttpCase):
         tls.options &= ~ssl.OP_IGNORE_UNEXPECTED_EOF
         for login, status in (f"Authorization: {self.login('bob')['Authorization']}\r\n", b" 200 "), ("", b" 401 "):
             with tls.wrap_socket(self.node.send(b""), suppress_ragged_eofs=False) as connection:
-                connection.sendall(f"GET /query HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{login}\r\n".encode())
+                connection.sendall(
+                    f"GET /query HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{login}\r\n".encode())
                 self.assertIn(status, b"".join(iter(lambda: connection.recv(4096), b"")))
 
     def test_each_request_on_a_connection_has_its_own_user(self):

@@ -53,7 +53,8 @@ class Pods(Case):
         self.assertEqual(compose.count("build:"), 1)
         path = {"PATH": f"{os.path.dirname(SYNOD)}:{os.environ['PATH']}"}
         for _ in "first start", "second start":
-            self.assertEqual(self.call("sh", "-c", re.search(r"\[sh, -c, (.*)\]", compose)[1], environment=path).returncode, 0)
+            script = re.search(r"\[sh, -c, (.*)\]", compose)[1]
+            self.assertEqual(self.call("sh", "-c", script, environment=path).returncode, 0)
         flags = re.findall(r"(?m)^    - (--(?:tls|cluster|clients)=\S+)", compose)
         self.assertEqual(len(flags), 3)
         [port] = free_ports(1)

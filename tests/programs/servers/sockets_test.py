@@ -132,7 +132,8 @@ class Defaults(Case):
         self.check(self.serve(STORE, *NODE, *CLIENTS), 2, 1)
 
     def test_chat(self):
-        self.check(self.serve(EXAMPLES / "chat/synod-chat-server", "-i", 0, "-p", 7201, "-c", 1, "--data-dir", "data"), 2, 1)
+        chat = self.serve(EXAMPLES / "chat/synod-chat-server", "-i", 0, "-p", 7201, "-c", 1, "--data-dir", "data")
+        self.check(chat, 2, 1)
 
     def test_console(self):
         console = self.start(CONSOLE, stdin=subprocess.PIPE, text=True)

@@ -206,9 +206,14 @@ void add_client_port_settings(Settings& settings, ClientPortOptions& port) {
   add("login_timeout", time_setting(port.login_timeout, kShortestTime));
   add("advertise", address_setting(port.advertise));
   const auto is_name = [](std::string_view name) { return split_words(name).size() == 1; };
+  SettingValue followers = list_setting(port.followers, is_name, "names of users");
+  // An empty list, as from a variable that is not set, would let everybody follow.
+  followers.read = [read = followers.read](const std::string& list) -> std::string {
+    return split_list(list).empty() ? "names of users" : read(list);
+  };
   settings.add(
       {"client_port.followers", "--followers", "NAME,...", "Let only these users follow the log"},
-      list_setting(port.followers, is_name, "names of users"));
+      std::move(followers));
   if (port.http.protocol) add_http_settings(settings, port.http);
 }
 
