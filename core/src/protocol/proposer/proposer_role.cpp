@@ -158,8 +158,7 @@ Timestamp ProposerRole::deadline() const {
 Timestamp ProposerRole::chore_deadline() const {
   constexpr Timestamp kNever = Timestamp::max();
   return earliest_of(campaigning_.has_value() ? campaigning_->deadline() : kNever,
-                     lacks_rounds() ? progress_.at.after(shared_.options.quorum_timeout) : kNever,
-                     succession_.deadline());
+                     lacks_rounds() ? progress_.at.after(shared_.options.quorum_timeout) : kNever);
 }
 
 }  // namespace synod::protocol

@@ -113,7 +113,7 @@ class ProposerRole {
   // passed. Returns whether a repeat waits for echoes, so that the node should send a beat.
   [[nodiscard]] bool tick(bool may_be_due);
   [[nodiscard]] Timestamp deadline() const;
-  // The deadline of a campaign, of a transfer, and of a leader that lacks rounds. These end a calm.
+  // The deadline of a campaign, and of a leader that lacks rounds.
   [[nodiscard]] Timestamp chore_deadline() const;
   // During a rest and at its end, the wait for a quorum begins anew.
   void presume_quorum();

@@ -1,4 +1,4 @@
-// Lets a simulation see whether the work on roles has changed anything (replica_calm.cpp).
+// Lets a simulation see whether the chores have changed anything (replica/turn.cpp).
 #include "protocol/recording/tape.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 

@@ -12,7 +12,7 @@ bool Doorkeeper::is_ours(const Deliver& deliver) const {
   return ours;
 }
 
-bool Doorkeeper::believes(NodeId stranger, const Message& message) const {
+bool Doorkeeper::allows_from_stranger(NodeId stranger, const Message& message) const {
   if (const auto* const entries = std::get_if<Entries>(&message)) {
     const bool was_asked = entries->nonce == strangers_.nonce_for(stranger) ||
                            fetcher_.has_asked(stranger, entries->nonce);

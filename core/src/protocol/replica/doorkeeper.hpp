@@ -26,7 +26,7 @@ class Doorkeeper {
   // Whether the message is from this node's cluster. False until the node knows its cluster.
   [[nodiscard]] bool is_ours(const Deliver& deliver) const;
   // Whether a message counts although this node does not know its sender.
-  [[nodiscard]] bool believes(NodeId stranger, const Message& message) const;
+  [[nodiscard]] bool allows_from_stranger(NodeId stranger, const Message& message) const;
   // This node sends so many bytes of entries or of a snapshot to `node`.
   void charge(NodeId node, std::uint64_t bytes);
 

@@ -7,17 +7,14 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
-#include "base/earliest.hpp"
 #include "protocol/recording/recorder_wrapper.hpp"
 #include "protocol/replica/replica_implementation.hpp"
 
 namespace synod::protocol {
 namespace {
 
-AppendError reads_no_further() {
-  return {.kind = AppendErrorKind::kWrongNode,
-          .fate = Fate::kDidNotHappen,
-          .detail = "this node is no member, so it gets no new entries: ask a member"};
+bool concerns_founding(const Message& message) {
+  return std::visit([]<class Kind>(const Kind&) { return kConcernsFounding<Kind>; }, message);
 }
 
 }  // namespace
@@ -189,17 +186,6 @@ void Replica::Implementation::start() {
   shared_.outbox.event(Started{standing_, learner_.applied()});
 }
 
-void Replica::Implementation::step(Timestamp now, Input&& input) {
-  SYNOD_CHECK(now >= shared_.now, "time went back");
-  shared_.now = now;
-  if (violations_.any()) return;
-  if (!is_steady(input)) calm_.reset();
-  if (shared_.options.rests) begin_step_of_rest();
-  const bool may_stay_still = is_still() && is_vote(input);
-  std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
-  may_stay_still && !has_reason_to_settle() ? check_stillness() : stir();
-}
-
 void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun>& applied) {
   if (!violations_.any() && !is_still()) settle();
   shared_.outbox.take(output);
@@ -214,6 +200,12 @@ void Replica::Implementation::take_output(Output& output, std::vector<AppliedRun
   output.lazy_records.clear();
 }
 
+// To take the records early only puts settle() off, as a further input would.
+bool Replica::Implementation::has_votes_before_work() const {
+  return calm_.has_value() && learner_.has_pending() && !violations_.any() &&
+         shared_.outbox.may_take_records();
+}
+
 void Replica::Implementation::take_records(Output& output) {
   SYNOD_MARK("replica.writes-before-it-applies");
   shared_.outbox.take_records(output);
@@ -223,56 +215,6 @@ void Replica::Implementation::take_records(Output& output) {
 inline void Replica::Implementation::note_hand_over(std::uint64_t sequence) {
   shared_.pace.handed_over(sequence, shared_.now);
   rest_.handed_over(sequence);
-}
-
-void Replica::Implementation::settle() {
-  tick();
-  if (shared_.is_on_disk) {
-    go_on_installing();
-    if (shared_.state_hangs) leave_lead_to_a_quicker_state();
-  }
-  if (skip_command_.runs() || !shared_.skips.pledges.empty()) settle_skips();
-  apply_ready();
-  if (violations_.any()) return;
-  if (!rest_.is_awake()) wake_for_work();
-  if (!stays_calm()) review_roles();
-  if (may_be_due() || timekeeper_.is_read()) pass_time();
-  if (!calm_.has_value()) campaign_if_due();
-  if (!reads_.empty() && removal_.is_shut_out()) reads_.fail_all(reads_no_further());
-  if (!reads_.empty()) read_server_.settle(leader());
-  repair_.settle();
-  if (!calm_.has_value()) resign_if_unfit();
-  if (may_be_due()) survey_versions();
-  if (!timekeeper_.holds_proposals()) propose();
-  settle_requests_.ask(leader());
-  if (!calm_.has_value() && !shared_.is_shut_down) snapshots_.settle();
-  fetch_what_is_missing();
-  learner_.emit_mark(shared_.options.rests ? electorates_.last_change().previous() : RoundNum(0));
-  learner_.refresh_gaps();
-  proposer_.tell_origins();
-  if (!stays_calm()) report_roles();
-  if (may_be_due()) speak_if_due();
-  if (!calm_.has_value()) leave_if_removed();
-  update_standing();
-  if (may_be_due()) losses_.watch(leader().is_known(), greeter_.asked_for_cluster_at());
-  if (!calm_.has_value()) {
-    if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
-  }
-  if (shared_.is_on_disk) feeder_.feed(snapshots_.is_joining_journal());
-  calm_.has_value() ? check_calm() : calm_down();
-  if (shared_.options.rests) review_rest();
-  learner_.forget_old(snapshots_.needed_from());
-  become_still();
-}
-
-void Replica::Implementation::speak_if_due() {
-  if (rest_.is_starting()) rest_.go_on_starting(report());
-  if (rest_.owes_last_summary()) rest_.send_last_summary(report());
-  if (!rest_.is_resting()) {
-    beat();
-    greeter_.greet();
-  }
-  alarm_.settle();
 }
 
 void Replica::Implementation::on(const MemoryLimits& lower) {
@@ -290,35 +232,60 @@ void Replica::Implementation::on(const MemoryLimits& lower) {
   proposer_.trim();
 }
 
+// A message from another node. It reaches its handler only if it is from this cluster, and from a
+// node that may say such a thing.
 void Replica::Implementation::on(Deliver&& deliver) {
+  // No honest peer uses these ids. A vote under this node's id would count as its own.
   if (deliver.from == shared_.options.id || deliver.from == NodeId(0)) return;
-  const bool founding = std::visit(
-      [](const auto& message) { return kConcernsFounding<std::decay_t<decltype(message)>>; },
-      deliver.message);
+  const Message& message = deliver.message;
+
+  // 1. The founding is what gives the cluster its identity, so its messages cannot carry that yet.
   const Speaker speaker{deliver.from, deliver.incarnation, deliver.cluster, deliver.reached};
-  if (founding) return hear_of_founding(speaker, deliver.message);
+  if (concerns_founding(message)) return hear_of_founding(speaker, message);
+
+  // 2. The votes and entries of another cluster must never mix with this one's (H26). A node that
+  // has no cluster yet must ask such a caller before it founds one: it may have been its member.
   if (cluster_id_ == ClusterId()) founding_.called_by(speaker);
   if (!doorkeeper_.is_ours(deliver)) return;
+
+  // 3. The sender's log may prove that this node has begun a second history (H33). That counts even
+  // from a stranger, because a node that was rolled back does not know the later members.
   if (growth_.awaits_answers()) {
-    const auto* const entries = std::get_if<Entries>(&deliver.message);
+    const auto* const entries = std::get_if<Entries>(&message);
     if (entries != nullptr) growth_.on(deliver.from, *entries, may_vote());
     if (violations_.any()) return;
   }
-  const bool is_known = knows(deliver.from);
-  if (!is_known) doubt(deliver.from);
-  if (voids_.has_any() && !voids_.admits(deliver.from, deliver.incarnation, deliver.message))
-    return;
-  if (!is_known && !doorkeeper_.believes(deliver.from, deliver.message) &&
-      !hears_of_skips_from(deliver.from, deliver.message)) {
-    return;
-  }
+
+  // 4. Drop what this sender may not say.
+  if (!screen_sender(deliver)) return;
+
+  // 5. Each message shows that its sender lives. The sender may also remember a vote that this node
+  // has forgotten, and the question about that must leave before any new vote does.
   const From from{deliver.from, deliver.incarnation};
-  hear(from, deliver.message);
-  if (!rest_.is_starting() || !rest_.is_answer_to_start(deliver.message))
-    alarm_.ask(from.first, deliver.message);
-  std::visit([&](const auto& message) { on(from, message); }, deliver.message);
+  note_alive(from, message);
+  if (!rest_.is_starting() || !rest_.is_answer_to_start(message)) alarm_.ask(from.first, message);
+
+  // 6. Handle it. Each on(From, …) relies on the steps above.
+  SYNOD_CHECK(cluster_id_ != ClusterId() && deliver.cluster == cluster_id_,
+              "only messages of this node's cluster are handled");
+  std::visit([&](const auto& kind) { on(from, kind); }, message);
   auto* const propose = shared_.options.rests ? std::get_if<Propose>(&deliver.message) : nullptr;
   if (propose != nullptr) give_buffer(propose->commits);
+}
+
+// Returns whether the message counts. A *stranger* is a node that neither this node's options nor
+// its log name.
+bool Replica::Implementation::screen_sender(const Deliver& deliver) {
+  const bool is_stranger = !knows(deliver.from);
+  // It may have joined in a round that this node lacks, so this node asks it for the log.
+  if (is_stranger) note_stranger(deliver.from);
+  // A sender that has missed a skip could spread the skipped entry's effect, and while this node
+  // has pledged to skip one, it must neither vote for it nor learn it (H31).
+  if (voids_.has_any() && !voids_.admits(deliver.from, deliver.incarnation, deliver.message))
+    return false;
+  // A stranger may ask and answer a few things, but must not vote, lead or commit (H29).
+  return !is_stranger || doorkeeper_.allows_from_stranger(deliver.from, deliver.message) ||
+         hears_of_skips_from(deliver.from, deliver.message);
 }
 
 void Replica::Implementation::on(const FetchRange& range) {
@@ -374,56 +341,7 @@ void Replica::Implementation::on(const StepDown& /*step_down*/) {
   proposer_.step_down(StepDownReason::kAskedTo);
 }
 
+// It only causes a turn.
 void Replica::Implementation::on(const Tick& /*tick*/) {}
-
-// Each part checks its own deadlines, so any turn serves them. An append may set one of the
-// proposer's that is due at once.
-void Replica::Implementation::tick() {
-  if (may_be_due()) founding_.tick();
-  rest_.announce_rest_if_due();
-  if (proposer_.tick(may_be_due())) beats_.send_soon();
-  if (!may_be_due()) return;
-  // The other nodes may be waiting for this one to elect a leader.
-  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
-  if (!reads_.empty()) reads_.tick(learner_.applied());
-}
-
-Timestamp Replica::Implementation::deadline() const {
-  if (violations_.any()) return Timestamp::max();
-  // Never return a past time: this turn has handled everything that was due.
-  constexpr Duration kBreath = Duration(200);
-  const Timestamp earliest = is_still()           ? calm_->deadline
-                             : rest_.is_resting() ? rest_.deadline()
-                                                  : deadline_awake();
-  return std::max(earliest, shared_.now.after(kBreath));
-}
-
-Timestamp Replica::Implementation::task_deadline() const {
-  return earliest_of(reads_.empty() ? Timestamp::max() : reads_.deadline(),
-                     settle_requests_.deadline(),
-                     calm_.has_value() ? Timestamp::max() : chore_deadline());
-}
-
-[[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::chore_deadline() const {
-  return earliest_of(founding_.deadline(), proposer_.chore_deadline(), readmission_.deadline(),
-                     snapshots_.deadline(), acceptor_.promise_sender().deadline(),
-                     survey_.deadline(), reconfiguration_.deadline(), removal_.deadline(),
-                     pledges_.deadline(), skip_command_.deadline(), growth_.deadline());
-}
-
-[[gnu::noinline, gnu::flatten]] Timestamp Replica::Implementation::deadline_awake() const {
-  Timestamp deadline =
-      earliest_of(task_deadline(), proposer_.deadline(), leadership_.deadline(), next_beat(),
-                  acceptor_.lessor().deadline(), greeter_.deadline(), rest_.last_summary_at());
-  if (may_fetch()) deadline = earliest_of(deadline, fetcher_.deadline(learner_.settled_to()));
-  if (lacks_state()) deadline = earliest_of(deadline, fetcher_.state_deadline());
-  if (reads_.waits_for_lease()) deadline = earliest_of(deadline, lease_.deadline());
-  if (proposer_.leads()) {
-    deadline = earliest_of(deadline, timekeeper_.deadline(learner_.shortest_timeout()));
-  }
-  if (wants_newer_format()) deadline = earliest_of(deadline, survey_.unasked_at());
-  if (participant_.seeks_admission()) deadline = earliest_of(deadline, readmission_.announce_at());
-  return deadline;
-}
 
 }  // namespace synod::protocol

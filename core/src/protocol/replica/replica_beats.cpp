@@ -67,7 +67,7 @@ Timestamp Replica::Implementation::next_beat() const {
 }
 
 void Replica::Implementation::beat() {
-  if (shared_.now < next_beat()) return;
+  if (rest_.is_resting() || shared_.now < next_beat()) return;
   shared_.trust_limit.review(proposer_.leads(), learner_.applied(), shared_.now);
   beats_.send(report(), proposer_.leads());
   peers_.note_beat(learner_.applied());
@@ -149,6 +149,25 @@ void Replica::Implementation::on(const PeerGone& gone) {
   rest_.roll_call().gone(gone.node);
   if (gone.node == acceptor_.promised().proposer)
     acceptor_.promise_sender().end_pause_by(shared_.now);
+}
+
+void Replica::Implementation::on(const PeerSeen& seen) {
+  if (!shared_.options.rests) return;
+  rest_.on(seen);
+  rest_.roll_call().keep_only(
+      [this](NodeId node) { return knows(node) || electorates_.welcomes(node); });
+}
+
+// Slowdown and Pace each stretch a pause up to tenfold. When the load falls, no pause may keep the
+// node from campaigning for longer than the longest that could begin now.
+void Replica::Implementation::adapt_time_outs() {
+  if (!rest_.begin_step()) return;
+  const Timestamp latest =
+      shared_.now.after(acceptor_.promise_sender().pause_for(PromiseSender::kPagesAtOnce));
+  calm_.reset();
+  acceptor_.promise_sender().end_pause_by(latest);
+  proposer_.history().end_pause_by(latest);
+  proposer_.canvass().end_pause_by(latest);
 }
 
 // Large messages that are on their way (ADR 50). Reports only postpone repeats and time-outs.

@@ -73,9 +73,9 @@ using From = std::pair<NodeId, Incarnation>;
   return coord.proposer == from.first && coord.incarnation == from.second;
 }
 
-// step() routes one input to the part that it concerns; settle(), once a turn, does what follows:
-// apply what is contiguous, campaign if need be, propose, read, fetch, tell. A subject with a state
-// of its own belongs in a part (docs/architecture.md).
+// step() routes one input to the part that it concerns, and settle() does what follows, once a
+// turn: begin with turn.cpp. A subject with a state of its own belongs in a part
+// (docs/architecture.md).
 class Replica::Implementation {
  public:
   Implementation(const ReplicaOptions& options, StateMachine& state, Voter& voter,
@@ -112,6 +112,7 @@ class Replica::Implementation {
   // replica.cpp: inputs.
   void start();
   void on(Deliver&& deliver);
+  [[nodiscard]] bool screen_sender(const Deliver& deliver);
   void on(const FetchRange& range);
   void on(const Written& written);
   void on(const StorageTrouble& trouble);
@@ -119,52 +120,36 @@ class Replica::Implementation {
   void on(const ShutDown& shut_down);
   void on(const Tick& tick);
   void on(const MemoryLimits& lower);
-  void note_hand_over(std::uint64_t sequence);
-  void settle();
-  void tick();
-  void speak_if_due();
-  // Of the parts that have a deadline only while they work on something.
-  [[nodiscard]] Timestamp task_deadline() const;
-  // Of those among them that no steady input sets to work.
-  [[nodiscard]] Timestamp chore_deadline() const;
-  [[nodiscard]] Timestamp deadline_awake() const;
-
-  // replica_rest.cpp: the routes to Rest.
-  void on(const PeerSeen& seen);
   void on(const Demand& demand) { rest_.on(demand); }
-  void begin_step_of_rest();
-  void wake_for_work();
-  void review_rest();
-  [[nodiscard]] bool has_work() const;
+  void note_hand_over(std::uint64_t sequence);
 
-  // replica_calm.cpp: the work on roles and the chores, and when a turn does without them.
+  // turn.cpp: the table of steps, and the states in which a turn skips some of them.
+  struct Turn;
   struct Calm {
     std::uint64_t peers = 0;   // Peers::version(), when the calm began.
     std::uint64_t wishes = 0;  // Electorates::wishes().
-    Timestamp deadline = {};   // After the last settle(); 0 if every turn must ask the parts.
+    Timestamp deadline = {};   // After the last settle(); 0 if every turn must run the timers.
     bool is_still = false;     // No input since then has brought work.
   };
-  void review_roles();
-  void campaign_if_due();
-  void resign_if_unfit();
-  void report_roles();
-  void leave_if_removed();
-  [[nodiscard]] bool is_steady(const Input& input) const;
+  void settle();
+  [[nodiscard]] Timestamp earliest_due() const;
+  [[nodiscard]] bool may_be_due() const { return !calm_ || shared_.now >= calm_->deadline; }
+  [[nodiscard]] bool keeps_calm(const Input& input) const;
   [[nodiscard]] bool has_stable_leader() const;
   [[nodiscard]] bool has_chores() const;
   void calm_down();
-  // Ends the calm if its reasons are gone.
-  [[nodiscard]] bool stays_calm();
+  void review_calm();
   void check_calm();
-  [[nodiscard]] bool may_be_due() const { return !calm_ || shared_.now >= calm_->deadline; }
+  // In recording/roles_digest.cpp: of what the chores can change, without the log.
+  [[nodiscard]] std::uint64_t digest_of_roles();
   [[nodiscard]] bool is_still() const { return calm_.has_value() && calm_->is_still; }
   void become_still();
-  void stir();
   [[nodiscard]] static bool is_vote(const Input& input);
   [[nodiscard]] bool has_reason_to_settle();
   void check_stillness();
-  // In recording/roles_digest.cpp: of all that the work on roles can change.
-  [[nodiscard]] std::uint64_t digest_of_roles();
+  [[nodiscard]] bool has_work() const;
+  void wake_for_work();
+  void review_rest();
 
   // replica_appending.cpp: the way of an append into the proposer's queue.
   void on(Append&& append);
@@ -178,9 +163,15 @@ class Replica::Implementation {
   void on(From from, const Conflict& conflict);
   void on(From from, const Abstention& abstention);
   void on(From from, const Propose& propose);
+  enum class ProposeKind : std::uint8_t { kProposal, kRollCall, kRepair };
+  [[nodiscard]] ProposeKind kind_of(const Propose& propose) const;
+  void note_leader_alive(const Propose& propose);
+  void vote_on(const Propose& proposal, bool listens);
   void on(From from, const Acceptance& acceptance);
   void on(From from, const Rejection& rejection);
   void on(From from, const SettleRequest& request);
+  void campaign_if_due();
+  void resign_if_unfit();
   void propose();
   // This node has counted a quorum for each of them.
   void commit_chosen(std::span<const PlacedRun> chosen);
@@ -191,6 +182,8 @@ class Replica::Implementation {
   void heed(From from, const Beat& beat);
   void on(From from, const Echo& echo);
   void on(const PeerGone& gone);
+  void on(const PeerSeen& seen);
+  void adapt_time_outs();
   void on(const Transit& transit);
   void on(const StepDown& step_down);
   void on(const Transfer& transfer) { proposer_.succession().begin(transfer.successor); }
@@ -212,14 +205,18 @@ class Replica::Implementation {
   void on(From from, const ReadAnswer& answer);
   void on(From from, const LeaseRequest& request);
   void on(From from, const LeaseGrant& grant) { lease_.on(from.first, from.second, grant); }
+  void serve_reads();
+  void expire_granted_lease();
 
   // replica_learning.cpp: commits and learning.
   void on(From from, const Commit& commit) { commits_.on(from.first, commit); }
   void on(From from, const Fetch& fetch);
   void on(From from, const Entries& entries);
   void fetch_what_is_missing();
+  [[nodiscard]] Timestamp next_fetch() const;
   void apply_ready();
   void apply_up_to(RoundNum last);
+  void mark_applied();
   [[nodiscard]] bool extend_window(std::uint64_t rounds);
   void apply(const PlacedRun& run, RoundNum first, RoundNum end);
   void extend_known_window(std::uint64_t rounds);
@@ -267,7 +264,7 @@ class Replica::Implementation {
   [[nodiscard]] std::string refusal_of(const Skip& skip) const;
   [[nodiscard]] std::optional<SkipStance> stance_on(const SkipAttempt& attempt) const;
   [[nodiscard]] bool hears_of_skips_from(NodeId stranger, const Message& message) const;
-  void settle_skips();
+  void pursue_skip();
   void obey_voids();
   void drop_state_if_misapplied();
 
@@ -282,6 +279,7 @@ class Replica::Implementation {
   void on(From from, const Retain& retain) { snapshots_.sender().on(from.first, retain); }
   void load(const SnapshotRead& read);
   void leave_state_for(RoundNum snapshot);
+  void write_due_checkpoint();
   // For a state on disk, in each turn.
   void go_on_installing();
   void install(const LoadedSnapshot& loaded);
@@ -294,13 +292,14 @@ class Replica::Implementation {
   void start_from_store(const Recovered& recovered);
   void join_journal_to_store();
   void apply_prepared();
+  void follow_database();
   void leave_lead_to_a_quicker_state();
 
   // replica_members.cpp: which nodes belong to the cluster.
   void hear_of_founding(const Speaker& speaker, const Message& message);
-  void doubt(NodeId stranger);
+  void note_stranger(NodeId stranger);
   void on(const FoundCluster& command) { founding_.on(command); }
-  void hear(From from, const Message& message);
+  void note_alive(From from, const Message& message);
   // These never arrive here: on(Deliver) handles founding messages, and the runner handles notes.
   template <class Kind>
     requires kConcernsFounding<Kind> || std::is_same_v<Kind, Note>
@@ -314,9 +313,11 @@ class Replica::Implementation {
   }
   void on(From from, const VersionAnswer& answer) { survey_.on(from.first, answer); }
   [[nodiscard]] bool wants_newer_format() const;
+  void begin_survey_if_due();
   void survey_versions();
   void found();
   void update_participation();
+  [[nodiscard]] bool is_serving_voter() const;
   void admit_others();
   void change_members();
   [[nodiscard]] bool may_vote() const { return participant_.may_vote(); }

@@ -117,6 +117,11 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
   electorates_.forget_below(applied);
 }
 
+void Replica::Implementation::mark_applied() {
+  learner_.emit_mark(shared_.options.rests ? electorates_.last_change().previous() : RoundNum(0));
+  learner_.refresh_gaps();
+}
+
 [[gnu::noinline]] void Replica::Implementation::stop_if_too_old() {
   if (shared_.versions.newest.includes(learner_.version())) return;
   violations_.stop(refusal(shared_.versions, learner_.version()));
@@ -170,6 +175,11 @@ void Replica::Implementation::fetch_what_is_missing() {
   }
 }
 
+Timestamp Replica::Implementation::next_fetch() const {
+  if (may_fetch()) return fetcher_.deadline(learner_.settled_to());
+  return lacks_state() ? fetcher_.state_deadline() : Timestamp::max();
+}
+
 void Replica::Implementation::on(From from, const Fetch& fetch) {
   if (growth_.has_open_claim(from.first)) return;
   // The files may hold later rounds than the answer would name (H32).
@@ -206,6 +216,8 @@ void Replica::Implementation::on(From from, const TimeAnswer& answer) {
 }
 
 void Replica::Implementation::pass_time() {
+  // If the state reads the time, an append can need a step of time at once.
+  if (!may_be_due() && !timekeeper_.is_read()) return;
   timekeeper_.follow(learner_.time_step());
   if (!proposer_.leads() || !learner_.has_state()) return;
   timekeeper_.set_read(state_.reads_time());

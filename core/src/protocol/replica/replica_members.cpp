@@ -11,7 +11,7 @@
 namespace synod::protocol {
 
 // The log may have made the stranger a member, unless the founders are the members for good.
-void Replica::Implementation::doubt(NodeId stranger) {
+void Replica::Implementation::note_stranger(NodeId stranger) {
   if (!state_.may_change_members()) return;
   // A node without its state makes no progress, but is not stranded while it knows a leader.
   if (snapshots_.is_installing() || (lacks_state() && leader().is_known()))
@@ -26,7 +26,7 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
   // A node that sends a founding message does not know the complete map yet.
   if (cluster_id_ != ClusterId()) {
     if (speaker.cluster != shared_.options.cluster) return;
-    if (speaker.reached) hear({speaker.id, speaker.incarnation}, message);
+    if (speaker.reached) note_alive({speaker.id, speaker.incarnation}, message);
     return greeter_.tell_of_the_cluster(speaker);
   }
   std::visit(
@@ -39,7 +39,7 @@ void Replica::Implementation::hear_of_founding(const Speaker& speaker, const Mes
   found();
 }
 
-void Replica::Implementation::hear(From from, const Message& message) {
+void Replica::Implementation::note_alive(From from, const Message& message) {
   readmission_.heard(from.first, from.second);
   doubts_.heard(from.first, from.second);
   peers_.hear(from.first, from.second, message);
@@ -92,6 +92,13 @@ void Replica::Implementation::update_participation() {
   if (may_vote() && !rest_.starts_at_rest()) greeter_.ask_for_signs_of_life();
 }
 
+// Whether this node is a member that votes and serves, and has no reason to expect a change of
+// that.
+bool Replica::Implementation::is_serving_voter() const {
+  return may_vote() && !participant_.is_behind_its_admission() && serves() &&
+         !shared_.is_shut_down && electorates_.has_member(shared_.options.id);
+}
+
 // A memory is replaced only if a quorum without it lives. Otherwise the proposal would wait for the
 // memory that it replaces, as when a node runs with an old directory for a moment.
 void Replica::Implementation::admit_others() {
@@ -133,11 +140,13 @@ bool Replica::Implementation::wants_newer_format() const {
 
 // An old format keeps the faults that later ones have mended, so the leader raises it as soon as
 // every member can follow. The state's version stays with the operator.
+void Replica::Implementation::begin_survey_if_due() {
+  if (!wants_newer_format() || shared_.now < survey_.unasked_at()) return;
+  calm_.reset();
+  survey_.begin_unasked();
+}
+
 void Replica::Implementation::survey_versions() {
-  if (wants_newer_format() && shared_.now >= survey_.unasked_at()) {
-    calm_.reset();
-    survey_.begin_unasked();
-  }
   if (!survey_.runs()) return;
   const bool are_ready = survey_.settle(learner_.version(), learner_.health());
   if (!are_ready || !wants_newer_format()) return;

@@ -25,6 +25,19 @@ void Replica::Implementation::on(From from, const LeaseRequest& request) {
   acceptor_.grant(request);
 }
 
+void Replica::Implementation::serve_reads() {
+  if (reads_.empty()) return;
+  if (!removal_.is_shut_out()) return read_server_.settle(leader());
+  reads_.fail_all({.kind = AppendErrorKind::kWrongNode,
+                   .fate = Fate::kDidNotHappen,
+                   .detail = "this node is no member, so it gets no new entries: ask a member"});
+}
+
+// The other nodes may be waiting for this one to elect a leader, which the lease has forbidden.
+void Replica::Implementation::expire_granted_lease() {
+  if (acceptor_.lessor().tick() && leadership_.out_of_touch_since().has_value()) beats_.send_soon();
+}
+
 bool Replica::Implementation::may_read_at_once(Timestamp now, Duration lease) const {
   return !violations_.any() && read_server_.may_read_at_once(now, lease);
 }

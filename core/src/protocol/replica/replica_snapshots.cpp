@@ -162,4 +162,8 @@ void Replica::Implementation::drop_unusable_state(const LoadedSnapshot& loaded) 
         ": delete nothing. If another release wrote it, start that release");
 }
 
+void Replica::Implementation::write_due_checkpoint() {
+  if (const auto round = snapshots_.take_due_checkpoint()) journal_.write_checkpoint(*round);
+}
+
 }  // namespace synod::protocol

@@ -67,6 +67,12 @@ void Replica::Implementation::apply_prepared() {
   if (!violations_.any()) feeder_.commit();
 }
 
+void Replica::Implementation::follow_database() {
+  if (!shared_.is_on_disk) return;
+  go_on_installing();
+  if (shared_.state_hangs) leave_lead_to_a_quicker_state();
+}
+
 // If no node is further, the entries are slow everywhere, and another leader would be no better.
 void Replica::Implementation::leave_lead_to_a_quicker_state() {
   const NodeId successor = proposer_.leads() ? proposer_.succession().best_successor() : NodeId();

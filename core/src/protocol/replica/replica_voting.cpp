@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "protocol/proposer/live_format.hpp"
@@ -37,47 +38,93 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
   if (!acceptor_.answer(prepare, std::move(answer))) beats_.send_soon();
 }
 
+// A Propose has three meanings, and its format does not name them.
+Replica::Implementation::ProposeKind Replica::Implementation::kind_of(
+    const Propose& propose) const {
+  // A peer passes on a proposal that it has accepted, and that this node's journal has lost.
+  if (repair_.is_passed_on(propose)) return ProposeKind::kRepair;
+  // A leader that comes to rest names the members that have all rounds (Rest).
+  if (propose.entries.empty()) return ProposeKind::kRollCall;
+  // Phase 2a: a leader asks the acceptors to accept entries.
+  return ProposeKind::kProposal;
+}
+
 void Replica::Implementation::on(From from, const Propose& propose) {
-  if (propose.first == RoundNum(0)) return;
-  if (repair_.is_passed_on(propose)) return repair_.take(propose);
+  if (propose.first == RoundNum(0)) return;  // Rounds begin at 1, so no honest peer sends this.
+
+  // 1. Only a repair may come from another node than the owner of its ballot. Otherwise two
+  // processes could propose different entries with one ballot (H3).
+  const ProposeKind kind = kind_of(propose);
+  if (kind == ProposeKind::kRepair) return repair_.take(propose);
   if (!is_own_number(from, propose.coord)) return;
-  // A leader whose proposal is not accepted repeats it. A node that lacks the rounds below, and
-  // whose vote the leader may need, must go on asking for them.
-  if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();
-  acceptor_.note_counter(propose.coord);
-  // Even if this node promised more: a leader that a quorum follows works without its vote (H15).
-  if (recency_.admit(propose)) {
-    leadership_.shown(propose.coord, propose.trust);
-    if (shared_.options.rests && rest_.is_awake() && leader().hops == 1) beats_.extend_pause();
-  }
+
+  // 2. It stands in for a beat of the leader.
+  note_leader_alive(propose);
+
+  // 3. It carries the commits of earlier rounds. These hold whatever this node has promised, and
+  // even if it may not vote: what is chosen stays chosen.
   for (const CommitRun& run : propose.commits) commits_.commit_by_id(run, from.first);
-  if (propose.entries.empty()) {
+  if (kind == ProposeKind::kRollCall) {
     if (shared_.options.rests) rest_.on_roll(from.first, propose);
     return;
   }
 
+  // 4. Phase 2b. A node that may have lost its promises only learns (H1, H21).
   const bool listens = std::ranges::contains(propose.listeners, shared_.options.id);
-  if (may_vote()) {
-    AcceptorRole::Accepting vote =
-        acceptor_.accept(propose.coord, propose.first, propose.entries, propose.bound);
-    if (!vote.violation.empty()) return violations_.report_contradiction(vote.violation);
-    if (!vote.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
-    if (vote.too_far) fetcher_.gap_below(propose.first.previous());
-    const RoundNum last = propose.first.plus(propose.entries.size() - 1);
-    if (last.above(learner_.applied()) <= shared_.options.limits.accepted_ahead_max)
-      learner_.saw(last);
-    if (!vote.accepted.empty())
-      shared_.report_directive(DirectiveKind::kAccept, last, propose.coord);
-    if (!vote.accepted.empty() && proposer_.leads() && proposer_.ballot() < propose.coord) {
-      SYNOD_MARK("replica.leader-accepts-from-another");
-      proposer_.step_down(StepDownReason::kOutranked, propose.coord);
-    }
-    acceptor_.answer(propose, std::move(vote), electorates_, listens);
-  }
+  if (may_vote()) vote_on(propose, listens);
+
+  // 5. A listener has forwarded one of these entries, and counts the acceptances itself. They come
+  // from other nodes than the proposal, so a quorum of them may be here already.
   if (!listens || violations_.any()) return;
   std::vector<PlacedEntry> chosen;
   witness_.on(propose, chosen);
   commit_chosen(runs_of(chosen));
+}
+
+void Replica::Implementation::note_leader_alive(const Propose& propose) {
+  // A leader whose proposal is not accepted repeats it. A node that lacks the rounds below, and
+  // whose vote the leader may need, must go on asking for them.
+  if (!propose.commits.empty() || propose.first <= learner_.applied().next()) fetcher_.heard();
+  // This node's next campaign must outrank that ballot.
+  acceptor_.note_counter(propose.coord);
+  // A repeated or late message must not extend the trust in a leader that may be dead. A recent one
+  // does, even if this node has promised more: a leader that a quorum follows needs no other vote
+  // (H15).
+  if (!recency_.admit(propose)) return;
+  leadership_.shown(propose.coord, propose.trust);
+  if (shared_.options.rests && rest_.is_awake() && leader().hops == 1) beats_.extend_pause();
+}
+
+void Replica::Implementation::vote_on(const Propose& proposal, bool listens) {
+  SYNOD_CHECK(may_vote(), "a node that may have lost its promises does not vote");
+  SYNOD_CHECK(!proposal.entries.empty(), "a roll call gets no vote");
+
+  // The acceptor decides (paxos/acceptor.hpp), and puts out the record of what it accepts.
+  AcceptorRole::Accepting vote =
+      acceptor_.accept(proposal.coord, proposal.first, proposal.entries, proposal.bound);
+  if (!vote.violation.empty()) return violations_.report_contradiction(vote.violation);
+  if (!vote.rejected.empty()) SYNOD_MARK("replica.voter-refuses");
+
+  // The proposal shows how far the log goes. If it is too far ahead to keep, fetch what is below.
+  const RoundNum last = proposal.first.plus(proposal.entries.size() - 1);
+  if (vote.too_far) fetcher_.gap_below(proposal.first.previous());
+  if (last.above(learner_.applied()) <= shared_.options.limits.accepted_ahead_max)
+    learner_.saw(last);
+
+  // To accept is also to promise. So if this node leads with a lower ballot, it has lost its own
+  // vote, and steps down.
+  if (!vote.accepted.empty()) {
+    SYNOD_CHECK(acceptor_.promised() == proposal.coord, "an acceptance is also a promise");
+    shared_.report_directive(DirectiveKind::kAccept, last, proposal.coord);
+    if (proposer_.leads() && proposer_.ballot() < proposal.coord) {
+      SYNOD_MARK("replica.leader-accepts-from-another");
+      proposer_.step_down(StepDownReason::kOutranked, proposal.coord);
+    }
+  }
+
+  // A refusal leaves at once. An acceptance waits until its record is durable: that is the one
+  // rule.
+  acceptor_.answer(proposal, std::move(vote), electorates_, listens);
 }
 
 // --- To the proposer.
@@ -108,8 +155,18 @@ void Replica::Implementation::on(From /*from*/, const SettleRequest& request) {
   if (learner_.has_state()) settle_requests_.want(std::min(request.round, window_.last()));
 }
 
+void Replica::Implementation::campaign_if_due() {
+  if (!rest_.is_resting() && (failure_ == nullptr || !learner_.has_state()))
+    proposer_.review_campaign(leader(), snapshots_.receiver().is_fetching());
+}
+
+void Replica::Implementation::resign_if_unfit() {
+  if (proposer_.leads() && !participant_.may_campaign())
+    proposer_.step_down(StepDownReason::kMayNotPropose);
+}
+
 void Replica::Implementation::propose() {
-  if (!proposer_.leads()) return;
+  if (!proposer_.leads() || timekeeper_.holds_proposals()) return;
   if (settle_requests_.is_open()) proposer_.waiting().settle_up_to(settle_requests_.round());
   // A change of members or memories binds once the rounds before it are settled.
   proposer_.waiting().settle_up_to(electorates_.last_change().previous());

@@ -157,7 +157,7 @@ void Rest::announce_rest() {
 
 // What a busy node has most often comes first.
 bool Rest::has_work() const {
-  if (has_callers() || !reads_.empty() || has_open_rounds()) return true;
+  if (has_callers() || has_open_rounds()) return true;
   if (!proposer_.leads() && !follows_directly()) return true;
   if (beats_.has_news() || !is_settled_member() || !proposer_.succession().is_idle()) return true;
   return !roll_call_.is_complete(electorates_.newest()->members(), learner_.applied()) ||
@@ -186,9 +186,6 @@ Timestamp Rest::next_step_of_time() const {
   return timekeeper_.due_at(learner_.shortest_timeout());
 }
 
-Timestamp Rest::deadline() const {
-  return std::min({next_step_of_time(), acceptor_.lessor().deadline(), roll_call_.deadline(),
-                   last_summary_at_, commits_due_at()});
-}
+Timestamp Rest::deadline() const { return std::min(next_step_of_time(), roll_call_.deadline()); }
 
 }  // namespace synod::protocol

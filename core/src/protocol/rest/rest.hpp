@@ -83,7 +83,9 @@ class Rest {
   void on_roll(NodeId leader, const Propose& roll);
   [[nodiscard]] RollCall& roll_call() { return roll_call_; }
 
-  // --- A turn. The node has work if has_work() says so, or if another part has a task.
+  // --- A turn.
+  // Whether callers, open rounds or other members need this node. Any other step of a turn can keep
+  // it awake too (replica/turn.cpp).
   [[nodiscard]] bool has_work() const;
   // Requires: it rests, and has work.
   void wake_for_work();
@@ -93,10 +95,13 @@ class Rest {
   void announce_rest_if_due() {
     if (is_resting() && commits_due_at() <= shared_.now) announce_rest();
   }
+  [[nodiscard]] Timestamp commits_due_at() const {
+    return proposer_.leads() ? proposer_.leading()->commits_due_at() : Timestamp::max();
+  }
   void note_beat();
   // The node's timer should fire then.
   void expect_turn(Timestamp due) { slowdown_.expect_turn(due); }
-  // Requires: it rests.
+  // When has_work() may change without an input. Requires: it rests.
   [[nodiscard]] Timestamp deadline() const;
   // Whether the members need a beat, now that another leader or route has replaced `before`.
   [[nodiscard]] bool must_announce(const Leader& before) const;
@@ -133,9 +138,6 @@ class Rest {
   void wake();
   void announce_rest();
   [[nodiscard]] bool holds_commits() const { return commits_due_at() != Timestamp::max(); }
-  [[nodiscard]] Timestamp commits_due_at() const {
-    return proposer_.leads() ? proposer_.leading()->commits_due_at() : Timestamp::max();
-  }
   [[nodiscard]] bool seems_to_lead(const Leader& leader) const;
   [[nodiscard]] bool has_callers() const {
     return has_demand_ || !proposer_.waiting().appends().empty() ||

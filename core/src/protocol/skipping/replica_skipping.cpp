@@ -196,9 +196,8 @@ bool Replica::Implementation::hears_of_skips_from(NodeId stranger, const Message
   return is_about_attempt && (electorates_.welcomes(stranger) || pledges_.has_party(stranger));
 }
 
-void Replica::Implementation::settle_skips() {
+void Replica::Implementation::pursue_skip() {
   if (skip_command_.runs()) skip_command_.settle(stance_on(skip_command_.attempt()));
-  if (!shared_.skips.pledges.empty()) pledges_.settle();
 }
 
 // --- Going on.

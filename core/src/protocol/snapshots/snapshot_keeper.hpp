@@ -49,6 +49,11 @@ class SnapshotKeeper {
   // Call it in every turn in which it has_work().
   void settle();
   [[nodiscard]] bool has_work() const;
+  // Whether a snapshot is being saved, sent, fetched or loaded.
+  [[nodiscard]] bool is_moving_one() const {
+    const SnapshotStatus shown = status();
+    return shown.work != SnapshotWork::kNone || !shown.receivers.empty();
+  }
   [[nodiscard]] Timestamp deadline() const {
     return std::min({saver_.deadline(), sender_.deadline(), receiver_.deadline()});
   }

@@ -28,20 +28,20 @@ TEST_F(DoorkeeperTest, OnlyTheClusterThatWasFoundedIsOurs) {
 }
 
 TEST_F(DoorkeeperTest, AStrangerMayAskButNotTell) {
-  EXPECT_TRUE(doorkeeper_.believes(n(9), ReadQuery{}));
-  EXPECT_FALSE(doorkeeper_.believes(n(9), Commit{}));
+  EXPECT_TRUE(doorkeeper_.allows_from_stranger(n(9), ReadQuery{}));
+  EXPECT_FALSE(doorkeeper_.allows_from_stranger(n(9), Commit{}));
   Entries entries;
   entries.nonce = strangers_.nonce_for(n(9));
-  EXPECT_FALSE(doorkeeper_.believes(n(9), entries)) << "the node is not stranded";
+  EXPECT_FALSE(doorkeeper_.allows_from_stranger(n(9), entries)) << "the node is not stranded";
 }
 
 TEST_F(DoorkeeperTest, AllStrangersShareOneAllowance) {
   doorkeeper_.charge(n(2), 64'000'000);
-  EXPECT_TRUE(doorkeeper_.believes(n(9), Fetch{}));
+  EXPECT_TRUE(doorkeeper_.allows_from_stranger(n(9), Fetch{}));
   doorkeeper_.charge(n(8), 64'000'000);
-  EXPECT_FALSE(doorkeeper_.believes(n(9), Fetch{}));
+  EXPECT_FALSE(doorkeeper_.allows_from_stranger(n(9), Fetch{}));
   node_.pass(std::chrono::seconds(1));
-  EXPECT_TRUE(doorkeeper_.believes(n(9), Fetch{}));
+  EXPECT_TRUE(doorkeeper_.allows_from_stranger(n(9), Fetch{}));
 }
 
 }  // namespace
