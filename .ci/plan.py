@@ -113,8 +113,8 @@ PARTS = [
                           " examples/ledger examples/sql examples/common/*.sh"
                           f" {headers('feed sql sql_state sqlite database')}"
                           f" {cases('ledger sql')}"),
-    Group("short-http", "core/optional/http core/src/client/client_gate.?pp core/src/client/client_port.cpp"
-                        f" {headers('http json*')} core/include/synod/http"
+    Group("short-http", "core/optional/http core/optional/client/client_gate.?pp"
+                        f" core/optional/client/client_port.cpp {headers('http json*')} core/include/synod/http"
                         " tests/unit/http tests/programs/http docs/formats/client.md"),
     Group("short-jobs", f"examples/jobs tests/programs/jobs {headers('leader_work in_process_cluster')}"),
     Group("short-rocksdb", "core/optional/rocksdb core/optional/database tests/unit/rocksdb"
@@ -137,7 +137,7 @@ PIECES = {
                                   " examples/embedding examples/store/CMakeLists.txt examples/calculator/deploy"),
     "variants": Group("subsets headers listings syntax",
                       "decorations/CMakeLists.txt core/optional/CMakeLists.txt tests/toolchains tests/tidy/headers.py"),
-    "guest": Group("guest", f"tests/guest core/src/host core/src/client {headers('detail/bound_handler')}"),
+    "guest": Group("guest", f"tests/guest core/src/host core/optional/client {headers('detail/bound_handler')}"),
     "long-core": Group("long-core tutorial",
                        "docs/tutorial*.md examples/jobs tests/docs tests/integration/*.py tests/support"),
     "long-examples": Group("long-examples short-boost bench",
@@ -145,21 +145,21 @@ PIECES = {
     "judge": Group("judge judge-http kills",
                    "tests/judge docs/guarantees.md core/src/protocol/doubt core/src/journal"
                    " core/optional/sqlite core/optional/groups/recovery core/optional/http/key*"),
-    "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/src/requests core/src/host/tcp"
+    "mixed": Group("mixed", "core/src/wire core/src/protocol/values core/optional/requests core/src/host/tcp"
                             " core/optional/sqlite/entry core/optional/sqlite/functions core/optional/sqlite/guard.cpp"
                             f" {headers('message version')} tests/released/mixed_*.py"),
     "paxos": Group("paxos", "core/src/protocol/paxos core/src/protocol/proposer/promise_joiner.?pp tests/paxos"
                             " core/src/protocol/shared/electorate.?pp core/src/protocol/shared/turnout.hpp"),
     "seeds": Group("seeds histories", "tests/simulation/play_seeds.py"),
-    "pairs": Group("pairs", "tests/simulation/play_pairs.py core/src/simulation/faults"),
+    "pairs": Group("pairs", "tests/simulation/play_pairs.py core/optional/simulation/faults"),
     "lint": Group("lint", ".clang-tidy tests/lint"),
     "asan-unit": Group("asan-unit", f"core/src/wire core/src/journal {ASAN_FLAGS}"),
     "asan-simulation": Group("asan-simulation", ASAN_FLAGS),
     "mutants": Group("mutants", "tests/mutants tests/paxos core/src/protocol/paxos"),
-    "asan-programs": Group("asan-programs", f"core/src/host core/src/client {ASAN_FLAGS}"),
+    "asan-programs": Group("asan-programs", f"core/src/host core/optional/client {ASAN_FLAGS}"),
     "fuzz": Group("fuzz", "core/src/wire core/src/journal/format.cpp core/src/journal/reading tests/fuzz"
                           " examples/store/resp core/optional/http"),
-    "tsan": Group("tsan", "core/src/host core/src/disk core/src/client core/optional/groups/*.?pp"
+    "tsan": Group("tsan", "core/src/host core/optional/disk core/optional/client core/optional/groups/*.?pp"
                           " core/optional/groups/client CMakePresets.json"),
 }
 

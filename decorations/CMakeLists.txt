@@ -55,10 +55,3 @@ endfunction()
 # Always built. It is installed, and its header is checked, like a decoration.
 add_subdirectory(recommended)
 set_property(GLOBAL APPEND PROPERTY SYNOD_DECORATIONS recommended)
-
-# A state with one of these components needs its library, also in a program that only simulates.
-foreach(decoration leases membership window)
-  if(TARGET synod_${decoration})
-    target_link_libraries(synod_simulation INTERFACE synod::${decoration})
-  endif()
-endforeach()

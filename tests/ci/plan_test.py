@@ -43,9 +43,10 @@ class Plan(unittest.TestCase):
     def test_each_optional_library_and_example_is_a_part(self):
         folders = {str(each.relative_to(ROOT)) for top in ("core/optional", "examples")
                    for each in (ROOT / top).iterdir() if each.is_dir()}
-        # The quick tests have the first two, and the piece `package` has the last.
+        # The piece `package` has examples/embedding, and the quick tests have the others.
         self.assertEqual(folders - {place for part in plan.PARTS for place in part.files.split()},
-                         {"examples/calculator", "examples/checked", "examples/embedding"})
+                         {"core/optional/client", "core/optional/disk", "core/optional/requests",
+                          "core/optional/simulation", "examples/calculator", "examples/checked", "examples/embedding"})
 
 
 if __name__ == "__main__":

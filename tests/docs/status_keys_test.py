@@ -8,7 +8,7 @@ import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-NODE = (ROOT / "core/src/client/admin/status_line.cpp").read_text(encoding="utf-8")
+NODE = (ROOT / "core/optional/client/admin/status_line.cpp").read_text(encoding="utf-8")
 GROUPS = (ROOT / "core/optional/groups/admin/census_lines.cpp").read_text(encoding="utf-8")
 CONDITIONS = (ROOT / "core/optional/groups/admin/census.hpp").read_text(encoding="utf-8")
 PAGE = (ROOT / "docs/reference/command.md").read_text(encoding="utf-8")

@@ -26,14 +26,15 @@ set(core ${PROJECT_SOURCE_DIR}/core/src)
 set(optional ${PROJECT_SOURCE_DIR}/core/optional)
 set(components synod::state synod::leases synod::membership synod::window)
 set(admin_commands_fuzz_links ${components} synod::verification Asio::asio absl::strings absl::time)
-set(admin_commands_fuzz_sources ${core}/client/admin/admin_commands.cpp ${core}/client/admin/status_line.cpp
+set(admin_commands_fuzz_sources ${optional}/client/admin/admin_commands.cpp
+                                ${optional}/client/admin/status_line.cpp
                                 ${core}/host/watch/stall_text.cpp ${core}/host/asio_runtime.cpp
                                 ${core}/host/shared/node_core.cpp ${core}/host/bound_handler.cpp)
 set(certificate_uri_fuzz_links synod::node OpenSSL::SSL absl::strings)
 set(certificate_uri_fuzz_sources ${optional}/tls/certificate.cpp ${optional}/tls/openssl.cpp
                                  ${optional}/tls/verify_errors.cpp ${core}/host/tcp/certificate_watch.cpp)
 set(client_messages_fuzz_links synod::node)
-set(client_messages_fuzz_sources ${core}/requests/client_messages.cpp)
+set(client_messages_fuzz_sources ${optional}/requests/client_messages.cpp)
 set(http_request_fuzz_links synod::node synod::state Boost::headers nlohmann_json::nlohmann_json absl::statusor
                             absl::strings absl::time)
 file(GLOB http_request_fuzz_sources ${optional}/http/json_*.cpp)

@@ -25,7 +25,7 @@ BAD = {
     "asio, a part": ("core/src/journal/x.cpp", "#include <asio/ip/tcp.hpp>\n", "may not include"),
     "cereal in the wire": ("core/src/wire/x.cpp", "#include <cereal/cereal.hpp>\n", "may not include"),
     "posix below the host": ("core/src/journal/x.cpp", "#include <sys/stat.h>\n", "may not include"),
-    "host in the simulation": ("core/src/simulation/x.cpp", "#include <synod/node.hpp>\n", "of floor host"),
+    "host in the simulation": ("core/optional/simulation/x.cpp", "#include <synod/node.hpp>\n", "of floor host"),
     "decoration looks inside": ("decorations/beats/x.cpp", '#include "protocol/log/learner.hpp"\n', "private to the core"),
     "decoration on the host": ("decorations/beats/x.cpp", "#include <synod/node.hpp>\n", "of floor host"),
     "example looks inside": ("examples/a/x.cpp", "#include <synod/detail/node_core.hpp>\n", "not part of the API"),

@@ -15,3 +15,10 @@ synod_add_library(simulation
     synod::follow)
 
 add_subdirectory(diagram)
+
+# A state with one of these components needs its library, also in a program that only simulates.
+foreach(decoration leases membership window)
+  if(TARGET synod_${decoration})
+    target_link_libraries(synod_simulation INTERFACE synod::${decoration})
+  endif()
+endforeach()
