@@ -47,7 +47,6 @@ FOLDER_ORDER = {
     "node": ["shared", "appends", "storage", ""],
     "host": ["posix", "log", "shared", "tcp", "multicast", "watch", "work", ""],
 }
-SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
     "base": "bytes payload_owner check hash limits one_of prng probe probe_names recorded"

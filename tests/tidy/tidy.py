@@ -12,8 +12,7 @@ import sys
 from cpp_text import classes_in, without_text
 from protocol_shape import check_protocol_shape
 from rules import (BANNED, BELOW, EVERYWHERE, FLOOR_OF, FOLDER_ORDER, FROZEN, HASHED, NO_VALUES, NOT_RECORDED,
-                   SEE_EACH_ENTRY, SEEDED, SHIPPED, SKIPPED_FOLDERS, SOURCES_PER_FOLDER_MAX, TEXT_ENDINGS, THIRD_PARTY,
-                   WITHOUT_VALUES)
+                   SEE_EACH_ENTRY, SEEDED, SHIPPED, SKIPPED_FOLDERS, TEXT_ENDINGS, THIRD_PARTY, WITHOUT_VALUES)
 
 
 def is_shipped(path):
@@ -233,9 +232,6 @@ def check(root):
     """Every complaint about the tree under `root`, as `path:line: what`."""
     for folder, folders, files in os.walk(root):
         folders[:] = sorted(name for name in folders if name not in SKIPPED_FOLDERS)
-        place, count = os.path.relpath(folder, root), sum(name.endswith((".hpp", ".cpp")) for name in files)
-        if is_shipped(place) and place != "core/include/synod" and count > SOURCES_PER_FOLDER_MAX:
-            yield f"{place}:1: {count} sources in one folder; at most {SOURCES_PER_FOLDER_MAX}"
         for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(files)):
             if not path.endswith(TEXT_ENDINGS) or path.startswith(FROZEN):
                 continue

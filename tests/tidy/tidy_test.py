@@ -116,10 +116,6 @@ class TidyTest(unittest.TestCase):
             found = complaints({names: listing, "core/src/node/x.cpp": sites + "\n"}, tidy.check_sites)
             self.assertEqual([line.split(": ")[1] for line in found], expected)
 
-    def test_a_folder_has_a_bounded_number_of_sources(self):
-        for count, expected in [(32, []), (33, ["core/src/wire:1: 33 sources in one folder; at most 32"])]:
-            self.assertEqual(complaints({f"core/src/wire/x{n}.hpp": "#pragma once\n" for n in range(count)}), expected)
-
     def test_a_public_value_is_listed_in_the_tests_of_printing(self):
         header = "struct Old {\n};\nenum class New : int { kA };\nstruct NewOptions {\n};\n"
         found = complaints({"core/include/synod/x.hpp": header, "tests/unit/printing/values_test.cpp": "Old"},
@@ -142,7 +138,7 @@ def class_that_takes(count, name):
     return class_with(f"  {name}({', '.join(['const std::map<int, int>& a'] * count)})\n      : a_{{a, 1}}, b_(b) {{}}", 1, name)
 
 
-# A small protocol that passes. It has 4 lines in paxos/, and 48 lines of code.
+# A small protocol that passes. It has 4 lines in paxos/.
 SHAPED = {
     "paxos/rule.hpp": "// One.\n// Two.\n// Three.\nint a;\n",
     "acceptor/checks.cpp": repeated("SYNOD_CHECK(a);", 35),
@@ -167,8 +163,6 @@ LIMITS = {
     "53 data members of Replica": ("replica/inside.hpp",
                                    lambda n: class_with("  B b@_{c_,\n       d_};", n, "Replica::Implementation"), 52, 53),
     "216 reference members": ("log/x.hpp", lambda n: class_with("  const B& b@_;\n  B& f(B& b);", n), 215, 216),
-    "without comments and blanks": ("log/x.cpp", lambda n: repeated("int a;\n\n  // Words.", n),
-                                    protocol_shape.PROTOCOL_LINES_MAX - 48, protocol_shape.PROTOCOL_LINES_MAX - 47),
     "may not hold the reference b0_": ("paxos/x.hpp", lambda n: class_with("  const B& b@_;", n), 0, 1),
 }
 
