@@ -69,7 +69,7 @@ class NodeService final : public ClientService {
                    absl::AnyInvocable<void(absl::Status)> done) override {
     core_->post(&NodeCore::end_session, session, caller, std::move(done));
   }
-  bool answers_by_caller() const override { return AnswersByCaller<S>; }
+  bool tells_users_apart() const override { return AsksForCallers<S> || AnswersByCaller<S>; }
   void follow(RoundNum after, FollowOptions options, Done done) override {
     follow_at(*link_to(core_), after, options,
               [done = std::move(done)](const absl::StatusOr<FeedPage<Payload>>& page) mutable {
@@ -233,7 +233,7 @@ struct ClientPortOptions {
   // A second address, for HTTP. Its clients share the users and the limits with all others.
   HttpOptions http = {};
   // If it is not empty, only these users and kOperator may follow the log. Otherwise all users may,
-  // unless the state's answer() takes a Caller: the log would show them what that function hides.
+  // unless the state's apply() or answer() takes a caller: the log shows the entries of all users.
   std::vector<std::string> followers = {};
 };
 

@@ -60,7 +60,7 @@ std::optional<AppendError> trespass(const ClientService& service, const Request&
     return refusal("this session holds the keys of HTTP, and is not for clients");
   }
   if (std::holds_alternative<FollowRequest>(request.what) && !request.is_of_follower &&
-      service.answers_by_caller()) {
+      service.tells_users_apart()) {
     return refusal(
         "the log shows the entries of all users, so only those in --followers "
         "(ClientPortOptions::followers) may follow it");
@@ -87,7 +87,7 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     return done(to_status(*refusal));
   }
   if (const auto refusal = trespass(service, request)) return done(to_status(*refusal));
-  if (!request.is_of_follower && service.answers_by_caller())
+  if (!request.is_of_follower && service.tells_users_apart())
     done = without_causes(std::move(done));
   if (request.errand != nullptr) {
     request.errand->run(service, request.caller, request.within, observer, std::move(done));

@@ -1,11 +1,16 @@
 // What a node answers to clients without asking its cluster.
 #include <synod/client_port.hpp>
 
+#include <map>
 #include <optional>
+#include <string>
 
 #include <gtest/gtest.h>
 #include <asio/io_context.hpp>
+#include <cereal/types/map.hpp>
+#include <cereal/types/string.hpp>
 
+#include "requests/serve.hpp"
 #include "unit/state/ledger.hpp"
 
 namespace synod::test {
@@ -75,6 +80,37 @@ TEST(ClientService, ANodeThatWritesAnOlderVersionKeepsTheFieldsOfANewerEntry) {
   });
   io.run();
   EXPECT_EQ(lent, 5);
+}
+
+// It answers no queries: each tenant learns their own balance from the outcome.
+struct Tenants {
+  using Entry = std::int64_t;
+  using Outcome = std::int64_t;
+  std::map<std::string, std::int64_t> balances;
+  std::int64_t apply(const CallContext& context, const Entry& amount) {
+    return balances[context.caller.user] += amount;
+  }
+  void serialize(auto& archive) { archive(balances); }
+};
+
+// The node never runs, so only a refusal arrives.
+template <class S>
+bool refuses_to_follow() {
+  bool is_refused = false;
+  asio::io_context io;
+  const Node<S> node(io, {}, tcp("127.0.0.1:0"), memory());
+  NodeService<S> service(node);
+  client_detail::Request request;
+  request.what = client_detail::FollowRequest();
+  client_detail::serve(service, request, [&](const absl::StatusOr<Payload>& page) {
+    is_refused = std::string(page.status().message()).contains("--followers");
+  });
+  return is_refused;
+}
+
+TEST(ClientService, NotAllUsersFollowTheLogIfOnlyApplyTakesACaller) {
+  EXPECT_TRUE(refuses_to_follow<Tenants>());
+  EXPECT_FALSE(refuses_to_follow<Loans>());
 }
 
 }  // namespace

@@ -72,8 +72,9 @@ class ClientService {
                           absl::AnyInvocable<void(std::string)> done) {
     done("error this port has no node to administer");
   }
-  // Whether the state decides what each user may read. Then the log would show them more.
-  [[nodiscard]] virtual bool answers_by_caller() const { return false; }
+  // Whether the state learns who appends or asks. It may then keep one user's data from another,
+  // which the log would show.
+  [[nodiscard]] virtual bool tells_users_apart() const { return false; }
   // `done` gets the bytes of a FeedPage<Payload>.
   virtual void follow(RoundNum /*after*/, FollowOptions /*options*/, Done done) {
     done(absl::UnimplementedError("this port has no log to follow"));
