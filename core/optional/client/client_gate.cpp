@@ -294,16 +294,20 @@ absl::Status ClientGate::authorize(const std::string& user, const Request& reque
             (is_gone ? " is no longer in this node's list of users" : " may only read");
     }
   }
-  if (why.empty() && !options_.followers.empty() && !request.is_of_follower &&
-      std::holds_alternative<FollowRequest>(request.what)) {
-    why = "only the users in --followers (ClientPortOptions::followers) may follow the log";
-  }
   if (why.empty()) return absl::OkStatus();
   // Another node may have taken an earlier copy of an append. After kInvalid the client asks there.
   const Fate fate = fate_if_refused(request);
   const auto kind =
       fate == Fate::kUnknown ? AppendErrorKind::kInvalid : AppendErrorKind::kUnacceptable;
   return to_status({.kind = kind, .fate = fate, .detail = std::move(why)});
+}
+
+FollowRight ClientGate::follow_right(const std::string& user) const {
+  if (user == kOperator || std::ranges::contains(options_.followers, user))
+    return FollowRight::kGranted;
+  if (!options_.followers.empty()) return FollowRight::kDenied;
+  // Without TLS, there are no users to tell apart.
+  return options_.tls == nullptr ? FollowRight::kGranted : FollowRight::kUnlessUsersAreToldApart;
 }
 
 void ClientGate::close() {

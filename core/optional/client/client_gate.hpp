@@ -36,8 +36,9 @@ class ClientGate {
   void admit(Socket socket, const PortProtocol* protocol, Admitted admitted);
   // For a further login on a connection that was admitted with a password. It reports a wrong one.
   [[nodiscard]] bool accepts(const Stream& stream, const Login& login);
-  // An error if the admitted `user` may not make this request.
+  // An error if the admitted `user` may not make this request. serve() checks the right to follow.
   [[nodiscard]] absl::Status authorize(const std::string& user, const Request& request) const;
+  [[nodiscard]] FollowRight follow_right(const std::string& user) const;
   // Empty if the caller whose certificate names `user` may administer.
   [[nodiscard]] std::string why_no_administrator(const std::string& user) const;
   void close();

@@ -253,10 +253,7 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   ++busy;
   if (caller->user != user) caller = std::make_shared<const Caller>(Caller::client(user));
   request.caller = caller;
-  const std::vector<std::string>& followers = port->options_.followers;
-  // Without TLS, there are no users to tell apart.
-  request.is_of_follower = user == kOperator || std::ranges::contains(followers, user) ||
-                           (followers.empty() && port->options_.tls == nullptr);
+  request.follow_right = port->gate_.follow_right(user);
   if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (request.waits()) {

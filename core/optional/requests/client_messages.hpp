@@ -71,6 +71,10 @@ constexpr std::uint64_t count_in(std::uint64_t number) {
   return version_in(number) > 0 ? static_cast<std::uint32_t>(number) : number;
 }
 
+// What a port's options say about a user who wants to follow the log. serve() decides, because only
+// it knows the state: those of groups differ.
+enum class FollowRight : std::uint8_t { kDenied, kUnlessUsersAreToldApart, kGranted };
+
 struct Request {
   std::uint64_t number = 0;            // The answer repeats it.
   std::string name;                    // Of the cluster that the client wants; empty: any.
@@ -84,7 +88,7 @@ struct Request {
   std::shared_ptr<Errand> errand = nullptr;
   // The port sets these two. They do not travel.
   CallerPtr caller = anonymous_client();
-  bool is_of_follower = false;  // The caller is one of ClientPortOptions::followers.
+  FollowRight follow_right = FollowRight::kUnlessUsersAreToldApart;
 
   // Null unless it opens a session of either kind.
   [[nodiscard]] const OpenRequest* opening() const {

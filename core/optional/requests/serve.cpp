@@ -46,6 +46,11 @@ SessionOptions options_of(const Request& request, const OpenRequest& open) {
           .user = request.caller->user};
 }
 
+// Whether the state may keep the entries of other users from the caller.
+bool has_secrets_from(const ClientService& service, const Request& request) {
+  return request.follow_right != FollowRight::kGranted && service.tells_users_apart();
+}
+
 // Why the request would reach what belongs to other users, if so.
 std::optional<AppendError> trespass(const ClientService& service, const Request& request) {
   const auto refusal = [](std::string why) {
@@ -59,8 +64,8 @@ std::optional<AppendError> trespass(const ClientService& service, const Request&
       (end != nullptr && is_key_of_shelf(end->session.origin.key))) {
     return refusal("this session holds the keys of HTTP, and is not for clients");
   }
-  if (std::holds_alternative<FollowRequest>(request.what) && !request.is_of_follower &&
-      service.tells_users_apart()) {
+  if (std::holds_alternative<FollowRequest>(request.what) &&
+      (request.follow_right == FollowRight::kDenied || has_secrets_from(service, request))) {
     return refusal(
         "the log shows the entries of all users, so only those in --followers "
         "(ClientPortOptions::followers) may follow it");
@@ -87,8 +92,7 @@ void serve(ClientService& service, const Request& request, ClientService::Done d
     return done(to_status(*refusal));
   }
   if (const auto refusal = trespass(service, request)) return done(to_status(*refusal));
-  if (!request.is_of_follower && service.tells_users_apart())
-    done = without_causes(std::move(done));
+  if (has_secrets_from(service, request)) done = without_causes(std::move(done));
   if (request.errand != nullptr) {
     request.errand->run(service, request.caller, request.within, observer, std::move(done));
   } else if (const OpenRequest* const open = request.opening()) {

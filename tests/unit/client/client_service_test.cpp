@@ -93,15 +93,18 @@ struct Tenants {
   void serialize(auto& archive) { archive(balances); }
 };
 
+using client_detail::FollowRight;
+
 // The node never runs, so only a refusal arrives.
 template <class S>
-bool refuses_to_follow() {
+bool refuses_to_follow(FollowRight right) {
   bool is_refused = false;
   asio::io_context io;
   const Node<S> node(io, {}, tcp("127.0.0.1:0"), memory());
   NodeService<S> service(node);
   client_detail::Request request;
   request.what = client_detail::FollowRequest();
+  request.follow_right = right;
   client_detail::serve(service, request, [&](const absl::StatusOr<Payload>& page) {
     is_refused = std::string(page.status().message()).contains("--followers");
   });
@@ -109,8 +112,13 @@ bool refuses_to_follow() {
 }
 
 TEST(ClientService, NotAllUsersFollowTheLogIfOnlyApplyTakesACaller) {
-  EXPECT_TRUE(refuses_to_follow<Tenants>());
-  EXPECT_FALSE(refuses_to_follow<Loans>());
+  EXPECT_TRUE(refuses_to_follow<Tenants>(FollowRight::kUnlessUsersAreToldApart));
+  EXPECT_FALSE(refuses_to_follow<Loans>(FollowRight::kUnlessUsersAreToldApart));
+}
+
+TEST(ClientService, TheListOfFollowersHoldsForEveryState) {
+  EXPECT_FALSE(refuses_to_follow<Tenants>(FollowRight::kGranted));
+  EXPECT_TRUE(refuses_to_follow<Loans>(FollowRight::kDenied));
 }
 
 }  // namespace
