@@ -155,8 +155,7 @@ class ClientPort::Implementation : public std::enable_shared_from_this<Implement
     Implementation* port;
     std::shared_ptr<ClientLink> link;
     std::shared_ptr<Dialogue> dialogue;     // It is null for Synod's own protocol.
-    std::string user;                       // Empty without TLS.
-    CallerPtr caller = anonymous_client();  // Of the last request.
+    CallerPtr caller = anonymous_client();  // It has no name without TLS.
     std::size_t busy = 0;                   // Requests without an answer.
     std::size_t busy_bytes = 0;
     Shares request_shares{port->options_.requests_max};  // Only a port with a router uses these.
@@ -238,7 +237,8 @@ bool ClientPort::Implementation::Connection::on_frame(ClientLink& /*from*/,
 
 bool ClientPort::Implementation::Connection::log_in(const Login& login) {
   if (!port->gate_.accepts(link->stream(), login)) return false;
-  user = login.user;
+  if (caller->user != login.user)
+    caller = std::make_shared<const Caller>(Caller::client(login.user));
   return true;
 }
 
@@ -251,10 +251,9 @@ void ClientPort::Implementation::Connection::submit(Request request, std::size_t
   request.within = std::min(request.within, kWithinMax);
   port->rows_.count_request();
   ++busy;
-  if (caller->user != user) caller = std::make_shared<const Caller>(Caller::client(user));
   request.caller = caller;
-  request.follow_right = port->gate_.follow_right(user);
-  if (absl::Status allowed = port->gate_.authorize(user, request); !allowed.ok()) {
+  request.follow_right = port->gate_.follow_right(caller->user);
+  if (absl::Status allowed = port->gate_.authorize(caller->user, request); !allowed.ok()) {
     answer(request.number, std::move(allowed));
   } else if (request.waits()) {
     wait(request, bytes);
@@ -462,7 +461,8 @@ void ClientPort::Implementation::add(PortProtocol* protocol, std::shared_ptr<Str
   (void)::setsockopt(stream->descriptor(), IPPROTO_TCP, TCP_USER_TIMEOUT,
                      &kUnacknowledgedMilliseconds, sizeof(kUnacknowledgedMilliseconds));
   const auto connection = std::make_shared<Connection>(*this);
-  connection->user = std::move(user);
+  if (!user.empty())
+    connection->caller = std::make_shared<const Caller>(Caller::client(std::move(user)));
   connection->link =
       std::make_shared<ClientLink>(std::move(stream), *connection, options_.request_bytes_max);
   connection->place = connections_.insert(connections_.end(), connection);

@@ -74,6 +74,8 @@ std::optional<AppendError> trespass(const ClientService& service, const Request&
 }
 
 // The cause of a failed entry is the text of the state's exception, which may quote that entry.
+// Replica::Implementation::explain() writes the words that mark it, and
+// tests/programs/http/callers_test.py fails if they change only there.
 ClientService::Done without_causes(ClientService::Done done) {
   return [done = std::move(done)](absl::StatusOr<Payload> result) mutable {
     std::optional<AppendError> error = result.ok() ? std::nullopt : append_error(result.status());
