@@ -1,5 +1,5 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *_test.cpp)
-list(FILTER sources EXCLUDE REGEX "/cost_test.cpp$")
+list(FILTER sources EXCLUDE REGEX "/(cost|added_step)_test.cpp$")
 if(SYNOD_BY_FOLDER)
   list(TRANSFORM sources REPLACE ".*/([^/]+)/[^/]+$" "\\1" OUTPUT_VARIABLE folders)
   list(REMOVE_DUPLICATES folders)
@@ -17,3 +17,20 @@ synod_add_test(synod_unit_protocol_cost LABEL unit
   SOURCES replica/cost_test.cpp support.cpp ../wire/allocation_count.cpp
   DEPENDS synod::protocol absl::function_ref)
 set_source_files_properties(../wire/allocation_count.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+# The parts of the protocol once more, with one row added to the table of a turn, as a developer would add it.
+set(protocol ${PROJECT_SOURCE_DIR}/core/src/protocol)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${protocol}/replica/turn.cpp)
+file(READ ${protocol}/replica/turn.cpp turn)
+string(REPLACE "std::to_array<Step>({" [[std::to_array<Step>({
+      {.kind = kChore,
+       .run = [](Node&) { ++testing::added_step().runs; },
+       .due = [](const Node&) { return testing::added_step().due; }},]] turn "${turn}")
+file(CONFIGURE OUTPUT turn.cpp CONTENT "#include \"unit/protocol/replica/added_step.hpp\"\n@turn@" @ONLY)
+file(GLOB parts CONFIGURE_DEPENDS ${protocol}/*/*.cpp)
+list(FILTER parts EXCLUDE REGEX "/(values|recording)/[^/]+$|/replica/turn.cpp$")
+synod_add_test(synod_unit_protocol_added_step LABEL unit
+  SOURCES replica/added_step_test.cpp support.cpp ${CMAKE_CURRENT_BINARY_DIR}/turn.cpp ${parts}
+  DEPENDS synod::protocol absl::function_ref)
+set_target_properties(synod_unit_protocol_added_step PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/turn.cpp ${parts} PROPERTIES UNITY_GROUP parts)
