@@ -102,23 +102,28 @@ std::vector<SimulatedNode*> Simulation::awaited_with_files_aside() const {
   std::vector<SimulatedNode*> awaited;
   Checker::Memories voters;
   std::vector<NodeId> unsure;
+  bool has_lone_asker = false;
   for (const auto& node : nodes_) {
     if (!node->in_service()) continue;
     if (!in_core(*node) || !node->ready()) return {};
     const ReplicaView view = node->view();
+    const bool doubts = view.is_unsure && (world_.is_patient || node->needs_doubt());
     if (view.participation != Participation::kActive) {
       if (node->has_files_aside() && view.floor == RoundNum(0)) awaited.push_back(node.get());
+      // An unsure node that is a quorum alone waits for the answers of all others (H33).
+      if (doubts && world_.checker.can_carry_on({{node->id(), node->memory()}}))
+        has_lone_asker = true;
       continue;
     }
     voters[node->id()] = node->memory();
-    if (view.is_unsure && (world_.is_patient || node->needs_doubt())) unsure.push_back(node->id());
+    if (doubts) unsure.push_back(node->id());
   }
   const auto is_no_spare = [&](NodeId id) {
     Checker::Memories others = voters;
     others.erase(id);
     return !world_.checker.can_carry_on(others);
   };
-  if (std::ranges::none_of(unsure, is_no_spare)) awaited.clear();
+  if (!has_lone_asker && std::ranges::none_of(unsure, is_no_spare)) awaited.clear();
   return awaited;
 }
 
