@@ -50,7 +50,7 @@ FOLDER_ORDER = {
 SOURCES_PER_FOLDER_MAX = 32  # The public headers are one folder, whatever their number.
 # The floor of each public header, or of each folder of them, under synod/.
 PUBLIC = {
-    "base": "bytes payload_owner check hash limits one_of prng probe probe_names recorded"
+    "base": "bytes payload_owner check hash lifetime limits one_of prng probe probe_names recorded"
             " head_row outcomes/outcome_sums json_string log_time number_text"
             " quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
     "protocol": "append applied_run caller cluster component entry event fields leader message origin record replica"
