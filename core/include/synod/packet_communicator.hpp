@@ -25,6 +25,7 @@
 
 #include <synod/asio_runtime.hpp>
 #include <synod/communicator.hpp>
+#include <synod/detail/lifetime.hpp>
 #include <synod/limits.hpp>
 #include <synod/text.hpp>
 #include <synod/wire.hpp>
@@ -82,9 +83,7 @@ class PacketCommunicator : public Communicator {
   // Wraps a handler that runs on the node's strand, so that it does nothing once this is destroyed.
   template <class Handler>
   [[nodiscard]] auto while_alive(Handler handler) const {
-    return [alive = std::weak_ptr(alive_), own = std::move(handler)](auto&&... results) mutable {
-      if (!alive.expired()) own(std::forward<decltype(results)>(results)...);
-    };
+    return lifetime_.guard(std::move(handler));
   }
   // Hands a packet to the node, from any thread. It drops bytes that are no sound packet, and
   // packets beyond four times Limits::frame_bytes_max that wait for the node. It also drops a
@@ -207,7 +206,7 @@ class PacketCommunicator : public Communicator {
   const Strand strand_;
   const std::string address_;
   const Limits limits_;
-  const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>(true);
+  const Lifetime lifetime_;
 
   // Only on the strand.
   Receiver* receiver_ = nullptr;  // Null unless the communicator runs.

@@ -48,9 +48,9 @@ GroupStorage::~GroupStorage() {
 // --- Loading -------------------------------------------------------------------------------------
 
 void GroupStorage::begin_load(bool is_in_parts, LoadDone done) {
-  log_->when_settled(group_, while_open([this, is_in_parts, done = std::move(done)]() mutable {
-                       done(describe_memory(is_in_parts));
-                     }));
+  log_->when_settled(group_, lifetime_.guard([this, is_in_parts, done = std::move(done)]() mutable {
+    done(describe_memory(is_in_parts));
+  }));
 }
 
 absl::StatusOr<Loaded> GroupStorage::describe_memory(bool is_in_parts) {
@@ -108,7 +108,7 @@ absl::Status GroupStorage::describe_loss(History history, bool is_in_parts, Load
 }
 
 void GroupStorage::read_records(RecordPartDone done) {
-  log_->post(while_open([this, done = std::move(done)]() mutable { done(take_part()); }));
+  log_->post(lifetime_.guard([this, done = std::move(done)]() mutable { done(take_part()); }));
 }
 
 // Without a load before it, this is all that the group has now.
@@ -167,7 +167,7 @@ void GroupStorage::write(EncodedWrite encoded, WriteDone done) {
 WriteDone GroupStorage::begin_save(WriteDone done) {
   ++group_.under_way;
   return [log = log_.get(), &group = group_,
-          answer = while_open(std::move(done))](const absl::Status& status) mutable {
+          answer = lifetime_.guard(std::move(done))](const absl::Status& status) mutable {
     log->end_operation(group);
     answer(status);
   };
@@ -182,7 +182,8 @@ void GroupStorage::save(const SnapshotPart& part, WriteDone done) {
     if (group_.files != nullptr) group_.files->remove_unfinished();
   }
   const auto answer_later = [&] {
-    log_->post(while_open([this, done = std::move(done)]() mutable { done(log_->failure()); }));
+    log_->post(
+        lifetime_.guard([this, done = std::move(done)]() mutable { done(log_->failure()); }));
   };
   const std::uint64_t end = part.offset + part.bytes.size();
   if (!log_->failure().ok() || (end == 0 && !part.is_last)) return answer_later();
@@ -229,7 +230,7 @@ void GroupStorage::save_large(const SnapshotPart& part, WriteDone done) {
 
 void GroupStorage::read(const SnapshotRange& range, SnapshotReadDone done) {
   Read& read = reads_.emplace_back(Read{std::move(done), std::nullopt});
-  auto finish = while_open([this, &read](absl::StatusOr<Payload> result) {
+  auto finish = lifetime_.guard([this, &read](absl::StatusOr<Payload> result) {
     read.result = std::move(result);
     answer_reads();
   });
@@ -254,8 +255,8 @@ absl::StatusOr<Payload> GroupStorage::read_small(const SnapshotRange& range) con
 }
 
 void GroupStorage::answer_reads() {
-  const std::weak_ptr alive(alive_);
-  while (!alive.expired() && !reads_.empty() && reads_.front().result.has_value()) {
+  const Lifetime::Watch storage = lifetime_.watch();
+  while (!storage.has_ended() && !reads_.empty() && reads_.front().result.has_value()) {
     Read read = std::move(reads_.front());
     reads_.pop_front();
     read.done(*std::move(read.result));

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/storage.hpp>
 
 #include "groups/journal/history.hpp"
@@ -59,20 +60,11 @@ class GroupStorage final : public Storage {
   [[nodiscard]] WriteDone begin_save(WriteDone done);
   [[nodiscard]] std::string name() const;
 
-  // A callback that does nothing once the group is closed.
-  template <class Callback>
-  auto while_open(Callback callback) {
-    return
-        [alive = std::weak_ptr(alive_), callback = std::move(callback)](auto&&... result) mutable {
-          if (!alive.expired()) callback(std::forward<decltype(result)>(result)...);
-        };
-  }
-
   std::shared_ptr<SharedLog> log_;
   StoredGroup& group_;
   // Of the writes that the group had when it opened, or of its last checkpoint.
   std::uint64_t bytes_after_votes_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
+  Lifetime lifetime_;
   std::list<RecordPart> unread_;  // After a load that has reported a loss.
   Bytes unfinished_;              // The first parts of a snapshot that may stay small.
   bool is_saving_large_ = false;

@@ -96,9 +96,9 @@ void BudgetShare::take_snapshot() {
 }
 
 void BudgetShare::post(void (BudgetShare::*method)()) {
-  post_([this, method, alive = std::weak_ptr(alive_)] {
-    if (!alive.expired() && context_ != nullptr) (this->*method)();
-  });
+  post_(lifetime_.guard([this, method] {
+    if (context_ != nullptr) (this->*method)();
+  }));
 }
 
 void BudgetShare::leave() {

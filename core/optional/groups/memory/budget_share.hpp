@@ -10,6 +10,7 @@
 #include <absl/functional/any_invocable.h>
 
 #include <synod/decoration.hpp>
+#include <synod/detail/lifetime.hpp>
 
 #include "groups/memory/memory_budget.hpp"
 
@@ -56,7 +57,7 @@ class BudgetShare final : public Decoration, private MemoryBudget::Holder {
   const std::shared_ptr<MemoryBudget> budget_;
   const GroupId group_;
   const Post post_;
-  const std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  Lifetime lifetime_;
   DecorationContext* context_ = nullptr;  // Null unless the node runs.
   std::uint64_t reported_ = 0;
   RoundNum seen_;                       // The last round that it was shown.

@@ -45,11 +45,8 @@ Carrier::Carrier(std::unique_ptr<Communicator> inner, Runtime& runtime,
 Carrier::~Carrier() { board_->close(); }
 
 void Carrier::start(const LocalIdentity& self, Receiver& receiver) {
-  board_->open([this, &runtime = runtime_, alive = std::weak_ptr(alive_)] {
-    runtime.post([this, alive] {
-      if (!alive.expired()) send_bundles();
-    });
-  });
+  auto work = lifetime_.guard([this] { send_bundles(); });
+  board_->open([&runtime = runtime_, work] { runtime.post(work); });
   CommunicatorWrapper::start(self, receiver);
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <synod/communicator_wrapper.hpp>
+#include <synod/detail/lifetime.hpp>
 #include <synod/runtime.hpp>
 
 #include "groups/network/machine_watch.hpp"
@@ -48,7 +49,7 @@ class Carrier final : public CommunicatorWrapper {
   ClusterId cluster_;                       // 0 until belong().
   std::map<NodeId, MachineWatch> watches_;  // For each other machine.
   Timestamp spread_at_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  Lifetime lifetime_;
 };
 
 }  // namespace synod::groups

@@ -25,7 +25,7 @@ SimulatedDisk::Handle::Handle(SimulatedDisk& disk, Schedule schedule)
 
 SimulatedDisk::Handle::~Handle() {
   if (disk_ == nullptr) return;
-  alive_.reset();
+  lifetime_.end();
   quiet_ = true;
   while (!queue_.empty() && !disk_->faults_.hung && !halted_) {
     Operation operation = std::move(queue_.front());
@@ -39,7 +39,7 @@ SimulatedDisk::Handle::~Handle() {
 
 void SimulatedDisk::Handle::die(Prng* prng) {
   if (disk_ == nullptr) return;
-  alive_.reset();
+  lifetime_.end();
   if (prng != nullptr && running_ && !queue_.empty() && queue_.front().change &&
       queue_.front().started.ok() && prng->chance(0.5)) {
     queue_.front().change();
@@ -54,9 +54,7 @@ void SimulatedDisk::Handle::die(Prng* prng) {
 void SimulatedDisk::Handle::wake() {
   if (!std::exchange(hung_, false) || halted_) return;
   if (!running_) return start_next();
-  schedule_(Duration(0), [this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired()) finish_front();
-  });
+  schedule_(Duration(0), lifetime_.guard([this] { finish_front(); }));
 }
 
 // --- One operation after the other ---------------------------------------------------------------
@@ -81,9 +79,7 @@ void SimulatedDisk::Handle::start_next() {
                              ? disk_->prng_.between(faults.delay_min, faults.delay_max)
                              : faults.delay_min;
   if (springs(TrapMoment::kWithin)) return;
-  schedule_(delay, [this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired()) finish_front();
-  });
+  schedule_(delay, lifetime_.guard([this] { finish_front(); }));
 }
 
 bool SimulatedDisk::Handle::springs(TrapMoment moment) {
@@ -104,10 +100,10 @@ void SimulatedDisk::Handle::finish_front() {
   queue_.pop_front();
   running_ = false;
   ++disk_->counts_.operations;
-  const std::weak_ptr<bool> alive = alive_;
+  const Lifetime::Watch handle = lifetime_.watch();
   quiet_ = springs(TrapMoment::kAfter);
   operation.complete(operation.started);
-  if (!alive.expired()) start_next();
+  if (!handle.has_ended()) start_next();
 }
 
 absl::Status SimulatedDisk::Handle::next_error(Kind kind) {
@@ -271,11 +267,11 @@ void SimulatedDisk::Handle::read_uncached(const std::string& name, std::uint64_t
   };
   // Long enough for several other operations to overtake it.
   const Duration delay = 4 * disk_->faults_.delay_max;
-  schedule_(delay, [this, alive = std::weak_ptr<bool>(alive_),
-                    operation = std::move(operation)]() mutable {
-    if (alive.expired() || halted_) return;
+  auto finish = [this, operation = std::move(operation)]() mutable {
+    if (halted_) return;
     disk_->faults_.hung ? add(std::move(operation)) : operation.complete(absl::OkStatus());
-  });
+  };
+  schedule_(delay, lifetime_.guard(std::move(finish)));
 }
 
 absl::Status SimulatedDisk::Handle::create_file(const std::string& name, std::uint64_t size) {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/simulation/simulated_disk.hpp>
 
 namespace synod {
@@ -100,7 +101,7 @@ class SimulatedDisk::Handle final : public FileSystem {
   bool hung_ = false;
   bool locked_ = false;
   bool halted_ = false;  // A trap sprang.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);
+  Lifetime lifetime_;
 };
 
 }  // namespace synod

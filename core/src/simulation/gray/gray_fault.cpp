@@ -79,7 +79,9 @@ GrayFault::GrayFault(World& world, const Workload::Nodes& nodes, SimulatedNode& 
 }
 
 void GrayFault::end() {
-  if (std::exchange(*lasts_, false)) switch_(false);
+  if (lifetime_.watch().has_ended()) return;
+  lifetime_.end();
+  switch_(false);
 }
 
 GrayFault::Switch GrayFault::on_each_link(std::function<void(NodeId, NodeId, bool)> set) const {
@@ -104,12 +106,9 @@ void GrayFault::impair_links(Duration round_trip, double loss) {
 void GrayFault::pulse(Duration stall, Duration period) {
   switch_(true);
   const Timestamp now = world_.scheduler.now();
-  world_.scheduler.at(now.after(stall), [this, lasts = lasts_] {
-    if (*lasts) switch_(false);
-  });
-  world_.scheduler.at(now.after(period), [this, lasts = lasts_, stall, period] {
-    if (*lasts) pulse(stall, period);
-  });
+  world_.scheduler.at(now.after(stall), lifetime_.guard([this] { switch_(false); }));
+  world_.scheduler.at(now.after(period),
+                      lifetime_.guard([this, stall, period] { pulse(stall, period); }));
 }
 
 std::unique_ptr<FaultFamily> make_gray_faults(FaultStage& stage) {

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <string>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/simulation/faults.hpp>
 
 #include "simulation/simulated_node.hpp"
@@ -25,9 +25,6 @@ class GrayFault {
   // Requires: is_gray(fault). Of Fault::kRegions it makes only the links of the far node.
   GrayFault(World& world, const Workload::Nodes& nodes, SimulatedNode& victim, Fault fault,
             Prng& prng);
-  ~GrayFault() { *lasts_ = false; }
-  GrayFault(const GrayFault&) = delete;
-  GrayFault& operator=(const GrayFault&) = delete;
 
   // Links that swallow stay as they are: the nodes must mend them.
   void end();
@@ -47,7 +44,7 @@ class GrayFault {
   SimulatedNode& victim_;
   Switch switch_ = [](bool /*is_on*/) {};
   std::string text_;
-  std::shared_ptr<bool> lasts_ = std::make_shared<bool>(true);  // The scheduled work shares it.
+  Lifetime lifetime_;
 };
 
 }  // namespace synod::simulation
