@@ -1,11 +1,13 @@
 #include "journal/backup_writer.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <string_view>
 #include <utility>
 
 #include <synod/checksum.hpp>
 
+#include "journal/backup/pruning.hpp"
 #include "node/shared/descriptors.hpp"
 #include "protocol/snapshots/snapshot_codec.hpp"
 
@@ -150,34 +152,13 @@ void BackupWriter::remove_unfinished(FileSystem::Done done) {
 void BackupWriter::remove_old(std::vector<std::string> names) {
   const std::string prefix = backup_prefix(plan_);
   std::erase_if(names, [&](const std::string& name) { return !is_backup_name(name, prefix); });
-  if (names.size() <= plan_.keep) return finish(absl::OkStatus());
   std::ranges::sort(names, is_newer_backup);
-  std::vector<Step> steps;
-  // After a complete backup, it does not matter what the kept ones are.
-  const std::size_t first = plan_.completeness == Completeness::kComplete ? plan_.keep : 0;
-  for (std::size_t i = first; i < names.size(); ++i) {
-    if (names[i] == name_) continue;
-    steps.push_back([this, name = names[i], is_surplus = i >= plan_.keep](auto next) {
-      judge_old(name, is_surplus, std::move(next));
-    });
-  }
-  run_in_turn(std::move(steps),
-              [self = shared_from_this()](const absl::Status& status) { self->finish(status); });
-}
-
-// A surplus backup stays if it is better than all newer ones. A file that cannot be read may be
-// the last complete backup, so it stays too, until one is found.
-void BackupWriter::judge_old(const std::string& name, bool is_surplus, FileSystem::Done done) {
-  if (is_surplus && best_ == Completeness::kComplete) return files_.remove(name, std::move(done));
-  auto judge = [this, name, is_surplus,
-                done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
-    if (!read.ok()) return done(absl::OkStatus());
-    const Completeness found = completeness_in_header(*read);
-    if (is_surplus && found <= best_) return files_.remove(name, std::move(done));
-    best_ = std::max(best_, found);
-    done(absl::OkStatus());
-  };
-  files_.read_part(name, 0, kHeaderBytes, std::move(judge));
+  const bool is_among_kept = std::ranges::contains(names | std::views::take(plan_.keep), name_);
+  std::erase(names, name_);
+  std::ranges::reverse(names);
+  prune_backups({files_, std::move(names), is_among_kept ? plan_.keep - 1 : plan_.keep, best_,
+                 kHeaderBytes, completeness_in_header},
+                [self = shared_from_this()](const absl::Status& status) { self->finish(status); });
 }
 
 void BackupWriter::finish(const absl::Status& removal) {

@@ -50,7 +50,6 @@ class BackupWriter : public std::enable_shared_from_this<BackupWriter> {
   void choose_name(FileSystem::Done done);
   void remove_unfinished(FileSystem::Done done);
   void remove_old(std::vector<std::string> names);
-  void judge_old(const std::string& name, bool is_surplus, FileSystem::Done done);
   void finish(const absl::Status& removal);
 
   Storage& storage_;
@@ -58,7 +57,7 @@ class BackupWriter : public std::enable_shared_from_this<BackupWriter> {
   BackupPlan plan_;
   Done done_;
   std::string name_;
-  Completeness best_ = plan_.completeness;  // Of the backups that remove_old() has spared so far.
+  Completeness best_ = plan_.completeness;  // For prune_backups().
   absl::Status cancelled_;
   std::uint64_t copied_ = 0;
   std::uint32_t checksum_ = 0;

@@ -132,6 +132,15 @@ TEST_F(BackupWriterTest, StaleBackupsSpareTheLastOneOfAnOlderRelease) {
   EXPECT_EQ(mark_of(name(2)), std::string(8, '\0'));
 }
 
+TEST_F(BackupWriterTest, AFileThatCannotBeReadStaysAndIsNotCounted) {
+  for (const std::uint64_t round : {1, 2}) ASSERT_TRUE(back_up(round).ok());
+  disk_.make_unreadable(name(2), 0);
+  ASSERT_TRUE(back_up(3).ok());
+  EXPECT_EQ(disk_.names(), (Names{name(1), name(2), name(3)}));
+  ASSERT_TRUE(back_up(4).ok());
+  EXPECT_EQ(disk_.names(), (Names{name(2), name(3), name(4)}));
+}
+
 TEST_F(BackupWriterTest, AStaleBackupDoesNotReplaceACompleteOneOfItsRound) {
   plan_.keep = 1;
   back_up_as(Completeness::kKnownStale, 1);

@@ -12,6 +12,7 @@
 #include <synod/fields.hpp>
 #include <synod/hash.hpp>
 
+#include "journal/backup/pruning.hpp"
 #include "journal/format.hpp"
 #include "journal/steps.hpp"
 
@@ -222,27 +223,16 @@ void ArchiveFile::rename(std::vector<std::string> names, const std::string& pref
 }
 
 // Machines may share a directory by mistake, and each has other groups. A file stays also if its
-// label is damaged or cannot be read.
+// label is damaged.
 void ArchiveFile::prune(std::vector<std::string> names, std::uint32_t keep, Done done) {
-  if (names.size() <= keep) return done(absl::OkStatus());
-  const std::string name = std::move(names.back());
-  names.pop_back();
-  auto judge = [this, name, older = std::move(names), keep,
-                done = std::move(done)](const absl::StatusOr<Bytes>& read) mutable {
-    if (!read.ok()) return prune(std::move(older), keep, std::move(done));
-    const journal_format::Completeness found = completeness_in_label(*read);
-    const bool is_own = std::ranges::equal(*read, beginning_of_backup(label_, found).bytes());
-    if (!is_own) return prune(std::move(older), keep, std::move(done));
-    const bool is_better = found > best_;
-    best_ = std::max(best_, found);
-    if (keep > 0) return prune(std::move(older), keep - 1, std::move(done));
-    if (is_better) return prune(std::move(older), 0, std::move(done));
-    files_.remove(name, [this, rest = std::move(older),
-                         end = std::move(done)](const absl::Status& status) mutable {
-      status.ok() ? prune(std::move(rest), 0, std::move(end)) : end(status);
-    });
+  const auto recognize = [this](std::span<const std::byte> beginning) {
+    const journal_format::Completeness found = completeness_in_label(beginning);
+    const bool is_own = std::ranges::equal(beginning, beginning_of_backup(label_, found).bytes());
+    return is_own ? std::optional(found) : std::nullopt;
   };
-  files_.read_part(name, 0, beginning_of_backup(label_, best_).size(), std::move(judge));
+  journal_format::prune_backups(
+      {files_, std::move(names), keep, best_, beginning_of_backup(label_, best_).size(), recognize},
+      std::move(done));
 }
 
 }  // namespace synod::groups
