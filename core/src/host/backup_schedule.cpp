@@ -41,10 +41,39 @@ std::optional<BackupSchedule::Time> time_of_newest_file(const std::string& direc
       std::chrono::file_clock::to_sys(*newest));
 }
 
+// Another thread looks, because that disk may hang. The future's destructor does not wait for it.
+std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::string& directory,
+                                                                    ClusterId cluster,
+                                                                    CompletenessReader reader) {
+  std::packaged_task<std::optional<BackupSchedule::Time>()> task(
+      [directory, reader, prefix = "backup-" + to_string(cluster) + "-"] {
+        return time_of_newest_file(directory, prefix, reader);
+      });
+  auto result = task.get_future();
+  if (!posix::start_errand(std::move(task)).ok()) return {};  // The caller asks again.
+  return result;
+}
+
 }  // namespace
 
-BackupSchedule::BackupSchedule(Duration interval)
-    : interval_(std::min<Duration>(interval, std::chrono::years(100))) {}
+BackupSchedule::BackupSchedule(Duration interval, std::string directory, CompletenessReader reader)
+    : interval_(std::min<Duration>(interval, std::chrono::years(100))),
+      directory_(std::move(directory)),
+      reader_(reader) {}
+
+bool BackupSchedule::follow(const ReplicaView& node, Timestamp now, BackupStatus& status) {
+  if (node.cluster_id == ClusterId()) return false;
+  if (!has_begun_) {
+    if (!search_.valid()) search_ = find_newest_backup(directory_, node.cluster_id, reader_);
+    if (!search_.valid() || search_.wait_for(Duration::zero()) != std::future_status::ready)
+      return false;
+    const std::optional<Time> newest = search_.get();
+    const Time wall_clock = std::chrono::system_clock::now();
+    if (newest <= wall_clock) status.newest = std::max(status.newest, newest);
+    begin(newest, wall_clock, now);
+  }
+  return take_turn(node, now);
+}
 
 // A file from the future shows that a clock was wrong, and says nothing about its age.
 void BackupSchedule::begin(std::optional<Time> newest, Time now, Timestamp steady_now) {
@@ -71,18 +100,6 @@ bool BackupSchedule::take_turn(const ReplicaStatus& node, Timestamp now) {
 void BackupSchedule::on_ended(bool has_succeeded, Timestamp now) {
   due_at_ =
       has_succeeded ? began_at_.after(interval_) : now.after(std::min(interval_, kBackupRetryMax));
-}
-
-std::future<std::optional<BackupSchedule::Time>> find_newest_backup(const std::string& directory,
-                                                                    ClusterId cluster,
-                                                                    CompletenessReader reader) {
-  std::packaged_task<std::optional<BackupSchedule::Time>()> task(
-      [directory, reader, prefix = "backup-" + to_string(cluster) + "-"] {
-        return time_of_newest_file(directory, prefix, reader);
-      });
-  auto result = task.get_future();
-  if (!posix::start_errand(std::move(task)).ok()) return {};  // The caller asks again.
-  return result;
 }
 
 }  // namespace synod

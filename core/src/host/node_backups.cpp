@@ -1,6 +1,5 @@
 #include "host/node_backups.hpp"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -16,7 +15,6 @@ namespace synod {
 namespace {
 
 constexpr std::size_t kWaitingBackupsMax = 16;
-constexpr std::chrono::milliseconds kScheduleTick(250);
 constexpr std::chrono::seconds kOptionalReadTime(1);
 
 absl::Status stopped_before_backup() {
@@ -40,39 +38,21 @@ NodeBackups::NodeBackups(const NodeOptions& options, AsioRuntime& runtime, Runne
       storage_(storage),
       warn_(std::move(warn)),
       status_{.interval = backup_interval_of(options)},
-      schedule_(status_.interval) {
+      schedule_(status_.interval, options.backup_directory,
+                journal_format::completeness_in_header) {
   if (options.backup_directory.empty()) return;
   timer_ = std::make_shared<asio::steady_timer>(runtime.strand());
   wait_for_turn();
 }
 
 void NodeBackups::wait_for_turn() {
-  timer_->expires_after(kScheduleTick);
+  timer_->expires_after(BackupSchedule::kTick);
   timer_->async_wait([this, timer = std::weak_ptr(timer_)](const asio::error_code&) {
     if (timer.expired()) return;
     wait_for_turn();
-    follow_schedule();
-  });
-}
-
-void NodeBackups::follow_schedule() {
-  const ReplicaView view = runner_.view();
-  if (view.cluster_id == ClusterId()) return;
-  if (!schedule_.has_begun()) begin_schedule(view.cluster_id);
-  if (schedule_.take_turn(view, runtime_.now()))
+    if (!schedule_.follow(runner_.view(), runtime_.now(), status_)) return;
     read_for({options_.backup_directory, options_.backup, nullptr}, BackupDemand::kComplete);
-}
-
-void NodeBackups::begin_schedule(ClusterId cluster) {
-  if (!newest_.valid()) {
-    newest_ = find_newest_backup(options_.backup_directory, cluster,
-                                 journal_format::completeness_in_header);
-  }
-  if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
-  const std::optional<BackupSchedule::Time> newest = newest_.get();
-  const BackupSchedule::Time now = std::chrono::system_clock::now();
-  if (newest <= now) status_.newest = std::max(status_.newest, newest);
-  schedule_.begin(newest, now, runtime_.now());
+  });
 }
 
 void NodeBackups::back_up(std::string directory, BackupOptions options, BackupDemand demand,

@@ -54,8 +54,6 @@ class NodeBackups {
   };
 
   void wait_for_turn();
-  void follow_schedule();
-  void begin_schedule(ClusterId cluster);
   void read_for(Request request, BackupDemand demand);
   void on_read(Request request, BackupDemand demand, const absl::Status& read);
   void snapshot_and_add(Request request);
@@ -78,8 +76,7 @@ class NodeBackups {
   absl::AnyInvocable<void()> stopped_;
   BackupStatus status_;
   BackupSchedule schedule_;
-  std::future<std::optional<BackupSchedule::Time>> newest_;  // Until the schedule has begun.
-  std::shared_ptr<asio::steady_timer> timer_;                // Null without a schedule.
+  std::shared_ptr<asio::steady_timer> timer_;  // Null without a schedule.
 };
 
 }  // namespace synod

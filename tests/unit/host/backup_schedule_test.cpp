@@ -23,7 +23,7 @@ class BackupScheduleTest : public ::testing::Test {
   bool is_due(int at) { return schedule.take_turn(node, minute(at)); }
 
   const Leader leader{{1, NodeId(2), Incarnation(1)}, {}, NodeId(2), 1};
-  BackupSchedule schedule{std::chrono::hours(1)};
+  BackupSchedule schedule{std::chrono::hours(1), "", nullptr};
   ReplicaStatus node;
 };
 

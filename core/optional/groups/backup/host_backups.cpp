@@ -1,6 +1,5 @@
 #include "groups/backup/host_backups.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -18,27 +17,15 @@ HostBackups::HostBackups(HostParts host, RegularBackups regular)
     : host_(std::move(host)),
       regular_(std::move(regular)),
       runtime_(host_.strand),
-      schedule_(regular_.interval),
+      schedule_(regular_.interval, regular_.directory, completeness_in_label),
       status_{.interval = regular_.interval} {
-  runtime_.on_wake([this] { follow_schedule(); });
+  runtime_.on_wake([this] { on_tick(); });
   if (regular_.interval != Duration::zero()) runtime_.wake_at(runtime_.now());
 }
 
-void HostBackups::follow_schedule() {
-  runtime_.wake_at(runtime_.now().after(std::chrono::milliseconds(250)));
-  const ReplicaView view = host_.core.machines()->view();
-  if (view.cluster_id == ClusterId()) return;
-  if (!schedule_.has_begun()) {
-    if (!newest_.valid()) {
-      newest_ = find_newest_backup(regular_.directory, view.cluster_id, completeness_in_label);
-    }
-    if (!newest_.valid() || newest_.wait_for(Duration::zero()) != std::future_status::ready) return;
-    const std::optional<BackupSchedule::Time> found = newest_.get();
-    const BackupSchedule::Time now = std::chrono::system_clock::now();
-    if (found <= now) status_.newest = std::max(status_.newest, found);
-    schedule_.begin(found, now, runtime_.now());
-  }
-  if (!schedule_.take_turn(view, runtime_.now())) return;
+void HostBackups::on_tick() {
+  runtime_.wake_at(runtime_.now().after(BackupSchedule::kTick));
+  if (!schedule_.follow(host_.core.machines()->view(), runtime_.now(), status_)) return;
   requests_.push_back(
       {{.directory = regular_.directory, .options = regular_.options, .is_regular = true},
        nullptr});

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <deque>
-#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -43,7 +42,7 @@ class HostBackups {
     BackupRun::Done done;  // Empty: it is a regular one.
   };
 
-  void follow_schedule();
+  void on_tick();
   void start_next();
   void end_run(absl::StatusOr<Backup> result);
   void on_ended(absl::StatusOr<Backup> result);
@@ -52,7 +51,6 @@ class HostBackups {
   RegularBackups regular_;
   AsioRuntime runtime_;
   BackupSchedule schedule_;
-  std::future<std::optional<BackupSchedule::Time>> newest_;  // Until the schedule has begun.
   BackupStatus status_;
   std::deque<Request> requests_;  // The first one runs.
   // The context has nothing else to wait for while a thread writes.
