@@ -36,6 +36,10 @@
 #include <synod/types.hpp>
 #include <synod/voter.hpp>
 
+namespace synod::protocol {
+struct Advice;
+}
+
 namespace synod {
 
 // Makes a node stop before an entry without trying it, as if it had failed there (StateFailure).
@@ -78,8 +82,7 @@ struct ReplicaOptions : Tuning {
   std::optional<EntryHold> hold = std::nullopt;  // For an entry that has killed earlier processes.
   bool hashes_outcomes = false;                  // Whether the state sums up its outcomes.
   std::string command = "synod";  // In messages, what comes before an admin command's words.
-  // Whether the node is a group's. It then shares its directory and its process with other groups,
-  // which no advice may put at risk, and its list of nodes is from the catalog.
+  // Whether the node is a group's. Only a Node reads this and the next, to derive other options.
   bool is_one_of_many = false;
   bool is_catalog = false;  // Whether the node holds the catalog of a host of groups.
   // The highest round that an earlier process of this node is known to have applied. The records
@@ -89,7 +92,31 @@ struct ReplicaOptions : Tuning {
   // a skip needs the operator's word for this node until the input CaughtUp.
   bool knows_all_applied = false;
   bool fails_over_early = false;  // As in NodeOptions, but with any quorum_timeout.
+  bool raises_format = true;  // The leader raises the format as soon as every member can follow.
+  // `founders` and `peers` follow the members, so each of these nodes must answer after a rollback.
+  bool has_current_peers = false;
+  bool writes_while_regrowing = false;  // A recovered cluster takes writes before its members join.
+  std::shared_ptr<const protocol::Advice> advice = {};  // Null: the usual advice to the operator.
+  // A commit is sent and written later, as Tuning::commit_delay and lazy_after describe. This and
+  // the following options go with `rests`: call derive_from_rests() after setting that.
+  bool commits_may_wait = false;
+  bool repeats_slow_down = false;  // Under overload, the node waits longer to repeat a question.
+  bool window_grows = false;       // For the GenesisMap that this node proposes.
+  // One founder is picked to get the command to found. It bids alone, and becomes the first leader.
+  bool has_picked_founder = false;
+  bool frees_idle_buffers = false;  // Only a busy node keeps its buffers between turns.
+  bool shares_journal = false;  // Other nodes write to it too, so a write begins after the turn.
 };
+
+// Tuning::rests is for processes with many nodes. This sets the other options that suit those.
+inline void derive_from_rests(ReplicaOptions& options) {
+  options.commits_may_wait = options.rests;
+  options.repeats_slow_down = options.rests;
+  options.window_grows = options.rests;
+  options.has_picked_founder = options.rests;
+  options.frees_idle_buffers = options.rests;
+  options.shares_journal = options.rests;
+}
 
 // Fetches committed entries from `peer`, and learns them. The only answer is PeerProgress.
 struct FetchRange {

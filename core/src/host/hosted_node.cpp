@@ -59,8 +59,7 @@ HostedNode::HostedNode(const asio::any_io_executor& executor, NodeOptions option
   state_->set_watched(watch_.marks());
   state_->set_trial_bytes_max(options_.watch.trial_bytes_max);
   if (auto* const disk = dynamic_cast<DiskMachine*>(state_.get())) {
-    // A node that rests is one of many.
-    const bool shares = options_.tuning.rests && !disk->needs_own_threads();
+    const bool shares = shares_threads(options_) && !disk->needs_own_threads();
     disk->set_lanes(std::make_unique<DatabaseThreads>(strand(), options_.database_readers,
                                                       shares ? JobPool::of_process() : nullptr));
     disk->set_limits(
@@ -176,11 +175,11 @@ absl::Status HostedNode::build() {
     const bool has_disk = dynamic_cast<const MemoryStorage*>(storage->get()) == nullptr;
     options_.found = has_disk ? Found::kOnCommand : Found::kAutomatically;
   }
+  communicator_ = std::make_unique<ReachedWatch>(*std::move(communicator));
   RunnerOptions wanted = watched_runner_options(**storage);
   // A second seed would cost a system call.
   const std::uint64_t seed_of_streams = mix(~wanted.replica.seed);
   storage_ = *std::move(storage);
-  communicator_ = std::make_unique<ReachedWatch>(*std::move(communicator));
   uses_tls_ = communicator_->status().tls.has_value();
   runner_ = std::make_unique<Runner>(std::move(wanted), runtime_, *storage_, *communicator_,
                                      *state_, std::move(options_.voter), std::move(decorations_));

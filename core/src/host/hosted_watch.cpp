@@ -52,7 +52,7 @@ NodeStatus HostedNode::last_status() const {
 }
 
 RunnerOptions HostedNode::watched_runner_options(const Storage& storage) {
-  RunnerOptions runner = runner_options_of(options_);
+  RunnerOptions runner = runner_options_of(options_, *communicator_);
   runner.watched = watch_.marks();
   runner.replica.command = watch::command_for(options_.watch.group);
   const auto* const home = dynamic_cast<const watch::InDirectory*>(&storage);

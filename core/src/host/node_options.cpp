@@ -1,16 +1,51 @@
 #include "host/node_options.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include <synod/communicator.hpp>
 #include <synod/log.hpp>
 
 #include "host/shared/system_seed.hpp"
+#include "protocol/values/advice.hpp"
 
 #include <synod/tls.hpp>
 
 namespace synod {
+namespace {
+
+// A group shares its directory and its process with others, which no advice may put at risk.
+std::shared_ptr<const protocol::Advice> advice_for_groups() {
+  static const auto advice = std::make_shared<const protocol::Advice>(protocol::Advice{
+      .lost_quorum =
+          "this group has stopped: so many of its copies are lost that the others cannot form a "
+          "quorum. With two copies, one lost disk is enough. Groups that have a quorum go on. "
+          "Delete "
+          "nothing: only the remaining copies may hold the last acknowledged entries. If a machine "
+          "runs with a wrong, an older or an empty directory, restart it with the directory that "
+          "it "
+          "used last. If the directories were copied, stop their machines, run `synod-journal "
+          "adopt "
+          "DIR` for each journal, and follow what it prints. If the copies are lost for good, "
+          "remove "
+          "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)",
+      .other_history =
+          "its copy here has another history than the catalog records, probably because the "
+          "volume was rolled back to before a recovery. Use `synod groups move`, or start this "
+          "machine with an empty directory",
+      .one_disk = "this recovered group keeps new entries on one disk only, until all members run. "
+                  "Start the machine of ",
+      .recover = "run `synod groups recover` (docs/how-to/groups-backups.md)",
+      .recover_aside = "stop all machines, and run `synod recover` with all their directories "
+                       "(docs/how-to/groups-backups.md)",
+      .gone_for_good = "If a machine is gone for good, run `synod groups recover` here "
+                       "(docs/how-to/groups-backups.md)",
+      .hold = " and watch.hold_group"});
+  return advice;
+}
+
+}  // namespace
 
 std::string refusal_of(const NodeOptions& options) {
   if (options.id == NodeId()) {
@@ -107,7 +142,20 @@ void log_for(const NodeOptions& options, LogRecord record) {
   }
 }
 
-RunnerOptions runner_options_of(const NodeOptions& options) {
+void derive_options(ReplicaOptions& replica) {
+  derive_from_rests(replica);
+  const bool is_group = replica.is_one_of_many;
+  // A group may have to move to any machine, so it follows group 0 instead of asking its members.
+  replica.raises_format = !is_group;
+  replica.has_current_peers = is_group;  // They come from the catalog.
+  // A host needs writes to replace a machine, and some groups cannot remove a member.
+  replica.writes_while_regrowing = is_group || replica.is_catalog;
+  replica.advice = is_group ? advice_for_groups() : nullptr;
+}
+
+bool shares_threads(const NodeOptions& options) { return options.tuning.rests; }
+
+RunnerOptions runner_options_of(const NodeOptions& options, const Communicator& communicator) {
   RunnerOptions runner;
   ReplicaOptions& replica = runner.replica;
   static_cast<Tuning&>(replica) = options.tuning;
@@ -125,6 +173,8 @@ RunnerOptions runner_options_of(const NodeOptions& options) {
   replica.founding_delay = options.founding_delay;
   replica.doubt = options.doubt;
   replica.is_one_of_many = options.watch.group.has_value();
+  replica.is_catalog = communicator.carries_groups();
+  derive_options(replica);
   // The quick beats of many busy groups would overload their machine.
   replica.fails_over_early = options.fails_over_early && !replica.is_one_of_many &&
                              replica.quorum_timeout == Tuning().quorum_timeout;

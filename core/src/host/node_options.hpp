@@ -13,7 +13,13 @@ namespace synod {
 [[nodiscard]] std::string refusal_of(const NodeOptions& options, const Communicator& communicator,
                                      const StateMachine& state);
 
-[[nodiscard]] RunnerOptions runner_options_of(const NodeOptions& options);
+[[nodiscard]] RunnerOptions runner_options_of(const NodeOptions& options,
+                                              const Communicator& communicator);
+// Sets all that follows from `rests`, `is_one_of_many` and `is_catalog`. The protocol and the
+// runner never read the last two.
+void derive_options(ReplicaOptions& replica);
+// Whether the node's database works on the threads of the process instead of its own.
+[[nodiscard]] bool shares_threads(const NodeOptions& options);
 
 // Writes to NodeOptions::log, or to the log of the process.
 void log_for(const NodeOptions& options, LogRecord record);

@@ -72,6 +72,7 @@ RunnerOptions SimulatedNode::runner_options() {
   if (world_.founds_on_command) options.replica.found = Found::kOnCommand;
   options.replica.seed = prng_.next();
   if (world_.vary_options) world_.vary_options(options.replica);
+  derive_from_rests(options.replica);
   if (needs_doubt_) options.replica.doubt = Doubt::kUnlessFresh;
   // In most runs a node that has lost nothing waives, as its operator would have it do: the
   // liveness checks leave it without a vote to spare.

@@ -48,6 +48,7 @@ TEST_F(RunnerVotesTest, AVoteThatIsDurableAtOnceLeavesFirst) {
 
 TEST_F(RunnerVotesTest, AmongManyGroupsManyEntriesAreAppliedAfterWhatTheWriteHasPosted) {
   options.replica.rests = true;
+  derive_from_rests(options.replica);
   start();
   storage.mode = WorldStorage::Mode::kNever;
   protocol::Output& votes = script().votes.emplace();

@@ -189,11 +189,11 @@ std::optional<Doubts::Wait> Doubts::find_wait(const Electorate& electorate,
 
 std::string Doubts::explain(const Wait& wait) const {
   const std::string unsure = list_of_nodes(wait.unsure, " and ");
-  const bool is_group = shared_.options.is_one_of_many;
+  const Advice* const advice = shared_.options.advice.get();
   const std::string recover =
-      is_group ? "run `synod groups recover` (docs/how-to/groups-backups.md)"
-               : "stop all nodes, and run `synod recover` with all their directories "
-                 "(docs/how-to/recover.md)";
+      advice != nullptr ? advice->recover
+                        : "stop all nodes, and run `synod recover` with all their directories "
+                          "(docs/how-to/recover.md)";
   std::vector<NodeId> aside;
   std::vector<NodeId> others;
   for (const NodeId node : wait.absent) (has_files_aside(node) ? aside : others).push_back(node);
@@ -203,9 +203,7 @@ std::string Doubts::explain(const Wait& wait) const {
     return "the cluster waits for a person, because " + unsure +
            " may have lost votes before starting, and the files that " + owners +
            " has set aside may hold the only copy of an acknowledged entry. Delete nothing: " +
-           (is_group ? "stop all machines, and run `synod recover` with all their directories "
-                       "(docs/how-to/groups-backups.md)"
-                     : recover) +
+           (advice != nullptr ? advice->recover_aside : recover) +
            ". To go on without those files instead, start " + owners +
            " with an empty directory, or run `synod waive` at " + unsure +
            ": either can lose acknowledged entries";

@@ -73,11 +73,11 @@ std::vector<NodeId> GrowthCheck::listed() {
 }
 
 // A list that a person keeps may name nodes that have left for good, and a restored node must be
-// able to serve before the other machines exist. The list of a group that can move comes from the
-// catalog, which is up to date, and names only this machine after a restore.
+// able to serve before the other machines exist. A list that follows the members
+// (has_current_peers) has no such nodes, and names only this one after a restore.
 bool GrowthCheck::needs_answer_of(NodeId node) const {
   if (electorates_.was_dismissed(node)) return false;
-  if (shared_.options.is_one_of_many && state_.may_change_members()) return true;
+  if (shared_.options.has_current_peers && state_.may_change_members()) return true;
   const GenesisMap& genesis = *electorates_.genesis();
   if (!genesis.survivor.has_value()) return true;
   const bool has_ever_voted = acceptor_.promised() != CoordNum();
@@ -133,11 +133,7 @@ std::string GrowthCheck::explain(const std::vector<NodeId>& awaited) const {
       " answered. Start the missing nodes; an empty directory will do for one that has never "
       "joined. A node that has set files aside does not answer, because those may hold later "
       "entries. ";
-  if (shared_.options.is_one_of_many) {
-    return wait +
-           "If a machine is gone for good, run `synod groups recover` here "
-           "(docs/how-to/groups-backups.md)";
-  }
+  if (const auto& advice = shared_.options.advice) return wait + advice->gone_for_good;
   return wait +
          "In that case, recover from all directories (docs/how-to/recover.md). Only if you are "
          "certain that the cluster has not grown, run `synod waive` at this node: "

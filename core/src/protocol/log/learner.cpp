@@ -310,7 +310,7 @@ void Learner::emit_mark(RoundNum awaited) {
     mark = std::min(applied_, end.previous());
   }
   if (mark == marked_) return;
-  const bool may_wait = shared_.options.rests && marked_ >= awaited;
+  const bool may_wait = shared_.options.commits_may_wait && marked_ >= awaited;
   const Duration wait = may_wait ? wait_of_mark(mark) : shared_.options.lazy_after;
   marked_ = mark;
   shared_.outbox.lazy_record(CommitMarkRecord{mark}, shared_.now.after(wait));
@@ -323,13 +323,13 @@ void Learner::emit_mark(RoundNum awaited) {
   }
 }
 
-// Among many groups few appends follow each other closely, and a write for the mark alone would be
-// a third of their work. And a machine that restarts should serve all its groups before it writes
-// what each has missed. Only changes of members, and states on disk, need a durable commit.
+// Where commits may wait, few appends follow each other closely, and a write for the mark alone
+// would be a third of the work. And a machine that restarts should serve all its nodes before it
+// writes what each has missed. Only changes of members, and states on disk, need a durable commit.
 Duration Learner::longest_wait() const {
   constexpr int kTimesAsLazy = 50;
   const Duration usual = shared_.options.lazy_after;
-  const bool may_wait = shared_.options.rests && !shared_.is_on_disk;
+  const bool may_wait = shared_.options.commits_may_wait && !shared_.is_on_disk;
   return may_wait && usual <= Duration::max() / kTimesAsLazy ? kTimesAsLazy * usual : usual;
 }
 

@@ -86,7 +86,7 @@ GenesisMap Founding::gathered() const {
 
 GenesisMap Founding::proposal() const {
   GenesisMap map = gathered();
-  map.window_grows = shared_.options.rests;
+  map.window_grows = shared_.options.window_grows;
   return map;
 }
 
@@ -109,11 +109,7 @@ std::string Founding::contradiction() const {
   if (map_.has_value() && wanted != ClusterId()) {
     const ClusterId found = identity_of(shared_.options.cluster, *map_);
     if (found == wanted) return {};
-    if (shared_.options.is_one_of_many) {
-      return "its copy here has another history than the catalog records, probably because the "
-             "volume was rolled back to before a recovery. Use `synod groups move`, or start this "
-             "machine with an empty directory";
-    }
+    if (const auto& advice = shared_.options.advice) return advice->other_history;
     return "this node's directory belongs to cluster " + to_string(found) +
            ", but the node was started with cluster id " + to_string(wanted) +
            ": correct the cluster id, or start the node with its directory for cluster " +
@@ -338,8 +334,10 @@ void Founding::lower_own_bid(Version heard) {
   vote_.stop();
 }
 
-// A host commands one founder of a group, whatever its program, so no older one ever bids.
-bool Founding::names_versions() const { return shared_.options.rests && needs_command(); }
+// The picked founder gets the command whatever its program, so no older one ever bids.
+bool Founding::names_versions() const {
+  return shared_.options.has_picked_founder && needs_command();
+}
 
 void Founding::allow_for(Version named) {
   if (named == kUnnamedVersion) named = {kOldestLiveFormat, shared_.versions.newest.state};

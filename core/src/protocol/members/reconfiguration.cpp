@@ -37,12 +37,8 @@ std::string Reconfiguration::objection() const {
   const std::string silent = silent_among(electorates_.missing());
   if (!silent.empty() && electorates_.genesis()->survivor.has_value() &&
       electorates_.newest()->members().size() == 1) {
-    if (shared_.options.is_one_of_many) {
-      return "this recovered group keeps new entries on one disk only, until all members run. "
-             "Start the machine of " +
-             silent;
-    }
-    if (!shared_.options.is_catalog) return why_writes_wait();
+    if (!shared_.options.writes_while_regrowing) return why_writes_wait();
+    if (const auto& advice = shared_.options.advice) return advice->one_disk + silent;
     return "this recovered cluster keeps new entries on one disk only, until all members run. "
            "Start " +
            silent + " with an empty directory and cluster id " + to_string(cluster_id_);

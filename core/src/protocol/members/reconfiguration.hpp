@@ -37,11 +37,9 @@ class Reconfiguration {
   [[nodiscard]] bool is_wanted() const {
     return electorates_.wanted() != nullptr || !electorates_.refusal().empty();
   }
-  // A recovered cluster takes no writes until its members have joined, or were removed. A host
-  // of groups does: it needs writes to replace a machine, and some groups cannot remove a member.
+  // A recovered cluster takes no writes until its members have joined, or were removed.
   [[nodiscard]] bool holds_writes(RoundNum next) const {
-    return electorates_.awaits_members(next) && !shared_.options.is_one_of_many &&
-           !shared_.options.is_catalog;
+    return electorates_.awaits_members(next) && !shared_.options.writes_while_regrowing;
   }
   [[nodiscard]] std::string why_writes_wait() const;
 

@@ -47,12 +47,12 @@ void CommitSender::add(const OwnProposal& proposal) {
   flush_at_ = std::min(flush_at_, shared_.now.after(delay_for(notes.sent_at)));
 }
 
-// Among many groups, the next append and the last acceptance wait in the same queues as the
+// Where commits may wait, the next append and the last acceptance wait in the same queues as the
 // proposal did. With a fixed delay, a commit would leave alone just when the machine is busiest.
 Duration CommitSender::delay_for(Timestamp proposed_at) const {
   constexpr int kTimesAsLongMax = 50;
   const Duration usual = shared_.options.commit_delay;
-  if (!shared_.options.rests || proposed_at <= hurried_at_) return usual;
+  if (!shared_.options.commits_may_wait || proposed_at <= hurried_at_) return usual;
   const Duration took = shared_.now.since(proposed_at);
   return took / kTimesAsLongMax >= usual ? usual * kTimesAsLongMax : std::max(took, usual);
 }

@@ -58,15 +58,18 @@ void Tape::pass(EntryRun& run) {
 
 void Tape::pass(ReplicaOptions& options) {
   static_assert(std::is_trivially_copyable_v<Limits>);
-  static_assert(count_members<ReplicaOptions>() == 26, "add the new option below");
+  static_assert(count_members<ReplicaOptions>() == 36, "add the new option below");
+  // Two are left out, because a replica reads only the options that are derived from them.
   plain(std::as_writable_bytes(std::span(&options.limits, 1)));
   (*this)(static_cast<Tuning&>(options), options.cluster, options.id, options.incarnation,
           options.founders, options.peers, options.cluster_id, options.found_alone,
           options.found_by_quorum, options.founding_delay, options.seed, options.recording_bytes,
           options.doubt, options.may_have_forgotten, options.may_change_incarnation, options.found,
           options.hold, options.hashes_outcomes, options.command, options.applied_before,
-          options.knows_all_applied, options.is_one_of_many, options.is_catalog,
-          options.fails_over_early, options.relies_on_freshness);
+          options.knows_all_applied, options.fails_over_early, options.relies_on_freshness,
+          options.raises_format, options.has_current_peers, options.writes_while_regrowing,
+          options.advice, options.commits_may_wait, options.repeats_slow_down, options.window_grows,
+          options.has_picked_founder, options.frees_idle_buffers, options.shares_journal);
 }
 
 void Tape::pass(StateMachine*& state) {

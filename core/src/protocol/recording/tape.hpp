@@ -11,6 +11,7 @@
 
 #include "protocol/recording/members_of.hpp"
 #include "protocol/snapshots/snapshot_saver.hpp"
+#include "protocol/values/advice.hpp"
 
 namespace synod::protocol {
 

@@ -4,21 +4,8 @@
 
 namespace synod::protocol {
 
-namespace {
-
-constexpr const char* kAdviceForAGroup =
-    "this group has stopped: so many of its copies are lost that the others cannot form a "
-    "quorum. With two copies, one lost disk is enough. Groups that have a quorum go on. Delete "
-    "nothing: only the remaining copies may hold the last acknowledged entries. If a machine "
-    "runs with a wrong, an older or an empty directory, restart it with the directory that it "
-    "used last. If the directories were copied, stop their machines, run `synod-journal adopt "
-    "DIR` for each journal, and follow what it prints. If the copies are lost for good, remove "
-    "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)";
-
-}  // namespace
-
 std::string LossWatch::advice() const {
-  if (shared_.options.is_one_of_many) return kAdviceForAGroup;
+  if (const auto& given = shared_.options.advice) return given->lost_quorum;
   return "the cluster has stopped: so many members have lost their journals that the others cannot "
          "form a quorum. Delete nothing: only the journals may hold the last acknowledged entries. "
          "If a member runs with a wrong, an older or an empty directory, restart it with the "

@@ -78,8 +78,8 @@ void Replica::Implementation::found() {
   // The initial state of a later version may have another window, or other members (H22).
   if (!map->version.includes(shared_.versions.oldest)) return leave_old_version();
   (void)extend_window(window_.concurrency());
-  // A host has the member that should lead found the group. A canvass would prefer the lowest id.
-  if (shared_.options.rests && founding_.has_won()) proposer_.succession().designate();
+  // The founder was picked because it should lead. A canvass would prefer the lowest id.
+  if (shared_.options.has_picked_founder && founding_.has_won()) proposer_.succession().designate();
 }
 
 void Replica::Implementation::update_participation() {
@@ -125,10 +125,9 @@ void Replica::Implementation::change_members() {
   }
 }
 
-// A group may have to move to any machine, so it follows group 0 instead of asking its members.
 bool Replica::Implementation::wants_newer_format() const {
   return learner_.version().format < shared_.versions.newest.format && proposer_.leads() &&
-         !rest_.is_resting() && !shared_.options.is_one_of_many;
+         !rest_.is_resting() && shared_.options.raises_format;
 }
 
 // An old format keeps the faults that later ones have mended, so the leader raises it as soon as

@@ -1,9 +1,9 @@
 // The start of a node that may rest. Its first beat is a *summary*: the members echo it without
-// waking, and take it for an echo of their own. So an idle group needs two frames on each link.
+// waking, and take it for an echo of their own. So an idle cluster needs two frames on each link.
 //
 // A node that is behind catches up, and sends a second summary. If the first echoes show all
 // members level, that needs no echo, and no caller waits for it. So it leaves later, when the
-// machine has probably started its other groups. A node that differs otherwise, or gets no answer,
+// machine has probably started its other nodes. A node that differs otherwise, or gets no answer,
 // wakes and goes on with ordinary beats. A program that knows no summary takes it for a search for
 // a leader, and wakes.
 #include <algorithm>
@@ -14,7 +14,7 @@
 
 namespace synod::protocol {
 
-// An unsure or passive node needs the log to admit it, and so a group that is awake.
+// An unsure or passive node needs the log to admit it, and so a cluster that is awake.
 bool Rest::starts_at_rest() const {
   return is_starting() && is_settled_member() && acceptor_.at_start().coord != CoordNum();
 }
@@ -99,7 +99,7 @@ void Rest::reclaim_lead() {
   const NodeId self = shared_.options.id;
   const CoordNum& last = acceptor_.at_start().coord;
   if (last.proposer != self || acceptor_.promised() != last || !starts_at_rest()) return;
-  // Each leader writes its open rounds again. If all groups of a machine did so in the same moment,
+  // Each leader writes its open rounds again. If all nodes of a machine did so in the same moment,
   // the copies could take the space that a nearly full disk has left.
   if (acceptor_.accepted_end() > learner_.applied().next()) return;
   const Electorate& electorate = *electorates_.newest();

@@ -17,6 +17,7 @@
 #include "protocol/shared/electorate.hpp"
 #include "protocol/shared/pace.hpp"
 #include "protocol/shared/trust_limit.hpp"
+#include "protocol/values/advice.hpp"
 
 namespace synod::protocol {
 
@@ -210,7 +211,8 @@ struct Shared {
   // The same for a question whose answer usually takes `wait`. The pause is never longer than for
   // any other message, so a node goes on within a second when the link works again.
   [[nodiscard]] Duration before_repeat(Duration wait, std::uint32_t repeats) {
-    if (options.rests) wait = std::max(wait, options.retransmit_after);  // It may have grown since.
+    // Slowdown may have stretched retransmit_after since `wait` was measured.
+    if (options.repeats_slow_down) wait = std::max(wait, options.retransmit_after);
     return jittered(std::min(wait * (1 << std::min(repeats, 3u)), 8 * options.retransmit_after));
   }
   // How long to wait for the next answer if the last one `took` so long.
@@ -218,10 +220,11 @@ struct Shared {
     return std::clamp(took * 3 / 2, options.retransmit_after, 4 * options.retransmit_after);
   }
 
-  // The wait before a Prepare or a Propose is repeated. Nodes that rest share their machine with
-  // many others. If that is overloaded, their copies must not add to the load.
+  // The wait before a Prepare or a Propose is repeated. If a machine with many nodes is
+  // overloaded, their copies must not add to the load.
   [[nodiscard]] Duration wait_for_votes() const {
-    return options.rests ? pace.patience(options.retransmit_after) : options.retransmit_after;
+    return options.repeats_slow_down ? pace.patience(options.retransmit_after)
+                                     : options.retransmit_after;
   }
 
   // The pause between the beats of a leader, and of a node that is out of touch with its leader.

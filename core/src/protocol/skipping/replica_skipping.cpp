@@ -145,7 +145,8 @@ std::string Replica::Implementation::refusal_of(const Skip& skip) const {
   if (!is_stopped || run == nullptr)
     return "this node has not failed at that round: ask one that has, or start this one with "
            "--hold-before " +
-           to_string(skip.round) + (shared_.options.is_one_of_many ? " and watch.hold_group" : "");
+           to_string(skip.round) +
+           (shared_.options.advice != nullptr ? shared_.options.advice->hold : "");
   if (!may_be_void(run->at(next)))
     return "its entry is one of Synod's own: start a corrected program";
   if (learner_.version().format >= kSkipFormat)

@@ -268,6 +268,7 @@ class Sites : public ::testing::Test {
     options.replica.founding_delay = Duration::zero();
     options.replica.found_alone = sites_.size() == 1;
     options.replica.rests = true;
+    derive_from_rests(options.replica);
     options.replica.scrub_bytes_per_second = 0;
     for (const auto& each : sites_)
       options.replica.founders.members.push_back({NodeId(each.first)});

@@ -113,8 +113,8 @@ TEST_F(GrowthCheckTest, ALaterStartWaitsForTheNodesThatWereNotGivenUp) {
   EXPECT_THAT(after_silence(), HasSubstr("until node 2 has answered"));
 }
 
-TEST_F(GrowthCheckTest, AGroupWaitsForTheMachinesOfTheCatalogEvenAtItsFirstStart) {
-  options_.is_one_of_many = true;
+TEST_F(GrowthCheckTest, ANodeWithCurrentPeersWaitsForThemEvenAtItsFirstStart) {
+  options_.has_current_peers = true;
   restore();
   EXPECT_THAT(after_silence(), HasSubstr("until node 2 and node 3 have answered"));
 }

@@ -60,7 +60,10 @@ TEST_F(RollbackAlarmTest, ItCallsAMemberWhoseSummaryLacksAKnownVote) {
 // knows.
 TEST(RollbackAlarmAtRest, GoesOffBeforeTheNodeVotes) {
   for (const std::uint64_t id : {1, 3}) {
-    Nodes nodes(3, [](ReplicaOptions& options) { options.rests = true; });
+    Nodes nodes(3, [](ReplicaOptions& options) {
+      options.rests = true;
+      derive_from_rests(options);
+    });
     nodes.append(1, 1, "a");
     nodes.run(std::chrono::seconds(10));
     const std::vector<Record> volume = nodes.at(id).disk;

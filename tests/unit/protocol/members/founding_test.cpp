@@ -66,6 +66,7 @@ TEST(GrowingWindow, OnlyTheProposalOfAFounderThatRestsHasOne) {
   for (const bool rests : {true, false}) {
     Parts parts;
     parts.shared.options.rests = rests;
+    derive_from_rests(parts.shared.options);
     Founding founding(parts.shared);
     founding.start();
     for (const std::uint64_t id : {2, 3})
@@ -219,15 +220,17 @@ TEST_F(FoundingTest, OptionsMayDifferOnlyWhereNothingWasAccepted) {
   EXPECT_EQ(again.contradiction(), "") << "the cluster is what was founded";
 }
 
-TEST_F(FoundingTest, TheAdviceOnAnotherClusterIdFitsANodeOrAGroup) {
-  for (const bool is_group : {false, true}) {
+TEST_F(FoundingTest, TheAdviceOnAnotherClusterIdCanBeReplaced) {
+  for (const bool is_replaced : {false, true}) {
     ReplicaOptions options = options_of(1, cluster_of({1, 2, 3}));
     options.cluster_id = ClusterId(77);
-    options.is_one_of_many = is_group;
+    Advice given;
+    given.other_history = "move it";
+    if (is_replaced) options.advice = std::make_shared<const Advice>(given);
     Shared shared(options);
     Founding again(shared);
     again.restore(GenesisRecord{map_});
-    const char* const advice = is_group ? "synod groups move" : "correct the cluster id";
+    const char* const advice = is_replaced ? "move it" : "correct the cluster id";
     EXPECT_NE(again.contradiction().find(advice), std::string::npos);
   }
 }

@@ -9,6 +9,7 @@ namespace {
 TEST(SlowdownAtRest, APauseDoesNotOutlastTheLoad) {
   Nodes nodes(3, [](ReplicaOptions& options) {
     options.rests = true;
+    derive_from_rests(options);
     options.limits.promise_page_entries_max = 1;
   });
   nodes.append(1, 1, "a");

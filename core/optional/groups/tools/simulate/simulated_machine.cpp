@@ -12,6 +12,7 @@
 #include "groups/memory/budget_share.hpp"
 #include "groups/network/carrier.hpp"
 #include "groups/network/group_communicator.hpp"
+#include "host/node_options.hpp"
 
 namespace synod::groups::simulated {
 
@@ -311,6 +312,8 @@ RunnerOptions SimulatedMachine::options_of(const NodeRecipe& recipe) {
   replica.found_alone = recipe.founders.members.size() == 1;
   replica.founding_delay = Duration::zero();
   replica.is_one_of_many = recipe.group != GroupId(0);
+  replica.is_catalog = !replica.is_one_of_many;
+  derive_options(replica);
   if (replica.is_one_of_many)
     replica.command = "synod --group " + std::to_string(recipe.group.value());
   replica.seed = site_.prng.next();
