@@ -123,6 +123,8 @@ BANNED = [  # pattern, floors that may not hold it, what is wrong
      r"SNAPSHOTS)",
      QUIET + " state host",
      "knows a decoration's option: the core serves every subset"),
+    (r"(\.|->)is_(one_of_many|catalog)\b|synod groups|groups-\w+\.md|hold_group|\b[Gg]roup 0\b", "protocol node",
+     "knows of groups: name what it does, and derive that option in host/node_options.cpp"),
 ]
 # The decorations that need each entry, are a base of others, or are short for teaching.
 SEE_EACH_ENTRY = ("/clerk.hpp", "/snapshots.hpp", "/feed_source.hpp", "/roll_call.hpp")
