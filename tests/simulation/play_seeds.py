@@ -161,6 +161,8 @@ FOUND = (
     (713020271, ["--entries", "20", "--rest", "--decorations", "--faults", "all"]),  # Silence passed for load.
     (51000699, ["--entries", "100", "--exactly", "--faults",  # A round waits although it has two sound copies.
                 "rot,crash,loss,bad-tail,torn,slow-disk"]),
+    (470, ["--entries", "600", "--exactly", "--faults",  # The only voter waits for a learner with files aside.
+           "leave,crash,old-backup,acceptances-to-learners,bad-tail"]),
 )
 
 

@@ -21,15 +21,12 @@ std::shared_ptr<const protocol::Advice> advice_for_groups() {
       .lost_quorum =
           "this group has stopped: so many of its copies are lost that the others cannot form a "
           "quorum. With two copies, one lost disk is enough. Groups that have a quorum go on. "
-          "Delete "
-          "nothing: only the remaining copies may hold the last acknowledged entries. If a machine "
-          "runs with a wrong, an older or an empty directory, restart it with the directory that "
-          "it "
-          "used last. If the directories were copied, stop their machines, run `synod-journal "
-          "adopt "
-          "DIR` for each journal, and follow what it prints. If the copies are lost for good, "
-          "remove "
-          "the group, or keep its data with `synod groups recover` (docs/how-to/groups-backups.md)",
+          "Delete nothing: only the remaining copies may hold the last acknowledged entries. If a "
+          "machine runs with a wrong, an older or an empty directory, restart it with the "
+          "directory that it used last. If the directories were copied, stop their machines, run "
+          "`synod-journal adopt DIR` for each journal, and follow what it prints. If the copies "
+          "are lost for good, remove the group, or keep its data with `synod groups recover` "
+          "(docs/how-to/groups-backups.md)",
       .other_history =
           "its copy here has another history than the catalog records, probably because the "
           "volume was rolled back to before a recovery. Use `synod groups move`, or start this "

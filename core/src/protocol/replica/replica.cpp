@@ -269,8 +269,8 @@ void Replica::Implementation::on(Deliver&& deliver) {
   SYNOD_CHECK(cluster_id_ != ClusterId() && deliver.cluster == cluster_id_,
               "only messages of this node's cluster are handled");
   std::visit([&](const auto& kind) { on(from, kind); }, message);
-  auto* const propose = shared_.options.rests ? std::get_if<Propose>(&deliver.message) : nullptr;
-  if (propose != nullptr) give_buffer(propose->commits);
+  auto* const propose = std::get_if<Propose>(&deliver.message);
+  if (propose != nullptr && shared_.options.frees_idle_buffers) give_buffer(propose->commits);
 }
 
 // Returns whether the message counts. A *stranger* is a node that neither this node's options nor

@@ -118,7 +118,8 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
 }
 
 void Replica::Implementation::mark_applied() {
-  learner_.emit_mark(shared_.options.rests ? electorates_.last_change().previous() : RoundNum(0));
+  const bool may_wait = shared_.options.commits_may_wait;
+  learner_.emit_mark(may_wait ? electorates_.last_change().previous() : RoundNum(0));
   learner_.refresh_gaps();
 }
 

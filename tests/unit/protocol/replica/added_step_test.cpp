@@ -46,7 +46,10 @@ TEST_F(AddedStepTest, ItsDueTimeKeepsANodeFromBecomingCalm) {
 }
 
 TEST_F(AddedStepTest, ItsDueTimeKeepsANodeFromResting) {
-  Nodes nodes(3, [](ReplicaOptions& options) { options.rests = true; });
+  Nodes nodes(3, [](ReplicaOptions& options) {
+    options.rests = true;
+    derive_from_rests(options);
+  });
   const auto rests = [&nodes] { return nodes.view(1).is_resting; };
   nodes.append(1, 1, "first");
   ASSERT_TRUE(nodes.run_until(rests));
