@@ -255,6 +255,13 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] bool has_demand_changed() const {
     return options_.replica.rests && has_demand_ != appends_.has_any();
   }
+  // What the messages of one receive() have brought.
+  struct Delivered {
+    bool has_notes = false;
+    bool has_proposals = false;
+    std::size_t commits = 0;  // The entries that the proposals commit.
+  };
+  void deliver(Received& one, Delivered& delivered);
   [[nodiscard]] bool write_votes();
   void take_output();
   void send_all();

@@ -104,54 +104,69 @@ void Runner::release_snapshot() {
   schedule_turn();
 }
 
+// --- Messages from other nodes -------------------------------------------------------------------
+
+// One turn for all messages that have arrived together, so that their votes share one sync.
 void Runner::receive(std::span<Received> received) {
-  if (!active()) {
-    return;
-  }
+  if (!active()) return;
   begin_turn();
-  bool has_notes = false;
-  bool has_proposals = false;
-  std::size_t commits = 0;
-  for (Received& one : received) {
-    ++stats_.messages_received;
-    silences_.heard(one.from);
-    if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
-      has_notes = true;
-      hooks_due_ = kMayBeDue;
-      const bool ours = founded_ != ClusterId() && one.cluster == founded_;
-      if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
-    } else if (brings_entries(one.message) && storage_work_.is_behind()) {
-      SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
-    } else {
-      if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
-        past_.hear(one.from, *fetch);
-      if (const auto* propose = std::get_if<protocol::Propose>(&one.message)) {
-        has_proposals = true;
-        commits += commits_in(*propose);
-      }
-      shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
-                   std::move(one.message), one.cluster, one.reached);
-    }
-  }
-  const bool writes = has_proposals && write_votes();
-  // A node that may rest is one of many groups, whose shared journal begins a write only after this
-  // turn. So that the write need not wait for the state, many commits get a turn of their own.
-  if (writes && options_.replica.rests && active() &&
-      (commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
+  SYNOD_CHECK(output_.records.empty() && output_.after_records.empty(),
+              "The write queue has all records of earlier turns, so no vote overtakes them.");
+
+  // 1. Deliver. The replica votes in memory; nothing is written, sent or applied yet.
+  Delivered delivered;
+  for (Received& one : received) deliver(one, delivered);
+
+  // 2. Write the votes. A Propose also carries the commits of earlier ones. The leader waits for
+  // the vote and not for the state machine, so the disk starts before those entries are applied.
+  const bool has_begun_write = delivered.has_proposals && write_votes();
+
+  // 3. Apply, send and answer. A shared journal begins the write only once this turn is over, so
+  // there many commits get a turn of their own.
+  if (has_begun_write && options_.replica.shares_journal && active() &&
+      (delivered.commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
     busy_ = false;
     return schedule_turn();
   }
-  end_turn_if(has_notes);
+  end_turn_if(delivered.has_notes);
 }
 
-// A proposal brings the commit of an earlier one. The leader waits for the vote, but not for the
-// state. Returns whether it has started a write.
+// A note is for a decoration, and every other message is for the replica.
+inline void Runner::deliver(Received& one, Delivered& delivered) {
+  ++stats_.messages_received;
+  silences_.heard(one.from);
+  if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
+    delivered.has_notes = true;
+    hooks_due_ = kMayBeDue;
+    // The replica checks the senders of its own messages, but a decoration cannot.
+    const bool is_of_this_cluster = founded_ != ClusterId() && one.cluster == founded_;
+    if (is_of_this_cluster && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
+    return;
+  }
+  // Back pressure: entries must not pile up in memory before a slow disk. Paxos tolerates the loss
+  // of any message. The leader retransmits, or this node fetches the entries later.
+  if (brings_entries(one.message) && storage_work_.is_behind())
+    return SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
+
+  // The storage may still have entries that the replica has dropped.
+  if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message)) past_.hear(one.from, *fetch);
+  if (const auto* propose = std::get_if<protocol::Propose>(&one.message)) {
+    delivered.has_proposals = true;
+    delivered.commits += commits_in(*propose);
+  }
+  shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
+               std::move(one.message), one.cluster, one.reached);
+}
+
+// Returns whether it has begun a write. If not, the votes go with the rest of the turn's output.
 bool Runner::write_votes() {
   if (!active() || !storage_work_.may_write() || !replica_->take_votes(output_)) return false;
+  SYNOD_CHECK(output_.messages.empty() && !output_.checkpoint,
+              "Only records, and the messages that wait for them, go ahead of a turn's output.");
   storage_work_.gather(output_);
   output_.clear();
   storage_work_.start_write();
-  if (active()) send_all();
+  if (active()) send_all();  // A synchronous storage has made the votes durable already.
   return true;
 }
 
@@ -357,7 +372,7 @@ void Runner::take_output() {
   visit_in_order(std::as_const(output_.events), applied_, show_it, show_it);
   appends_.after_events();
   for (protocol::AppliedRun& run : applied_) give_buffer(run.details);
-  if (options_.replica.rests) {
+  if (options_.replica.frees_idle_buffers) {
     release_unless_busy(output_.events);
     release_unless_busy(applied_);
     release_unless_busy(output_.records);
@@ -389,7 +404,7 @@ void Runner::send_all() {
   communicator_.send(leaving_);
   silences_.sent(leaving_, now_);
   for (Outgoing& sent : leaving_) replica_->take_back(std::move(sent));
-  if (options_.replica.rests) release_unless_busy(leaving_);
+  if (options_.replica.frees_idle_buffers) release_unless_busy(leaving_);
   leaving_.clear();
 }
 

@@ -46,8 +46,8 @@ TEST_F(RunnerVotesTest, AVoteThatIsDurableAtOnceLeavesFirst) {
   EXPECT_EQ(script().count<protocol::Written>(), 1u);
 }
 
-TEST_F(RunnerVotesTest, AmongManyGroupsManyEntriesAreAppliedAfterWhatTheWriteHasPosted) {
-  options.replica.rests = true;
+TEST_F(RunnerVotesTest, WithASharedJournalManyEntriesAreAppliedAfterWhatTheWriteHasPosted) {
+  options.replica.shares_journal = true;
   start();
   storage.mode = WorldStorage::Mode::kNever;
   protocol::Output& votes = script().votes.emplace();

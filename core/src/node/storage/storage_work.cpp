@@ -20,7 +20,8 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
       state_(state),
       stats_(stats),
       leaving_(leaving),
-      writes_(shared.options.replica.limits.lazy_bytes_max, shared.options.replica.rests),
+      writes_(shared.options.replica.limits.lazy_bytes_max,
+              shared.options.replica.frees_idle_buffers),
       needs_marks_(dynamic_cast<SelfMarkingStorage*>(&storage) == nullptr),
       schedule_(shared.options.replica.snapshot_every_bytes, shared.options.replica.storage_retry),
       snapshot_callers_(runtime, storage) {}

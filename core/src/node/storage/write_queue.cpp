@@ -141,7 +141,7 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
   // An idle node would otherwise keep the buffer of its largest batch, and the entries of its last.
   if (in_flight_.use_count() == 1) {
     std::vector<Record>& records = in_flight_->batch.records;
-    rests_ ? release_unless_busy(records) : release_if_oversized(records);
+    frees_idle_buffers_ ? release_unless_busy(records) : release_if_oversized(records);
     records.clear();
   }
   spare_ = std::exchange(in_flight_, nullptr);

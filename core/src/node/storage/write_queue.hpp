@@ -35,9 +35,8 @@ struct QueuedBatch {
 // out before it, or with it, is durable.
 class WriteQueue {
  public:
-  // `rests` is Tuning::rests.
-  explicit WriteQueue(std::uint64_t lazy_bytes_max, bool rests = false)
-      : lazy_bytes_max_(lazy_bytes_max), rests_(rests) {}
+  explicit WriteQueue(std::uint64_t lazy_bytes_max, bool frees_idle_buffers = false)
+      : lazy_bytes_max_(lazy_bytes_max), frees_idle_buffers_(frees_idle_buffers) {}
 
   // Takes records and after_records out of `output`. Messages that need not wait go to `leaving`.
   void gather(protocol::Output& output, std::vector<Outgoing>& leaving) {
@@ -82,7 +81,7 @@ class WriteQueue {
   void add(QueuedBatch& batch, std::vector<Record>& records);
 
   std::uint64_t lazy_bytes_max_;
-  bool rests_;
+  bool frees_idle_buffers_;
   std::uint64_t bytes_ = 0;
   std::vector<std::shared_ptr<QueuedBatch>> pending_;  // Rarely more than two.
   std::shared_ptr<QueuedBatch> in_flight_;
