@@ -23,6 +23,13 @@ bool brings_entries(const Message& message) {
          (commit != nullptr && !commit->entries.empty());
 }
 
+// A Prepare is no vote. It may leave at once if the candidate's own promise is durable, which
+// Campaigning checks.
+bool is_vote(const Outgoing& outgoing) {
+  return std::holds_alternative<protocol::Promise>(outgoing.message) ||
+         std::holds_alternative<protocol::Acceptance>(outgoing.message);
+}
+
 // It takes less time to apply fewer entries than to run another turn for them.
 constexpr std::size_t kManyCommits = 64;
 
@@ -363,6 +370,8 @@ void Runner::take_output() {
   if (active()) past_.take_answers(output_.messages);
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks && !output_.messages.empty()) {
+    SYNOD_CHECK(std::ranges::none_of(output_.messages, is_vote),
+                "A vote leaves only through the write queue, which holds it until it is durable.");
     if (leaving_.empty()) leaving_.swap(output_.messages);
     std::ranges::move(output_.messages, std::back_inserter(leaving_));
   }

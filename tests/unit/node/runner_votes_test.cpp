@@ -73,5 +73,58 @@ TEST_F(RunnerVotesTest, BesideAWriteTheyStayWithTheRestOfTheOutput) {
   EXPECT_TRUE(script().votes.has_value());
 }
 
+class OneRuleDeathTest : public RunnerFixture {
+ protected:
+  OneRuleDeathTest() {
+    start();
+    storage.mode = WorldStorage::Mode::kNever;
+  }
+
+  static protocol::Output at_once(Message message) {
+    protocol::Output output;
+    output.messages.push_back({{NodeId(2)}, std::move(message)});
+    return output;
+  }
+  static protocol::Output record(std::uint64_t sequence) {
+    protocol::Output output;
+    output.records.emplace_back(PromiseRecord{});
+    output.sequence = sequence;
+    return output;
+  }
+  static protocol::Output vote_after(std::uint64_t sequence) {
+    protocol::Output output;
+    output.after_records.push_back({{NodeId(2)}, protocol::Acceptance{}});
+    output.sequence = sequence;
+    return output;
+  }
+};
+
+TEST_F(OneRuleDeathTest, NoVoteBypassesTheWriteQueue) {
+  EXPECT_DEATH(say(at_once(protocol::Promise{})), "only through the write queue");
+  EXPECT_DEATH(say(at_once(protocol::Acceptance{})), "only through the write queue");
+}
+
+TEST_F(OneRuleDeathTest, APrepareMayLeaveAtOnce) {
+  say(at_once(protocol::Prepare{}));
+  EXPECT_EQ(communicator.sent.size(), 1u);
+}
+
+TEST_F(OneRuleDeathTest, NoVoteLeavesWhoseRecordWasNeverQueued) {
+  EXPECT_DEATH(say(vote_after(1)), "A vote leaves only after");
+}
+
+TEST_F(OneRuleDeathTest, NoVoteLeavesWithAnEarlierWrite) {
+  say(record(1));
+  say(vote_after(2));
+  EXPECT_DEATH((void)storage.complete(), "A vote leaves only after");
+}
+
+TEST_F(OneRuleDeathTest, NoOwnVoteCountsWhileAnEarlierRecordWaits) {
+  say(record(2));
+  script().output.sequence = 0;  // Otherwise say() would keep the numbers in order.
+  say(record(1));
+  EXPECT_DEATH((void)storage.complete(), "counts its own vote only after");
+}
+
 }  // namespace
 }  // namespace synod::testing

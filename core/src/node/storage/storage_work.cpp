@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/earliest.hpp"
@@ -126,6 +127,9 @@ void StorageWork::on_write_done(const absl::Status& status) {
     driver_.fail(status);
     return;
   }
+  // From here on the votes in the batch count, at this node and at the others.
+  SYNOD_CHECK(writes_.in_flight() != nullptr && !lacks_space(),
+              "Only a batch that the storage is writing can become durable.");
   const QueuedBatch& batch = *writes_.in_flight();
   if (needs_marks_ || format_ != kNewestFormat) {
     mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
@@ -144,8 +148,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
                          : schedule_.entries_written(bytes);
   if (batch.batch.checkpoint) scrubber_.note_checkpoint(batch.batch.checkpoint_round);
   scrubber_.look_for_cure();
-  const std::uint64_t sequence = batch.sequence;
-  writes_.written(leaving_);
+  const std::uint64_t sequence = writes_.written(leaving_);
   shared_.memory.unwritten_bytes = writes_.bytes();
   // The trouble ends only when the node has written enough of its backlog.
   if (trouble_ != Trouble::kNone &&

@@ -106,11 +106,13 @@ void WriteQueue::take(protocol::Output& output, std::vector<Outgoing>& leaving) 
     return;
   }
   const bool durable = idle();
+  SYNOD_CHECK(!durable || output.sequence <= durable_sequence_,
+              "A vote leaves only after the records before it are durable.");
   for (Outgoing& outgoing : output.after_records) {
     if (durable) {
       leaving.push_back(std::move(outgoing));
     } else {
-      held_.push_back({last_ordinal_, std::move(outgoing)});
+      held_.push_back({last_ordinal_, output.sequence, std::move(outgoing)});
     }
   }
   output.after_records.clear();
@@ -130,9 +132,18 @@ std::shared_ptr<const QueuedBatch> WriteQueue::begin(Timestamp now) {
   return in_flight_;
 }
 
-void WriteQueue::written(std::vector<Outgoing>& leaving) {
+std::uint64_t WriteQueue::written(std::vector<Outgoing>& leaving) {
   SYNOD_CHECK(in_flight_ != nullptr, "Only a write that was begun can end.");
+  const std::uint64_t sequence = in_flight_->sequence;
+  for (const std::shared_ptr<QueuedBatch>& waiting : pending_) {
+    SYNOD_CHECK(waiting->sequence == 0 || waiting->sequence >= sequence,
+                "A node counts its own vote only after the records before it are durable.");
+  }
+  durable_sequence_ = std::max(durable_sequence_, sequence);
   while (!held_.empty() && held_.front().ordinal <= in_flight_->ordinal) {
+    // A batch loses its number when learned entries are dropped, but it keeps its votes.
+    SYNOD_CHECK(sequence == 0 || held_.front().sequence <= sequence,
+                "A vote leaves only after the records before it are durable.");
     if (leaving.capacity() == 0) leaving = take_buffer<Outgoing>();
     leaving.push_back(std::move(held_.front().outgoing));
     held_.pop_front();
@@ -145,6 +156,7 @@ void WriteQueue::written(std::vector<Outgoing>& leaving) {
     records.clear();
   }
   spare_ = std::exchange(in_flight_, nullptr);
+  return sequence;
 }
 
 void WriteQueue::drop_replaced(RoundNum saved) {

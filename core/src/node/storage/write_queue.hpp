@@ -46,8 +46,9 @@ class WriteQueue {
   // The batch to be written next, or null if nothing is due or a write is under way. It stays the
   // same, unchanged, until written() or prepare_retry().
   [[nodiscard]] std::shared_ptr<const QueuedBatch> begin(Timestamp now);
-  // The batch under way is durable: messages that waited for it are added to `leaving`.
-  void written(std::vector<Outgoing>& leaving);
+  // The batch under way is durable: messages that waited for it are added to `leaving`. Returns
+  // the sequence number for Written, or 0 if a later batch must report it.
+  std::uint64_t written(std::vector<Outgoing>& leaving);
   // The snapshot of `saved` is durable. Drops the learned entries that wait before a checkpoint
   // which it completes: on a full disk they would take the space that the checkpoint needs to free
   // any. Votes are never dropped.
@@ -71,6 +72,7 @@ class WriteQueue {
  private:
   struct Held {
     std::uint64_t ordinal;
+    std::uint64_t sequence;  // Of its output.
     Outgoing outgoing;
   };
 
@@ -87,6 +89,7 @@ class WriteQueue {
   std::shared_ptr<QueuedBatch> in_flight_;
   std::shared_ptr<QueuedBatch> spare_;  // Kept for its buffers.
   std::uint64_t last_ordinal_ = 0;
+  std::uint64_t durable_sequence_ = 0;
   Fifo<Held> held_;  // By ascending ordinal.
 };
 
