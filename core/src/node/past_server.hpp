@@ -45,6 +45,8 @@ class PastServer {
   void run_timers() {
     if (shared_.now >= measure_at_) measure();
   }
+  // A measurement can wait for the next timer of another part.
+  [[nodiscard]] static Timestamp deadline() { return Timestamp::max(); }
   // The replica is about to get this question.
   void hear(NodeId asker, const protocol::Fetch& fetch);
   // Takes the answers that it may be able to fill out of the replica's messages.

@@ -13,6 +13,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -248,6 +249,12 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void refuse_requests();
   void settle();
   void finish_turn();
+  // The parts that have timers, in the order in which these run. Each has run_timers() and
+  // deadline(), so a part that is named here both acts and wakes the node.
+  [[nodiscard]] auto timed_parts(this auto& self) {
+    return std::tie(self.appends_, self.past_, self.rebuild_, self.storage_work_,
+                    self.store_scrubber_);
+  }
   void run_timers();
   void step(protocol::Input&& input) { shared_.step(std::move(input)); }
   void hand_over_requests();
@@ -272,7 +279,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // Tells the communicator the cluster's identity, once the node knows it.
   void belong();
   [[nodiscard]] bool requests_wait() const;
-  [[nodiscard]] bool more_to_do() const;
+  [[nodiscard]] bool has_queued() const;
+  [[nodiscard]] bool has_work_for_pass() const;
   [[nodiscard]] bool active() const { return phase_ == Phase::kRunning; }
 
   // --- Reads (runner_reads.cpp) ---
@@ -354,7 +362,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
   PastServer past_{shared_, *this, runtime_, storage_, store_, storage_work_, leaving_};
-  StoreScrubber store_scrubber_{shared_, *this};
+  StoreScrubber store_scrubber_{shared_, *this, store_};
   ReadWaiters read_waiters_;
   SkipCallers skip_callers_{runtime_};
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};

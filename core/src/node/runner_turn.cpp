@@ -219,22 +219,28 @@ void Runner::run_turn_at(Timestamp now) {
   end_turn();
 }
 
+inline bool Runner::has_queued() const {
+  return appends_.has_queued() || !reads_.empty() || !inputs_.empty();
+}
+
+inline bool Runner::has_work_for_pass() const {
+  return stepped_ || has_queued() || appends_.may_go_on() || has_demand_changed();
+}
+
 bool Runner::requests_wait() const {
-  const bool queued = appends_.has_queued() || !reads_.empty() || !inputs_.empty();
   switch (phase_) {
     case Phase::kNew:
       return stop_wanted_;
     case Phase::kLoading:
       return false;
     case Phase::kRunning:
-      return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty() ||
-             has_demand_changed();
+      return has_work_for_pass() || stop_wanted_ || !leaving_.empty();
     case Phase::kStopping:
       // Without space, another turn makes no progress. A pending save starts the last turn.
-      return queued || (stepped_ && !storage_work_.lacks_space());
+      return has_queued() || (stepped_ && !storage_work_.lacks_space());
     case Phase::kFailed:
     case Phase::kStopped:
-      return queued || !stop_done_.empty();
+      return has_queued() || !stop_done_.empty();
   }
   return false;
 }
@@ -271,7 +277,7 @@ void Runner::settle() {
   }
   const int passes_max = SYNOD_BUGGIFY("runner.turn-ends-early") ? 1 : kPassesMax;
   for (int pass = 0; pass < passes_max && active(); ++pass) {
-    if (pass > 0 && !more_to_do()) {
+    if (pass > 0 && !has_work_for_pass() && hooks_due_ > now_) {
       return;
     }
     run_pass();
@@ -287,11 +293,6 @@ void Runner::settle() {
     }
     storage_work_.start_write();
   }
-}
-
-bool Runner::more_to_do() const {
-  return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
-         !inputs_.empty() || hooks_due_ <= now_ || has_demand_changed();
 }
 
 // Fails the requests that arrive once the node no longer runs.
@@ -324,11 +325,7 @@ void Runner::run_timers() {
   if (!active() || !(may_be_due() || storage_work_.owes_snapshot())) {
     return;
   }
-  appends_.run_timers();
-  past_.run_timers();
-  rebuild_.run_timers();
-  storage_work_.run_timers();
-  if (store_ != nullptr) store_scrubber_.run_timers(*store_->life());
+  std::apply([](auto&... part) { (part.run_timers(), ...); }, timed_parts());
 }
 
 void Runner::hand_over_requests() {
@@ -451,8 +448,9 @@ Timestamp Runner::deadline() const {
 }
 
 [[gnu::flatten]] Timestamp Runner::deadline_without_hooks() const {
-  return earliest_of(replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
-                     store_scrubber_.deadline(), rebuild_.deadline());
+  return std::apply(
+      [this](const auto&... part) { return earliest_of(replica_->deadline(), part.deadline()...); },
+      timed_parts());
 }
 
 void Runner::arm() {

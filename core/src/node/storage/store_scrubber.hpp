@@ -16,8 +16,8 @@ namespace synod {
 // the journal's Scrubber causes, also at rest.
 class StoreScrubber {
  public:
-  StoreScrubber(const RunnerShared& shared, StorageDriver& driver)
-      : shared_(shared), driver_(driver) {
+  StoreScrubber(const RunnerShared& shared, StorageDriver& driver, StateStore* store)
+      : shared_(shared), driver_(driver), store_(store) {
     loop_.set_step_at(Timestamp());
   }
   StoreScrubber(const StoreScrubber&) = delete;
@@ -26,13 +26,14 @@ class StoreScrubber {
   [[nodiscard]] Timestamp deadline() const {
     return is_in_pass_ ? loop_.step_at() : Timestamp::max();
   }
-  void run_timers(StoreLife& store);
+  void run_timers();
 
  private:
   void on_step_done(std::uint64_t bytes);
 
   const RunnerShared& shared_;
   StorageDriver& driver_;
+  StateStore* store_;                                           // Null for a state in memory.
   std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
   ScrubLoop loop_{shared_.options.replica};
   bool is_in_pass_ = false;
