@@ -58,10 +58,9 @@ void HookContext::limit_memory(std::uint64_t bytes) {
 }
 
 void HookContext::warn(std::string text) {
-  if (alive_ == nullptr) alive_ = std::make_shared<bool>(true);
-  node_.runtime.post([this, alive = std::weak_ptr<bool>(alive_), text = std::move(text)]() mutable {
-    if (!alive.expired()) node_.driver.warn(std::move(text));
-  });
+  if (!lifetime_.has_value()) lifetime_.emplace();
+  node_.runtime.post(lifetime_->guard(
+      [this, text = std::move(text)]() mutable { node_.driver.warn(std::move(text)); }));
 }
 
 }  // namespace synod

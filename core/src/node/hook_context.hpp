@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/lifetime.hpp>
 #include <synod/runtime.hpp>
 
 #include "node/appends/appends.hpp"
@@ -93,7 +95,7 @@ class HookContext final : public DecorationContext {
   const Surroundings& node_;
   const Decoration& decoration_;
   std::size_t place_;
-  std::shared_ptr<bool> alive_;  // From the first warning on.
+  std::optional<Lifetime> lifetime_;  // From the first warning on.
 };
 
 }  // namespace synod

@@ -90,15 +90,15 @@ void PastServer::serve() {
 
 // The storage may be in the middle of its own work.
 void PastServer::serve_later() {
-  runtime_.post([this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired() && shared_.active()) driver_.run_as_turn([this] { serve(); });
-  });
+  runtime_.post(lifetime_.guard([this] {
+    if (shared_.active()) driver_.run_as_turn([this] { serve(); });
+  }));
 }
 
 PastServer::Progress PastServer::fill(Answer& answer) {
-  const std::function<void()> on_progress = [this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired() && shared_.active()) serve_later();
-  };
+  const std::function<void()> on_progress = lifetime_.guard([this] {
+    if (shared_.active()) serve_later();
+  });
   for (;;) {
     const RoundNum next = answer.message.first.plus(answer.message.entries.size());
     if (next > answer.last) return Progress::kReady;

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <vector>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/runtime.hpp>
 #include <synod/storage.hpp>
@@ -86,7 +86,7 @@ class PastServer {
   StateStore* store_;
   StorageWork& work_;
   std::vector<Outgoing>& leaving_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   Timestamp measure_at_;
   PastSize size_;
   std::vector<Heard> heard_;  // Since the replica's last output.

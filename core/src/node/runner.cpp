@@ -50,18 +50,12 @@ void Runner::start(absl::AnyInvocable<void(absl::Status)> done) {
   phase_ = Phase::kLoading;
   now_ = runtime_.now();
   start_done_ = std::move(done);
-  runtime_.on_wake([this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired()) {
-      armed_ = Timestamp::max();
-      run_turn();
-    }
-  });
+  runtime_.on_wake(lifetime_.guard([this] {
+    armed_ = Timestamp::max();
+    run_turn();
+  }));
   storage_.load_in_parts(
-      [this, alive = std::weak_ptr<bool>(alive_)](absl::StatusOr<Loaded> result) {
-        if (!alive.expired()) {
-          loaded(std::move(result));
-        }
-      });
+      lifetime_.guard([this](absl::StatusOr<Loaded> result) { loaded(std::move(result)); }));
 }
 
 void Runner::loaded(absl::StatusOr<Loaded> loaded) {
@@ -128,15 +122,15 @@ void Runner::load_state(SnapshotLoader loader, protocol::Recovered recovered) {
   if (stop_wanted_ && range.offset > 0) {
     return start_failed(absl::CancelledError("the node was shut down while it loaded its state"));
   }
-  storage_.read(range, [this, alive = std::weak_ptr<bool>(alive_), loader = std::move(loader),
-                        recovered = std::move(recovered)](absl::StatusOr<Payload> read) mutable {
-    if (alive.expired()) return;
-    if (!read.ok()) return start_failed(read.status());
-    loader.add(read->bytes());
-    after_store([this, loader = std::move(loader), recovered = std::move(recovered)]() mutable {
-      load_state(std::move(loader), std::move(recovered));
-    });
-  });
+  storage_.read(
+      range, lifetime_.guard([this, loader = std::move(loader), recovered = std::move(recovered)](
+                                 absl::StatusOr<Payload> read) mutable {
+        if (!read.ok()) return start_failed(read.status());
+        loader.add(read->bytes());
+        after_store([this, loader = std::move(loader), recovered = std::move(recovered)]() mutable {
+          load_state(std::move(loader), std::move(recovered));
+        });
+      }));
 }
 
 // The identity must be durable before the first message leaves. Otherwise the node could forget an
@@ -147,12 +141,9 @@ void Runner::remember_identity(protocol::Recovered recovered) {
   for (const Record& record : recovered.records) batch->records.push_back(record);
   auto kept = std::make_shared<protocol::Recovered>(std::move(recovered));
   // The completion keeps the batch alive while the storage writes it.
-  auto done = [this, alive = std::weak_ptr<bool>(alive_), batch, kept](absl::Status status) {
-    if (alive.expired()) {
-      return;
-    }
+  auto done = lifetime_.guard([this, batch, kept](absl::Status status) {
     status.ok() ? begin(std::move(*kept)) : start_failed(std::move(status));
-  };
+  });
   if (storage_.write(*batch, std::move(done)) == WriteStart::kWritten) {
     begin(std::move(*kept));
   }
@@ -186,18 +177,16 @@ void Runner::begin(protocol::Recovered recovered) {
 }
 
 void Runner::replay() {
-  storage_.read_records(
-      [this, alive = std::weak_ptr<bool>(alive_)](absl::StatusOr<RecordPart> part) {
-        if (alive.expired()) return;
-        if (!part.ok()) return start_failed(part.status());
-        now_ = std::max(now_, runtime_.now());
-        storage_work_.recover(part->records);
-        const bool is_last = part->is_last;
-        part->is_last = is_last && store_ == nullptr;
-        replaying_->replay(now_, *std::move(part));
-        if (!is_last) return catch_up_with_journal([this] { replay(); });
-        store_ != nullptr ? end_replay() : run();
-      });
+  storage_.read_records(lifetime_.guard([this](absl::StatusOr<RecordPart> part) {
+    if (!part.ok()) return start_failed(part.status());
+    now_ = std::max(now_, runtime_.now());
+    storage_work_.recover(part->records);
+    const bool is_last = part->is_last;
+    part->is_last = is_last && store_ == nullptr;
+    replaying_->replay(now_, *std::move(part));
+    if (!is_last) return catch_up_with_journal([this] { replay(); });
+    store_ != nullptr ? end_replay() : run();
+  }));
 }
 
 // A state on disk has yet to apply the last records.

@@ -22,6 +22,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/lifetime.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
@@ -312,7 +313,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Hooks hooks_{options_.watched};
 
   // Life.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   Phase phase_ = Phase::kNew;
   std::unique_ptr<Voter> voter_;
   std::unique_ptr<protocol::Replica> replica_;

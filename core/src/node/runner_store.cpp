@@ -20,9 +20,7 @@ void keep_database(Loaded& loaded) {
 
 void Runner::open_store(Loaded loaded) {
   store_->life()->set_name(options_.replica.cluster);
-  store_->life()->open([this, alive = std::weak_ptr<bool>(alive_)] {
-    if (!alive.expired()) on_store_progress();
-  });
+  store_->life()->open(lifetime_.guard([this] { on_store_progress(); }));
   after_store([this, loaded = std::move(loaded)]() mutable {
     const bool has_snapshot = loaded.memory == MemoryKind::kIntact && loaded.snapshot.has_value();
     if (!has_snapshot) return choose_start(std::move(loaded), std::nullopt);
@@ -34,13 +32,12 @@ void Runner::open_store(Loaded loaded) {
 void Runner::read_head(protocol::SnapshotPeek peek, Loaded loaded) {
   if (peek.is_done()) return choose_start(std::move(loaded), peek.found());
   const SnapshotRange range = peek.next();
-  storage_.read(range, [this, alive = std::weak_ptr<bool>(alive_), peek = std::move(peek),
-                        loaded = std::move(loaded)](absl::StatusOr<Payload> read) mutable {
-    if (alive.expired()) return;
+  storage_.read(range, lifetime_.guard([this, peek = std::move(peek), loaded = std::move(loaded)](
+                                           absl::StatusOr<Payload> read) mutable {
     if (!read.ok()) return start_failed(read.status());
     peek.add(read->bytes());
     read_head(std::move(peek), std::move(loaded));
-  });
+  }));
 }
 
 void Runner::choose_start(Loaded loaded, std::optional<LoadedSnapshot> snapshot) {

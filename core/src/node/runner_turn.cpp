@@ -47,15 +47,12 @@ void Runner::schedule_turn() {
   if (busy_ || turn_promised_ || std::exchange(turn_posted_, true)) {
     return;
   }
-  runtime_.post([this, alive = std::weak_ptr<bool>(alive_)] {
-    if (alive.expired()) {
-      return;
-    }
+  runtime_.post(lifetime_.guard([this] {
     turn_posted_ = false;
     if (requests_wait()) {
       run_turn();
     }
-  });
+  }));
 }
 
 void Runner::append(AppendRun&& run, Cancellation* cancellation) {
@@ -66,12 +63,11 @@ void Runner::append(AppendRun&& run, Cancellation* cancellation) {
 }
 
 void Runner::listen_to(Cancellation& cancellation) {
-  const auto look = [this, alive = std::weak_ptr<bool>(alive_)] {
-    if (alive.expired()) return;
+  const auto look = lifetime_.guard([this] {
     if (phase_ == Phase::kLoading) return appends_.end_cancelled_before_start();
     appends_.note_cancellation();
     schedule_turn();
-  };
+  });
   cancellation.listen(look);
   if (cancellation.ends_with(Fate::kDidNotHappen)) runtime_.post(look);
 }

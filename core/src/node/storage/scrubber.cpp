@@ -43,9 +43,9 @@ void Scrubber::run_timers() {
   if (shared_.replica->view().floor != RoundNum(0)) return start();
   if (!loop_.is_on()) return ask_for_repair();
   loop_.set_step_at(Timestamp::max());
-  const auto done = [this, alive = std::weak_ptr<bool>(alive_)](const Scrubbed& scrubbed) {
-    if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on(scrubbed); });
-  };
+  const auto done = lifetime_.guard([this](const Scrubbed& scrubbed) {
+    if (shared_.active()) driver_.run_as_turn([&] { on(scrubbed); });
+  });
   const std::uint64_t bytes_max = loop_.step_bytes();
   if (!storage_.scrub(bytes_max, done)) check_snapshot(bytes_max, done);
 }
@@ -55,14 +55,13 @@ void Scrubber::check_snapshot(std::uint64_t bytes_max, ScrubDone done) {
   if (saved.size == 0) return start();
   if (snapshot_offset_ >= saved.size) snapshot_offset_ = 0;
   const std::uint64_t size = std::min(bytes_max, saved.size - snapshot_offset_);
-  auto on_read = [this, alive = std::weak_ptr<bool>(alive_), saved, size,
-                  done = std::move(done)](const absl::StatusOr<Payload>& read) mutable {
-    if (alive.expired()) return;
+  auto on_read = lifetime_.guard([this, saved, size, done = std::move(done)](
+                                     const absl::StatusOr<Payload>& read) mutable {
     if (read.ok()) return done({size, (snapshot_offset_ += size) == saved.size});
     const bool is_replaced = saved != SavedSnapshot{schedule_.saved_round(), schedule_.last_size()};
     const bool is_sound = is_replaced || absl::IsResourceExhausted(read.status());
     done({.damage = is_sound ? "" : "its snapshot: " + std::string(read.status().message())});
-  };
+  });
   storage_.read({saved.round, snapshot_offset_, size}, std::move(on_read));
 }
 

@@ -1,10 +1,10 @@
 // Has the storage checked while the node runs, and repairs damage from the node's memory.
 #pragma once
 
-#include <memory>
 #include <optional>
 #include <string>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/node_status.hpp>
 #include <synod/storage.hpp>
 
@@ -51,7 +51,7 @@ class Scrubber {
   StorageDriver& driver_;
   Storage& storage_;
   const SnapshotSchedule& schedule_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   ScrubLoop loop_{shared_.options.replica};
   std::uint64_t snapshot_offset_ = 0;  // For a storage without a check of its own.
   // These three matter only with the scrub off.

@@ -7,10 +7,9 @@
 namespace synod {
 
 void SnapshotReads::start(const protocol::SnapshotRead& read) {
-  storage_.read(read.range, [this, alive = std::weak_ptr<bool>(alive_),
-                             read](const absl::StatusOr<Payload>& bytes) {
-    if (!alive.expired() && shared_.active()) driver_.run_as_turn([&] { on_read(read, bytes); });
-  });
+  storage_.read(read.range, lifetime_.guard([this, read](const absl::StatusOr<Payload>& bytes) {
+    if (shared_.active()) driver_.run_as_turn([&] { on_read(read, bytes); });
+  }));
 }
 
 void SnapshotReads::run_timers() {

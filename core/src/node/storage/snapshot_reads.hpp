@@ -1,9 +1,9 @@
 // Reads the parts of snapshots that the replica asks for.
 #pragma once
 
-#include <memory>
 #include <vector>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/storage.hpp>
 
 #include "node/shared/runner_shared.hpp"
@@ -30,7 +30,7 @@ class SnapshotReads {
   const RunnerShared& shared_;
   StorageDriver& driver_;
   Storage& storage_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   Timestamp read_again_ = Timestamp::max();
   std::vector<protocol::SnapshotRead> postponed_;  // They found no file descriptor, for instance.
   bool has_warned_ = false;

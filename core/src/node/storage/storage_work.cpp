@@ -221,9 +221,9 @@ void StorageWork::begin_snapshot_work(protocol::Output& output) {
   part_ = std::move(output.snapshot_part);
   if (part_->offset == 0) schedule_.first_part();
   disk_watch_.began(shared_.now, DiskWatch::kSnapshot);
-  storage_.save(*part_, [this, alive = std::weak_ptr<bool>(alive_)](const absl::Status& status) {
-    if (!alive.expired()) driver_.run_as_turn([&] { on_part_saved(status); });
-  });
+  storage_.save(*part_, lifetime_.guard([this](const absl::Status& status) {
+    driver_.run_as_turn([&] { on_part_saved(status); });
+  }));
 }
 
 void StorageWork::on_part_saved(const absl::Status& status) {

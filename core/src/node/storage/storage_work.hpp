@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/node_status.hpp>
 #include <synod/runtime.hpp>
 #include <synod/storage.hpp>
@@ -138,7 +139,7 @@ class StorageWork {
   const StateMachine& state_;
   RunnerStats& stats_;
   std::vector<Outgoing>& leaving_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
 
   std::shared_ptr<Write> write_ = std::make_shared<Write>(Write{this, nullptr});
   WriteQueue writes_;

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/detail/state_store.hpp>
 
 #include "node/shared/runner_shared.hpp"
@@ -33,8 +33,8 @@ class StoreScrubber {
 
   const RunnerShared& shared_;
   StorageDriver& driver_;
-  StateStore* store_;                                           // Null for a state in memory.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  StateStore* store_;  // Null for a state in memory.
+  Lifetime lifetime_;
   ScrubLoop loop_{shared_.options.replica};
   bool is_in_pass_ = false;
 };
