@@ -6,7 +6,7 @@
 //
 // It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
 // Hooks.
-// runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
+// runner.cpp holds its life, runner_turn.cpp its turns and the routes of events,
 // runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
 
@@ -290,7 +290,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void on(const ReadFailed& failed);
   void end_reads();
 
-  // --- Events (runner_events.cpp) ---
+  // --- Events (runner_turn.cpp) ---
   void show(const Event& event) override;
   void show(const protocol::AppliedRun& applied);
   void show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all);

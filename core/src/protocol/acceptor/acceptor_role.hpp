@@ -60,7 +60,7 @@ class AcceptorRole {
         lessor_(shared),
         sender_(shared, peers) {}
 
-  // --- Phase 1b, in acceptor_promising.cpp.
+  // --- Phase 1b.
   struct Promising {
     VoteSections vote;
     bool is_repeated = false;  // The node had promised this ballot before.
@@ -76,7 +76,7 @@ class AcceptorRole {
   // Grants a master lease, unless a higher ballot was promised. The grant is also a promise.
   void grant(const LeaseRequest& request);
 
-  // --- Phase 2b, in acceptor_accepting.cpp.
+  // --- Phase 2b.
   struct Accepting {
     std::vector<Acceptance> accepted;  // Runs with one vote each.
     std::vector<Rejection> rejected;

@@ -8,7 +8,6 @@
 
 #include "protocol/log/learner.hpp"
 #include "protocol/paxos/phase1.hpp"
-#include "protocol/proposer/gathered_entries.hpp"
 #include "protocol/proposer/proposal.hpp"
 #include "protocol/proposer/waiting.hpp"
 #include "protocol/shared/shared.hpp"

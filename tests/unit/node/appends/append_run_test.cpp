@@ -1,5 +1,5 @@
 // A run shares its entries with the replica, which relies on them never to change.
-#include "node/appends/append_run.hpp"
+#include "node/appends/append_waiters.hpp"
 
 #include <functional>
 #include <string>

@@ -1,4 +1,4 @@
-#include "protocol/log/kept_outcomes.hpp"
+#include "protocol/log/origins.hpp"
 
 #include <cstdint>
 #include <string>
