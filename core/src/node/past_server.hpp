@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <vector>
 
+#include <synod/detail/lifetime.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/runtime.hpp>
 #include <synod/storage.hpp>
@@ -45,6 +45,8 @@ class PastServer {
   void run_timers() {
     if (shared_.now >= measure_at_) measure();
   }
+  // A measurement can wait for the next timer of another part.
+  [[nodiscard]] static Timestamp deadline() { return Timestamp::max(); }
   // The replica is about to get this question.
   void hear(NodeId asker, const protocol::Fetch& fetch);
   // Takes the answers that it may be able to fill out of the replica's messages.
@@ -84,7 +86,7 @@ class PastServer {
   StateStore* store_;
   StorageWork& work_;
   std::vector<Outgoing>& leaving_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   Timestamp measure_at_;
   PastSize size_;
   std::vector<Heard> heard_;  // Since the replica's last output.

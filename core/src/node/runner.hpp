@@ -6,13 +6,14 @@
 //
 // It routes requests and events to its parts: Appends, StorageWork, PastServer, StateRebuild and
 // Hooks.
-// runner.cpp holds its life, runner_turn.cpp its turns, runner_events.cpp the routes of events,
+// runner.cpp holds its life, runner_turn.cpp its turns and the routes of events,
 // runner_reads.cpp the reads, runner_store.cpp what a state on disk needs.
 #pragma once
 
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -21,6 +22,7 @@
 
 #include <synod/communicator.hpp>
 #include <synod/decoration.hpp>
+#include <synod/detail/lifetime.hpp>
 #include <synod/detail/state_store.hpp>
 #include <synod/node_status.hpp>
 #include <synod/replica.hpp>
@@ -248,6 +250,12 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void refuse_requests();
   void settle();
   void finish_turn();
+  // The parts that have timers, in the order in which these run. Each has run_timers() and
+  // deadline(), so a part that is named here both acts and wakes the node.
+  [[nodiscard]] auto timed_parts(this auto& self) {
+    return std::tie(self.appends_, self.past_, self.rebuild_, self.storage_work_,
+                    self.store_scrubber_);
+  }
   void run_timers();
   void step(protocol::Input&& input) { shared_.step(std::move(input)); }
   void hand_over_requests();
@@ -255,6 +263,13 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   [[nodiscard]] bool has_demand_changed() const {
     return options_.replica.rests && has_demand_ != appends_.has_any();
   }
+  // What the messages of one receive() have brought.
+  struct Delivered {
+    bool has_notes = false;
+    bool has_proposals = false;
+    std::size_t commits = 0;  // The entries that the proposals commit.
+  };
+  void deliver(Received& one, Delivered& delivered);
   [[nodiscard]] bool write_votes();
   void take_output();
   void send_all();
@@ -265,7 +280,8 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   // Tells the communicator the cluster's identity, once the node knows it.
   void belong();
   [[nodiscard]] bool requests_wait() const;
-  [[nodiscard]] bool more_to_do() const;
+  [[nodiscard]] bool has_queued() const;
+  [[nodiscard]] bool has_work_for_pass() const;
   [[nodiscard]] bool active() const { return phase_ == Phase::kRunning; }
 
   // --- Reads (runner_reads.cpp) ---
@@ -274,7 +290,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void on(const ReadFailed& failed);
   void end_reads();
 
-  // --- Events (runner_events.cpp) ---
+  // --- Events (runner_turn.cpp) ---
   void show(const Event& event) override;
   void show(const protocol::AppliedRun& applied);
   void show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all);
@@ -297,7 +313,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Hooks hooks_{options_.watched};
 
   // Life.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>(true);  // Completions hold it weakly.
+  Lifetime lifetime_;
   Phase phase_ = Phase::kNew;
   std::unique_ptr<Voter> voter_;
   std::unique_ptr<protocol::Replica> replica_;
@@ -347,7 +363,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
                              .stepped_at = stepped_at_};
   StorageWork storage_work_{shared_, *this, runtime_, storage_, state_, stats_, leaving_};
   PastServer past_{shared_, *this, runtime_, storage_, store_, storage_work_, leaving_};
-  StoreScrubber store_scrubber_{shared_, *this};
+  StoreScrubber store_scrubber_{shared_, *this, store_};
   ReadWaiters read_waiters_;
   SkipCallers skip_callers_{runtime_};
   StateRebuild rebuild_{shared_, *this, runtime_, storage_, state_};

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
@@ -23,6 +24,13 @@ bool brings_entries(const Message& message) {
          (commit != nullptr && !commit->entries.empty());
 }
 
+// A Prepare is no vote. It may leave at once if the candidate's own promise is durable, which
+// Campaigning checks.
+bool is_vote(const Outgoing& outgoing) {
+  return std::holds_alternative<protocol::Promise>(outgoing.message) ||
+         std::holds_alternative<protocol::Acceptance>(outgoing.message);
+}
+
 // It takes less time to apply fewer entries than to run another turn for them.
 constexpr std::size_t kManyCommits = 64;
 
@@ -40,15 +48,12 @@ void Runner::schedule_turn() {
   if (busy_ || turn_promised_ || std::exchange(turn_posted_, true)) {
     return;
   }
-  runtime_.post([this, alive = std::weak_ptr<bool>(alive_)] {
-    if (alive.expired()) {
-      return;
-    }
+  runtime_.post(lifetime_.guard([this] {
     turn_posted_ = false;
     if (requests_wait()) {
       run_turn();
     }
-  });
+  }));
 }
 
 void Runner::append(AppendRun&& run, Cancellation* cancellation) {
@@ -59,12 +64,11 @@ void Runner::append(AppendRun&& run, Cancellation* cancellation) {
 }
 
 void Runner::listen_to(Cancellation& cancellation) {
-  const auto look = [this, alive = std::weak_ptr<bool>(alive_)] {
-    if (alive.expired()) return;
+  const auto look = lifetime_.guard([this] {
     if (phase_ == Phase::kLoading) return appends_.end_cancelled_before_start();
     appends_.note_cancellation();
     schedule_turn();
-  };
+  });
   cancellation.listen(look);
   if (cancellation.ends_with(Fate::kDidNotHappen)) runtime_.post(look);
 }
@@ -104,54 +108,69 @@ void Runner::release_snapshot() {
   schedule_turn();
 }
 
+// --- Messages from other nodes -------------------------------------------------------------------
+
+// One turn for all messages that have arrived together, so that their votes share one sync.
 void Runner::receive(std::span<Received> received) {
-  if (!active()) {
-    return;
-  }
+  if (!active()) return;
   begin_turn();
-  bool has_notes = false;
-  bool has_proposals = false;
-  std::size_t commits = 0;
-  for (Received& one : received) {
-    ++stats_.messages_received;
-    silences_.heard(one.from);
-    if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
-      has_notes = true;
-      hooks_due_ = kMayBeDue;
-      const bool ours = founded_ != ClusterId() && one.cluster == founded_;
-      if (ours && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
-    } else if (brings_entries(one.message) && storage_work_.is_behind()) {
-      SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
-    } else {
-      if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message))
-        past_.hear(one.from, *fetch);
-      if (const auto* propose = std::get_if<protocol::Propose>(&one.message)) {
-        has_proposals = true;
-        commits += commits_in(*propose);
-      }
-      shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
-                   std::move(one.message), one.cluster, one.reached);
-    }
-  }
-  const bool writes = has_proposals && write_votes();
-  // A node that may rest is one of many groups, whose shared journal begins a write only after this
-  // turn. So that the write need not wait for the state, many commits get a turn of their own.
-  if (writes && options_.replica.rests && active() &&
-      (commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
+  SYNOD_CHECK(output_.records.empty() && output_.after_records.empty(),
+              "The write queue has all records of earlier turns, so no vote overtakes them.");
+
+  // 1. Deliver. The replica votes in memory; nothing is written, sent or applied yet.
+  Delivered delivered;
+  for (Received& one : received) deliver(one, delivered);
+
+  // 2. Write the votes. A Propose also carries the commits of earlier ones. The leader waits for
+  // the vote and not for the state machine, so the disk starts before those entries are applied.
+  const bool has_begun_write = delivered.has_proposals && write_votes();
+
+  // 3. Apply, send and answer. A shared journal begins the write only once this turn is over, so
+  // there many commits get a turn of their own.
+  if (has_begun_write && options_.replica.shares_journal && active() &&
+      (delivered.commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
     busy_ = false;
     return schedule_turn();
   }
-  end_turn_if(has_notes);
+  end_turn_if(delivered.has_notes);
 }
 
-// A proposal brings the commit of an earlier one. The leader waits for the vote, but not for the
-// state. Returns whether it has started a write.
+// A note is for a decoration, and every other message is for the replica.
+inline void Runner::deliver(Received& one, Delivered& delivered) {
+  ++stats_.messages_received;
+  silences_.heard(one.from);
+  if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
+    delivered.has_notes = true;
+    hooks_due_ = kMayBeDue;
+    // The replica checks the senders of its own messages, but a decoration cannot.
+    const bool is_of_this_cluster = founded_ != ClusterId() && one.cluster == founded_;
+    if (is_of_this_cluster && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
+    return;
+  }
+  // Back pressure: entries must not pile up in memory before a slow disk. Paxos tolerates the loss
+  // of any message. The leader retransmits, or this node fetches the entries later.
+  if (brings_entries(one.message) && storage_work_.is_behind())
+    return SYNOD_MARK("runner.entries-do-not-wait-for-the-disk");
+
+  // The storage may still have entries that the replica has dropped.
+  if (const auto* fetch = std::get_if<protocol::Fetch>(&one.message)) past_.hear(one.from, *fetch);
+  if (const auto* propose = std::get_if<protocol::Propose>(&one.message)) {
+    delivered.has_proposals = true;
+    delivered.commits += commits_in(*propose);
+  }
+  shared_.step(std::in_place_type<protocol::Deliver>, one.from, one.incarnation,
+               std::move(one.message), one.cluster, one.reached);
+}
+
+// Returns whether it has begun a write. If not, the votes go with the rest of the turn's output.
 bool Runner::write_votes() {
   if (!active() || !storage_work_.may_write() || !replica_->take_votes(output_)) return false;
+  SYNOD_CHECK(output_.messages.empty() && !output_.checkpoint,
+              "Only records, and the messages that wait for them, go ahead of a turn's output.");
   storage_work_.gather(output_);
   output_.clear();
   storage_work_.start_write();
-  if (active()) send_all();
+  if (active()) send_all();  // A synchronous storage has made the votes durable already.
   return true;
 }
 
@@ -197,22 +216,28 @@ void Runner::run_turn_at(Timestamp now) {
   end_turn();
 }
 
+inline bool Runner::has_queued() const {
+  return appends_.has_queued() || !reads_.empty() || !inputs_.empty();
+}
+
+inline bool Runner::has_work_for_pass() const {
+  return stepped_ || has_queued() || appends_.may_go_on() || has_demand_changed();
+}
+
 bool Runner::requests_wait() const {
-  const bool queued = appends_.has_queued() || !reads_.empty() || !inputs_.empty();
   switch (phase_) {
     case Phase::kNew:
       return stop_wanted_;
     case Phase::kLoading:
       return false;
     case Phase::kRunning:
-      return queued || appends_.may_go_on() || stepped_ || stop_wanted_ || !leaving_.empty() ||
-             has_demand_changed();
+      return has_work_for_pass() || stop_wanted_ || !leaving_.empty();
     case Phase::kStopping:
       // Without space, another turn makes no progress. A pending save starts the last turn.
-      return queued || (stepped_ && !storage_work_.lacks_space());
+      return has_queued() || (stepped_ && !storage_work_.lacks_space());
     case Phase::kFailed:
     case Phase::kStopped:
-      return queued || !stop_done_.empty();
+      return has_queued() || !stop_done_.empty();
   }
   return false;
 }
@@ -249,7 +274,7 @@ void Runner::settle() {
   }
   const int passes_max = SYNOD_BUGGIFY("runner.turn-ends-early") ? 1 : kPassesMax;
   for (int pass = 0; pass < passes_max && active(); ++pass) {
-    if (pass > 0 && !more_to_do()) {
+    if (pass > 0 && !has_work_for_pass() && hooks_due_ > now_) {
       return;
     }
     run_pass();
@@ -265,11 +290,6 @@ void Runner::settle() {
     }
     storage_work_.start_write();
   }
-}
-
-bool Runner::more_to_do() const {
-  return stepped_ || appends_.may_go_on() || appends_.has_queued() || !reads_.empty() ||
-         !inputs_.empty() || hooks_due_ <= now_ || has_demand_changed();
 }
 
 // Fails the requests that arrive once the node no longer runs.
@@ -302,11 +322,7 @@ void Runner::run_timers() {
   if (!active() || !(may_be_due() || storage_work_.owes_snapshot())) {
     return;
   }
-  appends_.run_timers();
-  past_.run_timers();
-  rebuild_.run_timers();
-  storage_work_.run_timers();
-  if (store_ != nullptr) store_scrubber_.run_timers(*store_->life());
+  std::apply([](auto&... part) { (part.run_timers(), ...); }, timed_parts());
 }
 
 void Runner::hand_over_requests() {
@@ -348,6 +364,8 @@ void Runner::take_output() {
   if (active()) past_.take_answers(output_.messages);
   const bool speaks = active() || phase_ == Phase::kStopping;
   if (speaks && !output_.messages.empty()) {
+    SYNOD_CHECK(std::ranges::none_of(output_.messages, is_vote),
+                "A vote leaves only through the write queue, which holds it until it is durable.");
     if (leaving_.empty()) leaving_.swap(output_.messages);
     std::ranges::move(output_.messages, std::back_inserter(leaving_));
   }
@@ -357,7 +375,7 @@ void Runner::take_output() {
   visit_in_order(std::as_const(output_.events), applied_, show_it, show_it);
   appends_.after_events();
   for (protocol::AppliedRun& run : applied_) give_buffer(run.details);
-  if (options_.replica.rests) {
+  if (options_.replica.frees_idle_buffers) {
     release_unless_busy(output_.events);
     release_unless_busy(applied_);
     release_unless_busy(output_.records);
@@ -389,7 +407,7 @@ void Runner::send_all() {
   communicator_.send(leaving_);
   silences_.sent(leaving_, now_);
   for (Outgoing& sent : leaving_) replica_->take_back(std::move(sent));
-  if (options_.replica.rests) release_unless_busy(leaving_);
+  if (options_.replica.frees_idle_buffers) release_unless_busy(leaving_);
   leaving_.clear();
 }
 
@@ -427,8 +445,9 @@ Timestamp Runner::deadline() const {
 }
 
 [[gnu::flatten]] Timestamp Runner::deadline_without_hooks() const {
-  return earliest_of(replica_->deadline(), storage_work_.deadline(), appends_.deadline(),
-                     store_scrubber_.deadline(), rebuild_.deadline());
+  return std::apply(
+      [this](const auto&... part) { return earliest_of(replica_->deadline(), part.deadline()...); },
+      timed_parts());
 }
 
 void Runner::arm() {
@@ -453,6 +472,64 @@ ReplicaView Runner::view() const {
   view.id = options_.replica.id;
   view.incarnation = options_.replica.incarnation;
   return view;
+}
+
+// --- Events --------------------------------------------------------------------------------------
+
+// An event goes to the decorations, then to the part that it concerns, then to the observer.
+void Runner::show(const Event& event) {
+  hooks_.show(event);
+  hooks_due_ = kMayBeDue;
+  obey(event);
+  if (observer_) {
+    observer_(event);
+  }
+}
+
+// The runner makes an Applied only for those that want it.
+void Runner::show(const protocol::AppliedRun& applied) {
+  const bool hooks_want_each = hooks_.want_each_entry(EntryStage::kApplied);
+  const bool shows_each = hooks_want_each || (observes_each_entry_ && observer_);
+  const RoundNum last = applied.end.previous();
+  for (RoundNum round = applied.first; shows_each && round < last; round = round.next()) {
+    hooks_want_each ? show_applied(applied, round, false)
+                    : observer_(Event(std::in_place_type<Applied>, applied.event_of(round)));
+  }
+  if (shows_each || hooks_.size() > 0) show_applied(applied, last, true);
+  membership_may_have_changed_ = membership_may_have_changed_ || state_.may_change_members();
+  appends_.on(applied);
+}
+
+void Runner::show_applied(const protocol::AppliedRun& applied, RoundNum round, bool is_for_all) {
+  const Event event(std::in_place_type<Applied>, applied.event_of(round));
+  hooks_.show(event, is_for_all);
+  hooks_due_ = kMayBeDue;
+  if (observer_ && observes_each_entry_) observer_(event);
+}
+
+// The runner's own reaction to an event.
+void Runner::obey(const Event& event) {
+  if (const auto* failed = std::get_if<AppendFailed>(&event)) {
+    appends_.on(*failed);
+  } else if (const auto* ready = std::get_if<ReadReady>(&event)) {
+    read_waiters_.end(ready->ticket, absl::OkStatus());
+  } else if (const auto* read_failed = std::get_if<ReadFailed>(&event)) {
+    on(*read_failed);
+  } else if (const auto* taken = std::get_if<SnapshotTaken>(&event)) {
+    storage_work_.on(*taken);
+  } else if (const auto* installed = std::get_if<Installed>(&event)) {
+    membership_may_have_changed_ = true;
+    if (!installed->is_resumed) appends_.on_installed();
+  } else if (const auto* ended = std::get_if<SkipEnded>(&event)) {
+    skip_callers_.on(*ended);
+    rebuild_.review();
+  } else if (std::holds_alternative<Ejected>(event)) {
+    rebuild_.on_ejected();
+  } else if (std::holds_alternative<ParticipationChanged>(event) ||
+             std::holds_alternative<ClusterChanged>(event) ||
+             std::holds_alternative<Started>(event)) {
+    membership_may_have_changed_ = true;
+  }
 }
 
 }  // namespace synod

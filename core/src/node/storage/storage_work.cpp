@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
 #include "base/earliest.hpp"
@@ -20,7 +21,8 @@ StorageWork::StorageWork(const RunnerShared& shared, StorageDriver& driver, Runt
       state_(state),
       stats_(stats),
       leaving_(leaving),
-      writes_(shared.options.replica.limits.lazy_bytes_max, shared.options.replica.rests),
+      writes_(shared.options.replica.limits.lazy_bytes_max,
+              shared.options.replica.frees_idle_buffers),
       needs_marks_(dynamic_cast<SelfMarkingStorage*>(&storage) == nullptr),
       schedule_(shared.options.replica.snapshot_every_bytes, shared.options.replica.storage_retry),
       snapshot_callers_(runtime, storage) {}
@@ -125,6 +127,9 @@ void StorageWork::on_write_done(const absl::Status& status) {
     driver_.fail(status);
     return;
   }
+  // From here on the votes in the batch count, at this node and at the others.
+  SYNOD_CHECK(writes_.in_flight() != nullptr && !lacks_space(),
+              "Only a batch that the storage is writing can become durable.");
   const QueuedBatch& batch = *writes_.in_flight();
   if (needs_marks_ || format_ != kNewestFormat) {
     mark_at_ = std::min(mark_at_, shared_.now.after(std::chrono::seconds(1)));
@@ -143,8 +148,7 @@ void StorageWork::on_write_done(const absl::Status& status) {
                          : schedule_.entries_written(bytes);
   if (batch.batch.checkpoint) scrubber_.note_checkpoint(batch.batch.checkpoint_round);
   scrubber_.look_for_cure();
-  const std::uint64_t sequence = batch.sequence;
-  writes_.written(leaving_);
+  const std::uint64_t sequence = writes_.written(leaving_);
   shared_.memory.unwritten_bytes = writes_.bytes();
   // The trouble ends only when the node has written enough of its backlog.
   if (trouble_ != Trouble::kNone &&
@@ -217,9 +221,9 @@ void StorageWork::begin_snapshot_work(protocol::Output& output) {
   part_ = std::move(output.snapshot_part);
   if (part_->offset == 0) schedule_.first_part();
   disk_watch_.began(shared_.now, DiskWatch::kSnapshot);
-  storage_.save(*part_, [this, alive = std::weak_ptr<bool>(alive_)](const absl::Status& status) {
-    if (!alive.expired()) driver_.run_as_turn([&] { on_part_saved(status); });
-  });
+  storage_.save(*part_, lifetime_.guard([this](const absl::Status& status) {
+    driver_.run_as_turn([&] { on_part_saved(status); });
+  }));
 }
 
 void StorageWork::on_part_saved(const absl::Status& status) {
