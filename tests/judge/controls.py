@@ -43,6 +43,9 @@ class ForgedReturn(Relapse):
         later = witness.computer.memory
         super().after_kill(witness)
         earlier = witness.computer.memory
+        # After an attempt to skip, a node may keep its notes on its disk. Then there is nothing to forge.
+        if not all(any(memory.glob("synod-calls-*")) for memory in (earlier, later)):
+            return
         shutil.copy(_newest(later, "synod-mark-*"), earlier)
         _newest(earlier, "synod-calls-*").replace(earlier / _newest(later, "synod-calls-*").name)
 
