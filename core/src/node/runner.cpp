@@ -167,7 +167,6 @@ void Runner::begin(protocol::Recovered recovered) {
   now_ = std::max(now_, runtime_.now());
   voter_ = hooks_.wrap(std::move(voter_));
   options_.replica.may_change_incarnation = communicator_.can_become();
-  options_.replica.is_catalog = communicator_.carries_groups();
   const bool has_more_records = recovered.has_more_records;
   recovered.has_more_records = has_more_records || store_ != nullptr;
   replaying_ = std::make_unique<protocol::Replica>(options_.replica, state_, *voter_,
