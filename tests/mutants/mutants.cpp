@@ -261,6 +261,7 @@ constexpr Mutant kMutantList[] = {
     // --- Learning.
     {"commit-by-id-without-number", "H6 RT-22",
      "told to commit an id, a node commits whatever it holds"},
+    {"commit-by-id-at-lower-ballot", "H6", "the same id at a lower ballot is committed"},
     {"apply-skips-hole", "RT-23 I7", "a round that is missing is passed over"},
     {"fetch-serves-accepted", "I6", "what is only accepted is served as if it were committed"},
     {"missed-commit-stays-missed", "H8",

@@ -1,6 +1,6 @@
 # The exhaustive search over the classes of core/src/protocol/paxos (docs/models.md).
 add_executable(paxos_search
-  acceptors.cpp judge.cpp leaders.cpp main.cpp search.cpp setup.cpp setups.cpp words.cpp world.cpp)
+  acceptors.cpp judge.cpp leaders.cpp learners.cpp main.cpp search.cpp setup.cpp setups.cpp words.cpp world.cpp)
 target_include_directories(paxos_search PRIVATE ${PROJECT_SOURCE_DIR}/core/src)
 target_link_libraries(paxos_search PRIVATE synod::protocol)
 synod_compile_options(paxos_search)

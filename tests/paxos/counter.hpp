@@ -40,13 +40,8 @@ class Counter {
   // shown each proposal to a Phase2 together with the true one.
   Counter(const Instance& instance, std::size_t ballot)
       : instance_(instance), phase1_(instance.ballots[ballot], round_at(0)) {
-    const protocol::Electorate& electorate = *instance.electorate(round_at(0));
-    Promise page;
-    page.coord = phase1_.ballot();
-    for (const NodeId id : electorate.acceptors()) {
-      (void)phase1_.take({id, electorate.incarnation_of(id), round_at(0), round_at(0), true}, page);
-    }
-    phase1_.win(electorate, {});
+    take_promises(round_at(0));
+    phase1_.win(*instance.electorate(round_at(0)), {});
     phase2_ = Phase2(phase1_);
   }
 
@@ -60,9 +55,20 @@ class Counter {
  private:
   using Phase2 = paxos::Phase2<std::monostate>;
 
+  void take_promises(RoundNum round) {
+    const protocol::Electorate& electorate = *instance_.electorate(round);
+    Promise page;
+    page.coord = phase1_.ballot();
+    for (const NodeId id : electorate.acceptors()) {
+      (void)phase1_.take({id, electorate.incarnation_of(id), round_at(0), round, true}, page);
+    }
+  }
+
   void on(const Note& note) {
     if (note.run.first < next_) return;
-    phase2_.propose(phase1_, note.run, instance_.electorate(note.run.first), {});
+    take_promises(note.run.first);
+    phase2_.propose(phase1_, paxos::Coverage(), {}, note.run, instance_.electorate(note.run.first),
+                    {});
     next_ = note.run.end();
   }
 

@@ -93,7 +93,9 @@ class Fingerprint {
             page.telling);
   }
   // An instance has at most one electorate that begins in a given round.
-  void add(const protocol::ElectoratePtr& electorate) { add(electorate->from()); }
+  void add(const protocol::ElectoratePtr& electorate) {
+    add(electorate ? electorate->from() : RoundNum(0));
+  }
   // The search trusts a table to be a map from rounds to entries, however it has cut them into
   // runs. The table's own tests check that.
   void add(const protocol::RunTable& table) {

@@ -10,17 +10,6 @@ constexpr std::uint32_t heard_bit(std::size_t life, std::size_t ballot, std::siz
   return std::uint32_t{1} << ((life * kBallotsMax + ballot) * kRoundsMax + round);
 }
 
-std::uint32_t heard_of(const History& history, std::size_t ballot) {
-  std::uint32_t heard = 0;
-  for (std::size_t life = 0; life <= history.life; ++life) {
-    for (std::size_t round = 0; round < kRoundsMax; ++round) {
-      const bool has_accepted = (history.accepted[life][round] & votes_at(ballot)) != 0;
-      if (has_accepted) heard |= heard_bit(life, ballot, round);
-    }
-  }
-  return heard;
-}
-
 // Whether the two agree in all rounds that both have passed.
 bool is_same_way(const Entries& one, const Entries& other) {
   const std::size_t end = std::min(end_of(one), end_of(other));
@@ -34,6 +23,17 @@ bool has_report(const Leaders::Reports& found, std::size_t round, EntryNumber ch
 }
 
 }  // namespace
+
+std::uint32_t heard_of(const History& history, std::size_t ballot) {
+  std::uint32_t heard = 0;
+  for (std::size_t life = 0; life <= history.life; ++life) {
+    for (std::size_t round = 0; round < kRoundsMax; ++round) {
+      const bool has_accepted = (history.accepted[life][round] & votes_at(ballot)) != 0;
+      if (has_accepted) heard |= heard_bit(life, ballot, round);
+    }
+  }
+  return heard;
+}
 
 const Leaders::Options& Leaders::options(std::size_t ballot, const Entries& proposed,
                                          const Histories& histories) {
@@ -122,27 +122,32 @@ std::vector<Id> Leaders::counter_inputs(std::size_t ballot, const Entries& propo
     inputs.push_back(counters_.input_id(Counter::Settle{round_at(round)}));
     inputs.push_back(counters_.input_id(Counter::Forget()));
   }
-  for (std::size_t i = 0; i < kAcceptorsMax; ++i) add_acceptances(i, heard[i], inputs);
+  for (const Counter::OnAcceptance& vote : acceptances_in(instance_, heard)) {
+    inputs.push_back(counters_.input_id(vote));
+  }
   return inputs;
 }
 
 // Any stretch of the rounds that one life has accepted at one ballot may come as one message.
-void Leaders::add_acceptances(std::size_t acceptor, std::uint32_t heard, std::vector<Id>& inputs) {
-  const char name = name_of(acceptor);
-  const auto add_stretches = [&](std::size_t life, std::size_t ballot, std::size_t first) {
-    for (std::size_t last = first; last < kRoundsMax; ++last) {
-      if ((heard & heard_bit(life, ballot, last)) == 0) return;
-      const auto count = static_cast<std::uint32_t>(last - first + 1);
-      const Acceptance acceptance{instance_.ballots[ballot], round_at(first), count, {}};
-      const Counter::OnAcceptance vote{node_of(name), incarnation_of(name, life), acceptance};
-      inputs.push_back(counters_.input_id(vote));
+std::vector<Counter::OnAcceptance> acceptances_in(const Setup& setup, const Key& heard) {
+  std::vector<Counter::OnAcceptance> votes;
+  const auto add_stretches = [&](std::size_t acceptor, std::size_t life, std::size_t ballot) {
+    const char name = name_of(acceptor);
+    for (std::size_t first = 0; first < kRoundsMax; ++first) {
+      for (std::size_t last = first; last < kRoundsMax; ++last) {
+        if ((heard[acceptor] & heard_bit(life, ballot, last)) == 0) break;
+        const auto count = static_cast<std::uint32_t>(last - first + 1);
+        const Acceptance acceptance{setup.ballots[ballot], round_at(first), count, {}};
+        votes.push_back({node_of(name), incarnation_of(name, life), acceptance});
+      }
     }
   };
-  for (std::size_t life = 0; life < kLivesMax; ++life) {
-    for (std::size_t ballot = 0; ballot < kBallotsMax; ++ballot) {
-      for (std::size_t first = 0; first < kRoundsMax; ++first) add_stretches(life, ballot, first);
+  for (std::size_t i = 0; i < kAcceptorsMax; ++i) {
+    for (std::size_t life = 0; life < kLivesMax; ++life) {
+      for (std::size_t ballot = 0; ballot < kBallotsMax; ++ballot) add_stretches(i, life, ballot);
     }
   }
+  return votes;
 }
 
 }  // namespace synod::paxos_search

@@ -17,6 +17,12 @@
 
 namespace synod::paxos_search {
 
+// The acceptances that an acceptor has cast at `ballot`, as bits.
+[[nodiscard]] std::uint32_t heard_of(const History& history, std::size_t ballot);
+// The messages that can bring them. `heard` begins with the bits of each acceptor.
+[[nodiscard]] std::vector<Counter::OnAcceptance> acceptances_in(const Setup& setup,
+                                                                const Key& heard);
+
 class Leaders {
  public:
   struct Failure {
@@ -62,7 +68,6 @@ class Leaders {
   }
   std::vector<Id> proposer_inputs(std::size_t ballot, const Histories& histories);
   std::vector<Id> counter_inputs(std::size_t ballot, const Entries& proposed, const Key& heard);
-  void add_acceptances(std::size_t acceptor, std::uint32_t heard, std::vector<Id>& inputs);
 
   const Instance& instance_;
   const Acceptors& acceptors_;

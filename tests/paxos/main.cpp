@@ -2,7 +2,8 @@
 // docs/models.md tells how to run it. Read the folder in this order:
 //
 //   setup.hpp, setups.cpp                 the clusters that are searched
-//   node.hpp, proposer.hpp, counter.hpp   the only code that calls the rules
+//   node.hpp, proposer.hpp, counter.hpp   the code that calls the rules of the two phases
+//   audience.hpp, learners.hpp            the listener and commit-by-id
 //   judge.hpp                             what is chosen, and what must hold
 //   state.hpp, acceptors.hpp, leaders.hpp what can happen, and why no order of events is missed
 //   world.hpp, search.hpp                 the search over the whole cluster

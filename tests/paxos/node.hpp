@@ -1,5 +1,4 @@
-// The real paxos::Acceptor with a journal. This file, proposer.hpp and counter.hpp are all the code
-// that calls the rules.
+// The real paxos::Acceptor with a journal.
 #pragma once
 
 #include <algorithm>

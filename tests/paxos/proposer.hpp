@@ -57,7 +57,7 @@ class Proposer {
   }
 
   [[nodiscard]] std::string fingerprint() const {
-    return fingerprint_of(ballot_, joiner_, phase1_, phase2_, next_, is_covered_, proposed_);
+    return fingerprint_of(ballot_, joiner_, phase1_, phase2_, next_, coverages_, proposed_);
   }
 
  private:
@@ -79,28 +79,30 @@ class Proposer {
   void on(const ProposeBelow& propose) {
     if (!phase1_.is_won() || propose.end <= next_) return;
     const protocol::ElectoratePtr& electorate = instance_.electorate(next_);
+    const paxos::Coverage& coverage = coverages_.at(place_of(next_));
+    if (!coverage.holds(phase1_, electorate, next_, {}) && !commits(Breach::kProposesUncovered))
+      return;
     Entries entries = proposed_;
     for (RoundNum round = next_; round < propose.end; round = round.next()) {
       if (instance_.electorate(round) != electorate) return;
-      if (!is_covered_[place_of(round)] && !commits(Breach::kProposesUncovered)) return;
       const EntryNumber bound = commits(Breach::kIgnoresBoundEntry) ? 0 : bound_entry(round);
       entries[place_of(round)] = bound != 0 ? bound : own_entry(ballot_, place_of(round));
     }
     const PlacedRun run = run_of(phase1_.ballot(), entries, place_of(next_), place_of(propose.end));
-    phase2_.propose(phase1_, run, electorate, {});
+    phase2_.propose(phase1_, coverage, {}, run, electorate, {});
     proposed_ = entries;
     next_ = propose.end;
     phase1_.forget_below(next_);
   }
 
-  // Like the real leader, it relies on an answer for good, and for all later rounds of the same
-  // electorate.
+  // The real leader asks only about its next round. Here each round has its own Coverage, which
+  // notes that round and the earlier ones of its electorate as soon as it can.
   void note_covered_rounds() {
-    protocol::ElectoratePtr covered;
     for (std::size_t place = 0; place < instance_.rounds.size(); ++place) {
       const protocol::ElectoratePtr& electorate = instance_.electorate(round_at(place));
-      if (phase1_.covers(*electorate, round_at(place), {})) covered = electorate;
-      if (covered == electorate) is_covered_[place] = true;
+      for (RoundNum round = electorate->from(); round <= round_at(place); round = round.next()) {
+        coverages_.at(place).note(phase1_, electorate, round);
+      }
     }
   }
 
@@ -116,7 +118,7 @@ class Proposer {
   paxos::Phase1 phase1_;
   paxos::Phase2<std::monostate> phase2_;
   RoundNum next_;
-  std::array<bool, kRoundsMax> is_covered_ = {};
+  std::array<paxos::Coverage, kRoundsMax> coverages_;
   Entries proposed_ = {};
 };
 

@@ -1,23 +1,9 @@
 #include "setup.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 namespace synod::paxos_search {
-namespace {
-
-protocol::ElectoratePtr electorate_of(const Voters& voters, RoundNum from) {
-  Cluster cluster{.members = {}, .policy = {voters.phase1, voters.phase2}};
-  for (const char name : voters.names) cluster.members.push_back({.id = node_of(name)});
-  const auto named = [&voters](NodeId id) {
-    const auto name = static_cast<char>(id.value());
-    return incarnation_of(name, name == 'A' ? voters.life_of_a : 0);
-  };
-  return std::make_shared<protocol::Electorate>(std::make_shared<Cluster>(cluster), named, from);
-}
-
-}  // namespace
 
 std::size_t end_of(const Entries& entries) {
   std::size_t end = entries.size();
@@ -40,11 +26,20 @@ std::size_t Setup::acceptors() const {
 }
 
 Instance::Instance(const Setup& setup) : Setup(setup) {
+  protocol::MembershipContent content;
+  content.known_to = RoundNum(rounds.size());
   for (std::size_t round = 0; round < rounds.size(); ++round) {
-    const bool is_same = round > 0 && rounds[round] == rounds[round - 1];
-    electorates_.push_back(is_same ? electorates_.back()
-                                   : electorate_of(rounds[round], round_at(round)));
+    const Voters& voters = rounds[round];
+    if (round > 0 && voters == rounds[round - 1]) continue;
+    Cluster cluster{.members = {}, .policy = {voters.phase1, voters.phase2}};
+    for (const char letter : voters.names) {
+      cluster.members.push_back({.id = node_of(letter)});
+      const Incarnation named = incarnation_of(letter, letter == 'A' ? voters.life_of_a : 0);
+      content.changes.push_back({node_of(letter), round_at(round), named});
+    }
+    content.clusters.push_back({round_at(round), std::move(cluster)});
   }
+  electorates_.restart(RoundNum(0), content);
 }
 
 }  // namespace synod::paxos_search

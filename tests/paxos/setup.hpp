@@ -12,7 +12,7 @@
 #include <synod/message.hpp>
 
 #include "protocol/paxos/ballot.hpp"
-#include "protocol/shared/electorate.hpp"
+#include "protocol/shared/electorates.hpp"
 
 namespace synod::paxos_search {
 
@@ -107,6 +107,7 @@ struct Setup {
   std::size_t losses = 0;       // How often A may lose records.
   bool has_pages = false;       // A promise comes in two pages.
   bool has_reads = false;       // Phase1::finds_free() is checked.
+  bool has_listener = false;    // paxos::Listener is checked.
   Breach breach = Breach::kNone;
   Sights sights = {};      // Besides the first two, which every search needs.
   std::size_t states = 0;  // The number that the search must find, so that no loss goes unnoticed.
@@ -126,11 +127,12 @@ class Instance : public Setup {
 
   // Rounds with the same voters have the same object.
   [[nodiscard]] const protocol::ElectoratePtr& electorate(RoundNum round) const {
-    return electorates_.at(place_of(round));
+    return electorates_.at(round);
   }
+  [[nodiscard]] const protocol::Electorates& electorates() const { return electorates_; }
 
  private:
-  std::vector<protocol::ElectoratePtr> electorates_;
+  protocol::Electorates electorates_;
 };
 
 }  // namespace synod::paxos_search

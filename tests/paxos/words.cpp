@@ -84,6 +84,13 @@ struct Predicate {
     return words("settles round ", settle.round.value());
   }
   std::string operator()(Counter::Forget /*forget*/) const { return "forgets a closed proposal"; }
+
+  std::string operator()(const Audience::OnPropose& propose) const {
+    return words("reads the proposal of ", listed(entries_of(propose.run)));
+  }
+  std::string operator()(const Audience::Apply& apply) const {
+    return words("applies round ", apply.round.value());
+  }
 };
 
 template <class Process>
@@ -157,5 +164,8 @@ std::string told(const Steps<Proposer>& steps, const Trail& trail) {
   return lines_of(steps, trail);
 }
 std::string told(const Steps<Counter>& steps, const Trail& trail) { return lines_of(steps, trail); }
+std::string told(const Steps<Audience>& steps, const Trail& trail) {
+  return lines_of(steps, trail);
+}
 
 }  // namespace synod::paxos_search

@@ -4,6 +4,7 @@
 #include <sstream>
 #include <string>
 
+#include "audience.hpp"
 #include "counter.hpp"
 #include "judge.hpp"
 #include "node.hpp"
@@ -31,5 +32,6 @@ template <class... Parts>
 // These tell each step of the trail on a line of its own.
 [[nodiscard]] std::string told(const Steps<Proposer>& steps, const Trail& trail);
 [[nodiscard]] std::string told(const Steps<Counter>& steps, const Trail& trail);
+[[nodiscard]] std::string told(const Steps<Audience>& steps, const Trail& trail);
 
 }  // namespace synod::paxos_search

@@ -11,6 +11,7 @@ World::World(const Setup& setup)
     : instance_(setup),
       acceptors_(instance_),
       leaders_(instance_, acceptors_),
+      learners_(instance_, acceptors_),
       count_(setup.acceptors()) {
   for (std::size_t one = 0; one < count_; ++one) {
     for (std::size_t other = one + 1; other < count_; ++other) {
@@ -64,7 +65,9 @@ std::optional<std::string> World::examine(const State& state, std::vector<Move>&
     if (!fault.has_value()) fault = add_proposals(scene, ballot, moves);
     if (!fault.has_value()) fault = check_reports(scene, ballot);
   }
-  return fault;
+  if (!fault.has_value()) fault = learners_.check_commits(histories, judge);
+  if (fault.has_value() || !instance_.has_listener) return fault;
+  return learners_.check_listener(state, histories, judge);
 }
 
 std::optional<std::string> World::add_votes(const Scene& scene, std::vector<Move>& moves) {

@@ -9,6 +9,7 @@
 #include "acceptors.hpp"
 #include "judge.hpp"
 #include "leaders.hpp"
+#include "learners.hpp"
 #include "state.hpp"
 
 namespace synod::paxos_search {
@@ -57,6 +58,7 @@ class World {
   Instance instance_;
   Acceptors acceptors_;
   Leaders leaders_;
+  Learners learners_;
   std::size_t count_;  // Of the acceptors.
   std::vector<std::pair<std::size_t, std::size_t>> alike_;
   Sights sights_;

@@ -18,10 +18,10 @@ RULES_AND_ROLES = (RULES, PROTOCOL + "acceptor/", PROTOCOL + "proposer/")
 # A feature that needs more lines may raise this limit. Its commit must say why the protocol has to grow.
 PROTOCOL_LINES_MAX = 18_750
 
-# What paxos/ may include beside itself and the standard library: the values, the macros, and four containers.
+# What paxos/ may include beside itself and the standard library: the values, the macros, and five containers.
 RULES_MAY_INCLUDE = re.compile(
-    r"\w+|protocol/paxos/\w+\.hpp|synod/(types|entry|message|record|cluster|probe|detail/check|detail/recorded)\.hpp"
-    r"|base/fifo\.hpp|protocol/shared/(electorate|run_table|round_ring)\.hpp")
+    r"\w+|protocol/paxos/\w+\.hpp|synod/(types|entry|message|record|cluster|limits|probe|detail/(check|recorded))\.hpp"
+    r"|base/fifo\.hpp|protocol/shared/(electorates?|run_table|round_ring)\.hpp")
 # Each of these destroys the Leading that the proposer holds, if it holds one.
 ENDS_A_LEAD = re.compile(r"\bleading_(\.(reset|emplace|swap)\(|\s*=(?!=))|\b(exchange|swap)\([^;]*\bleading_\b(?!->)")
 # Such a function begins in the first column. It ends on the line of its opening brace, or in the first column.
@@ -84,7 +84,7 @@ def figures_of(sources: list[Source]) -> list[Figure]:
     classes = [each for source in sources for each in source.classes]
     comments = 100 * lines_with(rules, r"^ *//") / max(1, lines_with(rules, r"\S"))
     return [
-        Figure("lines in paxos/", lines_with(rules, ""), RULES, most=700),
+        Figure("lines in paxos/", lines_with(rules, ""), RULES, most=900),
         Figure("lines in paxos/ that name shared_, Timestamp or Duration",
                lines_with(rules, r"\b(shared_|Timestamp|Duration)\b"), RULES, most=0),
         Figure("percent of comments among the lines of paxos/ that are not blank", comments, RULES, least=25),
@@ -118,7 +118,8 @@ def ties_of_the_rules(sources: list[Source]) -> Iterator[str]:
                 yield f"{source.path}:{number}: paxos/ may not include {include[1]}"
         for each in source.classes:
             for field in each.fields:
-                if field.is_reference:
+                # A listener counts in rounds whose electorates it may learn only later, and bounds its memory.
+                if field.is_reference and each.name != "Listener":
                     yield f"{source.path}:{each.line}: paxos/ may not hold the reference {field.name}"
 
 

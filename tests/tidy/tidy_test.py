@@ -152,7 +152,7 @@ SHAPED = {
 }
 # A part of the complaint: (file, its content for a count, the last count that passes, the first that fails)
 LIMITS = {
-    "701 lines in paxos/; at most 700": ("paxos/x.hpp", lambda n: repeated("// Words.", n), 696, 697),
+    "901 lines in paxos/; at most 900": ("paxos/x.hpp", lambda n: repeated("// Words.", n), 896, 897),
     "name shared_": ("paxos/x.hpp", lambda n: repeated("shared_.f();", n) + "std::shared_ptr<A> a;\n", 0, 1),
     "Timestamp": ("paxos/x.hpp", lambda n: repeated("Timestamp a;", n), 0, 1),
     "Duration": ("paxos/x.hpp", lambda n: repeated("Duration a;", n), 0, 1),

@@ -1,5 +1,6 @@
-// The rules of Multi-Paxos. Read this file first, and then acceptor, phase1 and phase2. The rules
-// are those of Lamport, "Paxos Made Simple", which the comments cite by its sections.
+// The rules of Multi-Paxos. Read this file first, and then acceptor, phase1 and phase2. Other nodes
+// than the leader learn what is chosen by commit_by_id and listener. The rules are those of
+// Lamport, "Paxos Made Simple", which the comments cite by its sections.
 //
 // THE TERMS. The nodes agree on a log. A *round* is one position in that log, like an index in
 // Raft, and gets one *entry*. Entries are compared by their ids, which are unique. A *run* is a
@@ -40,7 +41,6 @@
 //     makes that promise durable before its Prepare leaves, and picks the next ballot above it.
 //   - A proposer asks for promises, and proposes, only in rounds whose electorate it knows.
 //   - A promise has the report for every round from the first one for which it claims to speak.
-//   - A round is proposed only after Phase1::covers() has held for it.
 //   - An acceptor with a gap in its journal does not vote until it has filled that gap.
 //
 // JOURNALS THAT FORGET. The argument assumes that an acceptor keeps its votes, which are in its

@@ -17,6 +17,31 @@
 
 namespace synod::protocol::paxos {
 
+// Whether a leader's promises cover the rounds that it proposes, which it asks in ascending order.
+// Phase1::covers() alone cannot tell: it turns false when an acceptor's next incarnation answers,
+// although the earlier promise still binds. It also goes through all promises each time.
+class Coverage {
+ public:
+  // Whether `round` may be proposed, and with it the later rounds of its electorate.
+  [[nodiscard]] bool holds(const Phase1& phase1, const ElectoratePtr& electorate, RoundNum round,
+                           const Assurances& assurances) const {
+    return lasts_for(electorate) || phase1.covers(*electorate, round, assurances);
+  }
+  // Remembers the electorate if its promises suffice without assurances. Those can lapse: a node
+  // that seemed lost comes back with its journal, and its votes.
+  void note(const Phase1& phase1, const ElectoratePtr& electorate, RoundNum round) {
+    if (phase1.covers(*electorate, round, {})) lasting_ = electorate;
+  }
+  [[nodiscard]] bool lasts_for(const ElectoratePtr& electorate) const {
+    return lasting_ == electorate;
+  }
+
+ private:
+  ElectoratePtr lasting_;
+
+  SYNOD_RECORDED(lasting_);
+};
+
 // Holds the proposals of one ballot, by ascending round. Acceptors nearly always answer for a whole
 // run, so the votes are counted once for each run. An answer for a part of a run splits it.
 //
@@ -52,17 +77,18 @@ class Phase2 {
   explicit Phase2(const Phase1& phase1) : ballot_(phase1.ballot()), end_(phase1.first()) {}
 
   // Phase 2a: notes `run` as proposed, which the caller may then send to the acceptors as often as
-  // it likes. Requires: phase1.covers() has held for its rounds, and they all have this electorate.
-  // That is not checked here: it goes through all promises, so the caller asks it once for each
-  // electorate.
-  void propose(const Phase1& phase1, const PlacedRun& run, const ElectoratePtr& electorate,
-               Notes notes) {
+  // it likes. Requires: all its rounds have this electorate.
+  void propose(const Phase1& phase1, const Coverage& coverage, const Assurances& assurances,
+               const PlacedRun& run, const ElectoratePtr& electorate, Notes notes) {
     SYNOD_CHECK(phase1.is_won(), "phase 1 comes first");
     SYNOD_CHECK(phase1.ballot() == ballot_, "both phases have one ballot");
     SYNOD_CHECK(run.coord == ballot_, "a proposal has the leader's ballot");
     SYNOD_CHECK(!run.entries.empty(), "a proposal has an entry");
     // With two entries at one ballot, a later proposer could not tell which may be chosen.
     SYNOD_CHECK(run.first >= end_, "a ballot proposes each round at most once");
+    // A promise speaks for all rounds from some round on, so the first one stands for the run.
+    SYNOD_CHECK(coverage.holds(phase1, electorate, run.first, assurances),
+                "the promises cover these rounds");
     SYNOD_CHECK(phase1.allows(run), "an entry that may be chosen already must be proposed again");
     end_ = run.end();
     rounds_ += run.entries.size();

@@ -61,7 +61,7 @@ void Leading::end(const AppendError& error) {
 
 bool Leading::is_idle() const {
   return waiting_.appends().empty() && !batcher_.is_expected(phase1_) &&
-         electorates_.at(batcher_.next()) == covered_;
+         coverage_.lasts_for(electorates_.at(batcher_.next()));
 }
 
 [[gnu::flatten]] std::optional<Batch> Leading::next_batch(RoundNum window_end) {
@@ -94,10 +94,9 @@ bool Leading::is_idle() const {
 
 // Whether phase 1 covers `round`. If it does not, this asks the acceptors that have not promised.
 bool Leading::has_promises_for(const ElectoratePtr& electorate, RoundNum round) {
-  if (covered_ == electorate) return true;
-  if (phase1_.covers(*electorate, round, shared_.assurances)) {
-    // An assurance can lapse: a node that seemed lost comes back with its journal, and its votes.
-    if (phase1_.covers(*electorate, round, {})) covered_ = electorate;
+  if (coverage_.lasts_for(electorate)) return true;
+  if (coverage_.holds(phase1_, electorate, round, shared_.assurances)) {
+    coverage_.note(phase1_, electorate, round);
     ask_promises_at_.reset();
     return true;
   }
@@ -146,7 +145,8 @@ void Leading::let_origins_listen(Batch& batch, Peers& peers) {
   if (phase2_.open_rounds() == 0) timer_.restart_wait();
   std::size_t from = 0;
   for (const auto& [provenance, rounds] : batcher_.stretches()) {
-    phase2_.propose(phase1_, {batch.first.plus(from), ballot(), batch.entries.slice(from, rounds)},
+    phase2_.propose(phase1_, coverage_, shared_.assurances,
+                    {batch.first.plus(from), ballot(), batch.entries.slice(from, rounds)},
                     batch.electorate, {provenance, shared_.now, shared_.now});
     from += rounds;
   }

@@ -11,6 +11,7 @@
 
 #include "protocol/log/learner.hpp"
 #include "protocol/paxos/phase1.hpp"
+#include "protocol/paxos/phase2.hpp"
 #include "protocol/proposer/batcher.hpp"
 #include "protocol/proposer/commit_sender.hpp"
 #include "protocol/proposer/promise_joiner.hpp"
@@ -136,7 +137,7 @@ class Leading {
 
   paxos::Phase1 phase1_;
   PromiseJoiner joiner_;
-  ElectoratePtr covered_;  // The last electorate for which the promises are enough for good.
+  paxos::Coverage coverage_;
   // Set while the next round's electorate has not promised enough: when to ask it again.
   std::optional<Timestamp> ask_promises_at_;
 
@@ -152,7 +153,7 @@ class Leading {
   Timestamp renew_from_ = Timestamp::max();  // When the first stray's candidate has had its time.
   std::uint32_t renewals_;
 
-  SYNOD_RECORDED(phase1_, joiner_, covered_, ask_promises_at_, phase2_, batcher_, retransmitter_,
+  SYNOD_RECORDED(phase1_, joiner_, coverage_, ask_promises_at_, phase2_, batcher_, retransmitter_,
                  commits_, timer_, chosen_, listened_end_, stray_at_, renew_from_, renewals_);
 };
 

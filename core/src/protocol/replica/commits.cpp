@@ -7,19 +7,9 @@
 #include <synod/detail/check.hpp>
 #include <synod/probe.hpp>
 
+#include "protocol/paxos/commit_by_id.hpp"
+
 namespace synod::protocol {
-namespace {
-
-// The first of the rounds [from, to) in which `held` has another id than `run` names; else `to`.
-[[gnu::flatten]] RoundNum end_of_same_ids(const PlacedRun& held, const CommitRun& run,
-                                          RoundNum from, RoundNum to) {
-  const EntryId* id = run.ids.data() + from.above(run.first);
-  const auto entries = entries_in(held, from, to);
-  const auto differs = [&id](const Entry& entry) { return entry.id != *id++; };
-  return from.plus(std::ranges::find_if(entries, differs) - entries.begin());
-}
-
-}  // namespace
 
 void Commits::on(NodeId from, const Commit& message) {
   if (!message.entries.empty() || !message.by_id.empty()) fetcher_.heard();
@@ -90,36 +80,29 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
   }
 }
 
-// Every proposal at the chosen number or above has the chosen entry (Lamport, "Paxos Made Simple",
-// P2b). An acceptance at a lower number proves nothing.
 RunTable::Stretch Commits::resolve(const CommitRun& run, RoundNum round, NodeId told_by) {
   const EntryId& id = run.ids[round.above(run.first)];
   const auto [known, known_to] = learner_.settled_from(round);
-  RoundNum to = std::min(run.first.plus(run.ids.size()), known_to);
+  const RoundNum to = std::min(run.first.plus(run.ids.size()), known_to);
   if (known != nullptr) {
     if (known->at(round).id != id) violate_by_two_entries(round, id, told_by);
-    return {nullptr, end_of_same_ids(*known, run, round.next(), to)};
+    return {nullptr, paxos::end_of_same_ids(*known, run, round.next(), to)};
   }
   if (round <= learner_.applied()) return {nullptr, std::min(to, learner_.applied().next())};
-  const auto [accepted, accepted_to] = acceptor_.accepted_from(round);
-  to = std::min(to, accepted_to);
-  const bool held = accepted != nullptr && accepted->coord >= run.coord;
-  if (held && accepted->at(round).id == id) {
-    return {accepted, end_of_same_ids(*accepted, run, round.next(), to)};
-  }
-  if (held && accepted->coord == run.coord) {
+  using enum paxos::CommitById::Verdict;
+  const RunTable::Stretch accepted = acceptor_.accepted_from(round);
+  const auto [verdict, end] = paxos::judge_commit_by_id(run, round, to, accepted);
+  if (verdict == kHeld) return {accepted.run, end};
+  if (verdict == kContradiction) {
     violations_.report_contradiction("round " + to_string(round) + " is committed at " +
                                      to_string(run.coord) +
                                      " with another entry than this node accepted at that number");
-    return {nullptr, round.next()};
+    return {nullptr, end};
   }
   SYNOD_MARK("replica.commit-of-what-it-does-not-hold");
-  if (held) {
-    SYNOD_MARK("replica.commit-of-another-id-than-it-holds");
-    to = round.next();
-  }
-  fetcher_.gap_below(to.previous(), told_by);
-  return {nullptr, to};
+  if (verdict == kOtherId) SYNOD_MARK("replica.commit-of-another-id-than-it-holds");
+  fetcher_.gap_below(end.previous(), told_by);
+  return {nullptr, end};
 }
 
 void Commits::commit_by_id(const CommitRun& run, NodeId told_by) {

@@ -30,8 +30,7 @@ class Commits {
 
   void on(NodeId from, const Commit& message);
   void commit(const PlacedRun& run, NodeId told_by);
-  // The commit refers to this node's entry only if the node accepted that id at the commit's number
-  // or a higher one (H6). Otherwise the node fetches the entry.
+  // Commits the accepted entries to which paxos/commit_by_id.hpp refers it, and fetches the rest.
   void commit_by_id(const CommitRun& run, NodeId told_by);
 
  private:

@@ -113,7 +113,7 @@ void Replica::Implementation::apply_up_to(RoundNum last) {
   learner_.saw(applied);
   acceptor_.drop_applied(applied);
   proposer_.forget_applied();
-  witness_.forget_applied(applied);
+  listener_.forget_applied(applied);
   electorates_.forget_below(applied);
 }
 

@@ -143,7 +143,7 @@ bool Replica::Implementation::go_on_from(const LoadedSnapshot& loaded) {
   peers_.all_admitted();
   acceptor_.installed(round);
   fetcher_.installed();
-  witness_.forget_applied(round);
+  listener_.forget_applied(round);
   learner_.saw(round);
   return true;
 }

@@ -23,7 +23,7 @@ class Phase2Test : public ::testing::Test {
     phase1_.win(*three_, {});
   }
   void propose(const PlacedRun& run, int notes = 0) {
-    phase2_.propose(phase1_, run, three_, notes);
+    phase2_.propose(phase1_, coverage_, {}, run, three_, notes);
   }
   // Returns the rounds that this acceptance makes chosen.
   Rounds accept(std::uint64_t from, std::uint64_t first, std::uint32_t count = 1,
@@ -39,6 +39,7 @@ class Phase2Test : public ::testing::Test {
 
   ElectoratePtr three_ = electorate_of({1, 2, 3});
   paxos::Phase1 phase1_{c(9), r(1)};
+  paxos::Coverage coverage_;
   Phase2 phase2_{phase1_};
 };
 
@@ -82,11 +83,30 @@ TEST_F(Phase2Test, ASettledRoundIsClosedAndNeverChosenHere) {
   EXPECT_EQ(phase2_.rounds(), 1U);
 }
 
+TEST_F(Phase2Test, ANotedCoverageOutlastsTheIncarnationThatPromised) {
+  coverage_.note(phase1_, three_, r(1));
+  const Promise promise{c(9), r(1), r(1), 0, 1, {}, {}};
+  ASSERT_TRUE(phase1_.take({n(2), memory_of(7), r(1), r(1), true}, promise));
+  ASSERT_FALSE(phase1_.covers(*three_, r(1), {}));
+  propose(placed(1, c(9), entry(1)));
+  EXPECT_EQ(phase2_.open_rounds(), 1U);
+}
+
 using Phase2DeathTest = Phase2Test;
+
+TEST_F(Phase2DeathTest, ANewElectorateNeedsItsOwnPromises) {
+  coverage_.note(phase1_, three_, r(1));
+  const ElectoratePtr next = electorate_of({1, 4, 5});
+  const PlacedRun run = placed(2, c(9), entry(2));
+  EXPECT_DEATH(phase2_.propose(phase1_, coverage_, {}, run, next, 0), "the promises cover");
+  const Promise promise{c(9), r(2), r(2), 0, 1, {}, {}};
+  ASSERT_TRUE(phase1_.take({n(4), memory_of(4), r(2), r(2), true}, promise));
+  phase2_.propose(phase1_, coverage_, {}, run, next, 0);
+}
 
 TEST_F(Phase2DeathTest, ACallThatBreaksARuleStopsTheProcess) {
   const paxos::Phase1 not_won(c(9), r(1));
-  EXPECT_DEATH(phase2_.propose(not_won, placed(1, c(9), entry(1)), three_, 0),
+  EXPECT_DEATH(phase2_.propose(not_won, coverage_, {}, placed(1, c(9), entry(1)), three_, 0),
                "phase 1 comes first");
   EXPECT_DEATH(propose(placed(1, c(8), entry(1))), "has the leader's ballot");
   propose(placed(1, c(9), entry(1)));

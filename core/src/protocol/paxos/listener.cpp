@@ -1,10 +1,10 @@
-#include "protocol/learning/witness.hpp"
+#include "protocol/paxos/listener.hpp"
 
 #include <algorithm>
 
-namespace synod::protocol {
+namespace synod::protocol::paxos {
 
-void Witness::on(const Propose& propose, std::vector<PlacedEntry>& chosen) {
+void Listener::on(const Propose& propose, std::vector<PlacedEntry>& chosen) {
   const RoundNum stop = std::min(propose.first.plus(propose.entries.size()), end());
   for (RoundNum at = std::max(propose.first, tallies_.first()); at < stop; at = at.next()) {
     const Entry& entry = propose.entries[at.above(propose.first)];
@@ -17,8 +17,8 @@ void Witness::on(const Propose& propose, std::vector<PlacedEntry>& chosen) {
   }
 }
 
-void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
-                 std::vector<PlacedEntry>& chosen) {
+void Listener::on(NodeId from, Incarnation incarnation, const Acceptance& acceptance,
+                  std::vector<PlacedEntry>& chosen) {
   const RoundNum stop = std::min(acceptance.first.plus(acceptance.count), end());
   for (RoundNum at = std::max(acceptance.first, tallies_.first()); at < stop; at = at.next()) {
     const ElectoratePtr& electorate = electorates_.at(at);
@@ -31,30 +31,30 @@ void Witness::on(NodeId from, Incarnation incarnation, const Acceptance& accepta
   }
 }
 
-// Acceptances at different numbers do not add up: only a quorum at one number chooses an entry.
-Witness::Tally* Witness::tally_of(RoundNum round, const CoordNum& coord) {
+// Acceptances at different ballots do not add up: only a quorum at one ballot chooses an entry.
+Listener::Tally* Listener::tally_of(RoundNum round, const Ballot& ballot) {
   if (Tally* const known = tallies_.find(round)) {
-    if (known->coord == coord) return known;
-    if (known->coord > coord) return nullptr;
+    if (known->ballot == ballot) return known;
+    if (known->ballot > ballot) return nullptr;
     bytes_ -= known->bytes();
   }
-  return &tallies_.put(round, {coord});
+  return &tallies_.put(round, {ballot});
 }
 
-void Witness::report_if_chosen(RoundNum round, const Tally& tally,
-                               std::vector<PlacedEntry>& chosen) const {
+void Listener::report_if_chosen(RoundNum round, const Tally& tally,
+                                std::vector<PlacedEntry>& chosen) const {
   const ElectoratePtr& electorate = electorates_.at(round);
   if (!tally.entry.has_value() || electorate == nullptr) return;
   if (electorate->chooses(tally.accepted, assurances_)) {
-    chosen.push_back({round, tally.coord, *tally.entry});
+    chosen.push_back({round, tally.ballot, *tally.entry});
   }
 }
 
-void Witness::forget_applied(RoundNum applied) {
+void Listener::forget_applied(RoundNum applied) {
   for (RoundNum at = tallies_.first(); at <= applied && at < tallies_.end(); at = at.next()) {
     if (const Tally* const tally = tallies_.find(at)) bytes_ -= tally->bytes();
   }
   tallies_.drop_below(applied.next());
 }
 
-}  // namespace synod::protocol
+}  // namespace synod::protocol::paxos

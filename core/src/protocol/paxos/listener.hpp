@@ -1,26 +1,27 @@
-// A listener counts the acceptances itself: it learns an entry one message delay earlier than by
-// the leader's commit (ADR 41; Lamport, "Paxos Made Simple", section 2.3).
+// The listener's count of "chosen". A listener gets the acceptances too, so it learns an entry one
+// message delay earlier than by the leader's commit (section 2.3). ballot.hpp has the terms.
 #pragma once
 
 #include <optional>
 #include <vector>
 
 #include <synod/detail/recorded.hpp>
+#include <synod/limits.hpp>
 #include <synod/message.hpp>
-#include <synod/replica.hpp>
 
+#include "protocol/paxos/ballot.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/round_ring.hpp"
 
-namespace synod::protocol {
+namespace synod::protocol::paxos {
 
-// Counts, for each round, the acceptances at the highest number. They come from other nodes than
-// the proposal does, so they can arrive before it. An entry is chosen when the witness has both the
-// proposal and a quorum. The witness ignores what exceeds the limits; the node learns those entries
-// from the leader's commit.
-class Witness {
+// Counts, for each round, the acceptances at the highest ballot. They come from other nodes than
+// the proposal does, so they can arrive before it. An entry is chosen when the listener has both
+// the proposal and a quorum. The listener ignores what exceeds the limits; the node learns those
+// entries from the leader's commit.
+class Listener {
  public:
-  Witness(const Limits& limits, const Electorates& electorates, const Assurances& assurances)
+  Listener(const Limits& limits, const Electorates& electorates, const Assurances& assurances)
       : limits_(limits), electorates_(electorates), assurances_(assurances) {}
 
   // Both add the entries that are now chosen to `chosen`.
@@ -35,7 +36,7 @@ class Witness {
 
  private:
   struct Tally {
-    CoordNum coord;
+    Ballot ballot;
     Votes accepted = {};
     std::optional<Entry> entry = {};  // Empty until the proposal arrives.
 
@@ -44,8 +45,8 @@ class Witness {
 
   // The first round that is too far ahead.
   [[nodiscard]] RoundNum end() const { return tallies_.first().plus(limits_.accepted_ahead_max); }
-  // Replaces a tally at a lower number. Null if the round has one at a higher number.
-  [[nodiscard]] Tally* tally_of(RoundNum round, const CoordNum& coord);
+  // Replaces a tally at a lower ballot. Null if the round has one at a higher ballot.
+  [[nodiscard]] Tally* tally_of(RoundNum round, const Ballot& ballot);
   void report_if_chosen(RoundNum round, const Tally& tally, std::vector<PlacedEntry>& chosen) const;
 
   const Limits& limits_;
@@ -57,4 +58,4 @@ class Witness {
   SYNOD_RECORDED(tallies_, bytes_);
 };
 
-}  // namespace synod::protocol
+}  // namespace synod::protocol::paxos

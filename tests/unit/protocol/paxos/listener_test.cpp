@@ -1,4 +1,4 @@
-#include "protocol/learning/witness.hpp"
+#include "protocol/paxos/listener.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,9 +7,9 @@
 namespace synod::protocol::testing {
 namespace {
 
-class WitnessTest : public ::testing::Test {
+class PaxosListenerTest : public ::testing::Test {
  protected:
-  WitnessTest() {
+  PaxosListenerTest() {
     electorates_.found(genesis_of({1, 2, 3}));
     electorates_.extend(r(10), nullptr);
     limits_.ahead_bytes_max = 25;
@@ -19,12 +19,12 @@ class WitnessTest : public ::testing::Test {
     Entry entry;
     entry.payload = Payload::copy_of(std::string_view("ten bytes."));
     std::vector<PlacedEntry> chosen;
-    witness_.on({c(counter), r(round), {entry}, {}}, chosen);
+    listener_.on({c(counter), r(round), {entry}, {}}, chosen);
     return !chosen.empty();
   }
   bool accept(std::uint64_t from, std::uint64_t round, std::uint64_t counter = 1) {
     std::vector<PlacedEntry> chosen;
-    witness_.on(n(from), memory_of(from), {c(counter), r(round), 1, {}}, chosen);
+    listener_.on(n(from), memory_of(from), {c(counter), r(round), 1, {}}, chosen);
     return !chosen.empty();
   }
   bool counts(std::uint64_t round, std::uint64_t counter = 1) {
@@ -35,43 +35,43 @@ class WitnessTest : public ::testing::Test {
   Limits limits_;
   Electorates electorates_;
   Assurances assurances_;
-  Witness witness_{limits_, electorates_, assurances_};
+  paxos::Listener listener_{limits_, electorates_, assurances_};
 };
 
-TEST_F(WitnessTest, CountsAcceptancesThatComeBeforeTheProposal) {
+TEST_F(PaxosListenerTest, CountsAcceptancesThatComeBeforeTheProposal) {
   EXPECT_FALSE(accept(1, 1) || accept(2, 1));
   EXPECT_TRUE(propose(1));
   EXPECT_FALSE(accept(1, 2) || propose(2));
   EXPECT_TRUE(accept(2, 2));
 }
 
-TEST_F(WitnessTest, AQuorumChoosesOnlyTheProposalOfItsOwnNumber) {
+TEST_F(PaxosListenerTest, AQuorumChoosesOnlyTheProposalOfItsOwnNumber) {
   EXPECT_FALSE(accept(1, 1, 2) || accept(2, 1, 2) || propose(1, 1) || propose(1, 3));
   EXPECT_FALSE(propose(2, 1) || accept(1, 2, 2) || accept(2, 2, 2));
   EXPECT_TRUE(propose(2, 2));
 }
 
-TEST_F(WitnessTest, ANodeWithoutAVoteReplacesNoTally) {
+TEST_F(PaxosListenerTest, ANodeWithoutAVoteReplacesNoTally) {
   EXPECT_FALSE(propose(1) || accept(1, 1) || accept(4, 1, 9));
   EXPECT_TRUE(accept(2, 1));
 }
 
-TEST_F(WitnessTest, IgnoresRoundsThatAreTooFarAhead) {
+TEST_F(PaxosListenerTest, IgnoresRoundsThatAreTooFarAhead) {
   limits_.accepted_ahead_max = 2;
   EXPECT_TRUE(counts(2));
   EXPECT_FALSE(counts(3));
 }
 
-TEST_F(WitnessTest, KeepsNoMoreBytesThanTheLimit) {
+TEST_F(PaxosListenerTest, KeepsNoMoreBytesThanTheLimit) {
   EXPECT_TRUE(counts(1));
   EXPECT_TRUE(counts(1, 2)) << "replaces the first";
   EXPECT_TRUE(counts(2));
   EXPECT_FALSE(counts(3));
-  witness_.forget_applied(r(1));
+  listener_.forget_applied(r(1));
   EXPECT_TRUE(propose(3));
 }
 
-TEST_F(WitnessTest, AListOfListenersLongerThanAnyClusterIsIgnored) {
+TEST_F(PaxosListenerTest, AListOfListenersLongerThanAnyClusterIsIgnored) {
   ReplicaOptions options;
   options.id = n(2);
   Propose propose;
