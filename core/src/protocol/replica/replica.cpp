@@ -228,7 +228,7 @@ void Replica::Implementation::on(const MemoryLimits& lower) {
   learner_.forget_old(snapshots_.needed_from());
   learner_.trim();
   acceptor_.trim_table();
-  witness_.trim();
+  listener_.trim();
   proposer_.trim();
 }
 

@@ -23,7 +23,6 @@
 #include "protocol/leader/recency.hpp"
 #include "protocol/learning/fetch_server.hpp"
 #include "protocol/learning/fetcher.hpp"
-#include "protocol/learning/witness.hpp"
 #include "protocol/log/learner.hpp"
 #include "protocol/log/log_time.hpp"
 #include "protocol/members/founding.hpp"
@@ -35,6 +34,7 @@
 #include "protocol/members/sources.hpp"
 #include "protocol/members/strangers.hpp"
 #include "protocol/members/version_survey.hpp"
+#include "protocol/paxos/listener.hpp"
 #include "protocol/proposer/proposal_window.hpp"
 #include "protocol/proposer/proposer_role.hpp"
 #include "protocol/reads/lease.hpp"
@@ -381,7 +381,7 @@ class Replica::Implementation {
   ReadServer read_server_;
   Repair repair_{shared_,  electorates_, learner_,         acceptor_,
                  journal_, fetcher_,     settle_requests_, snapshots_};
-  Witness witness_{shared_.options.limits, electorates_, shared_.assurances};
+  paxos::Listener listener_{shared_.options.limits, electorates_, shared_.assurances};
   VersionSurvey survey_{shared_, electorates_};
 
   // During a replay that began at the round of a database.
@@ -407,7 +407,7 @@ class Replica::Implementation {
                  readmission_, reconfiguration_, participant_, doubts_, alarm_, removal_,
                  strangers_, violations_, journal_, sources_, doorkeeper_, greeter_, beats_,
                  settle_requests_, losses_, window_, commits_, fetch_server_, read_server_,
-                 witness_, survey_, standing_, ejected_, checked_promise_, checked_applied_,
+                 listener_, survey_, standing_, ejected_, checked_promise_, checked_applied_,
                  repair_, recency_, feeder_, below_store_, journal_snapshot_, calm_, rest_, voids_,
                  pledges_, skip_command_, failure_, growth_);
 };

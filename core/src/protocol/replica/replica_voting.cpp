@@ -77,7 +77,7 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   // from other nodes than the proposal, so a quorum of them may be here already.
   if (!listens || violations_.any()) return;
   std::vector<PlacedEntry> chosen;
-  witness_.on(propose, chosen);
+  listener_.on(propose, chosen);
   commit_chosen(runs_of(chosen));
 }
 
@@ -205,7 +205,7 @@ void Replica::Implementation::on(From from, const Acceptance& acceptance) {
     return commit_chosen(proposer_.on(from.first, from.second, acceptance));
   }
   std::vector<PlacedEntry> chosen;
-  witness_.on(from.first, from.second, acceptance, chosen);
+  listener_.on(from.first, from.second, acceptance, chosen);
   commit_chosen(runs_of(chosen));
 }
 
