@@ -22,7 +22,7 @@ enum class CallerKind : std::uint8_t {
 
 // For an entry, it is the same at all nodes and in every replay.
 struct Caller {
-  CallerKind kind = CallerKind::kUnknown;
+  CallerKind kind = CallerKind::kUnknown;  // Check it before you trust `user`.
   std::string user = {};  // The name that a client has proved. It is empty without TLS.
 
   // The server itself.

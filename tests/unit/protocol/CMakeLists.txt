@@ -22,7 +22,7 @@ set_source_files_properties(../wire/allocation_count.cpp PROPERTIES SKIP_UNITY_B
 set(protocol ${PROJECT_SOURCE_DIR}/core/src/protocol)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${protocol}/replica/turn.cpp)
 file(READ ${protocol}/replica/turn.cpp turn)
-string(REPLACE "std::to_array<Step>({" [[std::to_array<Step>({
+string(REPLACE "kSteps[] = {" [[kSteps[] = {
       {.kind = kChore,
        .run = [](Node&) { ++testing::added_step().runs; },
        .due = [](const Node&) { return testing::added_step().due; }},]] turn "${turn}")
