@@ -113,11 +113,11 @@ class OtherUser(Case):
 SOCKET_CALL = {"x86_64": 41, "aarch64": 198}.get(platform.machine())
 
 
-def forbid_netlink():
+def forbid_netlink(error=errno.EPROTONOSUPPORT):
     """As a sandbox does that lacks NETLINK_SOCK_DIAG."""
     load, skip_unless, finish, fail, allow = 0x20, 0x15, 0x06, 0x50000, 0x7fff0000
     steps = ((load, 0, 0), (skip_unless, 3, SOCKET_CALL), (load, 0, 16), (skip_unless, 1, socket.AF_NETLINK),
-             (finish, 0, fail | errno.EPROTONOSUPPORT), (finish, 0, allow))
+             (finish, 0, fail | error), (finish, 0, allow))
     code = ctypes.create_string_buffer(
         b"".join(struct.pack("HBBI", what, 0, skip, value) for what, skip, value in steps))
     no_new_privileges, set_seccomp, prctl, word = 38, 22, ctypes.CDLL(None).prctl, ctypes.c_ulong
@@ -126,9 +126,18 @@ def forbid_netlink():
 
 
 class Sandbox(Case):
-    def test_loopback_works_and_the_log_says_once_that_users_are_not_checked(self):
+    def setUp(self):
+        super().setUp()
         if SOCKET_CALL is None:
             self.skipTest("the number of the system call is not known here")
+
+    def test_an_error_that_may_pass_lets_nobody_in(self):
+        node = self.node(preexec_fn=lambda: forbid_netlink(errno.EIO))
+        node.wait_for("serving clients")
+        self.assertNotIn("1", self.calculate("add", 1, timeout=1).splitlines())
+        node.wait_for("its user is unknown")
+
+    def test_loopback_works_and_the_log_says_once_that_users_are_not_checked(self):
         node = self.node(preexec_fn=forbid_netlink)
         self.assertIn("1", self.calculate("add", 1, preexec_fn=forbid_netlink).splitlines())
         self.assertEqual(self.calculate("add", 1), "2\n")

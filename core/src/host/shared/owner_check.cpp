@@ -6,6 +6,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <atomic>
 #include <cerrno>
 #include <cstring>
@@ -106,12 +108,13 @@ std::optional<OwnerCheck::Objection> OwnerCheck::check(int socket, bool is_diall
     found = is_dialled && is_here ? listener : std::unexpected(ENOENT);
   }
   if (found.has_value()) return objection_to(found->idiag_uid);
-  if (is_shortage(found.error()))
-    return Objection{"its user is unknown: " + std::generic_category().message(found.error())};
-  if (other->address().is_loopback() && is_unsupported(found.error())) {
+  const bool is_local = other->address().is_loopback();
+  if (is_local && is_unsupported(found.error())) {
     warn_of_unnamed_users();
     return std::nullopt;
   }
+  if (is_shortage(found.error()) || (is_local && found.error() != ENOENT))
+    return Objection{"its user is unknown: " + std::generic_category().message(found.error())};
   if (!end_of(socket, ::getpeername).has_value()) return left;
   return Objection{
       "it is not a process of this machine: use TLS, or pass --insecure (allow_plain)"};
@@ -156,7 +159,11 @@ OwnerCheck::Found OwnerCheck::ask(const inet_diag_req_v2& question, std::uint16_
 
 // A kernel without the module tcp_diag says ENOENT of every socket, and also of an empty list.
 bool OwnerCheck::is_unsupported(int error) const {
-  if (error != ENOENT) return true;
+  // These come from a sandbox or a filter of system calls. Any other error may pass, and must not
+  // let a stranger in.
+  constexpr std::array kLasting = {EAFNOSUPPORT, EPROTONOSUPPORT, ESOCKTNOSUPPORT, EOPNOTSUPP,
+                                   ENOSYS,       EINVAL,          EPERM,           EACCES};
+  if (error != ENOENT) return std::ranges::contains(kLasting, error);
   inet_diag_req_v2 no_states = {};
   no_states.sdiag_family = AF_INET;
   no_states.sdiag_protocol = IPPROTO_TCP;
