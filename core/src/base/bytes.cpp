@@ -69,7 +69,7 @@ class ForeignOwner final : public PayloadOwner {
 Payload::Payload(std::shared_ptr<const void> owner, std::span<const std::byte> bytes)
     : Payload(bytes.data(), bytes.size(), ForeignOwner::of(std::move(owner))) {}
 
-[[gnu::flatten]] Payload Payload::copy_of(std::span<const std::byte> bytes) {
+Payload Payload::copy_of(std::span<const std::byte> bytes) {
   if (bytes.empty()) return {};
   if (bytes.size() == 1) return {&kEveryByte[static_cast<std::size_t>(bytes[0])], 1, nullptr};
   BlankPayload copy = BlockOwner::allocate(bytes.size());

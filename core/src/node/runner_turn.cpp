@@ -123,13 +123,14 @@ void Runner::receive(std::span<Received> received) {
 
   // 2. Write the votes. A Propose also carries the commits of earlier ones. The leader waits for
   // the vote and not for the state machine, so the disk starts before those entries are applied.
+  // The replica allows that only while it is calm, and no other message would be overtaken.
   const bool has_begun_write = delivered.has_proposals && write_votes();
 
   // 3. Apply, send and answer. A shared journal begins the write only once this turn is over, so
   // there many commits get a turn of their own.
   if (has_begun_write && options_.replica.shares_journal && active() &&
       (delivered.commits >= kManyCommits || SYNOD_BUGGIFY("runner.applies-a-turn-later"))) {
-    busy_ = false;
+    busy_ = false;  // This turn ends without its output, which the next one takes.
     return schedule_turn();
   }
   end_turn_if(delivered.has_notes);
@@ -141,7 +142,7 @@ inline void Runner::deliver(Received& one, Delivered& delivered) {
   silences_.heard(one.from);
   if (const auto* note = std::get_if<protocol::Note>(&one.message)) {
     delivered.has_notes = true;
-    hooks_due_ = kMayBeDue;
+    hooks_due_ = kMayBeDue;  // The note may change a decoration's deadline.
     // The replica checks the senders of its own messages, but a decoration cannot.
     const bool is_of_this_cluster = founded_ != ClusterId() && one.cluster == founded_;
     if (is_of_this_cluster && replica_->knows(one.from)) hooks_.deliver(one.from, *note);
@@ -444,7 +445,7 @@ Timestamp Runner::deadline() const {
   return active() ? std::min(deadline_without_hooks(), hooks_.deadline()) : Timestamp::max();
 }
 
-[[gnu::flatten]] Timestamp Runner::deadline_without_hooks() const {
+Timestamp Runner::deadline_without_hooks() const {
   return std::apply(
       [this](const auto&... part) { return earliest_of(replica_->deadline(), part.deadline()...); },
       timed_parts());

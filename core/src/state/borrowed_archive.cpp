@@ -73,7 +73,7 @@ KeptArchive<Archive>& kept_archive() {
 
 // A value may write or read another one in its own serialize().
 template <class Archive, class Medium>
-[[gnu::noinline]] Archive* make_archive(Medium medium, StateVersion version) {
+Archive* make_archive(Medium medium, StateVersion version) {
   using Room = KeptArchive<Archive>::Room;
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   if (kept.room == Room::kLent) return new Archive(medium, version);
@@ -83,7 +83,7 @@ template <class Archive, class Medium>
 }
 
 template <class Archive>
-[[gnu::noinline]] void destroy_archive(Archive* archive) noexcept {
+void destroy_archive(Archive* archive) noexcept {
   KeptArchive<Archive>& kept = kept_archive<Archive>();
   if (kept.is(archive)) {
     std::destroy_at(archive);

@@ -26,14 +26,14 @@ struct MemoryKeeper {
   MemoryKeeper& operator=(const MemoryKeeper&) = delete;
 };
 
-[[gnu::noinline]] Bytes* new_entry_buffer() {
+Bytes* new_entry_buffer() {
   if (t_memory.life == ThreadMemory::Life::kUnused) {
     thread_local const MemoryKeeper keeper;
   }
   return new Bytes;
 }
 
-[[gnu::noinline]] Payload take_large_payload(Bytes& bytes, std::size_t size) {
+Payload take_large_payload(Bytes& bytes, std::size_t size) {
   bytes.resize(size);
   // No limit of the node counts a payload's unused capacity.
   const bool is_tight = bytes.capacity() - size <= size / 16;

@@ -36,7 +36,7 @@ void GuardedOutputArchive::raw(std::span<const std::byte> bytes) {
   std::copy_n(bytes.data(), bytes.size(), at);
 }
 
-[[gnu::noinline]] void GuardedOutputArchive::append(std::span<const std::byte> bytes) {
+void GuardedOutputArchive::append(std::span<const std::byte> bytes) {
   if (room_ > 0) out_->resize(out_->size() - std::exchange(room_, 0));
   out_->insert(out_->end(), bytes.begin(), bytes.end());
 }

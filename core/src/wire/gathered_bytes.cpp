@@ -58,8 +58,7 @@ void GatheredBytes::gather(std::size_t head_bytes, const Write& write) {
   SYNOD_CHECK(fill.at() == own_.data() + own_.size(), "what is written is what was measured");
 }
 
-[[gnu::flatten]] std::span<std::byte> GatheredBytes::assign(std::size_t head_bytes,
-                                                            const Message& message) {
+std::span<std::byte> GatheredBytes::assign(std::size_t head_bytes, const Message& message) {
   gather(head_bytes, writer_of(message));
   return std::span(own_).first(head_bytes);
 }

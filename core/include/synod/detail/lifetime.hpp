@@ -9,8 +9,8 @@
 namespace synod {
 
 // A member of the object that the callbacks use. Nothing here keeps that object alive, so the
-// callbacks must run on the strand on which it ends. Other threads may make, copy and drop them.
-// Only the constructor allocates.
+// callbacks must run on the strand on which it ends. Other threads may copy and drop them, and
+// make them unless end() may run meanwhile. Only the constructor allocates.
 class Lifetime {
  public:
   // For code that must ask again, because something that it called may have ended the owner.

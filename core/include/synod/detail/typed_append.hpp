@@ -175,7 +175,7 @@ class TypedCalls final : public PendingAppends {
   }
 
  private:
-  [[gnu::noinline]] void reserve(std::size_t calls) {
+  void reserve(std::size_t calls) {
     entries.reserve(calls);
     done_.reserve(calls);
   }

@@ -68,7 +68,7 @@ class TcpSendQueue::Gathering {
   Gathered gathered_;
 };
 
-[[gnu::flatten]] std::size_t TcpSendQueue::push(Frame frame, FrameLabel label) {
+std::size_t TcpSendQueue::push(Frame frame, FrameLabel label) {
   const std::size_t size = frame->size();
   const bool passes =
       in_parts_ && label.is_urgent && size <= kBacklogBytes && bytes_ > kBacklogBytes;
@@ -120,8 +120,8 @@ std::size_t TcpSendQueue::rest_of_part() const {
   return std::min(rest, (kWholePartBytes - ordered_.written % kWholePartBytes) % kWholePartBytes);
 }
 
-[[gnu::flatten]] TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts,
-                                                             std::size_t bytes_wanted) const {
+TcpSendQueue::Gathered TcpSendQueue::gather(std::span<iovec> parts,
+                                            std::size_t bytes_wanted) const {
   Gathering gathering(*this, parts, bytes_wanted);
   const std::size_t part_end = ordered_.written + rest_of_part();
   if (part_end > ordered_.written)
@@ -132,7 +132,7 @@ std::size_t TcpSendQueue::rest_of_part() const {
 }
 
 // In the order of gather().
-[[gnu::flatten]] std::size_t TcpSendQueue::written(std::size_t bytes) {
+std::size_t TcpSendQueue::written(std::size_t bytes) {
   bytes_written_ += bytes;
   std::size_t of_part = std::min(bytes, rest_of_part());
   bytes -= of_part;

@@ -154,7 +154,7 @@ AppendWaiter AppendWaiter::split_off(std::size_t count) {
   return front;
 }
 
-[[gnu::flatten]] WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
+WaiterSlot AppendWaiters::add(AppendWaiter&& waiter) {
   SYNOD_CHECK(waiter.state != AppendWaiter::State::kFree, "A waiter must wait for something.");
   if (unused_from(waiter.id()) < waiter.size()) {
     SYNOD_CHECK(waiter.size() == 1, "Only single appends share an id.");
@@ -165,7 +165,7 @@ AppendWaiter AppendWaiter::split_off(std::size_t count) {
   return link(std::move(waiter));
 }
 
-[[gnu::flatten]] AppendRun::Callers AppendWaiters::drop_front(WaiterSlot slot, std::size_t count) {
+AppendRun::Callers AppendWaiters::drop_front(WaiterSlot slot, std::size_t count) {
   AppendWaiter& waiter = slots_[slot];
   SYNOD_CHECK(count > 0 && count <= waiter.size(), "A waiter has the appends that end.");
   if (count == waiter.size()) {

@@ -151,7 +151,7 @@ std::size_t Appends::count_alike(const AppendWaiter& run, DiskLoad disk) const {
   return std::max<std::size_t>(count, 1);
 }
 
-[[gnu::noinline]] void Appends::refuse(AppendRun&& run, const Overload& why) {
+void Appends::refuse(AppendRun&& run, const Overload& why) {
   const bool has_copy = copies_of(run.id(), waiters_) > 0 || run.may_be_elsewhere();
   fates_.refuse(
       std::move(run),

@@ -5,8 +5,8 @@
 
 namespace synod {
 
-[[gnu::flatten]] bool SnapshotSchedule::begins(Timestamp now, bool early,
-                                               const std::optional<std::uint64_t>& space_left) {
+bool SnapshotSchedule::begins(Timestamp now, bool early,
+                              const std::optional<std::uint64_t>& space_left) {
   if (!is_owed_ && bytes_ <= due_after(early, space_left)) return false;
   if (every_bytes_ == 0 || is_under_way_ || now < retry_at_ || is_about_to_free()) return false;
   // Now and then the node tries anyway: the state may have shrunk.

@@ -44,7 +44,7 @@ void StorageWork::recover(const std::vector<Record>& records) {
   }
 }
 
-[[gnu::flatten]] Timestamp StorageWork::deadline() const {
+Timestamp StorageWork::deadline() const {
   const Timestamp earliest = earliest_of(disk_watch_.deadline(), write_again_, mark_at_,
                                          reads_.deadline(), scrubber_.deadline());
   return writes_wait() ? earliest : earliest_of(earliest, writes_.deadline());

@@ -327,8 +327,7 @@ AcceptorRole::Judgement AcceptorRole::judge(Hearing& hearing, RoundNum from) {
 
 // Returns the end of those rounds among [from, to) for which the limits leave room. The next round
 // to be applied always has room. With `is_free`, only the number of rounds is limited.
-[[gnu::flatten]] RoundNum AcceptorRole::take_room(const PlacedRun& run, RoundNum from, RoundNum to,
-                                                  bool is_free) {
+RoundNum AcceptorRole::take_room(const PlacedRun& run, RoundNum from, RoundNum to, bool is_free) {
   const RoundNum next = learner_.applied().next();
   const Limits& limits = shared_.options.limits;
   to = std::max(from, std::min(to, next.plus(limits.accepted_ahead_max)));

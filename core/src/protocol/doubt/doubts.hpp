@@ -62,7 +62,7 @@ class Doubts {
 
   void draw_successor();
   // The rest of settle(), for the rare turn in which a voter is unsure.
-  [[gnu::cold]] void weigh(const Electorate& electorate);
+  void weigh(const Electorate& electorate);
   [[nodiscard]] bool answers(const Peers::Row& row) const;
   void find_lost_memories();
   // The floor of a node that answers, if this node has not applied that round; otherwise 0.

@@ -30,7 +30,7 @@ void RollbackAlarm::ask(NodeId node, const Message& message) {
   if (at_start_.has_value() && !answered_.contains(node)) ask_if_due(node, message);
 }
 
-[[gnu::noinline]] void RollbackAlarm::ask_if_due(NodeId node, const Message& message) {
+void RollbackAlarm::ask_if_due(NodeId node, const Message& message) {
   if (!is_founded() || !electorates_.has_member(node)) return;
   if (has_sent_summary_ && shows_nothing_new(node, message)) return;
   const auto [asked, is_first] = asked_at_.try_emplace(node, shared_.now);

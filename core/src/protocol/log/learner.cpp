@@ -229,8 +229,7 @@ Learner::Plan Learner::plan(std::span<const Entry> entries) {
   return {first.plus(std::max<std::size_t>(admission.count(), 1)), admission};
 }
 
-[[gnu::flatten]] RunApplied Learner::apply(const Plan& plan, std::span<const Entry> entries,
-                                           Step& step) {
+RunApplied Learner::apply(const Plan& plan, std::span<const Entry> entries, Step& step) {
   SYNOD_CHECK(applied_.plus(entries.size()) < plan.end, "rounds are applied as planned");
   const Entry& first = entries.front();
   step.round = applied_.next();
@@ -383,7 +382,7 @@ void Learner::forget_old(RoundNum needed_from) {
   }
 }
 
-[[gnu::noinline]] void Learner::forget_from_run(RoundNum least, RoundNum end) {
+void Learner::forget_from_run(RoundNum least, RoundNum end) {
   SYNOD_MARK("learner.forgets-applied-entries");
   const auto [run, run_end] = log_.from(retained_from_);
   end = std::min(end, run_end);

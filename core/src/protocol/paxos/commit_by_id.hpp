@@ -25,9 +25,8 @@ struct CommitById {
 };
 
 // The first of the rounds [from, to) in which `held` has another id than `run` names; else `to`.
-[[nodiscard, gnu::flatten]] inline RoundNum end_of_same_ids(const PlacedRun& held,
-                                                            const CommitRun& run, RoundNum from,
-                                                            RoundNum to) {
+[[nodiscard]] inline RoundNum end_of_same_ids(const PlacedRun& held, const CommitRun& run,
+                                              RoundNum from, RoundNum to) {
   const EntryId* id = run.ids.data() + from.above(run.first);
   const auto entries = entries_in(held, from, to);
   const auto differs = [&id](const Entry& entry) { return entry.id != *id++; };

@@ -64,7 +64,7 @@ bool Leading::is_idle() const {
          coverage_.lasts_for(electorates_.at(batcher_.next()));
 }
 
-[[gnu::flatten]] std::optional<Batch> Leading::next_batch(RoundNum window_end) {
+std::optional<Batch> Leading::next_batch(RoundNum window_end) {
   if (wants_renewal()) return std::nullopt;
   const std::size_t entries_max =
       SYNOD_BUGGIFY("proposer.batch-of-one") ? 1 : shared_.options.limits.batch_entries_max;
@@ -75,8 +75,8 @@ bool Leading::is_idle() const {
 }
 
 // A batch ends before a settled round, and before a round with another electorate.
-[[gnu::noinline, gnu::flatten]] std::optional<Batch> Leading::gather(RoundNum window_end,
-                                                                     std::size_t entries_max) {
+[[gnu::flatten]] std::optional<Batch> Leading::gather(RoundNum window_end,
+                                                      std::size_t entries_max) {
   const std::optional<RoundNum> open_end = batcher_.find_open_rounds(window_end);
   if (!open_end.has_value()) return std::nullopt;
   const RoundNum first = batcher_.next();

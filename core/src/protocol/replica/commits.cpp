@@ -59,7 +59,7 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
   if (from < end) learn(part_to_keep(run, from, end), holder, told_by);
 }
 
-[[gnu::flatten]] void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
+void Commits::learn(PlacedRun run, const HeldRun* holder, NodeId told_by) {
   SYNOD_CHECK(holder == nullptr || (holder->first <= run.first && run.end() <= holder->end()),
               "the record of the holder covers all these rounds");
   learner_.keep(run, holder != nullptr ? std::optional(holder->sequence) : std::nullopt, holder);
@@ -70,7 +70,7 @@ void Commits::commit(const PlacedRun& run, NodeId told_by) {
   shared_.outbox.frequent_event([&run] { return Committed{std::move(run)}; });
 }
 
-[[gnu::noinline]] void Commits::show_to_voter(const PlacedRun& run) {
+void Commits::show_to_voter(const PlacedRun& run) {
   for (RoundNum at = run.first, end = run.end(); at < end; at = at.next()) {
     try {
       voter_.observe_commit({at, run.coord, run.at(at), shared_.now});

@@ -33,7 +33,7 @@ void LossWatch::watch(bool knows_leader, Timestamp asked_for_cluster_at) {
   has_stopped_ = has_stopped;
 }
 
-[[gnu::noinline]] void LossWatch::report_silence() {
+void LossWatch::report_silence() {
   memories_.look_for_silent();
   for (const SilenceChanged& change : memories_.take_news()) shared_.outbox.event(change);
 }

@@ -37,7 +37,7 @@ class Repair {
 
   void begin() { is_under_way_ = true; }
   [[nodiscard]] bool is_under_way() const { return is_under_way_; }
-  // Call it in every turn.
+  // Call it in every turn while it is under way.
   void settle() {
     if (is_under_way_) learner_.is_below_floor() ? fetch() : finish();
   }

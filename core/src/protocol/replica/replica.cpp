@@ -260,7 +260,8 @@ void Replica::Implementation::on(Deliver&& deliver) {
   if (!screen_sender(deliver)) return;
 
   // 5. Each message shows that its sender lives. The sender may also remember a vote that this node
-  // has forgotten, and the question about that must leave before any new vote does.
+  // has forgotten, and the question about that must leave before any new vote does. A node that
+  // starts at rest has asked already, with its first beat.
   const From from{deliver.from, deliver.incarnation};
   note_alive(from, message);
   if (!rest_.is_starting() || !rest_.is_answer_to_start(message)) alarm_.ask(from.first, message);
@@ -269,6 +270,7 @@ void Replica::Implementation::on(Deliver&& deliver) {
   SYNOD_CHECK(cluster_id_ != ClusterId() && deliver.cluster == cluster_id_,
               "only messages of this node's cluster are handled");
   std::visit([&](const auto& kind) { on(from, kind); }, message);
+  // The next Propose that is decoded on this thread can use that buffer again.
   auto* const propose = std::get_if<Propose>(&deliver.message);
   if (propose != nullptr && shared_.options.frees_idle_buffers) give_buffer(propose->commits);
 }

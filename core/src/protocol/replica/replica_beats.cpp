@@ -160,7 +160,7 @@ void Replica::Implementation::on(const PeerSeen& seen) {
 
 // Slowdown and Pace each stretch a pause up to tenfold. When the load falls, no pause may keep the
 // node from campaigning for longer than the longest that could begin now.
-void Replica::Implementation::adapt_time_outs() {
+void Replica::Implementation::adapt_to_pause_and_load() {
   if (!rest_.begin_step()) return;
   const Timestamp latest =
       shared_.now.after(acceptor_.promise_sender().pause_for(PromiseSender::kPagesAtOnce));
@@ -240,7 +240,7 @@ void Replica::Implementation::hand_over(NodeId successor, StepDownReason reason)
 // A late copy must not unseat a later leader.
 void Replica::Implementation::on(From from, const HandOver& message) {
   const bool is_late = message.coord < std::max(acceptor_.promised(), leadership_.latest());
-  if (!is_own_number(from, message.coord) || is_late) return;
+  if (!sender_owns_ballot(from, message.coord) || is_late) return;
   acceptor_.note_counter(message.coord);
   acceptor_.lessor().release(message.coord);
   acceptor_.promise_sender().end_pause_by(

@@ -69,7 +69,7 @@ inline constexpr bool kConcernsFounding =
 using From = std::pair<NodeId, Incarnation>;
 
 // A message at `coord` speaks for its proposer's memory only if that memory sent it.
-[[nodiscard]] inline bool is_own_number(const From& from, const CoordNum& coord) {
+[[nodiscard]] inline bool sender_owns_ballot(const From& from, const CoordNum& coord) {
   return coord.proposer == from.first && coord.incarnation == from.second;
 }
 
@@ -183,7 +183,7 @@ class Replica::Implementation {
   void on(From from, const Echo& echo);
   void on(const PeerGone& gone);
   void on(const PeerSeen& seen);
-  void adapt_time_outs();
+  void adapt_to_pause_and_load();
   void on(const Transit& transit);
   void on(const StepDown& step_down);
   void on(const Transfer& transfer) { proposer_.succession().begin(transfer.successor); }

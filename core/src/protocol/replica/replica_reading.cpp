@@ -19,7 +19,7 @@ void Replica::Implementation::on(From from, const ReadAnswer& answer) {
 }
 
 void Replica::Implementation::on(From from, const LeaseRequest& request) {
-  if (!may_vote() || !is_own_number(from, request.coord)) return;
+  if (!may_vote() || !sender_owns_ballot(from, request.coord)) return;
   if (request.coord > proposer_.ballot())
     proposer_.step_down(StepDownReason::kOutranked, request.coord);
   acceptor_.grant(request);

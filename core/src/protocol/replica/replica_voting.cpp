@@ -14,7 +14,7 @@ namespace synod::protocol {
 // --- To the acceptor.
 
 void Replica::Implementation::on(From from, const Prepare& prepare) {
-  if (!is_own_number(from, prepare.coord)) return;
+  if (!sender_owns_ballot(from, prepare.coord)) return;
   const NodeId candidate = from.first;
   acceptor_.note_counter(prepare.coord);
   // This node may be unable to vote only because it lacks the lower rounds.
@@ -41,7 +41,7 @@ void Replica::Implementation::on(From from, const Prepare& prepare) {
 // A Propose has three meanings, and its format does not name them.
 Replica::Implementation::ProposeKind Replica::Implementation::kind_of(
     const Propose& propose) const {
-  // A peer passes on a proposal that it has accepted, and that this node's journal has lost.
+  // While this node's journal has lost rounds, peers pass on the proposals that they have accepted.
   if (repair_.is_passed_on(propose)) return ProposeKind::kRepair;
   // A leader that comes to rest names the members that have all rounds (Rest).
   if (propose.entries.empty()) return ProposeKind::kRollCall;
@@ -53,10 +53,10 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   if (propose.first == RoundNum(0)) return;  // Rounds begin at 1, so no honest peer sends this.
 
   // 1. Only a repair may come from another node than the owner of its ballot. Otherwise two
-  // processes could propose different entries with one ballot (H3).
+  // processes could propose different entries with one ballot (H3). Messages call a ballot `coord`.
   const ProposeKind kind = kind_of(propose);
   if (kind == ProposeKind::kRepair) return repair_.take(propose);
-  if (!is_own_number(from, propose.coord)) return;
+  if (!sender_owns_ballot(from, propose.coord)) return;
 
   // 2. It stands in for a beat of the leader.
   note_leader_alive(propose);
@@ -73,8 +73,8 @@ void Replica::Implementation::on(From from, const Propose& propose) {
   const bool listens = std::ranges::contains(propose.listeners, shared_.options.id);
   if (may_vote()) vote_on(propose, listens);
 
-  // 5. A listener has forwarded one of these entries, and counts the acceptances itself. They come
-  // from other nodes than the proposal, so a quorum of them may be here already.
+  // 5. A listener, such as a node that has forwarded one of these entries, counts the acceptances
+  // itself. They come from other nodes than the proposal, so a quorum of them may be here already.
   if (!listens || violations_.any()) return;
   std::vector<PlacedEntry> chosen;
   listener_.on(propose, chosen);
@@ -99,7 +99,9 @@ void Replica::Implementation::vote_on(const Propose& proposal, bool listens) {
   SYNOD_CHECK(may_vote(), "a node that may have lost its promises does not vote");
   SYNOD_CHECK(!proposal.entries.empty(), "a roll call gets no vote");
 
-  // The acceptor decides (paxos/acceptor.hpp), and puts out the record of what it accepts.
+  // The acceptor decides (paxos/acceptor.hpp), and puts out the record of what it accepts. It may
+  // also stay silent, for a lease or for lack of room. The user's voter is asked too, but cannot
+  // refuse the `bound` entries, which an earlier leader may have had chosen.
   AcceptorRole::Accepting vote =
       acceptor_.accept(proposal.coord, proposal.first, proposal.entries, proposal.bound);
   if (!vote.violation.empty()) return violations_.report_contradiction(vote.violation);

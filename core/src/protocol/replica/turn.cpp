@@ -1,5 +1,6 @@
 // A turn of a replica. step() hands each input to the part that it concerns. Then settle() does all
-// that follows from these inputs and from the time, by going through one table of steps.
+// that follows from these inputs and from the time. It goes through one table, whose rows are the
+// *steps* of the turn.
 //
 // Most turns have little to do, so a replica has three states that save work:
 //
@@ -10,8 +11,14 @@
 //   resting  It has no work at all, and most of its timers stop (Tuning::rests, ADR 64).
 //
 // The table also decides when these states begin, and when the next turn is due. So a new timer is
-// one row, and nothing else has to know of it.
+// one row. Its action must check the time, and move the due time on: one that stays in the past
+// causes turns without end. What recurs for ever is a kTimer, because a chore would never let the
+// node become calm. It stops during a rest unless it has a `due_at_rest`.
+//
+// A part's own settle() does its share of a turn, whereas a *settled* round is one whose entry the
+// node knows. docs/protocol.md explains the other terms, and has a page for each subject.
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <iterator>
 #include <tuple>
@@ -33,7 +40,8 @@ constexpr Timestamp kNever = Timestamp::max();
 // Which turns run a step. The step itself finds out whether it has anything to do.
 enum class StepKind : std::uint8_t {
   kEveryTurn,
-  // Only time gives it work. A calm node skips it until the earliest due time of all steps.
+  // Only time gives it work. A calm node skips it until the earliest due time of all steps. Without
+  // a due time of its own, it relies on the turns that the beats cause.
   kTimer,
   // Work on members, leaders or snapshots, which a calm node skips. While a chore has a due time,
   // the node neither becomes calm nor rests. Whatever starts a chore must end the calm, as all
@@ -54,7 +62,7 @@ struct TurnStep {
   // The same while the node rests.
   Timestamp (*due_at_rest)(const Node&) = never;
   // Whether it must not be skipped. A busy chore keeps the node from becoming calm, and any other
-  // busy step keeps it from staying still.
+  // busy step keeps it from staying still. Neither keeps it awake.
   bool (*is_busy)(const Node&) = no;
   // Whether it keeps the node from resting.
   bool (*keeps_awake)(const Node&) = no;
@@ -75,7 +83,8 @@ struct Replica::Implementation::Turn {
       {.kind = kChore,
        .run = [](Node& n) { n.founding_.tick(); },
        .due = [](const Node& n) { return n.founding_.deadline(); }},
-      // The leader's roll call carries the commits that the next step would send by themselves.
+      // A leader that rests tells the members who has all rounds. That message carries the commits
+      // that the next step would send by themselves.
       {.kind = kEveryTurn,
        .run = [](Node& n) { n.rest_.announce_rest_if_due(); },
        .due_at_rest = [](const Node& n) { return n.rest_.commits_due_at(); }},
@@ -100,6 +109,7 @@ struct Replica::Implementation::Turn {
       // 2. Apply what is committed. An entry can change the members and the window, and all later
       // steps depend on these.
       {.kind = kEveryTurn, .run = [](Node& n) { n.follow_database(); }},
+      // An operator skips an entry that no node can apply, once all members have pledged to.
       {.kind = kChore,
        .run = [](Node& n) { n.pursue_skip(); },
        .due = [](const Node& n) { return n.skip_command_.deadline(); }},
@@ -120,11 +130,13 @@ struct Replica::Implementation::Turn {
        .run = [](Node& n) { n.wake_for_work(); },
        .due_at_rest = [](const Node& n) { return n.rest_.deadline(); },
        .keeps_awake = [](const Node& n) { return n.rest_.has_work(); }},
+      // The trust in the leader can run out, which ends the calm.
       {.kind = kEveryTurn,
        .run = [](Node& n) { n.review_calm(); },
        .due = [](const Node& n) { return n.leadership_.deadline(); }},
 
       // 4. Find out who votes, and then who leads: only a voter may campaign.
+      // A node is *unsure* while it may have forgotten votes, until the log admits it again.
       {.kind = kChore, .run = [](Node& n) { n.look_for_a_forgotten_start(); }},
       {.kind = kChore,
        .run = [](Node& n) { n.update_participation(); },
@@ -162,6 +174,7 @@ struct Replica::Implementation::Turn {
              return n.reconfiguration_.is_wanted() ||
                     n.electorates_.last_change() > n.learner_.applied();
            }},
+      // The clock of the state advances by entries of the leader.
       {.kind = kEveryTurn,
        .run = [](Node& n) { n.pass_time(); },
        .due =
@@ -192,6 +205,7 @@ struct Replica::Implementation::Turn {
        .run = [](Node& n) { n.repair_.settle(); },
        .is_busy = [](const Node& n) { return n.repair_.is_under_way(); }},
       {.kind = kChore, .run = [](Node& n) { n.resign_if_unfit(); }},
+      // The leader asks for the versions of all members, in order to raise the format.
       {.kind = kTimer,
        .run = [](Node& n) { n.begin_survey_if_due(); },
        .due =
@@ -225,10 +239,11 @@ struct Replica::Implementation::Turn {
        .run = [](Node& n) { n.mark_applied(); },
        .is_busy = [](const Node& n) { return n.learner_.marked() < n.learner_.applied(); }},
       {.kind = kEveryTurn, .run = [](Node& n) { n.proposer_.tell_origins(); }},
-      // Proposing can have ended the lead.
+      // Proposing can have ended the lead, so ask again who leads.
       {.kind = kEveryTurn, .run = [](Node& n) { n.review_calm(); }},
       {.kind = kChore, .run = [](Node& n) { n.reconfiguration_.report(); }},
       {.kind = kChore, .run = [](Node& n) { n.follow_leader(); }},
+      // A node that may rest starts with *summaries*, which are beats that wake no member.
       {.kind = kTimer,
        .run =
            [](Node& n) {
@@ -289,7 +304,7 @@ void Replica::Implementation::step(Timestamp now, Input&& input) {
   shared_.now = now;
   if (violations_.any()) return;
   if (!keeps_calm(input)) calm_.reset();
-  if (shared_.options.rests) adapt_time_outs();
+  if (shared_.options.rests) adapt_to_pause_and_load();
   const bool may_stay_still = is_still() && is_vote(input);
   std::visit([this](auto&& taken) { on(std::forward<decltype(taken)>(taken)); }, std::move(input));
   if (may_stay_still && !has_reason_to_settle()) return check_stillness();
@@ -313,11 +328,11 @@ void Replica::Implementation::settle() {
 Timestamp Replica::Implementation::deadline() const {
   if (violations_.any()) return kNever;
   // Never return a past time: this turn has handled everything that was due.
-  constexpr Duration kBreath = Duration(200);
+  constexpr Duration kBreath = std::chrono::microseconds(200);
   return std::max(is_still() ? calm_->deadline : earliest_due(), shared_.now.after(kBreath));
 }
 
-Timestamp Replica::Implementation::earliest_due() const {
+[[gnu::flatten]] Timestamp Replica::Implementation::earliest_due() const {
   const bool is_resting = rest_.is_resting();
   const bool is_calm = calm_.has_value();
   Timestamp earliest = kNever;
@@ -368,7 +383,8 @@ void Replica::Implementation::review_calm() {
   if (!is_same || !has_stable_leader() || snapshots_.is_wanted()) calm_.reset();
 }
 
-// A simulation does the chores after all in a quarter of the calm turns. They must change nothing.
+// A simulation does the chores after all in a quarter of the calm turns. They must put out nothing,
+// and change none of the parts in digest_of_roles().
 void Replica::Implementation::check_calm() {
   if (probe_internal::current == nullptr) return;
   SYNOD_CHECK(!has_chores(), "a calm replica has no chores");
@@ -382,8 +398,8 @@ void Replica::Implementation::check_calm() {
 
 // --- Still.
 
-// A database depends on what is durable, and on more than inputs. Any vote may be the last that a
-// node needs to rest, unless a round is still open.
+// A state on disk is never still: it makes progress without an input, and when a write ends. Any
+// vote may be the last that a node needs to rest, unless a round is still open.
 void Replica::Implementation::become_still() {
   if (!calm_.has_value() || shared_.is_on_disk) return;
   calm_->is_still = !shared_.options.rests ||

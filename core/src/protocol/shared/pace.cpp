@@ -45,9 +45,8 @@ void Pace::asked(Question question, const CoordNum& coord, RoundNum round, Elect
   next_ = (next_ + 1) % followed_.size();
 }
 
-[[gnu::flatten]] void Pace::answered(Question question, const CoordNum& coord, RoundNum first,
-                                     std::uint64_t count, NodeId from, Incarnation incarnation,
-                                     Timestamp now) {
+void Pace::answered(Question question, const CoordNum& coord, RoundNum first, std::uint64_t count,
+                    NodeId from, Incarnation incarnation, Timestamp now) {
   for (unsigned left = open_; left != 0; left &= left - 1) {
     const int place = std::countr_zero(left);
     Followed& each = followed_[place];

@@ -11,7 +11,7 @@ constexpr std::size_t kVoteSectionsMax = 64;
 
 }  // namespace
 
-[[gnu::noinline]] void PayloadSource::copy_body() { shared_ = Payload::copy_of(body_); }
+void PayloadSource::copy_body() { shared_ = Payload::copy_of(body_); }
 
 void FieldReader::get(Duration& age) {
   const std::uint64_t value = in_.varint();
@@ -79,7 +79,7 @@ void FieldReader::get(Entry& entry) {
 }
 
 // Each entry has exactly one encoding, so the input serves as that of the run.
-[[gnu::noinline, gnu::flatten]] void FieldReader::get_packed(EntryRun& entries) {
+[[gnu::noinline]] void FieldReader::get_packed(EntryRun& entries) {
   entries = {};
   const std::size_t count = in_.count(spare() / bytes_min<Entry>(), bytes_min<Entry>());
   if (count == 0) return;

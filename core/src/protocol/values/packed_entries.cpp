@@ -42,7 +42,7 @@ Payload EntryRun::encoding() const {
   return Payload::adopt({from, to}, owner);
 }
 
-[[gnu::flatten]] EntryRun packed(EntryRun run) {
+EntryRun packed(EntryRun run) {
   if (run.size() < 2 || run.is_packed()) return run;
   HeadPattern pattern(run[0]);
   Measure measure;
