@@ -14,6 +14,15 @@
 
 namespace synod::protocol {
 
+// The entries of one Propose, from the time they are gathered until they are sent.
+struct Batch {
+  RoundNum first;
+  EntryRun entries;
+  ElectoratePtr electorate;
+  std::uint32_t bound = 0;             // As Propose::bound.
+  std::vector<NodeId> listeners = {};  // As Propose::listeners.
+};
+
 // Makes one batch at a time, and visits each round at most once. It keeps a batch, and all open
 // proposals together, within the limits.
 class Batcher {

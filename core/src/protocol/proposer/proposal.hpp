@@ -44,15 +44,6 @@ struct ProposalNotes {
 using OwnProposals = paxos::Phase2<ProposalNotes>;
 using OwnProposal = OwnProposals::Proposal;
 
-// The entries of one Propose, from the time they are gathered until they are sent.
-struct Batch {
-  RoundNum first;
-  EntryRun entries;
-  ElectoratePtr electorate;
-  std::uint32_t bound = 0;             // As Propose::bound.
-  std::vector<NodeId> listeners = {};  // As Propose::listeners.
-};
-
 // The members that do not accept, if the options let them count the acceptances themselves.
 [[nodiscard]] inline std::vector<NodeId> listening_learners(const Electorate& electorate,
                                                             const Shared& shared) {

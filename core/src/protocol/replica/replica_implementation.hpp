@@ -151,13 +151,11 @@ class Replica::Implementation {
   void wake_for_work();
   void review_rest();
 
-  // replica_appending.cpp: the way of an append into the proposer's queue.
+  // replica_voting.cpp: appends, and phases 1 and 2.
   void on(Append&& append);
   void append_each(QueuedRun& run);
   [[nodiscard]] std::optional<AppendErrorKind> refusal_of(const Append& append) const;
   void refuse(const Append& append, std::optional<AppendErrorKind> refusal);
-
-  // replica_voting.cpp: phases 1 and 2.
   void on(From from, const Prepare& prepare);
   void on(From from, const Promise& promise);
   void on(From from, const Conflict& conflict);
