@@ -99,10 +99,10 @@ int run_steps(const Words& words) {
   synod::Node<Steps> node(pool.get_executor(), only_node("steps", words[0]), synod::tcp(words[0]),
                           synod::journal(words.at(1)));
   must(node.async_start(asio::use_future).get());
+  const auto read = [](const Steps& steps) { return text_of(steps); };
   for (const std::string& word : std::span(words).subspan(2)) {
     if (word == "kill") std::raise(SIGKILL);
     if (word == "show") {
-      const auto read = [](const Steps& steps) { return text_of(steps); };
       std::cout << must(node.async_read(synod::kLinearizable, read, asio::use_future).get()) << '\n'
                 << std::flush;
       continue;

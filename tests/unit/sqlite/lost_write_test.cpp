@@ -420,25 +420,31 @@ void claim_files(const std::string& path) {
   versions.set_header(header);
 }
 
+// In the image `now`, one file is as it was in the image `then`, or is lost if these are the same.
+void expect_whole_or_found(const History& history, std::size_t now, std::size_t then,
+                           const std::string& suffix, bool is_new_file) {
+  SCOPED_TRACE(::testing::Message() << now << " " << then << " " << suffix << is_new_file);
+  SqliteDriver own({}, history.images[now]->copy());
+  claim_files(own.path());
+  const std::string older = history.images[then]->path() / ("state.db" + suffix);
+  replace_file(own.path() + suffix, then == now ? "" : older, is_new_file);
+  const bool has_rows = !own.open().empty();
+  // As a node does, it asks once after open(), and again later.
+  if (!has_rows || !own->known_damage().ok() || !own->view().ok() || !scrub_all(own).ok()) {
+    EXPECT_TRUE(absl::IsDataLoss(own->known_damage()) || (suffix.empty() && then == now));
+    EXPECT_NE(suffix, "-shm");
+  } else {
+    EXPECT_THAT(history.commits, ::testing::Contains(fingerprint_of(own)));
+  }
+}
+
 TEST(SqliteLostFile, AnyOneThatIsLostOrOlderLeavesAWholeCommitOrIsFound) {
   const History history;
   for (std::size_t now = 0; now < history.images.size(); ++now) {
     for (std::size_t then = 0; then <= now; ++then) {
       for (const auto& [suffix, is_new_file] : std::vector<std::pair<std::string, bool>>{
                {"", false}, {"", true}, {"-wal", true}, {"-shm", true}, {"-versions", true}}) {
-        SCOPED_TRACE(::testing::Message() << now << " " << then << " " << suffix << is_new_file);
-        SqliteDriver own({}, history.images[now]->copy());
-        claim_files(own.path());
-        const std::string older = history.images[then]->path() / ("state.db" + suffix);
-        replace_file(own.path() + suffix, then == now ? "" : older, is_new_file);
-        const bool has_rows = !own.open().empty();
-        // As a node does, it asks once after open(), and again later.
-        if (!has_rows || !own->known_damage().ok() || !own->view().ok() || !scrub_all(own).ok()) {
-          EXPECT_TRUE(absl::IsDataLoss(own->known_damage()) || (suffix.empty() && then == now));
-          EXPECT_NE(suffix, "-shm");
-        } else {
-          EXPECT_THAT(history.commits, ::testing::Contains(fingerprint_of(own)));
-        }
+        expect_whole_or_found(history, now, then, suffix, is_new_file);
       }
     }
   }

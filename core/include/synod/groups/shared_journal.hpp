@@ -21,7 +21,7 @@
 
 namespace synod::groups {
 
-class JournalStation;
+class JournalStation;  // NOLINT(cppcoreguidelines-virtual-class-destructor): it is final.
 namespace shared_format {
 class SharedLog;
 }

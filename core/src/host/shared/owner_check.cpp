@@ -90,7 +90,7 @@ asio::error_code OwnerCheck::shortage() const {
 }
 
 std::optional<OwnerCheck::Objection> OwnerCheck::check(int socket, bool is_dialled) const {
-  const Objection left{"it closed the connection", true};
+  Objection left{"it closed the connection", true};
   const std::optional<Endpoint> own = end_of(socket, ::getsockname);
   const std::optional<Endpoint> other = end_of(socket, ::getpeername);
   if (!own.has_value() || !other.has_value()) return left;
