@@ -21,6 +21,7 @@ class AddedStepTest : public ::testing::Test {
   static void make_due(Nodes& nodes, Timestamp due) {
     added_step().due = due;
     nodes.step(1, Tick{});
+    nodes.turn(1);
   }
   static int runs_during_an_append(Nodes& nodes, std::uint64_t id) {
     const RoundNum applied = nodes.view(1).applied;
