@@ -188,7 +188,7 @@ class ProtocolShapeTest(unittest.TestCase):
         for name in ["vector", "synod/message.hpp", "base/fifo.hpp", "protocol/shared/electorate.hpp",
                      "protocol/shared/run_table.hpp", "protocol/shared/round_ring.hpp", "protocol/paxos/ballot.hpp"]:
             self.assertEqual(complaints_about_shape({"paxos/x.cpp": f"#include <{name}>\n"}), [])
-        for name in ["protocol/shared/shared.hpp", "protocol/shared/electorates.hpp", "synod/replica.hpp",
+        for name in ["protocol/shared/shared.hpp", "protocol/shared/peers.hpp", "synod/replica.hpp",
                      "synod/voter.hpp", "synod/prng.hpp", "base/earliest.hpp"]:
             self.assertEqual(complaints_about_shape({"paxos/x.cpp": f'#include "{name}"\n'}),
                              [f"core/src/protocol/paxos/x.cpp:1: paxos/ may not include {name}"])
