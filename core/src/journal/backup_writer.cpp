@@ -1,6 +1,7 @@
 #include "journal/backup_writer.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <ranges>
 #include <string_view>
 #include <utility>
@@ -156,8 +157,14 @@ void BackupWriter::remove_old(std::vector<std::string> names) {
   const bool is_among_kept = std::ranges::contains(names | std::views::take(plan_.keep), name_);
   std::erase(names, name_);
   std::ranges::reverse(names);
+  // A file with a damaged header must not take the place of a sound one.
+  const auto recognize = [](std::span<const std::byte> beginning) {
+    SnapshotHeader header;
+    const bool is_sound = get(beginning, header) == HeaderKind::kSound;
+    return is_sound ? std::optional(completeness_in_header(beginning)) : std::nullopt;
+  };
   prune_backups({files_, std::move(names), is_among_kept ? plan_.keep - 1 : plan_.keep, best_,
-                 kHeaderBytes, completeness_in_header},
+                 kHeaderBytes, recognize},
                 [self = shared_from_this()](const absl::Status& status) { self->finish(status); });
 }
 

@@ -141,6 +141,13 @@ TEST_F(BackupWriterTest, AFileThatCannotBeReadStaysAndIsNotCounted) {
   EXPECT_EQ(disk_.names(), (Names{name(2), name(3), name(4)}));
 }
 
+TEST_F(BackupWriterTest, AFileWithADamagedHeaderStaysAndIsNotCounted) {
+  for (const std::uint64_t round : {1, 2}) ASSERT_TRUE(back_up(round).ok());
+  disk_.put(name(2), Bytes(10));
+  ASSERT_TRUE(back_up(3).ok());
+  EXPECT_EQ(disk_.names(), (Names{name(1), name(2), name(3)}));
+}
+
 TEST_F(BackupWriterTest, AStaleBackupDoesNotReplaceACompleteOneOfItsRound) {
   plan_.keep = 1;
   back_up_as(Completeness::kKnownStale, 1);
