@@ -103,8 +103,9 @@ TEST_F(BackupWriterTest, KeepsTheNewestAndTouchesNoOtherFile) {
 }
 
 TEST_F(BackupWriterTest, ANodeThatIsBehindRemovesNoLaterBackup) {
-  for (const std::uint64_t round : {50, 60}) disk_.put(name(round), {});
-  for (const std::uint64_t round : {1, 2}) ASSERT_TRUE(back_up(round).ok());
+  ASSERT_TRUE(back_up(1).ok());
+  for (const std::uint64_t round : {50, 60}) disk_.put(name(round), *disk_.content(name(1)));
+  ASSERT_TRUE(back_up(2).ok());
   EXPECT_EQ(disk_.names(), (Names{name(2), name(50), name(60)}));
 }
 
