@@ -30,7 +30,7 @@ file(CONFIGURE OUTPUT turn.cpp CONTENT "#include \"unit/protocol/replica/added_s
 file(GLOB parts CONFIGURE_DEPENDS ${protocol}/*/*.cpp)
 list(FILTER parts EXCLUDE REGEX "/(values|recording)/[^/]+$|/replica/turn.cpp$")
 synod_add_test(synod_unit_protocol_added_step LABEL unit
-  SOURCES replica/added_step_test.cpp support.cpp ${CMAKE_CURRENT_BINARY_DIR}/turn.cpp ${parts}
+  SOURCES replica/added_step_test.cpp support.cpp ${parts} ${CMAKE_CURRENT_BINARY_DIR}/turn.cpp
   DEPENDS synod::protocol absl::function_ref)
 set_target_properties(synod_unit_protocol_added_step PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/turn.cpp ${parts} PROPERTIES UNITY_GROUP parts)
