@@ -128,23 +128,30 @@ std::vector<Id> Leaders::counter_inputs(std::size_t ballot, const Entries& propo
   return inputs;
 }
 
+namespace {
+
 // Any stretch of the rounds that one life has accepted at one ballot may come as one message.
+void add_stretches(const Setup& setup, const Key& heard, std::size_t acceptor, std::size_t life,
+                   std::size_t ballot, std::vector<Counter::OnAcceptance>& votes) {
+  const char name = name_of(acceptor);
+  for (std::size_t first = 0; first < kRoundsMax; ++first) {
+    for (std::size_t last = first; last < kRoundsMax; ++last) {
+      if ((heard[acceptor] & heard_bit(life, ballot, last)) == 0) break;
+      const auto count = static_cast<std::uint32_t>(last - first + 1);
+      const Acceptance acceptance{setup.ballots[ballot], round_at(first), count, {}};
+      votes.push_back({node_of(name), incarnation_of(name, life), acceptance});
+    }
+  }
+}
+
+}  // namespace
+
 std::vector<Counter::OnAcceptance> acceptances_in(const Setup& setup, const Key& heard) {
   std::vector<Counter::OnAcceptance> votes;
-  const auto add_stretches = [&](std::size_t acceptor, std::size_t life, std::size_t ballot) {
-    const char name = name_of(acceptor);
-    for (std::size_t first = 0; first < kRoundsMax; ++first) {
-      for (std::size_t last = first; last < kRoundsMax; ++last) {
-        if ((heard[acceptor] & heard_bit(life, ballot, last)) == 0) break;
-        const auto count = static_cast<std::uint32_t>(last - first + 1);
-        const Acceptance acceptance{setup.ballots[ballot], round_at(first), count, {}};
-        votes.push_back({node_of(name), incarnation_of(name, life), acceptance});
-      }
-    }
-  };
   for (std::size_t i = 0; i < kAcceptorsMax; ++i) {
     for (std::size_t life = 0; life < kLivesMax; ++life) {
-      for (std::size_t ballot = 0; ballot < kBallotsMax; ++ballot) add_stretches(i, life, ballot);
+      for (std::size_t ballot = 0; ballot < kBallotsMax; ++ballot)
+        add_stretches(setup, heard, i, life, ballot, votes);
     }
   }
   return votes;

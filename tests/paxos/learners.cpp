@@ -54,14 +54,22 @@ std::optional<std::string> fault_of(const PlacedRun& chosen, const RunTable& tab
   return std::nullopt;
 }
 
+// Each stretch of these entries, as one message could carry it.
+std::vector<PlacedRun> stretches_of(const Ballot& ballot, const Entries& entries) {
+  std::vector<PlacedRun> runs;
+  for (std::size_t first = 0; first < kRoundsMax; ++first) {
+    for (std::size_t end = first + 1; end <= end_of_stretch(entries, first); ++end)
+      runs.push_back(run_of(ballot, entries, first, end));
+  }
+  return runs;
+}
+
 std::optional<std::string> fault_of(const Ballot& ballot, const Entries& chosen,
                                     const RunTable& table) {
-  for (std::size_t first = 0; first < kRoundsMax; ++first) {
-    for (std::size_t end = first + 1; end <= end_of_stretch(chosen, first); ++end) {
-      for (const bool is_retried : {false, true}) {
-        const auto fault = fault_of(run_of(ballot, chosen, first, end), table, is_retried);
-        if (fault.has_value()) return words(*fault, is_retried ? ", if all have one id." : ".");
-      }
+  for (const PlacedRun& run : stretches_of(ballot, chosen)) {
+    for (const bool is_retried : {false, true}) {
+      const auto fault = fault_of(run, table, is_retried);
+      if (fault.has_value()) return words(*fault, is_retried ? ", if all have one id." : ".");
     }
   }
   return std::nullopt;
@@ -98,6 +106,12 @@ std::optional<std::string> Learners::check_listener(const State& state, const Hi
 
   std::optional<std::string> fault;
   std::vector<Choice> unreported = judge.choices();
+  const auto is_choice_of = [this](std::size_t round, auto entry, const Ballot& ballot) {
+    return [this, round, entry, ballot](const Choice& choice) {
+      return choice.round == round && choice.entry == entry &&
+             instance_.ballots[choice.ballot] == ballot;
+    };
+  };
   const auto goes_on = [&](const Steps<Audience>::Step& step, const auto& trail) {
     if (fault.has_value()) return false;
     if (!step.complaint.empty()) {
@@ -105,10 +119,7 @@ std::optional<std::string> Learners::check_listener(const State& state, const Hi
     }
     const auto& [chosen, ballots] = step.output;
     for (std::size_t round = 0; round < kRoundsMax; ++round) {
-      const auto is_reported = [&](const Choice& choice) {
-        return choice.round == round && choice.entry == chosen[round] &&
-               instance_.ballots[choice.ballot] == ballots[round];
-      };
+      const auto is_reported = is_choice_of(round, chosen[round], ballots[round]);
       std::erase_if(unreported, is_reported);
       if (chosen[round] == 0 || std::ranges::any_of(judge.choices(), is_reported)) continue;
       fault = words("No quorum has chosen ", entry_name(chosen[round]), " in round ", round + 1,
@@ -129,13 +140,8 @@ std::optional<std::string> Learners::check_listener(const State& state, const Hi
 std::vector<Id> Learners::listener_inputs(const State& state, const Key& heard) {
   std::vector<Id> inputs;
   for (std::size_t ballot = 0; ballot < instance_.ballots.size(); ++ballot) {
-    const Entries& proposed = state.proposed[ballot];
-    for (std::size_t first = 0; first < kRoundsMax; ++first) {
-      for (std::size_t end = first + 1; end <= end_of_stretch(proposed, first); ++end) {
-        const PlacedRun run = run_of(instance_.ballots[ballot], proposed, first, end);
-        inputs.push_back(audiences_.input_id(Audience::OnPropose{run}));
-      }
-    }
+    for (const PlacedRun& run : stretches_of(instance_.ballots[ballot], state.proposed[ballot]))
+      inputs.push_back(audiences_.input_id(Audience::OnPropose{run}));
   }
   for (const Audience::OnAcceptance& vote : acceptances_in(instance_, heard)) {
     inputs.push_back(audiences_.input_id(vote));

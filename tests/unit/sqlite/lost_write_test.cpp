@@ -440,12 +440,12 @@ void expect_whole_or_found(const History& history, std::size_t now, std::size_t 
 
 TEST(SqliteLostFile, AnyOneThatIsLostOrOlderLeavesAWholeCommitOrIsFound) {
   const History history;
+  const std::vector<std::pair<std::string, bool>> files = {
+      {"", false}, {"", true}, {"-wal", true}, {"-shm", true}, {"-versions", true}};
   for (std::size_t now = 0; now < history.images.size(); ++now) {
     for (std::size_t then = 0; then <= now; ++then) {
-      for (const auto& [suffix, is_new_file] : std::vector<std::pair<std::string, bool>>{
-               {"", false}, {"", true}, {"-wal", true}, {"-shm", true}, {"-versions", true}}) {
+      for (const auto& [suffix, is_new_file] : files)
         expect_whole_or_found(history, now, then, suffix, is_new_file);
-      }
     }
   }
 }

@@ -43,8 +43,9 @@ struct CommitById {
 [[nodiscard]] inline CommitById judge_commit_by_id(const CommitRun& commit, RoundNum round,
                                                    RoundNum to, const RunTable::Stretch& accepted) {
   using enum CommitById::Verdict;
-  SYNOD_CHECK(commit.first <= round && round < to && to.above(commit.first) <= commit.ids.size(),
-              "the commit names these rounds");
+  const bool is_named =
+      commit.first <= round && round < to && to.above(commit.first) <= commit.ids.size();
+  SYNOD_CHECK(is_named, "the commit names these rounds");
   const HeldRun* const held = accepted.run;
   const RoundNum end = std::min(to, accepted.end);
   if (held == nullptr || held->coord < commit.coord) return {kMissing, end};
