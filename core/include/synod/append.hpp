@@ -53,8 +53,10 @@ enum class AppendErrorKind : std::uint8_t {
   kTooLarge,        // Larger than Limits::entry_bytes_max.
   kUnacceptable,    // The node's own voter refused.
   kAlreadyApplied,  // The entry took effect, but this node does not know its outcome.
+  kReused,          // Another entry has taken effect with this key, or this number of a session.
+  kKeyOutOfDate,    // The key's date is before what the cluster remembers, or in the future.
 };
-constexpr AppendErrorKind last_of(AppendErrorKind) { return AppendErrorKind::kAlreadyApplied; }
+constexpr AppendErrorKind last_of(AppendErrorKind) { return AppendErrorKind::kKeyOutOfDate; }
 
 // What the node knows about the effect of an entry whose append failed.
 enum class Fate : std::uint8_t {

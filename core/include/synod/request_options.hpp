@@ -90,6 +90,7 @@ struct AppendOptions {
   StateVersion needs_version = 0;
 
   [[nodiscard]] Fate fate_if_refused() const {
+    if (!key.empty()) return Fate::kUnknown;  // It may be a repeat.
     return session.has_value() ? session->fate_if_refused() : Fate::kDidNotHappen;
   }
 
@@ -97,6 +98,12 @@ struct AppendOptions {
   OrderedStreamPtr stream = nullptr;
   // Null: the server itself appends. A port of your own names its client here.
   CallerPtr caller = nullptr;
+  // Of all appends of one user with this key, at most one takes effect. A repeat gets its outcome.
+  // Empty: the append has no key. Prefer a UUID of version 7, which tells its age.
+  std::string key = {};
+  // With `key`, for a port of your own: a hash of the request from which it made the entry. A
+  // repeat is then also recognised if another release gives that request other bytes.
+  std::uint64_t request_hash = 0;
 };
 
 enum class Consistency : std::uint8_t {
