@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <memory>
+#include <optional>
 #include <span>
 #include <tuple>
 #include <vector>
@@ -14,6 +15,7 @@
 #include <synod/bytes.hpp>
 #include <synod/caller.hpp>
 #include <synod/cluster.hpp>
+#include <synod/detail/entry_key.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -38,10 +40,14 @@ inline constexpr ComponentTag kMembershipTag = 2;
 inline constexpr ComponentTag kUpgradeTag = 255;
 
 struct Entry {
+  // In the first byte of an envelope, it says that a key follows.
+  static constexpr std::uint8_t kKeyBit = 0x80;
+
   EntryId id;
   EntryKind kind = EntryKind::kNoop;
-  // The payload begins with an envelope, which names the caller. Only entries for a state that asks
-  // have one, and those that open a user's session. It needs kEnvelopeFormat.
+  // The payload begins with an envelope, which names the caller and the key. Only entries with a key
+  // or for a state that asks have one, and those that open a user's session. It needs
+  // kEnvelopeFormat.
   bool has_envelope = false;
   ComponentTag tag = 0;
   // The origin no longer needs the outcomes of its entries below this number, so the table may
@@ -57,8 +63,15 @@ struct Entry {
   [[nodiscard]] Payload shared_content() const;
   // Without an envelope, the caller is unknown.
   [[nodiscard]] Caller caller() const;
+  // Whether its append had an AppendOptions::key.
+  [[nodiscard]] bool has_key() const {
+    return has_envelope && payload.size() > 0 &&
+           (std::to_integer<std::uint8_t>(payload.bytes()[0]) & kKeyBit) != 0;
+  }
+  // Requires: has_key().
+  [[nodiscard]] EntryKey key() const;
   // Puts the content into an envelope.
-  void enclose(const Caller& from);
+  void enclose(const Caller& from, const std::optional<EntryKey>& with = std::nullopt);
 
   [[nodiscard]] bool is_marker() const { return kind == EntryKind::kNoop && tag == kMarkerTag; }
   [[nodiscard]] bool is_upgrade() const {

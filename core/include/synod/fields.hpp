@@ -72,6 +72,14 @@ struct PrefixedText {
   SYNOD_PRINTED(bytes);
 };
 
+// The same for a list.
+template <class Item>
+struct PrefixedList {
+  std::vector<Item> items;
+
+  friend bool operator==(const PrefixedList&, const PrefixedList&) = default;
+};
+
 // An origin with its encoding. A run has few origins, so each is encoded and decoded once.
 class LastOrigin {
  public:
@@ -145,6 +153,12 @@ class FieldWriter {
     if (text.bytes.size() == 0) return;
     out_.u8(0);
     put(text.bytes);
+  }
+  template <class Item>
+  void put(const PrefixedList<Item>& list) {
+    if (list.items.empty()) return;
+    out_.u8(0);
+    put(list.items);
   }
   void put(const Entry& entry) {
     put_entry(entry, [this](const EntryId& id) { put(id); });
@@ -357,6 +371,14 @@ class FieldReader {
   void get(Payload& payload) { payload = payloads_.take(bytes_of_field()); }
   void get(std::string& text) { text = in_.text(std::min(limits_.text_bytes, spare())); }
   void get(PrefixedText& text);
+  template <class Item>
+  void get(PrefixedList<Item>& list) {
+    list.items.clear();
+    if (ByteReader(in_).u8() != 0) return;
+    (void)in_.u8();
+    get(list.items);
+    if (list.items.empty()) in_.fail();
+  }
   void get(Entry& entry);
   void get(EntryRun& entries);
   void get(GenesisMap& map);

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <tuple>
 #include <variant>
 #include <vector>
@@ -31,6 +32,14 @@ enum class EntryFate : std::uint8_t {
   // In these cases no copy takes effect any more, and the table has forgotten whether one did:
   kReleased,  // Its origin released it.
   kUnknown,   // Its row is gone.
+};
+
+// What the table knows of an entry by its content and its key, once its number has a fate.
+struct Recollection {
+  bool is_reused = false;       // Another entry took effect with its number or its key.
+  bool is_out_of_date = false;  // Its key may be forgotten.
+  std::optional<Payload> outcome = {};
+  SYNOD_PRINTED(is_reused, is_out_of_date, outcome);
 };
 
 // --- What changes the table: the payload of a kOrigin entry --------------------------------------

@@ -376,6 +376,7 @@ class Replica {
                                                   std::string_view user = {}) const;
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   [[nodiscard]] std::string_view user_of(const OriginId& origin) const;
+  [[nodiscard]] Recollection recall(const Entry& entry) const;
   // Whether `id` is a member, as far as this node has applied the log, or one of its `peers`.
   [[nodiscard]] bool knows(NodeId id) const;
   // The latest inputs, in parts that never change (ADR 46). Empty if the replica records nothing.

@@ -113,12 +113,15 @@ struct ReplicaStatus {
   RoundNum pledged = RoundNum(0);
   // The members that a decoration has found slow, by ascending id. This node may be one of them.
   std::vector<NodeId> slow = {};
+  std::uint64_t keys = 0;  // How many keys of appends the cluster remembers.
+  // It has forgotten no key that is dated this late, counted from 1970. Zero: it has forgotten none.
+  Duration keys_held_from = Duration::zero();
   SYNOD_PRINTED(id, incarnation, standing, participation, passive_reason, participation_detail,
                 cluster_id, version, supported, applied, durably_applied, highest_seen, leader,
                 promised, mandate, has_lease, concurrency, queued_appends, rounds_in_flight,
                 write_time, cluster, members_detail, silent, further_losses, sessions, log_digest,
                 snapshots, is_unsure, floor, is_state_stuck, is_resting, failure, divergence,
-                void_rounds, pledged, slow);
+                void_rounds, pledged, slow, keys, keys_held_from);
 };
 
 // Valid until the next step() of the replica.

@@ -62,6 +62,10 @@ enum class SkipReason : std::uint8_t {
   kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
   kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
   kVoid,      // No node could apply it, so an operator has skipped it. Its number is closed.
+  kKeyRepeat,     // The same entry took effect with its key. Its number counts as one that did.
+  kKeyReused,     // Another entry took effect with its key. Its number is closed.
+  kKeyOutOfDate,  // Its key is so old that it may be forgotten. Its number is closed.
+  kNoRoomForKey,  // Its key has no date, and too many such keys must stay. A copy may take effect.
 };
 
 // Not for applications. No session keeps a longer outcome, so each node may cut it differently.

@@ -1,6 +1,7 @@
 // The way of a call through a HostedNode: from the inbox to the runner, and from there to its
 // handler.
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <utility>
 #include <variant>
@@ -12,6 +13,36 @@
 
 namespace synod {
 
+namespace {
+
+// An earlier append may have taken effect with the same key, whatever became of this entry.
+void allow_for_repeat(RunResult& result) {
+  std::optional<AppendError> error = append_error(result.first.status());
+  if (!error || error->fate != Fate::kDidNotHappen || error->kind == AppendErrorKind::kReused)
+    return;
+  error->fate = Fate::kUnknown;
+  result.first = to_status(*error);
+}
+
+// Once such a key is forgotten, all keys of its user would be out of date until its time has come.
+void refuse_keys_of_the_future(PendingAppends& appends) {
+  const auto latest = std::chrono::ceil<std::chrono::milliseconds>(
+      std::chrono::system_clock::now().time_since_epoch() + std::chrono::minutes(1));
+  using Invalid = PendingAppends::Invalid;
+  for (std::size_t place = 0; place < appends.entries.size(); ++place) {
+    const EntryKey key = appends.entries[place].key();
+    if (!key.is_dated || key.date() <= latest) continue;
+    const auto at = std::ranges::lower_bound(appends.invalid, place, {}, &Invalid::place);
+    if (at != appends.invalid.end() && at->place == place) continue;
+    appends.invalid.insert(at, {place,
+                                "the date of the key is more than a minute ahead of this node's "
+                                "clock: check the clocks of both machines",
+                                AppendErrorKind::kKeyOutOfDate});
+  }
+}
+
+}  // namespace
+
 // The callers of pending appends. It lives until their last handler has run.
 class HostedNode::Calls final : public AppendCallers, public std::enable_shared_from_this<Calls> {
  public:
@@ -19,6 +50,7 @@ class HostedNode::Calls final : public AppendCallers, public std::enable_shared_
       : appends(std::move(given)), began(now), node_(node) {}
 
   void end(std::size_t place, RunResult&& result) override {
+    if (!result.first.ok() && !appends->options.key.empty()) allow_for_repeat(result);
     // The turn's time saves a reading of the clock.
     const Timestamp now = node_.runner_ != nullptr ? node_.runner_->time_of_turn() : Timestamp();
     node_.record_.on_appends_ended(result.first.status(), std::max(now, began).since(began),
@@ -120,13 +152,14 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
   if (count == 0) return complete(*calls, 0, {AppendReceipt()});
   if (takes_requests() && all.invalid.empty()) all.finish_entry();
   label_entries(all);
+  if (!all.options.key.empty()) refuse_keys_of_the_future(all);
   AppendRun run(terms_for(all.options), std::move(all.entries), calls, 0);
-  for (const auto& [place, why] : all.invalid) {
+  for (const auto& [place, why, kind] : all.invalid) {
     if (const std::size_t valid = place - (count - run.size()); valid > 0)
       pass_on(all, run.take_front(valid), count);
     const Fate fate = all.options.fate_if_refused();
     refuse_first(run, all.options,
-                 {.kind = AppendErrorKind::kInvalid, .fate = fate, .detail = why});
+                 {.kind = kind, .fate = fate, .detail = why});
   }
   pass_on(all, std::move(run), count);
 }

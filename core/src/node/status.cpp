@@ -33,6 +33,7 @@ absl::StatusCode code_of(AppendErrorKind kind) {
     case AppendErrorKind::kDecoration:
     case AppendErrorKind::kSessionEnded:
     case AppendErrorKind::kReleased:
+    case AppendErrorKind::kKeyOutOfDate:
       return absl::StatusCode::kFailedPrecondition;
     case AppendErrorKind::kUnacceptable:
       return absl::StatusCode::kPermissionDenied;
@@ -42,6 +43,7 @@ absl::StatusCode code_of(AppendErrorKind kind) {
       return absl::StatusCode::kDeadlineExceeded;
     case AppendErrorKind::kInvalid:
     case AppendErrorKind::kTooLarge:
+    case AppendErrorKind::kReused:
       return absl::StatusCode::kInvalidArgument;
     case AppendErrorKind::kAlreadyApplied:
       return absl::StatusCode::kAlreadyExists;

@@ -20,6 +20,12 @@ void refuse_append(AppendRequest& request, AppendError error) {
   if (request.done) request.done(to_status(error));
 }
 
+void refuse_key(AppendRequest request) {
+  refuse_append(request, {.kind = AppendErrorKind::kOverloaded,
+                          .detail = "the cluster's format has no keys yet: try another node, and "
+                                    "run `synod upgrade` once all nodes have the new program"});
+}
+
 }  // namespace
 
 void Upgrades::ask(Done done) {
@@ -138,6 +144,7 @@ void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
                 waiting_bytes_ -= waiting->entry.payload.size();
                 if (cancellation != nullptr && !waiting->done) return;  // It was cancelled.
                 if (Entry& entry = waiting->entry; read.ok() && !has_envelopes()) {
+                  if (entry.has_key()) return refuse_key(std::exchange(*waiting, {}));
                   entry.payload = entry.shared_content();
                   entry.has_envelope = false;
                 }

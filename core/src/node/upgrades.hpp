@@ -22,8 +22,8 @@ class Upgrades {
   void ask(Done done);
   void upgrade(Done done);
   // Passes each append to the runner, once the cluster has the version that its entry needs. If the
-  // cluster's format has no envelopes, the entry loses its own. The caller must keep `cancellation`
-  // alive.
+  // cluster's format has no envelopes, the entry loses its own, or is refused if it has a key. The
+  // caller must keep `cancellation` alive.
   void append(AppendRun&& run, Cancellation* cancellation = nullptr);
   void append(AppendRequest&& request, Cancellation* cancellation = nullptr) {
     append(AppendRun(std::move(request)), cancellation);

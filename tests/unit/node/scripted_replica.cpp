@@ -93,6 +93,7 @@ EntryFate Replica::fate_of(const EntryId& id) const {
   return found == testing::script().fates.end() ? EntryFate::kOpen : found->second;
 }
 std::optional<Payload> Replica::outcome_of(const EntryId&) const { return std::nullopt; }
+Recollection Replica::recall(const Entry&) const { return {}; }
 std::optional<OriginId> Replica::origin_of(std::uint64_t nonce, std::string_view) const {
   const auto found = testing::script().rows.find(nonce);
   return found == testing::script().rows.end() ? std::nullopt : std::optional(found->second);

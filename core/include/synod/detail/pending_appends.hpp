@@ -32,6 +32,7 @@ class PendingAppends {
   struct Invalid {
     std::size_t place;
     std::string why;
+    AppendErrorKind kind = AppendErrorKind::kInvalid;
   };
 
   virtual ~PendingAppends() = default;
@@ -55,7 +56,7 @@ class PendingAppends {
       return std::tie(of.rounds, of.importance, of.timeout, of.retry, of.until_certain,
                       of.certain_within, of.needs_version, of.stream);
     };
-    if (shared(options) != shared(next)) return false;
+    if (shared(options) != shared(next) || options.key.empty() != next.key.empty()) return false;
     if (!options.session || !next.session) return !options.session && !next.session;
     const SessionEntry& first = *options.session;
     return first.session == next.session->session && options.caller == next.caller &&

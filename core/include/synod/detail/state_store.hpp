@@ -21,6 +21,7 @@ inline constexpr std::uint64_t kHeadRow = 0;      // Begins with the round, as a
 inline constexpr std::uint64_t kFieldsRow = 1;    // Absent while a snapshot is loaded.
 inline constexpr std::uint64_t kDistrustRow = 2;  // Present if a majority found the data wrong.
 inline constexpr std::uint64_t kNameRow = 3;      // The seal of all rows follows the name.
+inline constexpr std::uint64_t kSilenceRow = 4;   // The sessions' countdowns, from format 11 on.
 inline constexpr std::uint64_t kOriginRows = 16;  // Plus the round that names the origin.
 
 // A no-op with this tag holds a stamp (Database::make_stamp()).

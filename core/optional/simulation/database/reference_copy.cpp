@@ -13,9 +13,12 @@
 namespace synod::simulation {
 namespace {
 
-// The sum of these does not depend on the order of the rows.
-std::uint64_t print_of_row(std::uint64_t key, const Payload& value) {
-  return mix(key + synod::fingerprint(value.bytes()));
+std::uint64_t print_of_table(const protocol::Origins& table) {
+  std::uint64_t print = synod::fingerprint(to_payload(table).bytes());
+  for (const HeadRow& row : table.keys().rows()) {
+    print += mix(row.key + synod::fingerprint(row.value.bytes()));
+  }
+  return print;
 }
 
 absl::Status error_unless_empty(std::string_view failure) {
@@ -64,9 +67,9 @@ void ReferenceCopy::add(Round round) {
   if (added.result.outcome.has_value() && origins_.is_session(added.entry.id.origin)) {
     origins_.keep_outcome(added.entry.id, *added.result.outcome);
   }
-  for (const RoundNum origin : origins_.rounds()) {
-    added.origins += print_of_row(protocol::key_of_origin(origin), origins_.bytes_of_row(origin));
-  }
+  if (!added.skipped.has_value())
+    origins_.remember(added.entry, added.result.outcome.transform(&Payload::bytes), copy_.format);
+  added.origins = print_of_table(origins_);
 }
 
 absl::StatusOr<ReferenceCopy::Result> ReferenceCopy::apply(Copy& copy, RoundNum round, bool shows) {
@@ -162,12 +165,16 @@ void ReferenceCopy::compare(NodeId node, After after, const HeadRows& rows, std:
 }
 
 std::string ReferenceCopy::difference_of_rows(const HeadRows& rows, Round& known) const {
-  std::uint64_t origins = 0;
-  for (const auto& [key, value] : rows) origins += key < kOriginRows ? 0 : print_of_row(key, value);
-  if (origins != known.origins) return "another table of origins";
+  std::vector<HeadRow> listed;
+  for (const auto& [key, value] : rows) {
+    if (key == kHeadRow || key >= kSilenceRow) listed.push_back({key, value});
+  }
+  const std::optional<protocol::StoredHead> stored = protocol::decode_rows(listed);
+  if (stored.has_value() && print_of_table(stored->head.origins) != known.origins)
+    return "another table of origins";
   const std::span<const std::byte> bytes = rows.at(kHeadRow).bytes();
   auto head = protocol::decode_head(round_of(rows), bytes.subspan(sizeof(std::uint64_t)));
-  if (!head || head->digest != known.log_digest || head->time_step != known.time_step)
+  if (!stored || !head || head->digest != known.log_digest || head->time_step != known.time_step)
     return "another head";
   head->attempts = 0;  // It depends on when the node's state moved to a database.
   const std::uint64_t print = synod::fingerprint(protocol::encode_head(*head));

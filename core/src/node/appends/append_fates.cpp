@@ -14,6 +14,9 @@ namespace {
 // The shortest pause between searches for overdue appends: each search visits all waiters.
 constexpr Duration kOverdueSearchPause = std::chrono::milliseconds(1);
 constexpr const char* kLastAttempt = "the last attempt failed: ";
+constexpr const char* kNoRoomForKeys =
+    "the cluster holds as many keys without a date as it can: try again in some minutes, or use "
+    "UUIDs of version 7 as keys";
 
 // Until when the node asks the log for the entry's fate. Requires: `terms` has a deadline.
 Timestamp certain_by(const AppendTerms& terms) {
@@ -62,7 +65,12 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   WaiterSlot slot = waiters_.begin_at(entries[0].id);
   if (slot == kNoWaiter) return round.next();
   const std::span<const Entry> waiting = waiters_[slot].entries();
-  const std::size_t count = std::min<std::uint64_t>(waiting.size(), applied.end.above(round));
+  std::size_t count = std::min<std::uint64_t>(waiting.size(), applied.end.above(round));
+  if (!waiters_[slot].own) count = count_not_displaced(waiting.first(count), entries);
+  if (count == 0) {
+    end_all_by_fate(entries[0].id);
+    return round.next();
+  }
   SYNOD_CHECK(entries[count - 1].id == waiting[count - 1].id, "Both runs count alike.");
   if (count < waiting.size()) SYNOD_MARK("runner.part-of-a-run-takes-effect");
   while (slot != kNoWaiter) {
@@ -79,13 +87,36 @@ void AppendFates::on(const protocol::AppliedRun& applied) {
   return round.plus(count);
 }
 
+// A client may have given the same number to another entry, at another node.
+std::size_t AppendFates::count_not_displaced(std::span<const Entry> waiting,
+                                             const Entry* applied) const {
+  for (std::size_t place = 0; place < waiting.size(); ++place) {
+    const Entry& entry = waiting[place];
+    if (entry.payload != applied[place].payload && shared_.replica->recall(entry).is_reused)
+      return place;
+  }
+  return waiting.size();
+}
+
+void AppendFates::end_all_by_fate(const EntryId& id) {
+  for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
+    end_by_fate(slot);
+  }
+}
+
 void AppendFates::on_skipped(const protocol::AppliedRun& applied) {
   SYNOD_CHECK(applied.end == applied.first.next(), "A round that is skipped is a run of one.");
   const EntryId& id = applied.held.at(applied.first).id;
   // The node lost its row before this round. Appends retries the entries that name that row.
   if (id.origin == row_.id() && applied.skipped == SkipReason::kNoOrigin) return row_.doubt();
   for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
-    applied.skipped == SkipReason::kVoid ? end_as_void(slot, applied.first) : end_by_fate(slot);
+    if (applied.skipped == SkipReason::kVoid) {
+      end_as_void(slot, applied.first);
+    } else if (applied.skipped == SkipReason::kNoRoomForKey) {
+      complete(slot, {.kind = AppendErrorKind::kOverloaded, .detail = kNoRoomForKeys});
+    } else {
+      end_by_fate(slot);
+    }
   }
 }
 
@@ -110,11 +141,7 @@ void AppendFates::on_origin_change(const Entry& entry) {
   if (closed == nullptr) {
     return;
   }
-  for (const EntryId& id : closed->ids) {
-    for (WaiterSlot slot = waiters_.isolate(id); slot != kNoWaiter; slot = waiters_.find(id)) {
-      end_by_fate(slot);
-    }
-  }
+  for (const EntryId& id : closed->ids) end_all_by_fate(id);
 }
 
 void AppendFates::end_by_fate(WaiterSlot slot) {
@@ -122,10 +149,16 @@ void AppendFates::end_by_fate(WaiterSlot slot) {
   SYNOD_CHECK(waiter.size() == 1, "Each entry has a fate of its own.");
   const EntryId id = waiter.id();
   const EntryFate fate = shared_.replica->fate_of(id);
+  Recollection known = shared_.replica->recall(waiter.entry());
+  if (fate == EntryFate::kHappened || fate == EntryFate::kClosed) {
+    if (known.is_reused)
+      return complete(slot, {.kind = AppendErrorKind::kReused, .fate = Fate::kDidNotHappen});
+    if (known.is_out_of_date) return complete(slot, {.kind = AppendErrorKind::kKeyOutOfDate});
+  }
   switch (fate) {
     case EntryFate::kHappened: {
       AppendReceipt receipt{id, {}, {}, true};
-      receipt.kept_outcome = shared_.replica->outcome_of(id);
+      receipt.kept_outcome = std::move(known.outcome);
       return (void)complete(slot, 1, std::move(receipt));
     }
     case EntryFate::kClosed: {
@@ -184,7 +217,9 @@ void AppendFates::tell_callers() {
 void AppendFates::end(WaiterSlot slot, AppendError error) {
   AppendWaiter& waiter = waiters_[slot];
   SYNOD_CHECK(waiter.size() == 1, "Each append has an error of its own.");
-  error.fate = fate_of_all(error.fate, waiter.possible);
+  // The leader has this verdict from the log, so it holds for every attempt.
+  error.fate = error.kind == AppendErrorKind::kReused ? Fate::kDidNotHappen
+                                                      : fate_of_all(error.fate, waiter.possible);
   // No retry cures a refusal by the leader's voter, so a client would be left with an unknown fate.
   const bool is_last_word = waiter.own || (error.kind == AppendErrorKind::kUnacceptable &&
                                            waiter.terms.on_behalf_of == NodeId(0));

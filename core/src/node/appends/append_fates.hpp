@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include <synod/decoration.hpp>
@@ -68,6 +69,10 @@ class AppendFates {
   // Ends the appends that took effect in `round` and the next ones, as far as they form a run.
   // Returns the round after them.
   [[nodiscard]] RoundNum complete_from(const protocol::AppliedRun& applied, RoundNum round);
+  // How many of `waiting` come before the first whose number went to another entry of `applied`.
+  [[nodiscard]] std::size_t count_not_displaced(std::span<const Entry> waiting,
+                                                const Entry* applied) const;
+  void end_all_by_fate(const EntryId& id);
   void on_skipped(const protocol::AppliedRun& applied);
   RunResult& complete(WaiterSlot slot, std::size_t count, AppendReceipt&& first);
   void cancel(AppendWaiter& waiter, Fate fate);

@@ -140,23 +140,28 @@ void Learner::warn_of_sessions(const Entry& entry) {
 }
 
 Duration Learner::shortest_timeout() const {
-  return std::min(origins_.sessions().shortest_timeout, state_.shortest_timeout());
+  return std::min({origins_.sessions().shortest_timeout, origins_.keys().shortest_timeout(),
+ state_.shortest_timeout()});
 }
 
-[[gnu::noinline]] std::optional<Payload> Learner::keep_outcome(const EntryId& id) {
+[[gnu::noinline]] std::optional<Payload> Learner::keep_outcome(const Entry& entry,
+                                                               bool is_of_session) {
   Bytes bytes = take_buffer<std::byte>();
-  if (!state_.save_outcome(bytes)) return std::nullopt;
-  Payload outcome = Payload::copy_of(bytes);
+  const bool is_saved = state_.save_outcome(bytes);
+  origins_.remember(entry, is_saved ? std::optional(std::span<const std::byte>(bytes)) : std::nullopt,
+                    version_.format);
+  std::optional<Payload> outcome;
+  if (is_saved && is_of_session)
+    origins_.keep_outcome(entry.id, outcome.emplace(Payload::copy_of(bytes)));
   give_buffer(bytes);
-  origins_.keep_outcome(id, outcome);
   return outcome;
 }
 
 // The state has only its last outcome, and an entry with another tag may raise the version.
 inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const Entry> entries) {
-  if (entries.size() == 1 || plan.admission.is_of_session()) return 1;
+  if (entries.size() == 1 || plan.admission.is_of_session() || entries.front().has_key()) return 1;
   std::size_t size = 1;
-  while (size < entries.size() && entries[size].tag == entries.front().tag) ++size;
+  while (size < entries.size() && entries[size].tag == entries.front().tag && !entries[size].has_key()) ++size;
   return size;
 }
 
@@ -166,10 +171,11 @@ inline RunApplied Learner::give_to_state(const Plan& plan, std::span<const Entry
   RunApplied run = state_.apply_run(step.round, entries);
   const std::span<const Entry> applied = entries.first(run.count);
   count_applied(applied);
-  const bool keeps_outcome =
+  const bool is_of_session =
       !applied.empty() && origins_.took_effect(plan.admission, applied_, applied);
   step.round = applied_;
-  if (run.count == entries.size() && keeps_outcome) step.outcome = keep_outcome(entries.back().id);
+  if (run.count == entries.size() && (is_of_session || entries.back().has_key()))
+    step.outcome = keep_outcome(entries.back(), is_of_session);
   return run;
 }
 
@@ -233,7 +239,10 @@ RunApplied Learner::apply(const Plan& plan, std::span<const Entry> entries, Step
   SYNOD_CHECK(applied_.plus(entries.size()) < plan.end, "rounds are applied as planned");
   const Entry& first = entries.front();
   step.round = applied_.next();
-  if (plan.admission.count() == 0) {
+  // The place of a key in the index has left the processor's caches.
+  constexpr std::size_t kKeysAhead = 4;
+  if (first.has_envelope && entries.size() > kKeysAhead) origins_.keys().prefetch(entries[kKeysAhead]);
+  if (plan.admission.count() == 0 || !origins_.allows_key_of(first)) {
     pass_over(first, step);
     if (first.is_marker() && !replaying_) step.digest = state_.digest();
     count_applied({&first, 1});

@@ -118,12 +118,13 @@ class Learner {
     return has_state() && settled(round) != nullptr ? round : RoundNum(0);
   }
   // Rounds from next() on. If there are several, their entries are of the state, have consecutive
-  // numbers of one origin, and all take effect.
+  // numbers of one origin, and all take effect, unless one is skipped for its key.
   struct Plan {
     RoundNum end;
     Origins::Admission admission;  // Of no entry: the state does not get it.
   };
-  // `entries` are those from next() on. The plan holds until apply() fails, or has done it.
+  // `entries` are those from next() on. The plan holds until apply() fails, skips a round, or has
+  // done it.
   [[nodiscard]] Plan plan(std::span<const Entry> entries);
   // What has become of a round.
   struct Step : AppliedRun::Detail {
@@ -236,7 +237,8 @@ class Learner {
   // Within the oldest run and below `end`, forgets up to `least`, and on while too many bytes stay.
   void forget_from_run(RoundNum least, RoundNum end);
   void warn_of_sessions(const Entry& entry);
-  [[nodiscard]] std::optional<Payload> keep_outcome(const EntryId& id);
+  // Returns the outcome that a session waits for.
+  [[nodiscard]] std::optional<Payload> keep_outcome(const Entry& entry, bool is_of_session);
   // How many of `entries` one step may apply. Requires: the first does not raise the version.
   [[nodiscard]] static std::size_t size_of_stretch(const Plan& plan,
                                                    std::span<const Entry> entries);

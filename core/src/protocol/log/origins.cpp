@@ -10,6 +10,8 @@ namespace synod::protocol {
 namespace {
 
 constexpr std::size_t kRunsOfRowMax = 65'536;
+// Twice as many as a session can have outcomes, because half of them may be released.
+constexpr std::size_t kPrintsOfRowMax = 2 * kOutcomeBytesMax / kOutcomeOverhead;
 
 }  // namespace
 
@@ -59,6 +61,22 @@ void Origins::Row::release_below(std::uint64_t number) {
   runs.erase(runs.begin(), first);
   if (!runs.empty()) runs.front().first = std::max(runs.front().first, low);
   outcomes.release_below(low);
+}
+
+// A client that pipelines releases one number with each entry, so released prints go in bulk.
+void Origins::Row::keep_print(const Entry& entry) {
+  std::vector<Print>& all = prints.items;
+  if (!all.empty() && all[all.size() / 2].number < low)
+    all.erase(all.begin(), std::ranges::lower_bound(all, low, {}, &Print::number));
+  if (!is_session() || entry.id.number < low || all.size() >= kPrintsOfRowMax) return;
+  all.insert(std::ranges::upper_bound(all, entry.id.number, {}, &Print::number),
+             {entry.id.number, print_of_content(entry)});
+}
+
+bool Origins::Row::has_another(const Entry& entry) const {
+  const auto found = std::ranges::lower_bound(prints.items, entry.id.number, {}, &Print::number);
+  return found != prints.items.end() && found->number == entry.id.number &&
+         found->content != print_of_content(entry);
 }
 
 std::uint64_t Origins::Row::next() const {
@@ -166,6 +184,7 @@ bool Origins::make_room(bool for_session, std::string_view user) {
 }
 
 void Origins::pass(RoundNum began, Duration passed) {
+  keys_.pass({began, passed});
   for (Row& row : rows_) {
     if (row.is_session()) row.idle.pass({began, passed});
   }
@@ -212,16 +231,30 @@ inline bool Origins::use(Row& origin, RoundNum round, const Entry& entry) {
 
 std::optional<SkipReason> Origins::admit(RoundNum round, const Entry& entry) {
   const EntryId& id = entry.id;
-  if (id.origin.is_nil()) return std::nullopt;
+  if (id.origin.is_nil()) return admit_key(nullptr, entry);
   Row* const origin = row(id.origin);
   if (origin == nullptr) {
     SYNOD_MARK("origins.entry-without-a-row");
     return SkipReason::kNoOrigin;
   }
-  const std::optional<SkipReason> reason = origin->judge(id.number);
+  std::optional<SkipReason> reason = origin->judge(id.number);
   if (reason == SkipReason::kReleased) SYNOD_MARK("origins.entry-was-released");
+  if (!reason.has_value()) reason = admit_key(origin, entry);
   if (!reason.has_value()) origin->add(id.number, true);
   (void)use(*origin, round, entry);
+  return reason;
+}
+
+// A repeat counts as its number's effect, so that an ordered row goes on after it.
+std::optional<SkipReason> Origins::admit_key(Row* origin, const Entry& entry) {
+  if (!entry.has_key()) return std::nullopt;
+  const std::optional<SkipReason> reason = keys_.judge(entry, keys_max());
+  if (!reason.has_value()) {
+    keys_.add(entry, keys_max());
+  } else if (origin != nullptr && reason != SkipReason::kNoRoomForKey) {
+    origin->add(entry.id.number, reason == SkipReason::kKeyRepeat);
+    if (reason == SkipReason::kKeyRepeat) origin->keep_print(entry);
+  }
   return reason;
 }
 
@@ -231,6 +264,7 @@ Origins::Admission Origins::admission_of(std::span<const Entry> entries) {
   Row* const origin = admission.row_ = row(first.origin);
   if (origin == nullptr ? !first.origin.is_nil() : origin->judge(first.number).has_value())
     return {};
+  if (!allows_key_of(entries.front())) return {};
   admission.count_ = 1;
   admission.is_of_session_ = origin != nullptr && origin->is_session();
   // Otherwise a later number may have a fate already, or the first entry may end the row.
@@ -249,6 +283,7 @@ Origins::Admission Origins::admission_of(std::span<const Entry> entries) {
 
 bool Origins::took_effect(const Admission& admission, RoundNum round,
                           std::span<const Entry> entries) {
+  if (entries.front().has_key()) keys_.add(entries.front(), keys_max());
   Row* const origin = admission.row_;
   if (origin == nullptr) return false;
   origin->add(entries.front().id.number, true);
@@ -259,7 +294,8 @@ bool Origins::took_effect(const Admission& admission, RoundNum round,
 
 void Origins::refuse(RoundNum round, const Entry& entry) {
   close(entry.id);
-  (void)admit(round, entry);
+  // Without a row, nothing would keep the key of the void entry out of the table.
+  if (!entry.id.origin.is_nil()) (void)admit(round, entry);
 }
 
 bool Origins::is_session(const OriginId& origin) const {
@@ -276,6 +312,27 @@ void Origins::keep_outcome(const EntryId& id, Payload outcome) {
   Row* const origin = row(id.origin);
   if (origin != nullptr && id.number >= origin->low)
     origin->outcomes.keep(id.number, std::move(outcome));
+}
+
+void Origins::remember(const Entry& entry, std::optional<std::span<const std::byte>> outcome,
+                       std::uint8_t format) {
+  if (entry.has_key() && outcome.has_value()) keys_.keep_outcome(entry, *outcome, keys_max());
+  Row* const origin = row(entry.id.origin);
+  if (origin != nullptr && format >= kEnvelopeFormat) origin->keep_print(entry);
+}
+
+Recollection Origins::recall(const Entry& entry) const {
+  Recollection known;
+  const Row* const origin = row(entry.id.origin);
+  known.is_reused = origin != nullptr && origin->has_another(entry);
+  if (const Payload* const kept = outcome_of(entry.id); kept != nullptr && !known.is_reused)
+    known.outcome = *kept;
+  if (!entry.has_key() || known.outcome.has_value()) return known;
+  const std::optional<SkipReason> reason = keys_.judge(entry, keys_max());
+  if (reason == SkipReason::kKeyRepeat) return {.outcome = keys_.outcome_of(entry)};
+  if (fate_of(entry.id) == EntryFate::kHappened) return known;
+  return {.is_reused = reason == SkipReason::kKeyReused,
+          .is_out_of_date = reason == SkipReason::kKeyOutOfDate};
 }
 
 const Payload* Origins::outcome_of(const EntryId& id) const {
@@ -320,8 +377,9 @@ bool Origins::is_sound() const {
       last = run.last;
     }
     if (!row.outcomes.is_sound()) return false;
+    if (!std::ranges::is_sorted(row.prints.items, {}, &Print::number)) return false;
   }
-  return true;
+  return keys_.is_sound(keys_max());
 }
 
 }  // namespace synod::protocol

@@ -21,6 +21,8 @@
 #include <synod/state_machine.hpp>
 #include <synod/types.hpp>
 
+#include "protocol/log/keys.hpp"
+
 namespace synod::protocol {
 
 // By ascending number, within kOutcomeBytesMax. A client that pipelines releases one outcome with
@@ -106,6 +108,8 @@ struct OpenSessions {
 //
 // In an ordered row, the entries that took effect are always those from 1 to some number, and they
 // did so in this order (ADR 59).
+//
+// An entry that its row lets pass must also pass the table of keys, if it has a key.
 class Origins {
   struct Row;
 
@@ -120,7 +124,7 @@ class Origins {
   void obey(RoundNum round, const OriginChange& change, std::string_view user = {});
   // Returns why `entry` has no effect in `round`. Otherwise records that it took effect.
   [[nodiscard]] std::optional<SkipReason> admit(RoundNum round, const Entry& entry);
-  // Entries that admit() would let take effect, one after the other.
+  // Entries that admit() would let take effect, one after the other, until one fails by its key.
   class Admission {
    public:
     [[nodiscard]] std::size_t count() const { return count_; }
@@ -134,10 +138,15 @@ class Origins {
     bool is_of_session_ = false;
   };
   // Of the first of `entries`, and of those that follow it as the next numbers of its origin. It is
-  // valid while only took_effect() and keep_outcome() change the table.
+  // valid while only took_effect() and remember() change the table.
   [[nodiscard]] Admission admission_of(std::span<const Entry> entries);
+  // Whether admit() would find no fault with the key of `entry`.
+  [[nodiscard]] bool allows_key_of(const Entry& entry) const {
+    return !entry.has_key() || !keys_.judge(entry, keys_max()).has_value();
+  }
   // As admit(), for the next one or more entries of an admission, of which the last is in `round`.
-  // Returns whether a session waits for the outcome of that one.
+  // Returns whether a session waits for the outcome of that one. Requires: an entry with a key
+  // comes alone, and allows_key_of() it.
   [[nodiscard]] bool took_effect(const Admission& admission, RoundNum round,
                                  std::span<const Entry> entries);
   // As admit(), for an entry in a void round: closes its number instead.
@@ -153,6 +162,11 @@ class Origins {
   [[nodiscard]] bool is_process(const OriginId& origin) const;
   // Keeps the outcome of an entry that took effect, if the row has room for it.
   void keep_outcome(const EntryId& id, Payload outcome);
+  // For the entry that has just taken effect: keeps its print in its session, and its outcome with
+  // its key. No verdict depends on either. `format` is the cluster's.
+  void remember(const Entry& entry, std::optional<std::span<const std::byte>> outcome,
+                std::uint8_t format);
+  [[nodiscard]] Recollection recall(const Entry& entry) const;
   // Null if the table did not keep the outcome.
   [[nodiscard]] const Payload* outcome_of(const EntryId& id) const;
 
@@ -164,6 +178,14 @@ class Origins {
   [[nodiscard]] EntryFate fate_of(const EntryId& id) const;
   [[nodiscard]] std::size_t size() const { return rows_.size(); }
 
+  // fields() leaves the keys out, because older formats have none.
+  [[nodiscard]] const Keys& keys() const { return keys_; }
+  [[nodiscard]] Keys& keys() { return keys_; }
+  // The room for the keys of each kind. It follows from the founding, so all nodes have the same.
+  [[nodiscard]] std::uint64_t keys_max() const {
+    return kKeysForEachRow * std::clamp<std::uint64_t>(rows_max_, 1, 32'768);
+  }
+
   // Checks the invariants of a decoded table.
   [[nodiscard]] bool is_sound() const;
 
@@ -173,13 +195,33 @@ class Origins {
   [[nodiscard]] std::vector<RoundNum> rounds() const;
   [[nodiscard]] Payload bytes_of_row(RoundNum round) const;
   [[nodiscard]] bool add_row(const Payload& bytes);
+  // A step of time changes only the countdowns of the sessions, so a database keeps these apart.
+  // restore() ignores the countdown of a session that is gone, or was used since.
+  struct Silence {
+    RoundNum session;
+    Countdown idle;
+
+    static auto fields(auto& m) { return std::tie(m.session, m.idle); }
+  };
+  [[nodiscard]] std::vector<Silence> silences() const;
+  void restore(const Silence& silence);
 
   static auto fields(auto& table) { return std::tie(table.rows_max_, table.rows_); }
   friend bool operator==(const Origins& a, const Origins& b) {
-    return a.rows_max_ == b.rows_max_ && a.rows_ == b.rows_;
+    return a.rows_max_ == b.rows_max_ && a.rows_ == b.rows_ && a.keys_ == b.keys_;
   }
 
  private:
+  static constexpr std::uint64_t kKeysForEachRow = 512;
+
+  // Which entry took effect with a number of a session.
+  struct Print {
+    std::uint64_t number = 0;
+    std::uint32_t content = 0;
+
+    friend bool operator==(const Print&, const Print&) = default;
+    static auto fields(auto& print) { return std::tie(print.number, print.content); }
+  };
   // Consecutive numbers that all took effect, or were all closed.
   struct Run {
     std::uint64_t first = 0;
@@ -195,6 +237,7 @@ class Origins {
     std::uint64_t nonce = 0;
     // Since the origin's last entry. A process has the time-out zero.
     Countdown idle;
+    PrefixedList<Print> prints;  // By ascending number. Some at the front may be released.
     std::uint64_t low = 1;  // All lower numbers are released.
     std::vector<Run> runs;  // From `low` on, ascending, as few as possible.
     KeptOutcomes outcomes;
@@ -205,6 +248,9 @@ class Origins {
     void add(std::uint64_t number, bool happened);
     void add_apart(std::uint64_t number, bool happened);
     void release_below(std::uint64_t number);
+    void keep_print(const Entry& entry);
+    // Whether the row knows that the number of `entry` belongs to another one.
+    [[nodiscard]] bool has_another(const Entry& entry) const;
     [[nodiscard]] bool is_session() const { return idle.timeout > Duration::zero(); }
     [[nodiscard]] bool is_ordered() const { return name.key != key_of_row(nonce, false); }
     // These two are for an ordered row. The number that may take effect next.
@@ -216,7 +262,7 @@ class Origins {
     [[nodiscard]] std::optional<SkipReason> judge(std::uint64_t number) const;
 
     static auto fields(auto& row) {
-      return std::tie(row.user, row.name, row.nonce, row.idle, row.low, row.runs, row.outcomes);
+      return std::tie(row.user, row.name, row.nonce, row.idle, row.prints, row.low, row.runs, row.outcomes);
     }
     friend bool operator==(const Row& a, const Row& b) { return fields(a) == fields(b); }
   };
@@ -231,14 +277,17 @@ class Origins {
   }
   // What each entry does to its row, whether or not it takes effect. False if the row has ended.
   [[nodiscard]] bool use(Row& origin, RoundNum round, const Entry& entry);
+  // The verdict on the key of an entry whose number is free. `origin` may be null.
+  [[nodiscard]] std::optional<SkipReason> admit_key(Row* origin, const Entry& entry);
   void close(const EntryId& id);
   void erase(const OriginId& name);
 
   std::uint64_t rows_max_;
   std::vector<Row> rows_;                         // By ascending round.
   mutable std::optional<OpenSessions> sessions_;  // Until a row comes or goes.
+  Keys keys_;
 
-  SYNOD_RECORDED(rows_max_, rows_, sessions_);
+  SYNOD_RECORDED(rows_max_, rows_, sessions_, keys_);
 };
 
 }  // namespace synod::protocol

@@ -25,4 +25,19 @@ bool Origins::add_row(const Payload& bytes) {
   return from_bytes(bytes.bytes(), rows_.emplace_back());
 }
 
+std::vector<Origins::Silence> Origins::silences() const {
+  std::vector<Silence> all;
+  for (const Row& each : rows_) {
+    if (each.is_session()) all.push_back({each.name.round, each.idle});
+  }
+  return all;
+}
+
+void Origins::restore(const Silence& silence) {
+  const auto found = std::ranges::lower_bound(rows_, silence.session, {},
+                                              [](const Row& each) { return each.name.round; });
+  const bool is_there = found != rows_.end() && found->name.round == silence.session;
+  if (is_there && found->idle.used == silence.idle.used) found->idle = silence.idle;
+}
+
 }  // namespace synod::protocol

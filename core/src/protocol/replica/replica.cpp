@@ -112,6 +112,9 @@ std::optional<Payload> Replica::outcome_of(const EntryId& id) const {
   const Payload* const outcome = implementation_->learner().origins().outcome_of(id);
   return outcome == nullptr ? std::nullopt : std::optional(*outcome);
 }
+Recollection Replica::recall(const Entry& entry) const {
+  return implementation_->learner().origins().recall(entry);
+}
 std::optional<OriginId> Replica::origin_of(std::uint64_t nonce, std::string_view user) const {
   return implementation_->learner().origins().find(nonce, user);
 }

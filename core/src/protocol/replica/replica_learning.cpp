@@ -42,14 +42,14 @@ bool Replica::Implementation::eject_if_faulty() {
     const std::span<const Entry> entries = entries_in(run, round, asks ? round.next() : plan.end);
     Learner::Step step;
     auto [count, result] = learner_.apply(plan, entries, step);
+    const std::optional<SkipReason> skipped = step.skipped;
     if (count > 0) {
       if (failure_ != nullptr) leave_failure_behind();
       if (learner_.upgraded_in() == round) note_upgrade();
       if (entries[0].kind != EntryKind::kState) obey_members(entries[0], round);
       if (asks) window = window_.concurrency();
-      const std::optional<SkipReason> skipped = step.skipped;
       if (!learner_.is_replaying())
-        shared_.outbox.applied(run, round, round > first, std::move(step), skipped, window);
+        shared_.outbox.applied(run, round, round > first && !skipped, std::move(step), skipped, window);
     }
     if (count == 0 || result.ejected) {
       if (is_fixed && round > first) extend_known_window(window);
@@ -57,6 +57,7 @@ bool Replica::Implementation::eject_if_faulty() {
       return fail_at_next(FailureKind::kThrew, std::move(result.reason), result.is_undone);
     }
     if (asks && !extend_window(window)) return;
+    if (skipped.has_value()) break;
   }
   if (is_fixed) extend_known_window(window);
 }

@@ -102,6 +102,8 @@ ReplicaView Replica::Implementation::view() const {
   view.further_losses =
       static_cast<std::uint64_t>(std::max(losses_.memories().further_losses(), 0));
   view.sessions = learner_.origins().sessions().count;
+  view.keys = learner_.origins().keys().size();
+  view.keys_held_from = learner_.origins().keys().held_from();
   view.log_digest = learner_.digest();
   if (learner_.is_below_floor()) view.floor = shared_.floor;
   view.snapshots = snapshots_.status();

@@ -3,6 +3,14 @@
 #include <utility>
 
 namespace synod::protocol {
+namespace {
+
+bool add_table_row(Origins& origins, const HeadRow& row) {
+  if (row.key >= Keys::kFirstRow) return origins.keys().add_row(row);
+  return row.key >= kOriginRows && origins.add_row(row.value);
+}
+
+}  // namespace
 
 HeadRow head_row(RoundNum round, std::span<const std::byte> section) {
   Bytes bytes;
@@ -10,6 +18,11 @@ HeadRow head_row(RoundNum round, std::span<const std::byte> section) {
   out.u64(round.value());
   out.raw(section);
   return {kHeadRow, Payload::of(std::move(bytes))};
+}
+
+HeadRow head_row_for_load(SnapshotHead head) {
+  head.origins.keys() = {};
+  return head_row(head.round, encode_head(head));
 }
 
 HeadRow name_row(ClusterId name) {
@@ -24,6 +37,7 @@ std::vector<HeadRow> rows_of(SnapshotHead head, ClusterId name) {
   for (const RoundNum origin : origins.rounds()) {
     rows.push_back({key_of_origin(origin), origins.bytes_of_row(origin)});
   }
+  rows.append_range(origins.keys().rows());
   return rows;
 }
 
@@ -34,6 +48,7 @@ std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
   std::optional<SnapshotHead> head = decode_head(round, in.raw(in.left()));
   if (!head.has_value()) return std::nullopt;
   StoredHead stored{*std::move(head)};
+  std::vector<Origins::Silence> silences;
   for (const HeadRow& row : rows.subspan(1)) {
     if (row.key == kFieldsRow) {
       stored.fields = row.value;
@@ -41,10 +56,12 @@ std::optional<StoredHead> decode_rows(std::span<const HeadRow> rows) {
       stored.is_distrusted = true;
     } else if (row.key == kNameRow) {
       stored.name = ClusterId(ByteReader(row.value.bytes()).u64());
-    } else if (row.key < kOriginRows || !stored.head.origins.add_row(row.value)) {
+    } else if (row.key == kSilenceRow ? !from_bytes(row.value.bytes(), silences)
+                                      : !add_table_row(stored.head.origins, row)) {
       return std::nullopt;
     }
   }
+  for (const Origins::Silence& silence : silences) stored.head.origins.restore(silence);
   return stored.head.origins.is_sound() ? std::optional(std::move(stored)) : std::nullopt;
 }
 

@@ -13,6 +13,8 @@ namespace synod::protocol {
 
 // `section` is as in a snapshot.
 [[nodiscard]] HeadRow head_row(RoundNum round, std::span<const std::byte> section);
+// It lacks the keys, which may be more than one row can hold. A load that fails needs none.
+[[nodiscard]] HeadRow head_row_for_load(SnapshotHead head);
 [[nodiscard]] HeadRow name_row(ClusterId name);
 [[nodiscard]] inline std::uint64_t key_of_origin(RoundNum round) {
   return kOriginRows + round.value();

@@ -35,8 +35,15 @@ Bytes encode_head(const SnapshotHead& head) {
   ByteWriter writer(section);
   encode(head, writer);
   if (head.version != kUnnamedVersion) encode(head.version, writer);
-  if (!head.voided.empty() || head.attempts != 0) FieldWriter(writer).put(head.voided);
-  if (head.attempts != 0) writer.u64(head.attempts);
+  const Keys& keys = head.origins.keys();
+  const bool names_attempts = head.attempts != 0 || !keys.is_unused();
+  if (!head.voided.empty() || names_attempts) FieldWriter(writer).put(head.voided);
+  if (names_attempts) writer.u64(head.attempts);
+  if (!keys.is_unused()) section.reserve(section.size() + keys.bytes() + keys.bytes() / 64);
+  for (const HeadRow& row : keys.rows()) {
+    writer.u64(row.key);
+    writer.bytes(row.value.bytes());
+  }
   return section;
 }
 
@@ -64,7 +71,13 @@ std::optional<SnapshotHead> decode_head(RoundNum round, std::span<const std::byt
   }
   if (reader.left() > 0) {
     head.attempts = reader.u64();
-    if (head.attempts == 0 || head.version.format < kAttemptSumFormat) reader.fail();
+    const bool has_keys = reader.left() > 0;
+    if (head.attempts == 0 && !has_keys) reader.fail();
+    if (head.version.format < (has_keys ? kEnvelopeFormat : kAttemptSumFormat)) reader.fail();
+  }
+  while (reader.ok() && reader.left() > 0) {
+    const HeadRow row{reader.u64(), Payload::copy_of(reader.bytes(reader.left()))};
+    if (!head.origins.keys().add_row(row)) reader.fail();
   }
   const bool sound =
       reader.done() && head.origins.is_sound() && head.membership.is_sound(head.round);

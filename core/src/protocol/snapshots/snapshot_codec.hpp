@@ -41,11 +41,11 @@ struct SnapshotHead {
   std::uint64_t digest = 0;
   MembershipContent membership;
   RoundNum time_step;
-  Origins origins{0};
+  Origins origins{0};  // Its keys come last, if there are any.
   Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
   // The rounds up to `round` that were void, ascending. They follow the version, if there are any.
   std::vector<RoundNum> voided = {};
-  std::uint64_t attempts = 0;  // Learner::attempts(). It follows `voided`, unless it is 0.
+  std::uint64_t attempts = 0;  // Learner::attempts(). It follows `voided`, unless it is 0 and last.
 
   // Makes this the first snapshot of a recovered cluster, with the state as that of round `first`.
   void begin_cluster(const GenesisMap& genesis, RoundNum first) {

@@ -64,7 +64,10 @@ void SnapshotLoader::add_to_state(const Bytes& section) {
     loaded_.saved.is_stub = sections_.is_at_end() && protocol::is_end_of_stub(section);
     if (loaded_.saved.is_stub) return;
     StateStore* const store = state_->state_store();
-    if (store != nullptr) store->begin_load(protocol::head_row(loaded_.saved.round, loaded_.head));
+    if (store != nullptr) {
+      store->begin_load(
+          protocol::head_row_for_load(*protocol::decode_head(loaded_.saved.round, loaded_.head)));
+    }
   }
   if (sections_.is_at_end()) {
     loaded_.has_state = state_->load(section);

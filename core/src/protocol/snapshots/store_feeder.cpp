@@ -3,7 +3,6 @@
 #include <string>
 #include <utility>
 
-#include <synod/hash.hpp>
 #include <synod/probe.hpp>
 
 #include "protocol/snapshots/head_rows.hpp"
@@ -19,13 +18,7 @@ void StoreFeeder::take_back() {
 void StoreFeeder::restart(bool has_rows) {
   take_back();
   committed_ = has_rows ? std::optional(learner_.applied()) : std::nullopt;
-  fingerprints_.clear();
-  touched_.clear();
-  may_have_changed_all_ = !has_rows;
-  if (!has_rows) return;
-  for (const RoundNum origin : scout_.rounds()) {
-    fingerprints_[origin] = fingerprint(scout_.bytes_of_row(origin).bytes());
-  }
+  changes_ = has_rows ? TableChanges(learner_.origins()) : TableChanges();
 }
 
 // A gap cannot wait for the backlog: the other nodes would drop its entries meanwhile.
@@ -54,24 +47,9 @@ void StoreFeeder::commit() {
                           learner_.attempts()};
   std::vector<HeadRow> rows = {head_row(round, encode_head(head))};
   if (!committed_.has_value()) rows.push_back(name_row(shared_.options.cluster));
-  add_origins(rows);
+  changes_.take(learner_.origins(), learner_.version().format, rows);
   committed_ = round;
   state_.state_store()->commit(round, std::move(rows));
-}
-
-void StoreFeeder::add_origins(std::vector<HeadRow>& rows) {
-  if (std::exchange(may_have_changed_all_, false)) {
-    for (const RoundNum origin : learner_.origins().rounds()) touched_.insert(origin);
-    for (const auto& [origin, print] : fingerprints_) touched_.insert(origin);
-  }
-  for (const RoundNum origin : std::exchange(touched_, {})) {
-    Payload bytes = learner_.origins().bytes_of_row(origin);
-    const std::uint64_t print = fingerprint(bytes.bytes());
-    const bool has_changed = bytes.size() == 0
-                                 ? fingerprints_.erase(origin) > 0
-                                 : std::exchange(fingerprints_[origin], print) != print;
-    if (has_changed) rows.push_back({key_of_origin(origin), std::move(bytes)});
-  }
 }
 
 void StoreFeeder::feed(bool must_wait) {
@@ -104,9 +82,7 @@ void StoreFeeder::hand_out() {
                      entry.is_marker() && !learner_.is_replaying()});
     if (is_too_new) steps.back().skipped = SkipReason::kNoop;  // The state must not see it.
     bytes += Learner::cost(entry);
-    touched_.insert(entry.id.origin.round);
-    may_have_changed_all_ =
-        may_have_changed_all_ || entry.kind == EntryKind::kOrigin || entry.kind == EntryKind::kTime;
+    changes_.note(entry, scout_);
     if (is_too_new) break;
   }
   if (steps.empty()) return;

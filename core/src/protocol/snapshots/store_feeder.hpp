@@ -2,9 +2,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include <synod/detail/state_store.hpp>
@@ -12,6 +10,7 @@
 #include "protocol/log/learner.hpp"
 #include "protocol/shared/electorates.hpp"
 #include "protocol/shared/shared.hpp"
+#include "protocol/snapshots/table_changes.hpp"
 
 namespace synod::protocol {
 
@@ -52,7 +51,6 @@ class StoreFeeder {
 
  private:
   void hand_out();
-  void add_origins(std::vector<HeadRow>& rows);
   void watch(bool entries_wait);
 
   Shared& shared_;
@@ -67,12 +65,9 @@ class StoreFeeder {
   bool is_busy_ = false;               // The store has a batch, or entries wait for it.
   Timestamp handed_at_;                // Or when they began to wait.
   std::optional<RoundNum> committed_;  // Empty: the database has no rows.
-  std::map<RoundNum, std::uint64_t> fingerprints_;  // Of the origins' rows in the database.
-  std::set<RoundNum> touched_;                      // The origins of the batch.
-  bool may_have_changed_all_ = true;
+  TableChanges changes_;
 
-  SYNOD_RECORDED(scout_, scout_time_step_, handed_to_, handed_at_, committed_, fingerprints_,
-                 touched_, may_have_changed_all_, is_busy_);
+  SYNOD_RECORDED(scout_, scout_time_step_, handed_to_, handed_at_, committed_, changes_, is_busy_);
 };
 
 }  // namespace synod::protocol

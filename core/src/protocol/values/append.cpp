@@ -52,6 +52,10 @@ ErrorFacts facts_of(AppendErrorKind kind) {
       return {"unacceptable", "the node's voter refused it"};
     case AppendErrorKind::kAlreadyApplied:
       return {"already-applied", "it took effect before"};
+    case AppendErrorKind::kReused:
+      return {"reused", "another entry has taken effect with the same key or number"};
+    case AppendErrorKind::kKeyOutOfDate:
+      return {"key-out-of-date", "the key is older than those that the cluster remembers"};
   }
   return {"unknown", "unknown"};
 }

@@ -24,6 +24,14 @@ std::string reason_of(SkipReason reason) {
       return "early";
     case SkipReason::kVoid:
       return "void";
+    case SkipReason::kKeyRepeat:
+      return "repeat by key";
+    case SkipReason::kKeyReused:
+      return "key reused";
+    case SkipReason::kKeyOutOfDate:
+      return "key out of date";
+    case SkipReason::kNoRoomForKey:
+      return "no room for the key";
   }
   return "unknown";
 }

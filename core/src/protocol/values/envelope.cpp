@@ -6,12 +6,26 @@
 namespace synod {
 namespace {
 
+constexpr std::uint8_t kEnvelopeDateBit = 0x40;
+
+struct EntryEnvelope {
+  CallerKind kind = CallerKind::kUnknown;
+  EntryKey key = {};
+  std::string_view user = {};
+};
+
 // A malformed envelope names no caller, and leaves no content.
-Caller read_envelope(ByteReader& in) {
-  const std::uint8_t kind = in.u8();
-  const std::string_view user = in.text(in.left());
+EntryEnvelope read_envelope(ByteReader& in) {
+  EntryEnvelope read;
+  std::uint8_t kind = in.u8();
+  if ((kind & Entry::kKeyBit) != 0) {
+    read.key = {in.u64(), in.u64(), in.u64(), in.u32(), (kind & kEnvelopeDateBit) != 0};
+    kind = static_cast<std::uint8_t>(kind & ~(Entry::kKeyBit | kEnvelopeDateBit));
+  }
+  read.kind = static_cast<CallerKind>(kind);
+  read.user = in.text(in.left());
   if (kind > std::to_underlying(CallerKind::kClient)) in.fail();
-  return in.ok() ? Caller{static_cast<CallerKind>(kind), std::string(user)} : Caller();
+  return in.ok() ? read : EntryEnvelope();
 }
 
 }  // namespace
@@ -28,14 +42,28 @@ std::size_t Entry::envelope_bytes() const {
 }
 
 Caller Entry::caller() const {
+  if (!has_envelope) return {};
   ByteReader in(payload.bytes());
-  return has_envelope ? read_envelope(in) : Caller();
+  const EntryEnvelope read = read_envelope(in);
+  return {read.kind, std::string(read.user)};
 }
 
-void Entry::enclose(const Caller& from) {
+EntryKey Entry::key() const {
+  ByteReader in(payload.bytes());
+  return read_envelope(in).key;
+}
+
+void Entry::enclose(const Caller& from, const std::optional<EntryKey>& with) {
+  constexpr std::size_t kFixedBytesMax = 32;
   Bytes bytes;
+  bytes.reserve(kFixedBytesMax + from.user.size() + payload.size());
   ByteWriter out(bytes);
-  out.u8(std::to_underlying(from.kind));
+  const int flags = with.has_value() ? kKeyBit | (with->is_dated ? kEnvelopeDateBit : 0) : 0;
+  out.u8(static_cast<std::uint8_t>(std::to_underlying(from.kind) | flags));
+  if (with.has_value()) {
+    for (const std::uint64_t word : {with->user, with->high, with->low}) out.u64(word);
+    out.u32(with->request);
+  }
   out.text(from.user);
   out.raw(content());
   payload = Payload::copy_of(bytes);
