@@ -122,6 +122,13 @@ groups:
         annotations:
           summary: More than 1% of the appends do not succeed. Read the callers' errors.
 
+      - alert: SynodKeysAreForgottenEarly
+        expr: time() - synod_keys_held_from_timestamp_seconds < 600 and synod_keys_held_from_timestamp_seconds > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Dated keys reach back less than ten minutes, so a later repeat is refused, and its fate stays unknown.
+
       - alert: SynodDiskSlow
         expr: histogram_quantile(0.99, rate(synod_sync_duration_seconds_bucket[5m])) > 0.5 or synod_pending_write_seconds > 2
         for: 2m

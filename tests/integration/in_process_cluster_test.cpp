@@ -35,6 +35,23 @@ TEST(InProcessClusterTest, ItServesWithoutAWarning) {
   }
 }
 
+TEST(InProcessClusterTest, AKeyGivesTheFirstOutcomeAtEveryNode) {
+  InProcessCluster<Account> cluster;
+  const auto deposit = [&cluster](std::uint64_t id, const Deposit& entry, const char* key) {
+    return cluster.node(id).async_append(entry, AppendOptions{.key = key}, asio::use_future).get();
+  };
+  constexpr const char* kKey = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
+  for (const std::uint64_t id : {1u, 2u, 3u}) EXPECT_EQ(deposit(id, {5}, kKey).value(), 5);
+  const AppendError reused = append_error(deposit(2, {6}, kKey).status()).value();
+  EXPECT_EQ(reused.kind, AppendErrorKind::kReused);
+  EXPECT_EQ(reused.fate, Fate::kDidNotHappen);
+  const AppendError ahead =
+      append_error(deposit(3, {7}, "ff7f22e2-79b0-7cc3-98c4-dc0c0c07398f").status()).value();
+  EXPECT_EQ(ahead.kind, AppendErrorKind::kKeyOutOfDate);
+  EXPECT_EQ(ahead.fate, Fate::kUnknown);
+  EXPECT_EQ(cluster.read(&total_of).value(), 5);
+}
+
 TEST(InProcessClusterTest, ItGoesOnWithoutItsLeaderAndTakesItBack) {
   InProcessCluster<Account> cluster;
   const std::uint64_t first = cluster.leader();

@@ -280,6 +280,8 @@ constexpr Mutant kMutantList[] = {
     {"client-repeats-as-first", "H13 I15", "a client calls a repeat the first copy: did not happen",
      "--faults loss,delay,isolate-leader,crash,clean-stop,nay --exactly --entries 100"},
     {"repeat-not-filtered", "H13 I10", "an entry takes effect twice"},
+    {"forgotten-key-is-new", "H13", "the newest forgotten key takes effect again"},
+    {"reused-key-is-a-repeat", "H13", "another entry with the same key is acknowledged"},
     {"rows-without-keys", "H13",
      "an entry of a log that was rolled back counts for another origin"},
     {"released-appends-again", "H13 I10", "an entry takes effect that its origin had released"},

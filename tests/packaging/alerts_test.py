@@ -43,6 +43,7 @@ CASES = {
     "SynodLeaderChangesOften": {'synod_leader_changes_total': (1, '0+2')},
     "SynodAppendsFail": {'synod_appends_total{outcome="ok"}': ('0+100', '0+100'),
                          'synod_appends_total{outcome="unknown"}': (0, '0+5')},
+    "SynodKeysAreForgottenEarly": {'synod_keys_held_from_timestamp_seconds': (0, '1+60')},
     "SynodDiskSlow": {'synod_pending_write_seconds': (0, 9)},
     "SynodDiskNearlyFull": {'synod_storage_free_bytes': (1000000000, 200000000),
                             'synod_snapshot_size_bytes': (100000000, 100000000)},

@@ -45,8 +45,8 @@ struct Entry {
 
   EntryId id;
   EntryKind kind = EntryKind::kNoop;
-  // The payload begins with an envelope, which names the caller and the key. Only entries with a key
-  // or for a state that asks have one, and those that open a user's session. It needs
+  // The payload begins with an envelope, which names the caller and the key. Only entries with a
+  // key or for a state that asks have one, and those that open a user's session. It needs
   // kEnvelopeFormat.
   bool has_envelope = false;
   ComponentTag tag = 0;

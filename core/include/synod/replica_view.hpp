@@ -114,7 +114,8 @@ struct ReplicaStatus {
   // The members that a decoration has found slow, by ascending id. This node may be one of them.
   std::vector<NodeId> slow = {};
   std::uint64_t keys = 0;  // How many keys of appends the cluster remembers.
-  // It has forgotten no key that is dated this late, counted from 1970. Zero: it has forgotten none.
+  // It has forgotten no key that is dated this late, counted from 1970. Zero: it has forgotten
+  // none.
   Duration keys_held_from = Duration::zero();
   SYNOD_PRINTED(id, incarnation, standing, participation, passive_reason, participation_detail,
                 cluster_id, version, supported, applied, durably_applied, highest_seen, leader,

@@ -99,7 +99,8 @@ struct AppendOptions {
   // Null: the server itself appends. A port of your own names its client here.
   CallerPtr caller = nullptr;
   // Of all appends of one user with this key, at most one takes effect. A repeat gets its outcome.
-  // Empty: the append has no key. Prefer a UUID of version 7, which tells its age.
+  // Empty: the append has no key. Prefer a UUID of version 7, which tells its age. If one call has
+  // several entries, each gets a key of its own, from this one and its place.
   std::string key = {};
   // With `key`, for a port of your own: a hash of the request from which it made the entry. A
   // repeat is then also recognised if another release gives that request other bytes.

@@ -54,16 +54,16 @@ struct Eject {
 };
 
 enum class SkipReason : std::uint8_t {
-  kNoop,      // A built-in entry.
-  kRepeat,    // It took effect in an earlier round.
-  kClosed,    // It was closed before it took effect, and never does.
-  kReleased,  // Its origin had released it: it took effect before, or never does.
-  kNoOrigin,  // The row of its origin is gone.
-  kTime,      // A step of replicated time that took effect; the payload is its TimeStep.
-  kEarly,     // The entry before it in its ordered stream has not taken effect. A copy still may.
-  kVoid,      // No node could apply it, so an operator has skipped it. Its number is closed.
-  kKeyRepeat,     // The same entry took effect with its key. Its number counts as one that did.
-  kKeyReused,     // Another entry took effect with its key. Its number is closed.
+  kNoop,       // A built-in entry.
+  kRepeat,     // It took effect in an earlier round.
+  kClosed,     // It was closed before it took effect, and never does.
+  kReleased,   // Its origin had released it: it took effect before, or never does.
+  kNoOrigin,   // The row of its origin is gone.
+  kTime,       // A step of replicated time that took effect; the payload is its TimeStep.
+  kEarly,      // The entry before it in its ordered stream has not taken effect. A copy still may.
+  kVoid,       // No node could apply it, so an operator has skipped it. Its number is closed.
+  kKeyRepeat,  // The same entry took effect with its key. Its number counts as one that did.
+  kKeyReused,  // Another entry took effect with its key. Its number is closed.
   kKeyOutOfDate,  // Its key is so old that it may be forgotten. Its number is closed.
   kNoRoomForKey,  // Its key has no date, and too many such keys must stay. A copy may take effect.
 };

@@ -15,11 +15,11 @@ namespace synod {
 //   kLost kRoundTaken kClosed                   -> kAborted
 //   kNoQuorum kPassive kOverloaded kStorage     -> kUnavailable
 //   kRangeFull                                  -> kOutOfRange
-//   kNoState kWrongNode                         -> kFailedPrecondition
+//   kNoState kWrongNode kKeyOutOfDate           -> kFailedPrecondition
 //   kUnacceptable                               -> kPermissionDenied
 //   kShutDown                                   -> kCancelled
 //   kDeadline                                   -> kDeadlineExceeded
-//   kInvalid kTooLarge                          -> kInvalidArgument
+//   kInvalid kTooLarge kReused                  -> kInvalidArgument
 //   kAlreadyApplied                             -> kAlreadyExists
 //   kDecoration kSessionEnded kReleased         -> kFailedPrecondition
 [[nodiscard]] absl::Status to_status(const AppendError& error);

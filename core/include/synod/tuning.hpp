@@ -41,7 +41,8 @@ struct Tuning {
   // How many processes and sessions the cluster remembers; half of them may be sessions. The
   // founding fixes it for the life of the cluster. At least four times Limits::members_max. Each
   // ordered stream counts too. When the table is full, the cluster forgets the process or stream
-  // that was idle for longest, and that stream's next append fails.
+  // that was idle for longest, and that stream's next append fails. The cluster also remembers 512
+  // times as many dated keys of appends, up to 16 million, and as many other keys.
   std::uint64_t origins_max = 4096;
 
   // The node repeats a question that gets no answer after this time, which doubles up to three

@@ -180,6 +180,9 @@ void add_log(Families& out, const NodeStatus& status) {
   out.add("synod_in_flight_rounds", "Rounds that wait for a quorum.", status.rounds_in_flight);
   out.add("synod_window_rounds", "How many rounds may be in flight.", status.concurrency);
   out.add("synod_sessions", "Open sessions of clients.", status.sessions);
+  out.add("synod_keys", "Keys of appends that the cluster remembers.", status.keys);
+  out.add("synod_keys_held_from_timestamp_seconds",
+          "The date from which no dated key is forgotten, or 0 if none is.", status.keys_held_from);
 }
 
 void add_storage(Families& out, const NodeStatus& status) {

@@ -21,7 +21,9 @@ void allow_for_repeat(RunResult& result) {
   if (!error || error->fate != Fate::kDidNotHappen || error->kind == AppendErrorKind::kReused)
     return;
   error->fate = Fate::kUnknown;
-  result.first = to_status(*error);
+  const bool was_cancelled =
+      absl::IsCancelled(result.first.status()) && error->kind == AppendErrorKind::kDeadline;
+  result.first = was_cancelled ? cancelled_status(error->fate, error->id) : to_status(*error);
 }
 
 // Once such a key is forgotten, all keys of its user would be out of date until its time has come.
@@ -158,8 +160,7 @@ void HostedNode::take_up(std::unique_ptr<PendingAppends> appends) {
     if (const std::size_t valid = place - (count - run.size()); valid > 0)
       pass_on(all, run.take_front(valid), count);
     const Fate fate = all.options.fate_if_refused();
-    refuse_first(run, all.options,
-                 {.kind = kind, .fate = fate, .detail = why});
+    refuse_first(run, all.options, {.kind = kind, .fate = fate, .detail = why});
   }
   pass_on(all, std::move(run), count);
 }

@@ -20,10 +20,9 @@ void refuse_append(AppendRequest& request, AppendError error) {
   if (request.done) request.done(to_status(error));
 }
 
-void refuse_key(AppendRequest request) {
-  refuse_append(request, {.kind = AppendErrorKind::kOverloaded,
-                          .detail = "the cluster's format has no keys yet: try another node, and "
-                                    "run `synod upgrade` once all nodes have the new program"});
+void refuse_key(AppendRequest& request) {
+  if (AppendDone done = std::exchange(request.done, nullptr))
+    done(to_status(Upgrades::too_early_for_keys()));
 }
 
 }  // namespace
@@ -99,6 +98,14 @@ bool Upgrades::has_envelopes() {
   return has_envelopes_;
 }
 
+AppendError Upgrades::too_early_for_keys() {
+  return {.kind = AppendErrorKind::kOverloaded,
+          .fate = Fate::kUnknown,
+          .detail =
+              "the cluster's format has no keys yet: try another node, and run `synod "
+              "upgrade` once all nodes have the new program"};
+}
+
 AppendError Upgrades::too_early_for(StateVersion version) const {
   const StateVersion supported = runner_.view().supported.newest.state;
   std::string why = "the request needs version " + std::to_string(version) +
@@ -144,7 +151,7 @@ void Upgrades::catch_up_for(AppendRequest request, Cancellation* cancellation) {
                 waiting_bytes_ -= waiting->entry.payload.size();
                 if (cancellation != nullptr && !waiting->done) return;  // It was cancelled.
                 if (Entry& entry = waiting->entry; read.ok() && !has_envelopes()) {
-                  if (entry.has_key()) return refuse_key(std::exchange(*waiting, {}));
+                  if (entry.has_key()) return refuse_key(*waiting);
                   entry.payload = entry.shared_content();
                   entry.has_envelope = false;
                 }

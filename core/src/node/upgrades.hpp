@@ -34,6 +34,8 @@ class Upgrades {
   }
   // Whether this node has applied a format whose entries may name their callers.
   [[nodiscard]] bool has_envelopes();
+  // The refusal of a key before that format. A node of an earlier release may have applied it.
+  [[nodiscard]] static AppendError too_early_for_keys();
   // A linearizable read, which fails with kInvalid unless has(version) holds after it.
   void catch_up_to(StateVersion version, Timestamp deadline,
                    absl::AnyInvocable<void(absl::Status)> done);

@@ -51,7 +51,7 @@ void expect_own_names(Enum last) {
 }
 
 TEST(Values, EnumeratorsHaveNamesOfTheirOwn) {
-  expect_own_names(AppendErrorKind::kAlreadyApplied);
+  expect_own_names(AppendErrorKind::kKeyOutOfDate);
   expect_own_names(Fate::kHappened);
   expect_own_names(Standing::kLeading);
   expect_own_names(Participation::kActive);

@@ -70,10 +70,12 @@ class Keys {
   friend bool operator==(const Keys& a, const Keys& b) { return a.rows() == b.rows(); }
   template <class Tape>
   void record_on(Tape& tape) {
-    std::vector<HeadRow> all = tape.has_room_for(bytes()) ? rows() : std::vector<HeadRow>();
+    std::vector<HeadRow> all = rows();
     tape(all);
     if (!tape.reads()) return;
-    *this = {};
+    queues_.clear();
+    ages_ = {};
+    shares_.clear();
     for (const HeadRow& row : all) (void)add_row(row);
   }
 

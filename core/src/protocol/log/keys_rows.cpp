@@ -74,8 +74,9 @@ bool Keys::add_summary(const Payload& bytes) {
   ages_ = std::move(summary.ages);
   for (std::size_t kind = 0; kind < kKinds; ++kind) {
     const auto pages = std::span(summary.first_pages).subspan(kind * kPartsOfQueue);
-    queues_.emplace_back(summary.first_keys[kind],
-                         KeyQueue::Parts{KeyPages(pages[0]), KeyPages(pages[1]), KeyPages(pages[2])});
+    queues_.emplace_back(
+        summary.first_keys[kind],
+        KeyQueue::Parts{KeyPages(pages[0]), KeyPages(pages[1]), KeyPages(pages[2])});
   }
   return true;
 }
@@ -87,7 +88,8 @@ bool Keys::is_sound(std::uint64_t room) const {
   }
   std::uint64_t end = ages_.expired_to;
   for (const Cohort& cohort : ages_.cohorts) {
-    if (cohort.end <= end || cohort.age.timeout != kLifetime || cohort.age.has_ended()) return false;
+    if (cohort.end <= end || cohort.age.timeout != kLifetime || cohort.age.has_ended())
+      return false;
     end = cohort.end;
   }
   return queues_[kUndated].first() <= ages_.expired_to && end <= queues_[kUndated].end() &&

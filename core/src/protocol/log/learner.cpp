@@ -141,14 +141,15 @@ void Learner::warn_of_sessions(const Entry& entry) {
 
 Duration Learner::shortest_timeout() const {
   return std::min({origins_.sessions().shortest_timeout, origins_.keys().shortest_timeout(),
- state_.shortest_timeout()});
+                   state_.shortest_timeout()});
 }
 
 [[gnu::noinline]] std::optional<Payload> Learner::keep_outcome(const Entry& entry,
                                                                bool is_of_session) {
   Bytes bytes = take_buffer<std::byte>();
   const bool is_saved = state_.save_outcome(bytes);
-  origins_.remember(entry, is_saved ? std::optional(std::span<const std::byte>(bytes)) : std::nullopt,
+  origins_.remember(entry,
+                    is_saved ? std::optional(std::span<const std::byte>(bytes)) : std::nullopt,
                     version_.format);
   std::optional<Payload> outcome;
   if (is_saved && is_of_session)
@@ -161,7 +162,9 @@ Duration Learner::shortest_timeout() const {
 inline std::size_t Learner::size_of_stretch(const Plan& plan, std::span<const Entry> entries) {
   if (entries.size() == 1 || plan.admission.is_of_session() || entries.front().has_key()) return 1;
   std::size_t size = 1;
-  while (size < entries.size() && entries[size].tag == entries.front().tag && !entries[size].has_key()) ++size;
+  while (size < entries.size() && entries[size].tag == entries.front().tag &&
+         !entries[size].has_key())
+    ++size;
   return size;
 }
 
@@ -241,7 +244,8 @@ RunApplied Learner::apply(const Plan& plan, std::span<const Entry> entries, Step
   step.round = applied_.next();
   // The place of a key in the index has left the processor's caches.
   constexpr std::size_t kKeysAhead = 4;
-  if (first.has_envelope && entries.size() > kKeysAhead) origins_.keys().prefetch(entries[kKeysAhead]);
+  if (first.has_envelope && entries.size() > kKeysAhead)
+    origins_.keys().prefetch(entries[kKeysAhead]);
   if (plan.admission.count() == 0 || !origins_.allows_key_of(first)) {
     pass_over(first, step);
     if (first.is_marker() && !replaying_) step.digest = state_.digest();

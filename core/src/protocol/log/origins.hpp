@@ -238,8 +238,8 @@ class Origins {
     // Since the origin's last entry. A process has the time-out zero.
     Countdown idle;
     PrefixedList<Print> prints;  // By ascending number. Some at the front may be released.
-    std::uint64_t low = 1;  // All lower numbers are released.
-    std::vector<Run> runs;  // From `low` on, ascending, as few as possible.
+    std::uint64_t low = 1;       // All lower numbers are released.
+    std::vector<Run> runs;       // From `low` on, ascending, as few as possible.
     KeptOutcomes outcomes;
 
     // Null if `number` is in no run.
@@ -262,7 +262,8 @@ class Origins {
     [[nodiscard]] std::optional<SkipReason> judge(std::uint64_t number) const;
 
     static auto fields(auto& row) {
-      return std::tie(row.user, row.name, row.nonce, row.idle, row.prints, row.low, row.runs, row.outcomes);
+      return std::tie(row.user, row.name, row.nonce, row.idle, row.prints, row.low, row.runs,
+                      row.outcomes);
     }
     friend bool operator==(const Row& a, const Row& b) { return fields(a) == fields(b); }
   };

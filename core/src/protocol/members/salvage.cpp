@@ -73,7 +73,8 @@ std::vector<RoundRange> without_effect(const Salvage::Memory& memory, std::uint6
     const auto [first, is_first] = first_copies.try_emplace(entry.id, round);
     if (!reason.has_value()) {
       skipped.erase(first->second);  // That copy came early.
-    } else if (is_first && reason != SkipReason::kRepeat && reason != SkipReason::kKeyRepeat && reason != SkipReason::kVoid) {
+    } else if (is_first && reason != SkipReason::kRepeat && reason != SkipReason::kKeyRepeat &&
+               reason != SkipReason::kVoid) {
       skipped.insert(round);
     }
   }

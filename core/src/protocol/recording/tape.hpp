@@ -39,11 +39,6 @@ class Tape {
   // Whether the tape has left out a value for its size, since the last call. Its bytes are then
   // useless.
   [[nodiscard]] bool take_overflow() { return std::exchange(has_overflowed_, false); }
-  // Whether a value of many parts, with `size` bytes in all, may go on the tape.
-  [[nodiscard]] bool has_room_for(std::uint64_t size) {
-    has_overflowed_ = has_overflowed_ || (out_ != nullptr && size > kValueBytesMax);
-    return out_ != nullptr && size <= kValueBytesMax;
-  }
   [[nodiscard]] bool reads() const { return in_ != nullptr; }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   // Releases the shared objects that the tape has seen. The writer and the reader must agree on

@@ -49,7 +49,8 @@ bool Replica::Implementation::eject_if_faulty() {
       if (entries[0].kind != EntryKind::kState) obey_members(entries[0], round);
       if (asks) window = window_.concurrency();
       if (!learner_.is_replaying())
-        shared_.outbox.applied(run, round, round > first && !skipped, std::move(step), skipped, window);
+        shared_.outbox.applied(run, round, round > first && !skipped, std::move(step), skipped,
+                               window);
     }
     if (count == 0 || result.ejected) {
       if (is_fixed && round > first) extend_known_window(window);

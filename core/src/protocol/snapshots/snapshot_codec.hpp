@@ -41,7 +41,7 @@ struct SnapshotHead {
   std::uint64_t digest = 0;
   MembershipContent membership;
   RoundNum time_step;
-  Origins origins{0};  // Its keys come last, if there are any.
+  Origins origins{0};    // Its keys come last, if there are any.
   Version version = {};  // Follows the fields, unless it is kUnnamedVersion.
   // The rounds up to `round` that were void, ascending. They follow the version, if there are any.
   std::vector<RoundNum> voided = {};

@@ -1,0 +1,131 @@
+// Callers that race and repeat their keys at all nodes of a cluster.
+#include <format>
+#include <set>
+
+#include <gtest/gtest.h>
+
+#include <synod/status.hpp>
+
+#include "support/small_cluster.hpp"
+
+namespace synod::testing::keyed_appends_test {
+namespace {
+
+// The entries name their keys, so the checks need only what states have seen and callers were told.
+class KeyedAppendsTest : public ::testing::Test {
+ protected:
+  struct Told {
+    std::string text;  // "<key/content>".
+    absl::StatusOr<AppendReceipt> result;
+  };
+
+  static std::string uuid(std::uint64_t date) {
+    return std::format("00000000-{:04x}-7000-8000-000000000000", date);
+  }
+  void append(std::uint64_t node, const std::string& key, std::uint64_t content) {
+    const std::string text = std::format("<{}/{}>", key, content);
+    AppendRequest request = SmallCluster::request_for(text);
+    request.entry.enclose(Caller::server(), EntryKey::of("", key));
+    request.done = [this, text](absl::StatusOr<AppendReceipt> result) {
+      told_.push_back({text, std::move(result)});
+    };
+    cluster_.node(node).upgrades.append(std::move(request));
+  }
+  [[nodiscard]] bool wait_for(std::size_t count) {
+    return cluster_.wait([this, count] { return told_.size() >= count; });
+  }
+  [[nodiscard]] AppendError last_error() const {
+    return append_error(told_.back().result.status()).value();
+  }
+  void check_effects() const {
+    std::set<std::string> keys;
+    std::set<std::string> texts;
+    for (const auto& [round, payload] : cluster_.effects) {
+      const std::string text = payload.substr(payload.rfind('<'));
+      EXPECT_TRUE(keys.insert(text.substr(0, text.find('/'))).second) << text << " is the second";
+      texts.insert(text);
+    }
+    for (const auto& [text, result] : told_) {
+      if (result.ok()) {
+        EXPECT_TRUE(texts.contains(text)) << text << " was acknowledged";
+      } else if (append_error(result.status()).value().kind == AppendErrorKind::kReused) {
+        EXPECT_FALSE(texts.contains(text)) << text << " was refused";
+      }
+    }
+  }
+
+  std::vector<Told> told_;
+  SmallCluster cluster_{1};
+};
+
+TEST_F(KeyedAppendsTest, ARepeatInTheMiddleOfARunIsAnsweredLikeTheFirstAppend) {
+  cluster_.start_all();
+  append(1, "first", 0);
+  ASSERT_TRUE(wait_for(1));
+  for (const char* key : {"a", "b", "a", "c"}) append(1, key, 0);
+  append(1, "b", 1);
+  ASSERT_TRUE(wait_for(6));
+  EXPECT_EQ(cluster_.effects.size(), 4u);
+  EXPECT_TRUE(told_[3].result.value().repeat);
+  EXPECT_TRUE(told_[3].result.value().kept_outcome.has_value());
+  EXPECT_TRUE(told_[4].result.ok());
+  EXPECT_EQ(last_error().kind, AppendErrorKind::kReused);
+  EXPECT_EQ(last_error().fate, Fate::kDidNotHappen);
+  check_effects();
+}
+
+TEST_F(KeyedAppendsTest, NoKeyTakesEffectTwiceThroughRacesCrashesAndForgetting) {
+  cluster_.options.replica.origins_max = 8;  // That is room for 4,096 dated keys.
+  cluster_.options.replica.snapshot_every_bytes = 64u << 10;
+  cluster_.start_all();
+  Prng prng(2);
+  for (std::uint64_t first = 1; first < 6000; first += 200) {
+    const std::size_t before = told_.size();
+    for (std::uint64_t date = first; date < first + 200; ++date) {
+      append(1 + prng.below(3), uuid(date), prng.below(2));
+      append(1 + prng.below(3), uuid(prng.chance(0.5) ? date : prng.below(date)), prng.below(2));
+    }
+    ASSERT_TRUE(wait_for(before + 400));
+    cluster_.end(1 + prng.below(3), /*cuts_power=*/true);
+    cluster_.start_all();
+  }
+  append(1, uuid(1), 0);
+  ASSERT_TRUE(wait_for(told_.size() + 1));
+  EXPECT_EQ(last_error().kind, AppendErrorKind::kKeyOutOfDate);
+  EXPECT_EQ(last_error().fate, Fate::kUnknown);
+  EXPECT_EQ(cluster_.node(1).runner.view().keys, 4096u);
+  check_effects();
+}
+
+TEST_F(KeyedAppendsTest, AnOlderFormatRefusesAKey) {
+  cluster_.versions.newest.format = kEnvelopeFormat - 1;
+  cluster_.start_all();
+  append(1, "k", 0);
+  ASSERT_TRUE(wait_for(1));
+  EXPECT_EQ(last_error().kind, AppendErrorKind::kOverloaded);
+  EXPECT_EQ(last_error().fate, Fate::kUnknown);
+  EXPECT_TRUE(cluster_.effects.empty());
+}
+
+TEST_F(KeyedAppendsTest, OfTwoEntriesThatRaceForANumberOfASessionOneIsRefused) {
+  cluster_.start_all();
+  SessionId session;
+  cluster_.node(1).sessions.open({.nonce = 7}, Timestamp::max(),
+                                 [&session](const auto& opened) { session = opened.value(); });
+  ASSERT_TRUE(cluster_.wait([&session] { return !session.is_nil(); }));
+  for (const std::uint64_t node : {1, 2}) {
+    const std::string text = std::format("<number/{}>", node);
+    AppendRequest request = SmallCluster::request_for(text);
+    request.entry.id = {session.origin, 1};
+    request.done = [this, text](absl::StatusOr<AppendReceipt> result) {
+      told_.push_back({text, std::move(result)});
+    };
+    cluster_.node(node).upgrades.append(std::move(request));
+  }
+  ASSERT_TRUE(wait_for(2));
+  EXPECT_NE(told_[0].result.ok(), told_[1].result.ok());
+  check_effects();
+}
+
+}  // namespace
+}  // namespace synod::testing::keyed_appends_test
