@@ -78,6 +78,7 @@ struct PrefixedList {
   std::vector<Item> items;
 
   friend bool operator==(const PrefixedList&, const PrefixedList&) = default;
+  SYNOD_PRINTED(items);
 };
 
 // An origin with its encoding. A run has few origins, so each is encoded and decoded once.

@@ -31,7 +31,7 @@ class Keys {
  public:
   static constexpr Duration kLifetime = std::chrono::minutes(10);
   // The keys of its rows in a database begin here, above those of all origins.
-  static constexpr std::uint64_t kFirstRow = std::uint64_t{1} << 62;
+  static constexpr std::uint64_t kFirstRow = 0x4000'0000'0000'0000;
   // What a database has of the table; empty if it has nothing.
   struct Stored {
     Payload summary;
