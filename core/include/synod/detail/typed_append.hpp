@@ -76,11 +76,16 @@ template <class R, class S>
   return failure;
 }
 
-// At a node, which alone knows the caller.
+// At a node, which alone knows the caller. `place` counts the entries of one call.
 template <class S>
-void name_caller([[maybe_unused]] Entry& entry, [[maybe_unused]] const AppendOptions& options) {
-  if constexpr (AsksForCallers<S>)
-    entry.enclose(options.caller != nullptr ? *options.caller : Caller::server());
+void name_caller(Entry& entry, const AppendOptions& options, std::size_t place = 0) {
+  if (!AsksForCallers<S> && options.key.empty()) return;
+  const Caller server = Caller::server();
+  const Caller& caller = options.caller != nullptr ? *options.caller : server;
+  std::optional<EntryKey> key;
+  if (!options.key.empty())
+    key = EntryKey::of(caller.user, options.key, options.request_hash, place);
+  entry.enclose(caller, key);
 }
 
 }  // namespace append_request

@@ -108,7 +108,7 @@ void begin_appends(const NodeCorePtr& core, StateAdapter<S>& adapter,
                                                                       encoded.size());
   pending->entries.reserve(encoded.size());
   for (EncodedEntry& each : encoded) {
-    append_request::name_caller<S>(each.entry, options);
+    append_request::name_caller<S>(each.entry, options, pending->entries.size());
     pending->add(std::move(each), options);
   }
   pending->options = std::move(options);

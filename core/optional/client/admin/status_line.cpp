@@ -211,6 +211,11 @@ std::string status_line(const NodeStatus& status) {
   add_pair(line, "version", status.cluster_id != ClusterId() ? to_string(status.version) : "none");
   add_pair(line, "program_version", to_string(status.supported.newest));
   add_pair(line, "sessions", status.sessions);
+  if (status.keys > 0) add_pair(line, "keys", status.keys);
+  if (status.keys_held_from > Duration::zero()) {
+    add_pair(line, "keys_held_from",
+             time_text(std::chrono::system_clock::time_point(status.keys_held_from)));
+  }
   add_pair(line, "time", time_text(status.time));
   add_pair(line, "incarnation", to_string(status.incarnation));
   add_pair(line, "durable_round", to_string(status.durably_applied));
