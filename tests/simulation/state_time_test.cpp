@@ -50,7 +50,7 @@ class Lifetimes {
   std::map<RoundNum, Claim> claims_;
 };
 
-auto is_on_time() { return testing::AllOf(testing::Ge(0s), testing::Le(2500ms)); }
+auto is_on_time() { return testing::AllOf(testing::Ge(0s), testing::Le(2s)); }
 auto are_on_time(std::size_t count) {
   return testing::AllOf(testing::SizeIs(count), testing::Each(is_on_time()));
 }
@@ -76,6 +76,16 @@ class ClaimCluster : public ComponentCluster<Claims> {
     const RoundNum before = node(1).applied();
     run(length);
     return node(1).applied().above(before);
+  }
+  // Goes round the nodes, and leaves each the time to find the leader.
+  void restart(std::uint64_t times) {
+    for (std::uint64_t turn = 0; turn < times; ++turn) {
+      SimulatedNode& victim = node(3 - turn % 3);
+      victim.crash();
+      victim.start();
+      ASSERT_TRUE(run_until(10s, [&victim] { return votes(victim); }));
+      run(2s);
+    }
   }
 
   Lifetimes lifetimes{[this] { return now(); }};
@@ -167,18 +177,84 @@ TEST(StateTime, AClaimOutlivesItsLeaderAndASnapshot) {
   EXPECT_EQ(cluster.state(2).seen, cluster.state(3).seen);
 }
 
-TEST(StateTime, ARollingRestartDelaysALongClaimByHalfAMinuteAtMost) {
+TEST(StateTime, FrequentRestartsDelayNoClaim) {
   ClaimCluster cluster;
-  ASSERT_TRUE(cluster.put(200));
-  cluster.run(85s);
-  for (const std::uint64_t id : {3U, 2U, 1U}) {
-    cluster.node(id).crash();
-    cluster.node(id).start();
-    ASSERT_TRUE(cluster.run_until(10s, [&] { return cluster.node(id).ready(); }));
+  ASSERT_TRUE(cluster.put(100));
+  cluster.restart(30);
+  cluster.run(1min);
+  EXPECT_THAT(cluster.lifetimes.delays(), are_on_time(1));
+}
+
+// So a deadline that apply() checks, instead of a timer, has passed afterwards.
+TEST(StateTime, ARollingRestartLosesNoTimeThatNoStepHasCounted) {
+  ClaimCluster cluster;
+  const Timestamp began = cluster.now();
+  cluster.idle(17s);
+  cluster.restart(3);
+  ASSERT_TRUE(cluster.put(Claims::kReadsTime, 2));
+  const Duration passed = cluster.now().since(began);
+  EXPECT_THAT(cluster.state(2).seen - LogTime(),
+              testing::AllOf(testing::Ge(passed - 1s), testing::Le(passed + 1s)));
+}
+
+TEST(StateTime, ALongClaimIsOnTimeBetweenRegions) {
+  for (const Duration pause : {Duration(100ms), Duration(7s)}) {
+    ClaimCluster cluster;
+    cluster.world.network.set_conditions({.delay_min = 70ms});
+    cluster.run(10s);
+    ASSERT_TRUE(cluster.put(100));
+    for (const Timestamp end = cluster.now().after(105s); cluster.now() < end; cluster.run(pause))
+      ASSERT_TRUE(cluster.put(Claims::kReadsTime));
+    EXPECT_THAT(cluster.lifetimes.delays(), are_on_time(1)) << pause.count();
   }
-  cluster.run(5min);
-  EXPECT_THAT(cluster.lifetimes.delays(),
-              testing::ElementsAre(testing::AllOf(testing::Ge(0s), testing::Le(30s + 2500ms))));
+}
+
+enum class Outage : std::uint8_t { kCut, kKilled, kFrozen };
+
+void set_outage(ClaimCluster& cluster, Outage kind, bool is_on) {
+  for (const auto& node : cluster.nodes) {
+    if (kind == Outage::kCut) cluster.isolate(node->id().value(), is_on);
+    if (kind == Outage::kKilled) is_on ? node->crash() : node->start();
+    if (kind == Outage::kFrozen) is_on ? node->pause() : node->resume();
+  }
+}
+
+TEST(StateTime, NoKindOfOutageTakesTimeFromAHolder) {
+  for (const Outage kind : {Outage::kCut, Outage::kKilled, Outage::kFrozen}) {
+    SCOPED_TRACE(static_cast<int>(kind));
+    ClaimCluster cluster;
+    ASSERT_TRUE(cluster.put(8));
+    cluster.run(1500ms);
+    set_outage(cluster, kind, true);
+    cluster.run(12s);
+    set_outage(cluster, kind, false);
+    cluster.run(6500ms);
+    EXPECT_THAT(cluster.lifetimes.delays(), testing::IsEmpty());
+    cluster.run(10s);
+    EXPECT_TRUE(cluster.lifetimes.have_all_ended());
+  }
+}
+
+struct Diary : CountingBase {
+  static constexpr bool kUsesDate = true;
+
+  Outcome apply(const ApplyContext& context, const Entry& /*entry*/) {
+    return entries = context.date().value_or(LogDate()).time_since_epoch().count();
+  }
+};
+
+TEST(StateTime, AStateInMemoryGetsTheDateOfTheNodeThatAppends) {
+  ComponentCluster<Diary> cluster(3);
+  cluster.begin();
+  const RoundNum before = cluster.node(1).applied();
+  cluster.run(1min);
+  EXPECT_EQ(cluster.node(1).applied(), before) << "an idle node appends no stamp";
+  const Duration asked = cluster.node(2).local_now().since(Timestamp());
+  ASSERT_TRUE(cluster.count_at(2));
+  cluster.run(1s);
+  for (const std::uint64_t id : {1U, 2U, 3U})
+    EXPECT_EQ(std::chrono::milliseconds(cluster.state(id).entries),
+              std::chrono::floor<std::chrono::milliseconds>(asked));
 }
 
 TEST(StateTime, ARestingGroupWakesForItsWishAndRestsAgain) {

@@ -34,6 +34,7 @@ class AsioRuntime final : public Runtime {
   // Reads the clock of now() from any thread: CLOCK_BOOTTIME, which also counts suspended time.
   [[nodiscard]] static Timestamp boot_time();
   [[nodiscard]] Timestamp now() override;
+  [[nodiscard]] LogDate date() override;
   void post(absl::AnyInvocable<void()> work) override;
   // Costs a system call only if the deadline is earlier than all that were set since the node last
   // woke. The runtime looks at a later one when it wakes. After such a wake-up in vain the timer

@@ -146,7 +146,8 @@ class Database {
   [[nodiscard]] virtual std::uint64_t hash_of_writes() { return 0; }
   // A stamp brings into the log what a state must not ask its machine for, such as the time. The
   // node calls this on its own thread before an append, and appends the result first, unless that
-  // is empty. It must not block.
+  // is empty. It must not block. For a state with kUsesDate, a stamp must begin with the
+  // milliseconds since 1970 as a u64, and the node makes such stamps until this function does.
   [[nodiscard]] virtual Payload make_stamp() { return {}; }
   // Called in the transaction, at the stamp's round. An error shows in trouble().
   virtual void apply_stamp(std::span<const std::byte> /*stamp*/) {}

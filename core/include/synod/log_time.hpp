@@ -47,6 +47,9 @@ struct LogTime {
   SYNOD_PRINTED(since_start);
 };
 
+// A replicated date, which ApplyContext::date() returns: milliseconds since 1970, in UTC.
+using LogDate = std::chrono::sys_time<std::chrono::milliseconds>;
+
 // The first step of time after an entry advances the time by at most this much. It decides what
 // states compute, so no release can change it.
 inline constexpr Duration kTimeResolution = std::chrono::seconds(1);

@@ -228,8 +228,8 @@ struct ReadAnswer {
   }
 };
 
-// Asks a member how long ago, by its own clock, it applied the time step in round `step`. The
-// member answers only if that is its latest step.
+// Asks a member how much time has passed, by its own clock, beyond the time step in round `step`.
+// The member answers only if that is its latest step. It may also answer unasked.
 struct TimeQuery {
   RoundNum step;
   friend bool operator==(const TimeQuery&, const TimeQuery&) = default;

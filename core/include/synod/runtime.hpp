@@ -5,6 +5,7 @@
 
 #include <absl/functional/any_invocable.h>
 
+#include <synod/log_time.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -16,6 +17,10 @@ class Runtime {
 
   // Monotonic, and counts while the machine is suspended. Callable from the node's thread only.
   [[nodiscard]] virtual Timestamp now() = 0;
+  // The machine's date, for states that use it. By default, now() counts from 1970.
+  [[nodiscard]] virtual LogDate date() {
+    return LogDate(std::chrono::floor<LogDate::duration>(now().since(Timestamp())));
+  }
   // Runs `work` on the node's thread, later, never inside this call. Callable from any thread.
   virtual void post(absl::AnyInvocable<void()> work) = 0;
   // Calls the waker set by on_wake() on the node's thread at `deadline` or soon after; replaces the

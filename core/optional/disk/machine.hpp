@@ -64,6 +64,7 @@ class Machine final : public DiskMachine, private StateStore, private StoreLife 
   }
   [[nodiscard]] Duration shortest_timeout() const override { return mirror_.shortest_timeout(); }
   [[nodiscard]] bool reads_time() const override { return mirror_.reads_time(); }
+  [[nodiscard]] bool reads_date() const override { return mirror_.reads_date(); }
   void set_topic_listener(TopicListener* listener) override { listener_ = listener; }
   [[nodiscard]] VersionRange versions() const override { return mirror_.versions(); }
   void set_version(StateVersion version) override { mirror_.set_version(version); }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/stamp.hpp>
+
 #include "protocol/snapshots/head_rows.hpp"
 
 namespace synod::disk {
@@ -44,7 +46,7 @@ std::optional<ApplyResult> take_step(StateMachine& state, Database& database,
                                      const StoreStep& step) {
   const Entry& entry = step.entry;
   if (step.skipped.has_value()) {
-    if (entry.kind == EntryKind::kNoop && entry.tag == kStampTag) {
+    if (entry.kind == EntryKind::kNoop && (entry.tag == kStampTag || entry.tag == kDateStampTag)) {
       database.apply_stamp(entry.payload.bytes());
     }
     const bool writes = may_write(state, step);

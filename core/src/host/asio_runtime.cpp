@@ -95,6 +95,10 @@ Timestamp AsioRuntime::boot_time() {
 
 Timestamp AsioRuntime::now() { return boot_time(); }
 
+LogDate AsioRuntime::date() {
+  return std::chrono::floor<LogDate::duration>(std::chrono::system_clock::now());
+}
+
 void AsioRuntime::post(absl::AnyInvocable<void()> work) {
   shared_->strand.post([shared = shared_, work = std::move(work)]() mutable {
     if (!shared->closed) work();

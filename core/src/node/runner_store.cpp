@@ -2,8 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include <synod/detail/stamp.hpp>
+
 #include "node/runner.hpp"
 #include "protocol/snapshots/store_start.hpp"
+#include "protocol/values/time_step.hpp"
 
 namespace synod {
 namespace {
@@ -84,12 +87,34 @@ void Runner::catch_up_with_journal(absl::AnyInvocable<void()> next) {
   });
 }
 
+// The state's clock reads the database's own stamps if there are any, so both show one date.
+std::optional<Entry> Runner::take_stamp() {
+  constexpr Duration kStampInterval = std::chrono::milliseconds(100);
+  std::optional<Entry> stamp = store_ != nullptr ? store_->life()->take_stamp() : std::nullopt;
+  if (!reads_date_) return stamp;
+  if (stamp.has_value()) next_stamp_at_ = Timestamp::max();
+  if (!log_takes_dates_) {
+    const ReplicaView now = view();
+    log_takes_dates_ = now.cluster_id != ClusterId() && now.version.format >= kTimeFormat;
+    if (!log_takes_dates_) return stamp;
+  }
+  if (const Timestamp now = runtime_.now(); now >= next_stamp_at_) {
+    next_stamp_at_ = now.after(kStampInterval);
+    Bytes bytes;
+    ByteWriter out(bytes);
+    write_stamp_date(runtime_.date(), out);
+    stamp.emplace().payload = Payload::copy_of(bytes);
+  }
+  if (stamp.has_value()) stamp->tag = kDateStampTag;
+  return stamp;
+}
+
 void Runner::stamp_before(const AppendRun& run) {
   const Entry& entry = run.entry();
   const bool reaches_state = entry.kind == EntryKind::kState || entry.is_upgrade();
   // The stamp might take the round that the caller wants.
   if (!reaches_state || run.terms.rounds != RoundRange()) return;
-  std::optional<Entry> stamp = store_->life()->take_stamp();
+  std::optional<Entry> stamp = take_stamp();
   if (!stamp.has_value()) return;
   AppendRequest ahead;
   ahead.entry = *std::move(stamp);

@@ -1,6 +1,7 @@
 // The clock of a state, step by step.
 #include <gmock/gmock.h>
 
+#include <synod/detail/stamp.hpp>
 #include <synod/detail/state_adapter.hpp>
 
 #include "support/claims.hpp"
@@ -22,6 +23,14 @@ struct Driven {
     const Entry step{
         .id = {}, .kind = EntryKind::kTime, .payload = encode(TimeStep{round, passed})};
     adapter.skip(round = round.next(), step, SkipReason::kTime);
+  }
+  void stamp(LogDate date, ComponentTag tag = kDateStampTag) {
+    Bytes bytes;
+    ByteWriter out(bytes);
+    write_stamp_date(date, out);
+    const Entry noop{
+        .id = {}, .kind = EntryKind::kNoop, .tag = tag, .payload = Payload::copy_of(bytes)};
+    adapter.skip(round = round.next(), noop, SkipReason::kNoop);
   }
   [[nodiscard]] Bytes saved() const {
     Bytes bytes;
@@ -82,6 +91,25 @@ TEST(StateClock, ItBeginsAnewWithAStateThatIsRebuilt) {
   claims.pass(1s);
   ASSERT_TRUE(claims.adapter.reset());
   EXPECT_EQ(claims.saved(), Driven<Claims>().saved());
+}
+
+TEST(StateClock, TheDateGoesBackOnlyAfterAClockWasFarAheadAndSurvivesASnapshot) {
+  Driven<Timeless> original;
+  original.stamp(LogDate(9h), kStampTag);
+  EXPECT_EQ(original.saved(), Driven<Timeless>().saved()) << "release 0.4 ignores such a stamp";
+  original.stamp(LogDate(1h));
+
+  Driven<Timeless> copy;
+  ASSERT_TRUE(copy.adapter.load(original.saved()));
+  EXPECT_FALSE(copy.adapter.reads_time());
+  std::optional<LogDate> seen;
+  copy.adapter.on_applied([&seen](const auto& effect) { seen = effect.context.date(); });
+  copy.stamp(LogDate(1h - 10s));
+  copy.apply(0);
+  EXPECT_EQ(seen, LogDate(1h));
+  copy.stamp(LogDate(10min));
+  copy.apply(0);
+  EXPECT_EQ(seen, LogDate(10min));
 }
 
 struct Metronome : Timeless {

@@ -9,11 +9,10 @@
 
 #include <absl/strings/str_cat.h>
 
+#include <synod/detail/stamp.hpp>
+
 namespace synod::detail {
 namespace {
-
-constexpr std::int64_t kSkewMillisecondsMax = 60'000;
-constexpr std::uint64_t kEndOfYear9999 = 253'402'300'800'000;
 
 std::int64_t milliseconds_now() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -36,17 +35,18 @@ void quarter_round(std::uint32_t& a, std::uint32_t& b, std::uint32_t& c, std::ui
 std::optional<SqlStamp> SqlStamp::decode(std::span<const std::byte> bytes) {
   ByteReader in(bytes);
   SqlStamp stamp;
-  const std::uint64_t time = in.u64();
-  stamp.milliseconds = std::int64_t(time);
+  const std::optional<LogDate> date = read_stamp_date(in);
+  if (!date.has_value()) return std::nullopt;
+  stamp.milliseconds = date->time_since_epoch().count();
   for (std::uint32_t& word : stamp.seed) word = in.u32();
   stamp.sqlite_version = in.u32();
-  return in.done() && time < kEndOfYear9999 ? std::optional(stamp) : std::nullopt;
+  return in.done() ? std::optional(stamp) : std::nullopt;
 }
 
 Bytes SqlStamp::encode() const {
   Bytes bytes;
   ByteWriter out(bytes);
-  out.u64(milliseconds);
+  write_stamp_date(date(), out);
   for (const std::uint32_t word : seed) out.u32(word);
   out.u32(sqlite_version);
   return bytes;
@@ -54,9 +54,7 @@ Bytes SqlStamp::encode() const {
 
 SqlStamp SqlStamp::after(const SqlStamp& last) const {
   SqlStamp result = *this;
-  if (last.milliseconds - milliseconds <= kSkewMillisecondsMax) {
-    result.milliseconds = std::max(milliseconds, last.milliseconds);
-  }
+  result.milliseconds = date_after_stamp(last.date(), date()).time_since_epoch().count();
   return result;
 }
 

@@ -12,6 +12,7 @@
 #include <string>
 
 #include <synod/bytes.hpp>
+#include <synod/log_time.hpp>
 #include <synod/types.hpp>
 
 namespace synod::detail {
@@ -26,8 +27,8 @@ struct SqlStamp {
 
   [[nodiscard]] static std::optional<SqlStamp> decode(std::span<const std::byte> bytes);
   [[nodiscard]] Bytes encode() const;
-  // This stamp, as it takes effect after `last`. The time does not go back for the small
-  // differences between clocks, but it does after a clock was far ahead.
+  [[nodiscard]] LogDate date() const { return LogDate(std::chrono::milliseconds(milliseconds)); }
+  // This stamp, as it takes effect after `last`.
   [[nodiscard]] SqlStamp after(const SqlStamp& last) const;
 };
 

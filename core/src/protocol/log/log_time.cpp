@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <chrono>
 #include <functional>
 #include <utility>
 
@@ -9,19 +10,66 @@
 
 namespace synod::protocol {
 
-void Timekeeper::follow(RoundNum step) {
-  if (step_ == step) return;
+// --- This node's reading.
+
+void Timekeeper::begin(RoundNum step, Duration reading) {
   step_ = step;
-  since_ = shared_.now;
-  rests_until_ = ask_at_ = Timestamp();
+  since_ = shared_.now.after(-reading);
   answers_.clear();
+  questions_ = 0;
+  question_at_ = rests_until_ = ask_at_ = Timestamp();
+  shortest_timeout_ = Duration::max();
   holds_until_.reset();
 }
 
-Duration Timekeeper::hold_proposals() {
-  if (!holds_until_.has_value()) holds_until_ = shared_.now.after(kClockTick);
-  return timeout_for_step(kClockTick);
+void Timekeeper::follow(RoundNum step, bool has_past) {
+  if (step_ == step) return;
+  begin(step, Duration::zero());
+  on_entry();
+  has_missed_time_ = has_past;
 }
+
+// The time that the step took to get here goes into the next one. The last entry saw a time that
+// may have been older than after() allows for, and then the excess must never be counted.
+void Timekeeper::on_step(RoundNum round, const TimeStep& step) {
+  follow(step.after, /*has_past=*/true);
+  const Duration reading = std::min(passed(), shared_.now.since(entry_at_) + kTimeResolution);
+  const Duration left = reading - step.passed;
+  const Duration kept = std::clamp(left, Duration::zero(), step.overlap);
+  owes_reminder_ = step.overlap > Duration::zero();
+  if (owes_reminder_ && kept != left) has_missed_time_ = true;
+  begin(round, kept);
+}
+
+// A node still trusts its leader for so long after an outage has begun.
+Duration Timekeeper::time_to_notice() const {
+  return std::max(shared_.options.quorum_timeout, kTimeResolution);
+}
+
+// A usual election is shorter, and counts as service.
+bool Timekeeper::is_in_outage() const {
+  if (is_served_ && is_resting_) return false;
+  return shared_.now.since(served_at_) / 2 > time_to_notice();
+}
+
+Duration Timekeeper::passed() const {
+  const Timestamp end = is_in_outage() ? served_at_.after(-time_to_notice()) : shared_.now;
+  return std::max(end, since_).since(since_);
+}
+
+void Timekeeper::observe(bool is_served) {
+  // The others may have served without this node, and then they know better.
+  if (is_served && is_in_outage()) {
+    since_ = shared_.now.after(-passed());
+    answers_.clear();
+    questions_ = 0;
+    has_missed_time_ = true;
+  }
+  if (is_served || (is_served_ && is_resting_)) served_at_ = shared_.now;
+  is_served_ = is_served;
+}
+
+// --- The readings of the others.
 
 void Timekeeper::on(NodeId from, const TimeQuery& query) {
   if (step_ == query.step) shared_.outbox.send(from, TimeAnswer{query.step, passed()});
@@ -49,13 +97,41 @@ Duration Timekeeper::measured(const Electorate& electorate) const {
   return Duration::zero();
 }
 
+void Timekeeper::keep_up(const Electorate& electorate) {
+  // The bound keeps the arithmetic from overflowing, whatever the answers say.
+  const Duration reached = std::min<Duration>(measured(electorate), std::chrono::years(100));
+  if (reached > passed()) since_ = shared_.now.after(-reached);
+  std::vector<NodeId> others = shared_.without_self(electorate.acceptors());
+  const std::size_t majority = electorate.acceptors().size() / 2 + 1;
+  if (answers_.size() >= std::min(majority, others.size())) has_missed_time_ = false;
+  if (!may_ask() || shared_.now < question_at_) return;
+  ++questions_;
+  question_at_ = shared_.now.after(shared_.beat());
+  shared_.outbox.send(std::move(others), TimeQuery{*step_});
+}
+
+void Timekeeper::remind(NodeId leader, Duration shortest_timeout) {
+  if (shared_.now < due_at(shortest_timeout)) return;
+  owes_reminder_ = false;
+  if (leader != NodeId()) shared_.outbox.send(leader, TimeAnswer{*step_, passed()});
+}
+
+// --- The leader's steps.
+
+Duration Timekeeper::hold_proposals() {
+  if (!holds_until_.has_value()) holds_until_ = shared_.now.after(kClockTick);
+  return timeout_for_step(kClockTick);
+}
+
 std::optional<TimeStep> Timekeeper::due(const Electorate& electorate, Duration shortest_timeout) {
   if (shortest_timeout < std::exchange(shortest_timeout_, shortest_timeout)) {
     rests_until_ = ask_at_ = Timestamp();
+    // An old answer may suffice for the shorter step, which would lose the time since then.
+    answers_.clear();
   }
   if (shared_.now < due_at(shortest_timeout)) return std::nullopt;
   const Duration step = step_max(shortest_timeout);
-  // Wait for a full step: no step counts the time between the query and the next step.
+  // Wait for a full step: without an overlap, each step loses the time that it takes to arrive.
   const Duration reached = measured(electorate);
   if (reached >= step) {
     SYNOD_MARK("timekeeper.time-goes-on");

@@ -177,11 +177,7 @@ struct Replica::Implementation::Turn {
       // The clock of the state advances by entries of the leader.
       {.kind = kEveryTurn,
        .run = [](Node& n) { n.pass_time(); },
-       .due =
-           [](const Node& n) {
-             return n.proposer_.leads() ? n.timekeeper_.deadline(n.learner_.shortest_timeout())
-                                        : kNever;
-           }},
+       .due = [](const Node& n) { return n.next_turn_of_time(); }},
 
       // 6. Phase 1. A node that is still sending a promise waits before it campaigns.
       {.kind = kChore,
@@ -455,6 +451,7 @@ void Replica::Implementation::review_rest() {
   } else if (!has_work()) {
     rest_.begin_rest();
   }
+  timekeeper_.set_resting(rest_.is_resting());
   rest_.expect_turn(deadline());
 }
 

@@ -85,6 +85,14 @@ void Rest::amend(PeerStatus& peer) const {
   }
 }
 
+bool Rest::hears_majority() const {
+  const std::vector<NodeId>& acceptors = electorates_.newest()->acceptors();
+  const auto is_heard = [this](NodeId node) {
+    return node == shared_.options.id || roll_call_.hears(node);
+  };
+  return 2 * std::ranges::count_if(acceptors, is_heard) > std::ssize(acceptors);
+}
+
 // --- Waking.
 
 void Rest::wake_for_work() {

@@ -105,6 +105,8 @@ class Rest {
   [[nodiscard]] Timestamp deadline() const;
   // Whether the members need a beat, now that another leader or route has replaced `before`.
   [[nodiscard]] bool must_announce(const Leader& before) const;
+  // By the word of the host, which is all that a node at rest knows of an outage.
+  [[nodiscard]] bool hears_majority() const;
   // Corrects the row by what the host and the summaries have said.
   void amend(PeerStatus& peer) const;
 

@@ -2,6 +2,7 @@
 
 #include <synod/detail/check.hpp>
 #include <synod/fields.hpp>
+#include <synod/log_time.hpp>
 
 #include "base/thread_blocks.hpp"
 
@@ -68,7 +69,24 @@ bool decode(const Payload& payload, MembersChange& change) {
   return from_bytes(payload.bytes(), change);
 }
 
-Payload encode(const TimeStep& step) { return to_payload(step); }
-bool decode(const Payload& payload, TimeStep& step) { return from_bytes(payload.bytes(), step); }
+// A step without an overlap has the bytes of the formats before 11.
+Payload encode(const TimeStep& step) {
+  Bytes bytes;
+  ByteWriter out(bytes);
+  FieldWriter(out).put(step);
+  if (step.overlap > Duration::zero()) FieldWriter(out).put(step.overlap);
+  return Payload::copy_of(bytes);
+}
+bool decode(const Payload& payload, TimeStep& step) {
+  ByteReader in(payload.bytes());
+  TimeStep read;
+  FieldReader(in).get(read);
+  const bool has_overlap = in.left() > 0;
+  if (has_overlap) FieldReader(in).get(read.overlap);
+  const bool is_sound = in.done() && has_overlap == (read.overlap > Duration::zero()) &&
+                        read.overlap <= kTimeResolution;
+  if (is_sound) step = read;
+  return is_sound;
+}
 
 }  // namespace synod

@@ -98,6 +98,7 @@ class ProbedState final : public StateMachine {
   }
   [[nodiscard]] Duration shortest_timeout() const override { return adapter_.shortest_timeout(); }
   [[nodiscard]] bool reads_time() const override { return adapter_.reads_time(); }
+  [[nodiscard]] bool reads_date() const override { return adapter_.reads_date(); }
   [[nodiscard]] VersionRange versions() const override { return adapter_.versions(); }
   void set_version(StateVersion version) override { adapter_.set_version(version); }
   [[nodiscard]] StateVersion version() const override { return adapter_.version(); }
