@@ -144,6 +144,9 @@ constexpr Mutant kMutantList[] = {
     {"time-by-a-small-quorum", "H27", "fewer clocks than a majority say how much time has passed"},
     {"time-step-names-no-other", "H27", "a stretch of time that two leaders measured counts twice"},
     {"time-step-without-bound", "H27", "an outage ends all sessions"},
+    {"outage-counts-as-time", "H27", "a partition ends the deadlines of live holders"},
+    {"steps-lose-their-way", "H27", "the time runs slow between regions"},
+    {"restart-forgets-the-time", "H27", "frequent restarts stop a timer"},
     {"silence-from-before-the-use", "H27", "a session ends up to one step before its time-out"},
     // --- The acceptor.
     {"accept-without-promise-check", "I5", "an acceptor accepts below its promise"},

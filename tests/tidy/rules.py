@@ -51,7 +51,7 @@ FOLDER_ORDER = {
 PUBLIC = {
     "base": "bytes payload_owner check hash lifetime limits one_of prng probe probe_names recorded"
             " head_row outcomes/outcome_sums json_string log_time number_text"
-            " quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
+            " stamp quad_math query_topic or_silence printing release silence stall text tuning types whereabouts",
     "protocol": "append applied_run caller cluster component entry event fields leader message origin record replica"
                 " replica_view snapshot snapshot_loader state_machine state_store transit version voter doubt",
     "node": "feed_page feed_source cancellation communicator communicator_wrapper component_access decoration file_system memory_storage"

@@ -17,7 +17,8 @@
 namespace synod {
 
 // A time-out in replicated time. It never ends before `timeout` has passed since the last use, by
-// the clocks of a majority. While the cluster works, it ends at most 50% later.
+// the clocks of a majority. While the cluster works, it ends at most 50% later, and a second
+// more if the state uses the time too.
 struct Countdown {
   Duration timeout = Duration::zero();
   RoundNum used = {};

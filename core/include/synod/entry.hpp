@@ -197,10 +197,12 @@ struct MembersChange {
 struct TimeStep {
   RoundNum after;
   Duration passed = Duration::zero();
+  // The steps after any round may count this much time from before it. encode() appends it.
+  Duration overlap = Duration::zero();
 
   friend bool operator==(const TimeStep&, const TimeStep&) = default;
   static auto fields(auto& m) { return std::tie(m.after, m.passed); }
-  SYNOD_PRINTED(after, passed);
+  SYNOD_PRINTED(after, passed, overlap);
 };
 
 [[nodiscard]] Payload encode(const TimeStep& step);

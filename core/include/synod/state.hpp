@@ -24,6 +24,8 @@
 //   void on_time(const ApplyContext&);
 //                                    // That time has come. It takes a Local or a Database as
 //                                    // apply() does, and is repeated until wake_at() changes.
+//   static constexpr bool kUsesDate = true;
+//                                    // The nodes append the date for ApplyContext::date().
 //   std::optional<QueryTopic> waits_for(const Query&) const;
 //                                    // Empty: answer() may run. It may take a View if that does.
 //   auto components() { return std::tie(members, leases); }
@@ -96,6 +98,9 @@ struct ApplyContext {
   [[nodiscard]] LogTime after(Duration duration) const {
     return now() + kTimeResolution + duration;
   }
+  // The date that a node has last written into the log, ahead of an append. Empty before the first
+  // one, which needs kUsesDate. It trusts one clock, so make deadlines with after().
+  [[nodiscard]] std::optional<LogDate> date() const { return link.date(); }
   // Makes the node call waits_for() again, after this round, for the queries that wait for `topic`.
   void notify(QueryTopic topic) const { link.notify(topic); }
 

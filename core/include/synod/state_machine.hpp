@@ -160,6 +160,8 @@ class StateMachine {
   virtual void set_trial_bytes_max(std::uint64_t /*bytes*/) {}
   // Not for applications. Whether entries get the replicated time, which must then be recent.
   [[nodiscard]] virtual bool reads_time() const { return false; }
+  // Not for applications. Whether the node must append its date. The answer never changes.
+  [[nodiscard]] virtual bool reads_date() const { return false; }
   // Not for applications. From now on, tell the listener what the state notifies; null: nobody.
   virtual void set_topic_listener(TopicListener* /*listener*/) {}
   // Not for applications. From now on, add the hash of each round to outcome_sums().

@@ -6,6 +6,7 @@
 
 #include <synod/detail/check.hpp>
 #include <synod/detail/service/apply_link.hpp>
+#include <synod/detail/stamp.hpp>
 #include <synod/probe.hpp>
 #include <synod/status.hpp>
 

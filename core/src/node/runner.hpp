@@ -225,8 +225,9 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   void catch_up_with_journal(absl::AnyInvocable<void()> next);
   [[nodiscard]] bool waits_for_store() const;
   void on_store_progress();
-  // Queues the database's stamp, if one is due before these appends.
+  // Queues a stamp, if one is due before these appends.
   void stamp_before(const AppendRun& run);
+  [[nodiscard]] std::optional<Entry> take_stamp();
 
   // --- Turns (runner_turn.cpp) ---
   void schedule_turn() override;
@@ -309,6 +310,7 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   Communicator& communicator_;
   StateMachine& state_;
   StateStore* const store_ = state_.state_store();  // Null for a state in memory.
+  const bool reads_date_ = state_.reads_date();
   // Outlives the voter that the decorations have wrapped.
   Hooks hooks_{options_.watched};
 
@@ -351,6 +353,10 @@ class Runner final : private Receiver, private StorageDriver, private HookContex
   SilenceWatch silences_{communicator_, options_.replica.quorum_timeout};
   Replacement replacement_;
   ClusterId founded_;  // The identity that the communicator has.
+
+  // Stamps.
+  Timestamp next_stamp_at_;  // max() once the database makes them.
+  bool log_takes_dates_ = false;
 
   // The parts.
   const RunnerShared shared_{.options = options_,

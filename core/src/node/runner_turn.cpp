@@ -58,7 +58,7 @@ void Runner::schedule_turn() {
 
 void Runner::append(AppendRun&& run, Cancellation* cancellation) {
   if (cancellation != nullptr) listen_to(*cancellation);
-  if (store_ != nullptr) stamp_before(run);
+  if (store_ != nullptr || reads_date_) stamp_before(run);
   appends_.queue(std::move(run), hooks_.size(), cancellation);
   schedule_turn();
 }

@@ -75,7 +75,8 @@ Duration ComponentSet::shortest_timeout() const {
 
 Bytes ComponentSet::save(const StateClock* clock) const {
   std::vector<SavedComponent> used;
-  if (clock != nullptr && clock->runs()) used.push_back({StateClock::kTag, clock->save()});
+  if (clock != nullptr && (clock->runs() || clock->date().has_value()))
+    used.push_back({StateClock::kTag, clock->save()});
   for (const Component* component : components_) {
     Payload bytes = component->save();
     if (bytes.size() > 0) used.push_back({component->tag(), std::move(bytes)});

@@ -72,6 +72,7 @@ class StateAdapter final : public StateMachine {
     applied_ = round;
     if (sums_ != nullptr) sums_->add(round, 0);
     if (ids_.is_used()) ids_.forget_before(round);
+    host_.clock.read_if_stamp(entry);
     if (reason == SkipReason::kTime && usable()) {
       poison(adapter::caught("a component", [&] {
         components_.pass(round, entry);
@@ -125,6 +126,9 @@ class StateAdapter final : public StateMachine {
     return std::min(shortest, adapter::timeout_of_clock(*state_, host_.clock));
   }
   bool reads_time() const override { return host_.clock.runs(); }
+  bool reads_date() const override {
+    return requires { requires S::kUsesDate; };
+  }
   void set_topic_listener(TopicListener* listener) override { host_.listener = listener; }
   std::string_view fault() const override { return poisoned_; }
   bool save(Bytes& out) const override {
@@ -526,7 +530,8 @@ class StateAdapter final : public StateMachine {
     is_last_own_ = is_own;
     for (const Observer& observer : observers_) {
       // An observer must not start the clock, and its exception does not invalidate the state.
-      const ApplyContext seen{context.round, context.id, context.version, host_.clock.time()};
+      const ApplyContext seen{
+          context.round, context.id, context.version, {host_.clock.time(), host_.clock.date()}};
       (void)adapter::caught("an observer", [&] { observer({seen, entry, outcome, *state_}); });
     }
     if (is_own) {

@@ -23,9 +23,6 @@ inline constexpr std::uint64_t kDistrustRow = 2;  // Present if a majority found
 inline constexpr std::uint64_t kNameRow = 3;      // The seal of all rows follows the name.
 inline constexpr std::uint64_t kOriginRows = 16;  // Plus the round that names the origin.
 
-// A no-op with this tag holds a stamp (Database::make_stamp()).
-inline constexpr ComponentTag kStampTag = 2;
-
 // One round, and what StateMachine::apply() or skip() will be called with.
 struct StoreStep {
   RoundNum round;

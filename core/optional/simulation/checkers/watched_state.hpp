@@ -58,6 +58,7 @@ class WatchedState final : public StateMachine {
   }
   [[nodiscard]] Duration shortest_timeout() const override { return state_->shortest_timeout(); }
   [[nodiscard]] bool reads_time() const override { return state_->reads_time(); }
+  [[nodiscard]] bool reads_date() const override { return state_->reads_date(); }
   [[nodiscard]] VersionRange versions() const override { return versions_; }
   void set_version(StateVersion version) override { state_->set_version(version_ = version); }
   [[nodiscard]] StateVersion version() const override { return version_; }

@@ -108,7 +108,7 @@ std::optional<SkipReason> skip_reason(Origins& origins, RoundNum& time_step, Rou
     // Two leaders may have measured the same stretch.
     if (step.after != time_step) return SkipReason::kNoop;
     time_step = round;
-    origins.pass(step.after, step.passed);
+    origins.pass(step.after, step.passed, step.overlap);
     return SkipReason::kTime;
   }
   return SkipReason::kNoop;

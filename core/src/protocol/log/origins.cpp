@@ -165,9 +165,9 @@ bool Origins::make_room(bool for_session, std::string_view user) {
   return true;
 }
 
-void Origins::pass(RoundNum began, Duration passed) {
+void Origins::pass(RoundNum began, Duration passed, Duration overlap) {
   for (Row& row : rows_) {
-    if (row.is_session()) row.idle.pass({began, passed});
+    if (row.is_session()) row.idle.pass({began, passed, overlap});
   }
   const std::size_t ended =
       std::erase_if(rows_, [](const Row& row) { return row.is_session() && row.idle.has_ended(); });

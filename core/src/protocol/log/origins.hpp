@@ -144,7 +144,7 @@ class Origins {
   void refuse(RoundNum round, const Entry& entry);
   // So much time has passed since round `began`, which brought the step before (log_time.hpp): ends
   // the sessions that were not used for their time-out.
-  void pass(RoundNum began, Duration passed);
+  void pass(RoundNum began, Duration passed, Duration overlap = Duration::zero());
   [[nodiscard]] const OpenSessions& sessions() const;
 
   // Whether `origin` is a client's session. The table keeps outcomes only for sessions.

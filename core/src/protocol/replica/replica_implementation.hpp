@@ -219,7 +219,7 @@ class Replica::Implementation {
   void apply(const PlacedRun& run, RoundNum first, RoundNum end);
   void extend_known_window(std::uint64_t rounds);
   void note_upgrade();
-  void obey_members(const Entry& entry, RoundNum round);
+  void obey_built_in(const Entry& entry, RoundNum round);
   void stop_if_too_old();
   void leave_old_version();
   void eject(const std::string& reason);
@@ -237,6 +237,7 @@ class Replica::Implementation {
   void on(From from, const TimeQuery& query);
   void on(From from, const TimeAnswer& answer);
   void pass_time();
+  [[nodiscard]] Timestamp next_turn_of_time() const;
   void begin_replay(const Recovered& recovered);
   void end_replay();
 

@@ -45,7 +45,8 @@ bool Replica::Implementation::eject_if_faulty() {
     if (count > 0) {
       if (failure_ != nullptr) leave_failure_behind();
       if (learner_.upgraded_in() == round) note_upgrade();
-      if (entries[0].kind != EntryKind::kState) obey_members(entries[0], round);
+      entries[0].kind == EntryKind::kState ? timekeeper_.on_entry()
+                                           : obey_built_in(entries[0], round);
       if (asks) window = window_.concurrency();
       const std::optional<SkipReason> skipped = step.skipped;
       if (!learner_.is_replaying())
@@ -72,7 +73,7 @@ bool Replica::Implementation::eject_if_faulty() {
   snapshots_.want();  // The next program may no longer read the earlier version.
 }
 
-[[gnu::noinline]] void Replica::Implementation::obey_members(const Entry& entry, RoundNum round) {
+[[gnu::noinline]] void Replica::Implementation::obey_built_in(const Entry& entry, RoundNum round) {
   calm_.reset();
   if (entry.kind == EntryKind::kMembers) {
     MembersChange change;
@@ -82,6 +83,9 @@ bool Replica::Implementation::eject_if_faulty() {
     if (decode(entry.payload, readmit) && electorates_.readmit(readmit, round)) {
       peers_.admitted(readmit.node);
     }
+  } else if (learner_.time_step() == round) {
+    TimeStep step;
+    if (decode(entry.payload, step)) timekeeper_.on_step(round, step);
   }
 }
 
@@ -219,20 +223,37 @@ void Replica::Implementation::on(From from, const TimeAnswer& answer) {
 void Replica::Implementation::pass_time() {
   // If the state reads the time, an append can need a step of time at once.
   if (!may_be_due() && !timekeeper_.is_read()) return;
-  timekeeper_.follow(learner_.time_step());
-  if (!proposer_.leads() || !learner_.has_state()) return;
-  timekeeper_.set_read(state_.reads_time());
+  timekeeper_.follow(learner_.time_step(), learner_.applied() > RoundNum(0));
+  timekeeper_.observe(rest_.is_resting() ? rest_.hears_majority() : leader().is_known());
+  const bool leads = proposer_.leads();
+  if (!leads && timekeeper_.owes_reminder()) {
+    const bool can_tell = may_vote() && leader().is_another();
+    timekeeper_.remind(can_tell ? leader().id() : NodeId(), learner_.shortest_timeout());
+  }
+  timekeeper_.set_read(leads && learner_.has_state() && state_.reads_time());
+  if (!learner_.has_state() || !(leads || (timekeeper_.may_lag() && may_vote()))) return;
   Duration shortest = learner_.shortest_timeout();
+  if (shortest == Duration::max() && !state_.reads_time()) return;
+  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
+  if (electorate == nullptr) return;
+  if (timekeeper_.may_lag()) timekeeper_.keep_up(*electorate);
+  if (!leads) return;
+
   // While appends wait, the proposer's deadline brings the turns that ask again or end the hold.
   if (timekeeper_.is_stale(shortest) && proposer_.is_under_way(EntryKind::kState))
     shortest = timekeeper_.hold_proposals();
-  if (shortest == Duration::max()) return;
-  const ElectoratePtr& electorate = electorates_.at(learner_.applied().next());
-  if (electorate == nullptr) return;
-  const auto step = timekeeper_.due(*electorate, shortest);
+  std::optional<TimeStep> step = timekeeper_.due(*electorate, shortest);
   // Steps go before the clients' entries. If rounds are slow, repeats would fill the window.
   if (!step.has_value() || proposer_.is_under_way(EntryKind::kTime)) return;
+  // Only the short steps of a state's clock would lose much, and an overlap delays each Countdown.
+  if (timekeeper_.is_read() && learner_.version().format >= kTimeFormat) step->overlap = kClockTick;
   proposer_.waiting().enqueue_built_in(EntryKind::kTime, encode(*step));
+}
+
+Timestamp Replica::Implementation::next_turn_of_time() const {
+  if (proposer_.leads()) return timekeeper_.deadline(learner_.shortest_timeout());
+  return timekeeper_.owes_reminder() ? timekeeper_.due_at(learner_.shortest_timeout())
+                                     : Timestamp::max();
 }
 
 // --- Reading a journal back.

@@ -135,6 +135,7 @@ bool Replica::Implementation::go_on_from(const LoadedSnapshot& loaded) {
   cluster_id_ = identity_of(shared_.options.cluster, head->membership.genesis);
   learner_.restart(round, head->digest, head->time_step, std::move(head->origins));
   learner_.set_attempts(head->attempts);
+  timekeeper_.on_entry();
   clear_failure();
   electorates_.restart(round, head->membership);
   voids_.add(head->voided);

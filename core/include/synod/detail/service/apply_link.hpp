@@ -4,6 +4,7 @@
 // applications.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include <synod/bytes.hpp>
@@ -13,8 +14,9 @@
 
 namespace synod {
 
-// Adds up the log's steps of time for one state (docs/protocol/time.md). It is replicated, and is
-// saved like a component. Until the state uses it, it stands at zero and is in no snapshot.
+// Adds up the log's steps of time for one state, and keeps its date (docs/protocol/time.md). It is
+// replicated, and is saved like a component. Until the state uses the time, that stands at zero.
+// Until then, or until the first date, the clock is in no snapshot.
 //
 // Invariant: after an entry, the time advances by at most kTimeResolution more than the clocks of
 // a majority do.
@@ -24,10 +26,13 @@ class StateClock {
 
   [[nodiscard]] bool runs() const { return runs_; }
   [[nodiscard]] LogTime time() const { return time_; }
+  [[nodiscard]] std::optional<LogDate> date() const { return date_; }
   void start() { runs_ = true; }
   void on_entry() { has_entry_ = true; }
   // The entry is a step of time that took effect.
   void pass(const Entry& entry);
+  // For any entry that the state does not apply.
+  void read_if_stamp(const Entry& entry);
 
   // These two are as Component::shortest_timeout(). The state wants to be called at `wish`.
   [[nodiscard]] Duration shortest_timeout() const {
@@ -35,7 +40,7 @@ class StateClock {
   }
   [[nodiscard]] Duration shortest_timeout(LogTime wish) const;
 
-  // These two are as in a Component.
+  // These two are as in a Component, but save() requires that the clock runs or has a date.
   [[nodiscard]] Payload save() const;
   [[nodiscard]] bool load(const Payload& saved);
 
@@ -43,6 +48,7 @@ class StateClock {
   [[nodiscard]] static Duration finest_timeout();
 
   LogTime time_;
+  std::optional<LogDate> date_;
   bool runs_ = false;
   bool has_entry_ = false;  // The state has applied an entry since the last step.
 };
@@ -69,12 +75,16 @@ class ApplyLink {
  public:
   ApplyLink() = default;
   ApplyLink(LogTime fixed) : fixed_(fixed) {}  // NOLINT: meant to convert.
+  ApplyLink(LogTime fixed, std::optional<LogDate> date) : fixed_(fixed), fixed_date_(date) {}
   explicit ApplyLink(ApplyHost& host) : host_(&host) {}
 
   [[nodiscard]] LogTime now() const {
     if (host_ == nullptr) return fixed_;
     host_->clock.start();
     return host_->clock.time();
+  }
+  [[nodiscard]] std::optional<LogDate> date() const {
+    return host_ != nullptr ? host_->clock.date() : fixed_date_;
   }
   void notify(QueryTopic topic) const {
     if (host_ != nullptr) host_->notify(topic);
@@ -88,6 +98,7 @@ class ApplyLink {
  private:
   ApplyHost* host_ = nullptr;
   LogTime fixed_;
+  std::optional<LogDate> fixed_date_;
 };
 SYNOD_PRINTS_TEXT(ApplyLink);
 
