@@ -2,19 +2,21 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <ostream>
+#include <span>
 #include <string_view>
 #include <thread>
 #include <utility>
 #include <variant>
 
-#include <asio/io_context.hpp>
-#include <synod/client.hpp>
+#include <synod/blocking_client.hpp>
 #include <synod/origin.hpp>
 #include <synod/text.hpp>
 
 #include "answers.hpp"
+#include "common/backlog.hpp"
 #include "common/prompt.hpp"
 #include "common/switches.hpp"
 #include "connection.hpp"
@@ -52,7 +54,7 @@ const std::string kNoFate =
 class Client {
  public:
   Client(const ClientCommand& command, std::ostream& out, std::ostream& log)
-      : client_(io_, options_of(command)),
+      : options_(options_of(command)),
         lines_(command),
         timeout_(command.timeout),
         uses_tls_(command.tls != nullptr),
@@ -65,12 +67,18 @@ class Client {
         is_cut_off ? NotUnderstood{"the line is too long"} : parse_request(line);
     const auto* const calculation = std::get_if<Calculation>(&request);
     const auto* const value = std::get_if<Value>(&request);
+    const bool is_plain = calculation != nullptr && !calculation->as.has_value() &&
+                          calculation->operation().is_plain();
+    if (is_plain && calculation->within == synod::Duration::zero() && !calculation->certain)
+      return backlog_.add(calculation->operation(), line.size());
+    settle();
     if (const auto* wrong = std::get_if<NotUnderstood>(&request)) {
       log_ << "not understood: " << wrong->reason << std::endl;
       misunderstood_ = true;
-    } else if (calculation != nullptr && !calculation->as.has_value() &&
-               calculation->operation().is_plain()) {
-      report(calculate(*calculation));
+    } else if (is_plain) {
+      report_result(
+          client_.append(calculation->operation(),
+                         {.timeout = calculation->within, .until_certain = calculation->certain}));
     } else if (value != nullptr && value->consistency != synod::kByLease) {
       report(look(*value));
     } else if (uses_tls_) {
@@ -93,12 +101,8 @@ class Client {
     }
   }
 
-  // The client asks for nothing any more.
-  void finish() {
-    std::optional<absl::Status> closed;
-    client_.async_close([&](absl::Status status) { closed = std::move(status); });
-    run_until(closed);
-  }
+  // Runs the operations that take() has put off.
+  void settle() { backlog_.settle(); }
 
   // A script must not repeat an operation of unknown fate, so this comes first.
   [[nodiscard]] int exit_status() const {
@@ -106,15 +110,30 @@ class Client {
   }
 
  private:
-  std::string calculate(const Calculation& calculation) {
-    synod::ClientRequestOptions options;
-    options.timeout = calculation.within;
-    options.until_certain = calculation.certain;
-    std::optional<absl::StatusOr<Result>> result;
-    client_.async_append(Operation(calculation.kind, calculation.operand), options,
-                         [&](absl::StatusOr<Result> told) { result = std::move(told); });
-    run_until(result);
-    return result->ok() ? to_line(**result) : failed_operation(result->status());
+  // A failure ends an ordered client. The operations that certainly had no effect then run again.
+  examples::Progress calculate(std::span<const Operation> group) {
+    if (group.size() == 1) return {1, report_result(client_.append(group.front()))};
+    if (!ordered_.has_value()) {
+      synod::ClientOptions options = options_;
+      options.ordered = true;
+      ordered_.emplace(std::move(options));
+    }
+    examples::Progress progress{.went_well = true};
+    for (const absl::StatusOr<Result>& result : ordered_->append_all(group)) {
+      progress.went_well = progress.went_well && result.ok();
+      const std::optional<synod::AppendError> error = synod::append_error(result.status());
+      if (error.has_value() && error->fate == synod::Fate::kDidNotHappen) break;
+      report_result(result);
+      ++progress.count;
+    }
+    if (!progress.went_well) ordered_.reset();
+    return progress;
+  }
+
+  // Returns whether the cluster has answered.
+  bool report_result(const absl::StatusOr<Result>& result) {
+    report(result.ok() ? to_line(*result) : failed_operation(result.status()));
+    return result.ok();
   }
 
   // Asks the nodes in turn until one is certain. With an id, a repeat has no second effect.
@@ -144,14 +163,9 @@ class Client {
   }
 
   std::string look(const Value& value) {
-    synod::ClientRequestOptions options;
-    options.timeout = value.within;
-    options.stale = value.consistency == synod::kStale;
-    std::optional<absl::StatusOr<Reading>> reading;
-    client_.async_ask({}, options,
-                      [&](absl::StatusOr<Reading> told) { reading = std::move(told); });
-    run_until(reading);
-    return reading->ok() ? to_line(**reading) : failed_request(reading->status());
+    const absl::StatusOr<Reading> reading =
+        client_.ask(Look(), {.timeout = value.within, .stale = value.consistency == synod::kStale});
+    return reading.ok() ? to_line(*reading) : failed_request(reading.status());
   }
 
   // Asks the nodes in turn, until one does not refer to another.
@@ -164,12 +178,6 @@ class Client {
       answer = lines_.ask(line, Whom::kMember, deadline).value_or(answer);
     }
     return answer;
-  }
-
-  template <class Result>
-  void run_until(const std::optional<Result>& result) {
-    io_.restart();
-    while (!result.has_value()) io_.run_one();
   }
 
   void print(const std::string& result, const std::string& answer) {
@@ -194,8 +202,10 @@ class Client {
     unknown_ = unknown_ || answer.starts_with("unknown ");
   }
 
-  asio::io_context io_;
-  synod::Client<Calculator> client_;
+  synod::ClientOptions options_;
+  synod::BlockingClient<Calculator> client_{options_};
+  std::optional<synod::BlockingClient<Calculator>> ordered_;  // For groups of operations.
+  examples::Backlog<Operation> backlog_{std::bind_front(&Client::calculate, this)};
   Connection lines_;
   synod::Duration timeout_;
   bool uses_tls_;
@@ -213,12 +223,16 @@ int run_client(const ClientCommand& command, std::ostream& out, std::ostream& lo
   for (const std::string& request : command.requests) client.take(request);
   if (command.requests.empty() && examples::reads_from_a_terminal())
     log << help_line() << std::endl;
+  const examples::BeforePause settle = [&client] {
+    client.settle();
+    return true;
+  };
   while (command.requests.empty()) {
-    const std::optional<std::string> line = examples::read_text_line("> ", completions);
+    const std::optional<std::string> line = examples::read_text_line("> ", completions, settle);
     if (!line.has_value()) break;
     if (!synod::trim_blanks(*line).empty()) client.take(*line);
   }
-  client.finish();
+  client.settle();
   return client.exit_status();
 }
 

@@ -1,7 +1,9 @@
 #include "common/prompt.hpp"
 
+#include <poll.h>
 #include <unistd.h>
 
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -22,25 +24,41 @@ namespace {
 std::size_t lines_read = 0;
 
 // The lines before this one have run, so the message says where to go on.
-void exit_unless_text(std::string_view line) {
+void exit_unless_text(std::string_view line, const BeforePause& before_pause) {
   const std::string flaw = synod::flaw_in_line(line);
-  if (flaw.empty()) return;
+  if (flaw.empty() || !before_pause()) return;
   std::cout.flush();
   std::cerr << "cannot read standard input: line " << lines_read << ' ' << flaw << std::endl;
   std::_Exit(kWrongUsage);
 }
 
-std::optional<std::string> read_plain_line() {
+// As getchar(), whose buffer does not tell whether the next call would wait.
+int next_byte(const BeforePause& before_pause) {
+  static std::array<char, 4096> buffer;
+  static std::string_view unread;
+  if (unread.empty()) {
+    pollfd input = {STDIN_FILENO, POLLIN, 0};
+    if (poll(&input, 1, 0) <= 0 && !before_pause()) return EOF;
+    const ssize_t size = read(STDIN_FILENO, buffer.data(), buffer.size());
+    if (size <= 0) return EOF;
+    unread = {buffer.data(), static_cast<std::size_t>(size)};
+  }
+  const auto next = static_cast<unsigned char>(unread.front());
+  unread.remove_prefix(1);
+  return next;
+}
+
+std::optional<std::string> read_plain_line(const BeforePause& before_pause) {
   std::string line;
   int next = 0;
-  while ((next = std::getchar()) != EOF && next != '\n') {
+  while ((next = next_byte(before_pause)) != EOF && next != '\n') {
     if (line.size() <= kLineBytesMax) line += static_cast<char>(next);
   }
   if (next == EOF && line.empty()) return std::nullopt;
   // A caller that takes any bytes still refuses a whole file of UTF-16, or of lines that end in CR.
   if (++lines_read == 1) {
     const bool is_utf16 = line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff");
-    if (is_utf16 || (next == EOF && line.contains('\r'))) exit_unless_text(line);
+    if (is_utf16 || (next == EOF && line.contains('\r'))) exit_unless_text(line, before_pause);
   }
   if (line.size() > kLineBytesMax) return line;
   line = synod::without_byte_order_mark(line);
@@ -77,25 +95,31 @@ std::optional<std::string> read_edited_line(const std::string& prompt, Completer
 #else
 std::optional<std::string> read_edited_line(const std::string& prompt, Completer /*completer*/) {
   std::cerr << prompt << std::flush;
-  return read_plain_line();
+  return read_plain_line([] { return true; });
 }
 #endif
 
 }  // namespace
 
-bool reads_from_a_terminal() { return isatty(STDIN_FILENO) != 0; }
+bool reads_from_a_terminal() {
+  static const bool is_terminal = isatty(STDIN_FILENO) != 0;
+  return is_terminal;
+}
 
-std::optional<std::string> read_line(const std::string& prompt, Completer completer) {
-  if (!reads_from_a_terminal()) return read_plain_line();
+std::optional<std::string> read_line(const std::string& prompt, Completer completer,
+                                     const BeforePause& before_pause) {
+  if (!reads_from_a_terminal()) return read_plain_line(before_pause);
+  if (!before_pause()) return std::nullopt;
   std::optional<std::string> line = read_edited_line(prompt, std::move(completer));
   if (!line.has_value()) std::cerr << std::endl;
   return line;
 }
 
-std::optional<std::string> read_text_line(const std::string& prompt, Completer completer) {
-  std::optional<std::string> line = read_line(prompt, std::move(completer));
+std::optional<std::string> read_text_line(const std::string& prompt, Completer completer,
+                                          const BeforePause& before_pause) {
+  std::optional<std::string> line = read_line(prompt, std::move(completer), before_pause);
   if (!line.has_value() || line->size() > kLineBytesMax || reads_from_a_terminal()) return line;
-  exit_unless_text(*line);
+  exit_unless_text(*line, before_pause);
   return line;
 }
 

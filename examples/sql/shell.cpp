@@ -5,20 +5,22 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <iostream>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
-#include <asio/io_context.hpp>
-#include <synod/client.hpp>
+#include <synod/blocking_client.hpp>
 #include <synod/text.hpp>
 
+#include "common/backlog.hpp"
 #include "common/exit_status.hpp"
 #include "common/prompt.hpp"
 #include "sql/counters.hpp"
@@ -37,6 +39,7 @@ constexpr std::size_t kPartBytes = 256 << 10;
 constexpr std::size_t kStatementBytesMax = 64 << 20;
 constexpr std::size_t kComplaintBytesMax = 1000;
 constexpr const char* kKeys = "foreign_keys";
+constexpr const char* kKeysOff = "PRAGMA foreign_keys = OFF";
 constexpr const char* kDeferral = "defer_foreign_keys";
 constexpr const char* kMoveLargeValuesIn =
     "For larger values, use `synod-sqlite found` with a file that sqlite3 has loaded";
@@ -60,6 +63,12 @@ bool only_reads(const Statement& statement) {
   return is_pragma_among(statement, {"foreign_key_check", "foreign_key_list", "index_info",
                                      "index_list", "index_xinfo", "integrity_check", "quick_check",
                                      "table_info", "table_list", "table_xinfo"});
+}
+
+// Such a statement takes about as long as its text is, so that many of them are no slow entry.
+bool only_inserts_values(const Statement& statement) {
+  const std::string text = absl::AsciiStrToLower(absl::StripLeadingAsciiWhitespace(statement.text));
+  return (text.starts_with("insert") || text.starts_with("replace")) && !text.contains("select");
 }
 
 struct Transaction {
@@ -101,37 +110,41 @@ void name_if_pragma(const Statement& failed, synod::SqlOutcome& outcome) {
   if (failed.kind == Statement::Kind::kPragma) outcome.error += ". In: " + excerpt_of(failed.text);
 }
 
+bool is_too_long(const Answer& answer) {
+  const std::optional<synod::AppendError> error = synod::append_error(answer.status());
+  return error.has_value() && error->kind == synod::AppendErrorKind::kTooLarge &&
+         error->fate == synod::Fate::kDidNotHappen;
+}
+
 class Shell {
  public:
   Shell(synod::ClientOptions options, bool in_parts)
-      : client_(io_, std::move(options)), in_parts_(in_parts) {}
+      : client_(std::move(options)), in_parts_(in_parts) {}
 
   int run() {
     while (reads_on()) {
       const std::optional<std::string> line =
-          examples::read_text_line(splitter_.rest().empty() ? "sql> " : "...> ");
-      if (!line.has_value()) break;
+          examples::read_text_line(splitter_.rest().empty() ? "sql> " : "...> ", nullptr,
+                                   [this] { return has_caught_up(); });
+      if (!line.has_value() || !reads_on()) break;
       take_line(*line);
     }
-    if (reads_on()) take_rest();
+    if (has_caught_up()) take_rest();
+    inserts_.settle();
     if (transaction_) complain(examples::kFailed, "the last transaction has no COMMIT");
     if (transaction_ && transaction_->parts == Transaction::Parts::kSomeHaveRun) {
       complain(examples::kFailed, "its earlier parts stay");
     }
-    std::ignore = wait_for<absl::Status>([&](auto done) { client_.async_close(done); });
     return status_;
   }
 
  private:
-  template <class Result, class Start>
-  Result wait_for(Start start) {
-    std::optional<Result> result;
-    start([&result](Result given) { result = std::move(given); });
-    for (io_.restart(); !result.has_value();) io_.run_one();
-    return *std::move(result);
-  }
-
   [[nodiscard]] bool reads_on() const { return status_ != kNoAnswer && !has_quit_; }
+  // Runs the inserts that were put off, and returns whether the shell goes on.
+  [[nodiscard]] bool has_caught_up() {
+    inserts_.settle();
+    return reads_on();
+  }
 
   void complain(int status, std::string_view text) {
     std::cerr << "error: " + synod::printable_text(text.substr(0, kComplaintBytesMax)) + '\n';
@@ -140,6 +153,7 @@ class Shell {
 
   void take_line(const std::string& line) {
     if (line.size() > examples::kLineBytesMax || splitter_.rest().size() > kStatementBytesMax) {
+      if (!has_caught_up()) return;
       return complain(kNoAnswer,
                       std::string("a line or a statement is too long. ") + kMoveLargeValuesIn);
     }
@@ -161,6 +175,7 @@ class Shell {
   }
 
   void take_dot_command(const std::string& line) {
+    if (!has_caught_up()) return;
     const std::string name = line.substr(0, line.find_first_of(" \t\r;"));
     has_quit_ = name == ".quit" || name == ".exit" || name == ".q";
     if (has_quit_) return;
@@ -172,6 +187,9 @@ class Shell {
 
   void take(const Statement& statement) {
     using enum Statement::Kind;
+    if (!transaction_ && only_inserts_values(statement))
+      return inserts_.add(statement, statement.text.size());
+    if (!has_caught_up()) return;
     if (!transaction_ && statement.kind == kSavepoint)
       transaction_ = Transaction{.has_begin = false};
     if (transaction_) return take_in_transaction(statement);
@@ -190,8 +208,7 @@ class Shell {
 
   // A query that fails is not repeated as an entry, because that would hold up all writes.
   void ask(const Statement& query) {
-    auto answer = wait_for<Answer>(
-        [&](auto done) { client_.async_ask(synod::SqlStatement{query.text}, done); });
+    Answer answer = client_.ask(synod::SqlStatement{query.text});
     const int code = answer.ok() ? answer->error_code : 0;
     if (code == SQLITE_INTERRUPT) {
       answer->error +=
@@ -248,11 +265,38 @@ class Shell {
     complain(examples::kFailed, "ROLLBACK has undone only the last part");
   }
 
-  // Returns whether all went well, as does show().
-  bool run_entry(const Statements& statements) {
+  // Each entry needs the counters that the one before it has left, so a group is a single entry.
+  // If a statement fails, the entry has no effect, and the statements run again in smaller groups.
+  examples::Progress run_inserts(std::span<const Statement> group) {
+    if (!reads_on()) return {.count = group.size()};
+    if (group.size() == 1 || may_defer_keys()) return {1, run_entry({group.front()})};
+    const Counters before = counters_;
+    const Answer answer = append_with_counters(with_settings(group));
+    if (answer.ok() ? answer->error_code == 0 : !is_too_long(answer))
+      return {group.size(), show(answer)};
+    counters_ = before;
+    return {};
+  }
+
+  // A deferred key is checked at the end of its entry, when a later statement may have mended it.
+  [[nodiscard]] bool may_defer_keys() {
+    if (settings_.contains(kDeferral)) return true;
+    if (settings_.at(kKeys) == kKeysOff) return false;
+    const Answer found =
+        client_.ask(synod::SqlStatement{"SELECT 1 FROM sqlite_master WHERE sql LIKE '%deferred%'"});
+    return !found.ok() || found->results.empty() || !found->results.front().table.rows.empty();
+  }
+
+  [[nodiscard]] Statements with_settings(std::span<const Statement> statements) const {
     Statements all;
     for (const auto& [name, pragma] : settings_) all.push_back({pragma});
     all.append_range(statements);
+    return all;
+  }
+
+  // Returns whether all went well, as does show().
+  bool run_entry(const Statements& statements) {
+    const Statements all = with_settings(statements);
     if (!transaction_) settings_.erase(kDeferral);
     Answer answer = append_with_counters(all);
     // The statement that has failed is the first without a result.
@@ -271,7 +315,7 @@ class Shell {
     synod::SqlTransaction entry(std::vector{counters_.pragma()});
     for (const Statement& each : statements) entry.statements.push_back({each.text});
     entry.statements.push_back(Counters::question());
-    auto answer = wait_for<Answer>([&](auto done) { client_.async_append(entry, done); });
+    Answer answer = client_.append(entry);
     if (!answer.ok()) return answer;
     counters_.take_from(*answer);
     if (!answer->results.empty()) answer->results.erase(answer->results.begin());
@@ -280,8 +324,7 @@ class Shell {
 
   bool show(const Answer& answer) {
     if (!answer.ok()) {
-      const auto error = synod::append_error(answer.status()).value_or(synod::AppendError());
-      const bool is_long = error.kind == synod::AppendErrorKind::kTooLarge;
+      const bool is_long = is_too_long(answer);
       complain(is_long ? examples::kFailed : kNoAnswer,
                std::string(answer.status().message()) +
                    (is_long ? std::string("; see --in-parts. ") + kMoveLargeValuesIn : ""));
@@ -294,14 +337,14 @@ class Shell {
     return answer.ok() && answer->error_code == 0;
   }
 
-  asio::io_context io_;
-  synod::Client<Service> client_;
+  synod::BlockingClient<Service> client_;
+  examples::Backlog<Statement> inserts_{std::bind_front(&Shell::run_inserts, this)};
   bool in_parts_;
   Splitter splitter_;
   Parser parser_;
   Counters counters_;
   // An entry forgets its pragmas, so each begins with these. SQLite's default for the keys is off.
-  std::map<std::string, std::string> settings_ = {{kKeys, "PRAGMA foreign_keys = OFF"}};
+  std::map<std::string, std::string> settings_ = {{kKeys, kKeysOff}};
   std::optional<Transaction> transaction_;
   bool has_quit_ = false;
   int status_ = examples::kFine;

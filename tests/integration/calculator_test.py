@@ -534,6 +534,14 @@ class Clients(ClusterTest):
         done = self.client("add", "-5", "mul 2.5")
         self.assertEqual((done.returncode, done.stdout), (0, "2\n5\n"))
 
+    def test_a_file_shares_commits_and_keeps_its_order(self):
+        writes = int(self.nodes()[0].status()["writes"])
+        done = self.client(text=("add 3\nmul 2\n" + "add 1\n" * 497 + "div 0\nvalue\nmul 0\n") * 4)
+        values = [3, *range(6, 504), 503, 0] * 4
+        self.assertEqual((done.stdout.split(), done.stderr),
+                         ([str(each) for each in values], "refused division-by-zero\n" * 4))
+        self.assertLess(int(self.nodes()[0].status()["writes"]) - writes, 1000)
+
     def test_says_everything_else_on_stderr(self):
         done = self.client("status", "help", "session")
         self.assertEqual((done.returncode, done.stdout), (0, ""))
@@ -597,9 +605,9 @@ class Clients(ClusterTest):
             PROGRAM, "client", "--timeout", "60s", "--connect", self.cluster.addresses(),
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         feeder = threading.Thread(
-            target=lambda: (client.stdin.write("add 1\n" * 400), client.stdin.close()))
+            target=lambda: (client.stdin.write("add 1\n" * 30_000), client.stdin.close()))
         feeder.start()
-        for expected in range(1, 401):
+        for expected in range(1, 30_001):  # The pipe holds less, so the client is at work during the crash.
             self.assertEqual(client.stdout.readline(), f"{expected}\n")
             if expected == 100:
                 leader.kill()

@@ -15,6 +15,7 @@
 #include <cereal/types/string.hpp>
 #include <cereal/types/variant.hpp>
 
+#include <synod/blocking_client.hpp>
 #include <synod/client.hpp>
 #include <synod/client_port.hpp>
 
@@ -116,6 +117,46 @@ TEST_F(ClientTest, AppendsAndAsks) {
   EXPECT_TRUE(closed.ok()) << closed;
   const auto late = client.async_append(Deposit{10}, asio::use_future).get();
   EXPECT_EQ(kind_of_error(late.status()), AppendErrorKind::kShutDown);
+}
+
+TEST_F(ClientTest, ABlockingClientReturnsWhatItsCallsCompleteWith) {
+  BlockingClient<Account> client({.nodes = addresses_, .cluster = "accounts"});
+  EXPECT_EQ(client.append(Deposit{10}).value_or(-1), 10);
+  EXPECT_EQ(client.append(Save{5}).value_or("?"), "now 15");
+  EXPECT_EQ(client.append_all(std::vector(3, Deposit{1})).size(), 3U);
+  EXPECT_EQ(client.ask({18}).value_or(false), true);
+  EXPECT_EQ(client.ask_with_round(AtLeast{19}).value().value, false);
+  EXPECT_EQ(client.close(), absl::OkStatus());
+  EXPECT_EQ(kind_of_error(client.append(Deposit{1}).status()), AppendErrorKind::kShutDown);
+}
+
+TEST_F(ClientTest, AnotherClientRepeatsAnAppendByItsKey) {
+  const ClientRequestOptions how{.key = make_dated_key()};
+  for (const std::string& address : addresses_) {
+    BlockingClient<Account> client({.nodes = {address}, .cluster = "accounts"});
+    EXPECT_EQ(client.append(Deposit{10}, how).value_or(-1), 10);
+    const std::optional<AppendError> other = append_error(client.append(Deposit{7}, how).status());
+    ASSERT_TRUE(other.has_value());
+    EXPECT_EQ(other->kind, AppendErrorKind::kReused);
+    EXPECT_EQ(other->fate, Fate::kDidNotHappen);
+    EXPECT_EQ(client.ask(AtLeast{11}).value_or(true), false);
+  }
+}
+
+TEST_F(ClientTest, NoRefusalOfARepeatSaysThatItDidNotHappen) {
+  const auto fate_with_key = [](ClientOptions options, const auto& request) {
+    BlockingClient<Account> client(std::move(options));
+    const absl::Status status = client.append(request, {.key = make_dated_key()}).status();
+    return append_error(status).value().fate;
+  };
+  ClientPort narrow(*cluster_.nodes[0], {.request_bytes_max = 50});
+  ASSERT_TRUE(narrow.listen("127.0.0.1:0").ok());
+  for (const ClientOptions& options :
+       {ClientOptions{.nodes = {narrow.address()}, .cluster = "accounts"},
+        ClientOptions{.nodes = addresses_, .cluster = "accounts", .requests_max = 0},
+        ClientOptions{.nodes = {"no address"}, .cluster = "accounts"}}) {
+    EXPECT_EQ(fate_with_key(options, Deposit{1}), Fate::kUnknown);
+  }
 }
 
 TEST_F(ClientTest, ManyAtOnceTakeEffectOnceEach) {

@@ -61,6 +61,24 @@ class Session(ShellCase):
                              (defer + "BEGIN; COMMIT; " + child_first, 1), (defer + child_first, 0)]:
             self.assertEqual(self.sql("PRAGMA foreign_keys = ON; " + text)[0], status, text)
 
+    def test_inserts_share_entries_but_each_has_its_own_result(self):
+        lines = [f"INSERT INTO parents VALUES ({1 if key % 100 == 0 else key}, last_insert_rowid()) RETURNING name;\n"
+                 for key in range(3, 1003)]
+        with contextlib.closing(sqlite3.connect(self.file, isolation_level=None)) as plain:
+            expected = ""
+            for line in lines:
+                with contextlib.suppress(sqlite3.IntegrityError):
+                    expected += f"{plain.execute(line).fetchall()[0][0]}\n"
+        before = int(self.nodes[0].status()["round"])
+        self.assertEqual(self.sql("".join(lines)), (1, expected, "error: UNIQUE constraint failed: parents.id\n" * 10))
+        self.assertLess(int(self.nodes[0].status()["round"]) - before, 500)
+
+    def test_a_later_insert_does_not_mend_a_deferred_key(self):
+        text = """PRAGMA foreign_keys = ON; CREATE TABLE late (parent REFERENCES parents DEFERRABLE INITIALLY DEFERRED);
+                  INSERT INTO late VALUES (1); INSERT INTO late VALUES (7); INSERT INTO parents (id) VALUES (7);
+                  SELECT parent FROM late"""
+        self.assertEqual(self.sql(text)[:2], (1, "1\n"))
+
     def test_a_query_may_look_at_a_large_value_and_at_the_list_of_tables(self):
         text = """UPDATE parents SET name = hex(zeroblob(1e5)) WHERE id = 2;
                   SELECT id FROM parents WHERE name LIKE '0%';

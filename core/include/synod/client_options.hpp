@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include <synod/append.hpp>
 #include <synod/types.hpp>
 
 namespace synod {
@@ -67,9 +68,19 @@ struct ClientRequestOptions {
   Duration timeout = Duration::zero();  // Zero: ClientOptions::timeout.
   // For an append: continues past the time-out until the fate of the entry is certain. The fate is
   // then unknown only if the session ends, the client is closed, or no node of its cluster is left.
+  // With a key, the client retries until it has the outcome, or an error that no retry cures.
   bool until_certain = false;
   // For a query: the node answers from its own state, which may be old, without asking other nodes.
   bool stale = false;
+  // For one append: of all appends of this user with this key, at most one takes effect, whichever
+  // client sends them, and each gets its outcome. Take it from make_dated_key(). An append with a
+  // key may be a repeat, so only the error kReused has the fate kDidNotHappen.
+  std::string key = {};
+
+  // The fate of an append that the client refuses to send.
+  [[nodiscard]] Fate fate_if_refused() const {
+    return key.empty() ? Fate::kDidNotHappen : Fate::kUnknown;
+  }
 };
 
 SYNOD_PRINTS_NAMES(Discovery);

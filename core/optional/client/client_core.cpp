@@ -1,14 +1,17 @@
 // The calls of all clients.
 #include "client/client_core.hpp"
 
+#include <pthread.h>
+
 #include <utility>
 
-#include <asio/post.hpp>
+#include <absl/strings/cord.h>
 
 #include <synod/detail/feed_source.hpp>
 #include <synod/fields.hpp>
 #include <synod/tls.hpp>
 
+#include "host/shared/quick_strand.hpp"
 #include "host/tcp/tcp_address.hpp"
 
 namespace synod {
@@ -17,6 +20,17 @@ using namespace client_detail;
 using client_calls::Done;
 
 namespace client_detail {
+namespace {
+
+// A client asks about forks for each request, and getpid() would be a system call. The count
+// changes only in the child of a fork, before that has a second thread.
+std::uint64_t forks_so_far() {
+  static constinit std::uint64_t forks = 0;
+  [[maybe_unused]] static const int watching = ::pthread_atfork(nullptr, nullptr, [] { ++forks; });
+  return forks;
+}
+
+}  // namespace
 
 std::string mistake_in_options(const ClientOptions& options) {
   if (options.nodes.empty()) return "ClientOptions::nodes is empty";
@@ -44,6 +58,11 @@ std::string mistake_in_options(const ClientOptions& options) {
   return {};
 }
 
+ClientGuard::ClientGuard(std::string mistake)
+    : forks_(forks_so_far()), mistake_(std::move(mistake)) {}
+
+bool ClientGuard::is_forked() const { return forks_so_far() != forks_; }
+
 // Both processes would use one session, and the cluster would take an entry of the one for a repeat
 // of the other's.
 std::string ClientGuard::refusal() const {
@@ -55,6 +74,13 @@ bool ClientGuard::refuses_to_close(ClientRequests::Closed& done) const {
   if (!is_forked()) return false;
   if (done) done(absl::FailedPreconditionError(refusal()));
   return true;
+}
+
+absl::Status with_code(const absl::Status& error, absl::StatusCode code) {
+  absl::Status recoded(code, error.message());
+  error.ForEachPayload(
+      [&](absl::string_view name, const absl::Cord& bytes) { recoded.SetPayload(name, bytes); });
+  return recoded;
 }
 
 void begin_cancellable(ClientRequests& requests, ClientCore::Begin request, Done done,
@@ -92,6 +118,23 @@ absl::StatusOr<Value> unpacked(absl::StatusOr<Payload> answer) {
 
 using Method = decltype(&ClientRequests::append);  // Or one of those that ask.
 
+// An earlier append with the same key may have taken effect, whoever has refused this one: a node,
+// its port, or the client itself.
+Done as_repeat(Done done) {
+  return [done = std::move(done)](absl::StatusOr<Payload> result) mutable {
+    std::optional<AppendError> error = append_error(result.status());
+    if (!error || error->fate != Fate::kDidNotHappen || error->kind == AppendErrorKind::kReused)
+      return done(std::move(result));
+    error->fate = Fate::kUnknown;
+    done(with_code(to_status(*error), result.status().code()));
+  };
+}
+
+// All calls take the same way to the strand, so they keep their order.
+void post_at(const ClientCorePtr& core, absl::AnyInvocable<void()> work) {
+  QuickStrand::post_once(core->strand(), std::move(work));
+}
+
 // On the strand.
 void begin_request(ClientCore& core, Method method, Payload bytes,
                    const ClientRequestOptions& options, Done done, StateVersion needs,
@@ -108,9 +151,8 @@ void begin_request(ClientCore& core, Method method, Payload bytes,
 void post_request(const ClientCorePtr& core, Method method, Payload bytes,
                   const ClientRequestOptions& options, Done done, StateVersion needs,
                   CancellationPtr cancellation) {
-  asio::post(core->strand(), [core, method, bytes = std::move(bytes), options, needs,
-                              done = std::move(done),
-                              cancellation = std::move(cancellation)]() mutable {
+  post_at(core, [core, method, bytes = std::move(bytes), options, needs, done = std::move(done),
+                 cancellation = std::move(cancellation)]() mutable {
     begin_request(*core, method, std::move(bytes), options, std::move(done), needs, cancellation);
   });
 }
@@ -131,6 +173,7 @@ struct OpenAppends {
 
 void append(const ClientCorePtr& core, Payload entry, const ClientRequestOptions& options,
             Done done, StateVersion needs, CancellationPtr cancellation) {
+  if (!options.key.empty()) done = as_repeat(std::move(done));
   post_request(core, &ClientRequests::append, std::move(entry), options, std::move(done), needs,
                std::move(cancellation));
 }
@@ -140,10 +183,13 @@ void append_all(const ClientCorePtr& core, std::vector<EncodedEntry> entries,
                 absl::AnyInvocable<void(std::size_t, absl::StatusOr<Payload>)> each,
                 absl::AnyInvocable<void()> done, CancellationPtr cancellation) {
   if (entries.empty()) return done();
+  if (!options.key.empty()) {
+    for (EncodedEntry& entry : entries) entry.refusal = "a key names one entry: use async_append()";
+  }
   auto call =
       std::make_shared<OpenAppends>(OpenAppends{std::move(each), std::move(done), entries.size()});
-  asio::post(core->strand(), [core, entries = std::move(entries), options, call = std::move(call),
-                              cancellation = std::move(cancellation)] {
+  post_at(core, [core, entries = std::move(entries), options, call = std::move(call),
+                 cancellation = std::move(cancellation)] {
     for (std::size_t place = 0; place < entries.size(); ++place) {
       const auto& [entry, refusal] = entries[place];
       Done end = std::bind_front(&OpenAppends::end, call, place);
@@ -152,14 +198,14 @@ void append_all(const ClientCorePtr& core, std::vector<EncodedEntry> entries,
                       entry.tag, cancellation);
       } else {
         core->note_refused_append();
-        end(append_request::invalid(refusal));
+        end(append_request::invalid(refusal, options.fate_if_refused()));
       }
     }
   });
 }
 
 void note_refused_append(const ClientCorePtr& core) {
-  asio::post(core->strand(), [core] { core->note_refused_append(); });
+  post_at(core, [core] { core->note_refused_append(); });
 }
 
 void ask(const ClientCorePtr& core, Payload query, const ClientRequestOptions& options, Done done,
@@ -176,8 +222,8 @@ void ask_with_round(const ClientCorePtr& core, Payload query, const ClientReques
 
 void follow(const ClientCorePtr& core, RoundNum after, const FollowOptions& options, Done done,
             CancellationPtr cancellation) {
-  asio::post(core->strand(), [core, after, options, done = std::move(done),
-                              cancellation = std::move(cancellation)]() mutable {
+  post_at(core, [core, after, options, done = std::move(done),
+                 cancellation = std::move(cancellation)]() mutable {
     const auto request = [&](ClientRequests& requests, Timestamp now, Done then) {
       return requests.follow(now, after, options, std::move(then));
     };
@@ -205,8 +251,7 @@ absl::StatusOr<WithRound<Payload>> round_in(absl::StatusOr<Payload> answer) {
 }
 
 void close(const ClientCorePtr& core, absl::AnyInvocable<void(absl::Status)> done) {
-  asio::post(core->strand(),
-             [core, done = std::move(done)]() mutable { core->close(std::move(done)); });
+  post_at(core, [core, done = std::move(done)]() mutable { core->close(std::move(done)); });
 }
 
 }  // namespace client_calls

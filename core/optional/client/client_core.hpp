@@ -1,8 +1,6 @@
 // What a Client needs of the object behind it, and the parts that all such objects share.
 #pragma once
 
-#include <unistd.h>
-
 #include <chrono>
 #include <cstdint>
 #include <string>
@@ -47,18 +45,21 @@ inline constexpr Duration kLook = std::chrono::milliseconds(10);
 // Knows whether a client may make requests at all.
 class ClientGuard {
  public:
-  explicit ClientGuard(std::string mistake) : mistake_(std::move(mistake)) {}
+  explicit ClientGuard(std::string mistake);
 
-  [[nodiscard]] bool is_forked() const { return ::getpid() != process_; }
+  [[nodiscard]] bool is_forked() const;
   // Empty if it may.
   [[nodiscard]] std::string refusal() const;
   // If so, it tells `done`, which may be null.
   [[nodiscard]] bool refuses_to_close(ClientRequests::Closed& done) const;
 
  private:
-  pid_t process_ = ::getpid();
+  std::uint64_t forks_;  // So many lay behind the process that made the client.
   std::string mistake_;
 };
+
+// The same error, with another code.
+[[nodiscard]] absl::Status with_code(const absl::Status& error, absl::StatusCode code);
 
 // Makes the request, unless it is cancelled already. Each later cancellation calls `cancel`.
 void begin_cancellable(ClientRequests& requests, ClientCore::Begin request, client_calls::Done done,

@@ -15,7 +15,9 @@ std::string in_words(const OpenOrderedRequest&) { return "open an ordered sessio
 std::string in_words(const EndRequest&) { return "end the session"; }
 std::string in_words(const AppendMessage& append) {
   return absl::StrCat("append entry ", append.entry.number, " of the session",
-                      append.entry.is_first ? "" : " again", ", ", append.payload.size(), " bytes");
+                      append.entry.is_first || !append.key.empty() ? "" : " again",
+                      append.key.empty() ? "" : " with a key", ", ", append.payload.size(),
+                      " bytes");
 }
 std::string in_words(const AskRequest& ask) {
   return absl::StrCat("ask a ", ask.stale ? "stale" : "linearizable", " query, ", ask.query.size(),

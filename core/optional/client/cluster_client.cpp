@@ -33,7 +33,7 @@ class ClusterClient final : public ClientCore,
       : ContextMember(executor),
         options_(std::move(options)),
         runtime_(executor),
-        requests_(options_, system_seed()) {}
+        requests_(options_, system_seed) {}
   void begin(Begin request, Done done, const CancellationPtr& cancellation) override;
   void note_refused_append() override { requests_.note_refused_append(); }
   [[nodiscard]] ClusterId cluster() const override { return requests_.cluster(); }

@@ -30,6 +30,12 @@ bool is_the_nodes_fault(AppendErrorKind kind) {
   }
 }
 
+// No node will ever say more about the entry.
+bool is_last_word(AppendErrorKind kind) {
+  return kind == AppendErrorKind::kSessionEnded || kind == AppendErrorKind::kReleased ||
+         kind == AppendErrorKind::kReused || kind == AppendErrorKind::kKeyOutOfDate;
+}
+
 }  // namespace
 
 // Switching nodes would resend all requests, so the client waits for a node that is only busy.
@@ -60,13 +66,18 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
       now >=
           (operation.until_certain ? operation.deadline : operation.began.after(options_.patience));
   const auto* const append = std::get_if<AppendMessage>(&operation.request.what);
-  // Another process uses this session, too. Any node would answer with the outcome of its entry.
+  const bool has_key = operation.request.has_key();
+  // A node of Synod 0.4 says kReused in this way. Another one would acknowledge the other entry.
   const bool is_reused = error.kind == AppendErrorKind::kInvalid && error.fate == Fate::kUnknown &&
                          append != nullptr && append->entry.is_first;
-  const bool is_forgotten = error.kind == AppendErrorKind::kSessionEnded ||
-                            error.kind == AppendErrorKind::kReleased || is_misled || is_reused;
+  const bool is_forgotten = is_last_word(error.kind) || is_misled || is_reused;
   if (error.kind == AppendErrorKind::kSessionEnded)
     sessions_.ended(append != nullptr ? append->entry.session : SessionId());
+  const bool is_shared = is_reused || error.kind == AppendErrorKind::kReleased ||
+                         (error.kind == AppendErrorKind::kReused && !has_key);
+  if (is_shared && append != nullptr) sessions_.disown(append->entry.session);
+  // The other entry has taken this one's place in the order, so the later ones may take effect.
+  if (is_shared && options_.ordered) error.fate = Fate::kUnknown;
   if (operation.request.opening() != nullptr) session_trouble_ = text_of(error);
   // A node that did not read the entry says only that it did not take it. Another one may have a
   // copy.
@@ -76,17 +87,18 @@ void ClientRequests::failed(Timestamp now, Operation& operation, AppendError err
     error.fate = append->entry.fate_if_refused();
   }
   const bool is_elsewhere =
-      is_unread && error.fate == Fate::kUnknown &&
+      is_unread && error.fate == Fate::kUnknown && !has_key &&
       (now < operation.deadline || (operation.until_certain && ++operation.unread < node_count_));
-  operation.may_have_happened = error.fate != Fate::kDidNotHappen;
+  operation.may_have_happened = error.fate != Fate::kDidNotHappen || has_key;
   if (error.kind == AppendErrorKind::kSessionEnded && !operation.may_have_happened &&
       now < operation.deadline && !options_.ordered) {
     return begin_anew(operation);
   }
-  const bool asks_log =
-      operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten && !is_unread;
   // The request had too little time left, which is not the node's fault.
   const bool ran_out = error.kind == AppendErrorKind::kDeadline && operation.is_last_attempt;
+  // The log cannot rule out another append with the same key, so only a retry makes that certain.
+  const bool asks_log = operation.until_certain && error.fate == Fate::kUnknown && !is_forgotten &&
+                        !is_unread && (!has_key || ran_out);
   note_gap(operation, error);
   const bool is_at_fault =
       (is_the_nodes_fault(error.kind) && !ran_out) || is_elsewhere || operation.node_lacks_entries;

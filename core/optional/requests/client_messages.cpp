@@ -1,5 +1,7 @@
 #include "requests/client_messages.hpp"
 
+#include <utility>
+
 #include <synod/checksum.hpp>
 #include <synod/fields.hpp>
 
@@ -10,6 +12,32 @@ namespace {
 
 constexpr char kNoticeName[] = "/notices";
 constexpr char kMembersName[] = "/members";
+constexpr std::uint8_t kKeyedAppendKind = 8;
+static_assert(kKeyedAppendKind == std::variant_size_v<decltype(Request::what)>);
+
+// A client of Synod 0.4 closes the connection at a kind of error that it does not know. So such an
+// error travels as kReleased with an unknown fate, which no client retries, and the value of the
+// answer has the truth.
+struct LaterError {
+  AppendErrorKind kind = AppendErrorKind::kReleased;
+  Fate fate = Fate::kUnknown;
+  static auto fields(auto& m) { return std::tie(m.kind, m.fate); }
+};
+
+Answer disguised(Answer answer) {
+  answer.error->detail = reason_of(*answer.error);
+  answer.value = to_payload(LaterError{std::exchange(answer.error->kind, LaterError().kind),
+                                       std::exchange(answer.error->fate, LaterError().fate)});
+  return answer;
+}
+
+void undisguise(Answer& answer) {
+  LaterError truth;
+  if (answer.error->kind != truth.kind || !from_bytes(answer.value.bytes(), truth)) return;
+  answer.error->kind = truth.kind;
+  answer.error->fate = truth.fate;
+  answer.value = {};
+}
 
 // `write` gets a FieldWriter, twice.
 template <class Write>
@@ -92,12 +120,18 @@ Bytes frame_of(const Request& request) {
     fields.put(request.name);
     fields.put(request.cluster);
     fields.put(request.within);
-    fields.put(request.what);
+    if (!request.has_key()) return fields.put(request.what);
+    const auto& append = std::get<AppendMessage>(request.what);
+    fields.put(kKeyedAppendKind);
+    fields.put(append);
+    fields.put(append.key);
   });
 }
 
 Bytes frame_of(const Answer& answer) {
-  return framed([&](auto& fields) { fields.put(answer); });
+  const bool is_later = answer.error && answer.error->kind > AppendErrorKind::kAlreadyApplied;
+  return framed(
+      [&](auto& fields) { is_later ? fields.put(disguised(answer)) : fields.put(answer); });
 }
 
 bool decode(std::span<const std::byte> body, Request& request) {
@@ -107,14 +141,21 @@ bool decode(std::span<const std::byte> body, Request& request) {
   fields.get(request.name);
   fields.get(request.cluster);
   fields.get(request.within);
-  fields.get(in.u8(), request.what);
-  return in.done();
+  if (const std::uint8_t kind = in.u8(); kind != kKeyedAppendKind) {
+    fields.get(kind, request.what);
+    return in.done();
+  }
+  auto& append = request.what.emplace<AppendMessage>();
+  fields.get(append);
+  fields.get(append.key);
+  return in.done() && !append.key.empty() && !append.entry.is_first;
 }
 
 bool decode(std::span<const std::byte> body, Answer& answer) {
   ByteReader in(body);
   FieldReader(in, PayloadSource::of_copies(), {.text_bytes = body.size(), .vote_sections = 128})
       .get(answer);
+  if (answer.error.has_value()) undisguise(answer);
   return in.done();
 }
 

@@ -30,6 +30,9 @@ struct AppendMessage {
   SessionEntry entry;
   bool certain = false;
   Payload payload;
+  // With a key, the request has a kind of its own, which no older node can take for a plain append.
+  // It is never a first copy, because another process may have sent the same entry.
+  std::string key = {};
   static auto fields(auto& m) { return std::tie(m.entry, m.certain, m.payload); }
 };
 struct AskRequest {
@@ -80,7 +83,7 @@ struct Request {
   std::string name;                    // Of the cluster that the client wants; empty: any.
   ClusterId cluster;                   // Its identity; 0: the client does not know it.
   Duration within = Duration::zero();  // How long the node is to try.
-  // New kinds go at the end: the place in this list is the kind's number.
+  // The place in this list is the kind's number. The next number is that of an append with a key.
   std::variant<OpenRequest, AppendMessage, AskRequest, EndRequest, FollowRequest, AskWithRound,
                OpenOrderedRequest, WaitRequest>
       what;
@@ -99,6 +102,10 @@ struct Request {
   [[nodiscard]] const AskRequest* query() const {
     const auto* const with_round = std::get_if<AskWithRound>(&what);
     return with_round != nullptr ? with_round : std::get_if<AskRequest>(&what);
+  }
+  [[nodiscard]] bool has_key() const {
+    const auto* const append = std::get_if<AppendMessage>(&what);
+    return append != nullptr && !append->key.empty();
   }
   [[nodiscard]] bool waits() const { return std::holds_alternative<WaitRequest>(what); }
   [[nodiscard]] bool only_reads() const {

@@ -27,11 +27,11 @@ Duration doubled(Duration duration, std::size_t times) {
 }
 
 ClientRequests::ClientRequests(const ClientOptions& options, std::uint64_t nonce,
-                               std::uint64_t last_count)
+                               std::uint64_t last_count, ClientSessions::Draw draw)
     : options_(options),
       last_count_(last_count),
       cluster_(options.cluster_id),
-      sessions_(nonce, options.session_timeout) {
+      sessions_(nonce, draw, options.session_timeout, options.ordered) {
   if (!options.nodes.empty()) trouble_ = options.nodes.front() + ": no answer yet";
 }
 
@@ -49,9 +49,10 @@ std::uint64_t ClientRequests::append(Timestamp now, Payload entry,
     done(std::move(refused));
     return 0;
   }
-  Operation& operation =
-      begin(now, AppendMessage{{}, false, std::move(entry)}, options, std::move(done), needs);
+  Operation& operation = begin(now, AppendMessage{{}, false, std::move(entry), options.key},
+                               options, std::move(done), needs);
   operation.until_certain = options.until_certain;
+  operation.may_have_happened = !options.key.empty();
   if (options_.ordered) unsent_.insert(operation.number);
   if (sessions_.review(now)) {
     make_ready(operation);
@@ -114,14 +115,14 @@ ClientRequests::Operation& ClientRequests::begin(Timestamp now, decltype(Request
   const Duration timeout = options.timeout > Duration::zero() ? options.timeout : options_.timeout;
   if (idle()) denial_.clear();  // That node may have a new list by now.
   const std::uint64_t number = ++last_count_;
-  Operation operation;
+  Operation& operation = operations_.try_emplace(operations_.end(), number)->second;
   operation.number = number;
   operation.request.number = request_number(number, needs);
   operation.request.what = std::move(what);
   operation.began = now;
   operation.deadline = now.after(timeout);
   operation.done = std::move(done);
-  return operations_.emplace(number, std::move(operation)).first->second;
+  return operation;
 }
 
 void ClientRequests::close(Timestamp now, Closed done) {
@@ -201,7 +202,7 @@ const Request* ClientRequests::next_to_send(Timestamp now) {
     if (append->entry.session.is_nil()) append->entry = sessions_.name();
     next->crowded = !unnamed_.empty() && sessions_.are_crowded() ? sessions_.in_use() : 0;
     append->entry.is_first = !next->may_have_happened;
-    append->certain = next->until_certain && is_late;
+    append->certain = next->until_certain && is_late && append->key.empty();
   }
   const Duration patience = doubled(options_.patience, next->attempts);
   const Duration left = is_late ? patience : next->deadline.since(now);
@@ -248,7 +249,6 @@ void ClientRequests::on(Timestamp now, Answer answer) {
       open_session(now, sessions_.in_use());
   }
   end(operation.number, std::move(answer.value));
-  sessions_.relax();
 }
 
 void ClientRequests::turned_away(std::uint64_t sent_number) {
@@ -317,8 +317,8 @@ void ClientRequests::give_up(Operation& operation, AppendErrorKind kind) {
 void ClientRequests::end(std::uint64_t number, absl::StatusOr<Payload> result) {
   const auto found = operations_.find(number);
   if (found == operations_.end()) return;  // It has ended with an earlier append.
-  Operation operation = std::move(found->second);
-  operations_.erase(found);
+  const auto ended = operations_.extract(found);
+  Operation& operation = ended.mapped();
   unsent_.erase(number);
   if (operation.stage == Stage::kSent) --sent_;
   if (const auto* append = std::get_if<AppendMessage>(&operation.request.what))

@@ -4,10 +4,12 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <absl/functional/any_invocable.h>
@@ -18,6 +20,7 @@
 #include <synod/feed_page.hpp>
 #include <synod/origin.hpp>
 
+#include "base/thread_blocks.hpp"
 #include "node/appends/call_order.hpp"
 #include "requests/answer_times.hpp"
 #include "requests/client_messages.hpp"
@@ -39,8 +42,12 @@ class ClientRequests {
   using Closed = absl::AnyInvocable<void(absl::Status)>;
 
   // `nonce` identifies the client's session: each client draws a new one. The client counts its
-  // requests on from `last_count`.
-  ClientRequests(const ClientOptions& options, std::uint64_t nonce, std::uint64_t last_count = 0);
+  // requests on from `last_count`. A client that runs in a real process gives `draw` instead of a
+  // nonce.
+  ClientRequests(const ClientOptions& options, std::uint64_t nonce, std::uint64_t last_count = 0,
+                 ClientSessions::Draw draw = nullptr);
+  ClientRequests(const ClientOptions& options, ClientSessions::Draw draw)
+      : ClientRequests(options, 0, 0, draw) {}
 
   // `needs` is the version of the state that the entry or the query needs. All return the number
   // that cancel() takes, or 0 if the request has ended already.
@@ -133,16 +140,16 @@ class ClientRequests {
 
     Stage stage = Stage::kReady;
     std::uint32_t attempts = 0;
-    bool is_last_attempt = false;  // The node had only the time that was left.
-    bool may_have_happened = false;
-    std::size_t unread = 0;        // Nodes that could not read it after its deadline.
-    Timestamp sent_at;             // Of the last attempt.
-    Timestamp answer_by;           // Of a request that was sent.
-    Timestamp again_at;            // After a pause.
-    std::string last_reason = {};  // Why an attempt failed; empty: none did.
-    std::string entered_at = {};   // This node was the last to announce the query.
-    bool is_suspect = false;       // A node was lost while it had announced the query.
-    std::size_t crowded = 0;       // The sessions that this attempt has left without room; or 0.
+    bool is_last_attempt = false;    // The node had only the time that was left.
+    bool may_have_happened = false;  // With a key, this holds even before the first attempt.
+    std::size_t unread = 0;          // Nodes that could not read it after its deadline.
+    Timestamp sent_at;               // Of the last attempt.
+    Timestamp answer_by;             // Of a request that was sent.
+    Timestamp again_at;              // After a pause.
+    std::string last_reason = {};    // Why an attempt failed; empty: none did.
+    std::string entered_at = {};     // This node was the last to announce the query.
+    bool is_suspect = false;         // A node was lost while it had announced the query.
+    std::size_t crowded = 0;         // The sessions that this attempt has left without room; or 0.
     // For a FollowRequest.
     Timestamp wait_until;
     bool node_lacks_entries = false;  // The current one has said so.
@@ -207,10 +214,13 @@ class ClientRequests {
 
   const ClientOptions options_;
   std::size_t node_count_ = options_.nodes.size();
-  std::map<std::uint64_t, Operation> operations_;  // By Operation::number.
-  std::deque<std::uint64_t> ready_;                // Those to be sent, in order.
-  std::deque<std::uint64_t> unnamed_;              // Appends that were never sent.
-  std::set<std::uint64_t> unsent_;  // Instead, if ordered: the appends not in flight.
+  // The key is Operation::number.
+  std::map<std::uint64_t, Operation, std::less<>,
+           BlockAllocator<std::pair<const std::uint64_t, Operation>>>
+      operations_;
+  std::deque<std::uint64_t> ready_;    // Those to be sent, in order.
+  std::deque<std::uint64_t> unnamed_;  // Appends that were never sent.
+  std::set<std::uint64_t> unsent_;     // Instead, if ordered: the appends not in flight.
   std::deque<std::uint64_t> not_ready_;
   Request wait_;  // The last result of next_wait().
   CallOrder<Payload> order_;

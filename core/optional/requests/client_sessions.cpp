@@ -6,29 +6,31 @@
 namespace synod::client_detail {
 namespace {
 
-constexpr std::size_t kOutcomeBytesGuess = 16u << 10;  // Until the first outcome.
-constexpr std::size_t kCrowdMin = 1024;                // Outcomes in one session.
+constexpr std::size_t kCrowdMin = 1024;  // Outcomes in one session.
+// With such gaps, the numbers last for a century of 10,000 pauses a second.
+constexpr std::uint64_t kGapMax = 1U << 20;
 
 }  // namespace
 
-ClientSessions::ClientSessions(std::uint64_t nonce, Duration timeout)
-    : timeout_(timeout), sessions_{Session{Origin(nonce)}} {}
+ClientSessions::ClientSessions(std::uint64_t nonce, Draw draw, Duration timeout, bool is_ordered)
+    : draw_(draw), timeout_(timeout), is_ordered_(is_ordered), sessions_{Session{nonce}} {}
 
 std::optional<std::uint64_t> ClientSessions::begin_opening(std::size_t place) {
   // The step is large, so that clients with consecutive nonces share none.
   constexpr std::uint64_t kNonceStep = 0x9e37'79b9'7f4a'7c15;
-  if (place == sessions_.size())
-    sessions_.push_back({Origin(sessions_.back().origin.nonce() + kNonceStep)});
+  if (place == sessions_.size()) sessions_.push_back({sessions_.back().nonce + kNonceStep});
   Session& session = sessions_[place];
   if (std::exchange(session.is_opening, true)) return std::nullopt;
-  return session.origin.nonce();
+  if (session.nonce == 0 && draw_ != nullptr) session.nonce = draw_();
+  return session.nonce;
 }
 
 void ClientSessions::opened(std::size_t place, const SessionId& id, Timestamp began) {
   Session& session = sessions_[place];
   if (id != session.id) {
     session.id = id;
-    session.origin = Origin(session.origin.nonce());
+    session.origin = Origin();
+    session.skipped = 0;
     session.origin.found(id.origin);
   }
   session.used_at = began;
@@ -38,6 +40,12 @@ void ClientSessions::opened(std::size_t place, const SessionId& id, Timestamp be
 void ClientSessions::ended(const SessionId& id) {
   sessions_.front().used_at = Timestamp();
   if (find(id) != nullptr) in_use_ = 1;
+}
+
+void ClientSessions::disown(const SessionId& id) {
+  if (draw_ == nullptr || find(id) == nullptr) return;
+  for (Session& session : sessions_) session.nonce = 0;
+  ended(id);
 }
 
 std::vector<SessionId> ClientSessions::take_all() {
@@ -64,17 +72,12 @@ ClientSessions::Session* ClientSessions::find(const SessionId& id) {
 }
 
 std::size_t ClientSessions::place_with_room() const {
-  const std::size_t each = outcome_bytes_ > 0 ? outcome_bytes_ : kOutcomeBytesGuess;
-  const std::size_t room = std::max<std::size_t>(kOutcomeBytesMax / (each + kOutcomeOverhead), 1);
   std::size_t place = 0;
-  while (place < in_use_ && sessions_[place].origin.unreleased() >= room) ++place;
+  while (place < in_use_ && sessions_[place].origin.unreleased() >= outcomes_.room()) ++place;
   return place;
 }
 
-bool ClientSessions::are_crowded() const {
-  return !has_room() && outcome_bytes_ + kOutcomeOverhead <= kOutcomeBytesMax / kCrowdMin &&
-         outcome_bytes_ > 0;
-}
+bool ClientSessions::are_crowded() const { return !has_room() && outcomes_.room() >= kCrowdMin; }
 
 bool ClientSessions::has_unreleased() const {
   return std::ranges::any_of(sessions_,
@@ -83,27 +86,23 @@ bool ClientSessions::has_unreleased() const {
 
 SessionEntry ClientSessions::name() {
   Session& session = sessions_[std::min(place_with_room(), in_use_ - 1)];
+  const bool is_after_pause = std::exchange(has_named_, true) && session.origin.unreleased() == 0;
+  if (is_after_pause && draw_ != nullptr && !is_ordered_) session.skipped += draw_() % kGapMax;
   Entry entry;
   session.origin.name(entry);
-  return {session.id, entry.id.number, entry.released_below};
+  return {session.id, entry.id.number + session.skipped, entry.released_below + session.skipped};
 }
 
 void ClientSessions::answered(const SessionEntry& entry, Timestamp began, std::size_t bytes) {
   Session* const session = find(entry.session);
   if (session == nullptr) return;
   session->used_at = std::max(session->used_at, began);
-  latest_bytes_ = std::max({latest_bytes_, bytes, std::size_t{1}});
-  outcome_bytes_ = std::max(outcome_bytes_, latest_bytes_);
+  outcomes_.add(bytes);
 }
 
 void ClientSessions::release(const SessionEntry& entry) {
   if (Session* const session = find(entry.session))
-    session->origin.release({session->id.origin, entry.number});
-}
-
-void ClientSessions::relax() {
-  if (has_unreleased()) return;
-  outcome_bytes_ = std::max(outcome_bytes_ / 2, std::exchange(latest_bytes_, 0));
+    session->origin.release({session->id.origin, entry.number - session->skipped});
 }
 
 // An append that takes little longer than the quickest has waited in no queue, so the window and

@@ -76,6 +76,11 @@ TEST_F(ClientOrderTest, AnUnknownFateIsThatOfTheLaterAppendsThatHaveLeft) {
               ElementsAre(Fate::kUnknown, Fate::kUnknown, Fate::kUnknown, Fate::kDidNotHappen));
 }
 
+TEST_F(ClientOrderTest, TheAppendsAfterAReusedNumberMayTakeEffect) {
+  refuse(in_flight_[0], AppendErrorKind::kReused, Fate::kDidNotHappen);
+  EXPECT_THAT(fates_, ElementsAre(Fate::kUnknown, Fate::kUnknown, Fate::kUnknown));
+}
+
 TEST_F(ClientOrderTest, ASuccessProvesTheEarlierAppends) {
   answer(in_flight_[2]);
   refuse(in_flight_[0], AppendErrorKind::kSessionEnded, Fate::kUnknown);

@@ -308,7 +308,8 @@ TEST_F(ClientRequestsTest, NotMoreIsSentThanTheClusterKeepsOutcomesOf) {
   const std::vector<Request> second = sent();
   EXPECT_EQ(second.size(), kOutcomeBytesMax / (kLarge + kOutcomeOverhead));
   // The cluster keeps the others as long as the client may still ask for the first.
-  for (const Request& request : std::span(second).subspan(1)) answer(request, payload("x"));
+  for (const Request& request : std::span(second).subspan(1))
+    answer(request, payload(std::string(kLarge, 'x')));
   EXPECT_TRUE(sent().empty());
   answer(second[0], payload("x"));
   EXPECT_GE(sent().size(), second.size());
@@ -392,6 +393,40 @@ TEST_F(ClientRequestsTest, ALargeOutcomeDoesNotMakeTheClientSlowForEver) {
   while (round_trip(8) > 0) ++trips;
   EXPECT_LT(trips, 100);
   EXPECT_EQ(results.size(), 5001u);
+}
+
+TEST_F(ClientRequestsTest, AnAppendWithAKeyIsNeverAFirstCopy) {
+  append({.key = "k"});
+  open_session();
+  for (int attempt = 0; attempt < 2; ++attempt) {
+    const Request copy = sent_one<AppendMessage>();
+    EXPECT_EQ(std::get<AppendMessage>(copy.what).key, "k");
+    EXPECT_FALSE(std::get<AppendMessage>(copy.what).entry.is_first);
+    refuse(copy, AppendErrorKind::kOverloaded, Fate::kDidNotHappen);
+    wait(milliseconds(200));
+  }
+}
+
+TEST_F(ClientRequestsTest, WithAKeyOnlyARetryMakesTheFateCertain) {
+  append_and_lose_the_node({.until_certain = true, .key = "k"});
+  wait(options.timeout + seconds(1));
+  const Request late = sent_one<AppendMessage>();
+  EXPECT_FALSE(std::get<AppendMessage>(late.what).certain);
+  refuse(late, AppendErrorKind::kDeadline, Fate::kUnknown);
+  wait(seconds(1));
+  EXPECT_TRUE(results.empty());
+  refuse(sent_one<AppendMessage>(), AppendErrorKind::kDecoration, Fate::kUnknown);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kDecoration);
+}
+
+TEST_F(ClientRequestsTest, AVerdictOnAKeyEndsEvenAnAppendThatWantsToBeCertain) {
+  append_and_lose_the_node({.until_certain = true, .key = "old"});
+  refuse(sent_one<AppendMessage>(), AppendErrorKind::kKeyOutOfDate, Fate::kUnknown);
+  EXPECT_EQ(error_of(0).kind, AppendErrorKind::kKeyOutOfDate);
+  append({.until_certain = true, .key = "used"});
+  refuse(sent_one<AppendMessage>(), AppendErrorKind::kReused, Fate::kDidNotHappen);
+  EXPECT_EQ(error_of(1).kind, AppendErrorKind::kReused);
+  EXPECT_EQ(error_of(1).fate, Fate::kDidNotHappen);
 }
 
 // During an upgrade: the node that has a copy runs the newer program.

@@ -91,6 +91,91 @@ TEST_F(ClientWindowTest, LargeOutcomesGetNoFurtherSession) {
   EXPECT_EQ(rows.size(), 1U);
 }
 
+// The answers come one by one, and each makes the application append again.
+TEST_F(ClientWindowTest, ABusyClientKeepsItsRateAfterOneLargeOutcome) {
+  ASSERT_EQ(run(1024, 512, 5), 512U);
+  while (open < 512) append();
+  for (int answers = 0; answers < 5000; ++answers) {
+    while (const Request* request = requests.next_to_send(now)) sent.push_back(*request);
+    ASSERT_EQ(sent.size(), 512U) << "after " << answers << " answers";
+    Payload value = serve(sent.front());
+    if (answers == 100) value = Payload::of(Bytes(64U << 10));
+    requests.on(now, {sent.front().number, ClusterId(5), std::nullopt, value});
+    sent.pop_front();
+    append();
+  }
+}
+
+TEST(OutcomeSizes, AnyRecentOutcomesFitTogether) {
+  for (const std::size_t one_in : {1, 2, 10, 100, 400}) {
+    OutcomeSizes sizes;
+    for (std::size_t count = 0; count < 20'000; ++count) {
+      sizes.add(count % one_in == 0 ? 64U << 10 : 8);
+      if (count >= 4 * one_in) {
+        ASSERT_EQ(sizes.room(), 3U) << one_in << ", " << count;
+      }
+    }
+  }
+}
+
+TEST(OutcomeSizes, OneHugeOutcomeLeavesRoomAndManyAreForgotten) {
+  OutcomeSizes sizes;
+  for (std::size_t count = 0; count < 2000; ++count) sizes.add(count == 1000 ? 1U << 20 : 8);
+  EXPECT_GT(sizes.room(), 1000U);
+  sizes.add(1U << 20);
+  EXPECT_EQ(sizes.room(), 1U);
+  for (std::size_t count = 0; count < 2 * OutcomeSizes::kPeriod; ++count) sizes.add(8);
+  EXPECT_EQ(sizes.room(), kOutcomeBytesMax / (8 + kOutcomeOverhead));
+}
+
+// Each copy of a process gets other bits.
+std::uint64_t next_bits() {
+  static std::uint64_t bits = 0;
+  return bits += 1001;
+}
+
+class ClonedSessionsTest : public ::testing::Test {
+ protected:
+  static constexpr SessionId kShared{ClusterId(5), {RoundNum(12), 0}};
+
+  static std::uint64_t open(ClientSessions& sessions) {
+    const std::uint64_t nonce = sessions.begin_opening(0).value();
+    sessions.end_opening(0);
+    sessions.opened(0, kShared, Timestamp(1));
+    return nonce;
+  }
+
+  ClientSessions original{0, next_bits, std::chrono::minutes(10), false};
+};
+
+TEST_F(ClonedSessionsTest, CopiesOfANewClientOpenDifferentSessions) {
+  ClientSessions copy = original;
+  EXPECT_NE(open(original), open(copy));
+}
+
+TEST_F(ClonedSessionsTest, CopiesOfAnIdleClientGiveDifferentNumbers) {
+  open(original);
+  original.release(original.name());
+  ClientSessions copy = original;
+  const SessionEntry first = original.name();
+  EXPECT_NE(first.number, copy.name().number);
+  EXPECT_EQ(first.released_below, first.number);
+  const SessionEntry second = original.name();
+  EXPECT_EQ(second.number, first.number + 1);
+  EXPECT_EQ(second.released_below, first.number);
+  original.release(first);
+  original.release(second);
+  EXPECT_FALSE(original.has_unreleased());
+}
+
+TEST_F(ClonedSessionsTest, ASessionThatTurnsOutToBeSharedIsLeft) {
+  const std::uint64_t nonce = open(original);
+  EXPECT_EQ(open(original), nonce);
+  original.disown(kShared);
+  EXPECT_FALSE(original.review(Timestamp(2)));
+  EXPECT_NE(open(original), nonce);
+}
+
 TEST_F(ClientWindowTest, AFurtherSessionThatWasLongUnusedGetsNoEntryWithoutARenewal) {
   ASSERT_EQ(run(10'000, 5000, 8), 5000U);
   for (int minutes = 0; minutes < 5; ++minutes) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include <absl/strings/cord.h>
 #include <asio/post.hpp>
 
 namespace synod::groups {
@@ -27,13 +26,6 @@ ClientOptions for_lanes(ClientOptions options) {
   options.cluster.clear();
   options.trace = nullptr;
   return options;
-}
-
-absl::Status as_not_found(const absl::Status& status) {
-  absl::Status recoded = absl::NotFoundError(status.message());
-  status.ForEachPayload(
-      [&](absl::string_view name, const absl::Cord& bytes) { recoded.SetPayload(name, bytes); });
-  return recoded;
 }
 
 }  // namespace
@@ -68,7 +60,8 @@ void GroupClientCore::begin_in(const LaneKey& key, Begin request, client_calls::
   auto counted = [this, own = lane.get(),
                   then = std::move(done)](absl::StatusOr<Payload> result) mutable {
     --pending_;
-    if (!result.ok() && own->is_absent()) result = as_not_found(result.status());
+    if (!result.ok() && own->is_absent())
+      result = client_detail::with_code(result.status(), absl::StatusCode::kNotFound);
     then(std::move(result));
   };
   // The next look drives the lane after a cancellation.

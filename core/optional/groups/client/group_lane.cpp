@@ -18,10 +18,7 @@ constexpr Duration kInsistence = std::chrono::seconds(1);
 
 GroupLane::GroupLane(GroupId group, const ClientOptions& options, MachineTable& machines,
                      std::string kind)
-    : group_(group),
-      kind_(std::move(kind)),
-      machines_(machines),
-      requests_(options, system_seed()) {}
+    : group_(group), kind_(std::move(kind)), machines_(machines), requests_(options, system_seed) {}
 
 void GroupLane::send(Timestamp now) {
   if (requests_.idle()) return;
